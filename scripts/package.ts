@@ -24,7 +24,11 @@ async function bundle(): Promise<string> {
   const hash = made.digest('hex')
   rmSync(DIST, { recursive: true, force: true })
   await build({
-    input: { main: join(ROOT, 'src/main.ts'), 'library-worker': join(ROOT, 'src/concepts/library-worker.ts') },
+    input: {
+      main: join(ROOT, 'src/main.ts'),
+      'library-worker': join(ROOT, 'src/concepts/library-worker.ts'),
+      'chart-worker': join(ROOT, 'src/replies/chart-worker.ts'),
+    },
     platform: 'node',
     external: (id) => /^[@a-z]/.test(id) && !isBundled(id),
     transform: { define: { PACKAGE_HASH: JSON.stringify(hash) } },

@@ -13,7 +13,7 @@ import {
 import { createSender, sendUntilTaken, TRY_LATER } from '../../src/bot/resend.ts'
 import type { Adapter, Posted } from '../../src/declarations/adapter.ts'
 import { hasFile, insteadOf, type Reply } from '../../src/declarations/reply.ts'
-import { chartPng } from '../../src/replies/chart-svg.ts'
+import { chartPng } from '../../src/replies/chart-png.ts'
 import type { DiscordConfig } from './config.ts'
 import { failureOf, reasonOf } from './errors.ts'
 import { LIMITS } from './limits.ts'

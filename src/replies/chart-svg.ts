@@ -1,7 +1,6 @@
-// Draws a chart as SVG or PNG: bars or lines, with a legend if there are several series. Light on dark, whatever is around it;
+// Draws a chart as SVG: bars or lines, with a legend if there are several series. Light on dark, whatever is around it;
 // series differ by dash and label as well as by colour. A phone shows it at half its width, so the text is twice as large as it would have to be.
 
-import { fileURLToPath } from 'node:url'
 import type { ChartData } from '../declarations/reply.ts'
 
 const WIDTH = 720
@@ -145,20 +144,4 @@ function niceTicks(low: number, high: number, whole: boolean): number[] {
   const first = Math.floor(low / step)
   const last = Math.max(first + 1, Math.ceil(high / step - 1e-9))
   return Array.from({ length: last - first + 1 }, (_, at) => Number(((first + at) * step).toPrecision(12)))
-}
-
-// SVG -> PNG with resvg and a font of our own: without one every label would vanish. Loaded when the first chart is drawn.
-
-const FONTS = ['400Regular/Inter_400Regular.ttf', '600SemiBold/Inter_600SemiBold.ttf'].map((file) =>
-  fileURLToPath(import.meta.resolve(`@expo-google-fonts/inter/${file}`)),
-)
-
-/** A PNG that is 1,080 pixels wide, like most phones. The time to draw it grows with its area. */
-export async function chartPng(chart: ChartData): Promise<Buffer> {
-  const { renderAsync } = await import('@resvg/resvg-js')
-  const image = await renderAsync(chartSvg(chart), {
-    font: { loadSystemFonts: false, fontFiles: FONTS, defaultFontFamily: 'Inter' },
-    fitTo: { mode: 'zoom', value: 1.5 },
-  })
-  return image.asPng()
 }
