@@ -27,6 +27,12 @@ const MAX_TRIES = 50
 const MAX_STATEMENTS = 200
 /** So many queries or transactions may run before the event loop gets a turn. */
 const QUERIES_PER_TURN = 32
+const QUERY = /^select\b/i
+/**
+ * Every message writes a claim and its thread. Those rows survive a crash of the process without waiting for the disk, and the next
+ * other write takes them along. So only a power cut can cost a thread its last turn, and a slow disk doesn't hold up every answer.
+ */
+const UNFLUSHED = /^insert into "(?:claims|threads)"/
 /** Primary result codes of https://sqlite.org/rescode.html; the higher bits tell more. */
 const SQLITE_BUSY = 5
 
@@ -103,11 +109,14 @@ class SqliteDriver implements Driver {
 interface Prepared {
   readonly statement: StatementSync
   readonly reader: boolean
+  /** Undefined for a query, which writes nothing. */
+  readonly flushes: boolean | undefined
 }
 
 class SqliteConnection implements DatabaseConnection {
   database: DatabaseSync
   #change: (() => Promise<DatabaseSync>) | undefined
+  #flushes = true
   readonly #prepared = new Map<string, Prepared>()
 
   constructor(database: DatabaseSync, change?: () => Promise<DatabaseSync>) {
@@ -116,11 +125,13 @@ class SqliteConnection implements DatabaseConnection {
   }
 
   async executeQuery<R>({ sql, parameters }: CompiledQuery): Promise<QueryResult<R>> {
-    if (this.#change && !/^select\b/i.test(sql)) await this.#exchange(this.#change)
+    if (this.#change && !QUERY.test(sql)) await this.#exchange(this.#change)
     const values = parameters as SQLInputValue[]
     for (let tries = 1; ; tries++) {
       try {
-        const { statement, reader } = this.#prepare(sql)
+        const { statement, reader, flushes = this.#flushes } = this.#prepare(sql)
+        // SQLite refuses the change inside a transaction. Its `begin` has switched flushing on.
+        if (flushes !== this.#flushes && !this.database.isTransaction) this.#setFlushing(flushes)
         if (reader) return { rows: statement.all(...values) as R[] }
         const { changes } = statement.run(...values)
         return { rows: [], numAffectedRows: BigInt(changes) }
@@ -142,14 +153,21 @@ class SqliteConnection implements DatabaseConnection {
     this.database.close()
     this.database = changed
     this.#prepared.clear()
+    this.#flushes = true
     this.#change = undefined
+  }
+
+  #setFlushing(flushes: boolean): void {
+    this.database.exec(`pragma synchronous = ${flushes ? 'full' : 'normal'}`)
+    this.#flushes = flushes
   }
 
   #prepare(sql: string): Prepared {
     const known = this.#prepared.get(sql)
     if (known) return known
     const statement = this.database.prepare(sql)
-    const made = { statement, reader: statement.columns().length > 0 }
+    const flushes = QUERY.test(sql) ? undefined : !UNFLUSHED.test(sql)
+    const made = { statement, reader: statement.columns().length > 0, flushes }
     this.#prepared.set(sql, made)
     const oldest = this.#prepared.keys().next().value
     if (this.#prepared.size > MAX_STATEMENTS && oldest !== undefined) this.#prepared.delete(oldest)

@@ -7,10 +7,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { setTimeout as wait } from 'node:timers/promises'
+import { Kysely } from 'kysely'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { backupStore } from '../../src/store/backup.ts'
 import { StoreError } from '../../src/store/errors.ts'
+import { storedClaims } from '../../src/store/expiring.ts'
+import { storedZones } from '../../src/store/people.ts'
+import type { Tables } from '../../src/store/schema.ts'
+import { openSqlite, sqliteDialect } from '../../src/store/sqlite.ts'
 import { openStore, type Store } from '../../src/store/store.ts'
+import { storedThreads } from '../../src/store/threads.ts'
 import { tied } from '../support/children.ts'
 import { effort } from '../support/effort.ts'
 import { direct, newPost } from '../support/stores.ts'
@@ -43,7 +49,25 @@ describe('the file', () => {
     store = await openStore({ engine: 'sqlite', file })
   })
 
-  test('is written through to the disk at every commit, and holds references', async () => {
+  test('waits for the disk at every commit, except for a claim or a thread outside a transaction', async () => {
+    const database = openSqlite(file)
+    const db = new Kysely<Tables>({ dialect: sqliteDialect(database) })
+    const flushed: unknown[] = []
+    database.function('note', (level) => flushed.push(level === 2))
+    for (const table of ['claims', 'threads', 'people'])
+      database.exec(`create temp trigger on_${table} after insert on ${table}
+        begin select note(synchronous) from pragma_synchronous; end`)
+
+    await storedClaims(db).claim('W', 'first', 1)
+    await storedZones(db).set('W', 'U', 'UTC')
+    await storedThreads(db).keep({ workspace: 'W', place: 'C', thread: '1' }, '{}', 1)
+    await db.transaction().execute((inside) => storedClaims(inside).claim('W', 'second', 1))
+    await db.destroy()
+
+    expect(flushed).toEqual([false, true, false, true])
+  })
+
+  test('has a write-ahead log, and holds references', async () => {
     const columns = await direct({ engine: 'sqlite', file }, 'select * from pragma_journal_mode')
     const orphan = direct({ engine: 'sqlite', file }, "insert into answers values ('W', 'none', 'U', 'C', 0, 1, 1)")
 
