@@ -1,5 +1,6 @@
 // The log has one line a call, and holds no message text, no token and no name, whatever happens.
 
+import { spawnSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
 import { createDiscordAdapter } from '../../adapters/discord/app.ts'
 import { createSlackAdapter } from '../../adapters/slack/app.ts'
@@ -244,4 +245,18 @@ describe.each([false, true])('through an adapter (the bot breaks: %s)', (breaks)
     expect(lines.length).toBeGreaterThan(1)
     holdsNoSecret(lines)
   })
+})
+
+test.each([
+  ['ends', ''],
+  ['exits', 'process.exit(3)'],
+  ['crashes', 'throw new Error()'],
+  ['is killed a moment later', "setTimeout(() => setTimeout(() => process.kill(process.pid, 'SIGKILL'), 500), 200)"],
+])('a line that waits for its batch is written if the process %s', (_, end) => {
+  const program = `import { createLog } from ${JSON.stringify(import.meta.resolve('../../src/log.ts'))}
+    createLog('info').problem('warn', 'last words')
+    ${end}`
+  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '--eval', program], { encoding: 'utf8' })
+
+  expect(JSON.parse(stdout)).toMatchObject({ msg: 'last words' })
 })
