@@ -46,5 +46,6 @@ export async function openGuarded(): Promise<Bot> {
 }
 
 let spaces = 0
-/** The same question anew: spaces after it mean nothing, and keep its answer from being one that is remembered. */
-export const anew = (query: string): string => query + ' '.repeat(++spaces % 120)
+/** The same question anew: spaces around it mean nothing, and keep its answer from being one that is remembered. */
+export const anew = (query: string): string =>
+  ' '.repeat(Math.floor(++spaces / 120) % 60) + query + ' '.repeat(spaces % 120)

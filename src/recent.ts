@@ -1,12 +1,20 @@
 // Caches a function's results for the last few texts, because many readers and rules ask the same about one message.
 
-import { LRUCache } from 'lru-cache'
-
-/** Callers share a result, so they mustn't change it. */
-export function cacheRecent<Result extends NonNullable<unknown>>(
-  compute: (text: string) => Result,
-  max = 4,
-): (text: string) => Result {
-  const recent = new LRUCache<string, Result>({ max, memoMethod: (text) => compute(text) })
-  return (text) => recent.memo(text)
+/**
+ * Callers share a result, so they mustn't change it. For so few texts a ring is quicker than a map, which would hash each one, and
+ * what it drops is still young enough for the cheap kind of garbage collection.
+ */
+export function cacheRecent<Result>(compute: (text: string) => Result, max = 4): (text: string) => Result {
+  const texts: string[] = []
+  const results: Result[] = []
+  let next = 0
+  return (text) => {
+    const at = texts.indexOf(text)
+    if (at >= 0) return results[at] as Result
+    const result = compute(text)
+    texts[next] = text
+    results[next] = result
+    next = (next + 1) % max
+    return result
+  }
 }

@@ -67,8 +67,8 @@ export interface BotOptions {
   readonly onEvent?: (event: Event) => void
 }
 
-/** Answers that are the same every time. Longer inputs are stories, told once. */
-const CACHED = { answers: 500, longestKey: 300 }
+/** Answers that are the same every time, with room for each card of the library on both platforms. Longer inputs are stories, told once. */
+const CACHED = { answers: 2000, longestKey: 300 }
 
 export function createBot({
   commands,

@@ -11,12 +11,13 @@ import type { Clock } from '../declarations/values.ts'
 import { countText } from '../format/numbers.ts'
 import { clean, LONGEST_PASTE, LONGEST_TEXT } from '../format/text.ts'
 import { analyse } from '../language/analyse.ts'
-import { readTyped } from '../language/readers/typed-line.ts'
+import { readTyped, usesClock } from '../language/readers/typed-line.ts'
 import { UNREAD } from '../language/typed/command-line.ts'
 import { check, type Decision, decide, orQuestionBack } from '../language/understand.ts'
 import { clockOf } from '../language/values/asker-zone.ts'
 import { placeOf, readableBy } from '../language/values/slo-names.ts'
 import { missingOf } from '../language/values/take-values.ts'
+import { ANY_TIME } from '../language/values/time.ts'
 import { valuesIn } from '../language/values/values.ts'
 import type { StoreBreaker } from '../store/lazy-store.ts'
 import { SCENE_TIMEOUT_MS } from './conversation.ts'
@@ -126,11 +127,12 @@ export async function readInput(
   }
   const line = clean('say' in input ? input.say : input.command).trim()
   const typed = await orQuestionBack(async () => {
-    const clock = await clockFor(line.replace(/^\/\S+/, ''), context)
-    const read = readTyped(line, clock, { commands, prefix })
+    const grammar = { commands, prefix }
+    const clock = () => clockFor(line.replace(/^\/\S+/, ''), context)
+    const read = readTyped(line, usesClock(line, grammar) ? await clock() : ANY_TIME, grammar)
     const command = read?.call.form === UNREAD ? commands.find(({ name }) => name === read.call.command) : undefined
     return command?.reads
-      ? { call: command.reads(read?.call.raw.text ?? '', (await command.names?.(context)) ?? [], clock) }
+      ? { call: command.reads(read?.call.raw.text ?? '', (await command.names?.(context)) ?? [], await clock()) }
       : read
   })
   if (typed && (typed.ask || !isSentence(line, typed, thread))) return completed(typed, context, stored)

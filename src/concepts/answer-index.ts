@@ -1,14 +1,17 @@
 // Indexes the written questions of all entries, and knows how rare a word is and which words name a product.
 
 import MiniSearch from 'minisearch'
-import { type Concept, shown } from '../content/entry.ts'
+import { type Concept, type Entry, isShort, shown } from '../content/entry.ts'
 import { createSpeller } from '../language/scan/words.ts'
+import { cacheRecent } from '../recent.ts'
 import { stemsOf } from './question.ts'
 import { createWordSearch, highest, totalScores } from './word-scores.ts'
 
 export interface AnswerIndex {
   /** The entries whose written questions are most like a text, best first. */
   entriesFor(text: string): readonly Concept[]
+  /** A short entry and its nearest full one answer each other's questions: Raft and Consensus. In the library's order. */
+  familyOf(entries: readonly Entry[]): readonly Concept[]
   /** Whether some entry's text has this stem. */
   knows(stem: string): boolean
   /** The word that this one is a single slip away from, if there is one. */
@@ -22,6 +25,9 @@ export interface AnswerIndex {
 const MOST_FOUND = 8
 /** A word with a capital that doesn't start a sentence, and isn't an acronym. */
 const PROPER_NAME = /(?<=[\p{L},] )(?:\p{Lu}+\p{Ll}{2}|\p{L}*\p{Ll}\p{Lu})[\p{L}\p{N}]*\b(?!-)/gu
+
+/** The id of a short entry's nearest full one. */
+const nearestOf = (entry: Entry): string => (entry.type === 'concept' && entry.isShort && entry.related[0]) || ''
 
 export function createAnswerIndex(concepts: readonly Concept[]): AnswerIndex {
   const written = concepts.flatMap((entry) => entry.questions.map((each) => ({ entry, ...each })))
@@ -51,7 +57,20 @@ export function createAnswerIndex(concepts: readonly Concept[]): AnswerIndex {
   )
   const speller = createSpeller([...ordinary, ...products])
 
+  // A word that no entry has is more often chat than a rare term, so it counts like one that a few have.
+  const weightOf = (entries = 8): number => Math.log(1 + concepts.length / (2 + entries))
+  const weights = new Map(entriesWith.entries().map(([stem, entries]) => [stem, weightOf(entries)]))
+  const unknownWeight = weightOf()
+  const places = new Map(concepts.map(({ id }, place) => [id, place]))
+  const shortOnes = Map.groupBy(concepts.filter(isShort), nearestOf)
+
   return {
+    familyOf(entries) {
+      const ids = entries.flatMap((entry) => [nearestOf(entry), ...(shortOnes.get(entry.id) ?? []).map(({ id }) => id)])
+      return [...new Set(ids.flatMap((id) => places.get(id) ?? []))]
+        .sort((a, b) => a - b)
+        .flatMap((place) => concepts[place] ?? [])
+    },
     respell: (word) => speller.near(word, 1).find(({ distance }) => distance <= 1)?.word,
     entriesFor(text) {
       const found = stemsOf(text).map((stem) => searchWord(stem))
@@ -59,12 +78,11 @@ export function createAnswerIndex(concepts: readonly Concept[]): AnswerIndex {
         ...new Set(highest(totalScores(found, written.length), MOST_FOUND).flatMap((id) => written[id]?.entry ?? [])),
       ]
     },
-    knows: (stem) => entriesWith.has(stem),
-    // A word that no entry has is more often chat than a rare term, so it counts like one that a few have.
-    weigh: (stem) => Math.log(1 + concepts.length / (2 + (entriesWith.get(stem) ?? 8))),
-    productsIn(text) {
+    knows: (stem) => weights.has(stem),
+    weigh: (stem) => weights.get(stem) ?? unknownWeight,
+    productsIn: cacheRecent((text) => {
       const known = (text.match(/[\p{L}\p{N}]+/gu) ?? []).filter((word) => products.has(word.toLowerCase()))
       return [...new Set([...known, ...properNames(text)])]
-    },
+    }),
   }
 }

@@ -79,7 +79,7 @@ export function findAnswer(
   const add = (entry: Entry, prior: number) => priors.set(entry, (priors.get(entry) ?? 0) + prior)
   for (const entry of named) add(entry, PRIOR.name)
   for (const entry of told.entries) add(entry, isFollowUp ? PRIOR.thread : refersBack ? PRIOR.name : 0)
-  for (const entry of familyOf(isFollowUp ? told.entries : named, library)) add(entry, 0)
+  for (const entry of library.answers().familyOf(isFollowUp ? told.entries : named)) add(entry, 0)
   const isSettled = (isFollowUp && refersBack) || (named.length > 0 && question.aspect?.isApplied)
   if ((question.subject.length > 0 || !isFollowUp) && !isSettled) {
     for (const entry of library.answers().entriesFor(text)) add(entry, 0)
@@ -114,11 +114,11 @@ export function findAnswer(
     favourites.includes(entry) ||
     (isFollowUp && told.entries.includes(entry)) ||
     (named.includes(entry) && (!question.isStory || favourites.length === 0 || question.aspect?.name === 'meaning'))
-  const family = familyOf([...priors.keys()].filter(isLikely), library)
-  const isEligible = ({ passage, isCloseMatch, isBare, covered, echo }: Ranked): boolean =>
+  const family: readonly Entry[] = library.answers().familyOf([...priors.keys()].filter(isLikely))
+  const isEligible = ({ passage, isCloseMatch, isBare, covered }: Ranked): boolean =>
     passage.entries.some(isLikely) ||
     isCloseMatch ||
-    (!isBare && covered >= 0.6 && echo >= 0.4 && passage.entries.some((entry) => family.includes(entry)))
+    (!isBare && covered >= 0.6 && passage.entries.some((entry) => family.includes(entry)))
   const skipsTold = isFollowUp || question.aspect?.name === 'more'
   const [best, ...rest] = groups
     .flatMap(({ passages, prior }) =>
@@ -154,13 +154,6 @@ export function findAnswer(
   const [first = passage, second] = general ?? [passage, runnerUp(best, rest, isFollowUp)]
   return { question, passage: first, second, fit, echo: best.echo, by, missing }
 }
-
-/** A short entry and its nearest full one answer each other's questions: Raft and Consensus. */
-const familyOf = (entries: readonly Entry[], { concepts }: Library): Entry[] =>
-  concepts.filter((each) => entries.some((entry) => isNearest(each, entry) || isNearest(entry, each)))
-
-const isNearest = (full: Entry, short: Entry): boolean =>
-  short.type === 'concept' && isShort(short) && short.related[0] === full.id
 
 function favouritesOf(found: Found): readonly Entry[] {
   if (found.type === 'entry') return found.entry.type === 'topic' ? found.others.slice(0, 2) : [found.entry]

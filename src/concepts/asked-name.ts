@@ -32,6 +32,8 @@ const QUESTIONS = [
   `when (?:should (?:we|i|you)|to) (?:use )?${NAME}`,
 ]
 const QUESTION = new RegExp(`^(?:(?:and|i|im|am|you) )*(?:${QUESTIONS.join('|')})(?: i| im| am)*$`)
+/** What's left of any of them if the name is anything at all. It spares most messages the search for the name's place. */
+const ANY_QUESTION = new RegExp(QUESTION.source.replaceAll('X', '.*').replaceAll(' ', ' ?'))
 const NEXT_TERM = /^(?:ok,? )?and (?:an? |(?!the ))(.+)\?$/i
 /** "And SLA?" asks for a term, but "and burn rate?" and "what's availability then?" go on with a calculation. */
 const CALCULATED = '(?:(?:error )?budget|burn|availab|(?:up|down)time|nines|(?:sla |service )?credit|mttr|mtbf)'
@@ -52,6 +54,7 @@ export function askedName(text: string, names: Names): string | undefined {
   const first = clauses.findIndex((each) => ASKS.test(each) || names.mentions(words(each)).length > 0)
   const list = words(clauses.slice(Math.max(first, 0)).join(' '))
   const meant = list.map((word) => (FILLER.has(word) ? '' : `${word} `))
+  if (!ANY_QUESTION.test(meant.join('').trim())) return undefined
   for (let length = MOST_IN_NAME; length > 0; length--)
     for (let from = 0; from + length <= list.length; from++) {
       if (!QUESTION.test(meant.toSpliced(from, length, 'X ').join('').trim())) continue

@@ -68,10 +68,13 @@ export function isName(text: string, names: Names): boolean {
 export const isNearName = (text: string, tools: Pick<Tools, 'names' | 'search'>): boolean =>
   nearNames(unframed(oneLine(text)), tools).length > 0
 
-/** Whether a text is one of an entry's search words, such as a product or an error message. */
-function isSearchWord(text: string, entry: Entry): boolean {
-  const key = nameKey(unframed(oneLine(text)))
-  return entry.words.some((word) => nameKey(word) === key)
+const searchWords = new WeakMap<Entry, ReadonlySet<string>>()
+
+/** The keys of an entry's search words, such as products and error messages. */
+function searchWordsOf(entry: Entry): ReadonlySet<string> {
+  const keys = searchWords.get(entry) ?? new Set(entry.words.map(nameKey))
+  searchWords.set(entry, keys)
+  return keys
 }
 
 /** One space for many: patterns that begin with space must not try each of a run. */
@@ -192,7 +195,8 @@ function searched(text: string, bare: string, tools: Tools): Found {
     .filter((each, at, all) => all.findIndex(({ id }) => id === each.id) === at)
     .slice(0, 6)
   // A search word that just one of them lists, such as "pgpool", gets that entry as the closest.
-  const [closest, rival] = entries.filter((each) => isSearchWord(text, each))
+  const key = nameKey(unframed(text))
+  const [closest, rival] = entries.filter((each) => searchWordsOf(each).has(key))
   if (closest && !rival)
     return { type: 'entry', entry: closest, matched: 'search', others: entries.filter((each) => each !== closest) }
   const [entry, ...others] = entries

@@ -2,6 +2,7 @@
 
 import { type Concept, type Entry, nameKey } from '../content/entry.ts'
 import { createSpeller, distance, type Speller, stem, words } from '../language/scan/words.ts'
+import { cacheRecent } from '../recent.ts'
 
 /** A name found in a text: offsets count its words. */
 export interface Mention {
@@ -89,19 +90,19 @@ export function createNames(concepts: readonly Concept[], topics: readonly Entry
     for (const name of [entry.id, entry.title]) exact.set(nameKey(`topic ${name}`), { entry, matched: 'title' })
   const neighbours = new Map<string, Neighbour>()
   for (const entry of concepts) for (const term of entry.neighbours) neighbours.set(squeezed(term), { term, entry })
+  const mostWords = [...exact.keys()].reduce((most, key) => Math.max(most, key.split(' ').length), 0)
   function byName(text: string): ReturnType<Names['exact']> {
+    const asTyped = exact.get(nameKey(text))
+    if (asTyped) return asTyped
     const list = words(text)
-    return (
-      exact.get(nameKey(text)) ??
-      exact.get(list.join(' ')) ??
-      exact.get(list.join(' ').replace(/(?<=.{5})s$/, '')) ??
-      stemmed.get(stemKey(list))
-    )
+    if (list.length > mostWords) return undefined
+    const line = list.join(' ')
+    return exact.get(line) ?? exact.get(line.replace(/(?<=.{5})s$/, '')) ?? stemmed.get(stemKey(list))
   }
   let speller: Speller | undefined
   let searchWords: ReadonlySet<string> | undefined
   return {
-    exact: (text) => byName(text) ?? (LABEL.test(text) ? byName(text.replace(LABEL, '')) : undefined),
+    exact: cacheRecent((text) => byName(text) ?? (LABEL.test(text) ? byName(text.replace(LABEL, '')) : undefined)),
     shortened(text) {
       if (!/^\w+(?:al|ic|able|ful)$/i.test(text)) return undefined
       const [entry, rival] = concepts.filter(
@@ -132,7 +133,7 @@ export function createNames(concepts: readonly Concept[], topics: readonly Entry
       }
       return out
     },
-    near(text) {
+    near: cacheRecent((text) => {
       speller ??= createSpeller(joined.keys())
       searchWords ??= new Set(concepts.flatMap((entry) => entry.words.map(nameKey)))
       // One entry's search word isn't a typo of another's name.
@@ -143,6 +144,6 @@ export function createNames(concepts: readonly Concept[], topics: readonly Entry
         if (isTerm && distance > 0 && !entry?.words.some((each) => nameKey(each) === key)) return []
         return entry ? [{ entry, distance }] : []
       })
-    },
+    }),
   }
 }

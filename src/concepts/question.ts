@@ -1,6 +1,7 @@
 // Takes a question about a term apart: the aspect that it asks for, and the words that say what it's about.
 
 import { isStop, stem, words } from '../language/scan/words.ts'
+import { cacheRecent } from '../recent.ts'
 import { ASPECTS, type Aspect, type AspectName } from './aspects.ts'
 
 export interface TermQuestion {
@@ -101,7 +102,7 @@ const OPENER = /^(?:(?:and|but|so|ok|okay|hm+|wait|then|also|hey|sorry|please|th
 const ASKING =
   /^(?:whats?|why|hows?|which|who|where|(?:when )?(?:is|are|was|does|do|can|could|should|would|will)|when to|isn|doesn|wouldn|explain|tell|show|give)\b/
 
-export function parseQuestion(typed: string): TermQuestion {
+export const parseQuestion = cacheRecent((typed): TermQuestion => {
   const text = typed.replaceAll('’', "'")
   const sentences = text.split(/(?<=[.?!]) /).map((sentence) => {
     const line = words(withWholeNames(sentence)).join(' ').replace(OPENER, '')
@@ -125,4 +126,4 @@ export function parseQuestion(typed: string): TermQuestion {
     stems,
     isStory: stems.length > MOST_IN_QUESTION,
   }
-}
+})

@@ -49,14 +49,25 @@ const ON_REQUEST: ReadonlySet<Section> = new Set([
   'check',
 ])
 
-const parsed = new WeakMap<Passage, { readonly text: readonly string[]; readonly written: TermQuestion | undefined }>()
-function wordsOf(passage: Passage) {
-  const known = parsed.get(passage) ?? {
-    text: stemsOf(shown(passage.text)),
-    written: passage.question === undefined ? undefined : parseQuestion(passage.question),
-  }
-  parsed.set(passage, known)
-  return known
+/** Below this echo, a passage isn't worth ranking unless the question is about its entry. */
+const LEAST_ECHO = 0.4
+
+interface PassageWords {
+  readonly text: readonly string[]
+  readonly written: TermQuestion | undefined
+  /** The products that the written question names. */
+  readonly products: readonly string[]
+}
+
+const parsed = new WeakMap<Passage, PassageWords>()
+function wordsOf(passage: Passage, index: AnswerIndex): PassageWords {
+  const known = parsed.get(passage)
+  if (known) return known
+  const written = passage.question === undefined ? undefined : parseQuestion(passage.question)
+  const products = index.productsIn(written?.text ?? '').flatMap(stemsOf)
+  const found = { text: stemsOf(shown(passage.text)), written, products }
+  parsed.set(passage, found)
+  return found
 }
 
 const namesOfEntries = new WeakMap<Entry, readonly (readonly string[])[]>()
@@ -98,13 +109,21 @@ export function rankPassages(
     question.aspect?.isApplied && !isApplied && point.length > 0 ? [] : sectionsFor(question, entries)
   ).filter((each) => passages.some(({ section }) => section === each))
   function share(stems: readonly string[], held: (stem: string) => number): number {
-    const total = stems.reduce((sum, stem) => sum + index.weigh(stem), 0)
-    return total === 0 ? 1 : stems.reduce((sum, stem) => sum + index.weigh(stem) * held(stem), 0) / total
+    let total = 0
+    let part = 0
+    for (const stem of stems) {
+      const weight = index.weigh(stem)
+      total += weight
+      part += weight * held(stem)
+    }
+    return total === 0 ? 1 : part / total
   }
+  const titles = nameStems(entries, [])
+  const besideProducts = subject.filter((stem) => !products.includes(stem))
   function echoOf(written: TermQuestion): number {
     // Beside the title, an alias is part of what is asked: "Is partitioning the same as sharding?"
-    const hasTitle = nameStems(entries ?? [], []).every((stem) => written.stems.includes(stem))
-    const own = isMeant ? nameStems(entries ?? [], hasTitle ? [] : written.stems) : []
+    const hasTitle = titles.every((stem) => written.stems.includes(stem))
+    const own = !isMeant ? [] : hasTitle ? titles : nameStems(entries ?? [], written.stems)
     const rest = written.subject.filter((stem) => !own.includes(stem))
     if (rest.length === 0) {
       const sameness =
@@ -117,7 +136,10 @@ export function rankPassages(
   return passages.flatMap((passage): Ranked[] => {
     const rank = sections.indexOf(passage.section)
     if (rank < 0 && ON_REQUEST.has(passage.section)) return []
-    const { text, written } = wordsOf(passage)
+    if (!isMeant && passage.question === undefined) return []
+    const { text, written, products: itsProducts } = wordsOf(passage, index)
+    const echo = written ? echoOf(written) : 0
+    if (!isMeant && echo < LEAST_ECHO) return []
     // An example shares everyday words with many questions, but only answers one about its product.
     if (rank < 0 && passage.section === 'examples' && !products.some((stem) => text.includes(stem))) return []
     const held = (stem: string): number =>
@@ -125,18 +147,14 @@ export function rankPassages(
     const covered = share(point, (stem) => Math.ceil(held(stem)))
     // These compare it with other terms than the one that was asked about.
     if (passage.section === 'confusedWith' && covered < 0.5) return []
-    const echo = written ? echoOf(written) : 0
     // The more a question says that a section doesn't, the less its aspect alone decides.
     const generality = question.aspect?.isBroad ? 0.2 + 0.8 * covered ** 2 : 0.6 + 0.4 * covered
     const isOtherProduct =
       !products.some((stem) => text.includes(stem)) &&
-      index
-        .productsIn(written?.text ?? '')
-        .flatMap(stemsOf)
-        .some((stem) => !question.stems.includes(stem) && !names.includes(stem))
+      itsProducts.some((stem) => !question.stems.includes(stem) && !names.includes(stem))
     // Naming the product only helps a passage that is about the rest of the question too.
-    const rest = subject.filter((stem) => !products.includes(stem))
-    const onProduct = products.length === 0 ? 0 : share(products, (stem) => Math.ceil(held(stem))) * share(rest, held)
+    const onProduct =
+      products.length === 0 ? 0 : share(products, (stem) => Math.ceil(held(stem))) * share(besideProducts, held)
     const isSameAspect = written !== undefined && written.aspect === question.aspect
     const isSpecific = question.aspect !== undefined && !question.aspect.isBroad
     // "How do I avoid it?" isn't answered by "How do I find it?", however many words they share.

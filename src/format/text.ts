@@ -14,9 +14,9 @@ const INVISIBLE =
 
 /** Normalises to NFC, straightens quotes, turns every space into a plain one, and drops what can't be seen. */
 export function clean(text: string): string {
+  if (!/[^ -~]/.test(text)) return text
   return (
     text
-
       // First: what can't be seen also keeps letters from being put together.
       .replace(INVISIBLE, '')
       .normalize('NFC')

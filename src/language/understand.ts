@@ -31,10 +31,19 @@ export const rulesOf = (commands: Commands): readonly Rule[] => [
   ...REPLY_RULES,
 ]
 
+const ordered = new WeakMap<Commands, { readonly intents: readonly Intent[]; readonly rules: readonly Rule[] }>()
+function orderOf({ context: { commands } }: Scene) {
+  const known = ordered.get(commands) ?? { intents: intentsOf(commands), rules: rulesOf(commands) }
+  ordered.set(commands, known)
+  return known
+}
+
 /** The first intent that proposes something wins. The models' scores aren't comparable, so the order decides. */
 export async function decide(message: Message, scene: Scene): Promise<Decision> {
-  for (const { name, stage, propose } of intentsOf(scene.context.commands)) {
-    const candidate = await orQuestionBack(() => propose(message, scene))
+  for (const { name, stage, propose } of orderOf(scene).intents) {
+    const proposed = orQuestionBack(() => propose(message, scene))
+    // Most intents pass at once, and waiting for each would cost more than hearing it.
+    const candidate = proposed && (await proposed)
     if (candidate) return check({ ...candidate, steps: [{ name, candidate }] }, stage, message, scene)
   }
   throw new Error('no intent took the message')
@@ -42,26 +51,34 @@ export async function decide(message: Message, scene: Scene): Promise<Decision> 
 
 /** Lets each rule of that stage replace the candidate. */
 export async function check(
-  first: Decision,
+  { steps: first, ...winner }: Decision,
   stage: Rule['after'][number],
   message: Message,
   scene: Scene,
 ): Promise<Decision> {
-  let decision = first
-  for (const { name, after, apply } of rulesOf(scene.context.commands)) {
-    const { steps, ...current } = decision
-    const candidate = after.includes(stage) && (await orQuestionBack(() => apply(current, message, scene)))
-    if (candidate) decision = { ...candidate, steps: [...steps, { name, candidate }] }
+  const steps = [...first]
+  let current: Candidate = winner
+  for (const { name, after, apply } of orderOf(scene).rules) {
+    const proposed = after.includes(stage) && orQuestionBack(() => apply(current, message, scene))
+    const candidate = proposed && (await proposed)
+    if (!candidate) continue
+    steps.push({ name, candidate })
+    current = candidate
   }
-  return decision
+  return { ...current, steps }
 }
 
 /** A Refusal is a candidate too: the question that it asks. */
-export async function orQuestionBack(read: () => ReturnType<Intent['propose']>): Promise<Candidate | undefined> {
+export function orQuestionBack(read: () => ReturnType<Intent['propose']>): ReturnType<Intent['propose']> {
   try {
-    return await read()
+    const candidate = read()
+    return candidate instanceof Promise ? candidate.catch(questionOf) : candidate
   } catch (error) {
-    if (error instanceof Refusal) return asking(error)
-    throw error
+    return questionOf(error)
   }
+}
+
+function questionOf(error: unknown): Candidate {
+  if (error instanceof Refusal) return asking(error)
+  throw error
 }

@@ -12,17 +12,23 @@ const REDUCED_BELOW = 1n << 640n
 
 /** `n / d` in lowest terms. Whole numbers and BigInts only. Throws a RangeError for d = 0. */
 export function ratio(n: bigint | number, d: bigint | number = 1n): Ratio {
-  let [top, bottom] = [BigInt(n), BigInt(d)]
+  const top = BigInt(n)
+  const bottom = BigInt(d)
   if (bottom === 0n) throw new RangeError('division by zero')
-  if (bottom < 0n) [top, bottom] = [-top, -bottom]
-  if (bottom > REDUCED_BELOW) return { n: top, d: bottom }
+  if (bottom < 0n) return ratio(-top, -bottom)
+  if (bottom === 1n || bottom > REDUCED_BELOW) return { n: top, d: bottom }
   const common = divisor(top < 0n ? -top : top, bottom)
   return common === 1n ? { n: top, d: bottom } : { n: top / common, d: bottom / common }
 }
 
 function divisor(a: bigint, b: bigint): bigint {
-  let [high, low] = [a, b]
-  while (low !== 0n) [high, low] = [low, high % low]
+  let high = a
+  let low = b
+  while (low !== 0n) {
+    const rest = high % low
+    high = low
+    low = rest
+  }
   return high
 }
 

@@ -2,6 +2,7 @@
 // Times without a zone share one clock. A time that is earlier than the one before it is on the next day.
 
 import { quoted, Refusal, unlessRefused } from '../../declarations/refusal.ts'
+import { matchesOf } from '../../language/scan/patterns.ts'
 import { lacksZero } from '../../language/timeline/relative.ts'
 import type { Stretch } from '../../language/timeline/roles.ts'
 import { findTimeline, lineLabel, readTimeline } from '../../language/timeline/timeline.ts'
@@ -46,11 +47,11 @@ const stampOf = ({ date, clock = '', zone }: Readonly<Record<string, string | un
   clock,
   zone,
 })
-const stampsIn = (text: string): Stamp[] => [...text.matchAll(STAMPS)].map(({ groups = {} }) => stampOf(groups))
+const stampsIn = (text: string): Stamp[] => matchesOf(text, STAMPS).map(({ groups = {} }) => stampOf(groups))
 
 /** Where pasted times stand in a text: from the first line of them, or its heading, to the end of the last. */
 export function linesWithTimes(text: string): { readonly from: number; readonly to: number } | undefined {
-  const labelled = [...text.matchAll(LABELLED)]
+  const labelled = matchesOf(text, LABELLED)
   const lines = text.split('\n')
   const heading = lines.findIndex((line) => columnsOf(line) !== undefined)
   if (heading >= 0 && lines.slice(heading + 1).some((line) => stampsIn(line).length > 1)) {
@@ -98,7 +99,7 @@ export function timelines(text: string, example: string): readonly Timeline[] | 
 
 /** Several incidents on one line: the next begins where the first label comes again, after at least one other. */
 function eachIncident(line: string): string[] {
-  const labels = [...line.matchAll(LABELLED)]
+  const labels = matchesOf(line, LABELLED)
   const moments = labels.map(({ groups }) => momentOf(groups))
   const starts = labels.flatMap(({ index }, at) =>
     at > 0 && moments[at] === moments[0] && moments[at - 1] !== moments[0] ? index : [],
@@ -108,7 +109,7 @@ function eachIncident(line: string): string[] {
 
 function labelledIn(line: string): IncidentLine | undefined {
   const row: IncidentLine = {}
-  for (const { groups = {} } of line.matchAll(LABELLED)) {
+  for (const { groups = {} } of matchesOf(line, LABELLED)) {
     const moment = momentOf(groups)
     if (moment) row[moment] ??= stampOf(groups)
   }

@@ -5,6 +5,7 @@
 import type { Kind, Passage, Spot } from '../../declarations/command.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { unitOf } from '../../language/scan/lengths.ts'
+import { matchesOf } from '../../language/scan/patterns.ts'
 import { duration, share, spotOf } from '../../language/values/amount.ts'
 import { labelled } from '../../language/values/nearby-words.ts'
 import { type Target, target } from '../../language/values/target.ts'
@@ -70,7 +71,7 @@ function readSamples(text: string, name: string, bare: Ratio | undefined): Sampl
 
 function inUnits(text: string, bare: Ratio = ratio(1)): Ratio {
   let total = ZERO
-  for (const [, number = '0', unit] of text.matchAll(PARTS))
+  for (const [, number = '0', unit] of matchesOf(text, PARTS))
     total = add(total, mul(decimal(number), unit === undefined ? bare : secondsOf(unit)))
   return /^[-−]/.test(text) && sign(total) > 0 ? mul(total, ratio(-1)) : total
 }

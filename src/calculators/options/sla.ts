@@ -6,6 +6,7 @@ import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Quantity } from '../../declarations/values.ts'
 import { unitOf } from '../../language/scan/lengths.ts'
 import { readNumber } from '../../language/scan/numbers.ts'
+import { matchesOf } from '../../language/scan/patterns.ts'
 import { real } from '../../language/values/amount.ts'
 import { quantitiesIn } from '../../language/values/quantity.ts'
 import { type Window, window } from '../../language/values/window.ts'
@@ -133,7 +134,7 @@ const inFigures = (text: string): string =>
     .replace(/\s+and\s+(?=\d)/gi, ' ')
 
 const listOf = (text: string): Tier[] =>
-  [...text.matchAll(TIERS_EACH)]
+  matchesOf(text, TIERS_EACH)
     .map(([, below = '0', credit = '0']) => ({ below: percent(below), credit: percent(credit) }))
     .sort((a, b) => compare(b.below, a.below))
 

@@ -5,6 +5,7 @@
 
 import type { Kind, Spot } from '../../declarations/command.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
+import { matchesOf } from '../../language/scan/patterns.ts'
 
 interface Machine {
   readonly moves: readonly Transition[]
@@ -44,7 +45,7 @@ export const machine: Kind<Machine> = {
   example: EXAMPLE,
   rest: true,
   spot({ text }): Spot[] {
-    const found = [...text.matchAll(CHAINS)]
+    const found = matchesOf(text, CHAINS)
     const [first] = found
     const last = found.at(-1)
     if (!first || !last) return []
@@ -90,7 +91,7 @@ function readMachine(given: string): Machine {
 
 /** The moves of one chain. Of a list at either end each state moves; a list in the middle ends one chain and begins the next. */
 function chain(line: string): Transition[] {
-  const arrows = [...line.matchAll(ARROW)]
+  const arrows = matchesOf(line, ARROW)
   if (arrows.length === 0) throw refuse(line, 'it has no arrow.')
   const ends = [0, ...arrows.map((arrow) => arrow.index + arrow[0].length)]
   const groups = ends.map((from, at) => {

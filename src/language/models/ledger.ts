@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
-import { LRUCache } from 'lru-cache'
 import type { Message } from '../../declarations/message.ts'
+import { cacheRecent } from '../../recent.ts'
 import { noteStart } from '../outage/clauses.ts'
 import { scan } from '../scan/scan.ts'
 import { addScores, type Model, toLogs } from './model.ts'
@@ -78,17 +78,14 @@ export function ledgerFeatures(text: string): readonly number[] {
 
 let model: Model | undefined
 
-const recent = new LRUCache<string, Float64Array>({
-  max: 4,
-  memoMethod(text) {
-    model ??= unpackModels(readFileSync(SLO_WEIGHTS)).models[0] as Model
-    const scores = new Float64Array(LEDGER_WANTS.length)
-    addScores(model, ledgerFeatures(text.endsWith('?') ? text : text.slice(0, noteStart(text))), scores)
-    toLogs(scores)
-    return scores
-  },
+const logsOf = cacheRecent((text) => {
+  model ??= unpackModels(readFileSync(SLO_WEIGHTS)).models[0] as Model
+  const scores = new Float64Array(LEDGER_WANTS.length)
+  addScores(model, ledgerFeatures(text.endsWith('?') ? text : text.slice(0, noteStart(text))), scores)
+  toLogs(scores)
+  return scores
 })
 
 /** The probability that a message wants one of these. */
 export const chanceOf = ({ masked }: Pick<Message, 'masked'>, ...wants: readonly LedgerWant[]): number =>
-  wants.reduce((sum, each) => sum + Math.exp(recent.memo(masked)[LEDGER_WANTS.indexOf(each)] as number), 0)
+  wants.reduce((sum, each) => sum + Math.exp(logsOf(masked)[LEDGER_WANTS.indexOf(each)] as number), 0)

@@ -3,6 +3,7 @@
 // Any other word may be what a sentence is really about: "it took 30 minutes" corrects an incident, "the meeting took 30 minutes" doesn't.
 
 import { NAME } from '../../declarations/message.ts'
+import { matchesOf } from '../scan/patterns.ts'
 import { scan } from '../scan/scan.ts'
 
 const wordsOf = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/))
@@ -76,7 +77,7 @@ export function strangerIn(text: string): string | undefined {
       .replace(/(\bof (?:our |the )?(?:\d\S*|two|three|four|five|six)|\b(?:due to|because of)) \w+/gi, '$1')
       .replace(/(%|percent|half|thirds?) of /gi, '$1 '),
   )
-  return [...bare.matchAll(WORD)]
+  return matchesOf(bare, WORD)
     .map(({ index, 0: word }) => ({ index, word: word.replace(/'s$/, '') }))
     .find(
       ({ index, word }) =>

@@ -9,6 +9,7 @@ import { CHECKS } from '../facts/claims.ts'
 import { type Answerable, readQuestion, verdictOn, type WeighedReading } from '../facts/question.ts'
 import { awaiting } from '../facts/untold.ts'
 import { speechOf } from '../models/speech.ts'
+import { matchesOf } from '../scan/patterns.ts'
 import { scan } from '../scan/scan.ts'
 import { nearestUnit } from '../typed/typos.ts'
 import { missingOf } from '../values/take-values.ts'
@@ -164,7 +165,7 @@ const asksBack = (call: Call, text: string, scene: Scene): boolean =>
 
 /** "The last 3 mnths" is asked about. */
 const hasSlip = (text: string): boolean =>
-  text.matchAll(/(?<![\p{L}\d.,])\d[\d.,]*\s?(\p{L}{3,})/gu).some(([, word = '']) => nearestUnit(word) !== undefined)
+  matchesOf(text, /(?<![\p{L}\d.,])\d[\d.,]*\s?(\p{L}{3,})/gu).some(([, word = '']) => nearestUnit(word) !== undefined)
 
 /** What a target asks of dependencies, and what they make of it, differ by a word. */
 const DEPENDS = /\b(?:depend\w*|deps|upstreams?)\b/i

@@ -1,11 +1,11 @@
 // The intents that any message may have, in the order in which they're heard: names of terms, follow-ups, questions with numbers, the
 // forms' own sentences, and at last the library's search.
 
-import { LRUCache } from 'lru-cache'
 import { homeCall } from '../../declarations/call.ts'
 import type { Candidate, Context, Intent, Scene } from '../../declarations/command.ts'
 import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
+import { cacheRecent } from '../../recent.ts'
 import { unquoted } from '../analyse.ts'
 import { saysNothingSpent } from '../facts/left-out.ts'
 import { verdictCall } from '../facts/question.ts'
@@ -39,12 +39,9 @@ export const EXPLAIN =
 /** How likely a calculator must be to go before the reader of budget questions. */
 const CERTAIN = 0.9
 
-const spellings = new LRUCache<string, string>({
-  max: 2,
-  memoMethod: (own) => spellOut(withoutRetracted(own), SENTENCE_RULES),
-})
+const spelled = cacheRecent((own) => spellOut(withoutRetracted(own), SENTENCE_RULES))
 /** The words as the learned models know them. */
-const sentenceOf = ({ own }: Message): string => spellings.memo(own)
+const sentenceOf = ({ own }: Message): string => spelled(own)
 const hasNumbers = (message: Message): boolean => quantitiesIn(sentenceOf(message)).length > 0
 /** "One day off from the quiz" is no outage. */
 const isQuiz = ({ own }: Message): boolean =>

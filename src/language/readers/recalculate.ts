@@ -19,6 +19,7 @@ import { capitalized } from '../../format/text.ts'
 import { verdictCall } from '../facts/question.ts'
 import { speechOf } from '../models/speech.ts'
 import { exact } from '../scan/numbers.ts'
+import { compile } from '../scan/patterns.ts'
 import { scan } from '../scan/scan.ts'
 import { terms, words } from '../scan/words.ts'
 import { quantitiesIn } from '../values/quantity.ts'
@@ -154,7 +155,7 @@ async function recalculate({ text: message, agrees }: Message, scene: Scene): Pr
 
 /** Whether the text has a word for this kind of value. Words such as "for" and "with" name nothing. */
 function isCalled({ words: pattern }: Kind<unknown>, text: string): boolean {
-  const found = pattern ? text.match(new RegExp(`(?<!\\p{L})(?:${pattern})(?!\\p{L})`, 'giu')) : null
+  const found = pattern ? text.match(compile(`(?<!\\p{L})(?:${pattern})(?!\\p{L})`, 'giu')) : null
   return found?.some((each) => !/^(?:for|with|on|at|of|to|the|from|over|again)$/i.test(each)) ?? false
 }
 

@@ -26,14 +26,22 @@ interface Grammar {
   readonly prefix: string
 }
 
+/** The start of a line that has words after its command. */
+function headOf(text: string, { commands, prefix }: Grammar) {
+  const head = compile(String.raw`^\s*(/?)(?:${prefix})?(?:${HOME}\s+/?)?([a-z]+)\s+(?=\S)`, 'i')
+  const [start = '', slash = '', word = ''] = head.exec(text) ?? []
+  return { start, slash, first: commands.find(({ name }) => name === word.toLowerCase()) }
+}
+
+/** Whether `readTyped` looks at the clock for this text. */
+export const usesClock = (text: string, grammar: Grammar): boolean => headOf(text, grammar).first?.calculates === true
+
 /** The call of a typed line, or undefined if it's no command. Throws a Refusal if it can't be read, or can be read in two ways. */
 export function readTyped(text: string, clock: Clock, grammar: Grammar): Candidate | undefined {
   const { commands, prefix } = grammar
-  const head = compile(String.raw`^\s*(/?)(?:${prefix})?(?:${HOME}\s+/?)?([a-z]+)\s+(?=\S)`, 'i')
-  const [start = '', slash = '', word = ''] = head.exec(text) ?? []
+  const { start, slash, first } = headOf(text, grammar)
   const read = (line: string): Candidate | undefined => readLine(line, commands, prefix)
-  const first = commands.find(({ name, calculates }) => calculates && name === word.toLowerCase())
-  if (!first || first.reads || text.length > LONGEST || text.startsWith(`${first.picks}:`, start.length))
+  if (!first?.calculates || first.reads || text.length > LONGEST || text.startsWith(`${first.picks}:`, start.length))
     return read(text)
 
   const told = slash && first.name === 'budget' && budgetOfLine(text.slice(start.length).trim(), clock)

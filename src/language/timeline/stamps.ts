@@ -1,5 +1,6 @@
 // Finds the timestamps of a timeline's line, and the dates and zones that its headings state once for all lines.
 
+import { matchesOf } from '../scan/patterns.ts'
 import { MONTH, TIME, WEEKDAY } from '../scan/times.ts'
 import { zoneNamed } from '../values/time-zones.ts'
 
@@ -89,7 +90,7 @@ const OTHER_ZONE_GAP = /^[ (/|,[=\t]+$/
 /** The timestamps of a line, in order. A range is one, and so is a time that is given in two zones. */
 export function stampsIn(line: string): readonly Stamp[] {
   const found: Stamp[] = []
-  for (const { 0: whole, index: from, groups = {} } of line.matchAll(stampPattern())) {
+  for (const { 0: whole, index: from, groups = {} } of matchesOf(line, stampPattern())) {
     const { time = '', day = groups.dayAfter, zone = groups.inBrackets } = groups
     const stamp: Stamp = { from, to: from + whole.length, time, day, zone: zoneOf(zone) }
     const last = found.at(-1)
@@ -130,7 +131,10 @@ const STATED_ZONE = new RegExp(String.raw`\b(?:${OFFSET}|${AREA}|(?!z\b)(?:${ABB
 export function zoneIn(line: string): string | undefined {
   if (/central europe/i.test(line)) return ZONES.get('cet')
   const named = [
-    ...line.matchAll(/((?:new |los |hong )?\p{L}+) (?:standard |daylight )?time\b|times (?:are )?(?:in )?(\p{L}+)/giu),
+    ...matchesOf(
+      line,
+      /((?:new |los |hong )?\p{L}+) (?:standard |daylight )?time\b|times (?:are )?(?:in )?(\p{L}+)/giu,
+    ),
   ]
   return [STATED_ZONE.exec(line)?.[0], ...named.map(([, before, after]) => before ?? after)].map(zoneOf).find(Boolean)
 }

@@ -16,6 +16,7 @@ import {
 } from '../../declarations/command.ts'
 import { noSuchOption } from '../../declarations/form.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
+import { compile, matchesOf } from '../scan/patterns.ts'
 import { distance } from '../scan/words.ts'
 import { missingOf, takeSpots } from '../values/take-values.ts'
 import { doubtsOf } from './doubtful-order.ts'
@@ -183,7 +184,7 @@ function readForms(command: Command, given: string, commands: Commands): Made {
 
 /** "what:littles-law values:250 rps 40ms" as "littles-law 250 rps 40ms". */
 const withoutNames = (picks: string, text: string): string =>
-  text.replace(new RegExp(`^\\s*${picks}[=:]\\s*(\\S+)(?:\\s+${VALUES}[=:])?`), '$1 ')
+  text.replace(compile(`^\\s*${picks}[=:]\\s*(\\S+)(?:\\s+${VALUES}[=:])?`), '$1 ')
 
 /** The line that makes a call: short where that reads back as the same, with named options where it does not. */
 export function writeLine(call: Call, commands: Commands): string {
@@ -230,7 +231,7 @@ const NAMED = /(?<!\S)([a-z][a-z0-9-]*)(?:([=:])"([^"\n]*)"|=(\S+)|:(?=\S))/g
 
 function takeNamed(options: Options, text: string): { named: Record<string, string>; unnamed: string } {
   const named: Record<string, string> = {}
-  const found = [...text.matchAll(NAMED)].filter(([, name = '']) => Object.hasOwn(options, name))
+  const found = matchesOf(text, NAMED).filter(([, name = '']) => Object.hasOwn(options, name))
   let unnamed = text.slice(0, found[0]?.index)
   for (const [at, match] of found.entries()) {
     const [whole, name = '', , inQuotes, word] = match
@@ -269,7 +270,7 @@ export function splitMerged(call: Call, commands: Commands): Call {
 function takeOptions(form: Form, text: string): ParsedOptions {
   const [only, ...others] = Object.entries(form.options)
   // A pasted message may hold anything, `name=value` too.
-  if (only?.[1].kind.rest && others.length === 0 && !new RegExp(`^\\s*${only[0]}[=:]`).test(text))
+  if (only?.[1].kind.rest && others.length === 0 && !compile(`^\\s*${only[0]}[=:]`).test(text))
     return { raw: text.trim() === '' ? {} : { [only[0]]: text.trim() }, left: '' }
   const { named, unnamed } = takeNamed(form.options, text)
   const { raw, left: rest, quantities } = takeSpots(form.options, unnamed, 'line', named)
@@ -280,7 +281,7 @@ function takeOptions(form: Form, text: string): ParsedOptions {
   // `windw=28` is not left unread, nor is `windw:28`.
   const names = Object.keys(form.options)
   const [, stray] =
-    [...rest.matchAll(/(?<!\S)([a-z][a-z0-9-]*)([=:])\S/g)].find(
+    matchesOf(rest, /(?<!\S)([a-z][a-z0-9-]*)([=:])\S/g).find(
       ([, name = '', sign]) => sign === '=' || names.some((each) => isSlip(name, each)),
     ) ?? []
   if (stray !== undefined && names.length > 0) throw noSuchOption(stray, form.options, form.example)

@@ -2,7 +2,7 @@
 
 import { type Command, type Commands, type Form, shownForms } from '../../declarations/command.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
-import { compile } from '../scan/patterns.ts'
+import { compile, matchesOf } from '../scan/patterns.ts'
 import { distance } from '../scan/words.ts'
 import { rankForms } from './rank-forms.ts'
 
@@ -113,7 +113,7 @@ export function meantForm(command: Command, rest: string, commands: Commands): s
 /** The options of a command that a line names. */
 export function namesIn(rest: string, command: Command): string[] {
   const known = new Set(Object.values(command.forms).flatMap(({ options }) => Object.keys(options)))
-  return [...rest.matchAll(NAMED)].flatMap(([, name = '']) => (known.has(name) ? [name] : []))
+  return matchesOf(rest, NAMED).flatMap(([, name = '']) => (known.has(name) ? [name] : []))
 }
 
 /** A small number under any other name could be anything. */
@@ -122,7 +122,7 @@ const COUNTS = /^(?:[nk]|(?:replica|copie|node|instance|server|region|zone|az|se
 /** Whether a line tries to name our options and gets one wrong: it's mistyped, or belongs to another form than the one that's named. */
 export function misnames(rest: string, command: Command, named: string | undefined): boolean {
   const known = Object.values(command.forms).flatMap(({ options }) => Object.keys(options))
-  const names = [...rest.matchAll(NAMED)].map(([, name = '']) => name)
+  const names = matchesOf(rest, NAMED).map(([, name = '']) => name)
   const others = names.filter((name) => !known.includes(name))
   if (others.length === 0) return names.length > 0 && named !== undefined
   if (others.some((name) => !COUNTS.test(name) && new RegExp(`${name}[=:]\\d(?!\\S)`).test(rest))) return true

@@ -6,6 +6,7 @@
 import type { Command, Form } from '../../declarations/command.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { unitOf } from '../scan/lengths.ts'
+import { matchesOf } from '../scan/patterns.ts'
 import { distance, isStop, stem, words } from '../scan/words.ts'
 import { quantitiesIn } from '../values/quantity.ts'
 
@@ -94,7 +95,7 @@ export function mistyped(given: string, left: string, all: boolean): Mistyped | 
   if (!/\p{N}/u.test(left)) return undefined
   const typed = given.match(TOKEN)?.map((each) => each.replace(EDGES, '')) ?? []
   const alone = new Set(typed)
-  for (const { 0: whole, index } of left.matchAll(TOKEN)) {
+  for (const { 0: whole, index } of matchesOf(left, TOKEN)) {
     const text = whole.replace(EDGES, '')
     if (!/^\p{N}/u.test(text) || NAME.test(text)) continue
     const word = alone.has(text) ? text : (typed.find((each) => each.includes(text)) ?? text)

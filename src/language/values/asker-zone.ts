@@ -6,6 +6,7 @@
 import type { Context, Kind, Passage, Spot } from '../../declarations/command.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
+import { compile, matchesOf } from '../scan/patterns.ts'
 import { bareAnswer } from './answer.ts'
 import { isCity, zoneNamed, zoneNames } from './time-zones.ts'
 
@@ -68,7 +69,7 @@ function shortZone(text: string): ShortZone | undefined {
       why: "is an abbreviation, so I can't tell when your clocks change",
       likely: cities,
     }
-  if (!new RegExp(`^${OFFSET}$`, 'iu').test(low)) return undefined
+  if (!compile(`^${OFFSET}$`, 'iu').test(low)) return undefined
   const [, sign = '', hours = '', minutes = '00'] = /([+−-])\s?(\d{1,2}?):?(\d{2})?$/.exec(low) ?? []
   const offset = `${sign === '+' ? '+' : '-'}${hours.padStart(2, '0')}:${minutes}`
   // The names of this area count the other way round.
@@ -99,7 +100,7 @@ const DISOWNED =
   /\b(?:don['’]?t|do not|never|his|her|their|logs?|servers?)\b|\w['’]s (?:time ?)?zone|(?:\b(?:not|stop|instead of|no longer|why|am i|is my)|n['’]t)(?: \S+){0,3} $/i
 
 const fullNames = (text: string): Spot[] =>
-  [...text.matchAll(/(?<![\p{L}/_])(?:UTC|GMT|[A-Z]\p{L}+(?:\/[A-Z][\p{L}\p{N}_+-]+){1,2})(?![\p{L}/]|\s?[+−-]\d)/gu)]
+  matchesOf(text, /(?<![\p{L}/_])(?:UTC|GMT|[A-Z]\p{L}+(?:\/[A-Z][\p{L}\p{N}_+-]+){1,2})(?![\p{L}/]|\s?[+−-]\d)/gu)
     .filter(({ 0: name, index }) => zoneNamed(name) !== undefined && !DISOWNED.test(text.slice(0, index)))
     .map(({ 0: name, index }) => ({ from: index, to: index + name.length, text: name }))
 
@@ -163,7 +164,7 @@ export const zoneBeside: Kind<string> = (() => {
       const short = SHORT_ZONE.exec(passage.text)
       const at = short && { from: short.index, to: short.index + short[0].length, text: short[0] }
       if (at && /\d/.test(at.text)) return [at]
-      const words = [...passage.text.matchAll(passage.door === 'line' ? WORD : NAME)]
+      const words = matchesOf(passage.text, passage.door === 'line' ? WORD : NAME)
       for (const [at, { 0: word, index }] of words.entries()) {
         const next = words[at + 1]
         const two = next && passage.text.slice(index, next.index + next[0].length)

@@ -2,6 +2,7 @@
 
 import { type Passage, TAKEN } from '../../declarations/command.ts'
 import type { Quantity } from '../../declarations/values.ts'
+import { matchesOf } from '../scan/patterns.ts'
 
 export type Lazy = () => RegExp
 
@@ -44,7 +45,7 @@ export interface Words {
 const known = new WeakMap<Quantity, { readonly head: string; readonly tail: string; readonly words: Words }>()
 
 function wordsOf(head: string, tail: string): Words {
-  const breaks = [...head.matchAll(BREAK)].at(-1)
+  const breaks = matchesOf(head, BREAK).at(-1)
   const taken = head.lastIndexOf(TAKEN) + 1
   const start = Math.max(taken, breaks ? breaks.index + breaks[0].length : 0)
   const end = [tail.search(BREAK), tail.indexOf(TAKEN)].filter((at) => at >= 0)

@@ -3,6 +3,7 @@
 import type { Kind, Spot } from '../../declarations/command.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Ratio } from '../../math/rational.ts'
+import { compile } from '../scan/patterns.ts'
 import { unlabelledIf } from './labelled-values.ts'
 
 /** The same kind, whose value may be followed by words that say nothing more: they are taken with it. */
@@ -70,7 +71,7 @@ export const withSynonyms = <T>(kind: Kind<T>, words: readonly (readonly [RegExp
   },
 })
 
-const whole = (pattern: RegExp): RegExp => new RegExp(`^\\s*(?:${pattern.source})\\s*$`, pattern.flags)
+const whole = (pattern: RegExp): RegExp => compile(`^\\s*(?:${pattern.source})\\s*$`, pattern.flags)
 
 const SAID =
   /(?<![\p{L}\d])(?:(?:rpo|recovery point(?: objective)?)\s*(?:=|:|of|is|must be)?\s*(?:0|zero|none)(?![\p{L}\d]|[.,]\d)|(?:no|zero|without(?: any)?) (?:(?:data ?)?loss|lost (?:data|writes|orders))|lossless|never lose (?:any )?(?:data|writes?|orders?)|0(?= data loss))/iu

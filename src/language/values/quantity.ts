@@ -6,10 +6,11 @@ import { add, compare, div, mul, neg, ONE, type Ratio, ratio } from '../../math/
 import { cacheRecent } from '../../recent.ts'
 import { UNIT, unitOf } from '../scan/lengths.ts'
 import { NUMBER, readNumber } from '../scan/numbers.ts'
+import { matchesOf } from '../scan/patterns.ts'
 import { scan } from '../scan/scan.ts'
 
 /** All quantities of a text, in order. None overlaps another. */
-export const quantitiesIn = cacheRecent(parseQuantities, 200)
+export const quantitiesIn = cacheRecent(parseQuantities, 32)
 
 function parseQuantities(text: string): readonly Quantity[] {
   const values = scan(text)
@@ -106,7 +107,7 @@ function parseValue({ kind, from, to, text: own, amount, parts = {} }: Scanned, 
 /** The numbers in "day 20" or "€800" are still there for an option to take, so none is dropped in silence. */
 function numbersIn({ kind, from, text }: Scanned): Placed[] {
   if (kind !== 'day' && kind !== 'period' && kind !== 'money') return []
-  return [...text.matchAll(/(?<=^|[\s€£])\d[\d.,']*(?<=\d)[kKM]?(?![^\s,])/g)].flatMap(({ 0: digits, index }) => {
+  return matchesOf(text, /(?<=^|[\s€£])\d[\d.,']*(?<=\d)[kKM]?(?![^\s,])/g).flatMap(({ 0: digits, index }) => {
     const value = readNumber(digits)
     return value ? { kind: 'number', value, digits, from: from + index, to: from + index + digits.length } : []
   })

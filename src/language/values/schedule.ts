@@ -3,6 +3,7 @@
 
 import type { Kind, Spot } from '../../declarations/command.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
+import { matchesOf } from '../scan/patterns.ts'
 import { bareAnswer } from './answer.ts'
 import { zoneOfAsker } from './asker-zone.ts'
 
@@ -155,7 +156,7 @@ export const timeOfDay: Kind<string> = {
   },
   spot({ text, sure, door }): Spot[] {
     // On a line "25:00" is meant as a time, and is told to be none.
-    const [first] = [...text.matchAll(TIME_SPOT), ...(door === 'line' ? text.matchAll(WRITTEN_SO) : [])]
+    const [first] = [...matchesOf(text, TIME_SPOT), ...(door === 'line' ? matchesOf(text, WRITTEN_SO) : [])]
     const moved = door === 'sentence' ? MOVED.exec(text) : null
     if (moved) return [{ from: moved.index, to: moved.index + moved[0].length, text: moved[1] ?? '' }]
     if (first) return [{ from: first.index, to: first.index + first[0].length, text: first[0] }]

@@ -2,6 +2,7 @@
 
 import type { Asker } from '../../declarations/command.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { matchesOf } from '../scan/patterns.ts'
 import { distance } from '../scan/words.ts'
 
 /** Names of five letters and more may have a letter wrong, missing, added or swapped. */
@@ -32,7 +33,7 @@ const WORD = /[\p{L}\p{N}]+(?:[-_./&][\p{L}\p{N}]+)*/gu
 
 /** Where a text names SLOs, in order. Of names that start at the same word, the longest counts. */
 export function mentionsIn(text: string, slos: readonly SloName[]): readonly { from: number; to: number }[] {
-  const words = [...text.matchAll(WORD)].map(({ index, 0: word }) => ({ from: index, to: index + word.length }))
+  const words = matchesOf(text, WORD).map(({ index, 0: word }) => ({ from: index, to: index + word.length }))
   const longest = Math.max(0, ...slos.map(({ key }) => key.split(' ').length + 1))
   const found: { from: number; to: number }[] = []
   for (const [at, { from }] of words.entries()) {

@@ -131,7 +131,7 @@ function findValues(text: string): readonly Scanned[] {
     else
       found.push({ ...each, kind: 'time', to: each.to + 4, text: `${each.text} ago`, parts: { ago: `${each.value}` } })
   }
-  for (const { index } of text.matchAll(/(?<=^|\b(?:since|until|till|to|from) (?:just )?)now\b(?!(?<=^now).)/gi))
+  for (const { index } of matchesOf(text, /(?<=^|\b(?:since|until|till|to|from) (?:just )?)now\b(?!(?<=^now).)/gi))
     found.push({ kind: 'time', from: index, to: index + 3, text: 'now', value: 0, parts: { ago: '0' } })
   return found.filter((each) => !isLookAlike(each, text)).sort((a, b) => a.from - b.from)
 }
