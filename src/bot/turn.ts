@@ -9,7 +9,10 @@ import { type Block, type BlockOf, buttons as buttonRow, person, type Reply, tex
 import type { OpenQuestion, Thread } from '../declarations/thread.ts'
 import { awaitedBy, pendingFor } from '../language/thread/pending.ts'
 import { placeOf } from '../language/values/slo-names.ts'
+import { isStoreDown } from '../store/errors.ts'
+import { TimeoutError, within } from '../timeout.ts'
 import { brief, questionBack, withoutWorking } from './brief.ts'
+import { SCENE_TIMEOUT_MS } from './conversation.ts'
 import {
   aloud,
   deliver,
@@ -20,6 +23,7 @@ import {
   privately,
   referenceOf,
   refused,
+  withCaveat,
   withCommandLine,
 } from './delivery.ts'
 import { cleanCall, type Dispatcher } from './dispatch.ts'
@@ -106,6 +110,22 @@ function asWhatIf(reply: Reply, { call, message }: CallRequest, { scenario, subj
   return { ...reply, blocks, answer: { ...reply.answer, hypothetical: true } as Reply['answer'] }
 }
 
+function unlessBug(error: unknown): undefined {
+  if (!(error instanceof Refusal || error instanceof TimeoutError || isStoreDown(error))) throw error
+}
+
+/** The call has been made by now, so a store that fails mustn't hide its reply. */
+async function withCaveats(reply: Reply, { context, buttons }: Turn): Promise<Reply> {
+  if (!context.asker.conversation) return reply
+  const after = { ...context, thread: { ...context.thread, ...reply.thread } }
+  let whole = reply
+  for (const command of context.commands) {
+    const caveat = command.caveat && (await within(SCENE_TIMEOUT_MS, command.caveat(reply, after)).catch(unlessBug))
+    if (caveat) whole = withCaveat(whole, caveat, buttons.button)
+  }
+  return whole
+}
+
 /** Throws what keeps the call from being made. */
 export async function runCall(request: CallRequest, turn: Turn): Promise<Answered> {
   const { input, context, buttons, dispatcher } = turn
@@ -115,7 +135,7 @@ export async function runCall(request: CallRequest, turn: Turn): Promise<Answere
   if (form?.changes && asker.readOnly) throw new Refusal('not-yours', asker.readOnly, '/nines help')
   const answered = asWhatIf(await dispatcher.run(call, context), request, context.thread)
   const calculates = dispatcher.calculates(call) || answered.answer.type === 'error-budget'
-  const whole = noted(shortened(answered, request, calculates, turn), request)
+  const whole = await withCaveats(noted(shortened(answered, request, calculates, turn), request), turn)
   const isAloud = 'say' in input && asker.canWhisper === false && !asker.direct
   const reply = isAloud && !form?.changes ? aloud(whole, call, buttons.button) : whole
   const delivered = deliver(input, act, call, reply, asker, buttons.button)
@@ -128,7 +148,7 @@ export async function runCall(request: CallRequest, turn: Turn): Promise<Answere
     outcome: { ...delivered, reply: stored },
     event: { ...dispatcher.namesOf(call), outcome: reply.answer.type },
     changes: answered.thread,
-    awaits: answered.awaits,
+    awaits: whole.awaits,
     rest: answered.rest,
     calculates,
     writes: form?.changes === true,

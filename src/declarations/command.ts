@@ -5,7 +5,7 @@ import type { z } from 'zod'
 import type { SloRow } from '../store/schema.ts'
 import type { Store } from '../store/store.ts'
 import type { TermCache } from '../store/terms.ts'
-import type { Call, Raw } from './call.ts'
+import type { Call, Choice, Raw } from './call.ts'
 import type { Message } from './message.ts'
 import type { Refusal } from './refusal.ts'
 import type { Answer, Button, Field, Reply } from './reply.ts'
@@ -299,6 +299,11 @@ export interface Rule extends Pick<Intent, 'name' | 'catches' | 'leaves'> {
   apply(candidate: Candidate, message: Message, scene: Scene): Candidate | undefined | Promise<Candidate | undefined>
 }
 
+export interface Caveat {
+  readonly text: string
+  readonly choices: readonly Choice[]
+}
+
 export interface Command {
   readonly name: string
   readonly about: string
@@ -318,6 +323,8 @@ export interface Command {
   readonly rules?: readonly Rule[]
   /** What its own readers make of a message, as lines for `ask --explain`. */
   explains?(message: Message, scene: Scene): readonly string[]
+  /** What any reply in a thread has to add, with the buttons that settle it. The context has the thread as it is after the reply. */
+  caveat?(reply: Reply, context: Context): Promise<Caveat | undefined>
   /** Adds to the call of a sentence what its options can't find alone. `left` is the sentence without its values. */
   refines?(call: Call, left: string, library: Services['library']): { readonly call: Call; readonly left: string }
 

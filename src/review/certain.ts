@@ -3,6 +3,7 @@
 
 import type { Message } from '../declarations/message.ts'
 import { foreignWords, isCommonWord } from '../language/outage/vocabulary.ts'
+import { isShare, isTimed } from '../language/values/values.ts'
 import { keywords } from './keywords.ts'
 import { linesOf, type Review } from './review.ts'
 
@@ -41,9 +42,32 @@ export const ownWordsOf = (review: Review): ReadonlySet<string> =>
     ),
   ])
 
+/** "GitHub was down for two hours" and "lunch ended at 14:30": the clause with the value has another subject than the incident. */
+export const tellsOfOther = ({ clauses }: Message, review: Review): boolean =>
+  clauses
+    .filter(({ values }) => values.some((each) => isTimed(each) || isShare(each)))
+    .map(({ masked }) => /^(.*?)\b(?:is|was|were|went|has|had|\w+ed)\b/i.exec(masked)?.[1] ?? '')
+    .some((subject) => strangeIn(subject, ownWordsOf(review)).length > 0)
+
 const ORDERS_A_CORRECTION =
   /\b(?:(?:amend|change|make|set|correct|fix|update|real|actual) (?:the )?(?:start|end|finish|share|impact)|(?:start|end|finish|share|impact)(?: time)?(?: is| was|'s) (?:wrong|off|bad)|correction|fix (?:it|that|pls|please)|(?:please|pls|kindly) (?:update|modify|amend|correct)|(?:update|correct|change) (?:it|that)|use that)\b/i
 const OF_A_PERSON = /\b(?:i(?:'m| am| was| only)?|my|let'?s|he|she)\b/i
+
+/** The same, or the subject is a person or stands in an earlier clause: "I'm back at 15:00", "I checked the build, it took 12 minutes". */
+export function mayTellOfOther(message: Message, review: Review): boolean {
+  const { clauses } = message
+  const at = clauses.findLastIndex(({ values }) => values.some((each) => isTimed(each) || isShare(each)))
+  const [clause = '', lead = ''] = [clauses[at]?.masked, clauses[at - 1]?.masked]
+  return (
+    tellsOfOther(message, review) ||
+    OF_A_PERSON.test(clause) ||
+    (leansOnLead(clause) && strangeIn(lead, ownWordsOf(review), AROUND).length > 0)
+  )
+}
+
+/** In "the build was slow, it took 12 minutes", "it" is the build. */
+const leansOnLead = (clause: string): boolean =>
+  /\b(?:it|that)\b/i.test(clause) && !/\bof (?:the )?(?:requests|users|traffic)\b/i.test(clause)
 
 /**
  * Whether a new value is certainly the incident's.
@@ -62,9 +86,7 @@ export function isOfIncident(
   const own = ownWordsOf(review)
   const isNamed = deniesOld || ORDERS_A_CORRECTION.test(masked)
   if (strangeIn(clause, own, AROUND).length > (isNamed ? 2 : 0)) return false
-  // In "the build was slow, it took 12 minutes", "it" is the build.
-  const leansOnRest = /\b(?:it|that)\b/i.test(clause) && !/\bof (?:the )?(?:requests|users|traffic)\b/i.test(clause)
-  return isNamed || !leansOnRest || strangeIn(lead, own, AROUND).length === 0
+  return isNamed || !leansOnLead(clause) || strangeIn(lead, own, AROUND).length === 0
 }
 
 const WHOSE = [

@@ -30,6 +30,7 @@ import { timesForm } from './pick-times.ts'
 import { postmortem, postmortemAnswer } from './postmortem.ts'
 import { linesAnswer, undoLines } from './record.ts'
 import { searchAnswer, searchForm } from './search.ts'
+import { caveat, KEEP_UNCONFIRMED, settle } from './settle.ts'
 import { forgiving } from './slips.ts'
 import { ended } from './still-down.ts'
 import { isPart, reviewAnswer, reviewForm } from './summary.ts'
@@ -74,7 +75,9 @@ export const sloWithReviews = command({
     draft,
     cannot,
     ended,
+    settle,
   },
+  caveat,
   reads: (...typed) => readLine(...typed) ?? readSloLine(...typed),
   intents: [
     // A table of incidents would pass for a timeline.
@@ -98,7 +101,18 @@ export const sloWithReviews = command({
     ...(slo.intents ?? []),
     STANDING,
   ],
-  rules: [...(slo.rules ?? []), NO_TIMELINE, CREDIT, OPENER, DOUBTFUL_VALUE, OF_ANOTHER, ONTO_SLO, REMARK, UNKNOWN],
+  rules: [
+    ...(slo.rules ?? []),
+    NO_TIMELINE,
+    CREDIT,
+    OPENER,
+    DOUBTFUL_VALUE,
+    OF_ANOTHER,
+    ONTO_SLO,
+    REMARK,
+    UNKNOWN,
+    KEEP_UNCONFIRMED,
+  ],
   explains: (message, { thread }) =>
     knowsOutage(thread)
       ? [

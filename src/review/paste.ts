@@ -1,10 +1,13 @@
 // Keeps a pasted timeline with the review that it belongs to. If that review has no outage yet, the timeline gives it one.
 
 import type { Context } from '../declarations/command.ts'
+import { drop } from '../declarations/question.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Reply } from '../declarations/reply.ts'
+import type { Thread } from '../declarations/thread.ts'
 import { plural } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
+import { readReport } from '../language/outage/report.ts'
 import type { Layout } from '../language/timeline/layout.ts'
 import type { Stretch } from '../language/timeline/roles.ts'
 import { stampsIn } from '../language/timeline/stamps.ts'
@@ -22,6 +25,7 @@ import { addLines, expiryText, undoCall } from './record.ts'
 import { distanceTo, findReview, incidentsOf, NO_SUBJECT, type Review, reviewOf, type Which } from './review.ts'
 import { roleOf, timelineDraft } from './timed-line.ts'
 import { timesCall, timesReply, withStretches } from './times.ts'
+import { withUnconfirmed } from './unconfirmed.ts'
 import { fromToText, zoneLabel } from './wording.ts'
 
 const overlaps = ({ startsAt, endsAt }: Incident, { from, to }: Stretch): boolean =>
@@ -127,8 +131,9 @@ export async function keepPaste(layout: Layout, pasted: string, which: Which, co
     stretch && !relapse && tellsOutage && !(edges.includes(stretch.from) && edges.includes(stretch.to))
       ? stretch
       : undefined
+  const part = further.length > 0 && !PART.test(layout.request) ? shareIn(pasted, review) : undefined
   const remarks = [
-    ...(further.length > 0 ? assumptions(timeline, review, layout.request.match(PART) ? '' : pasted) : []),
+    ...(further.length > 0 ? assumptions(timeline, part) : []),
     differs && `These lines say ${fromToText(differs.from, differs.to, review.clock.zone)} instead.`,
     `${kept}${unread}`,
     isOnItsClock &&
@@ -141,27 +146,35 @@ export async function keepPaste(layout: Layout, pasted: string, which: Which, co
     differs && context.button('Use these times', timesCall(review, { start: differs.from, end: differs.to })),
     undo && context.button('Undo', undo),
   ])
-  return { ...reply, thread: { ...reply.thread, undo } }
+  return { ...reply, thread: { ...reply.thread, undo, ...(part && unconfirmedShare(part, review, context)) } }
 }
 
 const PART =
   /\d+(?:\.\d+)? ?% (?:of (?:\w+ ){0,2}(?:users|customers|requests|traffic|calls)|errors?|fail\w+)|\b(?:some|half(?: of)?|a subset of) (?:\w+ )?(?:users|customers|requests)|error rate \D{0,12}\d+(?:\.\d+)? ?%/i
 
+/** The words by which a timeline tells of a partial outage, if the review has it as a full one. */
+function shareIn(pasted: string, { incidents }: Review): string | undefined {
+  const part = PART.exec(pasted)?.[0]
+  return incidents.every(({ share }) => share === '1/1') && !part?.startsWith('100') ? part : undefined
+}
+
+/** A line's share may be that of one moment, so it's only asked about. */
+function unconfirmedShare(part: string, { incidents: [only, other], clock }: Review, { thread }: Context): Thread {
+  const { percent, of } = readReport(part, clock).change
+  return only && !other && percent ? withUnconfirmed(thread, only, drop({ percent, of })) : {}
+}
+
 /** What was taken for granted in reading the timeline. */
 function assumptions(
   { lines, stretches, guessed }: Timeline,
-  review: Review,
-  pasted: string,
+  part: string | undefined,
 ): readonly (string | false | undefined)[] {
-  const part = review.incidents.every(({ share }) => share === '1/1') && PART.exec(pasted)?.[0]
   return [
     guessed.length > 0 &&
       `No line says outright when it ${listText([...new Set(guessed.map(({ role }) => `${role}ed`))])}, so check that.`,
     lines.some(({ role, at }) => role === 'detected' && at === stretches[0]?.from) &&
       !lines.some(({ role }) => role === 'start') &&
       'It may have begun before it was noticed.',
-    part &&
-      !part.startsWith('100') &&
-      `It mentions ${quoted(part)}, but I count a full outage until you give me the share.`,
+    part && `It mentions ${quoted(part)}, but I count a full outage until you give me the share.`,
   ]
 }

@@ -65,6 +65,7 @@ async function explore(): Promise<readonly Tried[]> {
     })),
     { call: { command: 'slo', form: 'measure', raw: { what: 'length' } } },
     { call: { command: 'slo', form: 'cannot', raw: { what: 'know' } } },
+    { call: { command: 'slo', form: 'settle', raw: { correction: '0 55%', answer: 'yes' } } },
     { call: { command: 'slo', form: 'remark', raw: { text: 'the disk filled up', kind: 'cause' } } },
     ...LINES.filter((line) => line !== '').map((command) => ({ command })),
   ]

@@ -20,7 +20,7 @@ import { sloCall } from '../../slo/command-context.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { changed } from '../../slo/incident-time.ts'
 import { OF_BUDGET } from '../../slo/intents/subject.ts'
-import { HEDGED, isAboutOther, ownWordsOf, strangeIn } from '../certain.ts'
+import { HEDGED, isAboutOther, strangeIn, tellsOfOther } from '../certain.ts'
 import { isTalk, kindOfRemark } from '../remarks.ts'
 import type { Review } from '../review.ts'
 import { type Revision, readRevision } from '../revision.ts'
@@ -79,14 +79,9 @@ function isMeant(message: Message, revision: Revision | undefined, review: Revie
     return revision?.isClear === true
   if (revision?.isDoubted && message.report.outages.length < 2 && !TROUBLE.test(masked)) return false
   const clauses = message.clauses.filter((clause) => clause.values.some((each) => timed.includes(each)))
-  // "GitHub was down for two hours" and "the retro is 16:30-17:00" tell of no further outage of ours.
-  const subjects = clauses.map(
-    ({ masked: own }) => /^(.*?)\b(?:is|was|were|went|has|had|\w+ed)\b/i.exec(own)?.[1] ?? '',
-  )
-  const isOthers = subjects.some((each) => strangeIn(each, ownWordsOf(review)).length > 0)
   return (
     revision?.isClear === true ||
-    (!isOthers &&
+    (!tellsOfOther(message, review) &&
       !/n't\b(?!.*\buntil\b)(?! (?:forget|count|plan|sched))/i.test(clauses.map((each) => each.masked).join()))
   )
 }
