@@ -1,6 +1,6 @@
 # Runs Nines as an unprivileged user. Nothing is built: Node runs the sources as they are.
 FROM node:26-slim
-ENV NODE_ENV=production NODE_OPTIONS=--max-semi-space-size=8
+ENV NODE_ENV=production NODE_OPTIONS=--max-semi-space-size=16
 WORKDIR /app
 COPY package.json package-lock.json ./
 RUN npm ci --omit=dev --ignore-scripts

@@ -51,7 +51,7 @@ export async function startBot(
 ): Promise<SoakedBot> {
   const folder = mkdtempSync(join(tmpdir(), 'nines-soak-'))
   const { PATH = '', HOME = '' } = process.env
-  const args = ['--max-semi-space-size=8', '--expose-gc', '--import', join(import.meta.dirname, 'soak-probe.ts')]
+  const args = ['--max-semi-space-size=16', '--expose-gc', '--import', join(import.meta.dirname, 'soak-probe.ts')]
   const child = spawn(process.execPath, [...args, join(import.meta.dirname, '../src/main.ts')], {
     env: {
       PATH,

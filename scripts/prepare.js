@@ -14,7 +14,7 @@ else {
   console.log('Indexing the library. This takes a few seconds.')
   // A failure mustn't fail the installation. The first start tries again and says what's wrong.
   // The flag is that of `npm start`, because Node keeps a compile cache for each set of flags.
-  spawnSync(process.execPath, ['--max-semi-space-size=8', 'src/main.ts', 'console', '--jsonl'], {
+  spawnSync(process.execPath, ['--max-semi-space-size=16', 'src/main.ts', 'console', '--jsonl'], {
     input: '/quiz practice',
   })
 }
