@@ -1,9 +1,10 @@
 // Asks again about an unconfirmed correction under every figure that it would change, and takes the yes or the no.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../declarations/call.ts'
 import { type Command, type Form, findForm, needed, optional, type Rule } from '../declarations/command.ts'
 import { form, pinRaw } from '../declarations/form.ts'
-import { Refusal } from '../declarations/refusal.ts'
+import { Refusal, unlessRefused } from '../declarations/refusal.ts'
 import type { Reply } from '../declarations/reply.ts'
 import type { Thread } from '../declarations/thread.ts'
 import { plural } from '../format/numbers.ts'
@@ -85,9 +86,6 @@ export const caveat: NonNullable<Command['caveat']> = async (reply, context) => 
   }
 }
 
-/** The calls by which an incident is corrected, whether it's logged or only told. */
-const corrects = ({ form }: Call): boolean => /^(?:edit|would|left|measure)$/.test(form)
-
 export const KEEP_UNCONFIRMED: Rule = {
   name: 'a correction that is asked about is kept until it is settled',
   after: ['label', 'write', 'ledger', 'guess'],
@@ -95,11 +93,14 @@ export const KEEP_UNCONFIRMED: Rule = {
   leaves: '/slo set api 99.9 || down 14:02-14:49 || standup ended at 15:00',
   async apply(candidate, message, scene) {
     const { call, ask, next } = candidate
-    if (ask?.code !== 'confirm' || !corrects(call) || message.mood === 'hypothetical') return undefined
+    if (ask?.code !== 'confirm' || message.mood === 'hypothetical') return undefined
     const review = await reviewFor(message, scene)
     const { incident, change } = (review && readRevision(message, review)) ?? {}
     // One question is enough about the end of a lunch.
     if (!review || !incident || !change || mayTellOfOther(message, review)) return undefined
+    // A yes has to do what the question says, and another reader may have found another change.
+    const own = unlessRefused(() => revised(incident, change, undefined, review, scene))
+    if (!isDeepStrictEqual(own?.call, call)) return undefined
     const kept = withUnconfirmed(scene.thread, incident, change)
     const key = kept.unconfirmed?.map(keyOf).at(-1) ?? ''
     const no = ask.choices.find((each) => each.call.form === 'note')

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { openChat } from '../support/chat.ts'
 
 const ASKED = 'Did it run from 14:02 to 15:00?'
-const DOUBTFUL = 'Agents could only log in from 15:00, so I think we should count it until then'
+const DOUBTFUL = 'grafana shows pods healthy only at 15:00'
 const LOGGED = '/slo set api 99.9 || log 14:02-14:49'
 
 describe.each([
@@ -86,6 +86,14 @@ test("a share in a timeline's line stays open when the outage is logged", async 
 
   await chat.press(logged.tokenOf('Yes, change it'))
   expect(await chat.spent('api')).toBe(15)
+})
+
+test('a yes does what was asked, even if the review would read the value another way', async () => {
+  const chat = openChat()
+  const question = await chat.say(`${LOGGED} || Agents could only log in from 15:00, so we should count it until then`)
+
+  expect(question.text).toContain('(from 15:00)')
+  expect((await chat.press(question.tokenOf('Yes'))).text).toContain('47 minutes, today 15:00')
 })
 
 test('somebody who may not write changes nothing by the button', async () => {
