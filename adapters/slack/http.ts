@@ -2,6 +2,7 @@
 //
 // Bolt's own receiver (5.1.0) would not await the handling of a request, so that a signed body which it can't read ends the process.
 
+import { createHmac, timingSafeEqual } from 'node:crypto'
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import { setTimeout as pause } from 'node:timers/promises'
 import {
@@ -110,6 +111,20 @@ const UNANSWERED_MS = 2500
 const MAX_SKEW_MS = 5 * 60 * 1000
 
 /**
+ * Undefined if Slack has signed the request lately (https://docs.slack.dev/authentication/verifying-requests-from-slack).
+ *
+ * Bolt's check takes any time in the future and any text after a second "=", so a recorded request could pass as a new one. It also
+ * computes three HMACs where one will do.
+ */
+function faultOfSignature({ headers, rawBody }: BufferedIncomingMessage, secret: string): string | undefined {
+  const time = String(headers['x-slack-request-timestamp'])
+  if (!(Math.abs(Number(time) * 1000 - Date.now()) <= MAX_SKEW_MS)) return 'its timestamp is more than 5 minutes off'
+  const given = Buffer.from(String(headers['x-slack-signature']))
+  const due = Buffer.from(`v0=${createHmac('sha256', secret).update(`v0:${time}:`).update(rawBody).digest('hex')}`)
+  return given.length === due.length && timingSafeEqual(given, due) ? undefined : 'signature mismatch'
+}
+
+/**
  * Signatures that were seen, until their requests would be refused for their time alone. Slack signs the time and the body, and each
  * body names its trigger or event, so no two of Slack's requests have the same signature: the second one was recorded on its way
  * and sent again, or is one that Slack repeats.
@@ -152,19 +167,17 @@ export function createRequestHandler({
 
   /** The body of a signed request. */
   async function readBody(request: IncomingMessage): Promise<unknown> {
-    // The SDK refuses requests that were signed long ago, but takes any time in the future, so one could be kept for a replay.
-    const signedAt = Number(request.headers['x-slack-request-timestamp'] ?? 0) * 1000
-    if (signedAt - Date.now() > MAX_SKEW_MS) throw new RequestRefused(401, 'because its timestamp is in the future')
-    let signed: BufferedIncomingMessage
+    const buffered = await http.bufferIncomingMessage(request, MAX_BODY_BYTES).catch((error: unknown) => {
+      throw http.isRawBodyError(error) && error.statusCode === 413
+        ? new RequestRefused(413, "because it's too large")
+        : new RequestRefused(401, 'because its body is incomplete')
+    })
+    const fault = faultOfSignature(buffered, signingSecret)
+    // Slack doesn't sign the check of our certificate. Nothing else of such a body is read.
+    if (fault && new URLSearchParams(buffered.rawBody.toString()).get('ssl_check') === '1') return { ssl_check: '1' }
+    if (fault) throw new RequestRefused(401, `because it failed verification (${fault})`)
     try {
-      signed = await http.parseAndVerifyHTTPRequest({ signingSecret, bodyLimit: MAX_BODY_BYTES }, request)
-    } catch (error) {
-      if (http.isRawBodyError(error) && error.statusCode === 413)
-        throw new RequestRefused(413, "because it's too large")
-      throw new RequestRefused(401, `because it failed verification (${(error as Error).message})`)
-    }
-    try {
-      return http.parseHTTPRequestBody(signed)
+      return http.parseHTTPRequestBody(buffered)
     } catch {
       // The parser's own message quotes the body.
       throw new RequestRefused(400, "because its body isn't JSON")

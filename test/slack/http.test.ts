@@ -190,6 +190,17 @@ describe('a request that was recorded on its way and is sent again', () => {
     }),
   )
 
+  test.each(kinds)('is refused with text added to its signature too: %s', (_, make) =>
+    onSlack('http', async (running) => {
+      const [body, type] = make(running)
+      const { headers = {} } = recorded(body)
+      await send(running, body, type, { headers })
+      const altered = { ...headers, 'x-slack-signature': `${headers['x-slack-signature']}=again` }
+
+      expect(await send(running, body, type, { headers: altered })).toEqual(refused(401))
+    })(),
+  )
+
   test(
     'is known by its signature only once that has been checked: a guess does not shut the true one out',
     onSlack('http', async (running) => {
