@@ -1,6 +1,6 @@
 // Sends the HTTP requests of Slack's SDK, and those to response URLs.
 //
-// The SDK would use `fetch`, whose web streams and timeout signals take three times the CPU of undici's plain request.
+// The SDK would use `fetch`, whose web streams and timeout signals take more CPU time than undici's plain request.
 
 import { STATUS_CODES } from 'node:http'
 import type { webApi } from '@slack/bolt'

@@ -10,9 +10,8 @@ import type { OpenQuestion, Thread } from '../declarations/thread.ts'
 import { awaitedBy, pendingFor } from '../language/thread/pending.ts'
 import { placeOf } from '../language/values/slo-names.ts'
 import { isStoreDown } from '../store/errors.ts'
-import { TimeoutError, within } from '../timeout.ts'
+import { TimeoutError } from '../timeout.ts'
 import { brief, questionBack, withoutWorking } from './brief.ts'
-import { SCENE_TIMEOUT_MS } from './conversation.ts'
 import {
   aloud,
   deliver,
@@ -120,7 +119,7 @@ async function withCaveats(reply: Reply, { context, buttons }: Turn): Promise<Re
   const after = { ...context, thread: { ...context.thread, ...reply.thread } }
   let whole = reply
   for (const command of context.commands) {
-    const caveat = command.caveat && (await within(SCENE_TIMEOUT_MS, command.caveat(reply, after)).catch(unlessBug))
+    const caveat = await command.caveat?.(reply, after).catch(unlessBug)
     if (caveat) whole = withCaveat(whole, caveat, buttons.button)
   }
   return whole

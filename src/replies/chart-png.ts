@@ -19,6 +19,7 @@ function startWorker(): Worker {
   started.once('exit', () => {
     worker = undefined
   })
+  // An unheard error would end the process. Each waiting chart fails when its port closes.
   started.on('error', () => {})
   // The port of a chart that is being drawn keeps the process alive.
   started.unref()

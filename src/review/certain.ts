@@ -1,7 +1,7 @@
 // Decides whether a message is certainly about the review, by accounting for its words. A list of what rules a reading out is never
 // whole, so a write needs the opposite: no word that could be what the sentence is really about. Anything less is asked about.
 
-import type { Message } from '../declarations/message.ts'
+import type { Clause, Message } from '../declarations/message.ts'
 import { foreignWords, isCommonWord } from '../language/outage/vocabulary.ts'
 import { isShare, isTimed } from '../language/values/values.ts'
 import { keywords } from './keywords.ts'
@@ -42,10 +42,12 @@ export const ownWordsOf = (review: Review): ReadonlySet<string> =>
     ),
   ])
 
+const hasTimeOrShare = ({ values }: Clause): boolean => values.some((each) => isTimed(each) || isShare(each))
+
 /** "GitHub was down for two hours" and "lunch ended at 14:30": the clause with the value has another subject than the incident. */
 export const tellsOfOther = ({ clauses }: Message, review: Review): boolean =>
   clauses
-    .filter(({ values }) => values.some((each) => isTimed(each) || isShare(each)))
+    .filter(hasTimeOrShare)
     .map(({ masked }) => /^(.*?)\b(?:is|was|were|went|has|had|\w+ed)\b/i.exec(masked)?.[1] ?? '')
     .some((subject) => strangeIn(subject, ownWordsOf(review)).length > 0)
 
@@ -56,7 +58,7 @@ const OF_A_PERSON = /\b(?:i(?:'m| am| was| only)?|my|let'?s|he|she)\b/i
 /** The same, or the subject is a person or stands in an earlier clause: "I'm back at 15:00", "I checked the build, it took 12 minutes". */
 export function mayTellOfOther(message: Message, review: Review): boolean {
   const { clauses } = message
-  const at = clauses.findLastIndex(({ values }) => values.some((each) => isTimed(each) || isShare(each)))
+  const at = clauses.findLastIndex(hasTimeOrShare)
   const [clause = '', lead = ''] = [clauses[at]?.masked, clauses[at - 1]?.masked]
   return (
     tellsOfOther(message, review) ||
