@@ -1,4 +1,5 @@
-// `npm run learn [-- questions commands slos passages]`: learns from the lines in `training` how messages are read, and writes the weights
+// `npm run learn [-- questions commands slos passages said causes timelines]`:
+// learns from the lines in `training` how messages are read, and writes the weights
 // that it finds. `npm run learn -- measure` writes nothing, and says how well each voice is read by weights that never saw it.
 
 import { globSync, readFileSync, writeFileSync } from 'node:fs'
@@ -9,15 +10,16 @@ import { NAME, SPEECH, type Speech } from '../src/declarations/message.ts'
 import type { Models } from '../src/english/models/label.ts'
 import { MORE } from '../src/english/models/labels.ts'
 import { LEDGER_WANTS, ledgerFeatures, SLO_LINES, SLO_WEIGHTS } from '../src/english/models/ledger.ts'
-import { weigh } from '../src/english/models/model.ts'
 import { speechFeatures } from '../src/english/models/speech.ts'
 import { LINES, weightsFile } from '../src/english/models/weights.ts'
 import { SURE } from '../src/english/numbers/question.ts'
 import { COMMAND_LINES, COMMAND_WEIGHTS, LIBRARY, routeFeatures, routesOf } from '../src/english/readers/route.ts'
+import { weigh } from '../src/math/regression.ts'
 import { learnModels, type Taught, taught, taughtThread, toJudge } from './learning/examples.ts'
 import { readLabelled } from './learning/labelled.ts'
 import { digest, labelledFiles, packWeights, SPEECH_LINES } from './learning/pack.ts'
 import { learnPassages } from './learning/passages.ts'
+import { REVIEW_PARTS } from './learning/reviews.ts'
 import { type Example, type Judged, learnJudge, type Trained, train } from './learning/train.ts'
 
 /** A judge must learn from lines that its models haven't seen, so each of this many parts is left out once. */
@@ -255,6 +257,7 @@ const PARTS = new Map(
     commands: learnCommands,
     slos: learnSlos,
     passages: learnPassages,
+    ...REVIEW_PARTS,
     measure,
   }),
 )
@@ -262,7 +265,9 @@ const PARTS = new Map(
 if (import.meta.main) {
   const named = process.argv.slice(2)
   if (named.every((name) => PARTS.has(name)))
-    for (const name of named.length > 0 ? named : ['questions', 'commands', 'slos', 'passages'])
+    for (const name of named.length > 0
+      ? named
+      : ['questions', 'commands', 'slos', 'passages', ...Object.keys(REVIEW_PARTS)])
       await PARTS.get(name)?.()
   else {
     console.error(`Name any of these, or nothing to learn everything: ${[...PARTS.keys()].join(', ')}`)

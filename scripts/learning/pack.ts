@@ -3,8 +3,9 @@
 import { createHash } from 'node:crypto'
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Head, LINES, padded } from '../../src/english/models/weights.ts'
+import { LINES } from '../../src/english/models/weights.ts'
 import { ROOT } from '../../src/runtime/paths.ts'
+import { type Head, padded } from '../../src/runtime/weights.ts'
 import type { Trained } from './train.ts'
 
 export const SPEECH_LINES = join(LINES, 'speech/said.txt')

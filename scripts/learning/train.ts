@@ -1,6 +1,6 @@
 // Learns the weights of a multinomial logistic regression, and those of the judge, from examples.
 
-import { type Model, toLogs, weigh } from '../../src/english/models/model.ts'
+import { type Model, toLogs, weigh } from '../../src/math/regression.ts'
 
 export interface Example {
   readonly features: readonly number[]
@@ -24,6 +24,15 @@ export interface Trained extends Model {
   readonly features: readonly number[]
 }
 
+/** Numbers from 0 to 1, the same ones each time. */
+export function seededRandom(): () => number {
+  let seed = 1
+  return () => {
+    seed = (Math.imul(seed, 1664525) + 1013904223) | 0
+    return (seed >>> 0) / 2 ** 32
+  }
+}
+
 /** Learns weights with Adagrad, the same ones each time. */
 export function train(
   examples: readonly Example[],
@@ -45,11 +54,7 @@ export function train(
   // Dropout makes each round end somewhere else. Their mean changes less when a line is added.
   const averaged = dropout > 0 ? rounds >> 1 : 1
   const mean = new Float32Array(weights.length)
-  let seed = 1
-  const random = (): number => {
-    seed = (Math.imul(seed, 1664525) + 1013904223) | 0
-    return (seed >>> 0) / 2 ** 32
-  }
+  const random = seededRandom()
   for (let round = 0; round < rounds; round++) {
     // Pruning early lets the remaining features make up for the others. Pruning at the end would leave the model unsure.
     if (round === Math.ceil(rounds / 3)) {

@@ -129,12 +129,12 @@ export function createBot(options: BotOptions): Bot {
   }
   const cards = options.cards && createCards({ ...options.cards, store, render, onProblem: onStoreProblem })
 
-  /** Makes every call of an input: a language model may have made several of it. */
+  /** Makes every call of an input: a language model or a button may have several. */
   async function exchangeAll(turn: Turn, isAfterPaste = false): Promise<Answered> {
     const { input, context, buttons, lookups } = turn
     const parts = { prefix, replies, onStoreProblem }
     const first = await exchange(turn, parts, isAfterPaste)
-    if (!lookups.model) return first
+    if (!lookups.model && !first.request?.translation) return first
     const all = await withOtherCalls(first, context.thread, (request, after) =>
       exchange(turnOf(input, context.asker, after, lookups), parts, isAfterPaste, request),
     )

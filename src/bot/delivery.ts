@@ -5,7 +5,17 @@ import type { Call } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import type { Asker } from '../declarations/context.ts'
 import { quoted } from '../declarations/refusal.ts'
-import { type Block, type Button, buttons, formOf, person, type Reply, text } from '../declarations/reply.ts'
+import {
+  type Block,
+  type Button,
+  buttons,
+  formOf,
+  person,
+  type Reply,
+  text,
+  withFirstButton,
+  withLine,
+} from '../declarations/reply.ts'
 import { listText } from '../format/text.ts'
 import { checked } from '../replies/claims.ts'
 import type { Input } from './input.ts'
@@ -114,6 +124,16 @@ export function noted(reply: Reply, { carried = [], unread = [], claims = [] }: 
       ? [text(lead, ...first.text, note && `\n${note}`), ...rest]
       : [text(`${lead}${note}`.trim()), ...reply.blocks]
   return { ...reply, blocks }
+}
+
+/** Says which part of the message is still undone, with its button before all others. */
+export function withAlso(reply: Reply, { also }: Candidate, toButton: MakeButton): Reply {
+  if (!also) return reply
+  const { question, label, call } = also
+  const button = toButton(label, { act: 'answer', call })
+  // The reply's own question keeps its buttons, and is the one that a yes answers.
+  if (reply.awaits) return { ...reply, blocks: [...reply.blocks, text(question), ...buttons([button])] }
+  return { ...withFirstButton(withLine(reply, question), button), awaits: { kind: 'confirm', call } }
 }
 
 /** To whoever asked alone. */

@@ -15,6 +15,7 @@ import { readMentioning } from './mentions.ts'
 import { askAwaited } from './pending.ts'
 import { refuse } from './refuse.ts'
 import type { ReplyCache } from './reply-cache.ts'
+import { unpacked } from './several-calls.ts'
 import { changesOf } from './thread-changes.ts'
 import { type Answered, openNumbers, type Turn, takeBack } from './turn.ts'
 import { guardWrite } from './write-guard.ts'
@@ -45,6 +46,7 @@ export async function exchange(
     const read = (own: Context) => readMentioning(input, commands, (each) => readInput(each, own, lookups, prefix))
     request ??= await ('edited' in input ? readEdited(context, read) : read(context))
     if (request.act === 'take-back') return takeBack(request.person, asker)
+    request = unpacked(request)
     // What came with the same message isn't "from earlier".
     if (isAfterPaste) request = { ...request, carried: [] }
     const { act, call, message, ask } = request

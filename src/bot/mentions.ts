@@ -23,7 +23,11 @@ export async function readMentioning(
   })
   // The language model has seen them as @1 and @2, and isn't asked twice.
   if (request && 'call' in request && request.translation) return request
-  if (request && 'call' in request && [request, ...(request.ask?.choices ?? [])].some(({ call }) => keeps(call)))
+  if (
+    request &&
+    'call' in request &&
+    [request, request.also ?? [], request.ask?.choices ?? []].flat().some(({ call }) => keeps(call))
+  )
     return request
   const rest = withoutMentions(words)
   return read('say' in input ? { ...input, say: rest, hasGaps: true } : { ...input, command: rest })

@@ -1,6 +1,6 @@
 // Makes the calls of a translated message one after the other, and repairs a refused one. Joins the replies to one message.
 
-import { type Call, homeCall } from '../declarations/call.ts'
+import { type Call, callsIn, homeCall, isSeveral } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 import type { Translation } from '../declarations/model.ts'
@@ -11,13 +11,22 @@ import type { Thread } from '../declarations/thread.ts'
 import { NOT_PERSONAL } from './delivery.ts'
 import type { Request } from './input.ts'
 import type { ButtonMaker } from './stored-calls.ts'
-import { type Answered, withNote } from './turn.ts'
+import { type Answered, type CallRequest, withNote } from './turn.ts'
 
 /** These are questions for the asker, which the model can't answer either. */
 const FOR_THE_ASKER = /^(?:missing|which.*|ambiguous-time|no-incident|.*zone.*|not-known)$/
 
+const MOST_CALLS = 12
+
 /** Makes the call of a request that has been read already. */
 type Make = (request: Request, thread: Thread) => Promise<Answered>
+
+/** A button with several calls is answered like a message that was translated into them. They were all shown, so nothing asks again. */
+export function unpacked(request: CallRequest): CallRequest {
+  const calls = isSeveral(request.call) ? callsIn(request.call.raw.calls ?? '').slice(0, MOST_CALLS) : []
+  const candidates = calls.map((call) => ({ call, isCommand: true as const }))
+  return candidates[0] ? { ...request, ...candidates[0], translation: { candidates } } : request
+}
 
 /** Goes on after a translated message's first call: repairs it if a form refused a value, and makes the others until one asks back. */
 export async function withOtherCalls(first: Answered, before: Thread, make: Make): Promise<readonly Answered[]> {
@@ -25,7 +34,7 @@ export async function withOtherCalls(first: Answered, before: Thread, make: Make
   if (!request?.translation) return [first]
   const { message, scene, translation } = request
   const requestOf = (candidate: Candidate, from: Translation): Request =>
-    drop({ act: 'call', ...candidate, message, scene, translation: from }) as Request
+    drop({ act: request.act, ...candidate, message, scene, translation: from }) as Request
   const all = [first]
   let thread = { ...before, ...first.changes }
   for (const candidate of translation.candidates.slice(1)) {
@@ -55,7 +64,8 @@ export async function joined(all: readonly Answered[], maker: ButtonMaker): Prom
   const replies = all.map(({ outcome }) => outcome.reply)
   const undos = all.flatMap(({ changes }): Call | [] => changes?.undo ?? [])
   const undo = undos[1] ? homeCall('undo-all', { calls: JSON.stringify(undos) }) : undos[0]
-  const theirs = buttonsOf(last.outcome.reply)
+  const rows = last.outcome.reply.blocks.filter(isRow)
+  const theirs = rows.flatMap((each) => (each.menu ? [] : each.buttons))
   const row = [
     undo && maker.button('Undo', { act: 'call', call: undo }),
     ...theirs.filter(({ label }) => label !== 'Undo'),
@@ -63,7 +73,8 @@ export async function joined(all: readonly Answered[], maker: ButtonMaker): Prom
   const blocks = [
     ...replies.flatMap((reply) => reply.blocks.filter((block) => !isRow(block))),
     ...(isCut ? [text("I haven't done the rest of your message, so tell me that again afterwards.")] : []),
-    ...buttons(row.filter(Boolean).slice(0, last.event.code ? 4 : 3)),
+    ...buttons(row.filter(Boolean).slice(0, last.event.code || last.awaits ? 4 : 3)),
+    ...rows.filter(({ menu }) => menu),
   ]
   const isPersonal = replies.some((reply) => reply.private && !NOT_PERSONAL.has(reply.answer.type))
   const isPublic = !isPersonal && all.some(({ outcome }) => outcome.to === 'place')

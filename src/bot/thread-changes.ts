@@ -29,8 +29,12 @@ function withSubject(question: Question, thread: Thread, message: Message | unde
     subject.target !== undefined &&
     (target !== subject.target || window !== subject.window)
   if (isOtherSlo && message && triesTarget(message)) return { scenario: { outages } }
+  const isChanged = !isDeepStrictEqual(outages, subject?.told ?? [])
+  // A button or a typed line only calculates. What changes a review's record says so, and has an Undo.
+  if (subject?.review !== undefined && subject.told[0] && !message && (isChanged || target === undefined))
+    return { scenario: isChanged && target !== undefined ? { outages } : undefined }
   const isImagined =
-    !isDeepStrictEqual(outages, subject?.told ?? []) &&
+    isChanged &&
     message !== undefined &&
     (message.mood === 'hypothetical'
       ? subject?.told[0] !== undefined

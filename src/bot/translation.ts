@@ -9,6 +9,7 @@ import { isPlain, isSure } from '../english/plain.ts'
 import { type Decision, decide } from '../english/understand.ts'
 import { TimeoutError } from '../runtime/timeout.ts'
 import { isStoreDown } from '../store/errors.ts'
+import { withSuggestion } from '../suggest/suggest.ts'
 
 /**
  * The model goes first, since the built-in reader answers most of what it misreads with confidence.
@@ -22,14 +23,18 @@ export async function understand(
 ): Promise<(Candidate & { readonly translation: Translation }) | Decision> {
   const { model } = scene.context
   const loaded = model && !(await isPlain(message, scene)) && (await whole())
-  if (!loaded) return decide(message, scene)
+  const ownReading = async (): Promise<Decision> => {
+    const read = await decide(message, scene)
+    return isPasted ? read : withSuggestion(read, message, scene)
+  }
+  if (!loaded) return ownReading()
   const translation = await model.translate(message.text, loaded, isPasted).catch((error: unknown) => {
     if (!isStoreDown(error) && !(error instanceof TimeoutError)) throw error
   })
   const [first] = translation?.candidates ?? []
   if (translation && first) return { ...first, translation }
+  if (!translation) return ownReading()
   const own = await decide(message, scene)
-  if (!translation) return own
   // A weak model mustn't silence a plain question.
   if (!isSure(own, message, scene)) return { call: homeCall('quiet'), translation }
   model.overrule('silent')

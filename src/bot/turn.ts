@@ -13,7 +13,7 @@ import { isStoreDown } from '../store/errors.ts'
 import { writeLine } from '../typed/command-line.ts'
 import { placeOf } from '../values/slo-names.ts'
 import { brief, withoutWorking } from './brief.ts'
-import { aloud, deliver, noted, type Outcome, privately } from './delivery.ts'
+import { aloud, deliver, noted, type Outcome, privately, withAlso } from './delivery.ts'
 import { dispatch, logged } from './dispatch.ts'
 import type { Input, Request } from './input.ts'
 import type { Lookups } from './lookups.ts'
@@ -49,7 +49,7 @@ export interface Answered {
   readonly copyTo?: string | undefined
 }
 
-type CallRequest = Extract<Request, { call: Call }>
+export type CallRequest = Extract<Request, { call: Call }>
 
 export function takeBack(sharer: string, asker: Asker): Answered {
   if (sharer !== asker.person) throw new Refusal('not-yours', 'Only the person who shared this can take it back.')
@@ -115,7 +115,7 @@ export async function runCall(request: CallRequest, turn: Turn): Promise<Answere
   if (form?.changes && asker.readOnly) throw new Refusal('not-yours', asker.readOnly)
   const answered = asWhatIf(await afterChange(await dispatch(call, context), request, turn), request, context.thread)
   const calculates = isCalculation(context.commands, call) || answered.answer.type === 'error-budget'
-  const whole = noted(shortened(answered, request, calculates, turn), request)
+  const whole = withAlso(noted(shortened(answered, request, calculates, turn), request), request, buttons.button)
   const isAloud = 'say' in input && asker.canWhisper === false && !asker.direct
   const reply = isAloud && !form?.changes ? aloud(whole, call, buttons.button) : whole
   const delivered = deliver(input, act, call, reply, asker, buttons.button)

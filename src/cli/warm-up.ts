@@ -18,14 +18,20 @@ const MESSAGES = [
   '/budget 99.9 30d 47m',
   '/availability 99.95',
 ]
+const REVIEW = [
+  '09:02 errors start\n09:10 paged\n09:49 recovered',
+  'so the cause was a full disk, and we fixed it by adding space',
+  'how do we prevent that?',
+]
 
 /** Uses a bot and a store of its own, so nothing is saved, logged or counted. */
 export async function warmUp(library: () => Library): Promise<void> {
   const parts = openParts({ library, content: [], store: IN_MEMORY })
   const bot = createBot({ commands, library, ...parts })
   const asker = { workspace: '', person: '', name: '', place: '', direct: true, manager: false }
-  for (const say of MESSAGES) {
-    await bot.answer({ say }, { ...asker, now: Temporal.Now.instant() })
+  for (const say of [...MESSAGES, ...REVIEW]) {
+    const inThread = REVIEW.includes(say) && { conversation: { id: 'review' } }
+    await bot.answer({ say }, { ...asker, ...inThread, now: Temporal.Now.instant() })
     // Lets signals through.
     await turn()
   }

@@ -82,6 +82,8 @@ export interface Candidate {
   readonly carried?: readonly string[]
   /** The parts of the thread that change. */
   readonly next?: Thread
+  /** A part of the message that the call leaves undone, and the button that does it. */
+  readonly also?: Choice & { readonly question: string }
   /** It can't be talk, however much it sounds like it. */
   readonly isCertain?: true
   /** The message is nothing but a documented order, which is as exact as a command: "delete the last one". */

@@ -206,3 +206,10 @@ export const withLine = (reply: Reply, ...line: readonly (string | Span)[]): Rep
   ...reply,
   blocks: reply.blocks.toSpliced(1, 0, text(...line)),
 })
+
+/** The reply with one more button before its own, of which two stay. */
+export function withFirstButton(reply: Reply, first: Button | undefined): Reply {
+  const row = reply.blocks.filter(isRow).find(({ menu }) => !menu)
+  const others = reply.blocks.filter((block) => block !== row)
+  return { ...reply, blocks: [...others, ...buttons([first, ...(row?.buttons.slice(0, 2) ?? [])])] }
+}

@@ -86,6 +86,8 @@ export interface Thread {
   /** The last answer from the ledger, for "and last month?". */
   readonly about?: Call | undefined
 
+  /** What its service was called, while the channel has no SLO. */
+  readonly service?: string | undefined
   /** A value whose fields were offered, until the review changes: "45%". */
   readonly offered?: string | undefined
   /** Takes back the write of the last exchange. Any other answer clears it. */

@@ -16,7 +16,7 @@ import { passage } from '../values/literals.ts'
 import { cannotAsked, cannotForms } from './cannot.ts'
 import { quietAnswer, quietForms } from './quiet.ts'
 import { report, reportAnswer, reports, reportsAnswer } from './report.ts'
-import { undoAll } from './undo-all.ts'
+import { several, undoAll } from './several.ts'
 
 const answer = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('help') }),
@@ -79,6 +79,7 @@ export const nines = command({
         return undoing.call(undo.raw, context)
       },
     }),
+    several,
     'undo-all': undoAll,
     report,
     reports,

@@ -17,7 +17,8 @@ import { card, withCard } from './card.ts'
 import { catchUpAnswer, catchUpForm, chooseQuotes, keepQuotes } from './catch-up.ts'
 import { correct, removeOutage } from './correct.ts'
 import { draft, draftAnswer } from './draft.ts'
-import { editLine } from './edit-line.ts'
+import { editLine, moveLines } from './edit-line.ts'
+import { logFirst, logOnce } from './first-slo.ts'
 import { measureForm } from './measure.ts'
 import { measureAnswer } from './measure-budget.ts'
 import { noteForm, postmortemFile } from './note.ts'
@@ -33,6 +34,7 @@ import { remindersAnswer, remindersForm } from './reminders.ts'
 import { searchAnswer, searchForm } from './search.ts'
 import { settle } from './settle.ts'
 import { ended } from './still-down.ts'
+import { suggestion } from './suggestion.ts'
 import { isPart, reviewAnswer, reviewForm } from './summary.ts'
 import { logOutage, startOver, tell } from './tell.ts'
 import { logReview, timesAnswer } from './times.ts'
@@ -70,6 +72,7 @@ export const sloWithReviews = command({
     },
     'read-postmortem': postmortemFile,
     log: logOutage,
+    once: logOnce,
     edit: correct,
     remove: removeOutage,
     tell,
@@ -81,6 +84,7 @@ export const sloWithReviews = command({
     review: reviewForm,
     note: noteForm,
     line: editLine,
+    'move-lines': moveLines,
     actions: actionsForm,
     'my-actions': myActionsForm,
     reminders: remindersForm,
@@ -95,7 +99,9 @@ export const sloWithReviews = command({
     add: addMessage,
     added: addedMessage,
     remark: offerLine,
+    suggestion,
     'log-review': logReview,
+    'log-first': logFirst,
     'undo-lines': undoLines,
     draft,
     cannot,

@@ -1,6 +1,6 @@
 // /slo edit and /slo remove for the incident of a review, logged or not: its times, its share, its title and its zone.
 
-import { type Call, defined, type Raw } from '../declarations/call.ts'
+import { allOf, type Call, defined, type Raw } from '../declarations/call.ts'
 import type { Form } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 import { form } from '../declarations/form.ts'
@@ -20,7 +20,7 @@ import { clockOf, zone as zoneKind } from '../values/asker-zone.ts'
 import { dateText } from '../values/day.ts'
 import { applyChange } from '../values/outage/change.ts'
 import { detectedAt, detectionField, EARLIEST_WARNING_MS } from './events.ts'
-import { changeOf, differenceText, NEW_VALUES, type NewValues, readMoment, timeBeside } from './new-values.ts'
+import { changeOf, differenceText, NEW_VALUES, type NewValues, readDetection, timeBeside } from './new-values.ts'
 import { ownWords } from './options.ts'
 import type { Draft } from './record.ts'
 import { fieldOf, findOutage, loggedOf, NTH, namingOf, type Review, whichOutage } from './review.ts'
@@ -81,7 +81,7 @@ function detectionEdit(
   const field = detectionField(review, incident)
   if (given === 'none')
     return fieldEdit(field, { kind: 'detected', text: given, happenedAt: after.startsAt }, `Detected ${was} unknown.`)
-  const at = readMoment(given, 'detected', old ?? after.startsAt, clocks)
+  const at = readDetection(given, after, old, clocks)
   const refuse = (why: string): Refusal =>
     new Refusal('bad-when', why, '/slo edit start=14:02 detected=14:10', [], 'detected')
   if (!after.clocked) throw refuse('When did it start? I count the time to detect from then.')
@@ -150,7 +150,15 @@ async function planned(
   const isOfIncident = Object.values(values).some(Boolean)
   if (!isOfIncident && edits.length === 0) throw new Refusal('missing', 'What should I change?', '/slo edit last 57m')
   if (!isOfIncident) return { review, edits }
-  if (!incident) throw whichOutage(review, sloCall('edit', raw))
+  if (!incident) {
+    const which = whichOutage(review, sloCall('edit', raw))
+    // Of all values, only a share may be that of both.
+    const isShared = review.incidents.length === 2 && String(Object.keys(raw)) === 'share'
+    const both = { label: 'Both', call: allOf(which.choices.map(({ call }) => call)) }
+    throw isShared
+      ? new Refusal('which-outage', which.message, which.example).offering([...which.choices, both])
+      : which
+  }
   const call = sloCall('edit', { ...raw, ...namingOf(incident, review) })
   const times = [values.when, values.start, values.detected, values.end].join(' ')
   const clocks = await clocksOf(

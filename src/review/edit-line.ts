@@ -11,19 +11,20 @@ import { actionText } from '../replies/action-text.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { WHICH } from '../slo/edit.ts'
 import { clockText } from '../slo/incident-time.ts'
-import type { ReviewLine } from '../store/schema.ts'
+import type { Ms, ReviewLine } from '../store/schema.ts'
 import { owner } from '../values/actions.ts'
 import { due, dueDay } from '../values/due-day.ts'
-import { KINDS, type LineKind } from '../values/review/kinds.ts'
+import { KINDS, kindOfLabel, LINE_KINDS, type LineKind } from '../values/review/kinds.ts'
 import { readLineName } from '../values/review/line-name.ts'
 import { withoutStamp } from '../values/timeline/layout.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { bestMatches } from './events.ts'
 import { timeBeside } from './new-values.ts'
 import { freeText, lineKind, ownWords } from './options.ts'
-import type { LineChange } from './record.ts'
+import { changedSince, type LineChange } from './record.ts'
 import { findReview, linesOf, type Review, whichOf } from './review.ts'
 import { draftsOf, timedLine } from './timed-line.ts'
+import { POINTER, pointedReview } from './times.ts'
 import { shortened, withStop } from './wording.ts'
 import { type Edit, writeAndReply } from './write.ts'
 
@@ -71,6 +72,28 @@ export interface LineValues {
   readonly kind?: LineKind | undefined
 }
 
+/** A line that starts with the label of a kind is moved there. */
+export function labelOf(typed: string): { readonly kind: LineKind; readonly text: string } | undefined {
+  const [, label = '', text = ''] = /^([^:\n]{2,30}): ([\s\S]+)$/.exec(typed) ?? []
+  const kind = LINE_KINDS.find((each) => each === kindOfLabel(label))
+  return kind && { kind, text }
+}
+
+/** "It was over at 15:40" mustn't stand at 15:25, so a line's own time moves with it. */
+function movedText({ text, happenedAt }: ReviewLine, at: Ms, review: Review): string {
+  const { zone } = review.clock
+  const [own, other] = stampsIn(text)
+  const isStale =
+    own &&
+    !other &&
+    !own.day &&
+    timedLine(text, review, zone).at === happenedAt &&
+    clockText(at, zone) !== clockText(happenedAt, zone)
+  return isStale && !own.zone
+    ? text.slice(0, own.from) + text.slice(own.from).replace(own.time, clockText(at, zone))
+    : text
+}
+
 /** The changes to one line. None of them touches the incident. */
 export function lineEdits(line: ReviewLine, values: LineValues, review: Review, context: Context): Edit[] {
   const { state, text = line.text, time, kind = line.kind } = values
@@ -90,9 +113,9 @@ export function lineEdits(line: ReviewLine, values: LineValues, review: Review, 
   const { author, link } = line
   const split = (parts: readonly string[], as: LineKind): Edit[] =>
     parts
-      .flatMap((part) => draftsOf({ kind: as, text: part }, review, context, at))
+      .flatMap((part) => draftsOf({ kind: as, text: part, ...labelOf(part) }, review, context, at))
       .map((draft) => ({
-        said: `New ${KINDS[as].said.replace(/^(?:an?|the) /, '')}: ${as === 'action' ? actionText({ text: draft.text, owner: draft.owner ?? null, due: draft.due ?? null, done: 0 }, review.clock) : shortened(draft.text, 200)}`,
+        said: `New ${KINDS[draft.kind].said.replace(/^(?:an?|the) /, '')}: ${draft.kind === 'action' ? actionText({ text: draft.text, owner: draft.owner ?? null, due: draft.due ?? null, done: 0 }, review.clock) : shortened(draft.text, 200)}`,
         draft: { ...draft, author, link },
       }))
   if (kind !== line.kind)
@@ -105,7 +128,10 @@ export function lineEdits(line: ReviewLine, values: LineValues, review: Review, 
     moved &&
       `Moved ${quoted(first)} ${clockText(line.happenedAt ?? at, zone)} → ${timeBeside(at, line.happenedAt ?? at, zone)}. The outage's start and end stay as they are.`,
   ].filter(Boolean)
-  const change = { ...(first !== line.text && { text: first }), ...(moved && { happenedAt: at }) }
+  const change = {
+    ...(moved && { happenedAt: at, text: movedText(line, at, review) }),
+    ...(first !== line.text && { text: first }),
+  }
   return [...(said[0] ? [{ said: said.join(' '), line, change }] : []), ...split(others, kind)]
 }
 
@@ -195,5 +221,24 @@ export const editLine = form({
       }),
       context,
     )
+  },
+})
+
+export const moveLines = form({
+  about: "Move lines along with their incident's times",
+  hidden: 'plumbing',
+  changes: true,
+  options: { lines: needed(freeText, 'For each its id, its revision and its new time'), ...POINTER },
+  async run({ lines, ...which }, context) {
+    const review = await pointedReview(which, context)
+    const { zone } = review.clock
+    const edits = [...lines.matchAll(/(\d{1,9})\.(\d{1,9})\.(\d{1,13})\b/g)].map((found): Edit => {
+      const [, id, revision, at = 0] = found.map(Number)
+      const line = [...review.lines, ...review.fields].find((each) => each.id === id && each.revision === revision)
+      if (!line?.happenedAt) throw changedSince()
+      const said = `Moved ${line.kind === 'timeline' ? quoted(line.text, 40) : 'the detection'} ${timeBeside(line.happenedAt, at, zone)} → ${timeBeside(at, line.happenedAt, zone)}.`
+      return { said, line, change: { happenedAt: at, text: movedText(line, at, review) } }
+    })
+    return writeAndReply('Corrected', review, edits, context)
   },
 })

@@ -26,8 +26,11 @@ export function detectedAt(review: Review, incident: Incident): Ms | undefined {
   const field = detectionField(review, incident)
   if (field) return field.text === 'none' ? undefined : (field.happenedAt ?? undefined)
   const times = linesOf(review, 'timeline').flatMap(({ role, happenedAt }) => (role === 'detected' && happenedAt) || [])
-  const own = times.filter((at) => at >= incident.startsAt && nearest(review.incidents, at) === incident)
-  return incident.clocked && own.length > 0 ? Math.min(...own) : undefined
+  const own = times
+    .filter((at) => at !== incident.endsAt && nearest(review.incidents, at) === incident)
+    .sort((a, b) => a - b)
+  const since = (earliest: Ms): Ms | undefined => own.find((at) => at >= earliest)
+  return incident.clocked ? (since(incident.startsAt) ?? since(incident.startsAt - EARLIEST_WARNING_MS)) : undefined
 }
 
 /** Lines stand where they were written. A start, a detection or an end that has no line at its time gets an event of its own. */

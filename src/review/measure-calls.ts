@@ -84,7 +84,12 @@ export async function byCalculator(
       period,
       ...(what !== 'left' && { [what]: 'yes' }),
     })
-    return answerOf(call as Call, context)
+    const reply = await answerOf(call as Call, context)
+    const [first, ...rest] = reply.blocks
+    // Only a saved SLO's answer has a verdict of its own.
+    if (what !== 'deploy' || slo || first?.kind !== 'text') return reply
+    const verdict = 'met' in reply.answer && reply.answer.met ? "Yes, there's budget for it. " : 'Better not. '
+    return { ...reply, blocks: [text(verdict, ...first.text), ...rest] }
   }
   const each = limitOf(limit, review)
   const status = known((await budgetOfReview(review, context, { target: percent, period })) as Standing)

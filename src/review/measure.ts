@@ -5,7 +5,7 @@ import type { Context } from '../declarations/context.ts'
 import { form } from '../declarations/form.ts'
 import { needed, optional } from '../declarations/option.ts'
 import { quoted } from '../declarations/refusal.ts'
-import { bold, type Reply, text } from '../declarations/reply.ts'
+import { bold, buttons, type Reply, text } from '../declarations/reply.ts'
 import { listText } from '../format/text.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { WHICH } from '../slo/edit.ts'
@@ -22,15 +22,26 @@ import { dateText } from '../values/day.ts'
 import { pointerIn } from '../values/pointer.ts'
 import { momentIn, STEP_ENDS } from '../values/review/moments.ts'
 import { targetKind } from '../values/target.ts'
-import type { Role } from '../values/timeline/roles.ts'
+import { type Role, roleOf } from '../values/timeline/roles.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { lineLabel } from '../values/timeline/timeline.ts'
 import { asMeasured, budgetOfReview, overAt, totalOf } from './budget.ts'
 import { bestMatches, detectedAt, eventOf, eventsOf, type TimelineEvent, timeToDetect } from './events.ts'
 import { BUDGET_MEASURES, type Measured, type measureAnswer, ofBudget } from './measure-budget.ts'
 import { BY_CALCULATOR, byCalculator, isByCalculator } from './measure-calls.ts'
+import { utcText } from './new-values.ts'
 import { freeText, oneOf } from './options.ts'
-import { findReview, linesOf, NTH, nearest, noOutage, type Review, threadAfter, threadOfFacts } from './review.ts'
+import {
+  findReview,
+  linesOf,
+  NTH,
+  nearest,
+  noOutage,
+  type Review,
+  threadAfter,
+  threadOf,
+  threadOfFacts,
+} from './review.ts'
 import { searchWords } from './similar.ts'
 import { answerOf } from './state.ts'
 import { timedLine } from './timed-line.ts'
@@ -77,28 +88,52 @@ const onlyWith = (incident: Incident, review: Review): Review => ({
   lines: review.lines.filter(({ happenedAt }) => nearest(review.incidents, happenedAt ?? 0) === incident),
 })
 
-/** The line that a phrase means: by its time, by the words that only it has, or by its role. */
-export function eventFor(phrase: string, review: Review): TimelineEvent | string {
+/** The lines that a phrase may mean, the likeliest first: by its time, by its words, or by its role. */
+function eventsFor(phrase: string, review: Review): readonly TimelineEvent[] {
   const { ordinal, rest } = pointerIn(phrase)
   const picked = review.incidents.length > 1 && review.incidents[ordinal ?? -1]
-  if (picked) return eventFor(rest, onlyWith(picked, review))
+  if (picked) return eventsFor(rest, onlyWith(picked, review))
   const events = eventsOf(review)
-  if (stampsIn(phrase).length > 0) return { ...timedLine(phrase, review, review.clock.zone), text: '' }
-  const { role, said: unknown, rest: own } = momentIn(phrase)
+  const kept = events.filter(({ line }) => line)
+  if (stampsIn(phrase).length > 0) {
+    const { at } = timedLine(phrase, review, review.clock.zone)
+    return [kept.find((event) => event.at === at) ?? { at, text: '' }]
+  }
+  const { role, rest: own } = momentIn(phrase)
   const [incident] = review.incidents
   const detected = role === 'detected' && incident && detectedAt(review, incident)
   const ofRole = events.find((event) => role && event.role === role) ?? events.find(({ at }) => at === detected)
-  const kept = events.filter(({ line }) => line)
-  const matches = bestMatches(bestMatches(kept, own), phrase)
-  const described = matches.includes(ofRole as TimelineEvent) ? ofRole : matches.at(role === 'end' ? -1 : 0)
-  // "The start of the rollback" isn't the start of the outage.
-  const isRole = role !== 'start' || searchWords(own, review.slo ? [review.slo] : []).length === 0
+  const alike = bestMatches(bestMatches(kept, own), phrase)
+  const word = alike.filter(({ text }) => text.toLowerCase().includes(phrase.toLowerCase()))
+  const matches = word.length === 1 && phrase.split(' ').length > 2 ? word : alike
+  if (matches[0])
+    return [
+      ...new Set([...matches.filter((each) => each === ofRole), ...(role === 'end' ? matches.toReversed() : matches)]),
+    ]
+  const later = role === 'cause' ? kept.filter(({ text }) => roleOf(text) === role) : []
+  return ofRole && isRole(phrase, review) ? [...new Set([ofRole, ...later])] : []
+}
+
+/** "The start of the rollback" isn't the start of the outage. */
+function isRole(phrase: string, { slo }: Review): boolean {
+  const { role, rest } = momentIn(phrase)
+  return role !== 'start' || searchWords(rest, slo ? [slo] : []).length === 0
+}
+
+/** The likeliest of them, or else what's missing. */
+export function eventFor(phrase: string, review: Review): TimelineEvent | string {
+  const { role, said } = momentIn(phrase)
   return (
-    described ??
-    (isRole ? ofRole : undefined) ??
-    `The timeline doesn't say when ${isRole && unknown ? unknown : `${quoted(phrase)} was`}. Tell me with a line like “timeline: 14:10 ${role === 'detected' ? 'paged' : '…'}”.`
+    eventsFor(phrase, review)[0] ??
+    `The timeline doesn't say when ${isRole(phrase, review) && said ? said : `${quoted(phrase)} was`}. Tell me with a line like “timeline: 14:10 ${role === 'detected' ? 'paged' : '…'}”.`
   )
 }
+
+/** The pairs of lines that two phrases may mean, if they're in that order. */
+const pairsFor = (from: string, to: string, review: Review): (readonly [TimelineEvent, TimelineEvent])[] =>
+  eventsFor(from, review).flatMap((first) =>
+    eventsFor(to, review).flatMap((second) => (first.at < second.at ? [[first, second] as const] : [])),
+  )
 
 function between(first: TimelineEvent | string, second: TimelineEvent | string, { clock: { zone } }: Review): Measured {
   if (typeof first === 'string') return { said: [first] }
@@ -237,10 +272,12 @@ export const measureForm = form({
     const thread = threadAfter(whole, context)
     const table = what === 'metrics' && (await metrics(review, context))
     if (table) return { ...table, thread }
+    const [pair, ...others] = what === 'between' ? pairsFor(from, to, review) : []
     const measure = (): Measured | Promise<Measured> => {
       if (what === 'length' || what === 'metrics') return length(review)
       if (what === 'extent') return extent(review, context)
-      if (what === 'between') return between(eventFor(from, review), eventFor(to, review), review)
+      if (what === 'between')
+        return between(pair?.[0] ?? eventFor(from, review), pair?.[1] ?? eventFor(to, review), review)
       if (what === 'step') return step(to, review)
       if (what !== 'when') return ofBudget(what, percent, period, review, context)
       const zone = named ?? review.clock.zone
@@ -265,6 +302,22 @@ export const measureForm = form({
       ...fields,
       ...(status && secondsOf(status)),
     }
-    return { blocks: [text(...said)], answer, thread: fields.budget ? threadOfFacts(whole, context) : thread }
+    // The first target that a review hears of is its own, so that nobody is asked for it again.
+    const isFirst = percent && !whole.slo && whole.subject.target === undefined && thread.subject
+    const subject = { ...whole.subject, target: Number(percent), window: period }
+    const next = isFirst ? threadOf({ ...whole, subject }) : fields.budget ? threadOfFacts(whole, context) : thread
+    const row = others
+      .slice(-3)
+      .map(([first, second]) =>
+        context.answerButton(
+          `From ${fromToText(first.at, second.at, review.clock.zone)}`,
+          sloCall('measure', { ...raw, from: utcText(first.at), to: utcText(second.at) }),
+        ),
+      )
+    return {
+      blocks: [text(...said, row[0] && ' Other lines fit your words too.'), ...buttons(row)],
+      answer,
+      thread: next,
+    }
   },
 })

@@ -15,7 +15,7 @@ import type { Incident } from '../store/slos.ts'
 import { dateText } from '../values/day.ts'
 import { readChange, readImpact } from '../values/outage/options.ts'
 import { foreignWords } from '../values/outage/vocabulary.ts'
-import { dateTimeText, readTime } from '../values/time.ts'
+import { DAY_MS, dateTimeText, readTime } from '../values/time.ts'
 import { valuesIn } from '../values/values.ts'
 import { freeText } from './options.ts'
 import { minutesText } from './wording.ts'
@@ -57,6 +57,18 @@ export function readMoment(
   return readings.sort((a, b) => Math.abs(a - (near ?? a)) - Math.abs(b - (near ?? b)))[0] as Ms
 }
 
+/** When an incident was noticed: a time, or such as "3 minutes after the start". */
+export function readDetection(
+  given: string,
+  { startsAt }: Incident,
+  old: Ms | undefined,
+  clocks: readonly Clock[],
+): Ms {
+  const [length, other] = valuesIn(given)
+  const isLater = length?.kind === 'length' && !other && given === `${length.text} after the start`
+  return isLater ? startsAt + length.value * 1000 : readMoment(given, 'detected', old ?? startsAt, clocks)
+}
+
 /** The change that the values make to an incident as it is now. */
 export function changeOf(values: NewValues, incident: Incident, clocks: readonly [Clock, ...Clock[]]): Change {
   const [clock] = clocks
@@ -74,12 +86,15 @@ export function changeOf(values: NewValues, incident: Incident, clocks: readonly
     )
   const told = { ...readChange(values.when ?? '', clock), ...readChange(values.length ?? '', clock) }
   const start = at('start', startsAt)
+  const now = clock.now.epochMilliseconds
+  // One that has been running for days was told long after it began, and ended on that day.
+  const isForgotten = now - startsAt > 2 * DAY_MS
   const keepsEnd = start && clocked && endsAt !== null && Object.keys(told).length === 0
   return {
     ...told,
     ...drop({
       start,
-      end: at('end', endsAt ?? clock.now.epochMilliseconds) ?? (keepsEnd ? utcText(endsAt) : undefined),
+      end: at('end', endsAt ?? (isForgotten ? startsAt + DAY_MS / 2 : now)) ?? (keepsEnd ? utcText(endsAt) : undefined),
     }),
     ...(values.share !== undefined && readImpact(values.share, clock)),
     ...(values.planned !== undefined && { planned: values.planned === 'yes' }),

@@ -1,6 +1,6 @@
 // What the times, lengths and shares in a remark could be: a field of the incident, another outage, or a what-if.
 
-import type { Choice } from '../declarations/call.ts'
+import { allOf, type Choice } from '../declarations/call.ts'
 import type { Context } from '../declarations/context.ts'
 import type { Change } from '../declarations/outage.ts'
 import { quoted, unlessRefused } from '../declarations/refusal.ts'
@@ -16,12 +16,16 @@ import { clausesIn } from '../values/outage/clauses.ts'
 import { readOutages } from '../values/outage/options.ts'
 import { printChange, printImpact } from '../values/outage/print.ts'
 import { readReport } from '../values/outage/report.ts'
+import { foreignWords } from '../values/outage/vocabulary.ts'
 import type { LineKind } from '../values/review/kinds.ts'
 import { momentIn } from '../values/review/moments.ts'
 import { exact } from '../values/scan/numbers.ts'
 import { DAY_MS, dateTimeText } from '../values/time.ts'
+import { dayIn } from '../values/timeline/stamps.ts'
+import { lineLabel } from '../values/timeline/timeline.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../values/values.ts'
-import { bestMatches, detectedAt, EARLIEST_WARNING_MS } from './events.ts'
+import { bestMatches, detectedAt, detectionField, EARLIEST_WARNING_MS, eventsOf, lineAt } from './events.ts'
+import { linesLeftBehind } from './left-behind.ts'
 import { utcText } from './new-values.ts'
 import { distanceTo, incidentsOf, linesOf, namingOf, nearest, type Review } from './review.ts'
 import { timedLine } from './timed-line.ts'
@@ -55,20 +59,38 @@ function ofTime(
   { text: said, typed, hint, review, clocks }: Said,
 ): Choice[] {
   const { zone, now } = review.clock
-  const instantOf = (each: Scanned): Ms => timedLine(each.text, review, clocks[1].zone).at
+  // "On Monday … at 15:39" has its day apart from its time.
+  const day = review.incidents[0] || value.parts?.day || value.parts?.onDay ? '' : (dayIn(said) ?? '')
+  const instantOf = (each: Scanned): Ms => timedLine(`${day} ${each.text}`.trim(), review, clocks[1].zone).at
   const at = instantOf(value)
   const incident = nearest(review.incidents, at)
   const time = clockText(at, zone)
   const named = bestMatches(linesOf(review, 'timeline'), said).filter(({ happenedAt }) => happenedAt !== at)
   const denied = named.find((each) => others.some((old) => instantOf(old) === each.happenedAt))
-  const line = denied ?? (named[1] || MOMENTS.some((each) => each === hint) ? undefined : named[0])
+  // Until somebody sets the detection, it's the time of its line.
+  const noticed =
+    hint === 'detected' && incident
+      ? lineAt(eventsOf(review), detectedAt(review, incident) ?? null, 'detected')?.line
+      : undefined
+  const isOwnLine =
+    noticed?.role === 'detected' &&
+    incident &&
+    !detectionField(review, incident) &&
+    ![at, incident.startsAt].includes(noticed.happenedAt ?? 0)
+  const line =
+    denied ?? (isOwnLine ? noticed : named[1] || MOMENTS.some((each) => each === hint) ? undefined : named[0])
   const moves = line
     ? [choice(`Move ${quoted(line.text, 30)} to ${time}`, 'line', { line: `id${line.id}`, time: utcText(at) })]
     : []
   const keeps = [choice('Timeline only', 'note', { text: typed, kind: 'timeline', time: utcText(at) })]
   if (at > now.epochMilliseconds) return hint === 'what-if' ? [] : [...moves, ...keeps]
   if (!incident) {
-    const since = choice(`Down since ${time}`, 'tell', { when: `since ${dateTimeText(at, zone)}` })
+    const down = choice(`Down since ${time}`, 'tell', { when: `since ${dateTimeText(at, zone)}` })
+    // A sentence that tells more than the time opens the timeline.
+    const since =
+      foreignWords(said).length > 2
+        ? { label: `${down.label}, with this line`, call: allOf([down, ...keeps].map(({ call }) => call)) }
+        : down
     return hint === 'what-if' ? [] : [...(hint === 'start' ? [since] : []), ...moves, ...keeps]
   }
   const { startsAt, endsAt, clocked } = incident
@@ -113,8 +135,23 @@ function ofTime(
             }),
           ]
         : []
-    return [...shifted, ...fields.toSorted((a, b) => Number('end' in b.call.raw) - Number('end' in a.call.raw))]
+    const ends = fields.toSorted((a, b) => Number('end' in b.call.raw) - Number('end' in a.call.raw))
+    // People rarely imagine that it had gone worse.
+    return endBy < 0 ? [...shifted, ...ends] : [...ends, ...shifted]
   }
+  const [likeliest] = fields
+  const edge = (['start', 'end'] as const).find((each) => likeliest?.call.raw[each])
+  // Whoever names the old time or its line corrects that line too.
+  const isNamed = edge && [line?.happenedAt, ...others.map(instantOf)].includes(old[edge])
+  const along = isNamed && linesLeftBehind(incident, { startsAt, endsAt, [`${edge}sAt`]: at }, review)
+  if (likeliest && along)
+    return [
+      { label: `${likeliest.label}, with its line`, call: allOf([likeliest.call, along.call]) },
+      likeliest,
+      ...moves,
+      ...keeps,
+      ...fields.slice(1),
+    ]
   const own = fields.slice(0, MOST_OFFERED - 1 - moves.length)
   // The line that tells of the start or the end is mostly named to correct that.
   const isOfField = line?.role === 'start' || line?.role === 'end'
@@ -138,12 +175,16 @@ function ofAmount(value: Scanned, { text: said, hint, review }: Said): Choice[] 
   }
   const isLength = option === 'length' && !isBy
   const imagined = choice(`What if ${text}?`, 'what-if', raw)
+  const later = `${text} after the start`
+  if (hint === 'detected' && isLength) return [choice(`Detected ${later}`, 'edit', { detected: later })]
   if (hint !== 'what-if') {
     const another = isLength ? [choice(`Another outage of ${text}`, 'tell', { when: raw.length })] : []
     return [choice(`${isBy ? 'Make it' : 'Set it to'} ${text}`, 'edit', raw), imagined, ...another]
   }
   if (!isLength) return [imagined]
+  const isOfDetection = momentIn(said).role === 'detected' && review.incidents.some((each) => detectedAt(review, each))
   return [
+    ...(isOfDetection ? [choice(`What if detected after ${text}?`, 'what-if', { detected: later })] : []),
     choice(`What if ${text} shorter?`, 'what-if', { length: printChange({ endBy: -value.value }) }),
     choice(`What if ${text} in all?`, 'what-if', raw),
     choice(`What if ${text} more?`, 'what-if', { another: raw.length }),
@@ -158,7 +199,7 @@ function ofOutage(values: readonly Scanned[], { text: said, hint, review }: Said
   // "It fell over at 2am, paged 2:07, back by 3:15" began before its range.
   const end =
     values[0]?.kind === 'time' && range
-      ? range.split(/[ –-]/).findLast((word) => /\d/.test(word))
+      ? range.split(/[ –-]/).findLast((word) => /\d[:.h]\d|\d[ap]m/i.test(word))
       : times.at(1) && times.at(-1)
   const time =
     (end ? undefined : range) ??
@@ -202,6 +243,7 @@ export async function usualWhatIfs(review: Review, context: Context): Promise<Ch
     ),
   ]
   return [
+    ...(first && first.share !== '1/1' ? [choice('Everybody affected', 'what-if', { share: '100%' })] : []),
     choice('The same once more', 'what-if', { times: '2' }),
     ...all.slice(-2).map((each) =>
       choice(all[1] ? `Without ${incidentText(each, review.clock)}` : 'Without it', 'what-if', {
@@ -249,9 +291,19 @@ function hintBeside({ text: time }: Scanned, { text: said, hint }: Said): Hint {
 }
 
 export function ofValues(said: Said): { readonly choices: readonly Choice[]; readonly value?: string } {
+  // Whoever writes 19:00 means a version by 1.24.
+  const isVersion = ({ text }: Scanned): boolean => /\b\d\.\d\d\b/.test(text) && /\d:\d\d/.test(said.text)
   const isUsable = (each: Scanned): boolean =>
-    isShare(each) ? each.value <= 1 : isTimed(each) && !(each.kind === 'length' && each.value >= LONGEST_SECONDS)
+    isShare(each)
+      ? each.value <= 1
+      : isTimed(each) && (each.kind === 'length' ? each.value < LONGEST_SECONDS : !isVersion(each))
   const all = valuesIn(said.text).filter(isUsable)
+  const [imagined, real, third] = all.filter(({ kind }) => kind === 'length').map(({ value }) => value)
+  // "In 10 minutes instead of 40"
+  const endBy = said.hint === 'what-if' && imagined && real && !third ? -Math.abs(real - imagined) : 0
+  const sooner = endBy
+    ? [choice(`What if ${minutesText(-endBy * 1000)} shorter?`, 'what-if', { length: printChange({ endBy }) })]
+    : []
   const fresh = valuesIn(withoutDenied(said.text))
     .map(asShare)
     .filter((each) => isUsable(each) && !isOld(each, said.review))
@@ -284,7 +336,16 @@ export function ofValues(said: Said): { readonly choices: readonly Choice[]; rea
         ? [...own, ...whole]
         : [...ofTimes.slice(0, 1), ...whole, ...own]
   return {
-    choices,
-    ...(/^(?:edit|tell)$/.test(choices[0]?.call.form ?? '') && fresh[0] && { value: fresh.at(-1)?.text ?? '' }),
+    choices: [...sooner, ...choices],
+    ...(['edit', 'tell', 'several'].includes(choices[0]?.call.form ?? '') &&
+      fresh[0] && { value: fresh.at(-1)?.text ?? '' }),
   }
 }
+
+/** "What if the first restore had worked?" ends it at that line. */
+export const earlierEnds = (review: Review): Choice[] =>
+  eventsOf(review).flatMap((event) => {
+    const incident = review.incidents.find(({ startsAt, endsAt }) => startsAt < event.at && event.at < (endsAt ?? 0))
+    const label = `Over at ${lineLabel(event, review.clock.zone)}`
+    return incident ? choice(label, 'what-if', { ...namingOf(incident, review), end: utcText(event.at) }) : []
+  })

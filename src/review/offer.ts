@@ -8,13 +8,15 @@ import { sloCall } from '../slo/command-context.ts'
 import { clockOf } from '../values/asker-zone.ts'
 import { KINDS, kindOfLabel, LINE_KINDS } from '../values/review/kinds.ts'
 import { cannot } from './cannot.ts'
-import { meantText, ofParts, withKeeps } from './offer-lines.ts'
-import { type Hint, MOMENTS, MOST_OFFERED, ofValues, usualWhatIfs, withColons } from './offer-values.ts'
+import { meantText, ofParts, otherKeeps, withKeeps } from './offer-lines.ts'
+import { earlierEnds, type Hint, MOMENTS, MOST_OFFERED, ofValues, usualWhatIfs, withColons } from './offer-values.ts'
 import { oneOf, ownWords } from './options.ts'
 import { threadReview } from './review.ts'
 import { pointerTo } from './times.ts'
 
 export const offerAnswer = z.strictObject({ type: z.literal('review-offer') })
+
+const MOST_IN_MENU = 15
 
 export const offerLine = form({
   about: 'If unsure whether a remark in a review corrects it or is to be kept: offers what it could be',
@@ -47,6 +49,11 @@ export const offerLine = form({
           : await usualWhatIfs(review, context)
         : withKeeps(fields, remark, review, given === undefined ? undefined : kind)
     const choices = all.slice(0, MOST_OFFERED)
+    const more = (
+      hint === 'what-if'
+        ? [...all.slice(MOST_OFFERED), ...earlierEnds(review)]
+        : [...all.slice(MOST_OFFERED), ...otherKeeps(remark, all)]
+    ).slice(0, MOST_IN_MENU)
     const [first] = choices
     const isField = first !== undefined && fields.includes(first)
     const canEdit = hint !== 'what-if' && choices.length < MOST_OFFERED
@@ -65,6 +72,10 @@ export const offerLine = form({
           ...choices.map(({ label, call }) => context.answerButton(label, call)),
           canEdit ? context.button('Edit', sloCall('record', pointerTo(review))) : undefined,
         ]),
+        ...buttons(more.map(({ label, call }) => context.answerButton(label, call))).map((row) => ({
+          ...row,
+          menu: 'Something else',
+        })),
       ],
       answer: { type: 'review-offer' },
       awaits: { kind: 'choose', choices },

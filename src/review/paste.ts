@@ -9,8 +9,6 @@ import { listText } from '../format/text.ts'
 import { clockForTimes } from '../slo/ask-zone.ts'
 import { mayLog, sloCall, sloMeant, slosOf } from '../slo/command-context.ts'
 import type { Incident } from '../store/slos.ts'
-import { printImpact } from '../values/outage/print.ts'
-import { readReport } from '../values/outage/report.ts'
 import type { Postmortem } from '../values/review/document.ts'
 import { linesToKeep } from '../values/review/labels.ts'
 import { findName, mentionsIn } from '../values/slo-names.ts'
@@ -21,6 +19,7 @@ import { roleOf, type Stretch } from '../values/timeline/roles.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { readTimeline, type Timeline } from '../values/timeline/timeline.ts'
 import { PARTIAL } from '../values/timeline/words.ts'
+import { withSecondOpinion } from './edge-lines.ts'
 import { eventsOf } from './events.ts'
 import { NOTE_EXAMPLE } from './options.ts'
 import { askForLine } from './pick-times.ts'
@@ -38,7 +37,7 @@ import {
 } from './review.ts'
 import { isUnsure, offerStory } from './story.ts'
 import { draftsOf, timelineDraft } from './timed-line.ts'
-import { timesCall, timesReply, withStretches } from './times.ts'
+import { partialIn, timesCall, timesReply, withStretches } from './times.ts'
 import { fromToText, zoneLabel } from './wording.ts'
 
 const overlaps = ({ startsAt, endsAt }: Incident, { from, to }: Stretch): boolean =>
@@ -133,18 +132,19 @@ export async function keepPaste(
   const [known] = current.incidents.filter(
     ({ number, clocked }) => number > 0 || clocked || subject.told.some(({ day }) => day),
   )
-  const timeline = readTimeline(layout, { now, zone, near: known?.startsAt ?? eventsOf(current)[0]?.at })
-  if (!timeline) throw new Refusal('bad-when', "I can't read the times or the date of that timeline.", NOTE_EXAMPLE)
-  if (timeline.stretches.some(({ to }) => to > now.epochMilliseconds + 600_000))
+  const read = readTimeline(layout, { now, zone, near: known?.startsAt ?? eventsOf(current)[0]?.at })
+  if (!read) throw new Refusal('bad-when', "I can't read the times or the date of that timeline.", NOTE_EXAMPLE)
+  if (read.stretches.some(({ to }) => to > now.epochMilliseconds + 600_000))
     throw new Refusal(
       'bad-when',
-      `In ${zoneLabel(timeline.zone)}, that timeline ends in the future. Paste it again with its date and its time zone on top.`,
+      `In ${zoneLabel(read.zone)}, that timeline ends in the future. Paste it again with its date and its time zone on top.`,
       NOTE_EXAMPLE,
     )
-  const before = which.incident === undefined ? await reviewFor(timeline, current, pasted, context) : current
+  const before = which.incident === undefined ? await reviewFor(read, current, pasted, context) : current
 
   // The times that the review has stay. Only a stretch that is apart from all of them is a further outage.
   const fixed = before.incidents.filter(({ number, clocked }) => number > 0 || clocked)
+  const timeline = fixed[0] || layout.isProse || layout.picks ? read : withSecondOpinion(read)
   const tellsOutage = timeline.guessed.length === 0 && timeline.lines.some(({ role }) => role === 'start')
   const isApart = (stretch: Stretch): boolean =>
     fixed.every((incident) => tellsOutage && hasZone && incident.clocked && !overlaps(incident, stretch))
@@ -201,7 +201,7 @@ export async function keepPaste(
   if (doubt || isOffered) {
     const asked = doubt
       ? askForLine(doubt, { request }, review, context, `${kept}${unread}`)
-      : offerStory(story, timeline, `${kept}${unread}`, review, context)
+      : offerStory(story, timeline, { remarks: `${kept}${unread}`, request }, review, context)
     return { ...asked, thread: { ...asked.thread, undo } }
   }
 
@@ -210,11 +210,9 @@ export async function keepPaste(
     stretch && !relapse && tellsOutage && !(edges.includes(stretch.from) && edges.includes(stretch.to))
       ? stretch
       : undefined
-  const part = further.length > 0 && !PARTIAL.test(layout.request) ? shareIn(pasted, review) : undefined
-  // A line's share may be that of one moment, so it's only offered.
-  const share = (part && context.asker.conversation && printImpact(readReport(part, review.clock).change)) || undefined
+  const part = further.length > 0 && !PARTIAL.test(layout.request) ? partialIn(pasted, review, context) : undefined
   const remarks = [
-    ...(further.length > 0 ? assumptions(timeline, part) : []),
+    ...(further.length > 0 ? [...assumptions(timeline), part?.remark] : []),
     differs && `These lines say ${fromToText(differs.from, differs.to, review.clock.zone)} instead.`,
     `${kept}${unread}`,
     isOnItsClock &&
@@ -225,29 +223,19 @@ export async function keepPaste(
   ]
   const reply = timesReply(review, { remarks: remarks.filter(Boolean).join(' '), request }, context, [
     differs && context.button('Use these times', timesCall(review, { start: differs.from, end: differs.to })),
-    share === undefined ? undefined : context.button(`It was ${share}`, sloCall('edit', { share })),
+    part?.button,
     undo && context.button('Undo', undo),
   ])
-  return { ...reply, thread: { ...reply.thread, undo, offered: share } }
-}
-
-/** The words by which a timeline tells of a partial outage, if the review has it as a full one. */
-function shareIn(pasted: string, { incidents }: Review): string | undefined {
-  const part = PARTIAL.exec(pasted)?.[0]
-  return incidents.every(({ share }) => share === '1/1') && !part?.startsWith('100') ? part : undefined
+  return { ...reply, thread: { ...reply.thread, undo, offered: part?.share } }
 }
 
 /** What was taken for granted in reading the timeline. */
-function assumptions(
-  { lines, stretches, guessed }: Timeline,
-  part: string | undefined,
-): readonly (string | false | undefined)[] {
+function assumptions({ lines, stretches, guessed }: Timeline): readonly (string | false | undefined)[] {
   return [
     guessed.length > 0 &&
       `No line says outright when it ${listText([...new Set(guessed.map(({ role }) => `${role}ed`))])}, so check that.`,
     lines.some(({ role, at }) => role === 'detected' && at === stretches[0]?.from) &&
       !lines.some(({ role }) => role === 'start') &&
       'It may have begun before it was noticed.',
-    part && `It mentions ${quoted(part)}, but I count a full outage until you give me the share.`,
   ]
 }

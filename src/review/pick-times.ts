@@ -12,12 +12,22 @@ import type { Ms } from '../store/schema.ts'
 import { type Doubt, findRoles, type Role } from '../values/timeline/roles.ts'
 import { lineLabel } from '../values/timeline/timeline.ts'
 import { correct } from './correct.ts'
+import { doubtsIn } from './edge-lines.ts'
 import { eventsOf, lineAt } from './events.ts'
 import { utcText } from './new-values.ts'
 import { freeText, NOTE_EXAMPLE, oneOf } from './options.ts'
 import { linesOf, namingOf, nearest, type Review, reviewOf, threadOf } from './review.ts'
 import { timedLine } from './timed-line.ts'
-import { CARRIED, carriedReview, type Picked, timesCall, timesOf, timesReply, withStretches } from './times.ts'
+import {
+  CARRIED,
+  carriedReview,
+  type Picked,
+  partialIn,
+  timesCall,
+  timesOf,
+  timesReply,
+  withStretches,
+} from './times.ts'
 
 const MOMENTS = { start: 'Start', detected: 'Detection', end: 'End' } as const
 type Moment = keyof typeof MOMENTS
@@ -145,13 +155,15 @@ export const timesForm = form({
       })
       return correct.call(defined({ ...namingOf(incident, review), ...values } as Raw), own)
     }
-    const { doubt } = findRoles(events)
-    if (doubt?.about === 'start' && start === undefined) return askForLine(doubt, { end, request }, review, context)
     const timeOf = (role: Role): Ms | undefined => events.find((event) => event.role === role)?.at
+    const doubts = doubtsIn(findRoles(events))
+    const [ofStart, ofEnd] = ['start', 'end'].map((edge) => doubts.find(({ about }) => about === edge))
+    if (ofStart && (start ?? timeOf('start')) === undefined)
+      return askForLine(ofStart, { end, request }, review, context)
     const from = start ?? timeOf('start') ?? timeOf('detected') ?? events[0]?.at ?? 0
     const to = end ?? timeOf('end')
     if (to === undefined) {
-      const choices = (doubt?.about === 'end' ? doubt.choices : events.toReversed()).filter(({ at }) => at > from)
+      const choices = (ofEnd?.choices ?? events.toReversed()).filter(({ at }) => at > from)
       return askForLine({ about: 'end', choices }, { start, request }, review, context)
     }
     if (to <= from || to > clock.now.epochMilliseconds + 600_000) {
@@ -161,6 +173,9 @@ export const timesForm = form({
           : `That would end at ${clockText(to, clock.zone)}, before it starts at ${clockText(from, clock.zone)}`
       throw new Refusal('bad-when', `${why}. Pick another time.`, '/slo review timeline')
     }
-    return timesReply(await reviewOf(withStretches(subject, [{ from, to }], clock.zone), context), { request }, context)
+    const timed = await reviewOf(withStretches(subject, [{ from, to }], clock.zone), context)
+    const part = partialIn(events.map((event) => event.text).join('\n'), timed, context)
+    const reply = timesReply(timed, { remarks: part?.remark ?? '', request }, context, [part?.button])
+    return { ...reply, thread: { ...reply.thread, offered: part?.share } }
   },
 })

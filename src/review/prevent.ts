@@ -1,42 +1,62 @@
-// How to prevent the incident under review, from the library. If its cause names no known failure, people pick among the nearest.
+// How to prevent the incident under review, from the library. People pick among the failures that its cause is nearest to.
 
-import { findAnswer } from '../concepts/answer.ts'
-import { parseQuestion } from '../concepts/question.ts'
 import { form } from '../declarations/form.ts'
-import { buttons, text } from '../declarations/reply.ts'
+import { optional } from '../declarations/option.ts'
+import { type Block, buttons, text } from '../declarations/reply.ts'
 import { answerCall } from '../replies/calls.ts'
 import { sloCall } from '../slo/command-context.ts'
-import { threadReview } from './review.ts'
-import { causeOf, entryFor } from './similar.ts'
+import { failuresIn, LIKELY } from './failures.ts'
+import { freeText } from './options.ts'
+import { linesOf, threadReview } from './review.ts'
+import { causeOf, searchWords } from './similar.ts'
 import { answerOf } from './state.ts'
 import { pointerTo } from './times.ts'
+
+const [MOST_BUTTONS, MOST_OFFERED] = [3, 12]
+/** A question with fewer telling words only says "this". */
+const FEWEST_WORDS = 3
 
 export const prevent = form({
   about: "How to prevent this review's incident",
   hidden: 'plumbing',
-  options: {},
-  async run(_, context) {
+  options: { text: optional(freeText, 'The question, which may say what kind of failure it was') },
+  async run({ text: question = '' }, context) {
     const review = await threadReview(context)
+    const timeline = linesOf(review, 'timeline').map((line) => line.text)
     const cause = causeOf(review)
-    const entry = entryFor(cause, context)
-    if (entry) {
-      const term = { ids: [entry.id], shown: [], isGuess: true as const }
-      return answerOf(answerCall({ aspect: 'prevent' }), { ...context, thread: { ...context.thread, term } })
+    const told = [searchWords(question, []).length < FEWEST_WORDS ? '' : question, cause || timeline.join('. ')]
+    if (!told.some(Boolean))
+      return {
+        blocks: [
+          text("That depends on the cause, which I don't know yet. Tell me with “cause: …”."),
+          ...buttons([context.button('Add the cause', sloCall('add', pointerTo(review)))]),
+        ],
+        answer: { type: 'review-offer' },
+      }
+    const rank = (text = '') => failuresIn(text, context).filter(({ entry }) => entry.prevent.length > 0)
+    // A question that says what to prevent counts for more than the cause.
+    const isOwn = (rank(question)[0]?.score ?? 0) >= LIKELY
+    const ranked = rank(isOwn ? question : told.join(' '))
+    const offered = ranked
+      .slice(0, MOST_OFFERED)
+      .flatMap(
+        ({ entry: { id, title } }) => context.answerButton(title, answerCall({ term: id, aspect: 'prevent' })) ?? [],
+      )
+    const menu = (from: number): Block => ({ kind: 'buttons', menu: 'Another failure', buttons: offered.slice(from) })
+    const [best] = ranked
+    if ((isOwn || cause) && best && best.score >= LIKELY) {
+      const term = { ids: [best.entry.id], shown: [], isGuess: !isOwn }
+      const reply = await answerOf(answerCall({ aspect: 'prevent' }), {
+        ...context,
+        thread: { ...context.thread, term },
+      })
+      return { ...reply, blocks: [...reply.blocks, menu(1)] }
     }
-    const { library } = context
-    const named = library.namesIn(cause).flatMap(({ entry }) => library.concept(entry.id) ?? [])
-    const ranked = cause ? findAnswer({ question: parseQuestion(cause) }, library).nearest : []
-    const near = [...new Set([...named.filter(({ kind }) => kind === 'failure'), ...ranked, ...named])].slice(0, 4)
-    const said = !cause
-      ? "That depends on the cause, which I don't know yet. Tell me with “cause: …”."
-      : `I can't tell from the cause what kind of failure it was. ${near[0] ? 'Pick one if it fits, or name it' : 'Name it'}, as in “how do we prevent a retry storm?”`
     return {
       blocks: [
-        text(said),
-        ...buttons([
-          ...near.map(({ id, title }) => context.answerButton(title, answerCall({ term: id, aspect: 'prevent' }))),
-          cause ? undefined : context.button('Add the cause', sloCall('add', pointerTo(review))),
-        ]),
+        text(`Which kind of failure was it? These are the nearest to ${cause ? 'your cause' : 'the timeline'}.`),
+        ...buttons(offered.slice(0, MOST_BUTTONS)),
+        menu(MOST_BUTTONS),
       ],
       answer: { type: 'review-offer' },
     }

@@ -13,11 +13,11 @@ import { owner } from '../values/actions.ts'
 import { zone as zoneKind } from '../values/asker-zone.ts'
 import { dueDay } from '../values/due-day.ts'
 import { readImpact } from '../values/outage/options.ts'
-import { KINDS, kindOfLabel, LINE_KINDS } from '../values/review/kinds.ts'
+import { KINDS } from '../values/review/kinds.ts'
 import { BULLET } from '../values/review/labels.ts'
 import { readTarget } from '../values/target.ts'
 import { incidentEdits, reviewEdits } from './correct.ts'
-import { lineEdits, timeAndText, withActionChange } from './edit-line.ts'
+import { labelOf, lineEdits, timeAndText, withActionChange } from './edit-line.ts'
 import { eventsOf } from './events.ts'
 import { readMoment } from './new-values.ts'
 import { freeText } from './options.ts'
@@ -49,9 +49,11 @@ function at<T>(field: string | ((option?: string) => string), make: () => T): T 
 
 function incidentChanges(changed: Changed, review: Review, clock: Clock): Edit[] {
   if (review.incidents.length === 0 && (changed.has('start') || changed.has('end'))) {
-    const [from, to] = (['start', 'end'] as const).map((name) =>
-      readMoment(changed.get(name) ?? '', name, eventsOf(review)[0]?.at, [clock]),
-    ) as [Ms, Ms]
+    const [from, to] = (['start', 'end'] as const).map((name) => {
+      const given = changed.get(name)
+      if (!given) throw new Refusal('missing', `When did it ${name}? I need both times.`, '/slo review', [], name)
+      return readMoment(given, name, eventsOf(review)[0]?.at, [clock])
+    }) as [Ms, Ms]
     const outage = {
       ...timedAs(undefined, { from, to }, clock.zone),
       ...at('share', () => readImpact(changed.get('share') || '100%', clock)),
@@ -86,9 +88,9 @@ function incidentChanges(changed: Changed, review: Review, clock: Clock): Edit[]
 function lineChanges(line: ReviewLine, changed: Changed, review: Review, context: Context): Edit[] {
   const [typed, who, day, state] = ['line', 'owner', 'due', 'state'].map((name) => changed.get(`${name}-${line.id}`))
   if (typed === '') return lineEdits(line, { state: 'drop' }, review, context)
-  const [, label = '', rest = ''] = /^([^:\n]{2,30}): ([\s\S]+)$/.exec(typed ?? '') ?? []
-  const kind = line.text.startsWith(`${label}:`) ? undefined : LINE_KINDS.find((each) => each === kindOfLabel(label))
-  const values = kind ? { kind, text: rest } : line.kind === 'timeline' ? timeAndText(typed ?? '') : { text: typed }
+  const hadLabel = line.text.startsWith(`${typed?.split(':', 1)}:`)
+  const moved = hadLabel ? undefined : labelOf(typed ?? '')
+  const values = moved ?? (line.kind === 'timeline' ? timeAndText(typed ?? '') : { text: typed })
   const edits = typed === undefined ? [] : at(`line-${line.id}`, () => lineEdits(line, values, review, context))
   const change = drop({
     owner: who === undefined ? undefined : at(`owner-${line.id}`, () => (who && owner.read(who, context)) || null),
@@ -140,7 +142,10 @@ export const recorded: Form = {
         (changed.get(kind) ?? '')
           .split('\n')
           .filter((each) => each.trim() !== '')
-          .flatMap((each) => draftsOf({ kind, text: each.replace(BULLET, '') }, review, context)),
+          .flatMap((each) => {
+            const text = each.replace(BULLET, '')
+            return draftsOf(labelOf(text) ?? { kind, text }, review, context)
+          }),
       ).map((draft) => ({ said: `Kept as ${KINDS[draft.kind].said}: ${withStop(shortened(draft.text, 200))}`, draft })),
     ]
     const own = { ...context, thread: { ...context.thread, subject: context.thread.subject ?? found.subject } }

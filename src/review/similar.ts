@@ -17,6 +17,7 @@ import type { Period } from '../values/period.ts'
 import { keywords, patternsOf } from '../values/review/keywords.ts'
 import { CAUSES } from '../values/review/kinds.ts'
 import { placeOf } from '../values/slo-names.ts'
+import { entryFor } from './failures.ts'
 import { incidentsOf, isShown, linesOf, type Review } from './review.ts'
 import { minutesText, shortened, withStop } from './wording.ts'
 
@@ -50,14 +51,6 @@ export function searchWords(text: string, slos: readonly SloRow[]): readonly str
   return [...new Set(keywords(text))]
     .filter((word) => word.length > 1 && !/^\d\d?$/.test(word) && !COMMON.has(word) && !names.has(word))
     .slice(0, MOST_WORDS)
-}
-
-/** The failure that a cause names or clearly describes. A part that it only mentions, such as backups, isn't what went wrong. */
-export function entryFor(cause: string, { library }: Pick<Context, 'library'>): Concept | undefined {
-  const named = library.mentioned(cause).flatMap((id) => library.concept(id) ?? [])
-  const found = library.look(cause)
-  const described = found.type === 'entry' && found.entry.type === 'concept' ? [found.entry] : []
-  return [...named, ...described].find(({ kind }) => kind === 'failure')
 }
 
 /** The entries that a text names or describes, each with the keywords of its names. */

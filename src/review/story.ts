@@ -11,7 +11,7 @@ import { printImpact, printOutages } from '../values/outage/print.ts'
 import { readReport } from '../values/outage/report.ts'
 import type { Stretch } from '../values/timeline/roles.ts'
 import type { Timeline } from '../values/timeline/timeline.ts'
-import { isShare, valuesIn } from '../values/values.ts'
+import { isShare, targetsIn, valuesIn } from '../values/values.ts'
 import { type Review, threadOf } from './review.ts'
 import { pointerTo, timedAs, timesCall } from './times.ts'
 import { fromToText, minutesText } from './wording.ts'
@@ -34,11 +34,11 @@ export const isUnsure = (story: string, timeline: Timeline): boolean =>
 
 const MOST_READINGS = 3
 
-/** @param remarks what became of its lines */
+/** @param remarks what became of its lines, and `request` what came with it. Its target isn't lost, but nothing is logged on one press */
 export function offerStory(
   story: string,
   timeline: Timeline,
-  remarks: string,
+  { remarks, request }: { readonly remarks: string; readonly request: string | undefined },
   review: Review,
   context: Context,
 ): Reply {
@@ -65,7 +65,11 @@ export function offerStory(
         call:
           share || all[1]
             ? sloCall('tell', { when, share })
-            : timesCall(review, { start: all[0]?.from, end: all[0]?.to }),
+            : timesCall(review, {
+                start: all[0]?.from,
+                end: all[0]?.to,
+                request: targetsIn(request ?? '')[0] && request,
+              }),
       }
     })
   const why = left[0]

@@ -18,6 +18,7 @@ import { CAUSES, KINDS, kindOfLabel, LESSONS, type LineKind } from '../values/re
 import type { actionsAnswer } from './actions.ts'
 import { asMeasured, budgetOfReview, termsText } from './budget.ts'
 import { detectedAt, timelineItems, timeToDetect } from './events.ts'
+import { entryFor } from './failures.ts'
 import { measureForm } from './measure.ts'
 import { oneOf } from './options.ts'
 import { fieldsOfLine, lineFields } from './record.ts'
@@ -34,7 +35,7 @@ import {
   type Which,
   whichOf,
 } from './review.ts'
-import { causeOf, entryFor } from './similar.ts'
+import { causeOf } from './similar.ts'
 import { answerOf } from './state.ts'
 import { incidentAnswers, pointerTo, reviewedFields } from './times.ts'
 import { customerText, minutesText, nameOf, shortened, storyText, withStop, zoneLabel } from './wording.ts'

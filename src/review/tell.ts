@@ -19,6 +19,7 @@ import { printOutages } from '../values/outage/print.ts'
 import { badWhen, readReport } from '../values/outage/report.ts'
 import { targetKind } from '../values/target.ts'
 import { valuesIn } from '../values/values.ts'
+import { askForSlo } from './first-slo.ts'
 import { NEW_VALUES } from './new-values.ts'
 import { linesReply } from './record.ts'
 import { hasOutage, loggedOf, NO_SUBJECT, reviewOf } from './review.ts'
@@ -84,10 +85,11 @@ export const logOutage: Form = {
   about: "Log an incident. Without a time, the outage of this thread's review",
   async call(raw, context) {
     const { subject } = context.thread
-    if (raw.when || !subject || !hasOutage(subject)) return log.call(raw, context)
-    const review = await reviewOf(subject, context)
-    if (review.told.size === 0) throw new Refusal('changed-since', "That's already logged.", '/slo incidents')
-    return log.call(defined({ name: subject.slo, ...raw, when: printOutages(review.subject.told) }), context)
+    const review = !raw.when && subject && hasOutage(subject) && (await reviewOf(subject, context))
+    if (review && review.told.size === 0) throw new Refusal('changed-since', "That's already logged.", '/slo incidents')
+    const values = review ? defined({ name: subject.slo, ...raw, when: printOutages(review.subject.told) }) : raw
+    await askForSlo(values, context)
+    return log.call(values, context)
   },
 }
 

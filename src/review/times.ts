@@ -6,7 +6,7 @@ import type { Context } from '../declarations/context.ts'
 import { form } from '../declarations/form.ts'
 import { type Args, needed, optional } from '../declarations/option.ts'
 import type { Outage } from '../declarations/outage.ts'
-import { Refusal } from '../declarations/refusal.ts'
+import { quoted, Refusal } from '../declarations/refusal.ts'
 import { type Button, bold, buttons, type Reply, text } from '../declarations/reply.ts'
 import type { Subject } from '../declarations/thread.ts'
 import { listText } from '../format/text.ts'
@@ -15,17 +15,19 @@ import { WHICH } from '../slo/edit.ts'
 import { fieldsOf, incidentFields } from '../slo/incident.ts'
 import { clockText, dayText, isoText } from '../slo/incident-time.ts'
 import { lengthOf } from '../slo/ledger.ts'
-import { once } from '../slo/log-incident.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Incident } from '../store/slos.ts'
 import { clockOf } from '../values/asker-zone.ts'
 import { dateText } from '../values/day.ts'
 import { lasting } from '../values/outage/change.ts'
 import { readOutages } from '../values/outage/options.ts'
-import { printOutages } from '../values/outage/print.ts'
+import { printImpact, printOutages } from '../values/outage/print.ts'
+import { readReport } from '../values/outage/report.ts'
 import { localOf } from '../values/time.ts'
 import type { Stretch } from '../values/timeline/roles.ts'
+import { PARTIAL } from '../values/timeline/words.ts'
 import { detectedAt, eventsOf, lineAt, type TimelineEvent, timeToDetect } from './events.ts'
+import { logOnce } from './first-slo.ts'
 import { freeText } from './options.ts'
 import { fieldsOfLine, lineFields } from './record.ts'
 import { findReview, linesOf, type Review, reviewOf, threadOf, whichOf } from './review.ts'
@@ -117,6 +119,21 @@ export const timesOf = (review: Review): z.infer<typeof timesAnswer> => ({
   lines: linesOf(review, 'timeline').map(fieldsOfLine),
 })
 
+/** What to say and offer if a timeline tells of a partial outage, and the review has a full one. */
+export function partialIn(pasted: string, { incidents, clock }: Review, context: Context) {
+  const part = PARTIAL.exec(pasted)?.[0]
+  if (!part || part.startsWith('100') || incidents.some(({ share }) => share !== '1/1')) return undefined
+  // A line's share may be that of one moment, so it's only offered.
+  const share =
+    (context.asker.conversation && (printImpact(readReport(part, clock).change) || /^[\d.]+ ?%/.exec(part)?.[0])) ||
+    undefined
+  return {
+    share,
+    remark: `It mentions ${quoted(part)}, but I count a full outage until you give me the share.`,
+    button: share === undefined ? undefined : context.button(`It was ${share}`, sloCall('edit', { share })),
+  }
+}
+
 /** Names the lines that the first outage starts and ends at. */
 function takenText(review: Review, { startsAt, endsAt }: Incident): string {
   const events = eventsOf(review)
@@ -193,7 +210,8 @@ export const logReview = form({
         subject.incidents.length > 0 ? "That's already logged." : "There's nothing to log any more.",
         '/slo incidents',
       )
-    const { raw } = sloCall('once', { after: '0', name: args.name ?? subject.slo, when: printOutages(subject.told) })
-    return once.call(raw, { ...context, thread: { ...context.thread, subject } })
+    const { raw } = sloCall('once', { name: args.name ?? subject.slo, when: printOutages(subject.told) })
+    const own = { ...context, thread: { ...context.thread, subject } }
+    return logOnce.call({ ...raw, after: '0' }, own)
   },
 })

@@ -24,7 +24,7 @@ import { badWhen } from '../values/outage/report.ts'
 import { targetKind } from '../values/target.ts'
 import { clocksOf } from './correct.ts'
 import { detectedAt } from './events.ts'
-import { changeOf, NEW_VALUES, readMoment } from './new-values.ts'
+import { changeOf, NEW_VALUES, readDetection } from './new-values.ts'
 import { freeText, oneOf } from './options.ts'
 import { findOutage, NO_SUBJECT, NTH, type Review, reviewOf, threadAfter, whichOutage } from './review.ts'
 import { answerOf, budgetCall } from './state.ts'
@@ -39,7 +39,7 @@ function byDetection(given: string, incident: Incident, review: Review, clocks: 
       "I don't know when it was really detected. Tell me that first.",
       '/slo edit detected=14:10',
     )
-  const at = given === 'start' ? incident.startsAt : readMoment(given, 'detected', old, clocks)
+  const at = given === 'start' ? incident.startsAt : readDetection(given, incident, old, clocks)
   return { endBy: (Math.max(at, incident.startsAt) - Math.max(old, incident.startsAt)) / 1000 }
 }
 

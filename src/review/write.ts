@@ -3,13 +3,14 @@
 import type { Call } from '../declarations/call.ts'
 import type { Context } from '../declarations/context.ts'
 import type { Outage } from '../declarations/outage.ts'
-import type { Reply } from '../declarations/reply.ts'
+import { type Reply, withFirstButton } from '../declarations/reply.ts'
 import { plural } from '../format/numbers.ts'
 import { sloCall, writableSlo } from '../slo/command-context.ts'
 import { changedReply, changeIncident } from '../slo/edit.ts'
 import type { IncidentRow, ReviewLine } from '../store/schema.ts'
 import type { Incident } from '../store/slos.ts'
 import { printOutages } from '../values/outage/print.ts'
+import { linesLeftBehind } from './left-behind.ts'
 import { addLines, changeLine, checkLength, type Draft, type LineChange, linesReply, undoCall } from './record.ts'
 import { loggedOf, type Review, reviewOf, threadAfter } from './review.ts'
 import { stateReply } from './state.ts'
@@ -80,7 +81,23 @@ export async function writeAndReply(
   edits: readonly Edit[],
   context: Context,
 ): Promise<Reply> {
-  const { review, rows, lines, undo } = await write(before, edits, context)
+  const written = await write(before, edits, context)
+  const reply = await replyTo(written, lead, edits, context)
+  const { incidents } = written.review
+  const isOnlyTimes =
+    incidents.length === before.incidents.length && !written.lines.some(({ kind }) => kind === 'timeline')
+  const [move] = before.incidents.flatMap(
+    (old, nth) => (isOnlyTimes && linesLeftBehind(old, incidents[nth] ?? old, before)) || [],
+  )
+  return move ? withFirstButton(reply, context.button(`${move.label} too`, move.call)) : reply
+}
+
+async function replyTo(
+  { review, rows, lines, undo }: Written,
+  lead: string,
+  edits: readonly Edit[],
+  context: Context,
+): Promise<Reply> {
   const all = edits.map((edit) => edit.said).filter(Boolean)
   const said = [
     ...all.slice(0, MOST_SAID),

@@ -49,3 +49,6 @@ function home(): string {
     return sep
   }
 }
+
+/** The labelled messages of reviews, and the weights that were learned from them. */
+export const REVIEW_TRAINING = join(TRAINING, 'reviews')

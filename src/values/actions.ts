@@ -34,7 +34,8 @@ export const owner: Kind<string> = {
   read(text, { asker }) {
     if (text.length > LONGEST_OWNER || (text.match(MENTION)?.length ?? 0) > 1)
       throw new Refusal('bad-choice', 'An action has one owner: a person or a team.', EXAMPLE)
-    return ownerOf(text, asker.person) ?? ''
+    // The rest of "@Raj instead, Lin is away" is no part of the name.
+    return text.match(MENTION)?.[0] ?? ownerOf(text, asker.person) ?? ''
   },
 }
 
@@ -61,7 +62,7 @@ const HANDED_TO = new RegExp(
 )
 /** "Priya writes the runbook". Its text stays whole, because the first word may be no name after all. */
 const DOES = new RegExp(
-  `^(?<who>${SURE}|I|${NAME}) (?:will |must |is go(?:ing to|nna) |can you |to (?:${VERB}|${AFTER_TO}) |${VERB}(?:e?s)? (?!for |on |in |of |to |by ))`,
+  `^(?:(?<who>${MENTION.source}) |(?<who>${SURE}|I|${NAME}) (?:will |must |is go(?:ing to|nna) |can you |to (?:${VERB}|${AFTER_TO}) |${VERB}(?:e?s)? (?!for |on |in |of |to |by )))`,
   'u',
 )
 const hasOwner = (text: string): boolean => (HANDED_TO.test(text) || DOES.test(text)) && !NO_NAME.test(text)

@@ -39,6 +39,12 @@ const SPELLINGS: readonly (readonly [RegExp, (today: Day, ...parts: string[]) =>
   [/^(?:eom|this month|end of (?:this )?month)$/, lastOfMonth],
   [/^(?:end of )?next month$/, (today) => lastOfMonth(today.add({ months: 1 }))],
   [/^(?:eoq|end of (?:this )?quarter)$/, (today) => lastOfMonth(today.with({ month: Math.ceil(today.month / 3) * 3 }))],
+  [/^(?:mid[ -]|middle of )(\w+)$/, (today, month) => dated(today, 15, numberIn(MONTHS, month))],
+  [
+    /^first week (?:of|in) (\w+)$/,
+    (today, month) => coming(dated(today.with({ day: 1 }), 4, numberIn(MONTHS, month)), FRIDAY),
+  ],
+  [/^(?:eoy|end of (?:this )?year)$/, (today) => today.with({ month: 12, day: 31 })],
   [/^end of q([1-4])$/, (today, nth) => lastOfMonth(dated(today.with({ day: 1 }), 1, 3 * Number(nth)))],
   [/^end of (\w+)$/, (today, month) => lastOfMonth(dated(today.with({ day: 1 }), 1, numberIn(MONTHS, month)))],
   [
@@ -75,7 +81,7 @@ export function dueDayIn(text: string, { now, zone }: Clock): string | undefined
   const words = text
     .toLowerCase()
     .replace(
-      /\b(?:(?:deadline|due date)(?: is)?|due|by|before|until|on|the|eod(?= \w))\b|[,.:]|(?<=\d)(?:st|nd|rd|th)\b/g,
+      /\b(?:(?:deadline|due date)(?: is)?|due|by|before|until|on|the|too|instead|eod(?= \w))\b|[,.:]|(?<=\d)(?:st|nd|rd|th)\b/g,
       ' ',
     )
     .replace(/\s+/g, ' ')

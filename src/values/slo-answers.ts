@@ -14,8 +14,13 @@ export const nameAnswer: Answer = ({ text, masked, names }, _, { thread: { pendi
     return /^(?:\W*\b(?:on|for|the|it'?s|it was|that was|i meant?|sorry|oh|please|one|theservice)\b)+\W*$/i.test(masked)
       ? names[0]
       : undefined
-  const isNew = pending?.kind === 'value' && pending.call.form === 'set' && foreignWords(masked).length > 0
-  return isNew ? /^(?:call it )?([\p{L}\d_.-]+)$/iu.exec(text)?.[1] : undefined
+  const isNew =
+    pending?.kind === 'value' && ['set', 'log-first'].includes(pending.call.form) && foreignWords(masked).length > 0
+  return isNew
+    ? /^(?:(?:we (?:just )?)?call it |it'?s (?:called )?|(?:the )?service is )?(?:the )?([\p{L}\d_.-]+?)(?: service)?[.!]?$/iu.exec(
+        text,
+      )?.[1]
+    : undefined
 }
 
 /** Whether a message only gives values. */

@@ -33,7 +33,8 @@ const MAY: Readonly<Record<string, readonly string[]>> = {
   review: [...SHARED, 'concepts', 'prometheus', 'slo'],
   translator: [...SHARED, 'concepts', 'slo', 'review'],
   english: [...SHARED, ...FEATURES, 'slo', 'review'],
-  bot: [...SHARED, 'english'],
+  suggest: [...SHARED, 'concepts', 'slo', 'review', 'english'],
+  bot: [...SHARED, 'english', 'suggest'],
   ...Object.fromEntries(ADAPTERS.map((adapter) => [adapter, [...SHARED, 'bot', 'ops']])),
 }
 const KNOW_ALL = ['cli', 'commands.ts', 'main.ts']

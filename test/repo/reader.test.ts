@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { parseAst } from 'rolldown/parseAst'
 import { describe, expect, test } from 'vitest'
 
-const READER = { lines: 10_322, patterns: 57_769 }
+const READER = { lines: 10_246, patterns: 57_769 }
 
 /** The characters of English patterns in each feature. They parse the values of options and the formats of files. */
 const FEATURES = {
@@ -79,6 +79,10 @@ describe('the reader', () => {
   test('gains no patterns', () => {
     expect(englishIn(sources)).toBeLessThanOrEqual(READER.patterns)
   })
+})
+
+test('suggestions are learned, and have no English patterns', () => {
+  expect(englishIn(sourcesIn('suggest'))).toBe(0)
 })
 
 describe.each(Object.entries(FEATURES))('src/%s', (folder, most) => {

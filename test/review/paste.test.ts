@@ -21,7 +21,7 @@ test.each([`${CLEAR}\n${COST}`, `${COST}\n${CLEAR}`, `${COST} || ${CLEAR}`])(
 )
 
 test('a request that comes with a paste and fails is answered too', async () => {
-  expect((await openChat().say(`${CLEAR}\nlog this on checkout`)).text).toMatch(/47 minutes[\s\S]*SLO/)
+  expect((await openChat().say(`${CLEAR}\nlog this on checkout`)).text).toMatch(/SLO[\s\S]*47 minutes/)
 })
 
 test.each([

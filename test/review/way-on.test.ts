@@ -96,8 +96,8 @@ test.each([
   ],
   [
     'First one happened because a bug in the new database version stopped the shard from electing a primary when two nodes stalled. The second was caused by our rollback interacting with a recent config change, which starved the CPUs.',
-    'Cause',
-    'Kept as the cause',
+    'Yes',
+    'Kept as another cause: our rollback',
   ],
   ['How we solved: disabled the new protocol in Tokyo region', 'Fix', 'Kept as the fix'],
   ['We have solved it with changing the service discovery to DNS', 'Fix', 'Kept as the fix'],
@@ -108,27 +108,27 @@ test.each([
   [
     'So the root cause, and I will own this one, is that I mistyped an argument and the tool removed too much',
     'Cause',
-    'cause: So the root',
+    'cause: I mistyped',
   ],
   ['Piotr will correct the bug in the audit tool until 15.12', 'Action', '(Piotr, due Tue 15 Dec)'],
   ['also one task for me, organize a drill, deadline is end of month', 'Action', 'added: organize a drill (@'],
   [
     'Okay, todos! Dan is going to add a check by December 10, and I will move the status page by the 15th',
-    'Action',
-    'a check (Dan, due Thu 10 Dec).\nAction 3 added: move the status page (@',
+    'Yes',
+    'a check (Dan, due Thu 10 Dec).\n\nAction 3 added: move the status page (@',
   ],
-  ['The agreed actions are:\n1. Omar will test restores.\n2. Lee will fix the prompt.', 'Action', '2 added: Omar'],
+  [
+    'The agreed actions are:\n1. Omar will test restores.\n2. Lee will fix the prompt.',
+    'Yes',
+    'test restores (Omar).\n\nAction 3 added: fix the prompt (Lee)',
+  ],
   [
     'Detection was at 13:59, when the alerts fired, three minutes before customers noticed.',
     'Detected 13:59',
     '3 minutes before the start',
   ],
   ['sorry I made a mistake, 14h49 is only the first services. The real end is 14h57', 'End 14:57', '47 → 55 minutes'],
-  [
-    'we noticed the problem at 14:05. At 14:48 Luc cut the power and it was back at 14:52',
-    'Detected 14:05',
-    '3 minutes after',
-  ],
+  ['we noticed the problem at 14:05. At 14:48 Luc cut the power and it was back at 14:52', 'Yes', '3 minutes after'],
   ["hmm looking at grafana it's more like 13:55 to 14:52", 'Set it to 13:55 to 14:52 (57 minutes)', 'yesterday 13:55'],
   ['it was dns', 'Cause', 'Kept as the cause'],
   ['nobody could find the runbook', 'Note', 'Kept as a note'],
@@ -153,7 +153,7 @@ test.each([
 ])('%j goes on with %s', async (said, label, expected) => {
   const { reply, press } = await played(`${REVIEW} || ${said}`)
   expect(reply.labels, reply.text).toContain(label)
-  expect(reply.labels.length).toBeLessThanOrEqual(4)
+  expect(reply.row.length).toBeLessThanOrEqual(4)
   const { text, form } = await press(label)
   expect(`${text} ${form?.fields.map((field) => field.label)}`).toContain(expected)
 })
@@ -196,8 +196,8 @@ describe('a request that is not understood', () => {
       'No earlier',
     ],
     ['seen before?', 'Has it happened before?', 'No earlier incident'],
-    ['give me the doc', 'Postmortem', 'Postmortem for #1'],
     ['any advice?', 'How to prevent it', 'That depends on the cause'],
+    ['give me the doc', 'Postmortem', 'Postmortem for #1'],
     ['push the fencing one to Dec 11', 'Action 1 is due Fri 11 Dec', 'due Fri 11 Dec'],
     ['call it "checkout 504s"', 'Title: checkout 504s', 'checkout 504s'],
     ['please open a ticket for the retry logic', 'Keep as an action', 'Action 2 added'],
@@ -216,18 +216,27 @@ describe('a request that is not understood', () => {
 })
 
 describe('prevention', () => {
-  test('offers the nearest entries for a cause that names no failure', async () => {
+  test('says that it guesses the failure that a cause describes, and has the next ones in a menu', async () => {
     const { reply, press } = await played(
       `${REVIEW} || cause: a migration locked the orders table || How we can avoid this in the future?`,
     )
-    expect(reply.text).toContain("I can't tell from the cause")
-    expect((await press(reply.labels[0] ?? '')).answer).toMatchObject({ type: 'concept', id: 'failed-migration' })
+    expect(reply.answer).toMatchObject({ type: 'concept', id: 'failed-migration' })
+    expect(reply.text).toContain("I'm guessing")
+    expect((await press('Lock contention')).answer).toMatchObject({ id: 'lock-contention' })
+  })
+
+  test('asks which failure it was if the cause is vague, and for the cause if there is none', async () => {
+    expect((await played(`${REVIEW} || how do we prevent that?`)).reply.text).toContain('That depends on the cause')
+    const { reply } = await played(`${REVIEW} || cause: something odd in the new service || how do we prevent that?`)
+    expect(reply.text).toContain('Which kind of failure was it?')
+    expect(reply.row).toHaveLength(3)
   })
 
   test('takes no part that the cause only mentions for what went wrong', async () => {
     const cause = 'an engineer deleted the data directory on the wrong host, and the backups had been failing silently'
     const { reply } = await played(`${REVIEW} || cause: ${cause} || how do we prevent that?`)
-    expect(reply.labels, reply.text).toContain('Backup failure')
+    expect(reply.labels, reply.text).toContain('Accidental deletion')
+    expect(reply.answer.id).not.toBe('backups')
   })
 
   test.each(['how we can avoid this in the future?', 'how to prevent this incident?', 'how do we prevent that?'])(
@@ -282,7 +291,7 @@ test('an apology is no label', async () => {
 
 test('the time at which it broke is never left out', async () => {
   const { reply } = await played('we had a rough night. db fell over at 2am, got paged 2:07, back by 3:15')
-  expect(reply.labels[0], reply.text).toBe('Down 02:00 to 03:15 (75 minutes)')
+  expect(reply.text).toContain('1. Down 02:00 to 03:15 (75 minutes)')
 })
 
 test('a time with an h is offered also if no SLO is saved', async () => {
@@ -326,8 +335,9 @@ test('an outage over midnight names both days', async () => {
 test('the last of two times may end what is running', async () => {
   const { chat, press } = await played('Yesterday we had outage of login, it was starting at 18:35')
   await press('Down since 18:35')
-  const { labels } = await chat.say('alert came to us 18:40, and after rollback all was again ok at 19:10')
-  expect(labels).toContain('End 19:10')
+  const offer = await chat.say('alert came to us 18:40, and after rollback all was again ok at 19:10')
+  expect(offer.text).toContain('1. Detected 18:40\n2. End 19:10')
+  expect((await chat.press(offer.tokenOf('Yes'))).text).toContain('35 minutes')
 })
 
 test('an order to save an SLO with a long name is obeyed', async () => {

@@ -39,6 +39,10 @@ export function openChat(usual: Partial<Asker> = {}, bot = shared) {
       text: plainReply(reply),
       form: formOf(reply),
       labels: buttons.map(({ label }) => label),
+      /** Without those of menus. */
+      row: reply.blocks.flatMap((block) =>
+        block.kind === 'buttons' && !block.menu ? block.buttons.map(({ label }) => label) : [],
+      ),
       tokenOf,
     }
   }

@@ -3,9 +3,9 @@
 
 import { type Question, WANTED, type Wanted } from '../../declarations/question.ts'
 import type { Scanned } from '../../declarations/values.ts'
+import { addScores, type Model, toLogs } from '../../math/regression.ts'
 import { ownFeatures, roleFeatures, wantedFeatures } from './features.ts'
 import { MORE, ROLES, type Role, UNMARKED } from './labels.ts'
-import { addScores, type Model, toLogs } from './model.ts'
 import { threadFeatures } from './thread-features.ts'
 import { tokensOf } from './tokens.ts'
 

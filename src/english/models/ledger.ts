@@ -3,11 +3,12 @@
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import type { Message } from '../../declarations/message.ts'
+import { addScores, type Model, toLogs } from '../../math/regression.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
+import { openModels } from '../../runtime/weights.ts'
 import { noteStart } from '../../values/outage/clauses.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { addScores, type Model, toLogs } from './model.ts'
-import { LINES, openModels } from './weights.ts'
+import { LINES } from './weights.ts'
 
 export const SLO_LINES = join(LINES, 'slos/said.txt')
 export const SLO_WEIGHTS = join(LINES, 'slos/weights.bin')

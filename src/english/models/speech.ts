@@ -2,8 +2,8 @@
 // Learned from `training/messages/speech/said.txt` and the labelled threads.
 
 import { SPEECH, type Speech } from '../../declarations/message.ts'
+import { addScores, type Model, toLogs } from '../../math/regression.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { addScores, type Model, toLogs } from './model.ts'
 import { mix, tokensOf } from './tokens.ts'
 import { openWeights } from './weights.ts'
 

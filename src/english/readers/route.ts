@@ -5,13 +5,14 @@ import { join } from 'node:path'
 import type { Call } from '../../declarations/call.ts'
 import { type Commands, findForm } from '../../declarations/command.ts'
 import type { Quantity } from '../../declarations/values.ts'
+import { addScores, type Model, toLogs, weigh } from '../../math/regression.ts'
+import { openModels } from '../../runtime/weights.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { terms } from '../../values/scan/words.ts'
 import { missingOf, takeSpots, withoutQuantities } from '../../values/take-values.ts'
-import { addScores, type Model, toLogs, weigh } from '../models/model.ts'
 import { hashOf, mix, tokensOf } from '../models/tokens.ts'
-import { LINES, openModels } from '../models/weights.ts'
+import { LINES } from '../models/weights.ts'
 
 export const COMMAND_LINES = join(LINES, 'commands')
 export const COMMAND_WEIGHTS = join(COMMAND_LINES, 'weights.bin')

@@ -122,11 +122,12 @@ export const EVENT: Intent = {
     // What happened long before or after the incident is only kept if somebody asks for that.
     if (isClocked && review.incidents.every((incident) => distanceTo(incident, at) > NEAR_MS)) return undefined
     // It may correct a line or a field, or tell of a second such event.
-    if (event && !second && (CORRECTS.test(own) || /\bthe (?:start|end)\b/i.test(own))) return undefined
+    if (event && (CORRECTS.test(own) || /\bthe (?:start|end)\b/i.test(own))) return undefined
     // When users noticed may be the start as well.
     if (event?.[0] === 'detected' && /\b(?:users|customers)\b/i.test(own))
       return { call: sloCall('remark', { text: own }) }
-    if (event?.[0] === 'detected' && !second && isClocked && !review.incidents[1])
+    const isDetection = event?.[0] === 'detected' || (event && own.includes('detected'))
+    if (isDetection && !second && isClocked && !review.incidents[1])
       return { call: sloCall('edit', { detected: timeOf(first.stamp) }) }
     const words = keywords(first.text)
     const isRetold = (line: ReviewLine): boolean =>
@@ -144,7 +145,12 @@ export const EVENT: Intent = {
     if (isLine) return { call: sloCall('note', { text: typed, kind: 'timeline' }) }
     // While it's still down, the last of several times may be the end.
     const mayEnd = second && review.incidents.some(({ endsAt }) => endsAt === null)
-    if (events.includes(undefined) || mood === 'order' || mayEnd) return undefined
+    // "We tried to roll back, but it failed" says more than its kind of event.
+    const saysMore = events.some(
+      (each, at) => each?.[0].startsWith('roll') && foreignWords(entries[at]?.text ?? '').length > 1,
+    )
+    const hasLength = values.some(({ kind }) => kind === 'length')
+    if (events.includes(undefined) || mood === 'order' || mayEnd || saysMore || hasLength) return undefined
     const known = linesOf(review, 'timeline').find(({ happenedAt, text }) => happenedAt === at && event?.[1].test(text))
     if (known && !second) return { call: sloCall('note', { text: known.text, kind: 'timeline', time: utcText(at) }) }
     return {

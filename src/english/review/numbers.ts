@@ -43,7 +43,7 @@ const OF_A_LENGTH = new Set(
 )
 
 /** The options of `measure` for a question about a length of time. */
-function lengthAsked(question: string): Raw | undefined {
+export function lengthAsked(question: string): Raw | undefined {
   const said = question.replace(/[?.!]+$/, '')
   const both =
     /\b(?:between (?<from>.+?) and|from (?<from>.+?) (?:to|until|till?)|(?<from>page|alert|detection|^(?!.*\b(?:how|what|why|time|is \d+)\b.* to )[\w ]{3,30}?) to(?! fire| go| come)) (?<to>.+)|\bafter (?<from>.+?) (?:did|was|were|until|before) (?<to>.+)|\b(?:to|did|was|were|until) (?<to>.+?) (?:after|once) (?<from>.+)|\bbefore (?<to>.+?) (?:did|was) (?<from>.+)/i.exec(

@@ -62,11 +62,6 @@ function logTold(message: Message, main: Clause, name: string | undefined, scene
   if (told.length === 0 && threadIncident(thread) && /\b(?:it|that|this)\b/i.test(main.text))
     return { call: sloCall('show', { name: slo }) }
   const outages = told.map((each) => applyChange(each, report.change, clock))
-  if (scene.slos.length === 0 && told[0]) {
-    const { target = 99.9, window = '30d' } = thread.subject ?? {}
-    const why = 'I log incidents under an SLO, and none is saved here. Save one, then say “log it” again.'
-    throw new Refusal('no-slo', why, `/slo set ${name ?? 'checkout'} ${target} ${window}`)
-  }
   // In "Thanks. Please record this incident", the second sentence is the order, and no note.
   const note = report.note.includes(main.text.replace(/^\W+|\W+$/g, '')) ? '' : report.note
   // After a what-if, "it" may be what was imagined.

@@ -257,6 +257,8 @@ const joined = (parts: readonly string[]): string =>
       '',
     )
 
+const AWAITS_TIME = /\b(?:till?|until|after|before|to|was|than|only) $/i
+
 /** Gives each time of a sentence its clause. */
 function inSentences(line: Line): Omit<Entry, 'heading'>[] {
   const [only, second] = line.stamps
@@ -277,8 +279,12 @@ function inSentences(line: Line): Omit<Entry, 'heading'>[] {
       const cut = cuts[at] ?? 0
       const [before, after] = [sentence.slice(cut, stamp.from), sentence.slice(stamp.to, cuts[at + 1])]
       // A time in the middle of a sentence stays, because the sentence would break without it.
-      const isInside = /\p{L},? $/u.test(before) && tidy(before) !== '' && tidy(after) !== ''
+      const isInside =
+        /\p{L},? $/u.test(before) && tidy(before) !== '' && (tidy(after) !== '' || AWAITS_TIME.test(before))
       const clause = sentence.slice(cut, cuts[at + 1])
+      // "… in one region at 4:22 and everywhere at 4:27"
+      if (at > 0 && /^ and \p{L}+ $/u.test(before) && tidy(after) === '' && cuesOf(before).isUnknown)
+        return { stamp, text: tidy(sentence) }
       return {
         stamp,
         text: tidy(isInside ? clause : withoutStamp(clause, { from: stamp.from - cut, to: stamp.to - cut })),

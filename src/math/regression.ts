@@ -44,3 +44,10 @@ export function weigh(weights: ArrayLike<number>, readings: readonly (readonly n
   const scores = readings.map((features) => features.reduce((sum, each, at) => sum + each * (weights[at] ?? 0), 0))
   return [...toLogs(Float64Array.of(0, ...scores))].slice(1).map(Math.exp)
 }
+
+/** The probability of each class. */
+export function chancesOf(model: Model, features: readonly number[]): number[] {
+  const scores = new Float64Array(model.classes)
+  addScores(model, features, scores)
+  return Array.from(toLogs(scores), Math.exp)
+}

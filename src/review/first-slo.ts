@@ -1,0 +1,67 @@
+// Logs an outage in a channel that has no SLO yet. It asks what the service is called, and saves its SLO on the way.
+
+import { defined, type Raw } from '../declarations/call.ts'
+import type { Form } from '../declarations/command.ts'
+import type { Context } from '../declarations/context.ts'
+import { form } from '../declarations/form.ts'
+import { needed, optional } from '../declarations/option.ts'
+import { confirmation, Refusal, unlessRefused } from '../declarations/refusal.ts'
+import { text } from '../declarations/reply.ts'
+import { SET_EXAMPLE, sloCall, slosOf } from '../slo/command-context.ts'
+import { log, once } from '../slo/log-incident.ts'
+import { sloName, window } from '../slo/options.ts'
+import { promiseText, readWindow, set } from '../slo/set.ts'
+import { target } from '../values/target.ts'
+
+const { name: _, ...OUTAGE } = log.options
+
+export const logFirst = form({
+  about: 'Save an SLO, and log the outage under it',
+  hidden: 'plumbing',
+  changes: true,
+  fields: ['name', 'target', 'window'],
+  options: {
+    name: needed(sloName, 'The service, such as checkout', "What's the service called?"),
+    target: needed(target, 'Its target, such as 99.9', "What's your SLO?"),
+    window: optional(window, 'Such as 30d, or "calendar month"'),
+    ...OUTAGE,
+  },
+  async run({ name }, context, { target, window, ...values }) {
+    // Whoever presses second mustn't change the target that the first has saved.
+    const saved = (await slosOf(context))[0] ? undefined : await set.call(defined({ name, target, window }), context)
+    const logged = await once.call({ ...values, after: '0' }, context)
+    const [[said], [first, ...rest]] = [saved?.blocks ?? [], logged.blocks]
+    return said?.kind === 'text' && first?.kind === 'text'
+      ? { ...logged, blocks: [text(...first.text, '\n', ...said.text), ...rest] }
+      : logged
+  },
+})
+
+/** The button "Log it" under a question back. */
+export const logOnce: Form = {
+  ...once,
+  async call(raw, context) {
+    const { after, joins, ...values } = raw
+    await askForSlo(values, context)
+    return once.call(raw, context)
+  },
+}
+
+/** Throws the question back if the thread has an outage, and the channel no SLO to log it on. */
+export async function askForSlo(given: Raw, context: Context): Promise<void> {
+  const values = defined({ name: context.thread.service, ...given })
+  const { told = [], target: percent, window: asked = '30d' } = context.thread.subject ?? {}
+  if (!told[0] || (await slosOf(context))[0]) return
+  // Whoever asked about 2026-12 holds their SLO over calendar months.
+  const over = /^\d{4}-\d\d\b/.test(asked) ? 'calendar month' : asked
+  const held = unlessRefused(() => readWindow(over))
+  const call = sloCall('log-first', { ...values, target: percent?.toString(), window: held && over })
+  const promise = percent && promiseText({ target: String(percent), window: held ?? '30d' })
+  const why = 'I log incidents under an SLO, and none is saved here.'
+  if (values.name && promise)
+    throw confirmation(`${why} Should I save ${values.name} as ${promise}, and log this?`, call)
+  const [question, likely, option] = values.name
+    ? ["What's your SLO?", ['99.9', '99.95', '99.99'], 'target']
+    : [`What's the service called?${promise ? ` I'll save ${promise} for it, and log this.` : ''}`, [], 'name']
+  throw new Refusal('missing', `${why} ${question}`, SET_EXAMPLE, likely, option).offering([], { call })
+}

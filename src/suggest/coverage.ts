@@ -1,0 +1,135 @@
+// Whether the call that the built-in reader made of a message does what one of its parts asks for.
+
+import { findAnswer } from '../concepts/answer.ts'
+import { parseQuestion } from '../concepts/question.ts'
+import { type Call, HOME } from '../declarations/call.ts'
+import type { Candidate } from '../declarations/command.ts'
+import { unlessRefused } from '../declarations/refusal.ts'
+import { ANOTHER } from '../english/slo/subject.ts'
+import type { Draft } from '../review/record.ts'
+import { distanceTo } from '../review/review.ts'
+import { draftsOf, timedLine } from '../review/timed-line.ts'
+import { foreignWords } from '../values/outage/vocabulary.ts'
+import { linesToKeep } from '../values/review/labels.ts'
+import { momentIn } from '../values/review/moments.ts'
+import { stampsIn } from '../values/timeline/stamps.ts'
+import { isTimed, valuesIn } from '../values/values.ts'
+import { actionOf } from './actions.ts'
+import { GROUPS, isOf, type Part, type PartKind } from './parts.ts'
+import type { Assigned, Setting } from './setting.ts'
+
+const FACTS = ['start', 'end', 'detected', 'outage', 'day', 'share'] as const
+const NUMBERS = ['cost', 'availability', 'deploy', 'credit', 'slo', 'whatif', 'other'] as const
+const SHOWN = ['summary', 'timeline', 'missing', 'customers', 'actions', 'between', 'other'] as const
+
+/** By the forms of /slo, and by the other commands. The reader knows better than we do what any other call is for. */
+const DOES: Readonly<Record<string, readonly PartKind[]>> = {
+  budget: [...NUMBERS, ...FACTS, 'term'],
+  availability: [...NUMBERS, ...FACTS, 'term'],
+  would: [...NUMBERS, ...FACTS],
+  show: [...NUMBERS, 'log'],
+  'what-if': [...NUMBERS, ...FACTS, 'event'],
+  measure: [...NUMBERS, 'between', 'summary', 'term', 'timeline'],
+  concept: ['term', 'prevent'],
+  prevent: ['prevent', 'term'],
+  similar: ['history', 'other'],
+  review: SHOWN,
+  draft: SHOWN,
+  actions: ['actions', 'missing'],
+  postmortem: ['postmortem', 'summary'],
+  log: ['log', ...FACTS],
+  tell: ['slo', ...FACTS],
+  edit: [...FACTS, 'event', 'title', 'change'],
+  line: ['task', 'done', 'change', 'event', 'detected', 'action', ...GROUPS.statement],
+  note: [],
+}
+
+export const isFact = ({ kind }: Part): boolean => FACTS.some((each) => each === kind)
+
+const nameOf = ({ command, form }: Call): string => (command === 'slo' ? form : command)
+
+export const isKnown = (call: Call): boolean => nameOf(call) in DOES
+
+/** It has no answer, or only asks what the message could be. */
+export const gaveUp = ({ call: { command, form }, ask }: Candidate): boolean =>
+  ask
+    ? ask.code === 'not-understood'
+    : command === HOME
+      ? ['quiet', 'unsure', 'unable'].includes(form) || form.startsWith('no-')
+      : form === 'remark' || form === 'cannot'
+
+const HOUR_MS = 3_600_000
+
+/** A calculation takes any time or length for an outage. Only a what-if on the review knows that it may be a step of its own. */
+function isOfOutage({ text }: Part, { review, clock }: Setting): boolean {
+  const [stamp] = stampsIn(text)
+  const at = stamp && !stamp.until && unlessRefused(() => timedLine(text, review, clock.zone).at)
+  if (at) return review.incidents.some((incident) => incident.clocked && distanceTo(incident, at) < HOUR_MS)
+  const { role } = momentIn(text)
+  return (role === 'detected' || role === 'cause') && valuesIn(text).some(isTimed) && !ANOTHER.test(text)
+}
+
+/** The library answers how to prevent what a message names, or the failure that was just asked about. */
+function isForLibrary({ text }: Part, { thread: { term, answered }, message, context: { library } }: Setting): boolean {
+  const question = parseQuestion(message.own)
+  if (question.aspect !== 'prevent') return false
+  if (question.subject.length === 0)
+    return term !== undefined && !term.isGuess && (answered === 'concept' || !!term.shown[0])
+  const named = library.mentioned(text)
+  return findAnswer({ question }, library).best?.passage.entries.some(({ id }) => named.includes(id)) === true
+}
+
+export function answers(call: Call, part: Assigned, setting: Setting): boolean {
+  const name = nameOf(call)
+  const { kind, text } = part
+  if (kind === 'prevent' && name === 'concept') return isForLibrary(part, setting)
+  if (kind === 'prevent' && name === 'prevent') return call.raw.text !== undefined
+  if (name === 'budget' || name === 'would') {
+    if (kind === 'whatif') return !isOfOutage(part, setting)
+    if (kind === 'deploy') return name === 'would'
+    // It would count the time between two steps as an outage.
+    if (kind === 'between') return !stampsIn(text)[0]
+    // A question is answered with the share that comes with it, but that doesn't change the review.
+    if (kind === 'share') return !setting.message.asks || setting.review.incidents.length === 0
+  }
+  // In "what if the generator had been started sooner?", it isn't the outage that starts.
+  if (kind === 'whatif' && call.raw.length?.startsWith('started')) return foreignWords(text).length < 2
+  if (name === 'log' && call.raw.note?.includes(text)) return true
+  return DOES[name]?.includes(kind) ?? false
+}
+
+/** Whether lines that the reader would keep hold the parts as they are. A label counts for more than what the words after it look like. */
+export function areKept({ raw }: Call, parts: readonly Assigned[], setting: Setting): boolean {
+  const { review, context, message } = setting
+  const lines = raw.kind ? [{ kind: 'timeline' as const, text: raw.text ?? '' }] : linesToKeep(raw.text ?? '')
+  const drafts = unlessRefused(() => lines.flatMap((line) => draftsOf(line, review, context)))
+  if (!drafts) return true
+  const draftsAs = (kind: string) => drafts.filter((draft) => draft.kind === kind)
+  const timed = parts.filter((part) => part.kind === 'event' || isFact(part))
+  if (draftsAs('timeline')[0] && timed.length > draftsAs('timeline').length) return false
+  const actions = parts.flatMap((part) => (part.kind === 'action' ? actionOf(part, setting) : []))
+  const count = (all: readonly Pick<Draft, 'owner' | 'due'>[]): number[] => [
+    all.length,
+    all.filter(({ owner }) => owner).length,
+    all.filter(({ due }) => due).length,
+  ]
+  const [wanted, kept] = [count(actions), count(draftsAs('action'))]
+  if ((kept[0] || wanted[1] || wanted[2]) && wanted.some((each, at) => each > (kept[at] ?? 0))) return false
+  return parts.every((part, at) => {
+    const isInLine = drafts.some(({ text }) => text.includes(part.text))
+    if (isOf('request', part))
+      return isInLine && !['log', 'postmortem'].includes(part.kind) && !message.text.includes('?', part.to)
+    // What stands before a label is left out as a remark.
+    if (isOf('statement', part) && drafts.every(({ text }) => message.text.indexOf(text) >= part.to)) return false
+    // "We fixed it by …" after the cause has words of its own that lead to it.
+    const lead = message.text.slice(parts[at - 1]?.to ?? part.from, part.from)
+    const isOther = isOf('statement', part) && !draftsAs(part.kind)[0]
+    // "For the record, we fixed it by …" names no kind of its own.
+    const isUnsorted = draftsAs('note').some(({ text }) => text.indexOf(part.text) > 0)
+    return (
+      !isOther ||
+      !(isUnsorted || /[.;!\n].*\p{L}{3}/su.test(lead)) ||
+      drafts.some(({ text }) => text.startsWith(part.text))
+    )
+  })
+}

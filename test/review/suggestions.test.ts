@@ -1,0 +1,277 @@
+// What the built-in reader misses in a review is offered, whole and in one question, and nothing is written before a press.
+
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { readMarked } from '../../scripts/learning/parts.ts'
+import { digestOf, textsIn } from '../../scripts/learning/reviews.ts'
+import { mention } from '../../src/format/mentions.ts'
+import { tagChances } from '../../src/math/chain.ts'
+import { EDGE_WEIGHTS } from '../../src/review/edge-lines.ts'
+import { CAUSE_WEIGHTS } from '../../src/review/failures.ts'
+import { openModels } from '../../src/runtime/weights.ts'
+import { PART_WEIGHTS, partsOf } from '../../src/suggest/parts.ts'
+import { openChat } from '../support/chat.ts'
+import { library } from '../support/world.ts'
+
+const TIMELINE = '14:02 errors start\n14:10 paged\n14:30 rollback started\n14:49 recovered'
+const REVIEW = `/slo set checkout 99.9 30d || ${TIMELINE}`
+const MIA = mention('mia')
+
+async function played(messages: string) {
+  const chat = openChat()
+  const reply = await chat.say(messages)
+  const record = async () => (await chat.send({ command: '/slo review' })).answer
+  const lines = async (kind: string) =>
+    ((await record()).lines as { kind: string; text: string; at?: string }[]).filter((line) => line.kind === kind)
+  return { chat, reply, record, lines, press: (label: string) => chat.press(reply.tokenOf(label)) }
+}
+
+describe('a message with several parts', () => {
+  const TWO = 'So the root cause was a regex that ate all the CPU. We fixed it by turning the "WAF" off.'
+
+  test('is one question, one press and one Undo', async () => {
+    const { chat, reply, press, lines } = await played(`${REVIEW} || ${TWO}`)
+    expect(reply.text).toContain('1. Cause: a regex that ate all the CPU\n2. Fix: turning the "WAF" off')
+    expect(await lines('cause')).toEqual([])
+
+    const done = await press('Yes')
+    expect(done.to).toBe('place')
+    expect([await lines('cause'), await lines('fix')]).toMatchObject([
+      [{ text: 'a regex that ate all the CPU' }],
+      [{ text: 'turning the "WAF" off' }],
+    ])
+    await chat.press(done.tokenOf('Undo'))
+    expect([await lines('cause'), await lines('fix')]).toEqual([[], []])
+  })
+
+  test.each([
+    ['Yes, but without 1', 0, 1],
+    ['Keep it as I typed it', 1, 0],
+  ])('can be kept otherwise with %j', async (label, causes, fixes) => {
+    const { press, lines } = await played(`${REVIEW} || ${TWO}`)
+    await press(label)
+    expect([(await lines('cause')).length, (await lines('fix')).length]).toEqual([causes, fixes])
+  })
+
+  test('takes a yes only from whoever was asked', async () => {
+    const { chat, lines } = await played(`${REVIEW} || ${TWO}`)
+    expect((await chat.say('yes', { person: 'somebody-else' })).answer.code).toBe('not-yours')
+    expect((await chat.say('yes')).text).toContain('Kept as the fix')
+    expect((await chat.say('undo that')).text).toMatch(/WAF[\s\S]*regex/)
+    expect(await lines('cause')).toEqual([])
+  })
+
+  test('gives "I" to the speaker, whoever presses', async () => {
+    const { chat, reply, lines } = await played(
+      `${REVIEW} || Let's hand out the work. ${MIA} is going to move the WAF to RE2 by the end of January, and I'll put the guard back in by Monday.`,
+    )
+    await chat.press(reply.tokenOf('Yes'), { person: 'somebody-else' })
+    expect(await lines('action')).toMatchObject([
+      { text: 'move the WAF to RE2', due: '2027-01-31' },
+      { text: 'put the guard back in', due: '2026-11-23' },
+    ])
+    expect((await chat.say('my actions')).text).toContain('put the guard back in')
+    expect((await chat.say('my actions', { person: 'mia' })).text).toContain('RE2')
+  })
+
+  test('gets its answer first, and a button for the part that is left', async () => {
+    const { reply, press } = await played(
+      `${REVIEW} || We fixed it by rolling back the deploy. Have we had this before?`,
+    )
+    expect(reply.answer.type).toBe('similar-incidents')
+    expect(reply.text).toContain("I haven't done this part of your message yet: Fix: rolling back the deploy.")
+    expect((await press('Keep as the fix')).text).toContain('Kept as the fix')
+  })
+
+  test('is asked about first if its answer depends on a write', async () => {
+    const { chat, reply, press } = await played(`${REVIEW} || log it and give me the postmortem`)
+    expect(reply.text).toContain('1. Log it\n2. Postmortem')
+    expect(await chat.spent('checkout')).toBe(0)
+    expect((await press('Yes')).answer.markdown).toContain('#1 on checkout')
+  })
+
+  test('loses no statement before a label', async () => {
+    const { reply } = await played(
+      `${REVIEW} || The fix was reverting the policy. What went badly is that we kept overwriting each other.`,
+    )
+    expect(reply.text).toContain('1. Fix: reverting the policy\n2. What went badly')
+  })
+
+  test.each(['1!nines.several?calls=nonsense', '1!nines.several?calls=[]', '1!slo.suggestion?offer={}'])(
+    'the broken button %s is refused',
+    async (token) => {
+      expect((await openChat().press(token)).answer).toMatchObject({ type: 'refusal', code: 'bad-button' })
+    },
+  )
+})
+
+test.each([
+  ['the fix was reissuing the cert and a rolling restart', 'Fix', 'Kept as the fix: reissuing the cert'],
+  [
+    'so what happened is the quota shrank, the leader could not write, and reads went stale',
+    'Cause',
+    'cause: the quota',
+  ],
+  ['ok put this one on the record', 'Log it', 'Logged #1'],
+  [
+    'todo: add fencing || todo: test the restore || push the fencing one to Jan 5, I am out next week',
+    'Action 1 is due Tue 5 Jan 2027',
+    '→ add fencing (due Tue 5 Jan',
+  ],
+  ['todo: add fencing || Arjun owns the migration to Envoy, deadline is March 31.', 'Action', 'Action 2 added'],
+  ['At 14:20 we tried to roll back but the rollback failed', 'Timeline only', 'but the rollback failed'],
+  ['the alert really went off three minutes in', 'Detected 3 minutes after the start', '14:10 → 14:05'],
+  ['how long from 14:10 to 14:30', 'The time from 14:10 to 14:30', '20 minutes'],
+  ['what if we had killed it at 14:20 instead of rolling back', 'What if it ended at 14:20?', '18 minutes'],
+  ['what if the generator had been started by hand 20 minutes earlier', 'What if 20 minutes shorter?', '27 minutes'],
+  [
+    'cause: a typo || what really happened is that the typo dropped the route table',
+    'Replace the cause',
+    'It was “a typo”',
+  ],
+  ['and if the first rollback had worked?', 'Over at 14:30 rollback started', '28 minutes'],
+  [
+    'I checked the graphs, and the carts were filling again at 14:45, not 14:49',
+    'End 14:45, with its line',
+    'Moved “recovered” 14:49 → 14:45',
+  ],
+])('%j goes on with %s', async (said, label, expected) => {
+  const { reply, press } = await played(`${REVIEW} || ${said}`)
+  expect(reply.labels, reply.text).toContain(label)
+  expect((await press(label)).text).toContain(expected)
+})
+
+test('a suggestion never changes the review by itself', async () => {
+  const messages = textsIn('said').flatMap((text) => text.split('\n').map((line) => readMarked(line).text))
+  let suggested = 0
+  for (const said of fc.sample(fc.constantFrom(...messages), { numRuns: 60, seed: 31 })) {
+    const { chat, record } = await played(`${REVIEW} || todo: add fencing`)
+    const before = await record()
+    const { answer } = await chat.say(said)
+    expect(answer.type, said).not.toBe('bug')
+    if (answer.type !== 'review-offer' || said.split(':').length > 2) continue
+    suggested++
+    expect(await record(), said).toEqual(before)
+  }
+  expect(suggested).toBeGreaterThan(15)
+})
+
+describe('the record', () => {
+  test("isn't changed by a calculation's button", async () => {
+    const { chat, record } = await played(`${TIMELINE} || our SLO is 99.9`)
+    const before = await record()
+    const asked = await chat.say('Do we owe customers SLA credits for this?')
+    await chat.press(asked.tokenOf('10% below 99.9, 25% below 99'))
+    await chat.send({ command: '/budget 99.9 30d 47m at 12%' })
+    expect(await record()).toEqual(before)
+  })
+
+  test('keeps the first target that it is asked about', async () => {
+    const { reply } = await played(
+      `${TIMELINE} || Our availability target is 99.95% per quarter. Where does this leave us? || what did it cost?`,
+    )
+    expect(reply.text).toContain('99.95% over 90 days')
+  })
+
+  test('gets no note from "go ahead"', async () => {
+    const { record } = await played(`${REVIEW} || right, go ahead and log it`)
+    expect((await record()).incidents).toMatchObject([{ id: 1, note: '' }])
+  })
+
+  test('takes its timeline to another day only on a press', async () => {
+    const { chat, lines } = await played(REVIEW)
+    const moved = await chat.say('/slo edit when=2026-11-12')
+    expect((await lines('timeline'))[0]?.at).toContain('2026-11-20')
+    const done = await chat.press(moved.tokenOf('Move the timeline too'))
+    expect((await lines('timeline')).map(({ at }) => at?.slice(0, 10))).toEqual(Array(4).fill('2026-11-12'))
+    expect((await chat.press(moved.tokenOf('Move the timeline too'))).answer.code).toBe('changed-since')
+    await chat.press(done.tokenOf('Undo'))
+    expect((await lines('timeline'))[0]?.at).toContain('2026-11-20')
+  })
+
+  test('takes one share for both of its outages', async () => {
+    const { press, record } = await played(
+      'the API was down twice yesterday, 16:35 to 17:02 and again 21:14 to 22:47 || /slo edit share=60%',
+    )
+    await press('Both')
+    expect((await record()).incidents).toMatchObject([{ share: 0.6 }, { share: 0.6 }])
+  })
+
+  test('sorts a line of its form by its label', async () => {
+    const { chat, lines } = await played(REVIEW)
+    const { form } = await chat.press((await chat.say('show the review')).tokenOf('Edit'))
+    const values = Object.fromEntries(form?.fields.map(({ name, value = '' }) => [name, value]) ?? [])
+    await chat.send({ fill: form?.submit ?? '', values: { ...values, lesson: 'went well: the page\ntest restores' } })
+    expect([await lines('well'), await lines('lesson')]).toMatchObject([
+      [{ text: 'the page' }],
+      [{ text: 'test restores' }],
+    ])
+  })
+})
+
+describe('logging without an SLO', () => {
+  test('asks what the service is called, and saves it', async () => {
+    const { chat, reply } = await played(`${TIMELINE} || our SLO is 99.95 over 28 days || log it`)
+    expect(reply.text).toContain("What's the service called? I'll save 99.95% over 28 days")
+    expect((await chat.say('We just call it platform.')).text).toContain('Saved: platform is 99.95% over 28 days')
+    expect(await chat.spent('platform')).toBe(47)
+  })
+
+  test('proposes the name that was said, and logs once for two presses', async () => {
+    const { chat, reply, press } = await played(`${TIMELINE} || uploads SLO is 99.9 on a rolling 30 days || log it`)
+    expect(reply.text).toContain('Should I save uploads as 99.9% over 30 days')
+    await press('Yes')
+    await press('Yes')
+    expect(await chat.spent('uploads')).toBe(47)
+  })
+})
+
+describe('a timeline', () => {
+  test('is asked about if another line is much likelier to be its end', async () => {
+    const { reply, press } = await played(
+      "9:35 bad config reaches the proxies, customer sites start returning 404\n9:40 Raj: got paged, looking\n9:50 Raj: it's the config pipeline, rolling back to last known good\n10:08 rollback done, 404s gone, traffic is normal\n11:28 incident closed",
+    )
+    expect(reply.text).toContain('At which line did the impact end?')
+    expect((await press(reply.labels[0] ?? '')).text).toContain('(33 minutes)')
+  })
+
+  test('of "last Friday" is a week ago on a Friday', async () => {
+    expect((await played(`This was last Friday.\n${TIMELINE}`)).reply.text).toContain('on 13 Nov')
+  })
+
+  test('in prose keeps the time that its sentence ends on', async () => {
+    const { lines } = await played(
+      'The gateway fell over yesterday. The cert to the auth service expired at 13:47 and every request failed from then on, for all of our customers. Nobody got paged til 14:09. We were back by 14:52.',
+    )
+    expect((await lines('timeline')).map(({ text }) => text).join()).toContain('paged til 14:09')
+  })
+})
+
+describe('the weights', () => {
+  test.each([
+    ['said', PART_WEIGHTS],
+    ['causes', CAUSE_WEIGHTS],
+    ['timelines', EDGE_WEIGHTS],
+  ])('of %s were learned from the lines as they are', (folder, file) => {
+    expect(openModels(file).head.digest, `run "npm run learn -- ${folder}"`).toBe(digestOf(folder))
+  })
+
+  test('fit the code that makes their features', () => {
+    const lines = textsIn('said').flatMap((text) => text.split('\n').slice(0, 20).map(readMarked))
+    const kinds = (parts: readonly { kind: string }[]) => String(parts.map(({ kind }) => kind))
+    const right = lines.filter(({ text, marks }) => kinds(partsOf(text)) === kinds(marks))
+    expect(right.length / lines.length).toBeGreaterThan(0.9)
+  })
+
+  test('name only entries that the library has', () => {
+    expect(openModels(CAUSE_WEIGHTS).head.names?.filter((id) => !library.concept(id))).toEqual([])
+  })
+})
+
+test('the chances of tags are those of all rows added up', () => {
+  const emissions = [Float64Array.of(1, 3), Float64Array.of(2, 1)]
+  // The rows 00, 01, 10 and 11 weigh 2, 2, 36 and 24.
+  const [first, second] = tagChances(emissions, Float64Array.of(1, 2, 3, 4))
+  expect(first?.[1]).toBeCloseTo(60 / 64)
+  expect(second?.[1]).toBeCloseTo(26 / 64)
+})
