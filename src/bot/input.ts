@@ -60,7 +60,7 @@ export type Request =
         readonly steps?: Decision['steps']
         readonly scene?: Scene
         readonly message?: Message
-        /** It's one of the calls that the language model made of the message. */
+        /** It's one of several calls: those that the language model made of the message, or those of one button. */
         readonly translation?: Translation
       })
 

@@ -16,7 +16,7 @@ import { type Answered, type CallRequest, withNote } from './turn.ts'
 /** These are questions for the asker, which the model can't answer either. */
 const FOR_THE_ASKER = /^(?:missing|which.*|ambiguous-time|no-incident|.*zone.*|not-known)$/
 
-const MOST_CALLS = 12
+const MOST_CALLS = 24
 
 /** Makes the call of a request that has been read already. */
 type Make = (request: Request, thread: Thread) => Promise<Answered>

@@ -228,10 +228,15 @@ export const moveLines = form({
   about: "Move lines along with their incident's times",
   hidden: 'plumbing',
   changes: true,
-  options: { lines: needed(freeText, 'For each its id, its revision and its new time'), ...POINTER },
-  async run({ lines, ...which }, context) {
+  options: {
+    lines: needed(freeText, 'For each its id, its revision and its new time'),
+    times: needed(freeText, 'The start and end that they follow'),
+    ...POINTER,
+  },
+  async run({ lines, times, ...which }, context) {
     const review = await pointedReview(which, context)
     const { zone } = review.clock
+    if (!review.incidents.some(({ startsAt, endsAt }) => `${startsAt}-${endsAt}` === times)) throw changedSince()
     const edits = [...lines.matchAll(/(\d{1,9})\.(\d{1,9})\.(\d{1,13})\b/g)].map((found): Edit => {
       const [, id, revision, at = 0] = found.map(Number)
       const line = [...review.lines, ...review.fields].find((each) => each.id === id && each.revision === revision)

@@ -11,6 +11,7 @@ import { SET_EXAMPLE, sloCall, slosOf } from '../slo/command-context.ts'
 import { log, once } from '../slo/log-incident.ts'
 import { sloName, window } from '../slo/options.ts'
 import { promiseText, readWindow, set } from '../slo/set.ts'
+import { targetAnswer } from '../values/slo-answers.ts'
 import { target } from '../values/target.ts'
 
 const { name: _, ...OUTAGE } = log.options
@@ -22,7 +23,7 @@ export const logFirst = form({
   fields: ['name', 'target', 'window'],
   options: {
     name: needed(sloName, 'The service, such as checkout', "What's the service called?"),
-    target: needed(target, 'Its target, such as 99.9', "What's your SLO?"),
+    target: needed({ ...target, answer: targetAnswer }, 'Its target, such as 99.9', "What's your SLO?"),
     window: optional(window, 'Such as 30d, or "calendar month"'),
     ...OUTAGE,
   },

@@ -32,6 +32,6 @@ export function linesLeftBehind(before: Incident, after: Times, review: Review):
   const lines = moves.map(([{ id, revision }, at]) => `${id}.${revision}.${at}`).join(' ')
   return {
     label: second ? `Move ${isWhole ? 'the timeline' : 'their lines'}` : `Move ${quoted(first[0].text, 30)}`,
-    call: sloCall('move-lines', { ...pointerTo(review), lines }),
+    call: sloCall('move-lines', { ...pointerTo(review), lines, times: `${after.startsAt}-${after.endsAt}` }),
   }
 }

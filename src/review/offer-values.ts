@@ -143,7 +143,8 @@ function ofTime(
   const edge = (['start', 'end'] as const).find((each) => likeliest?.call.raw[each])
   // Whoever names the old time or its line corrects that line too.
   const isNamed = edge && [line?.happenedAt, ...others.map(instantOf)].includes(old[edge])
-  const along = isNamed && linesLeftBehind(incident, { startsAt, endsAt, [`${edge}sAt`]: at }, review)
+  const along =
+    isNamed && linesLeftBehind(incident, edge === 'start' ? { startsAt: at, endsAt } : { startsAt, endsAt: at }, review)
   if (likeliest && along)
     return [
       { label: `${likeliest.label}, with its line`, call: allOf([likeliest.call, along.call]) },
@@ -175,8 +176,8 @@ function ofAmount(value: Scanned, { text: said, hint, review }: Said): Choice[] 
   }
   const isLength = option === 'length' && !isBy
   const imagined = choice(`What if ${text}?`, 'what-if', raw)
-  const later = `${text} after the start`
-  if (hint === 'detected' && isLength) return [choice(`Detected ${later}`, 'edit', { detected: later })]
+  const later = `${minutesText(value.value * 1000)} after the start`
+  if (hint === 'detected' && option === 'length') return [choice(`Detected ${later}`, 'edit', { detected: later })]
   if (hint !== 'what-if') {
     const another = isLength ? [choice(`Another outage of ${text}`, 'tell', { when: raw.length })] : []
     return [choice(`${isBy ? 'Make it' : 'Set it to'} ${text}`, 'edit', raw), imagined, ...another]
@@ -298,12 +299,13 @@ export function ofValues(said: Said): { readonly choices: readonly Choice[]; rea
       ? each.value <= 1
       : isTimed(each) && (each.kind === 'length' ? each.value < LONGEST_SECONDS : !isVersion(each))
   const all = valuesIn(said.text).filter(isUsable)
-  const [imagined, real, third] = all.filter(({ kind }) => kind === 'length').map(({ value }) => value)
   // "In 10 minutes instead of 40"
-  const endBy = said.hint === 'what-if' && imagined && real && !third ? -Math.abs(real - imagined) : 0
-  const sooner = endBy
-    ? [choice(`What if ${minutesText(-endBy * 1000)} shorter?`, 'what-if', { length: printChange({ endBy }) })]
-    : []
+  const [lengths = [], [imagined, other] = []] = [all, valuesIn(withoutDenied(said.text))].map((each) =>
+    each.filter(({ kind }) => kind === 'length'),
+  )
+  const real = lengths[2] || other ? undefined : lengths.find(({ value }) => value !== imagined?.value)
+  const length = said.hint === 'what-if' && imagined && real && printChange({ endBy: imagined.value - real.value })
+  const sooner = length ? [choice(`What if ${length}?`, 'what-if', { length })] : []
   const fresh = valuesIn(withoutDenied(said.text))
     .map(asShare)
     .filter((each) => isUsable(each) && !isOld(each, said.review))

@@ -15,7 +15,7 @@ import { isCommonWord } from '../values/outage/vocabulary.ts'
 import { keywords } from '../values/review/keywords.ts'
 import { readLineName } from '../values/review/line-name.ts'
 import { words } from '../values/scan/words.ts'
-import type { Part } from './parts.ts'
+import { LIKELY, type Part } from './parts.ts'
 import type { Assigned, Setting, Step } from './setting.ts'
 
 const SENTENCE = 10
@@ -36,7 +36,14 @@ export function assigned(parts: readonly Part[], text: string): readonly Assigne
   const isEcho = (part: Part, at: number): boolean =>
     part.kind === 'task' && own[at - 1]?.kind === 'action' && keywords(part.text).length < 2 && !/\d/.test(part.text)
   const unnamed = details.slice(0, 1).map((part): Assigned => ({ ...part, kind: 'task', text: '' }))
-  const all: Assigned[] = own[0] ? own.filter((part, at) => !isEcho(part, at)) : unnamed
+  // What follows an action and could be anything is mostly another.
+  const listed = own.map(
+    (part, at): Assigned =>
+      part.chance < LIKELY && own[at - 1]?.kind === 'action' && keywords(part.text).length > 2
+        ? { ...part, kind: 'action', chance: LIKELY }
+        : part,
+  )
+  const all: Assigned[] = own[0] ? listed.filter((part, at) => !isEcho(part, at)) : unnamed
   const anchors = all.filter(({ kind }) => kind === 'action' || kind === 'task')
   const pairs = details
     .flatMap((detail) =>

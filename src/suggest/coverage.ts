@@ -84,6 +84,7 @@ export function answers(call: Call, part: Assigned, setting: Setting): boolean {
   const { kind, text } = part
   if (kind === 'prevent' && name === 'concept') return isForLibrary(part, setting)
   if (kind === 'prevent' && name === 'prevent') return call.raw.text !== undefined
+  if (kind === 'term' && name !== 'concept' && setting.parts[1]) return false
   if (name === 'budget' || name === 'would') {
     if (kind === 'whatif') return !isOfOutage(part, setting)
     if (kind === 'deploy') return name === 'would'

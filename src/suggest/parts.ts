@@ -104,8 +104,13 @@ function tagsOf(tokens: readonly Token[], chances: readonly Float64Array[]): rea
   }
   const tags = tokens.map(() => 0)
   for (const run of runs.filter((each) => each.some((at) => (inside[at] ?? 0) > 0.5))) {
-    const isEdge = (at: number): boolean => (inside[at] ?? 0) > 0.5 || !tokens[at]?.isMark
-    const own = run.slice(run.findIndex(isEdge), run.findLastIndex(isEdge) + 1)
+    // It doesn't reach into a sentence that is none of its own.
+    const sentences = new Set(
+      run.flatMap((at) => ((inside[at] ?? 0) > 0.5 && !tokens[at]?.isMark ? tokens[at]?.sentence : [])),
+    )
+    const isEdge = (at: number): boolean =>
+      sentences.has(tokens[at]?.sentence) && ((inside[at] ?? 0) > 0.5 || !tokens[at]?.isMark)
+    const own = run.slice(Math.max(0, run.findIndex(isEdge)), run.findLastIndex(isEdge) + 1)
     const tag = firstTagFor(own)
     for (const at of own) tags[at] = tag + Number(at !== own[0])
   }
@@ -127,6 +132,7 @@ export function spansOf(tags: readonly number[]): Span[] {
 /** How much likelier a kind is for being of the group that the edges were found for. */
 const OF_ITS_GROUP = 5
 const SURELY_INSIDE = 0.8
+const MOST_TOKENS = 300
 
 /** One explanation that was cut into doubtful pieces, or into sentences of one kind. */
 function isFragmented(parts: readonly Part[], text: string): boolean {
@@ -146,6 +152,7 @@ function isFragmented(parts: readonly Part[], text: string): boolean {
 export function partsOf(text: string, models = openModels(PART_WEIGHTS).models): readonly Part[] {
   const [edges, kinds] = models as [Model, Model]
   const tokens = tokensOf(text)
+  if (tokens.length > MOST_TOKENS) return []
   const chances = chancesIn(tokens, edges)
   const tags = tagsOf(tokens, chances)
   function partAt(span: Span, tag = tags[span[1]]): Part {
@@ -169,9 +176,11 @@ export function partsOf(text: string, models = openModels(PART_WEIGHTS).models):
       ranked: weighed.map((each) => each.kind),
     }
   }
-  const spans = spansOf(tags).filter((span) => partAt(span).kind !== 'talk')
-  const parts = spans.map((span) => partAt(span))
-  const [first, last] = [spans[0], spans.at(-1)]
+  const found = spansOf(tags)
+    .map((span) => ({ span, part: partAt(span) }))
+    .filter(({ part }) => part.kind !== 'talk')
+  const parts = found.map(({ part }) => part)
+  const [first, last] = [found[0]?.span, found.at(-1)?.span]
   const isWhole =
     first && last && parts[1] && parts.some((part) => isOf('statement', part)) && isFragmented(parts, text)
   const whole = isWhole && partAt([first[0], first[1], last[2], last[3]], firstTagOf('cause'))

@@ -48,7 +48,7 @@ export function askOne(step: Step, instead: readonly Choice[], { message, parts,
     `${isDoubtful ? 'What should I keep that as' : `Keep that as ${KINDS[kind].said}`}?${shown}`,
     [],
     likely,
-    [...(isWhole ? [] : [whole]), ...others, edit],
+    [...(isWhole || parts[1] ? [] : [whole]), ...others, edit],
   )
 }
 

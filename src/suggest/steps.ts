@@ -16,7 +16,7 @@ import { shortened } from '../review/wording.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { foreignWords } from '../values/outage/vocabulary.ts'
 import { KINDS, LINE_KINDS, type LineKind } from '../values/review/kinds.ts'
-import { stampsIn } from '../values/timeline/stamps.ts'
+import { dayIn, stampsIn } from '../values/timeline/stamps.ts'
 import { typedTarget, valuesIn, withoutDenied } from '../values/values.ts'
 import { changedAction, newAction } from './actions.ts'
 import { answers } from './coverage.ts'
@@ -77,7 +77,10 @@ function ofOpening(part: Part, setting: Setting): Step | undefined {
     label,
     call: allOf([call, ...lines.map(({ text }) => keptAs('timeline', text).call)]),
   }))
-  return isFirst ? stepOf(withLines) : undefined
+  const step = isFirst ? stepOf(withLines) : undefined
+  const { when = '', share } = told[0]?.call.raw ?? {}
+  const more = [dayIn(when), share, lines[0] && 'with its lines'].filter(Boolean)
+  return step && { ...step, said: [step.said, ...more].join(', ') }
 }
 
 /** What the built-in reader makes of a part by itself, if that is the kind of thing that it asks for. */

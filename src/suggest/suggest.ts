@@ -3,7 +3,7 @@
 // It knows no patterns, and never writes or calculates: whatever it finds waits for a press.
 
 import { parseQuestion } from '../concepts/question.ts'
-import type { Call, Choice } from '../declarations/call.ts'
+import type { Call } from '../declarations/call.ts'
 import { type Candidate, findForm } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
@@ -16,24 +16,22 @@ import { ofParts } from '../review/offer-lines.ts'
 import { MOMENTS } from '../review/offer-values.ts'
 import { hasOutage, threadReview } from '../review/review.ts'
 import { sloCall } from '../slo/command-context.ts'
-import { keywords } from '../values/review/keywords.ts'
-import { kindOfLabel } from '../values/review/kinds.ts'
 import type { Layout } from '../values/timeline/layout.ts'
 import { roleOf } from '../values/timeline/roles.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { findTimeline } from '../values/timeline/timeline.ts'
-import { isShare } from '../values/values.ts'
+import { isShare, valuesIn } from '../values/values.ts'
 import { assigned } from './actions.ts'
 import { answers, areKept, gaveUp, isFact, isKnown } from './coverage.ts'
+import { likelyOf, offer, stepsFor } from './offer.ts'
 import { isOf, LIKELY, type PartKind, partsOf, SURE } from './parts.ts'
-import { askAll, askAlso, askOne } from './questions.ts'
+import { askAll, askAlso } from './questions.ts'
 import { serviceIn } from './service.ts'
-import type { Assigned, Setting, Step } from './setting.ts'
-import { betweenCall, offered, stepFor } from './steps.ts'
+import type { Assigned, Setting } from './setting.ts'
+import { betweenCall, offered } from './steps.ts'
 
 /** In characters. */
 const LONGEST = 1200
-const MOST_STEPS = 8
 /** The built-in reader often takes these for something else. */
 const OFTEN_MISREAD: readonly PartKind[] = [
   'whatif',
@@ -46,47 +44,6 @@ const OFTEN_MISREAD: readonly PartKind[] = [
   'task',
 ]
 
-/** These forms only ask or guess themselves, and say so. */
-const mayAsk = ({ call }: Step): boolean => ['prevent', 'remark'].includes(call.form)
-
-async function stepsFor(parts: readonly Assigned[], setting: Setting): Promise<Step[]> {
-  const steps = await Promise.all(parts.slice(0, MOST_STEPS).map((part) => stepFor(part, setting)))
-  // Only the last step can ask back.
-  return steps
-    .filter((step) => step !== undefined)
-    .filter(({ said }, at, all) => all.findIndex((each) => each.said === said) === at)
-    .sort((a, b) => Number(mayAsk(a)) - Number(mayAsk(b)))
-}
-
-/** @param instead what the reader would have done */
-async function offer(
-  parts: readonly Assigned[],
-  instead: readonly Choice[],
-  setting: Setting,
-): Promise<Call | undefined> {
-  const steps = await stepsFor(parts, setting)
-  const [step, second] = steps
-  if (!step || parts.length > MOST_STEPS) return undefined
-  const isLookUp =
-    step.call.command === 'concept' && instead.length === 0 && parts.every(({ chance }) => chance >= SURE)
-  return second ? askAll(steps, instead) : mayAsk(step) || isLookUp ? step.call : askOne(step, instead, setting)
-}
-
-/** The parts that are worth a step. */
-function likelyOf({ parts, message }: Setting): readonly Assigned[] {
-  const hasOther = parts.some((part) => !isOf('statement', part) && part.chance >= SURE)
-  const isImagined = message.mood === 'hypothetical' && parts.some(({ kind }) => kind === 'whatif')
-  return parts.filter(
-    (part, at) =>
-      // Beside a value or a request, words that only may be a statement are mostly its reason: "I checked the graphs".
-      (!parts[1] || part.chance >= (hasOther && isOf('statement', part) ? SURE : LIKELY)) &&
-      part.kind !== 'other' &&
-      (part.kind !== 'change' || parts.some(({ kind }) => kind === 'postmortem' || kind === 'log')) &&
-      (part.kind !== 'action' || keywords(part.text).some((word) => !kindOfLabel(word))) &&
-      !(isFact(part) && (isImagined || parts.slice(at + 1).some(({ kind }) => kind === part.kind))),
-  )
-}
-
 /** Whether a part is reason enough to put up buttons in place of the reader's reply. */
 function outweighs({ form, raw }: Call, part: Assigned): boolean {
   if (form === 'remark') return true
@@ -98,8 +55,11 @@ function outweighs({ form, raw }: Call, part: Assigned): boolean {
 
 /** The reader's offer of what a value could be, with a better guess if it has none of its own. */
 function ofOneValue(call: Call, part: Assigned, { message }: Setting): Call {
-  if (part.kind === 'outage' && part.chance >= SURE && stampsIn(part.text)[0]?.until?.day)
-    return sloCall('remark', { text: part.text })
+  // The other times of the message would be taken for a range's day, or for "four minutes later".
+  const [stamp] = stampsIn(part.text)
+  const isOwn =
+    part.kind === 'outage' ? stamp?.until?.day : part.kind === 'detected' && !stamp && valuesIn(part.text)[0]
+  if (isOwn && part.chance >= SURE) return sloCall('remark', { text: part.text, kind: stamp ? undefined : part.kind })
   const isOfMoment = (kind?: string): boolean => MOMENTS.some((each) => each === kind)
   if (call.form === 'remark' && isOfMoment(call.raw.kind)) return call
   const kind = isOfMoment(part.kind) ? part.kind : part.kind === 'event' ? 'timeline' : undefined
@@ -112,14 +72,17 @@ async function inPlaceOfNothing({ call }: Candidate, setting: Setting): Promise<
   const all = likelyOf(setting)
   const likely = all.some((part) => outweighs(call, part)) ? all : []
   const [only, other] = likely
+  // "If" makes a what-if, unless the message is surely a lesson or the like.
   if (call.raw.kind === 'what-if' && !other && !(only && isOf('statement', only) && only.chance >= SURE)) return call
   // A review's first time is mostly when it began, whatever else its sentence tells.
   const isFirstTime = setting.review.incidents.length === 0 && stampsIn(message.own)[0] && !likely.some(isFact)
   if (isFirstTime && setting.parts[0] && likely.every(({ chance }) => chance < SURE))
     return ofOneValue(call, { ...setting.parts[0], kind: 'start' }, setting)
+  // A doubtful guess only comes first under "I don't know".
   const [guess] = all
   if (!only && guess && call.form === 'cannot' && guess.kind in REQUESTS)
     return sloCall('cannot', { ...call.raw, first: guess.kind })
+  // The reader's own offer of a title or a zone stands.
   if (!only || (isOffer && !other && ofParts(message.own, setting.review)[0])) return undefined
   if (only && !other && (isFact(only) || only.kind === 'event') && only.kind !== 'day' && message.values[0])
     return ofOneValue(call, only, setting)
@@ -129,6 +92,9 @@ async function inPlaceOfNothing({ call }: Candidate, setting: Setting): Promise<
   if (field && only && !other && (only.chance < LIKELY || isOfValue.includes(only.kind))) return call
   return offer(likely, field && field.call.form !== 'note' ? [field] : [], setting)
 }
+
+const undone = (call: Call, setting: Setting): readonly Assigned[] =>
+  likelyOf(setting).filter((part) => part.chance >= SURE && !answers(call, part, setting))
 
 /** The reader has taken a statement or a request for something else. What it would write is left to the guard for writes. */
 function isMisread(call: Call, left: readonly Assigned[], { message, context }: Setting): boolean {
@@ -154,13 +120,14 @@ function withoutTalk(call: Call, { parts, message }: Setting): Call {
     : call
 }
 
-async function besideAnswer(read: Candidate, setting: Setting): Promise<Candidate | Call | undefined> {
+/** A question in place of the reader's answer, if that would be beside the point, incomplete or out of date. */
+async function inPlaceOfAnswer(read: Candidate, setting: Setting): Promise<Call | undefined> {
   const { call, ask } = read
   const { parts, context } = setting
   const [sure, likely] = [parts.filter(({ chance }) => chance >= SURE), likelyOf(setting)]
   if (call.form === 'note')
-    return areKept(call, sure, setting) ? undefined : offer(likely, [{ label: 'Keep it as I typed it', call }], setting)
-  const left = likely.filter((part) => part.chance >= SURE && !answers(call, part, setting))
+    return areKept(call, sure, setting) ? undefined : offer(likely, [{ label: 'As I typed it', call }], setting)
+  const left = undone(call, setting)
   if (ask) {
     const isBeside =
       left.some(({ kind }) => OFTEN_MISREAD.includes(kind) && kind !== 'action') ||
@@ -177,8 +144,15 @@ async function besideAnswer(read: Candidate, setting: Setting): Promise<Candidat
     ['log', 'start', 'end'].includes(first.kind) &&
     !findForm(context.commands, call)?.changes
   const plan = isAnswered && isStale ? await stepsFor(likely, setting) : []
-  if (plan[1] && plan.length === likely.length) return askAll(plan, [])
-  const rest = left.filter(
+  return plan[1] && plan.length === likely.length ? askAll(plan, []) : undefined
+}
+
+/** The reader's answer, with a button for the parts that it leaves undone. */
+async function besideAnswer(read: Candidate, setting: Setting): Promise<Candidate> {
+  const { call, ask } = read
+  if (ask || call.form === 'note') return read
+  const isAnswered = setting.parts.some((part) => answers(call, part, setting))
+  const rest = undone(call, setting).filter(
     (part) => (isAnswered || !isOf('request', part)) && !(call.command === 'concept' && part.kind === 'prevent'),
   )
   return { ...read, call: withoutTalk(call, setting), ...askAlso(await stepsFor(rest, setting)) }
@@ -206,6 +180,13 @@ function opensReview(read: Candidate, message: Message, { thread }: Scene): bool
   return !!isSeen || partsOf(message.text).some(({ chance, kind }) => chance >= SURE && kinds.includes(kind))
 }
 
+async function suggested(read: Candidate, story: Layout | undefined, setting: Setting): Promise<Candidate> {
+  if (story) return { ...read, ...askAlso(await stepsFor(leftOfStory(story, setting), setting)) }
+  const question = await (gaveUp(read) ? inPlaceOfNothing : inPlaceOfAnswer)(read, setting)
+  if (question) return question === read.call ? read : { call: question }
+  return gaveUp(read) ? read : besideAnswer(read, setting)
+}
+
 /** The reader's decision, or a question in its place or beside it. */
 export async function withSuggestion(read: Decision, message: Message, scene: Scene): Promise<Decision> {
   const { call, steps } = read
@@ -218,11 +199,8 @@ export async function withSuggestion(read: Decision, message: Message, scene: Sc
   const parts = isOurs ? assigned(partsOf(message.text), message.text) : []
   if (parts.length === 0) return read
   const setting = { ...scene, message, parts, review: await threadReview(scene.context) }
-  const found = paste
-    ? { ...read, ...askAlso(await stepsFor(leftOfStory(paste, setting), setting)) }
-    : await (gaveUp(read) ? inPlaceOfNothing : besideAnswer)(read, setting)
-  const candidate: Candidate | undefined = found && ('call' in found ? found : { call: found })
-  const isSame = !candidate || (candidate.call === call && !candidate.also)
+  const candidate = await suggested(read, paste, setting)
+  const isSame = candidate.call === call && !candidate.also
   const decided = isSame
     ? read
     : { ...candidate, steps: [...steps, { name: 'the parts of the message are suggested', candidate }] }

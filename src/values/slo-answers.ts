@@ -5,7 +5,7 @@ import type { Kind } from '../declarations/option.ts'
 import type { Thread } from '../declarations/thread.ts'
 import { printImpact, printOutages } from './outage/print.ts'
 import { foreignWords } from './outage/vocabulary.ts'
-import { valuesIn } from './values.ts'
+import { typedTarget, valuesIn } from './values.ts'
 
 type Answer = NonNullable<Kind<string>['answer']>
 
@@ -22,6 +22,9 @@ export const nameAnswer: Answer = ({ text, masked, names }, _, { thread: { pendi
       )?.[1]
     : undefined
 }
+
+export const targetAnswer: Answer = ({ targets: [only], values, asks }) =>
+  only && !values[1] && !asks ? typedTarget(only) : undefined
 
 /** Whether a message only gives values. */
 const isAnswer = ({ asks, names, masked, report }: Message): boolean =>

@@ -46,11 +46,20 @@ describe('a message with several parts', () => {
 
   test.each([
     ['Yes, but without 1', 0, 1],
-    ['Keep it as I typed it', 1, 0],
+    ['As I typed it', 1, 0],
   ])('can be kept otherwise with %j', async (label, causes, fixes) => {
     const { press, lines } = await played(`${REVIEW} || ${TWO}`)
     await press(label)
     expect([(await lines('cause')).length, (await lines('fix')).length]).toEqual([causes, fixes])
+  })
+
+  test.each(['I disagree', "don't keep it", 'keep looking', 'not as typed'])('is not kept on %j', async (said) => {
+    expect(await (await played(`${REVIEW} || ${TWO} || ${said}`)).lines('cause')).toEqual([])
+  })
+
+  test('keeps its lines before it logs or writes the postmortem', async () => {
+    const { press } = await played(`${REVIEW} || log it and write the postmortem, the cause was a full disk`)
+    expect((await press('Yes')).answer.markdown).toMatch(/#1 on checkout[\s\S]*a full disk/)
   })
 
   test('takes a yes only from whoever was asked', async () => {
@@ -129,6 +138,7 @@ test.each([
     'Replace the cause',
     'It was “a typo”',
   ],
+  ['what if detection took 30 minutes instead of 8 minutes?', 'What if 22m longer?', '69 minutes'],
   ['and if the first rollback had worked?', 'Over at 14:30 rollback started', '28 minutes'],
   [
     'I checked the graphs, and the carts were filling again at 14:45, not 14:49',
@@ -189,6 +199,12 @@ describe('the record', () => {
     expect((await lines('timeline'))[0]?.at).toContain('2026-11-20')
   })
 
+  test('moves no line to an end that was taken back', async () => {
+    const { reply, press } = await played(`${REVIEW} || it ended at 14:55`)
+    await press('Undo')
+    expect((await press(reply.labels[0] ?? '')).answer.code).toBe('changed-since')
+  })
+
   test('takes one share for both of its outages', async () => {
     const { press, record } = await played(
       'the API was down twice yesterday, 16:35 to 17:02 and again 21:14 to 22:47 || /slo edit share=60%',
@@ -215,6 +231,11 @@ describe('logging without an SLO', () => {
     expect(reply.text).toContain("What's the service called? I'll save 99.95% over 28 days")
     expect((await chat.say('We just call it platform.')).text).toContain('Saved: platform is 99.95% over 28 days')
     expect(await chat.spent('platform')).toBe(47)
+  })
+
+  test('asks for the target too', async () => {
+    const { chat } = await played(`${TIMELINE} || log it || checkout || 99.9`)
+    expect(await chat.spent('checkout')).toBe(47)
   })
 
   test('proposes the name that was said, and logs once for two presses', async () => {

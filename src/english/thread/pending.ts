@@ -15,14 +15,15 @@ import { formOf } from '../numbers/forms.ts'
 import { confirming } from '../readers/ask-back.ts'
 import { withoutGuess } from './question.ts'
 
-/** A button's label, "the second one", or words that only one of the buttons has: "no, a different one". */
+/** A button's label, "the second one", or only words of one button: "no, a different one". */
 function chosen({ text, asks, agrees, values }: Message, choices: readonly Choice[]): Choice | undefined {
   const named = choices.find(({ label }) => label !== '' && label.toLowerCase() === text.trim().toLowerCase())
   if (named) return named
   if (/^(?:the )?(?:second|other|latter)(?: one)?\W*$/i.test(text)) return choices[1]
-  const said = words(text).filter((word) => !['the', 'one', 'it', 'a'].includes(word))
-  const fitting = choices.filter(({ label }) => words(label).some((word) => said.includes(word)))
-  if (!asks && values.length === 0 && said.length <= 3 && fitting.length === 1) return fitting[0]
+  const [first, ...all] = words(text).filter((word) => !['the', 'one', 'it', 'a', 'an', 'as', 'please'].includes(word))
+  const said = first === 'no' || first === 'yes' ? [first] : [first, ...all]
+  const fitting = choices.filter(({ label }) => said.every((word) => word && words(label).includes(word)))
+  if (!asks && values.length === 0 && all.length < 3 && fitting.length === 1) return fitting[0]
   return agrees ? choices[0] : undefined
 }
 

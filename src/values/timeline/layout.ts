@@ -282,9 +282,6 @@ function inSentences(line: Line): Omit<Entry, 'heading'>[] {
       const isInside =
         /\p{L},? $/u.test(before) && tidy(before) !== '' && (tidy(after) !== '' || AWAITS_TIME.test(before))
       const clause = sentence.slice(cut, cuts[at + 1])
-      // "… in one region at 4:22 and everywhere at 4:27"
-      if (at > 0 && /^ and \p{L}+ $/u.test(before) && tidy(after) === '' && cuesOf(before).isUnknown)
-        return { stamp, text: tidy(sentence) }
       return {
         stamp,
         text: tidy(isInside ? clause : withoutStamp(clause, { from: stamp.from - cut, to: stamp.to - cut })),

@@ -1,0 +1,64 @@
+// Picks the parts of a message that are worth a step, and makes one question of them.
+
+import type { Call, Choice } from '../declarations/call.ts'
+import { keywords } from '../values/review/keywords.ts'
+import { kindOfLabel } from '../values/review/kinds.ts'
+import { isFact } from './coverage.ts'
+import { isOf, LIKELY, SURE } from './parts.ts'
+import { askAll, askOne } from './questions.ts'
+import type { Assigned, Setting, Step } from './setting.ts'
+import { stepFor } from './steps.ts'
+
+const MOST_STEPS = 8
+
+export function likelyOf({ parts, message }: Setting): readonly Assigned[] {
+  const hasOther = parts.some((part) => !isOf('statement', part) && part.chance >= SURE)
+  const isImagined = message.mood === 'hypothetical' && parts.some(({ kind }) => kind === 'whatif')
+  const isLast = parts.some(({ kind }) => kind === 'postmortem' || kind === 'log')
+  return parts.filter((part, at) => {
+    const { kind, chance, text } = part
+    // Beside a value or a request, words that only may be a statement are mostly its reason: "I checked the graphs".
+    const mayBeReason = hasOther && isOf('statement', part) && kind !== 'cause' && kind !== 'fix'
+    if (parts[1] && chance < (mayBeReason ? SURE : LIKELY)) return false
+    // Of two values for one field, people end on the one that counts.
+    if (isFact(part)) return !isImagined && !parts.slice(at + 1).some((later) => later.kind === kind)
+    if (kind === 'action') return keywords(text).some((word) => !kindOfLabel(word))
+    return kind !== 'other' && (kind !== 'change' || isLast)
+  })
+}
+
+/** These forms only ask or guess themselves, and say so. */
+const mayAsk = ({ call }: Step): boolean => ['prevent', 'remark'].includes(call.form)
+
+/** The outage comes before its lines, those before logging, and that before what reads the review. Only the last step can ask back. */
+function rankOf(step: Step): number {
+  const rank = [['tell', 'several'], ['edit', 'note', 'line'], ['log-review']].findIndex((forms) =>
+    forms.includes(step.call.form),
+  )
+  return mayAsk(step) ? 4 : rank < 0 ? 3 : rank
+}
+
+export async function stepsFor(parts: readonly Assigned[], setting: Setting): Promise<Step[]> {
+  const steps = await Promise.all(parts.slice(0, MOST_STEPS).map((part) => stepFor(part, setting)))
+  return steps
+    .filter((step) => step !== undefined)
+    .filter(({ said }, at, all) => all.findIndex((each) => each.said === said) === at)
+    .sort((a, b) => rankOf(a) - rankOf(b))
+}
+
+/**
+ * Undefined if there's nothing to do for them, or too much for one question.
+ * @param instead what the built-in reader would have done
+ */
+export async function offer(
+  parts: readonly Assigned[],
+  instead: readonly Choice[],
+  setting: Setting,
+): Promise<Call | undefined> {
+  const steps = await stepsFor(parts, setting)
+  const [step, second] = steps
+  if (!step || parts.length > MOST_STEPS) return undefined
+  if (second) return askAll(steps, instead)
+  const isLookUp = step.call.command === 'concept' && !instead[0] && parts.every(({ chance }) => chance >= SURE)
+  return mayAsk(step) || isLookUp ? step.call : askOne(step, instead, setting)
+}
