@@ -64,10 +64,11 @@ export type Request =
         readonly translation?: Translation
       })
 
-/** The asker's zone may have to be fetched, so that's only done for a text with a time or a day in it. */
+/** The asker's zone may have to be fetched, so that's only done for a text with a time or a day in it, or one that may repeat an outage's. */
 const clockFor = async (text: string, context: Context): Promise<Clock> =>
-  /[a-z]{3}.*[a-z]{3}|\d[:ap]/is.test(text) &&
-  valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range' || kind === 'day')
+  context.thread.subject?.told[0]?.from !== undefined ||
+  (/[a-z]{3}.*[a-z]{3}|\d[:ap]/is.test(text) &&
+    valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range' || kind === 'day'))
     ? clockOf(context)
     : { now: context.asker.now, zone: 'UTC', isAssumed: true }
 

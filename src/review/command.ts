@@ -26,7 +26,7 @@ import { offerAnswer, offerLine } from './offer.ts'
 import { timesForm } from './pick-times.ts'
 import { pickedPaste } from './picked-paste.ts'
 import { postmortem, postmortemAnswer } from './postmortem.ts'
-import { prevent } from './prevent.ts'
+import { nameIt, prevent } from './prevent.ts'
 import { linesAnswer } from './record.ts'
 import { recordForm } from './record-form.ts'
 import { recorded } from './record-save.ts'
@@ -106,6 +106,7 @@ export const sloWithReviews = command({
     draft,
     cannot,
     prevent,
+    'name-it': nameIt,
     ended,
     settle,
   },

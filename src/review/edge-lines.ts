@@ -42,6 +42,19 @@ export function lineFeatures(lines: readonly string[]): number[][] {
   })
 }
 
+/** The lines that may be an edge, the likeliest first. */
+export function rankedAs<Line extends { readonly text: string }>(
+  edge: Edge,
+  lines: readonly Line[],
+  models = openModels(EDGE_WEIGHTS).models,
+): { readonly line: Line; readonly chance: number }[] {
+  const model = models[EDGES.indexOf(edge)] as Model
+  return lineFeatures(lines.length > MOST_LINES ? [] : lines.map(({ text }) => text))
+    .map((features, at) => ({ line: lines[at] as Line, chance: chancesOf(model, features)[1] ?? 0 }))
+    .filter((_, at) => at !== { start: lines.length - 1, detected: -1, end: 0 }[edge])
+    .sort((a, b) => b.chance - a.chance)
+}
+
 /** The line that is much likelier to be an edge than any that the rules took for it. */
 function rivalOf(
   edge: Edge,
@@ -50,12 +63,7 @@ function rivalOf(
   models: readonly Model[],
 ): TimelineLine | undefined {
   const isUnusual = lines.filter(({ role }) => role === 'start')[1] || stretches[1] || lines.some(({ until }) => until)
-  if (isUnusual || lines.length > MOST_LINES) return undefined
-  const model = models[EDGES.indexOf(edge)] as Model
-  const ranked = lineFeatures(lines.map(({ text }) => text))
-    .map((features, at) => ({ line: lines[at] as TimelineLine, chance: chancesOf(model, features)[1] ?? 0 }))
-    .filter((_, at) => at !== { start: lines.length - 1, detected: -1, end: 0 }[edge])
-    .sort((a, b) => b.chance - a.chance)
+  const ranked = isUnusual ? [] : rankedAs(edge, lines, models)
   const own = ranked.find(({ line }) => taken.includes(line.at))?.chance ?? 0
   // Many timelines don't say when it was detected, and nobody is asked about that.
   const least = edge === 'detected' ? 0.5 : LEAST

@@ -145,17 +145,15 @@ function ofTime(
   const isNamed = edge && [line?.happenedAt, ...others.map(instantOf)].includes(old[edge])
   const along =
     isNamed && linesLeftBehind(incident, edge === 'start' ? { startsAt: at, endsAt } : { startsAt, endsAt: at }, review)
-  if (likeliest && along)
-    return [
-      { label: `${likeliest.label}, with its line`, call: allOf([likeliest.call, along.call]) },
-      likeliest,
-      ...moves,
-      ...keeps,
-      ...fields.slice(1),
-    ]
+  if (likeliest && along) {
+    const both = { label: `${likeliest.label}, with its line`, call: allOf([likeliest.call, along.call]) }
+    // The line of a page stays where it is, also if the outage was counted from it.
+    const first = line?.role === 'detected' ? [likeliest, both] : [both, likeliest]
+    return [...first, ...moves, ...keeps, ...fields.slice(1)]
+  }
   const own = fields.slice(0, MOST_OFFERED - 1 - moves.length)
   // The line that tells of the start or the end is mostly named to correct that.
-  const isOfField = line?.role === 'start' || line?.role === 'end'
+  const isOfField = [line?.role, hint].some((each) => each === 'start' || each === 'end')
   if (hint === 'timeline' && !denied) return [...keeps, ...moves, ...own]
   return isOfField ? [...own, ...moves, ...keeps] : [...moves, ...own, ...keeps]
 }
@@ -257,11 +255,15 @@ export async function usualWhatIfs(review: Review, context: Context): Promise<Ch
 }
 
 /** Whether the review has this value already, so that it's the old one. */
-function isOld(value: Scanned, review: Review): boolean {
+function isOld(value: Scanned, { review, hint }: Said): boolean {
   const at = value.kind === 'time' && unlessRefused(() => timedLine(value.text, review, review.clock.zone).at)
+  // It may well have started at the time of the page.
+  const moments = MOMENTS.some((each) => each === hint) ? [hint] : MOMENTS
   return review.incidents.some((each) =>
     at
-      ? [each.startsAt, each.endsAt, detectedAt(review, each)].includes(at)
+      ? Object.entries({ start: each.startsAt, end: each.endsAt, detected: detectedAt(review, each) }).some(
+          ([moment, old]) => old === at && moments.some((one) => one === moment),
+        )
       : value.kind === 'length'
         ? lengthOf(each, 0) === value.value * 1000
         : isShare(value) && Math.abs(toNumber(shareOf(each)) - value.value) < 1e-9,
@@ -303,12 +305,15 @@ export function ofValues(said: Said): { readonly choices: readonly Choice[]; rea
   const [lengths = [], [imagined, other] = []] = [all, valuesIn(withoutDenied(said.text))].map((each) =>
     each.filter(({ kind }) => kind === 'length'),
   )
-  const real = lengths[2] || other ? undefined : lengths.find(({ value }) => value !== imagined?.value)
+  const numbersIn = (text: string): Scanned[] => valuesIn(text).filter(({ kind }) => kind === 'number')
+  const bare = numbersIn(withoutDenied(said.text))[0] ? undefined : numbersIn(said.text)[0]
+  const [inItsUnit] = imagined && bare ? valuesIn(imagined.text.replace(/^[\d.]+/, bare.text)) : []
+  const real = lengths[2] || other ? undefined : [...lengths, inItsUnit].find((each) => each?.value !== imagined?.value)
   const length = said.hint === 'what-if' && imagined && real && printChange({ endBy: imagined.value - real.value })
   const sooner = length ? [choice(`What if ${length}?`, 'what-if', { length })] : []
   const fresh = valuesIn(withoutDenied(said.text))
     .map(asShare)
-    .filter((each) => isUsable(each) && !isOld(each, said.review))
+    .filter((each) => isUsable(each) && !isOld(each, said))
   const whole = ofOutage(fresh, said)
   const times = fresh.filter(({ kind }) => kind === 'time')
   // People end on the value that counts.

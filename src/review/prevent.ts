@@ -1,7 +1,7 @@
-// How to prevent the incident under review, from the library. People pick among the failures that its cause is nearest to.
+// How to prevent the incident under review, or what to call it. People pick among the library's failures that are nearest to their words.
 
 import { form } from '../declarations/form.ts'
-import { optional } from '../declarations/option.ts'
+import { needed, optional } from '../declarations/option.ts'
 import { type Block, buttons, text } from '../declarations/reply.ts'
 import { answerCall } from '../replies/calls.ts'
 import { sloCall } from '../slo/command-context.ts'
@@ -57,6 +57,25 @@ export const prevent = form({
         text(`Which kind of failure was it? These are the nearest to ${cause ? 'your cause' : 'the timeline'}.`),
         ...buttons(offered.slice(0, MOST_BUTTONS)),
         menu(MOST_BUTTONS),
+      ],
+      answer: { type: 'review-offer' },
+    }
+  },
+})
+
+export const nameIt = form({
+  about: 'The failures that are nearest to a description',
+  hidden: 'plumbing',
+  options: { text: needed(freeText, 'The description') },
+  run({ text: description }, context) {
+    const offered = failuresIn(description, context)
+      .slice(0, MOST_OFFERED)
+      .flatMap(({ entry: { id, title } }) => context.answerButton(title, answerCall({ term: id })) ?? [])
+    return {
+      blocks: [
+        text("I'm not sure what that's called. These failures are the nearest."),
+        ...buttons(offered.slice(0, MOST_BUTTONS)),
+        { kind: 'buttons', menu: 'Another failure', buttons: offered.slice(MOST_BUTTONS) },
       ],
       answer: { type: 'review-offer' },
     }

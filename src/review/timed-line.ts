@@ -9,7 +9,7 @@ import { dueDayIn } from '../values/due-day.ts'
 import type { LineToKeep } from '../values/review/labels.ts'
 import { DAY_MS } from '../values/time.ts'
 import { placeInTime, type TimedLine } from '../values/timeline/instants.ts'
-import { withoutStamp } from '../values/timeline/layout.ts'
+import { AWAITS_TIME, withoutStamp } from '../values/timeline/layout.ts'
 import { type Role, roleOf } from '../values/timeline/roles.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { eventsOf } from './events.ts'
@@ -21,7 +21,8 @@ import { minutesText, sinceStartText, zoneLabel } from './wording.ts'
 export function timedLine(line: string, review: Review, askerZone: string): TimedLine & { readonly zone: string } {
   const [stamp] = stampsIn(line)
   // A sentence would break without a time in its middle.
-  const isInside = stamp && [line.slice(0, stamp.from), line.slice(stamp.to)].every((part) => /\p{L}/u.test(part))
+  const [before, after] = [line.slice(0, stamp?.from), line.slice(stamp?.to)]
+  const isInside = AWAITS_TIME.test(before) || [before, after].every((part) => /\p{L}/u.test(part))
   const { incidents, clock } = review
   const days = [
     ...incidents.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt ?? startsAt]),
@@ -46,8 +47,10 @@ export function timedLine(line: string, review: Review, askerZone: string): Time
         ),
       ),
     )
+    // An outage of several days has each time more than once, and is noticed early.
+    const isEarly = roleOf(line) === 'detected'
     return readings
-      .sort((a, b) => away(a) - away(b))
+      .sort((a, b) => away(a) - away(b) || (isEarly ? a.at - b.at : 0))
       .slice(0, 1)
       .map((reading) => ({ ...reading, zone: stamp.zone ?? zone }))
   }

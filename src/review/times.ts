@@ -7,9 +7,9 @@ import { form } from '../declarations/form.ts'
 import { type Args, needed, optional } from '../declarations/option.ts'
 import type { Outage } from '../declarations/outage.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
-import { type Button, bold, buttons, type Reply, text } from '../declarations/reply.ts'
+import { type Block, type Button, bold, buttons, type Reply, text } from '../declarations/reply.ts'
 import type { Subject } from '../declarations/thread.ts'
-import { listText } from '../format/text.ts'
+import { capitalized, listText } from '../format/text.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { WHICH } from '../slo/edit.ts'
 import { fieldsOf, incidentFields } from '../slo/incident.ts'
@@ -25,7 +25,9 @@ import { printImpact, printOutages } from '../values/outage/print.ts'
 import { readReport } from '../values/outage/report.ts'
 import { localOf } from '../values/time.ts'
 import type { Stretch } from '../values/timeline/roles.ts'
+import { lineLabel } from '../values/timeline/timeline.ts'
 import { PARTIAL } from '../values/timeline/words.ts'
+import { EDGES, rankedAs } from './edge-lines.ts'
 import { detectedAt, eventsOf, lineAt, type TimelineEvent, timeToDetect } from './events.ts'
 import { logOnce } from './first-slo.ts'
 import { freeText } from './options.ts'
@@ -143,6 +145,31 @@ function takenText(review: Review, { startsAt, endsAt }: Incident): string {
   return from ? `I counted from ${said(from)}.` : to ? `I counted up to ${said(to)}.` : ''
 }
 
+/** A line that is less likely to be the start, the detection or the end isn't worth a place in the menu. */
+const LEAST_LIKELY = 0.002
+const MOST_RUNNERS_UP = 3
+
+/** A menu of the lines that came next for each, so that one pick puts a wrong one right. */
+function runnersUp(review: Review, context: Context): Block[] {
+  const [incident, other] = review.incidents
+  if (!incident?.clocked || !incident.endsAt || other) return []
+  const taken = { start: incident.startsAt, detected: detectedAt(review, incident), end: incident.endsAt }
+  const events = eventsOf(review)
+  const others = EDGES.flatMap((edge) =>
+    rankedAs(edge, events)
+      .filter(({ line: { at } }) => at !== taken[edge] && (edge === 'end' ? at > taken.start : at < taken.end))
+      .filter(({ chance }) => chance >= LEAST_LIKELY)
+      .slice(0, MOST_RUNNERS_UP)
+      .map(({ line }) =>
+        context.button(
+          `${capitalized(edge)} ${lineLabel(line, review.clock.zone)}`,
+          timesCall(review, { [edge]: line.at }),
+        ),
+      ),
+  )
+  return buttons(others).map((row) => ({ ...row, menu: 'Not those lines?' }))
+}
+
 /**
  * "Down 14:02 to 14:49 UTC on 3 Nov (47 minutes), detected after 8 minutes."
  * @param request is answered in the same reply, above this
@@ -190,6 +217,7 @@ export function timesReply(
         context.button('Change times', timesCall(review)),
         ...more,
       ]),
+      ...runnersUp(review, context),
     ],
     answer: timesOf(review),
     thread: threadOf(review),

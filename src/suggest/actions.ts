@@ -1,6 +1,6 @@
 // What the parts of a message would do to a review's actions: add one with its owner and due day, or change one that it has.
 
-import type { Choice } from '../declarations/call.ts'
+import type { Call, Choice } from '../declarations/call.ts'
 import { defined } from '../declarations/call.ts'
 import { hasMention, mention } from '../format/mentions.ts'
 import { actionText } from '../replies/action-text.ts'
@@ -15,10 +15,12 @@ import { isCommonWord } from '../values/outage/vocabulary.ts'
 import { keywords } from '../values/review/keywords.ts'
 import { readLineName } from '../values/review/line-name.ts'
 import { words } from '../values/scan/words.ts'
-import { LIKELY, type Part } from './parts.ts'
+import { isOf, LIKELY, type Part } from './parts.ts'
 import type { Assigned, Setting, Step } from './setting.ts'
 
 const SENTENCE = 10
+
+const isDetail = ({ kind }: Part): boolean => kind === 'who' || kind === 'due'
 
 /** How far apart two parts are, by the punctuation between them. */
 function gapOf(a: Part, b: Part, text: string): number {
@@ -27,10 +29,24 @@ function gapOf(a: Part, b: Part, text: string): number {
   return SENTENCE * (10 * count('\n') + count('.!?;')) + count(',') + between.length / 100
 }
 
+const ITEM = /(?<=^ *(?:\d\d?[.)]|[-*•]) +)\S.*/gm
+
+/** No item of a list goes missing: one that has no part is of the kind of the others. */
+function withAllItems(parts: readonly Part[], text: string): readonly Part[] {
+  const items = [...text.matchAll(ITEM)].map(({ 0: item, index: from }) => {
+    const to = from + item.length
+    return { text: item, from, to, own: parts.find((part) => !isDetail(part) && part.from < to && part.to > from) }
+  })
+  const { own: like } = items.find(({ own }) => own && (own.kind === 'action' || isOf('statement', own))) ?? {}
+  const missed = items.flatMap(({ own, ...item }) => (like && !own ? { ...like, ...item } : []))
+  const isInMissed = ({ from }: Part): boolean => missed.some((item) => item.from <= from && from < item.to)
+  return [...parts.filter((part) => !isInMissed(part)), ...missed].sort((a, b) => a.from - b.from)
+}
+
 /** Gives each owner and due day to the nearest action or task that has none. Without either, they're about an action that isn't named. */
 export function assigned(parts: readonly Part[], text: string): readonly Assigned[] {
-  const { details = [], own = [] } = Object.groupBy(parts, ({ kind }) =>
-    kind === 'who' || kind === 'due' ? 'details' : 'own',
+  const { details = [], own = [] } = Object.groupBy(withAllItems(parts, text), (part) =>
+    isDetail(part) ? 'details' : 'own',
   )
   // In "add a canary, I'll own that one", the task is the new action.
   const isEcho = (part: Part, at: number): boolean =>
@@ -60,7 +76,9 @@ export function assigned(parts: readonly Part[], text: string): readonly Assigne
   const taken = new Set<Part>()
   for (const { detail, at } of pairs) {
     const [role, anchor] = [detail.kind as 'who' | 'due', all[at] as Assigned]
-    if (taken.has(detail) || anchor[role]) continue
+    // Of two days for an action that the review has, the first is the old one.
+    const isNewer = role === 'due' && !anchors[1] && anchor.kind === 'task' && detail.from > (anchor.due?.from ?? 0)
+    if (taken.has(detail) || (anchor[role] && !isNewer)) continue
     taken.add(detail)
     all[at] = { ...anchor, [role]: detail }
   }
@@ -100,13 +118,17 @@ export function actionOf(part: Assigned, setting: Setting): { text: string; owne
   return { text: own.text, owner: ownerOf(part, setting) ?? own.owner, due: due ?? own.due }
 }
 
-export function newAction(part: Assigned, setting: Setting): Omit<Step, 'others'> {
+export function newAction(part: Assigned, setting: Setting): Step {
   const action = actionOf(part, setting)
   const { text, owner, due } = action
+  const ownedBy = (who: string | null): Call =>
+    sloCall('note', { text, kind: 'action', owner: who ?? undefined, due: due ?? undefined })
+  const speaker = mention(setting.context.asker.person)
   return {
     said: `Action: ${actionText({ ...action, done: 0 }, setting.review.clock)}`,
     label: 'Action',
-    call: sloCall('note', { text, kind: 'action', owner: owner ?? undefined, due: due ?? undefined }),
+    call: ownedBy(owner),
+    others: owner === speaker ? [] : [{ label: 'My action', call: ownedBy(speaker) }],
   }
 }
 

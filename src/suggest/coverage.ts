@@ -6,12 +6,15 @@ import { type Call, HOME } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import { unlessRefused } from '../declarations/refusal.ts'
 import { ANOTHER } from '../english/slo/subject.ts'
+import { detectedAt } from '../review/events.ts'
+import { failuresIn } from '../review/failures.ts'
 import type { Draft } from '../review/record.ts'
 import { distanceTo } from '../review/review.ts'
 import { draftsOf, timedLine } from '../review/timed-line.ts'
-import { foreignWords } from '../values/outage/vocabulary.ts'
+import { foreignWords, isCommonWord } from '../values/outage/vocabulary.ts'
 import { linesToKeep } from '../values/review/labels.ts'
 import { momentIn } from '../values/review/moments.ts'
+import { words } from '../values/scan/words.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { isTimed, valuesIn } from '../values/values.ts'
 import { actionOf } from './actions.ts'
@@ -69,6 +72,20 @@ function isOfOutage({ text }: Part, { review, clock }: Setting): boolean {
   return (role === 'detected' || role === 'cause') && valuesIn(text).some(isTimed) && !ANOTHER.test(text)
 }
 
+/** The reader gives a what-if's value to the outage or its detection, though the words around it may name another step. */
+function mayBeOfStep({ raw: { length, detected } }: Call, { text }: Part, { review, clock }: Setting): boolean {
+  // In "what if the generator had been started sooner?", it isn't the outage that starts.
+  if (length?.startsWith('started')) return foreignWords(text).length > 1
+  const value = valuesIn(text).find(({ kind }) => kind === 'length')
+  const subject = words(text.slice(0, value?.from ?? 0))
+    .slice(-4)
+    .join(' ')
+  if (length && !/[a-z]{4}/.test(length)) return foreignWords(subject).some((word) => !isCommonWord(word))
+  const at = detected && unlessRefused(() => timedLine(detected, review, clock.zone).at)
+  // People rarely imagine that it had gone worse.
+  return review.incidents.some((incident) => at && at > (detectedAt(review, incident) ?? at))
+}
+
 /** The library answers how to prevent what a message names, or the failure that was just asked about. */
 function isForLibrary({ text }: Part, { thread: { term, answered }, message, context: { library } }: Setting): boolean {
   const question = parseQuestion(message.own)
@@ -93,9 +110,8 @@ export function answers(call: Call, part: Assigned, setting: Setting): boolean {
     // A question is answered with the share that comes with it, but that doesn't change the review.
     if (kind === 'share') return !setting.message.asks || setting.review.incidents.length === 0
   }
-  // In "what if the generator had been started sooner?", it isn't the outage that starts.
-  if (kind === 'whatif' && call.raw.length?.startsWith('started')) return foreignWords(text).length < 2
-  if (name === 'log' && call.raw.note?.includes(text)) return true
+  if (kind === 'whatif' && name === 'what-if') return !mayBeOfStep(call, part, setting)
+  if (name === 'log' && kind === 'cause' && call.raw.note?.includes(text)) return true
   return DOES[name]?.includes(kind) ?? false
 }
 
@@ -134,3 +150,11 @@ export function areKept({ raw }: Call, parts: readonly Assigned[], setting: Sett
     )
   })
 }
+
+/** A failure that is less likely than this is no name for what was described. */
+const WORTH_NAMING = 0.4
+
+/** The message describes a failure, and the library's search has no answer to it. */
+export const isDescribed = ({ message: { own }, context }: Setting): boolean =>
+  (failuresIn(own, context)[0]?.score ?? 0) >= WORTH_NAMING &&
+  !findAnswer({ question: parseQuestion(own) }, context.library).best

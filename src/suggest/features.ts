@@ -18,8 +18,12 @@ export interface Token {
   readonly isMark: boolean
 }
 
-const TOKEN = new RegExp(String.raw`${MENTION.source}|@?[\p{L}\d_]+(?:[.:/-][\p{L}\d]+)*%?|['’]\p{L}+|\n|\S`, 'gu')
-const QUESTION_MARK = hashOf('?')
+/** The dot of "*.conf" or "./run" ends no sentence. */
+const TOKEN = new RegExp(
+  String.raw`${MENTION.source}|@?(?:(?<![\p{L}\d.])\*?\.\/?)?[\p{L}\d_]+(?:[.:/-][\p{L}\d]+)*%?|['’]\p{L}+|\n|\S`,
+  'gu',
+)
+export const QUESTION_MARK = hashOf('?')
 
 export function tokensOf(text: string): readonly Token[] {
   const values = scan(text)

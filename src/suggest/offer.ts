@@ -1,6 +1,7 @@
 // Picks the parts of a message that are worth a step, and makes one question of them.
 
-import type { Call, Choice } from '../declarations/call.ts'
+import { type Call, type Choice, callsIn, isSeveral } from '../declarations/call.ts'
+import { isoDay } from '../values/day.ts'
 import { keywords } from '../values/review/keywords.ts'
 import { kindOfLabel } from '../values/review/kinds.ts'
 import { isFact } from './coverage.ts'
@@ -22,20 +23,24 @@ export function likelyOf({ parts, message }: Setting): readonly Assigned[] {
     if (parts[1] && chance < (mayBeReason ? SURE : LIKELY)) return false
     // Of two values for one field, people end on the one that counts.
     if (isFact(part)) return !isImagined && !parts.slice(at + 1).some((later) => later.kind === kind)
+    // "Missing from the timeline, …" leads to a line of it.
+    if (kind === 'timeline') return !parts[at + 1] || message.asks
     if (kind === 'action') return keywords(text).some((word) => !kindOfLabel(word))
     return kind !== 'other' && (kind !== 'change' || isLast)
   })
 }
 
 /** These forms only ask or guess themselves, and say so. */
-const mayAsk = ({ call }: Step): boolean => ['prevent', 'remark'].includes(call.form)
+const mayAsk = ({ call }: Step): boolean => ['prevent', 'name-it', 'remark'].includes(call.form)
 
 /** The outage comes before its lines, those before logging, and that before what reads the review. Only the last step can ask back. */
 function rankOf(step: Step): number {
-  const rank = [['tell', 'several'], ['edit', 'note', 'line'], ['log-review']].findIndex((forms) =>
-    forms.includes(step.call.form),
-  )
-  return mayAsk(step) ? 4 : rank < 0 ? 3 : rank
+  const [{ form, raw } = step.call] = isSeveral(step.call) ? callsIn(step.call.raw.calls ?? '') : []
+  // The other steps hold their times on the day that the review has now.
+  const name = form === 'edit' && isoDay(raw.when ?? '') ? 'day' : form
+  const ranks = [['tell'], ['edit', 'note', 'line'], ['day'], ['log-review']]
+  const rank = ranks.findIndex((forms) => forms.includes(name))
+  return mayAsk(step) ? ranks.length + 1 : rank < 0 ? ranks.length : rank
 }
 
 export async function stepsFor(parts: readonly Assigned[], setting: Setting): Promise<Step[]> {
@@ -62,3 +67,6 @@ export async function offer(
   const isLookUp = step.call.command === 'concept' && !instead[0] && parts.every(({ chance }) => chance >= SURE)
   return mayAsk(step) || isLookUp ? step.call : askOne(step, instead, setting)
 }
+
+/** What the built-in reader would have done. */
+export const asTyped = (call: Call): Choice => ({ label: 'As I typed it', call })

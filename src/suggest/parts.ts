@@ -8,7 +8,7 @@ import { tagChances } from '../math/chain.ts'
 import { addScores, chancesOf, type Model } from '../math/regression.ts'
 import { REVIEW_TRAINING } from '../runtime/paths.ts'
 import { openModels } from '../runtime/weights.ts'
-import { edgeFeatures, kindFeatures, type Span, type Token, tokensOf, wordFeature } from './features.ts'
+import { edgeFeatures, kindFeatures, QUESTION_MARK, type Span, type Token, tokensOf, wordFeature } from './features.ts'
 
 /** Parts of one group have their edges in the same places. */
 export const GROUPS = {
@@ -90,13 +90,21 @@ function tagsOf(tokens: readonly Token[], chances: readonly Float64Array[]): rea
     )
     return 1 + 2 * groups.indexOf(Math.max(...groups))
   }
+  const questions = new Set(tokens.flatMap(({ word, sentence }) => (word === QUESTION_MARK ? sentence : [])))
   const runs: number[][] = []
   for (const [at, own] of chances.entries()) {
     const [tag, before] = [firstTagFor([at]), firstTagFor([at - 1])]
     // A name or a day has sharp edges.
     const isShort = SHORT.includes(tag)
+    // A question that follows a statement is no part of it.
+    const asks =
+      tokens[at]?.sentence !== tokens[at - 1]?.sentence &&
+      questions.has(tokens[at]?.sentence ?? -1) &&
+      before === firstTagOf('cause')
     const opens =
-      sum([...own].filter((_, each) => each % 2 === 1)) > 0.5 || (tag !== before && (isShort || SHORT.includes(before)))
+      asks ||
+      sum([...own].filter((_, each) => each % 2 === 1)) > 0.5 ||
+      (tag !== before && (isShort || SHORT.includes(before)))
     const last = runs.at(-1)
     if ((inside[at] ?? 0) < (isShort ? 0.5 : tag === firstTagOf('cause') ? NEIGHBOUR / 2 : NEIGHBOUR)) continue
     if (last?.at(-1) === at - 1 && !opens) last.push(at)
@@ -143,7 +151,7 @@ function isFragmented(parts: readonly Part[], text: string): boolean {
   return (
     isProse &&
     !hasLeadIn &&
-    !text.includes('\n') &&
+    !/[\n?]/.test(text) &&
     (isAlike || parts.some((part) => part.chance < 0.6 || isOf('who', part)))
   )
 }

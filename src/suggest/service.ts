@@ -1,6 +1,11 @@
 // What a message calls the team's service. It's only proposed as the name of the SLO that logging needs.
 
+import type { Call } from '../declarations/call.ts'
+import type { Scene } from '../declarations/context.ts'
+import type { Message } from '../declarations/message.ts'
 import { isCommonWord } from '../values/outage/vocabulary.ts'
+import { nameAnswer } from '../values/slo-answers.ts'
+import { asking } from './questions.ts'
 import type { Setting } from './setting.ts'
 
 const BEFORE = new Set(['under', 'against', 'called', 'is', 'on', 'for'])
@@ -12,8 +17,11 @@ const LONGEST = 30
 
 /** From a message that states the SLO, or asks to log the incident. */
 export function serviceIn({ parts, message }: Setting): string | undefined {
-  if (!parts.some(({ kind }) => kind === 'slo' || kind === 'log')) return undefined
-  const words = (message.own.match(/[\p{L}\d][\p{L}\d_-]*/gu) ?? []).filter((word) => !SKIPPED.has(word.toLowerCase()))
+  const last = parts.findLastIndex(({ kind }) => kind === 'slo' || kind === 'log')
+  if (last < 0) return undefined
+  const words = (message.text.slice(0, parts[last + 1]?.from).match(/[\p{L}\d][\p{L}\d_-]*/gu) ?? []).filter(
+    (word) => !SKIPPED.has(word.toLowerCase()),
+  )
   const low = words.map((word) => word.toLowerCase())
   const named = words.filter((word, at) => {
     const isPlaced = BEFORE.has(low[at - 1] ?? '') || ['slo', 'target'].includes(low[at + 1] ?? '')
@@ -22,4 +30,13 @@ export function serviceIn({ parts, message }: Setting): string | undefined {
     )
   })
   return named[1] ? undefined : named[0]
+}
+
+/** Only whoever asked to log can answer in words, but anybody may know the name. They get a button. */
+export function serviceFromOther(message: Message, scene: Scene): Call | undefined {
+  const { pending } = scene.thread
+  if (pending?.kind !== 'value' || pending.call.form !== 'log-first' || pending.option !== 'name') return undefined
+  const name = pending.waitsFor === scene.context.asker.person ? undefined : nameAnswer(message, '', scene)
+  const call = { ...pending.call, raw: { ...pending.call.raw, name: name ?? '' } }
+  return name ? asking(`Should I call the service ${name}, and log this?`, [], [{ label: 'Yes', call }], []) : undefined
 }

@@ -8,29 +8,36 @@ import { lengthAsked } from '../english/review/numbers.ts'
 import { decide } from '../english/understand.ts'
 import { answerCall } from '../replies/calls.ts'
 import { REQUESTS } from '../review/cannot.ts'
+import { linesLeftBehind } from '../review/left-behind.ts'
 import { keptAs } from '../review/offer-lines.ts'
 import { type Hint, ofValues, withColons } from '../review/offer-values.ts'
 import { linesOf } from '../review/review.ts'
 import { carried } from '../review/times.ts'
 import { shortened } from '../review/wording.ts'
 import { sloCall } from '../slo/command-context.ts'
+import { DAYS, dateText, dayOf } from '../values/day.ts'
 import { foreignWords } from '../values/outage/vocabulary.ts'
 import { KINDS, LINE_KINDS, type LineKind } from '../values/review/kinds.ts'
+import { DAY_MS, localOf } from '../values/time.ts'
 import { dayIn, stampsIn } from '../values/timeline/stamps.ts'
 import { typedTarget, valuesIn, withoutDenied } from '../values/values.ts'
 import { changedAction, newAction } from './actions.ts'
-import { answers } from './coverage.ts'
-import type { Part } from './parts.ts'
+import { answers, isDescribed } from './coverage.ts'
+import type { Part, PartKind } from './parts.ts'
 import type { Assigned, Setting, Step } from './setting.ts'
 
 const LONGEST_SAID = 300
 const stepOf = ([first, ...others]: readonly Choice[]): Step | undefined =>
   first && { ...first, said: first.label, others }
 
+/** A part of the kind `timeline` asks to see it. What goes into it is an `event`. */
+const lineKindOf = (kind: PartKind, text: string): LineKind | undefined =>
+  kind === 'event' ? stampsIn(text)[0] && 'timeline' : LINE_KINDS.find((line) => line === kind && line !== 'timeline')
+
 /** As each kind of line, the likeliest first. */
-export const keeps = ({ ranked, text }: Part): Choice[] =>
+const keeps = ({ ranked, text }: Part): Choice[] =>
   ranked.flatMap((each) => {
-    const kind = each === 'event' ? stampsIn(text)[0] && 'timeline' : LINE_KINDS.find((line) => line === each)
+    const kind = lineKindOf(each, text)
     return kind ? keptAs(kind, text) : []
   })
 
@@ -39,45 +46,62 @@ export function offered(text: string, hint: Hint, { review, clock }: Setting): r
   return unlessRefused(() => ofValues(said).choices) ?? []
 }
 
-/** An outage whose day, start and end stand in parts of their own, or else in all of the message. */
-function wholeOutage({ parts, message }: Setting): string {
-  const firstValue = (kind: string, ...of: readonly Part['kind'][]): string | undefined =>
+/** Of an outage whose day, start and end stand in parts of their own, or else in all of the message. The likeliest reading first. */
+function wholeOutages({ parts, message }: Setting): readonly string[] {
+  const valuesOf = (kind: string, ...of: readonly PartKind[]): string[] =>
     parts
       .filter((part) => of.includes(part.kind))
       .flatMap(({ text }) => valuesIn(withoutDenied(text)))
-      .find((value) => value.kind === kind)?.text
-  const [start, end] = [firstValue('time', 'start'), firstValue('time', 'end')]
-  const outage = parts.find(({ kind }) => kind === 'outage')?.text
-  const day =
-    outage && valuesIn(outage).some(({ kind, parts }) => kind === 'day' || parts?.fromDay)
-      ? ''
-      : firstValue('day', 'day', 'start')
+      .flatMap((value) => (value.kind === kind ? value.text : []))
+  const [[start], ends] = [valuesOf('time', 'start'), valuesOf('time', 'end')]
+  const isWhole = ({ kind, text }: Part): boolean =>
+    kind === 'outage' || (kind === 'start' && !ends[0] && !!(stampsIn(text)[1] ?? stampsIn(text)[0]?.until))
+  const outage = parts.find(isWhole)?.text
+  const hasDay = outage && valuesIn(outage).some(({ kind, parts }) => kind === 'day' || parts?.fromDay || parts?.day)
+  const [day = ''] = hasDay ? [] : valuesOf('day', 'day', 'start')
   const isRunning = !parts.some(({ kind }) => kind === 'end')
-  const times = outage ?? (start && (end ? `from ${start} until ${end}` : isRunning && start))
+  // "Most were back by 21:00, and the rest at 22:42" ends with the rest.
+  const times = outage
+    ? [outage]
+    : !start
+      ? []
+      : isRunning
+        ? [start]
+        : ends.toReversed().map((end) => `from ${start} until ${end}`)
   const share = parts.find(({ kind }) => kind === 'share')?.text ?? ''
-  return times ? `${day ?? ''} ${times}, ${share}` : message.own
+  return times[0] ? times.map((each) => `${day} ${each}, ${share}`) : [message.own]
+}
+
+/** What a story tells of a moment would be lost with only its time. */
+function ownLines(parts: readonly Part[]): Call[] {
+  const lines = parts.flatMap(({ text }) =>
+    stampsIn(text)[0] && !stampsIn(text)[1] && foreignWords(text)[0] ? `timeline: ${text}` : [],
+  )
+  return lines[0] ? [sloCall('note', { text: lines.join('\n') })] : []
 }
 
 /** The calls of a review that has no outage yet are made once it has, so they name their times as they were typed. */
 function ofOpening(part: Part, setting: Setting): Step | undefined {
-  const [stamp] = stampsIn(part.text)
-  const later = valuesIn(part.text).find(({ kind }) => kind === 'length')?.text
-  const detected = part.kind === 'detected' ? (stamp?.time ?? (later && `${later} after the start`)) : undefined
-  if (detected) return stepOf([{ label: `Detected ${detected}`, call: sloCall('edit', { detected }) }])
-  const isFirst = part === setting.parts.find(({ kind }) => ['start', 'end', 'outage'].includes(kind))
-  const hasEnd = setting.parts.some(({ kind }) => kind === 'end' || kind === 'outage')
-  const told = offered(wholeOutage(setting), hasEnd ? 'note' : 'start', setting).filter(
-    ({ call }) => call.form === 'tell',
-  )
-  // What a story tells of the start and the end would be lost with only their times.
-  const lines = setting.parts.filter(
-    ({ kind, text }) => ['start', 'end'].includes(kind) && stampsIn(text)[0] && foreignWords(text).length > 2,
-  )
-  const withLines = told.map(({ label, call }) => ({
-    label,
-    call: allOf([call, ...lines.map(({ text }) => keptAs('timeline', text).call)]),
-  }))
-  const step = isFirst ? stepOf(withLines) : undefined
+  const { parts } = setting
+  const lengthIn = (text = ''): string | undefined => valuesIn(text).find(({ kind }) => kind === 'length')?.text
+  const hasEnd = parts.some(({ kind }) => kind === 'end' || kind === 'outage')
+  const timed = wholeOutages(setting)
+    .flatMap((text) => offered(text, hasEnd ? 'note' : 'start', setting))
+    .filter(({ call }) => call.form === 'tell')
+  const first = parts.find(({ kind }) => ['start', 'end', 'outage'].includes(kind))
+  if (part.kind === 'detected') {
+    const later = lengthIn(part.text)
+    const detected = stampsIn(part.text)[0]?.time ?? (later && `${later} after the start`)
+    if (!first || !timed[0] || !detected) return stampsIn(part.text)[0] && ofLine('timeline', part, setting)
+    const lines = ownLines([part])
+    const label = `Detected ${detected}${lines[0] ? ', with its line' : ''}`
+    return stepOf([{ label, call: allOf([sloCall('edit', { detected }), ...lines]) }])
+  }
+  const length = part.kind === 'outage' && !timed[0] && lengthIn(part.text)
+  const told = length ? [{ label: `Down for ${length}`, call: sloCall('tell', { when: length }) }] : timed
+  const lines = ownLines(setting.parts.filter(({ kind }) => ['start', 'end'].includes(kind)))
+  const step =
+    part === first ? stepOf(told.map(({ label, call }) => ({ label, call: allOf([call, ...lines]) }))) : undefined
   const { when = '', share } = told[0]?.call.raw ?? {}
   const more = [dayIn(when), share, lines[0] && 'with its lines'].filter(Boolean)
   return step && { ...step, said: [step.said, ...more].join(', ') }
@@ -108,6 +132,8 @@ async function ofRequest(part: Part, setting: Setting): Promise<Step | undefined
   const { kind, text } = part
   const { review, context, message } = setting
   if (kind === 'prevent') return stepOf([{ ...REQUESTS.prevent, call: sloCall('prevent', { text }) }])
+  if (kind === 'term' && isDescribed(setting))
+    return stepOf([{ label: "What that's called", call: sloCall('name-it', { text: message.own }) }])
   const own = await readAlone(part, setting)
   if (kind === 'log')
     return stepOf(
@@ -147,6 +173,30 @@ function ofTarget({ text }: Part, setting: Setting): Step | undefined {
   return stepOf(target ? [{ label, call: sloCall('tell', { target, window }) }] : [])
 }
 
+/** The whole outage on another day. A weekday is the one nearest to the day that the review has. */
+function ofDay({ text }: Part, { review, message }: Setting): Step | undefined {
+  const [incident, other] = review.incidents
+  const named = dayIn(withoutDenied(text))
+  if (!incident?.clocked || !incident.endsAt || other || !named) return undefined
+  const { zone, now } = review.clock
+  const old = localOf(incident.startsAt, zone)
+  const isWeekday = DAYS.some((each) => named.toLowerCase().startsWith(each)) && !/\d/.test(named)
+  const latest = Math.min(now.epochMilliseconds, isWeekday ? incident.startsAt + 3 * DAY_MS : Infinity)
+  const clock = { zone, now: Temporal.Instant.fromEpochMilliseconds(latest) }
+  const day = dayOf(named, clock)
+  const startsAt = day?.toZonedDateTime({ timeZone: zone, plainTime: old.toPlainTime() }).epochMilliseconds
+  if (!day || !startsAt || startsAt === incident.startsAt) return undefined
+  const moved = { label: `It was on ${dateText(startsAt, zone)}`, call: sloCall('edit', { when: day.toString() }) }
+  // Its other times change the lines first, so the reply has to offer to move them.
+  const along =
+    !stampsIn(message.text)[0] &&
+    linesLeftBehind(incident, { startsAt, endsAt: incident.endsAt + startsAt - incident.startsAt }, review)
+  return stepOf([
+    ...(along ? [{ label: `${moved.label}, with its timeline`, call: allOf([moved.call, along.call]) }] : []),
+    moved,
+  ])
+}
+
 /** A cause or a fix that is told again may be meant to replace the one that the review has. */
 function inPlaceOfOld(kind: LineKind, text: string, { review }: Setting): Choice[] {
   const [old, other] = kind === 'cause' || kind === 'fix' ? linesOf(review, kind) : []
@@ -155,16 +205,20 @@ function inPlaceOfOld(kind: LineKind, text: string, { review }: Setting): Choice
     : []
 }
 
+function ofLine(line: LineKind, part: Part, setting: Setting): Step {
+  const { text } = part
+  const others = [...inPlaceOfOld(line, text, setting), ...keeps(part).filter(({ call }) => call.raw.kind !== line)]
+  const own = keptAs(line, text)
+  const said = `${line === 'timeline' ? 'Timeline' : own.label}: ${shortened(text, LONGEST_SAID)}`
+  const step = line === 'action' ? newAction(part, setting) : { ...own, said, others: [] }
+  return { ...step, others: [...step.others, ...others] }
+}
+
 /** Undefined if there's nothing to do for it, or nothing new. */
 export async function stepFor(part: Assigned, setting: Setting): Promise<Step | undefined> {
   const { kind, text } = part
-  const line = kind === 'event' ? stampsIn(text)[0] && 'timeline' : LINE_KINDS.find((each) => each === kind)
-  if (line) {
-    const others = [...inPlaceOfOld(line, text, setting), ...keeps(part).filter(({ call }) => call.raw.kind !== line)]
-    const own = keptAs(line, text)
-    const said = `${line === 'timeline' ? 'Timeline' : own.label}: ${shortened(text, LONGEST_SAID)}`
-    return { ...(line === 'action' ? newAction(part, setting) : { ...own, said }), others }
-  }
+  const line = lineKindOf(kind, text)
+  if (line) return ofLine(line, part, setting)
   switch (kind) {
     case 'title': {
       const title = text.replace(/^"?([^"]*)"?$/, '$1')
@@ -183,6 +237,7 @@ export async function stepFor(part: Assigned, setting: Setting): Promise<Step | 
     case 'day':
     case 'event':
       if (setting.review.incidents.length === 0) return ofOpening(part, setting)
+      if (kind === 'day' && !stampsIn(text)[0]) return ofDay(part, setting)
       return stepOf(offered(text, kind === 'start' || kind === 'end' || kind === 'detected' ? kind : 'note', setting))
     default:
       return ofRequest(part, setting)

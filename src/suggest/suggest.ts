@@ -7,28 +7,32 @@ import type { Call } from '../declarations/call.ts'
 import { type Candidate, findForm } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
+import { unlessRefused } from '../declarations/refusal.ts'
 import { isReview } from '../declarations/thread.ts'
 import { ANSWER } from '../english/thread/pending.ts'
 import type { Decision } from '../english/understand.ts'
 import { answerCall } from '../replies/calls.ts'
 import { REQUESTS } from '../review/cannot.ts'
+import { utcText } from '../review/new-values.ts'
 import { ofParts } from '../review/offer-lines.ts'
 import { MOMENTS } from '../review/offer-values.ts'
-import { hasOutage, threadReview } from '../review/review.ts'
+import { threadReview } from '../review/review.ts'
+import { timedLine } from '../review/timed-line.ts'
 import { sloCall } from '../slo/command-context.ts'
+import { foreignWords, isCommonWord } from '../values/outage/vocabulary.ts'
 import type { Layout } from '../values/timeline/layout.ts'
-import { roleOf } from '../values/timeline/roles.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { findTimeline } from '../values/timeline/timeline.ts'
 import { isShare, valuesIn } from '../values/values.ts'
 import { assigned } from './actions.ts'
-import { answers, areKept, gaveUp, isFact, isKnown } from './coverage.ts'
-import { likelyOf, offer, stepsFor } from './offer.ts'
+import { answers, areKept, gaveUp, isDescribed, isFact, isKnown } from './coverage.ts'
+import { asTyped, likelyOf, offer, stepsFor } from './offer.ts'
 import { isOf, LIKELY, type PartKind, partsOf, SURE } from './parts.ts'
 import { askAll, askAlso } from './questions.ts'
-import { serviceIn } from './service.ts'
+import { serviceFromOther, serviceIn } from './service.ts'
 import type { Assigned, Setting } from './setting.ts'
 import { betweenCall, offered } from './steps.ts'
+import { isToldAsNumbers, ofStory, opensReview } from './stories.ts'
 
 /** In characters. */
 const LONGEST = 1200
@@ -107,8 +111,10 @@ function isMisread(call: Call, left: readonly Assigned[], { message, context }: 
 /** The reader's call, without the words around a question about a term, and without "go ahead" as the cause of what's logged. */
 function withoutTalk(call: Call, { parts, message }: Setting): Call {
   const { note, query, ...values } = call.raw
-  if (call.form === 'log' && note && !message.text.includes(`: ${note}`) && parts.every(({ kind }) => kind === 'log'))
-    return { ...call, raw: values }
+  if (call.form === 'log' && note && !message.text.includes(`: ${note}`) && parts.some(({ kind }) => kind === 'log')) {
+    const cause = parts.find(({ kind, text }) => kind === 'cause' && note.includes(text))
+    return { ...call, raw: { ...values, ...(cause && { note: cause.text }) } }
+  }
   const [term, between] = ['term', 'between'].map((each) =>
     parts.find(({ kind, chance }) => kind === each && chance >= SURE),
   )
@@ -124,9 +130,21 @@ function withoutTalk(call: Call, { parts, message }: Setting): Call {
 async function inPlaceOfAnswer(read: Candidate, setting: Setting): Promise<Call | undefined> {
   const { call, ask } = read
   const { parts, context } = setting
-  const [sure, likely] = [parts.filter(({ chance }) => chance >= SURE), likelyOf(setting)]
-  if (call.form === 'note')
-    return areKept(call, sure, setting) ? undefined : offer(likely, [{ label: 'As I typed it', call }], setting)
+  const likely = likelyOf(setting)
+  // A statement that is lost or misfiled takes a form to put right, so it needn't be sure.
+  const told = parts.filter((part) => part.chance >= (parts[1] && isOf('statement', part) ? LIKELY : SURE))
+  if (call.form === 'note') return areKept(call, told, setting) ? undefined : offer(likely, [asTyped(call)], setting)
+  // In "it started at 9:57. 9:50 was just the change", the second time is no end.
+  const [only, other] = parts.filter(({ kind }) => ['start', 'end', 'outage'].includes(kind))
+  const isOneEdge =
+    only &&
+    !other &&
+    only.kind !== 'outage' &&
+    valuesIn(only.text).every(({ kind }) => kind === 'time') &&
+    !stampsIn(only.text)[1]
+  if (call.form === 'edit' && call.raw.start && call.raw.end && isOneEdge) return ofOneValue(call, only, setting)
+  if (parts.some(({ kind, chance }) => kind === 'term' && chance >= SURE) && isDescribed(setting))
+    return offer(likely, [], setting)
   const left = undone(call, setting)
   if (ask) {
     const isBeside =
@@ -147,10 +165,22 @@ async function inPlaceOfAnswer(read: Candidate, setting: Setting): Promise<Call 
   return plan[1] && plan.length === likely.length ? askAll(plan, []) : undefined
 }
 
+/** Of a remark with a time, the reader keeps only the kind of event. */
+function inOwnWords({ raw: { text = '' } }: Call, { message, review, clock }: Setting): Pick<Candidate, 'also'> {
+  const isCut = text.startsWith('timeline: ') && !message.text.includes('timeline: ') && !stampsIn(text)[1]
+  const saysMore = foreignWords(message.own).filter((word) => !isCommonWord(word)).length > 1
+  const at = isCut && saysMore && unlessRefused(() => timedLine(text, review, clock.zone).at)
+  // The new line has no id yet, so only its time can point at it.
+  if (!at || review.lines.some(({ happenedAt }) => happenedAt === at)) return {}
+  const call = sloCall('line', { line: utcText(at), text: message.own })
+  return { also: { question: 'I only kept the time and the kind of event.', label: 'Keep my words', call } }
+}
+
 /** The reader's answer, with a button for the parts that it leaves undone. */
 async function besideAnswer(read: Candidate, setting: Setting): Promise<Candidate> {
   const { call, ask } = read
-  if (ask || call.form === 'note') return read
+  if (ask) return read
+  if (call.form === 'note') return { ...read, ...inOwnWords(call, setting) }
   const isAnswered = setting.parts.some((part) => answers(call, part, setting))
   const rest = undone(call, setting).filter(
     (part) => (isAnswered || !isOf('request', part)) && !(call.command === 'concept' && part.kind === 'prevent'),
@@ -158,30 +188,8 @@ async function besideAnswer(read: Candidate, setting: Setting): Promise<Candidat
   return { ...read, call: withoutTalk(call, setting), ...askAlso(await stepsFor(rest, setting)) }
 }
 
-/** A story's lines are its sentences with a time, and the detection among them may not say so in the usual words. */
-const leftOfStory = ({ entries }: Layout, { parts }: Setting): readonly Assigned[] =>
-  parts.filter((part, at) => {
-    if (part.chance < SURE) return false
-    if (part.kind !== 'detected')
-      return isOf('statement', part) && !entries.some(({ text }) => text.includes(part.text))
-    const isEarly = parts.slice(at).some(({ kind }) => kind === 'start')
-    return isEarly || !stampsIn(part.text)[0] || roleOf(part.text) !== 'detected'
-  })
-
-/** Outside a review, what the reader couldn't place may begin one: an outage with its times, or a statement about the thread's. */
-function opensReview(read: Candidate, message: Message, { thread }: Scene): boolean {
-  if (message.asks || !(gaveUp(read) || read.call.command === 'concept' || (read.ask && !hasOutage(thread.subject))))
-    return false
-  const isTold = hasOutage(thread.subject)
-  if (!isTold && !message.values.some(({ kind }) => kind === 'time' || kind === 'range')) return false
-  const kinds = isTold ? ['cause', 'fix', 'lesson', 'action'] : ['start', 'outage']
-  // The reader asks back only if it has seen an outage too.
-  const isSeen = read.ask && gaveUp(read) && !isTold && !message.text.includes('\n')
-  return !!isSeen || partsOf(message.text).some(({ chance, kind }) => chance >= SURE && kinds.includes(kind))
-}
-
 async function suggested(read: Candidate, story: Layout | undefined, setting: Setting): Promise<Candidate> {
-  if (story) return { ...read, ...askAlso(await stepsFor(leftOfStory(story, setting), setting)) }
+  if (story || isToldAsNumbers(read, setting.message, setting)) return ofStory(read, story, setting)
   const question = await (gaveUp(read) ? inPlaceOfNothing : inPlaceOfAnswer)(read, setting)
   if (question) return question === read.call ? read : { call: question }
   return gaveUp(read) ? read : besideAnswer(read, setting)
@@ -192,10 +200,15 @@ export async function withSuggestion(read: Decision, message: Message, scene: Sc
   const { call, steps } = read
   const isSettled = !gaveUp(read) && (!isKnown(call) || steps[0]?.name === ANSWER.name)
   if (!scene.context.asker.conversation || isSettled || message.text.length > LONGEST) return read
+  const named = gaveUp(read) && serviceFromOther(message, scene)
+  if (named) return { call: named, steps }
   const paste = call.form === 'note' && call.raw.kind ? findTimeline(message.text) : undefined
   const isOurs = paste
     ? paste.isProse
-    : isReview(scene.thread) || call.form === 'remark' || opensReview(read, message, scene)
+    : isReview(scene.thread) ||
+      call.form === 'remark' ||
+      isToldAsNumbers(read, message, scene) ||
+      opensReview(read, message, scene)
   const parts = isOurs ? assigned(partsOf(message.text), message.text) : []
   if (parts.length === 0) return read
   const setting = { ...scene, message, parts, review: await threadReview(scene.context) }

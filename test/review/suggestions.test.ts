@@ -106,6 +106,19 @@ describe('a message with several parts', () => {
     expect(reply.text).toContain('1. Fix: reverting the policy\n2. What went badly')
   })
 
+  test('keeps a lesson apart from what went well', async () => {
+    const { reply } = await played(
+      `${REVIEW} || my takeaway is that a health check shouldn't depend on user content. on the plus side, the stack dump found it fast`,
+    )
+    expect(reply.text).toContain('2. What went well: the stack dump found it fast')
+  })
+
+  test('gives what it logs no note from its other parts', async () => {
+    const { reply, record } = await played(`${REVIEW} || We fixed it by rebuilding the config. Go ahead and log it`)
+    expect((await record()).incidents).toMatchObject([{ id: 1, note: '' }])
+    expect(reply.labels).toContain('Keep as the fix')
+  })
+
   test.each(['1!nines.several?calls=nonsense', '1!nines.several?calls=[]', '1!slo.suggestion?offer={}'])(
     'the broken button %s is refused',
     async (token) => {
@@ -139,6 +152,33 @@ test.each([
     'It was “a typo”',
   ],
   ['what if detection took 30 minutes instead of 8 minutes?', 'What if 22m longer?', '69 minutes'],
+  [
+    'if the build and rollout had taken 2 minutes instead of 10, would we be in budget?',
+    'What if 8m shorter?',
+    '39 minutes',
+  ],
+  [
+    "what if we'd pulled the nodes straight after the alert and been done by 14:25?",
+    'What if it ended at 14:25?',
+    '23 minutes',
+  ],
+  ['no, it started at 14:10. 14:02 was just the change', 'Start 14:10', '47 → 39 minutes'],
+  [
+    'hang on, I checked the calendar and it was Thursday not Friday',
+    'It was on 19 Nov, with its timeline',
+    '19 Nov 14:30',
+  ],
+  ['We need to stagger the rollouts in the DNS script by next Wednesday.', 'My action', 'Action 1 added'],
+  [
+    'what do you call it when the tool you need to fix DNS depends on DNS?',
+    'Circular dependency',
+    'each need the other',
+  ],
+  [
+    'I had the wrong day, the incident was on 12 Nov. And the carts were filling again at 15:26, not 14:49.',
+    'Yes',
+    '84 minutes, 12 Nov 14:02',
+  ],
   ['and if the first rollback had worked?', 'Over at 14:30 rollback started', '28 minutes'],
   [
     'I checked the graphs, and the carts were filling again at 14:45, not 14:49',
@@ -233,6 +273,13 @@ describe('logging without an SLO', () => {
     expect(await chat.spent('platform')).toBe(47)
   })
 
+  test('takes the name from anybody', async () => {
+    const { chat } = await played(`${TIMELINE} || our SLO is 99.9 || log it`)
+    const asked = await chat.say('kinesis-api', { person: 'somebody-else' })
+    await chat.press(asked.tokenOf('Yes'), { person: 'somebody-else' })
+    expect(await chat.spent('kinesis-api')).toBe(47)
+  })
+
   test('asks for the target too', async () => {
     const { chat } = await played(`${TIMELINE} || log it || checkout || 99.9`)
     expect(await chat.spent('checkout')).toBe(47)
@@ -254,6 +301,42 @@ describe('a timeline', () => {
     )
     expect(reply.text).toContain('At which line did the impact end?')
     expect((await press(reply.labels[0] ?? '')).text).toContain('(33 minutes)')
+  })
+
+  test('has the lines that came next in a menu', async () => {
+    const { reply, press } = await played(
+      '14:02 errors start\n14:05 support sees a few tickets about it\n14:10 on-call paged\n14:40 error rate is dropping\n14:49 recovered',
+    )
+    const label = reply.labels.find((each) => each.startsWith('Detected 14:')) ?? ''
+    expect((await press(label)).text).toMatch(/Detected 14:\d\d → 14:\d\d/)
+  })
+
+  test('in a story starts with the errors, not with an earlier page', async () => {
+    const { press, record, lines } = await played(
+      "Messaging started throwing errors at 9:57am and we weren't usable again until 12:15pm. We'd already been paged at 9:50 about elevated error rates.",
+    )
+    await press('Yes')
+    expect((await record()).incidents).toMatchObject([{ seconds: 138 * 60, detected: '2026-11-20T08:50:00Z' }])
+    expect((await lines('timeline')).map(({ text }) => text)).toContain("we weren't usable again until 12:15pm")
+  })
+
+  test('of several days is detected on the first, and can take the words of a remark', async () => {
+    const { press, lines } = await played(
+      '/slo set mail 99.9 || /slo log 2026-11-15 22:30 to 2026-11-17 17:09 || #1 || on-call got paged at 10:45 that night, on job queue depth',
+    )
+    await press('Keep my words')
+    expect(await lines('timeline')).toMatchObject([
+      { at: '2026-11-15T21:45:00Z', text: expect.stringContaining('queue depth') },
+    ])
+  })
+
+  test.each([
+    ['We got the page at 04:20. Withdrawals had been stuck since 04:05, and were moving again at 05:00.', 55],
+    ['Withdrawals were stuck for 3 hours 10 minutes, and the pending count alert fired at 04:20.', 190],
+  ])('in the story %j has its outage before its detection', async (story, minutes) => {
+    const { chat, reply, record } = await played(story)
+    if (reply.answer.type === 'review-offer') await chat.press(reply.tokenOf(reply.labels[0] ?? ''))
+    expect((await record()).incidents).toMatchObject([{ seconds: minutes * 60 }])
   })
 
   test('of "last Friday" is a week ago on a Friday', async () => {

@@ -1,0 +1,76 @@
+// A story in prose that opens a review: whether a message is one, and what the built-in reader has missed of it.
+
+import type { Candidate } from '../declarations/command.ts'
+import type { Scene } from '../declarations/context.ts'
+import type { Message } from '../declarations/message.ts'
+import { hasOutage } from '../review/review.ts'
+import { foreignWords } from '../values/outage/vocabulary.ts'
+import type { Layout } from '../values/timeline/layout.ts'
+import { roleOf } from '../values/timeline/roles.ts'
+import { stampsIn } from '../values/timeline/stamps.ts'
+import { readTimeline } from '../values/timeline/timeline.ts'
+import { gaveUp } from './coverage.ts'
+import { asTyped, likelyOf, offer, stepsFor } from './offer.ts'
+import { isOf, LIKELY, partsOf, SURE } from './parts.ts'
+import { askAlso } from './questions.ts'
+import type { Assigned, Setting } from './setting.ts'
+
+/** A story's lines are its sentences with a time, and the detection among them may not say so in the usual words. */
+const leftOfStory = ({ entries }: Layout, { parts }: Setting): readonly Assigned[] =>
+  parts.filter((part, at) => {
+    if (part.chance < SURE) return false
+    if (part.kind !== 'detected')
+      return isOf('statement', part) && !entries.some(({ text }) => text.includes(part.text))
+    const isEarly = parts.slice(at).some(({ kind }) => kind === 'start')
+    return isEarly || !stampsIn(part.text)[0] || roleOf(part.text) !== 'detected'
+  })
+
+/** Whether the story that opens a review surely starts or ends at another time than the reader's rules find. */
+function isMistimed(story: Layout, { parts, review }: Setting): boolean {
+  const [start, end] = ['start', 'end'].map((each) =>
+    parts.findLast(({ kind, chance }) => kind === each && chance >= SURE),
+  )
+  const [from, to] = [start, end].map((part) => stampsIn(part?.text ?? '')[0]?.time)
+  if (!from || !to || review.incidents[0]) return false
+  const { lines = [], stretches = [] } = readTimeline(story, review.clock) ?? {}
+  const isAt = (time: string, at?: number): boolean =>
+    lines.some((line) => line.at === at && story.entries[line.entry ?? -1]?.stamp.time === time)
+  return !stretches[1] && !(isAt(from, stretches[0]?.from) && isAt(to, stretches[0]?.to))
+}
+
+/** Outside a review, what the reader couldn't place may begin one: an outage with its times, or a statement about the thread's. */
+export function opensReview(read: Candidate, message: Message, { thread }: Scene): boolean {
+  if (message.asks || !(gaveUp(read) || read.call.command === 'concept' || (read.ask && !hasOutage(thread.subject))))
+    return false
+  const isTold = hasOutage(thread.subject)
+  if (!isTold && !message.values.some(({ kind }) => kind === 'time' || kind === 'range')) return false
+  const kinds = isTold ? ['cause', 'fix', 'lesson', 'action'] : ['start', 'outage']
+  // The reader asks back only if it has seen an outage too.
+  const isSeen = read.ask && gaveUp(read) && !isTold && !message.text.includes('\n')
+  const parts = isSeen ? [] : partsOf(message.text)
+  const least = !isTold && parts.some(({ chance, kind }) => chance >= SURE && kind === 'end') ? LIKELY : SURE
+  return !!isSeen || parts.some(({ chance, kind }) => chance >= least && kinds.includes(kind))
+}
+
+/** The reader has begun a review with a story's outage, and kept none of its words. */
+export const isToldAsNumbers = (
+  { call, ask }: Candidate,
+  { asks, values, text }: Message,
+  { thread }: Scene,
+): boolean =>
+  !ask &&
+  !asks &&
+  !hasOutage(thread.subject) &&
+  ['measure', 'would'].includes(call.form) &&
+  values.some(({ kind }) => kind === 'time' || kind === 'range') &&
+  foreignWords(text).length > 4
+
+/** @param story its layout, if the reader keeps its sentences as a timeline */
+export async function ofStory(read: Candidate, story: Layout | undefined, setting: Setting): Promise<Candidate> {
+  const retold = story && isMistimed(story, setting) && (await offer(likelyOf(setting), [asTyped(read.call)], setting))
+  if (retold) return { call: retold }
+  const left = story
+    ? leftOfStory(story, setting)
+    : setting.parts.filter((part) => part.chance >= SURE && (isOf('statement', part) || part.kind === 'detected'))
+  return { ...read, ...askAlso(await stepsFor(left, setting)) }
+}
