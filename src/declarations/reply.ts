@@ -211,5 +211,6 @@ export const withLine = (reply: Reply, ...line: readonly (string | Span)[]): Rep
 export function withFirstButton(reply: Reply, first: Button | undefined): Reply {
   const row = reply.blocks.filter(isRow).find(({ menu }) => !menu)
   const others = reply.blocks.filter((block) => block !== row)
-  return { ...reply, blocks: [...others, ...buttons([first, ...(row?.buttons.slice(0, 2) ?? [])])] }
+  const { menus = [], rest = [] } = Object.groupBy(others, (block) => (isRow(block) && block.menu ? 'menus' : 'rest'))
+  return { ...reply, blocks: [...rest, ...buttons([first, ...(row?.buttons.slice(0, 2) ?? [])]), ...menus] }
 }

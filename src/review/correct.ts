@@ -19,7 +19,8 @@ import type { Incident } from '../store/slos.ts'
 import { clockOf, zone as zoneKind } from '../values/asker-zone.ts'
 import { dateText } from '../values/day.ts'
 import { applyChange } from '../values/outage/change.ts'
-import { detectedAt, detectionField, EARLIEST_WARNING_MS } from './events.ts'
+import { DAY_MS } from '../values/time.ts'
+import { detectedAt, detectionField } from './events.ts'
 import { changeOf, differenceText, NEW_VALUES, type NewValues, readDetection, timeBeside } from './new-values.ts'
 import { ownWords } from './options.ts'
 import type { Draft } from './record.ts'
@@ -77,7 +78,7 @@ function detectionEdit(
 ): Edit {
   const { zone } = review.clock
   const old = detectedAt(review, incident)
-  const was = old === undefined ? 'at' : `${clockText(old, zone)} →`
+  const was = old === undefined ? 'at' : `${timeBeside(old, after.startsAt, zone)} →`
   const field = detectionField(review, incident)
   if (given === 'none')
     return fieldEdit(field, { kind: 'detected', text: given, happenedAt: after.startsAt }, `Detected ${was} unknown.`)
@@ -85,8 +86,8 @@ function detectionEdit(
   const refuse = (why: string): Refusal =>
     new Refusal('bad-when', why, '/slo edit start=14:02 detected=14:10', [], 'detected')
   if (!after.clocked) throw refuse('When did it start? I count the time to detect from then.')
-  if (at < after.startsAt - EARLIEST_WARNING_MS)
-    throw refuse(`That would be detected more than an hour before it starts at ${clockText(after.startsAt, zone)}.`)
+  if (at < after.startsAt - DAY_MS)
+    throw refuse(`That would be detected more than a day before it starts at ${clockText(after.startsAt, zone)}.`)
   if (at > review.clock.now.epochMilliseconds) throw refuse("That's in the future.")
   const since = sinceStartText(at, after) || 'right at the start'
   return fieldEdit(

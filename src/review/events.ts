@@ -15,7 +15,7 @@ export interface TimelineEvent extends TimelineLine {
 }
 
 /** An alert may fire before users are affected. Any earlier, and its time is probably on another clock. */
-export const EARLIEST_WARNING_MS = 3_600_000
+const EARLIEST_WARNING_MS = 3_600_000
 
 /** The field that says when an incident was detected. Its text is "none" if somebody has said that nobody knows. */
 export const detectionField = ({ fields, incidents }: Review, incident: Incident): ReviewLine | undefined =>

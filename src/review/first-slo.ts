@@ -11,6 +11,7 @@ import { SET_EXAMPLE, sloCall, slosOf } from '../slo/command-context.ts'
 import { log, once } from '../slo/log-incident.ts'
 import { sloName, window } from '../slo/options.ts'
 import { promiseText, readWindow, set } from '../slo/set.ts'
+import { monthOf } from '../values/day.ts'
 import { targetAnswer } from '../values/slo-answers.ts'
 import { target } from '../values/target.ts'
 
@@ -53,8 +54,8 @@ export async function askForSlo(given: Raw, context: Context): Promise<void> {
   const values = defined({ name: context.thread.service, ...given })
   const { told = [], target: percent, window: asked = '30d' } = context.thread.subject ?? {}
   if (!told[0] || (await slosOf(context))[0]) return
-  // Whoever asked about 2026-12 holds their SLO over calendar months.
-  const over = /^\d{4}-\d\d\b/.test(asked) ? 'calendar month' : asked
+  // Whoever asked about December holds their SLO over calendar months.
+  const over = /^\d{4}-\d\d\b/.test(asked) || monthOf(asked) > 0 ? 'calendar month' : asked
   const held = unlessRefused(() => readWindow(over))
   const call = sloCall('log-first', { ...values, target: percent?.toString(), window: held && over })
   const promise = percent && promiseText({ target: String(percent), window: held ?? '30d' })

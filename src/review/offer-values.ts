@@ -24,7 +24,7 @@ import { DAY_MS, dateTimeText } from '../values/time.ts'
 import { dayIn } from '../values/timeline/stamps.ts'
 import { lineLabel } from '../values/timeline/timeline.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../values/values.ts'
-import { bestMatches, detectedAt, detectionField, EARLIEST_WARNING_MS, eventsOf, lineAt } from './events.ts'
+import { bestMatches, detectedAt, detectionField, eventsOf, lineAt } from './events.ts'
 import { linesLeftBehind } from './left-behind.ts'
 import { utcText } from './new-values.ts'
 import { distanceTo, incidentsOf, linesOf, namingOf, nearest, type Review } from './review.ts'
@@ -102,7 +102,7 @@ function ofTime(
   const isPossible = {
     start: !clocked || at < old.end,
     end: !clocked || at > startsAt,
-    detected: clocked && at >= startsAt - (hint === 'detected' ? EARLIEST_WARNING_MS : 0) && at <= old.end,
+    detected: clocked && at >= startsAt - (hint === 'detected' ? DAY_MS : 0) && at <= old.end,
   }
   const away = (moment: Moment): Ms => (moment === hint ? -1 : Math.abs(old[moment] - at))
   const fields = MOMENTS.filter(
@@ -180,12 +180,18 @@ function ofAmount(value: Scanned, { text: said, hint, review }: Said): Choice[] 
     const another = isLength ? [choice(`Another outage of ${text}`, 'tell', { when: raw.length })] : []
     return [choice(`${isBy ? 'Make it' : 'Set it to'} ${text}`, 'edit', raw), imagined, ...another]
   }
+  // "In half the time"
+  if (value.kind === 'part' && value.value === 0.5)
+    return [choice('Half as long', 'what-if', { length: 'half as long' }), imagined]
   if (!isLength) return [imagined]
   const isOfDetection = momentIn(said).role === 'detected' && review.incidents.some((each) => detectedAt(review, each))
-  return [
-    ...(isOfDetection ? [choice(`What if detected after ${text}?`, 'what-if', { detected: later })] : []),
+  const readings = [
     choice(`What if ${text} shorter?`, 'what-if', { length: printChange({ endBy: -value.value }) }),
     choice(`What if ${text} in all?`, 'what-if', raw),
+  ]
+  return [
+    ...(isOfDetection ? [choice(`What if detected after ${text}?`, 'what-if', { detected: later })] : []),
+    ...(said.includes(`in ${value.text}`) ? readings.toReversed() : readings),
     choice(`What if ${text} more?`, 'what-if', { another: raw.length }),
   ]
 }

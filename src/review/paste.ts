@@ -144,7 +144,8 @@ export async function keepPaste(
 
   // The times that the review has stay. Only a stretch that is apart from all of them is a further outage.
   const fixed = before.incidents.filter(({ number, clocked }) => number > 0 || clocked)
-  const timeline = fixed[0] || layout.isProse || layout.picks ? read : withSecondOpinion(read)
+  const second = layout.isProse || layout.picks ? read : withSecondOpinion(read)
+  const timeline = fixed[0] ? { ...read, lines: second.lines } : second
   const tellsOutage = timeline.guessed.length === 0 && timeline.lines.some(({ role }) => role === 'start')
   const isApart = (stretch: Stretch): boolean =>
     fixed.every((incident) => tellsOutage && hasZone && incident.clocked && !overlaps(incident, stretch))

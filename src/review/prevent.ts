@@ -1,5 +1,6 @@
 // How to prevent the incident under review, or what to call it. People pick among the library's failures that are nearest to their words.
 
+import type { Concept } from '../content/entry.ts'
 import { form } from '../declarations/form.ts'
 import { needed, optional } from '../declarations/option.ts'
 import { type Block, buttons, text } from '../declarations/reply.ts'
@@ -36,7 +37,10 @@ export const prevent = form({
     const rank = (text = '') => failuresIn(text, context).filter(({ entry }) => entry.prevent.length > 0)
     // A question that says what to prevent counts for more than the cause.
     const isOwn = (rank(question)[0]?.score ?? 0) >= LIKELY
-    const ranked = rank(isOwn ? question : told.join(' '))
+    // A failure that the thread has just talked about is among the first.
+    const isTopic = ({ entry }: { entry: Concept }): boolean => !!context.thread.term?.ids.includes(entry.id)
+    const all = rank(isOwn ? question : told.join(' '))
+    const ranked = [...new Set([...all.slice(0, 1), ...all.filter(isTopic), ...all])]
     const offered = ranked
       .slice(0, MOST_OFFERED)
       .flatMap(

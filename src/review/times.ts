@@ -23,7 +23,7 @@ import { lasting } from '../values/outage/change.ts'
 import { readOutages } from '../values/outage/options.ts'
 import { printImpact, printOutages } from '../values/outage/print.ts'
 import { readReport } from '../values/outage/report.ts'
-import { localOf } from '../values/time.ts'
+import { DAY_MS, localOf } from '../values/time.ts'
 import type { Stretch } from '../values/timeline/roles.ts'
 import { lineLabel } from '../values/timeline/timeline.ts'
 import { PARTIAL } from '../values/timeline/words.ts'
@@ -158,6 +158,7 @@ function runnersUp(review: Review, context: Context): Block[] {
   const others = EDGES.flatMap((edge) =>
     rankedAs(edge, events)
       .filter(({ line: { at } }) => at !== taken[edge] && (edge === 'end' ? at > taken.start : at < taken.end))
+      .filter(({ line: { at } }) => edge !== 'detected' || at >= taken.start - DAY_MS)
       .filter(({ chance }) => chance >= LEAST_LIKELY)
       .slice(0, MOST_RUNNERS_UP)
       .map(({ line }) =>

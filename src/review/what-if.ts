@@ -22,9 +22,10 @@ import { readOutages } from '../values/outage/options.ts'
 import { printChange } from '../values/outage/print.ts'
 import { badWhen } from '../values/outage/report.ts'
 import { targetKind } from '../values/target.ts'
+import { DAY_MS } from '../values/time.ts'
 import { clocksOf } from './correct.ts'
 import { detectedAt } from './events.ts'
-import { changeOf, NEW_VALUES, readDetection } from './new-values.ts'
+import { changeOf, NEW_VALUES, readDetection, readMoment, utcText } from './new-values.ts'
 import { freeText, oneOf } from './options.ts'
 import { findOutage, NO_SUBJECT, NTH, type Review, reviewOf, threadAfter, whichOutage } from './review.ts'
 import { answerOf, budgetCall } from './state.ts'
@@ -41,6 +42,13 @@ function byDetection(given: string, incident: Incident, review: Review, clocks: 
     )
   const at = given === 'start' ? incident.startsAt : readDetection(given, incident, old, clocks)
   return { endBy: (Math.max(at, incident.startsAt) - Math.max(old, incident.startsAt)) / 1000 }
+}
+
+/** People rarely imagine that it had gone worse, so a time of day that the outage has passed is that one, not the next day's. */
+function earliestEnd(given: string, { startsAt, endsAt, clocked }: Incident, clock: Clock): string {
+  const at = clocked && endsAt && endsAt - startsAt > DAY_MS / 2 ? readMoment(given, 'end', endsAt, [clock]) : 0
+  const early = at && readMoment(given, 'end', at - DAY_MS, [clock])
+  return at > (endsAt ?? at) && early > startsAt ? utcText(early) : given
 }
 
 export const whatIf = form({
@@ -84,7 +92,7 @@ export const whatIf = form({
     const change: Change =
       incident && isOfIncident
         ? {
-            ...changeOf({ start, end, length, share }, incident, clocks),
+            ...changeOf({ start, end: end && earliestEnd(end, incident, clock), length, share }, incident, clocks),
             ...(detected && byDetection(detected, incident, review, clocks)),
             ...(times === '0' && { factor: 0 }),
           }

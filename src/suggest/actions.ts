@@ -9,10 +9,11 @@ import { linesOf } from '../review/review.ts'
 import { shortened } from '../review/wording.ts'
 import { sloCall } from '../slo/command-context.ts'
 import type { ReviewLine } from '../store/schema.ts'
-import { actionsIn } from '../values/actions.ts'
+import { actionsIn, asOrder } from '../values/actions.ts'
 import { dueDayIn, dueText } from '../values/due-day.ts'
 import { isCommonWord } from '../values/outage/vocabulary.ts'
 import { keywords } from '../values/review/keywords.ts'
+import { kindOfLabel } from '../values/review/kinds.ts'
 import { readLineName } from '../values/review/line-name.ts'
 import { words } from '../values/scan/words.ts'
 import { isOf, LIKELY, type Part } from './parts.ts'
@@ -43,6 +44,14 @@ function withAllItems(parts: readonly Part[], text: string): readonly Part[] {
   return [...parts.filter((part) => !isInMissed(part)), ...missed].sort((a, b) => a.from - b.from)
 }
 
+/** "todo Anouk: add a lint rule" */
+function labelledOwner(action: Part, details: readonly Part[], text: string): Part[] {
+  const [, name = ''] = /\p{Ll} (\p{Lu}\p{Ll}+): $/u.exec(text.slice(0, action.from)) ?? []
+  const index = action.from - name.length - 2
+  const isNew = name && !kindOfLabel(name) && !isCommonWord(name) && !details.some(({ from }) => from === index)
+  return isNew ? [{ ...action, kind: 'who', text: name, from: index, to: index + name.length }] : []
+}
+
 /** Gives each owner and due day to the nearest action or task that has none. Without either, they're about an action that isn't named. */
 export function assigned(parts: readonly Part[], text: string): readonly Assigned[] {
   const { details = [], own = [] } = Object.groupBy(withAllItems(parts, text), (part) =>
@@ -61,7 +70,7 @@ export function assigned(parts: readonly Part[], text: string): readonly Assigne
   )
   const all: Assigned[] = own[0] ? listed.filter((part, at) => !isEcho(part, at)) : unnamed
   const anchors = all.filter(({ kind }) => kind === 'action' || kind === 'task')
-  const pairs = details
+  const pairs = [...details, ...anchors.flatMap((anchor) => labelledOwner(anchor, details, text))]
     .flatMap((detail) =>
       [anchors.findLast(({ from }) => from <= detail.from), anchors.find(({ from }) => from > detail.from)].flatMap(
         (anchor) =>
@@ -110,12 +119,12 @@ export function actionOf(part: Assigned, setting: Setting): { text: string; owne
   const { message, review, context } = setting
   const { who, due: day } = part
   const due = day && dueDayIn(day.text, review.clock)
-  // "Adds a test" is no sentence without its subject. And a day that can't be read stays in the text.
-  const from = who?.to === part.from - 1 && part.text.split(' ', 1)[0]?.endsWith('s') ? who.from : part.from
-  const text = `${message.text.slice(from, part.to)}${day && !due ? ` (${day.text})` : ''}`
+  // A verb that we don't know keeps its subject. And a day that can't be read stays in the text.
+  const own = who?.to === part.from - 1 ? (asOrder(part.text) ?? message.text.slice(who.from, part.to)) : part.text
+  const text = `${own}${day && !due ? ` (${day.text})` : ''}`
   const [read, second] = actionsIn(text, context.asker.person, review.clock)
-  const own = read && !second ? read : { text, owner: null, due: null }
-  return { text: own.text, owner: ownerOf(part, setting) ?? own.owner, due: due ?? own.due }
+  const one = read && !second ? read : { text, owner: null, due: null }
+  return { text: one.text, owner: ownerOf(part, setting) ?? one.owner, due: due ?? one.due }
 }
 
 export function newAction(part: Assigned, setting: Setting): Step {

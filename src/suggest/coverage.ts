@@ -15,7 +15,7 @@ import { foreignWords, isCommonWord } from '../values/outage/vocabulary.ts'
 import { linesToKeep } from '../values/review/labels.ts'
 import { momentIn } from '../values/review/moments.ts'
 import { words } from '../values/scan/words.ts'
-import { stampsIn } from '../values/timeline/stamps.ts'
+import { dayIn, stampsIn } from '../values/timeline/stamps.ts'
 import { isTimed, valuesIn } from '../values/values.ts'
 import { actionOf } from './actions.ts'
 import { GROUPS, isOf, type Part, type PartKind } from './parts.ts'
@@ -48,6 +48,10 @@ const DOES: Readonly<Record<string, readonly PartKind[]>> = {
 }
 
 export const isFact = ({ kind }: Part): boolean => FACTS.some((each) => each === kind)
+
+/** It only says on which day the outage was or began. */
+export const isOfDay = ({ kind, text }: Part): boolean =>
+  (kind === 'day' || kind === 'start') && !stampsIn(text)[0] && dayIn(text) !== undefined
 
 const nameOf = ({ command, form }: Call): string => (command === 'slo' ? form : command)
 
@@ -133,6 +137,9 @@ export function areKept({ raw }: Call, parts: readonly Assigned[], setting: Sett
   const [wanted, kept] = [count(actions), count(draftsAs('action'))]
   if ((kept[0] || wanted[1] || wanted[2]) && wanted.some((each, at) => each > (kept[at] ?? 0))) return false
   return parts.every((part, at) => {
+    // "Raj adds a test, say Friday" would go on naming Raj and Friday after both have changed.
+    if (part.kind === 'action' && part.who && drafts.some(({ text }) => text.startsWith(`${part.who?.text} `)))
+      return false
     const isInLine = drafts.some(({ text }) => text.includes(part.text))
     if (isOf('request', part))
       return isInLine && !['log', 'postmortem'].includes(part.kind) && !message.text.includes('?', part.to)
@@ -152,7 +159,7 @@ export function areKept({ raw }: Call, parts: readonly Assigned[], setting: Sett
 }
 
 /** A failure that is less likely than this is no name for what was described. */
-const WORTH_NAMING = 0.4
+const WORTH_NAMING = 0.2
 
 /** The message describes a failure, and the library's search has no answer to it. */
 export const isDescribed = ({ message: { own }, context }: Setting): boolean =>

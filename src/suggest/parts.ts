@@ -3,7 +3,7 @@
 // A linear-chain conditional random field finds their edges, and a regression their kinds.
 
 import { join } from 'node:path'
-import { mix } from '../english/models/tokens.ts'
+import { hashOf, mix } from '../english/models/tokens.ts'
 import { tagChances } from '../math/chain.ts'
 import { addScores, chancesOf, type Model } from '../math/regression.ts'
 import { REVIEW_TRAINING } from '../runtime/paths.ts'
@@ -79,6 +79,8 @@ const NEIGHBOUR = 0.3
 
 const sum = (values: readonly number[]): number => values.reduce((all, each) => all + each, 0)
 
+/** No part ends on one. */
+const JOINTS = [',', 'and', 'but', 'so'].map((word) => hashOf(word))
 const SHORT = (['who', 'due', 'task'] as const).map(firstTagOf)
 
 /** A token is in a part if it's likely to be in any, and the part is of the group that its tokens are likeliest of. */
@@ -118,7 +120,8 @@ function tagsOf(tokens: readonly Token[], chances: readonly Float64Array[]): rea
     )
     const isEdge = (at: number): boolean =>
       sentences.has(tokens[at]?.sentence) && ((inside[at] ?? 0) > 0.5 || !tokens[at]?.isMark)
-    const own = run.slice(Math.max(0, run.findIndex(isEdge)), run.findLastIndex(isEdge) + 1)
+    const last = run.findLastIndex((at) => isEdge(at) && !JOINTS.includes(tokens[at]?.word ?? 0))
+    const own = run.slice(Math.max(0, run.findIndex(isEdge)), last + 1)
     const tag = firstTagFor(own)
     for (const at of own) tags[at] = tag + Number(at !== own[0])
   }

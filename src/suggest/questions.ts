@@ -8,6 +8,7 @@ import type { Suggestion } from '../review/suggestion.ts'
 import { pointerTo } from '../review/times.ts'
 import { shortened, withStop } from '../review/wording.ts'
 import { sloCall } from '../slo/command-context.ts'
+import { keywords } from '../values/review/keywords.ts'
 import { KINDS, LINE_KINDS, type LineKind } from '../values/review/kinds.ts'
 import { LIKELY } from './parts.ts'
 import type { Setting, Step } from './setting.ts'
@@ -43,12 +44,15 @@ export function askOne(step: Step, instead: readonly Choice[], { message, parts,
   const isWhole = message.text.length - (call.raw.text?.length ?? 0) < 2
   const whole = { label: 'With all my words', call: sloCall('note', { ...call.raw, text: message.text }) }
   const shown = isWhole && kind !== 'action' ? '' : `\n${withStop(said.slice(said.indexOf(': ') + 2))}`
-  const likely = [step, ...instead, ...others.slice(0, 2)]
+  const all = isWhole || parts[1] ? [] : [whole]
+  // What is left out may be more than a lead-in.
+  const isMuch = kind !== 'action' && keywords(message.text.replace(call.raw.text ?? '', '')).length > 1
+  const likely = [step, ...instead, ...(isMuch ? all : []), ...others.slice(0, 2)]
   return asking(
     `${isDoubtful ? 'What should I keep that as' : `Keep that as ${KINDS[kind].said}`}?${shown}`,
     [],
     likely,
-    [...(isWhole || parts[1] ? [] : [whole]), ...others, edit],
+    [...all, ...others, edit],
   )
 }
 

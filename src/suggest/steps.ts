@@ -16,13 +16,16 @@ import { carried } from '../review/times.ts'
 import { shortened } from '../review/wording.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { DAYS, dateText, dayOf } from '../values/day.ts'
+import { readOutages } from '../values/outage/options.ts'
 import { foreignWords } from '../values/outage/vocabulary.ts'
 import { KINDS, LINE_KINDS, type LineKind } from '../values/review/kinds.ts'
-import { DAY_MS, localOf } from '../values/time.ts'
+import { DAY_MS, dateTimeText, localOf } from '../values/time.ts'
+import { readLayout } from '../values/timeline/layout.ts'
 import { dayIn, stampsIn } from '../values/timeline/stamps.ts'
+import { readTimeline } from '../values/timeline/timeline.ts'
 import { typedTarget, valuesIn, withoutDenied } from '../values/values.ts'
 import { changedAction, newAction } from './actions.ts'
-import { answers, isDescribed } from './coverage.ts'
+import { answers, isDescribed, isOfDay } from './coverage.ts'
 import type { Part, PartKind } from './parts.ts'
 import type { Assigned, Setting, Step } from './setting.ts'
 
@@ -46,19 +49,42 @@ export function offered(text: string, hint: Hint, { review, clock }: Setting): r
   return unlessRefused(() => ofValues(said).choices) ?? []
 }
 
+/** A story that goes on for days names them in other sentences than its start and its end. Its timeline knows where each time lies. */
+function placedOutage({ parts, message, review: { clock } }: Setting): string | undefined {
+  const story = readLayout(message.own)
+  const { lines = [], zone = clock.zone } = readTimeline(story, clock) ?? {}
+  const [from, to] = ['start', 'end'].map((edge) => {
+    const time = stampsIn(parts.findLast(({ kind }) => kind === edge)?.text ?? '').at(-1)?.time
+    return lines.find(({ entry = -1 }) => time && story.entries[entry]?.stamp.time === time)?.at
+  })
+  const isOvernight = from && to && from < to && dateText(from, zone) !== dateText(to, zone)
+  return isOvernight
+    ? `${dateTimeText(from, zone)} to ${dateTimeText(to, zone)}${zone === clock.zone ? '' : ` ${zone}`}`
+    : undefined
+}
+
 /** Of an outage whose day, start and end stand in parts of their own, or else in all of the message. The likeliest reading first. */
-function wholeOutages({ parts, message }: Setting): readonly string[] {
+function wholeOutages(setting: Setting): readonly string[] {
+  const { parts, message } = setting
   const valuesOf = (kind: string, ...of: readonly PartKind[]): string[] =>
     parts
       .filter((part) => of.includes(part.kind))
       .flatMap(({ text }) => valuesIn(withoutDenied(text)))
       .flatMap((value) => (value.kind === kind ? value.text : []))
-  const [[start], ends] = [valuesOf('time', 'start'), valuesOf('time', 'end')]
+  const timeIn = (text: string) => valuesIn(withoutDenied(text)).find(({ kind }) => kind === 'time')?.text
+  const [start, ends] = [timeIn(parts.findLast(({ kind }) => kind === 'start')?.text ?? ''), valuesOf('time', 'end')]
   const isWhole = ({ kind, text }: Part): boolean =>
     kind === 'outage' || (kind === 'start' && !ends[0] && !!(stampsIn(text)[1] ?? stampsIn(text)[0]?.until))
   const outage = parts.find(isWhole)?.text
   const hasDay = outage && valuesIn(outage).some(({ kind, parts }) => kind === 'day' || parts?.fromDay || parts?.day)
-  const [day = ''] = hasDay ? [] : valuesOf('day', 'day', 'start')
+  const [day = ''] = hasDay
+    ? []
+    : [
+        ...valuesOf('day', 'day', 'start'),
+        ...valuesIn(message.own).flatMap((each) =>
+          each.kind === 'day' && parts.every((part) => part.to <= each.from || part.from >= each.to) ? each.text : [],
+        ),
+      ]
   const isRunning = !parts.some(({ kind }) => kind === 'end')
   // "Most were back by 21:00, and the rest at 22:42" ends with the rest.
   const times = outage
@@ -68,15 +94,19 @@ function wholeOutages({ parts, message }: Setting): readonly string[] {
       : isRunning
         ? [start]
         : ends.toReversed().map((end) => `from ${start} until ${end}`)
-  const share = parts.find(({ kind }) => kind === 'share')?.text ?? ''
-  return times[0] ? times.map((each) => `${day} ${each}, ${share}`) : [message.own]
+  const told = parts.find(({ kind }) => kind === 'share')?.text
+  const shares = told ? [told] : [...valuesOf('percent', 'start', 'outage').slice(0, 1), '']
+  const placed = placedOutage(setting)
+  const all = [...(placed ? [placed] : []), ...times.map((each) => `${day} ${each}`)]
+  return all[0] ? shares.flatMap((share) => all.map((each) => `${each}, ${share}`)) : [message.own]
 }
 
 /** What a story tells of a moment would be lost with only its time. */
 function ownLines(parts: readonly Part[]): Call[] {
-  const lines = parts.flatMap(({ text }) =>
-    stampsIn(text)[0] && !stampsIn(text)[1] && foreignWords(text)[0] ? `timeline: ${text}` : [],
-  )
+  // A line stands at its first time, which isn't the end.
+  const lines = parts
+    .filter(({ kind, text }) => stampsIn(text)[0] && (kind === 'start' || !stampsIn(text)[1]) && foreignWords(text)[0])
+    .map(({ text }) => `timeline: ${text}`)
   return lines[0] ? [sloCall('note', { text: lines.join('\n') })] : []
 }
 
@@ -88,7 +118,8 @@ function ofOpening(part: Part, setting: Setting): Step | undefined {
   const timed = wholeOutages(setting)
     .flatMap((text) => offered(text, hasEnd ? 'note' : 'start', setting))
     .filter(({ call }) => call.form === 'tell')
-  const first = parts.find(({ kind }) => ['start', 'end', 'outage'].includes(kind))
+  // Of two parts of one kind, only the later one gets a step.
+  const first = ['start', 'outage', 'end'].map((edge) => parts.findLast(({ kind }) => kind === edge)).find(Boolean)
   if (part.kind === 'detected') {
     const later = lengthIn(part.text)
     const detected = stampsIn(part.text)[0]?.time ?? (later && `${later} after the start`)
@@ -101,9 +132,18 @@ function ofOpening(part: Part, setting: Setting): Step | undefined {
   const told = length ? [{ label: `Down for ${length}`, call: sloCall('tell', { when: length }) }] : timed
   const lines = ownLines(setting.parts.filter(({ kind }) => ['start', 'end'].includes(kind)))
   const step =
-    part === first ? stepOf(told.map(({ label, call }) => ({ label, call: allOf([call, ...lines]) }))) : undefined
-  const { when = '', share } = told[0]?.call.raw ?? {}
-  const more = [dayIn(when), share, lines[0] && 'with its lines'].filter(Boolean)
+    part === first
+      ? stepOf(
+          told.map(({ label, call }) => ({
+            label: [label, call.raw.share].filter(Boolean).join(', '),
+            call: allOf([call, ...lines]),
+          })),
+        )
+      : undefined
+  const { when = '' } = told[0]?.call.raw ?? {}
+  const { clock } = setting.review
+  const from = unlessRefused(() => readOutages(when, clock))?.[0]?.from
+  const more = [from && `starting on ${dateText(from, clock.zone)}`, lines[0] && 'with its lines'].filter(Boolean)
   return step && { ...step, said: [step.said, ...more].join(', ') }
 }
 
@@ -237,7 +277,7 @@ export async function stepFor(part: Assigned, setting: Setting): Promise<Step | 
     case 'day':
     case 'event':
       if (setting.review.incidents.length === 0) return ofOpening(part, setting)
-      if (kind === 'day' && !stampsIn(text)[0]) return ofDay(part, setting)
+      if (isOfDay(part)) return ofDay(part, setting)
       return stepOf(offered(text, kind === 'start' || kind === 'end' || kind === 'detected' ? kind : 'note', setting))
     default:
       return ofRequest(part, setting)

@@ -18,7 +18,7 @@ import type { Assigned, Setting } from './setting.ts'
 /** A story's lines are its sentences with a time, and the detection among them may not say so in the usual words. */
 const leftOfStory = ({ entries }: Layout, { parts }: Setting): readonly Assigned[] =>
   parts.filter((part, at) => {
-    if (part.chance < SURE) return false
+    if (part.chance < (isOf('statement', part) ? LIKELY : SURE)) return false
     if (part.kind !== 'detected')
       return isOf('statement', part) && !entries.some(({ text }) => text.includes(part.text))
     const isEarly = parts.slice(at).some(({ kind }) => kind === 'start')
@@ -63,11 +63,20 @@ export const isToldAsNumbers = (
   !hasOutage(thread.subject) &&
   ['measure', 'would'].includes(call.form) &&
   values.some(({ kind }) => kind === 'time' || kind === 'range') &&
-  foreignWords(text).length > 4
+  foreignWords(text).length > 1
 
 /** @param story its layout, if the reader keeps its sentences as a timeline */
 export async function ofStory(read: Candidate, story: Layout | undefined, setting: Setting): Promise<Candidate> {
-  const retold = story && isMistimed(story, setting) && (await offer(likelyOf(setting), [asTyped(read.call)], setting))
+  const likely = likelyOf(setting)
+  const hasTimes = async (): Promise<boolean> =>
+    (
+      await stepsFor(
+        likely.filter(({ kind }) => kind === 'start'),
+        setting,
+      )
+    ).length > 0
+  const retold =
+    story && isMistimed(story, setting) && (await hasTimes()) && (await offer(likely, [asTyped(read.call)], setting))
   if (retold) return { call: retold }
   const left = story
     ? leftOfStory(story, setting)

@@ -25,7 +25,7 @@ import { stampsIn } from '../values/timeline/stamps.ts'
 import { findTimeline } from '../values/timeline/timeline.ts'
 import { isShare, valuesIn } from '../values/values.ts'
 import { assigned } from './actions.ts'
-import { answers, areKept, gaveUp, isDescribed, isFact, isKnown } from './coverage.ts'
+import { answers, areKept, gaveUp, isDescribed, isFact, isKnown, isOfDay } from './coverage.ts'
 import { asTyped, likelyOf, offer, stepsFor } from './offer.ts'
 import { isOf, LIKELY, type PartKind, partsOf, SURE } from './parts.ts'
 import { askAll, askAlso } from './questions.ts'
@@ -88,7 +88,7 @@ async function inPlaceOfNothing({ call }: Candidate, setting: Setting): Promise<
     return sloCall('cannot', { ...call.raw, first: guess.kind })
   // The reader's own offer of a title or a zone stands.
   if (!only || (isOffer && !other && ofParts(message.own, setting.review)[0])) return undefined
-  if (only && !other && (isFact(only) || only.kind === 'event') && only.kind !== 'day' && message.values[0])
+  if (only && !other && (isFact(only) || only.kind === 'event') && !isOfDay(only) && message.values[0])
     return ofOneValue(call, only, setting)
   // A value that no part has taken may be the incident's after all.
   const [field] = isOffer && !likely.some(isFact) ? offered(message.own, 'note', setting) : []
@@ -148,8 +148,12 @@ async function inPlaceOfAnswer(read: Candidate, setting: Setting): Promise<Call 
   const left = undone(call, setting)
   if (ask) {
     const isBeside =
+      (setting.review.incidents[0] &&
+        likely.some(({ kind, chance }) => kind === 'whatif' && chance >= SURE) &&
+        ask.code === 'which') ||
       left.some(({ kind }) => OFTEN_MISREAD.includes(kind) && kind !== 'action') ||
-      likely.filter((part) => part.chance >= SURE && !isOf('statement', part) && part.kind !== 'action').length > 1
+      likely.filter((part) => part.chance >= SURE && !isOf('statement', part) && !['action', 'slo'].includes(part.kind))
+        .length > 1
     return isBeside && ask.code !== 'confirm' ? offer(likely, [], setting) : undefined
   }
   const isAnswered = parts.some((part) => answers(call, part, setting))

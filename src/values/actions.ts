@@ -44,6 +44,14 @@ const VERBS =
 const VERB = `(?:${VERBS.replaceAll(' ', '|')})`
 const TASK = new RegExp(`^${VERB} `, 'i')
 export const beginsWithVerb = (text: string): boolean => TASK.test(text)
+/** What follows an owner, as a whole action: "adds a test" is "add a test". Undefined for a verb that it doesn't know. */
+export function asOrder(rest: string): string | undefined {
+  const [verb = ''] = rest.split(' ', 1)
+  if (!/^\p{L}*[^s]s$/u.test(verb)) return rest
+  // "Adds a test and updates the docs" has a second one.
+  if (/ and \p{L}+s /u.test(rest)) return undefined
+  return [1, 2].map((cut) => `${verb.slice(0, -cut)}${rest.slice(verb.length)}`).find(beginsWithVerb)
+}
 /** After a name alone these would tell what happens: "Users get errors". */
 const AFTER_TO = 'get|put|give|prepare|configure|contact|confirm|verify|reduce|increase|lower|improve|work|start|stop'
 /** What an action is about, and so isn't its owner, although it stands first with a capital letter. */

@@ -179,6 +179,10 @@ test.each([
     'Yes',
     '84 minutes, 12 Nov 14:02',
   ],
+  ['what if we had recovered in half the time?', 'Half as long', '23.5'],
+  ['no, last week. it started 12 nov', 'It was on 12 Nov, with its timeline', '12 Nov 14:30'],
+  ['todo: Thiago upgrades grpc-java everywhere by 22 dec', 'Action', 'added: upgrade grpc-java everywhere (Thiago'],
+  ['todo Anouk: lint rule for manual date math, 8 jan. todo Wouter: clock-shifted test env', 'Yes', 'date math (Anouk'],
   ['and if the first rollback had worked?', 'Over at 14:30 rollback started', '28 minutes'],
   [
     'I checked the graphs, and the carts were filling again at 14:45, not 14:49',
@@ -337,6 +341,38 @@ describe('a timeline', () => {
     const { chat, reply, record } = await played(story)
     if (reply.answer.type === 'review-offer') await chat.press(reply.tokenOf(reply.labels[0] ?? ''))
     expect((await record()).incidents).toMatchObject([{ seconds: minutes * 60 }])
+  })
+
+  test.each([
+    [
+      'tuesday last week the queue backed up from 21:20, no builds ran. back to normal wednesday 15:10',
+      '21:20 to 11 Nov 15:10 (17 hours 50 minutes), starting on 10 Nov',
+    ],
+    [
+      'We had a total outage this Tuesday from 6:40 AM to 7:48 AM. Nobody could send us events.',
+      'Impact: Nobody could send us events',
+    ],
+    [
+      '14:51 change applied\n15:13 alerts fire\n15:16 customer impact begins\n19:38 all recovered\nyesterday || show the review',
+      '15:13 detected',
+    ],
+    [`${TIMELINE} || Our handover went badly, because nobody was there.`, 'badly: Our handover went'],
+    [
+      'We had a total outage this Tuesday from 6:40 AM to 7:48 AM. Nobody could send us events or run queries during that time, and I would like to review it here.',
+      '“We had a total outage (until',
+    ],
+    [`${TIMELINE} || fix: a restart || change the fix to a rollback`, 'Changed the fix to: a rollback'],
+    [`${TIMELINE} || /slo edit detected=11:55`, '127 minutes before the start'],
+    ['10 Nov\n06:00 errors start\n18:00 rollback\n05:00 recovered || what if it had ended at 14:00?', '8 hours'],
+  ])('%j says %j', async (said, expected) => {
+    expect((await played(said)).reply.text).toContain(expected)
+  })
+
+  test('in a story of two days ends on the second', async () => {
+    const { reply } = await played(
+      'On November 9 at 1:00 AM, an update began rolling out. At 1:03 AM customers could no longer load the web app. The web app came back at 4:13 AM, but we did not have all services working again until 3:58 AM on November 10.',
+    )
+    expect(reply.text).toContain('Down 01:03 to 10 Nov 03:58')
   })
 
   test('of "last Friday" is a week ago on a Friday', async () => {

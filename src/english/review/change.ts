@@ -84,7 +84,8 @@ function lineIn(words: string, isState: boolean, review: Review, { answered }: T
   if (nth && actions[0] && isOfActions) return { line: `${nth.groups?.nth} action`, by: BY_ORDER }
   const rest = words.replace(STATE_WORDS, ' ').replace(/\s+/g, ' ').trim()
   const isNamed = A_LINE.test(rest) && !/\bthe (?:last entry|fix|impact)\b/i.test(rest)
-  const named = isNamed ? findLines(rest, review, isState ? 'action' : undefined).lines : []
+  const named =
+    isNamed || (!isState && rest === 'the fix') ? findLines(rest, review, isState ? 'action' : undefined).lines : []
   const [only, other] = named[0] ? named : bestMatches(actions, rest)
   if (named[1] || (isState && /\b(?:all|both)\b/i.test(rest) && AN_ACTION.test(rest))) return { line: rest, by: A_LINE }
   return only && !other ? { line: `id${only.id}`, by: A_LINE } : undefined
@@ -112,11 +113,10 @@ function wantedIn(text: string): Wanted | undefined {
   const { line, to, old } = (REWORDS.exec(text) ?? SWAPS.exec(text))?.groups ?? {}
   const field = /\b(?:(due|deadline)|owner)\b/i.exec(line ?? '')
   if (line && to) return { to, words: line, old, ...(field && { values: field[1] ? { due: to } : { owner: to } }) }
-  const added = ADDS.map((way) => way.exec(text)?.groups).find(Boolean)
-  if (added?.line) {
-    const { words, owner, due } = added
+  const { line: named, words, owner, due } = ADDS.map((way) => way.exec(text)?.groups).find(Boolean) ?? {}
+  if (named) {
     const values = owner ? { owner } : due && { due }
-    return { to: `+ ${words}`, words: added.line, ...(values && { values }) }
+    return { to: `+ ${words}`, words: named, ...(values && { values }) }
   }
   for (const [to, state] of STATES)
     if (

@@ -60,7 +60,9 @@ function looselyLabelled(line: string): LineToKeep | undefined {
     keywords(rest).length <= (mark === ':' ? 2 : 1) &&
     (mark === ':' || (head.endsWith(label) && !/^(?:and|but|which|as|if) |\?$/i.test(text))) &&
     !/\b(?:was|were|is|are|no|not|wrong|drop|remove|delete|change|show|list|what|which|thanks)\b/i.test(rest)
-  return kind && isLabel ? { kind, text, isLoose: true } : undefined
+  // In "the handover went badly, because …" the label is part of the sentence.
+  const isSentence = mark !== ':' && /^(?:because|since) /i.test(text)
+  return kind && isLabel ? { kind, text: isSentence ? line : text, isLoose: true } : undefined
 }
 
 const ORDER = new RegExp(

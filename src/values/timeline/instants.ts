@@ -99,13 +99,19 @@ function isNewestFirst(entries: readonly Dated[]): boolean {
 export function placeInTime({ entries }: Pick<Layout, 'entries'>, setting: Setting): readonly TimedLine[] {
   const days = entries.map(({ stamp, heading }) => `${heading} ${stamp.day}`).join(' ')
   const [year, otherYear] = new Set(days.match(/\b20\d\d\b/g))
+  let before: Temporal.PlainDate | undefined
   const dated = entries.flatMap((entry, index): Dated[] => {
     const { stamp, heading } = entry
     // Under a date, "Tuesday" isn't last Tuesday.
     const named = /\d/.test(heading ?? '') && !/\d/.test(stamp.day ?? '') ? heading : (stamp.day ?? heading)
     // A chat's "Today" may have been copied before midnight.
     const written = /^today$/i.test(named ?? '') && entry.isReport && !/yesterday/i.test(days) ? undefined : named
-    const date = written === undefined ? undefined : readDate(written, setting, otherYear ? undefined : year)
+    const read = written === undefined ? undefined : readDate(written, setting, otherYear ? undefined : year)
+    // After "Tuesday last week", "Wednesday" is of that week too.
+    const weeks =
+      read && before && !/[\d ]|^(?:to|y)/i.test(written ?? '') ? Math.floor(before.until(read).days / 7) : 0
+    const date = read?.subtract({ weeks: Math.max(0, weeks) })
+    before = date ?? before
     if (Number.isNaN(startOf(stamp) + startOf(stamp.until ?? stamp)) || (written && !date)) return []
     return [{ ...entry, stamp: written === stamp.day ? stamp : { ...stamp, day: undefined }, date, index }]
   })

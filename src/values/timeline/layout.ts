@@ -66,7 +66,7 @@ function lineOf(pasted: string): Line {
 
 /** A clause of a sentence, without what joined it to the others. */
 const tidy = (text: string): string =>
-  text.replace(/^(?:[\s|:,;.)\]=>→·–—-]|and |then )+/, '').replace(/(?<![\s|:,;([=→–—-])[\s|:,;([=→–—-]+$/, '')
+  text.replace(/^(?:[\s|:,;.)\]=>→·–—-]|and |but |then )+/, '').replace(/(?<![\s|:,;([=→–—-])[\s|:,;([=→–—-]+$/, '')
 
 /** The cells of a table's row. A bar in backticks or after a backslash is text. */
 const cellsOf = (row: string): string[] =>

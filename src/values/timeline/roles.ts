@@ -32,6 +32,9 @@ export interface Roles {
   readonly guessed: readonly TimelineLine[]
 }
 
+/** An alert that fires this shortly before the impact is its detection. An earlier one was probably overlooked. */
+const JUST_BEFORE_MS = 900_000
+
 /** @param during the lines from the start on */
 function findDetection(during: readonly Cued[], wasKnown: boolean): Cued | undefined {
   const [start] = during
@@ -79,8 +82,9 @@ export function findRoles(timed: readonly TimedLine[]): Roles {
     }
   })
   const during = [start, ...since].filter(({ at }) => at < (parts[0]?.to ?? Number.POSITIVE_INFINITY))
-  const wasKnown = cued.some((line) => line.at < start.at && start.at - line.at < LONG_MS && line.noticed)
-  const detected = findDetection(during, wasKnown)
+  const warnings = cued.filter((line) => line.at < start.at && start.at - line.at < LONG_MS && line.noticed)
+  const early = warnings.find(({ at, text }) => start.at - at <= JUST_BEFORE_MS && ALERT.test(text))
+  const detected = findDetection(during, warnings.length > 0) ?? early
 
   const roles = new Map<Cued | undefined, Role>([
     [since.find(({ causeFound }) => causeFound), 'cause'],

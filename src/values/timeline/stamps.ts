@@ -59,7 +59,7 @@ const DATE = [
   String.raw`(?:\d\d?\/\d\d?|\d\d-\d\d|\d\d?\.\d\d?\.)(?=[, |]+~?\d\d?:\d\d)`,
   String.raw`(?:${NTH}\.?[ -](?:of )?${MONTH}|${MONTH} +${NTH}(?![\d%a-z]|:\d))(?:,?[ -]20\d\d(?!\d))?`,
 ].join('|')
-const DAY = String.raw`(?<![\w:])(?:(?:${WEEKDAY},? )?(?:${DATE})|(?:last )?${WEEKDAY}|yesterday|today)`
+const DAY = String.raw`(?<![\w:])(?:(?:${WEEKDAY},? )?(?:${DATE})|(?:last |this )?${WEEKDAY}(?: last week)?|yesterday|today)`
 const APPROXIMATE = String.raw`(?:(?:at|by|from|between|since|around|about|roughly|approx(?:imately|\.)?|ca?\.|@) |[~≈] ?)*`
 
 /** Compiled on first use, because most messages hold no timeline. */
