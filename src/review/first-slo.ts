@@ -1,6 +1,6 @@
 // Logs an outage in a channel that has no SLO yet. It asks what the service is called, and saves its SLO on the way.
 
-import { defined, type Raw } from '../declarations/call.ts'
+import { type Call, defined, type Raw } from '../declarations/call.ts'
 import type { Form } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 import { form } from '../declarations/form.ts'
@@ -14,6 +14,9 @@ import { promiseText, readWindow, set } from '../slo/set.ts'
 import { monthOf } from '../values/day.ts'
 import { targetAnswer } from '../values/slo-answers.ts'
 import { target } from '../values/target.ts'
+
+/** A period is kept in hours, and a window is in days. */
+export const inDays = (period: string): string => period.replace(/^(\d+)h$/, (_, hours) => `${hours / 24}d`)
 
 const { name: _, ...OUTAGE } = log.options
 
@@ -49,16 +52,21 @@ export const logOnce: Form = {
   },
 }
 
+/** The call that saves the thread's target and logs, and that target in words if the thread has one. */
+export function firstSlo(values: Raw, { thread }: Context): { readonly call: Call; readonly promise?: string } {
+  const { target: percent, window: asked = '30d' } = thread.subject ?? {}
+  // Whoever asked about December holds their SLO over calendar months.
+  const over = /^\d{4}-\d\d\b/.test(asked) || monthOf(asked) > 0 ? 'calendar month' : inDays(asked)
+  const held = unlessRefused(() => readWindow(over))
+  const call = sloCall('log-first', { ...values, target: percent?.toString(), window: held && over })
+  return { call, ...(percent && { promise: promiseText({ target: String(percent), window: held ?? '30d' }) }) }
+}
+
 /** Throws the question back if the thread has an outage, and the channel no SLO to log it on. */
 export async function askForSlo(given: Raw, context: Context): Promise<void> {
   const values = defined({ name: context.thread.service, ...given })
-  const { told = [], target: percent, window: asked = '30d' } = context.thread.subject ?? {}
-  if (!told[0] || (await slosOf(context))[0]) return
-  // Whoever asked about December holds their SLO over calendar months.
-  const over = /^\d{4}-\d\d\b/.test(asked) || monthOf(asked) > 0 ? 'calendar month' : asked
-  const held = unlessRefused(() => readWindow(over))
-  const call = sloCall('log-first', { ...values, target: percent?.toString(), window: held && over })
-  const promise = percent && promiseText({ target: String(percent), window: held ?? '30d' })
+  if (!context.thread.subject?.told[0] || (await slosOf(context))[0]) return
+  const { call, promise } = firstSlo(values, context)
   const why = 'I log incidents under an SLO, and none is saved here.'
   if (values.name && promise)
     throw confirmation(`${why} Should I save ${values.name} as ${promise}, and log this?`, call)

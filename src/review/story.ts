@@ -47,9 +47,10 @@ export function offerStory(
   const left = leftOver(story, timeline)
   const [only, relapse] = stretches
   // "At 16:41 we failed over, and two minutes later we were back."
-  const longer = left.flatMap(({ kind, value }) =>
-    only && !relapse && kind === 'length' ? { from: only.from, to: only.to + value * 1000 } : [],
-  )
+  const longer = left.flatMap(({ kind, value, text: said }) => {
+    const own = timeline.lines.findLast((line) => line.text.includes(said))?.at ?? 0
+    return only && !relapse && kind === 'length' ? { from: only.from, to: Math.max(only.to, own) + value * 1000 } : []
+  })
   const readings = [...otherRanges(timeline).map((each) => [each]), stretches, ...longer.map((each) => [each])]
   const part = context.asker.conversation && left.find(isShare)
   const share = (part && printImpact(readReport(story, review.clock).change)) || undefined

@@ -16,6 +16,7 @@ import { keywords } from '../values/review/keywords.ts'
 import { kindOfLabel } from '../values/review/kinds.ts'
 import { readLineName } from '../values/review/line-name.ts'
 import { words } from '../values/scan/words.ts'
+import { withoutDenied } from '../values/values.ts'
 import { isOf, LIKELY, type Part } from './parts.ts'
 import type { Assigned, Setting, Step } from './setting.ts'
 
@@ -70,7 +71,11 @@ export function assigned(parts: readonly Part[], text: string): readonly Assigne
   )
   const all: Assigned[] = own[0] ? listed.filter((part, at) => !isEcho(part, at)) : unnamed
   const anchors = all.filter(({ kind }) => kind === 'action' || kind === 'task')
-  const pairs = [...details, ...anchors.flatMap((anchor) => labelledOwner(anchor, details, text))]
+  const standing = withoutDenied(text)
+  const pairs = [
+    ...details.filter(({ from }) => standing[from] !== ' '),
+    ...anchors.flatMap((anchor) => labelledOwner(anchor, details, text)),
+  ]
     .flatMap((detail) =>
       [anchors.findLast(({ from }) => from <= detail.from), anchors.find(({ from }) => from > detail.from)].flatMap(
         (anchor) =>
@@ -101,6 +106,7 @@ export function assigned(parts: readonly Part[], text: string): readonly Assigne
   })
 }
 
+const BEFORE_DUE = [' by', ' before', ' until', ' due']
 const SPEAKER = new Set(['i', 'ill', 'im', 'me', 'my', 'mine', 'myself'])
 const NOBODY = new Set(['we', 'us', 'you', 'someone', 'somebody', 'anyone'])
 
@@ -121,7 +127,8 @@ export function actionOf(part: Assigned, setting: Setting): { text: string; owne
   const due = day && dueDayIn(day.text, review.clock)
   // A verb that we don't know keeps its subject. And a day that can't be read stays in the text.
   const own = who?.to === part.from - 1 ? (asOrder(part.text) ?? message.text.slice(who.from, part.to)) : part.text
-  const text = `${own}${day && !due ? ` (${day.text})` : ''}`
+  const last = day?.from === part.to + 1 && BEFORE_DUE.find((word) => own.endsWith(word))
+  const text = `${last ? own.slice(0, -last.length) : own}${day && !due ? ` (${day.text})` : ''}`
   const [read, second] = actionsIn(text, context.asker.person, review.clock)
   const one = read && !second ? read : { text, owner: null, due: null }
   return { text: one.text, owner: ownerOf(part, setting) ?? one.owner, due: due ?? one.due }

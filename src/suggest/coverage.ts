@@ -8,17 +8,14 @@ import { unlessRefused } from '../declarations/refusal.ts'
 import { ANOTHER } from '../english/slo/subject.ts'
 import { detectedAt } from '../review/events.ts'
 import { failuresIn } from '../review/failures.ts'
-import type { Draft } from '../review/record.ts'
 import { distanceTo } from '../review/review.ts'
-import { draftsOf, timedLine } from '../review/timed-line.ts'
+import { timedLine } from '../review/timed-line.ts'
 import { foreignWords, isCommonWord } from '../values/outage/vocabulary.ts'
-import { linesToKeep } from '../values/review/labels.ts'
 import { momentIn } from '../values/review/moments.ts'
 import { words } from '../values/scan/words.ts'
 import { dayIn, stampsIn } from '../values/timeline/stamps.ts'
 import { isTimed, valuesIn } from '../values/values.ts'
-import { actionOf } from './actions.ts'
-import { GROUPS, isOf, type Part, type PartKind } from './parts.ts'
+import { GROUPS, type Part, type PartKind } from './parts.ts'
 import type { Assigned, Setting } from './setting.ts'
 
 const FACTS = ['start', 'end', 'detected', 'outage', 'day', 'share'] as const
@@ -52,6 +49,10 @@ export const isFact = ({ kind }: Part): boolean => FACTS.some((each) => each ===
 /** It only says on which day the outage was or began. */
 export const isOfDay = ({ kind, text }: Part): boolean =>
   (kind === 'day' || kind === 'start') && !stampsIn(text)[0] && dayIn(text) !== undefined
+
+/** Of several parts for one field, people end on the one that counts. One without a value only goes on about it. */
+export const lastOf = (kind: PartKind, parts: readonly Part[]): Part | undefined =>
+  parts.findLast((part) => part.kind === kind && valuesIn(part.text)[0]) ?? parts.findLast((part) => part.kind === kind)
 
 const nameOf = ({ command, form }: Call): string => (command === 'slo' ? form : command)
 
@@ -110,7 +111,7 @@ export function answers(call: Call, part: Assigned, setting: Setting): boolean {
     if (kind === 'whatif') return !isOfOutage(part, setting)
     if (kind === 'deploy') return name === 'would'
     // It would count the time between two steps as an outage.
-    if (kind === 'between') return !stampsIn(text)[0]
+    if (kind === 'between') return !stampsIn(text)[0] && call.form !== 'paged'
     // A question is answered with the share that comes with it, but that doesn't change the review.
     if (kind === 'share') return !setting.message.asks || setting.review.incidents.length === 0
   }
@@ -119,49 +120,12 @@ export function answers(call: Call, part: Assigned, setting: Setting): boolean {
   return DOES[name]?.includes(kind) ?? false
 }
 
-/** Whether lines that the reader would keep hold the parts as they are. A label counts for more than what the words after it look like. */
-export function areKept({ raw }: Call, parts: readonly Assigned[], setting: Setting): boolean {
-  const { review, context, message } = setting
-  const lines = raw.kind ? [{ kind: 'timeline' as const, text: raw.text ?? '' }] : linesToKeep(raw.text ?? '')
-  const drafts = unlessRefused(() => lines.flatMap((line) => draftsOf(line, review, context)))
-  if (!drafts) return true
-  const draftsAs = (kind: string) => drafts.filter((draft) => draft.kind === kind)
-  const timed = parts.filter((part) => part.kind === 'event' || isFact(part))
-  if (draftsAs('timeline')[0] && timed.length > draftsAs('timeline').length) return false
-  const actions = parts.flatMap((part) => (part.kind === 'action' ? actionOf(part, setting) : []))
-  const count = (all: readonly Pick<Draft, 'owner' | 'due'>[]): number[] => [
-    all.length,
-    all.filter(({ owner }) => owner).length,
-    all.filter(({ due }) => due).length,
-  ]
-  const [wanted, kept] = [count(actions), count(draftsAs('action'))]
-  if ((kept[0] || wanted[1] || wanted[2]) && wanted.some((each, at) => each > (kept[at] ?? 0))) return false
-  return parts.every((part, at) => {
-    // "Raj adds a test, say Friday" would go on naming Raj and Friday after both have changed.
-    if (part.kind === 'action' && part.who && drafts.some(({ text }) => text.startsWith(`${part.who?.text} `)))
-      return false
-    const isInLine = drafts.some(({ text }) => text.includes(part.text))
-    if (isOf('request', part))
-      return isInLine && !['log', 'postmortem'].includes(part.kind) && !message.text.includes('?', part.to)
-    // What stands before a label is left out as a remark.
-    if (isOf('statement', part) && drafts.every(({ text }) => message.text.indexOf(text) >= part.to)) return false
-    // "We fixed it by …" after the cause has words of its own that lead to it.
-    const lead = message.text.slice(parts[at - 1]?.to ?? part.from, part.from)
-    const isOther = isOf('statement', part) && !draftsAs(part.kind)[0]
-    // "For the record, we fixed it by …" names no kind of its own.
-    const isUnsorted = draftsAs('note').some(({ text }) => text.indexOf(part.text) > 0)
-    return (
-      !isOther ||
-      !(isUnsorted || /[.;!\n].*\p{L}{3}/su.test(lead)) ||
-      drafts.some(({ text }) => text.startsWith(part.text))
-    )
-  })
-}
-
 /** A failure that is less likely than this is no name for what was described. */
 const WORTH_NAMING = 0.2
 
 /** The message describes a failure, and the library's search has no answer to it. */
-export const isDescribed = ({ message: { own }, context }: Setting): boolean =>
-  (failuresIn(own, context)[0]?.score ?? 0) >= WORTH_NAMING &&
-  !findAnswer({ question: parseQuestion(own) }, context.library).best
+export const isDescribed = ({ text }: Part, { message: { own }, context }: Setting): boolean =>
+  failuresIn(own, context)
+    .slice(0, 1)
+    .some(({ entry, score }) => score >= WORTH_NAMING && !context.library.mentioned(text).includes(entry.id)) &&
+  [own, text].every((each) => !findAnswer({ question: parseQuestion(each) }, context.library).best)

@@ -1,10 +1,11 @@
 // Picks the parts of a message that are worth a step, and makes one question of them.
 
 import { type Call, type Choice, callsIn, isSeveral } from '../declarations/call.ts'
+import { keptAs } from '../review/offer-lines.ts'
 import { isoDay } from '../values/day.ts'
 import { keywords } from '../values/review/keywords.ts'
-import { kindOfLabel } from '../values/review/kinds.ts'
-import { isFact } from './coverage.ts'
+import { KINDS, kindOfLabel, LINE_KINDS } from '../values/review/kinds.ts'
+import { isFact, lastOf } from './coverage.ts'
 import { isOf, LIKELY, SURE } from './parts.ts'
 import { askAll, askOne } from './questions.ts'
 import type { Assigned, Setting, Step } from './setting.ts'
@@ -21,8 +22,7 @@ export function likelyOf({ parts, message }: Setting): readonly Assigned[] {
     // Beside a value or a request, words that only may be a statement are mostly its reason: "I checked the graphs".
     const mayBeReason = hasOther && isOf('statement', part) && kind !== 'cause' && kind !== 'fix'
     if (parts[1] && chance < (mayBeReason ? SURE : LIKELY)) return false
-    // Of two values for one field, people end on the one that counts.
-    if (isFact(part)) return !isImagined && !parts.slice(at + 1).some((later) => later.kind === kind)
+    if (isFact(part)) return !isImagined && part === lastOf(kind, parts)
     // "Missing from the timeline, …" leads to a line of it.
     if (kind === 'timeline') return !parts[at + 1] || message.asks
     if (kind === 'action') return keywords(text).some((word) => !kindOfLabel(word))
@@ -38,7 +38,7 @@ function rankOf(step: Step): number {
   const [{ form, raw } = step.call] = isSeveral(step.call) ? callsIn(step.call.raw.calls ?? '') : []
   // The other steps hold their times on the day that the review has now.
   const name = form === 'edit' && isoDay(raw.when ?? '') ? 'day' : form
-  const ranks = [['tell'], ['edit', 'note', 'line'], ['day'], ['log-review']]
+  const ranks = [['tell'], ['edit', 'note', 'line'], ['day'], ['log-review', 'log-first']]
   const rank = ranks.findIndex((forms) => forms.includes(name))
   return mayAsk(step) ? ranks.length + 1 : rank < 0 ? ranks.length : rank
 }
@@ -50,6 +50,15 @@ export async function stepsFor(parts: readonly Assigned[], setting: Setting): Pr
     .filter(({ said }, at, all) => all.findIndex((each) => each.said === said) === at)
     .sort((a, b) => rankOf(a) - rankOf(b))
 }
+
+/** An explanation may have been cut into parts that it doesn't have. */
+const asOneLine = (parts: readonly Assigned[], { message }: Setting): Choice[] =>
+  parts.every((part) => isOf('statement', part) || part.kind === 'action')
+    ? LINE_KINDS.filter((kind) => kind !== 'action' && parts.some((part) => part.kind === kind)).map((kind) => ({
+        ...keptAs(kind, message.text),
+        label: `No, all of it is ${KINDS[kind].said}`,
+      }))
+    : []
 
 /**
  * Undefined if there's nothing to do for them, or too much for one question.
@@ -63,7 +72,7 @@ export async function offer(
   const steps = await stepsFor(parts, setting)
   const [step, second] = steps
   if (!step || parts.length > MOST_STEPS) return undefined
-  if (second) return askAll(steps, instead)
+  if (second) return askAll(steps, instead, asOneLine(parts, setting))
   const isLookUp = step.call.command === 'concept' && !instead[0] && parts.every(({ chance }) => chance >= SURE)
   return mayAsk(step) || isLookUp ? step.call : askOne(step, instead, setting)
 }

@@ -57,7 +57,7 @@ export function askOne(step: Step, instead: readonly Choice[], { message, parts,
 }
 
 /** The menu has the same with one step changed or left out, so that a misread step costs no second press. */
-export function askAll(steps: readonly Step[], instead: readonly Choice[]): Call {
+export function askAll(steps: readonly Step[], instead: readonly Choice[], others: readonly Choice[] = []): Call {
   const calls = steps.map(({ call }) => call)
   const changed = (nth: number): Choice[] =>
     steps.flatMap(({ others: { [nth]: other } }, at) =>
@@ -68,7 +68,7 @@ export function askAll(steps: readonly Step[], instead: readonly Choice[]): Call
     "Is that right? I haven't done any of it yet.",
     steps.map(({ said }) => said),
     [{ label: 'Yes', call: allOf(calls) }, ...instead],
-    [...changed(0), ...without, ...[1, 2, 3, 4].flatMap(changed)],
+    [...others, ...changed(0), ...without, ...[1, 2, 3, 4].flatMap(changed)],
   )
 }
 

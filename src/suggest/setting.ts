@@ -23,3 +23,7 @@ export interface Step extends Choice {
   readonly said: string
   readonly others: readonly Choice[]
 }
+
+/** The first choice, with the others behind it. */
+export const stepOf = ([first, ...others]: readonly Choice[]): Step | undefined =>
+  first && { ...first, said: first.label, others }

@@ -6,32 +6,38 @@ import type { Message } from '../declarations/message.ts'
 import { hasOutage } from '../review/review.ts'
 import { foreignWords } from '../values/outage/vocabulary.ts'
 import type { Layout } from '../values/timeline/layout.ts'
-import { roleOf } from '../values/timeline/roles.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { readTimeline } from '../values/timeline/timeline.ts'
-import { gaveUp } from './coverage.ts'
+import { valuesIn } from '../values/values.ts'
+import { gaveUp, lastOf } from './coverage.ts'
 import { asTyped, likelyOf, offer, stepsFor } from './offer.ts'
+import { ofDetection } from './opening.ts'
 import { isOf, LIKELY, partsOf, SURE } from './parts.ts'
 import { askAlso } from './questions.ts'
 import type { Assigned, Setting } from './setting.ts'
 
+/** A statement that is lost would only be missed in the postmortem, so it needn't be sure. */
+const isLikely = (part: Assigned): boolean => part.chance >= (isOf('statement', part) ? LIKELY : SURE)
+
 /** A story's lines are its sentences with a time, and the detection among them may not say so in the usual words. */
-const leftOfStory = ({ entries }: Layout, { parts }: Setting): readonly Assigned[] =>
+const leftOfStory = (story: Layout, { parts, review }: Setting): readonly Assigned[] =>
   parts.filter((part, at) => {
-    if (part.chance < (isOf('statement', part) ? LIKELY : SURE)) return false
+    if (!isLikely(part)) return false
     if (part.kind !== 'detected')
-      return isOf('statement', part) && !entries.some(({ text }) => text.includes(part.text))
+      return isOf('statement', part) && !story.entries.some(({ text }) => text.includes(part.text))
     const isEarly = parts.slice(at).some(({ kind }) => kind === 'start')
-    return isEarly || !stampsIn(part.text)[0] || roleOf(part.text) !== 'detected'
+    const isFound = readTimeline(story, review.clock)?.lines.some(({ role }) => role === 'detected')
+    return isEarly || !stampsIn(part.text)[0] || !isFound
   })
 
 /** Whether the story that opens a review surely starts or ends at another time than the reader's rules find. */
 function isMistimed(story: Layout, { parts, review }: Setting): boolean {
-  const [start, end] = ['start', 'end'].map((each) =>
-    parts.findLast(({ kind, chance }) => kind === each && chance >= SURE),
-  )
+  const sure = parts.filter(({ chance }) => chance >= SURE)
+  const [start, end] = [lastOf('start', sure), lastOf('end', sure)]
   const [from, to] = [start, end].map((part) => stampsIn(part?.text ?? '')[0]?.time)
-  if (!from || !to || review.incidents[0]) return false
+  // "At 23:40, and five minutes later we were back" doesn't end at its time.
+  const isLater = valuesIn(end?.text ?? '').some(({ kind }) => kind === 'length')
+  if (!from || !to || isLater || review.incidents[0]) return false
   const { lines = [], stretches = [] } = readTimeline(story, review.clock) ?? {}
   const isAt = (time: string, at?: number): boolean =>
     lines.some((line) => line.at === at && story.entries[line.entry ?? -1]?.stamp.time === time)
@@ -80,6 +86,11 @@ export async function ofStory(read: Candidate, story: Layout | undefined, settin
   if (retold) return { call: retold }
   const left = story
     ? leftOfStory(story, setting)
-    : setting.parts.filter((part) => part.chance >= SURE && (isOf('statement', part) || part.kind === 'detected'))
-  return { ...read, ...askAlso(await stepsFor(left, setting)) }
+    : setting.parts.filter((part) => isLikely(part) && (isOf('statement', part) || part.kind === 'detected'))
+  // The story's own lines hold the words of its detection.
+  const { detections = [], others = [] } = Object.groupBy(left, ({ kind }) =>
+    story && kind === 'detected' && !setting.review.incidents[0] ? 'detections' : 'others',
+  )
+  const steps = [...detections.flatMap((part) => ofDetection(part) ?? []), ...(await stepsFor(others, setting))]
+  return { ...read, ...askAlso(steps) }
 }

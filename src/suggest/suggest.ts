@@ -7,32 +7,31 @@ import type { Call } from '../declarations/call.ts'
 import { type Candidate, findForm } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
-import { unlessRefused } from '../declarations/refusal.ts'
+import type { Refusal } from '../declarations/refusal.ts'
 import { isReview } from '../declarations/thread.ts'
 import { ANSWER } from '../english/thread/pending.ts'
 import type { Decision } from '../english/understand.ts'
 import { answerCall } from '../replies/calls.ts'
 import { REQUESTS } from '../review/cannot.ts'
-import { utcText } from '../review/new-values.ts'
 import { ofParts } from '../review/offer-lines.ts'
-import { MOMENTS } from '../review/offer-values.ts'
 import { threadReview } from '../review/review.ts'
-import { timedLine } from '../review/timed-line.ts'
 import { sloCall } from '../slo/command-context.ts'
-import { foreignWords, isCommonWord } from '../values/outage/vocabulary.ts'
+import { words } from '../values/scan/words.ts'
 import type { Layout } from '../values/timeline/layout.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { findTimeline } from '../values/timeline/timeline.ts'
-import { isShare, valuesIn } from '../values/values.ts'
+import { isShare, isTimed } from '../values/values.ts'
 import { assigned } from './actions.ts'
-import { answers, areKept, gaveUp, isDescribed, isFact, isKnown, isOfDay } from './coverage.ts'
-import { asTyped, likelyOf, offer, stepsFor } from './offer.ts'
+import { answers, gaveUp, isDescribed, isFact, isKnown, isOfDay } from './coverage.ts'
+import { offered, ofOneValue } from './facts.ts'
+import { likelyOf, offer, stepsFor } from './offer.ts'
 import { isOf, LIKELY, type PartKind, partsOf, SURE } from './parts.ts'
 import { askAll, askAlso } from './questions.ts'
 import { serviceFromOther, serviceIn } from './service.ts'
 import type { Assigned, Setting } from './setting.ts'
-import { betweenCall, offered } from './steps.ts'
+import { betweenCall } from './steps.ts'
 import { isToldAsNumbers, ofStory, opensReview } from './stories.ts'
+import { inOwnWords, inPlaceOfWrite } from './writes.ts'
 
 /** In characters. */
 const LONGEST = 1200
@@ -48,26 +47,17 @@ const OFTEN_MISREAD: readonly PartKind[] = [
   'task',
 ]
 
+/** In these a number is only mentioned. */
+const EXPLAINING: readonly PartKind[] = ['cause', 'factor', 'fix', 'lesson', 'well', 'badly', 'lucky']
+
 /** Whether a part is reason enough to put up buttons in place of the reader's reply. */
 function outweighs({ form, raw }: Call, part: Assigned): boolean {
   if (form === 'remark') return true
   // "I can't do that" and "I can't see that" are answers of a kind.
   if (raw.what === 'do' || form.startsWith('no-'))
     return part.chance >= SURE && (isOf('statement', part) || OFTEN_MISREAD.includes(part.kind))
-  return part.chance >= (isOf('request', part) ? SURE : LIKELY)
-}
-
-/** The reader's offer of what a value could be, with a better guess if it has none of its own. */
-function ofOneValue(call: Call, part: Assigned, { message }: Setting): Call {
-  // The other times of the message would be taken for a range's day, or for "four minutes later".
-  const [stamp] = stampsIn(part.text)
-  const isOwn =
-    part.kind === 'outage' ? stamp?.until?.day : part.kind === 'detected' && !stamp && valuesIn(part.text)[0]
-  if (isOwn && part.chance >= SURE) return sloCall('remark', { text: part.text, kind: stamp ? undefined : part.kind })
-  const isOfMoment = (kind?: string): boolean => MOMENTS.some((each) => each === kind)
-  if (call.form === 'remark' && isOfMoment(call.raw.kind)) return call
-  const kind = isOfMoment(part.kind) ? part.kind : part.kind === 'event' ? 'timeline' : undefined
-  return sloCall('remark', { text: message.own, kind })
+  // The words of an offer are stored with its buttons, which small talk mustn't be.
+  return part.chance >= (isOf('request', part) || (form === 'quiet' && isOf('statement', part)) ? SURE : LIKELY)
 }
 
 async function inPlaceOfNothing({ call }: Candidate, setting: Setting): Promise<Call | undefined> {
@@ -91,7 +81,8 @@ async function inPlaceOfNothing({ call }: Candidate, setting: Setting): Promise<
   if (only && !other && (isFact(only) || only.kind === 'event') && !isOfDay(only) && message.values[0])
     return ofOneValue(call, only, setting)
   // A value that no part has taken may be the incident's after all.
-  const [field] = isOffer && !likely.some(isFact) ? offered(message.own, 'note', setting) : []
+  const isExplained = likely.some(({ kind, chance }) => chance >= SURE && EXPLAINING.includes(kind))
+  const [field] = isOffer && !isExplained && !likely.some(isFact) ? offered(message.own, 'note', setting) : []
   const isOfValue = ['note', 'title', ...(message.values.some(isShare) ? ['impact'] : [])]
   if (field && only && !other && (only.chance < LIKELY || isOfValue.includes(only.kind))) return call
   return offer(likely, field && field.call.form !== 'note' ? [field] : [], setting)
@@ -126,58 +117,46 @@ function withoutTalk(call: Call, { parts, message }: Setting): Call {
     : call
 }
 
+/** The reader asks back about something that the parts have settled, or about only one of several. */
+function asksBeside({ code }: Refusal, left: readonly Assigned[], setting: Setting): boolean {
+  const { review, message } = setting
+  const sure = likelyOf(setting).filter(({ chance }) => chance >= SURE)
+  const settling = review.incidents[0] ? 'whatif' : stampsIn(message.own)[0] && 'outage'
+  return (
+    (code === 'which' && sure.some(({ kind }) => kind === settling)) ||
+    left.some(({ kind }) => OFTEN_MISREAD.includes(kind) && kind !== 'action') ||
+    sure.filter((part) => !isOf('statement', part) && !['action', 'slo'].includes(part.kind)).length > 1
+  )
+}
+
+/** A word such as "damage" in a long statement can set off an answer that nobody asked for. */
+const onlyStates = (likely: readonly Assigned[], { parts, message: { own, values } }: Setting): boolean =>
+  (!own.includes('?') || parts.some(({ kind }) => kind === 'change')) &&
+  !values.some(isTimed) &&
+  likely.length > 0 &&
+  likely.every((part) => isOf('statement', part) && part.chance >= LIKELY && words(part.text).length > 7)
+
 /** A question in place of the reader's answer, if that would be beside the point, incomplete or out of date. */
 async function inPlaceOfAnswer(read: Candidate, setting: Setting): Promise<Call | undefined> {
   const { call, ask } = read
   const { parts, context } = setting
-  const likely = likelyOf(setting)
-  // A statement that is lost or misfiled takes a form to put right, so it needn't be sure.
-  const told = parts.filter((part) => part.chance >= (parts[1] && isOf('statement', part) ? LIKELY : SURE))
-  if (call.form === 'note') return areKept(call, told, setting) ? undefined : offer(likely, [asTyped(call)], setting)
-  // In "it started at 9:57. 9:50 was just the change", the second time is no end.
-  const [only, other] = parts.filter(({ kind }) => ['start', 'end', 'outage'].includes(kind))
-  const isOneEdge =
-    only &&
-    !other &&
-    only.kind !== 'outage' &&
-    valuesIn(only.text).every(({ kind }) => kind === 'time') &&
-    !stampsIn(only.text)[1]
-  if (call.form === 'edit' && call.raw.start && call.raw.end && isOneEdge) return ofOneValue(call, only, setting)
-  if (parts.some(({ kind, chance }) => kind === 'term' && chance >= SURE) && isDescribed(setting))
-    return offer(likely, [], setting)
-  const left = undone(call, setting)
-  if (ask) {
-    const isBeside =
-      (setting.review.incidents[0] &&
-        likely.some(({ kind, chance }) => kind === 'whatif' && chance >= SURE) &&
-        ask.code === 'which') ||
-      left.some(({ kind }) => OFTEN_MISREAD.includes(kind) && kind !== 'action') ||
-      likely.filter((part) => part.chance >= SURE && !isOf('statement', part) && !['action', 'slo'].includes(part.kind))
-        .length > 1
-    return isBeside && ask.code !== 'confirm' ? offer(likely, [], setting) : undefined
-  }
+  const changes = findForm(context.commands, call)?.changes
+  const instead = changes && (await inPlaceOfWrite(read, setting))
+  if (instead || call.form === 'note') return instead || undefined
+  const [likely, left] = [likelyOf(setting), undone(call, setting)]
+  const asksName = parts.some((part) => part.kind === 'term' && part.chance >= SURE && isDescribed(part, setting))
+  const isBeside = ask
+    ? ask.code !== 'confirm' && asksBeside(ask, left, setting)
+    : !changes && call.command !== 'concept' && onlyStates(likely, setting)
+  if (asksName || isBeside) return offer(likely, [], setting)
+  if (ask) return undefined
   const isAnswered = parts.some((part) => answers(call, part, setting))
   if (left[0] && !isAnswered && isMisread(call, left, setting)) return inPlaceOfNothing(read, setting)
   // An answer would be out of date if what comes before it in the message is done afterwards.
   const [first] = likely
-  const isStale =
-    first &&
-    left.includes(first) &&
-    ['log', 'start', 'end'].includes(first.kind) &&
-    !findForm(context.commands, call)?.changes
+  const isStale = first && left.includes(first) && ['log', 'start', 'end'].includes(first.kind) && !changes
   const plan = isAnswered && isStale ? await stepsFor(likely, setting) : []
   return plan[1] && plan.length === likely.length ? askAll(plan, []) : undefined
-}
-
-/** Of a remark with a time, the reader keeps only the kind of event. */
-function inOwnWords({ raw: { text = '' } }: Call, { message, review, clock }: Setting): Pick<Candidate, 'also'> {
-  const isCut = text.startsWith('timeline: ') && !message.text.includes('timeline: ') && !stampsIn(text)[1]
-  const saysMore = foreignWords(message.own).filter((word) => !isCommonWord(word)).length > 1
-  const at = isCut && saysMore && unlessRefused(() => timedLine(text, review, clock.zone).at)
-  // The new line has no id yet, so only its time can point at it.
-  if (!at || review.lines.some(({ happenedAt }) => happenedAt === at)) return {}
-  const call = sloCall('line', { line: utcText(at), text: message.own })
-  return { also: { question: 'I only kept the time and the kind of event.', label: 'Keep my words', call } }
 }
 
 /** The reader's answer, with a button for the parts that it leaves undone. */

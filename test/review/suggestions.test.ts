@@ -183,6 +183,22 @@ test.each([
   ['no, last week. it started 12 nov', 'It was on 12 Nov, with its timeline', '12 Nov 14:30'],
   ['todo: Thiago upgrades grpc-java everywhere by 22 dec', 'Action', 'added: upgrade grpc-java everywhere (Thiago'],
   ['todo Anouk: lint rule for manual date math, 8 jan. todo Wouter: clock-shifted test env', 'Yes', 'date math (Anouk'],
+  [
+    'todo: add an alert on ruleset size || please give the ruleset alert to Jamal and push it to January 8.',
+    'Action 1 goes to Jamal and is due Fri 8 Jan 2027',
+    '(Jamal, due Fri 8 Jan 2027)',
+  ],
+  [
+    'cause: I broke it || could we reword the cause so it is not in first person? make it: the test suite was run against production, and truncated all tables',
+    'Replace the cause',
+    'It was “I broke it”',
+  ],
+  ['I misspoke about the page earlier. PagerDuty shows that it went out at 14:08.', 'Detected 14:08', '14:10 → 14:08'],
+  [
+    'The root cause was a regex that ate all the CPU. We fixed it by turning it off.',
+    'No, all of it is the cause',
+    'turning it off',
+  ],
   ['and if the first rollback had worked?', 'Over at 14:30 rollback started', '28 minutes'],
   [
     'I checked the graphs, and the carts were filling again at 14:45, not 14:49',
@@ -284,6 +300,13 @@ describe('logging without an SLO', () => {
     expect(await chat.spent('kinesis-api')).toBe(47)
   })
 
+  test('takes one press together with the postmortem', async () => {
+    const { press } = await played(
+      `${TIMELINE} || our SLO is 99.9 || Log this under cdn and then give us the postmortem`,
+    )
+    expect((await press('Yes')).answer.markdown).toContain('#1 on cdn')
+  })
+
   test('asks for the target too', async () => {
     const { chat } = await played(`${TIMELINE} || log it || checkout || 99.9`)
     expect(await chat.spent('checkout')).toBe(47)
@@ -360,6 +383,20 @@ describe('a timeline', () => {
     [
       'We had a total outage this Tuesday from 6:40 AM to 7:48 AM. Nobody could send us events or run queries during that time, and I would like to review it here.',
       '“We had a total outage (until',
+    ],
+    [`${TIMELINE} || frontend person here, what's leader election`, 'Leader election'],
+    [`${TIMELINE} || todo: add fencing || action 1 ETA should be 12 January, not 29 December`, 'due Tue 12 Jan'],
+    [
+      'On Tuesday, November 10, at 11:47 AM, sellers started failing to take payments. We were paged at 11:52 AM. It went on through the night, and payments were not fully restored until 2:19 AM on Wednesday.',
+      '14 hours 32 minutes',
+    ],
+    [
+      'This was on 9 November. At 17:10 the primary stopped accepting writes. We failed over to bigger hardware at 18:30. At 23:40 we truncated it and five minutes later we were fully back.',
+      'When was it down?',
+    ],
+    [
+      `${TIMELINE} || Our target for payments is 99.99% per quarter. How badly did we blow through it? || log it`,
+      '99.99% over 90 days',
     ],
     [`${TIMELINE} || fix: a restart || change the fix to a rollback`, 'Changed the fix to: a rollback'],
     [`${TIMELINE} || /slo edit detected=11:55`, '127 minutes before the start'],

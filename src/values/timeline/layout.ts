@@ -257,7 +257,7 @@ const joined = (parts: readonly string[]): string =>
       '',
     )
 
-export const AWAITS_TIME = /\b(?:till?|until|after|before|to|was|than|only) $/i
+export const AWAITS_TIME = /\b(?:till?|until|after|before|from|to|was|than|only) $/i
 
 /** Gives each time of a sentence its clause. */
 function inSentences(line: Line): Omit<Entry, 'heading'>[] {
