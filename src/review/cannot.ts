@@ -56,7 +56,7 @@ export const cannot = form({
       label: `Keep as ${KINDS[kind].said}`,
       call: sloCall('note', { text: request, kind }),
     }))
-    const parts = named ? [zoneChoice(named)] : ofParts(request, review, what === 'do')
+    const parts = named ? [zoneChoice(named)] : ofParts(request, review, true)
     const offered = new Set([
       ...parts,
       ...(what === 'do' ? keeps.slice(0, 1) : []),
@@ -70,7 +70,8 @@ export const cannot = form({
     return {
       private: true,
       blocks: [
-        text(parts[0] ? meantText(parts[0]) : REPLIES[what]),
+        // A question may well end on words in quotes.
+        text(parts[0] && !(what === 'know' && parts[0].call.raw.title) ? meantText(parts[0]) : REPLIES[what]),
         ...buttons(all.slice(0, MOST_BUTTONS)),
         { kind: 'buttons', menu: 'Something else', buttons: all.slice(MOST_BUTTONS) },
       ],

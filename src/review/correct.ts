@@ -218,6 +218,12 @@ export const correct: Form = form({
   },
 })
 
+/** Of an outage that isn't logged. */
+export const removal = (incident: Incident, review: Review): Edit => ({
+  said: `Removed: ${incidentText(incident, review.clock)}.`,
+  told: (all) => all.filter((each) => each !== review.told.get(incident)),
+})
+
 async function removed(args: Args<typeof WHICH & { nth: typeof NTH }>, context: Context, raw: Raw) {
   const { review, incident } = await findOutage(args, context)
   if (!incident) throw whichOutage(review, sloCall('remove', raw))
@@ -239,17 +245,10 @@ export const removeOutage = form({
   },
   async run(args, context, raw) {
     const { review, incident } = await removed({ ...args, incident: raw.incident }, context, raw)
-    const outage = review.told.get(incident)
-    if (review.slo && !outage) {
+    if (review.slo && !review.told.has(incident)) {
       const row = await changeIncident(context, review.slo, incident.number, () => ({ removed: 1 }))
       return changedReply('Removed', [row], review.slo, context, args.name)
     }
-    const said = `Removed: ${incidentText(incident, review.clock)}.`
-    return writeAndReply(
-      'The review now has',
-      review,
-      [{ said, told: (all) => all.filter((each) => each !== outage) }],
-      context,
-    )
+    return writeAndReply('The review now has', review, [removal(incident, review)], context)
   },
 })

@@ -4,27 +4,48 @@ import type { Choice } from '../declarations/call.ts'
 import { quoted } from '../declarations/refusal.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { KINDS, kindOfLabel, type LineKind } from '../values/review/kinds.ts'
+import { matchesOf } from '../values/scan/patterns.ts'
 import { zoneNamed } from '../values/time-zones.ts'
-import { stampsIn, zoneIn } from '../values/timeline/stamps.ts'
+import { stampsIn, zonesIn } from '../values/timeline/stamps.ts'
 import { linesOf, type Review } from './review.ts'
 import { zoneLabel } from './wording.ts'
 
 export const meantText = ({ label, call }: Choice): string =>
-  `${call.form === 'note' ? 'Add that to the timeline' : `Do you mean ${quoted(label)}`}? I haven't changed anything yet.`
+  `${call.form === 'note' ? 'Add that to the timeline' : call.form === 'line' ? label : `Do you mean ${quoted(label)}`}? I haven't changed anything yet.`
 
 export const zoneChoice = (zone: string): Choice => ({
   label: `Show times in ${zoneLabel(zone)}`,
   call: sloCall('edit', { zone }),
 })
 
+const QUOTED = /(?<![\p{L}\d])["“'‘`](.+?)["”'’`](?![\p{L}\d])/gu
+
+/** Of two phrases in quotes, the one that a line has may give way to the other. */
+function swapsIn(remark: string, { lines }: Review): Choice[] {
+  const [a = '', b, third] = matchesOf(remark, QUOTED).map(([, words]) => words)
+  if (!b || third) return []
+  return lines.flatMap(({ id, text }) => {
+    // The longer one may hold the other.
+    const [old, next] = text.includes(b) && (!text.includes(a) || b.length > a.length) ? [b, a] : [a, b]
+    const call = sloCall('line', { line: `id${id}`, text: text.replace(old, () => next) })
+    return text.includes(old) ? { label: `Change ${quoted(old, 28)} to ${quoted(next, 28)}`, call } : []
+  })
+}
+
+/** The zones that a remark names, apart from the review's own. */
+export const otherZones = (remark: string, { clock }: Review): Choice[] =>
+  (stampsIn(remark)[0] ? [] : zonesIn(remark))
+    .flatMap((each) => zoneNamed(each) ?? [])
+    .flatMap((zone) => (zone === clock.zone ? [] : zoneChoice(zone)))
+
 /** New values for a part that the remark names. Words in quotes at its end may be the title. */
 export function ofParts(remark: string, review: Review, isRequest = false): Choice[] {
   const named = new Set(remark.split(/\W+/).map((word) => kindOfLabel(word)))
   const title = (isRequest || named.has('title')) && /["“]([^"”]+)["”]\W*$/.exec(remark)?.[1]
-  const zone = stampsIn(remark).length === 0 && zoneNamed(zoneIn(remark) ?? '')
   return [
+    ...swapsIn(remark, review).slice(0, 1),
     ...(title ? [{ label: `Title: ${quoted(title, 60).slice(1, -1)}`, call: sloCall('edit', { title }) }] : []),
-    ...(zone && zone !== review.clock.zone ? [zoneChoice(zone)] : []),
+    ...otherZones(remark, review),
   ]
 }
 

@@ -14,9 +14,10 @@ import { lengthOf, shareOf } from '../slo/ledger.ts'
 import type { Ms } from '../store/schema.ts'
 import { clausesIn } from '../values/outage/clauses.ts'
 import { readOutages } from '../values/outage/options.ts'
-import { printChange, printImpact } from '../values/outage/print.ts'
+import { printChange, printImpact, printOutages } from '../values/outage/print.ts'
 import { readReport } from '../values/outage/report.ts'
 import { foreignWords } from '../values/outage/vocabulary.ts'
+import { readingsOfLength } from '../values/outage/within.ts'
 import type { LineKind } from '../values/review/kinds.ts'
 import { momentIn } from '../values/review/moments.ts'
 import { exact } from '../values/scan/numbers.ts'
@@ -26,7 +27,7 @@ import { lineLabel } from '../values/timeline/timeline.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../values/values.ts'
 import { bestMatches, detectedAt, detectionField, eventsOf, lineAt } from './events.ts'
 import { linesLeftBehind } from './left-behind.ts'
-import { utcText } from './new-values.ts'
+import { timeBeside, utcText } from './new-values.ts'
 import { distanceTo, incidentsOf, linesOf, namingOf, nearest, type Review } from './review.ts'
 import { timedLine } from './timed-line.ts'
 import { fromToText, minutesText, shortened, zoneLabel } from './wording.ts'
@@ -111,7 +112,7 @@ function ofTime(
     .sort((a, b) => away(a) - away(b))
     .map((moment) => {
       const raw = { ...namingOf(incident, review), [moment]: utcText(at) }
-      if (hint !== 'what-if') return choice(`${capitalized(moment)} ${time}`, 'edit', raw)
+      if (hint !== 'what-if') return choice(`${capitalized(moment)} ${timeBeside(at, old[moment], zone)}`, 'edit', raw)
       return choice(
         `What if it ${{ start: 'started', end: 'ended', detected: 'was detected' }[moment]} at ${time}?`,
         'what-if',
@@ -154,6 +155,8 @@ function ofTime(
   const own = fields.slice(0, MOST_OFFERED - 1 - moves.length)
   // The line that tells of the start or the end is mostly named to correct that.
   const isOfField = [line?.role, hint].some((each) => each === 'start' || each === 'end')
+  // A tweet before the page is the detection, and leaves the page where it was.
+  if (line && !named.includes(line)) return [...own.slice(0, 1), ...moves, ...own.slice(1), ...keeps]
   if (hint === 'timeline' && !denied) return [...keeps, ...moves, ...own]
   return isOfField ? [...own, ...moves, ...keeps] : [...moves, ...own, ...keeps]
 }
@@ -196,6 +199,12 @@ function ofAmount(value: Scanned, { text: said, hint, review }: Said): Choice[] 
   ]
 }
 
+/** For a review's first outage. */
+export const ofLengthInRange = (said: string, { clock }: Review): Choice[] =>
+  readingsOfLength(said, readReport(said, clock)).map(({ label, outages }) =>
+    choice(label, 'tell', { when: printOutages(outages) }),
+  )
+
 /** A whole outage: a range, two times, or a time and a length. */
 function ofOutage(values: readonly Scanned[], { text: said, hint, review }: Said): Choice[] {
   const of = (kind: string): string[] => values.filter((each) => each.kind === kind).map((each) => each.text)
@@ -216,7 +225,10 @@ function ofOutage(values: readonly Scanned[], { text: said, hint, review }: Said
   const label = `${fromToText(outage.from, outage.from + outage.seconds * 1000, zone ?? review.clock.zone)}${zone ? ` ${zoneLabel(zone)}` : ''} (${minutesText(outage.seconds * 1000)})`
   const share = printImpact(readReport(said, review.clock).change)
   if (hint === 'what-if') return [choice(`What if ${label}?`, 'what-if', { length: when })]
-  if (review.incidents.length === 0) return [choice(`Down ${label}`, 'tell', { when, share })]
+  if (review.incidents.length === 0) {
+    const readings = ofLengthInRange(said, review)
+    return readings[0] ? readings : [choice(`Down ${label}`, 'tell', { when, share })]
+  }
   const both = [
     choice(`Another outage, ${label}`, 'tell', { when, share }),
     choice(`Set it to ${label}`, 'edit', { when }),
@@ -299,6 +311,23 @@ function hintBeside({ text: time }: Scanned, { text: said, hint }: Said): Hint {
   return hint === 'what-if' ? hint : (MOMENTS.find((each) => each === role) ?? hint)
 }
 
+/** In seconds. A step "at 14:20 instead of 14:30" brings all later ones with it. */
+function shiftIn({ text, hint, review }: Said): number {
+  const [all = [], [imagined, other] = []] = [text, withoutDenied(text)].map((each) =>
+    valuesIn(each).filter(({ kind }) => kind === 'time'),
+  )
+  const real = all.find(({ from }) => from !== imagined?.from)
+  if (hint !== 'what-if' || !imagined || !real || other || all[2]) return 0
+  const [at, old] = [imagined, real].map((each) =>
+    unlessRefused(() => timedLine(each.text, review, review.clock.zone).at),
+  )
+  // An earlier start makes it longer, and a new end has a button of its own.
+  const isStep = review.incidents.some(
+    ({ startsAt, endsAt }) => at && old && startsAt < Math.min(at, old) && old < (endsAt ?? 0),
+  )
+  return isStep && at && old ? (at - old) / 1000 : 0
+}
+
 export function ofValues(said: Said): { readonly choices: readonly Choice[]; readonly value?: string } {
   // Whoever writes 19:00 means a version by 1.24.
   const isVersion = ({ text }: Scanned): boolean => /\b\d\.\d\d\b/.test(text) && /\d:\d\d/.test(said.text)
@@ -315,12 +344,13 @@ export function ofValues(said: Said): { readonly choices: readonly Choice[]; rea
   const bare = numbersIn(withoutDenied(said.text))[0] ? undefined : numbersIn(said.text)[0]
   const [inItsUnit] = imagined && bare ? valuesIn(imagined.text.replace(/^[\d.]+/, bare.text)) : []
   const real = lengths[2] || other ? undefined : [...lengths, inItsUnit].find((each) => each?.value !== imagined?.value)
-  const length = said.hint === 'what-if' && imagined && real && printChange({ endBy: imagined.value - real.value })
+  const endBy = imagined && real ? imagined.value - real.value : shiftIn(said)
+  const length = said.hint === 'what-if' && endBy !== 0 && printChange({ endBy })
   const sooner = length ? [choice(`What if ${length}?`, 'what-if', { length })] : []
   const fresh = valuesIn(withoutDenied(said.text))
     .map(asShare)
     .filter((each) => isUsable(each) && !isOld(each, said))
-  const whole = ofOutage(fresh, said)
+  const whole = said.hint === 'detected' && said.review.incidents[0] ? [] : ofOutage(fresh, said)
   const times = fresh.filter(({ kind }) => kind === 'time')
   // People end on the value that counts.
   const lastFew = fresh.slice(-2 * MOST_OFFERED).toReversed()
@@ -347,7 +377,7 @@ export function ofValues(said: Said): { readonly choices: readonly Choice[]; rea
       ? [...whole, ...own]
       : times[1]
         ? [...own, ...whole]
-        : [...ofTimes.slice(0, 1), ...whole, ...own]
+        : [...ofTimes.slice(0, 2), ...whole, ...own]
   return {
     choices: [...sooner, ...choices],
     ...(['edit', 'tell', 'several'].includes(choices[0]?.call.form ?? '') &&

@@ -52,7 +52,7 @@ export const offerLine = form({
     const more = (
       hint === 'what-if'
         ? [...all.slice(MOST_OFFERED), ...earlierEnds(review)]
-        : [...all.slice(MOST_OFFERED), ...otherKeeps(remark, all)]
+        : [...new Set([...all, ...fields])].slice(choices.length).concat(otherKeeps(remark, all))
     ).slice(0, MOST_IN_MENU)
     const [first] = choices
     const isField = first !== undefined && fields.includes(first)

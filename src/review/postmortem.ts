@@ -39,6 +39,7 @@ import {
 import { incidentAnswers, reviewedFields } from './times.ts'
 import {
   customerText,
+  isDescribed,
   isUndated,
   longDate,
   minutesText,
@@ -93,7 +94,8 @@ const linesBlock = (lines: readonly ReviewLine[]): Block[] =>
 function impactItems(review: Review, budget: Standing | undefined): readonly (string | Text)[] {
   const { incidents, clock } = review
   const lengths = incidents.map((incident) => lengthOf(incident, clock.now.epochMilliseconds))
-  const shares = incidents.map((incident) => (incident.share === '1/1' ? 'a full outage' : extentText(incident)))
+  const whole = isDescribed(review) ? 'counted in full' : 'a full outage'
+  const shares = incidents.map((incident) => (incident.share === '1/1' ? whole : extentText(incident)))
   const told = [
     `Duration: ${minutesText(totalOf(review))}${lengths.length > 1 ? ` (${listText(lengths.map(minutesText))})` : ''}.`,
     `Extent: ${[...new Set(shares)].join(', then ')}.`,
@@ -213,6 +215,10 @@ export const postmortem = form({
     const missing = (hiddenText(review) ? [] : gapsOf(review)).map(({ what }) => what)
     const [actions, open] = [linesOf(review, 'action').length, openActionsOf(review).length]
     const numbers = listText(loggedOf(review).map(({ number }) => `#${number}`))
+    const firstOf = (kind: 'impact' | 'fix'): Span[] =>
+      linesOf(review, kind)
+        .slice(0, 1)
+        .flatMap((line) => written(` ${KINDS[kind].title}: ${withStop(line.text)}`))
     const blocks = [
       heading(`Postmortem: ${headline(measured)}`),
       text(
@@ -230,10 +236,9 @@ export const postmortem = form({
         budget && !('problem' in budget)
           ? ` ${slo ? 'It' : `Measured against a target of ${termsText(budget)}, it`} took ${costOfReview(review, budget).share} of the error budget.`
           : '',
+        ...firstOf('impact'),
         ...written(` ${causeText(review, 600)}`),
-        ...linesOf(review, 'fix')
-          .slice(0, 1)
-          .flatMap((line) => written(` Fix: ${withStop(line.text)}`)),
+        ...firstOf('fix'),
         actions > 0
           ? ` ${open === 0 ? 'All actions are done' : `${plural(open, 'action is', 'actions are')} open${open < actions ? ` and ${plural(actions - open, 'is', 'are')} done` : ''}`}.`
           : '',

@@ -16,7 +16,7 @@ import { readImpact } from '../values/outage/options.ts'
 import { KINDS } from '../values/review/kinds.ts'
 import { BULLET } from '../values/review/labels.ts'
 import { readTarget } from '../values/target.ts'
-import { incidentEdits, reviewEdits } from './correct.ts'
+import { incidentEdits, removal, reviewEdits } from './correct.ts'
 import { labelOf, lineEdits, timeAndText, withActionChange } from './edit-line.ts'
 import { eventsOf } from './events.ts'
 import { readMoment } from './new-values.ts'
@@ -70,8 +70,14 @@ function incidentChanges(changed: Changed, review: Review, clock: Clock): Edit[]
   }
   return review.incidents.flatMap((incident, nth) => {
     const suffix = suffixOf(nth)
-    const value = (name: string, emptied?: string): string | undefined =>
-      changed.get(name + suffix) === '' ? emptied : changed.get(name + suffix)
+    const [emptied, both] = ['start', 'end'].filter((name) => changed.get(name + suffix) === '')
+    if (both && review.incidents[1] && review.told.has(incident)) return removal(incident, review)
+    if (emptied) {
+      const message = `It needs its ${emptied}. To take the whole outage out, use /slo remove.`
+      throw new Refusal('missing', message, '/slo remove last', [], emptied + suffix)
+    }
+    const value = (name: string, none?: string): string | undefined =>
+      changed.get(name + suffix) === '' ? none : changed.get(name + suffix)
     const values = {
       start: value('start'),
       detected: value('detected', 'none'),

@@ -7,7 +7,7 @@ import { optional } from '../declarations/option.ts'
 import type { Change } from '../declarations/outage.ts'
 import { drop } from '../declarations/question.ts'
 import { Refusal } from '../declarations/refusal.ts'
-import { text } from '../declarations/reply.ts'
+import { type Reply, text } from '../declarations/reply.ts'
 import type { Thread } from '../declarations/thread.ts'
 import type { Clock } from '../declarations/values.ts'
 import { sloCall, sloMeant } from '../slo/command-context.ts'
@@ -49,6 +49,14 @@ function earliestEnd(given: string, { startsAt, endsAt, clocked }: Incident, clo
   const at = clocked && endsAt && endsAt - startsAt > DAY_MS / 2 ? readMoment(given, 'end', endsAt, [clock]) : 0
   const early = at && readMoment(given, 'end', at - DAY_MS, [clock])
   return at > (endsAt ?? at) && early > startsAt ? utcText(early) : given
+}
+
+const spentOf = (reply: Reply | undefined): number => Number(Reflect.get(reply?.answer ?? {}, 'spentSeconds'))
+
+/** Empty if it saves nothing, or the budget isn't one of time. */
+function savingText(real: Reply, imagined: Reply | undefined): string {
+  const saved = Math.round(1000 * (spentOf(real) - spentOf(imagined)))
+  return saved > 0 ? ` That would have saved ${minutesText(saved)} of the budget.` : ''
 }
 
 export const whatIf = form({
@@ -132,13 +140,17 @@ export const whatIf = form({
         ? `That takes every later step as long as it was, so it's ${minutesText(Math.abs(change.endBy) * 1000)} ${change.endBy < 0 ? 'less' : 'more'}.`
         : ''
     const listed = outages.map((each) => incidentText(incidentOf(each, clock), clock)).join('; ') || 'no outage'
-    const reply = call && (await answerOf(call, { ...context, thread: { ...context.thread, subject } }))
+    const own = { ...context, thread: { ...context.thread, subject } }
+    const reply = call && (await answerOf(call, own))
     const [first = text(`${listed}. Tell me your SLO, and I can work out the budget.`), ...rest] = reply?.blocks ?? []
     const seconds = outages.reduce((sum, each) => sum + each.seconds, 0)
+    const asItWas = isOfIncident && !another && budgetCall(review, subject.told, { target: raw.target, period: window })
+    const saving = asItWas ? savingText(await answerOf(asItWas, own), reply) : ''
     const lead = text(
       review.slo ? '' : 'As a what-if: ',
       ...(first.kind === 'text' ? first.text : []),
       assumed && ` ${assumed}`,
+      saving,
     )
     const question = {
       wanted: 'budget',

@@ -9,7 +9,7 @@ import type { Ms } from '../store/schema.ts'
 import type { Incident } from '../store/slos.ts'
 import { dateText } from '../values/day.ts'
 import { localOf } from '../values/time.ts'
-import { fieldOf, type Review } from './review.ts'
+import { fieldOf, linesOf, type Review } from './review.ts'
 
 export const nameOf = ({ slo, subject }: Review): string => slo?.name ?? subject.slo ?? 'the service'
 
@@ -61,8 +61,12 @@ export const longDate = (at: Ms, zone: string): string =>
 export const isUndated = ({ subject }: Review): boolean =>
   subject.told.some(({ from, day }) => from === undefined && day === undefined)
 
+/** An impact in the team's own words may say that it wasn't down at all, but slow or read-only. */
+export const isDescribed = (review: Review): boolean => linesOf(review, 'impact').length > 0
+
 /** "On 10 July 2026, api was down from 16:35 to 17:02 UTC (27 minutes) and again from 21:14 to 22:47 (93 minutes)." */
-export function storyText(review: Review, down = 'down'): string {
+export function storyText(review: Review, usual = 'down'): string {
+  const down = isDescribed(review) ? 'disrupted' : usual
   const {
     incidents,
     clock: { zone, now },
@@ -101,8 +105,9 @@ export function titleOf(review: Review): string {
   const [first] = review.incidents
   const tense = first?.endsAt === null ? 'running' : 'over'
   const shares = new Set(review.incidents.map(({ share }) => share))
+  const down = isDescribed(review) ? 'disrupted' : 'down'
   // No share holds for all phases, so the title names none.
-  const mixed = `${nameOf(review)} ${VERBS[tense].down} ${shares.has('1/1') ? 'fully or ' : ''}partly down`
-  const effect = shares.size > 1 ? mixed : first ? effectText(first, nameOf(review), tense) : 'Incident review'
+  const mixed = `${nameOf(review)} ${VERBS[tense].down} ${shares.has('1/1') ? 'fully or ' : ''}partly ${down}`
+  const effect = shares.size > 1 ? mixed : first ? effectText(first, nameOf(review), tense, down) : 'Incident review'
   return fieldOf(review, 'title')?.text ?? effect.replace(/^the /, 'The ')
 }

@@ -163,6 +163,12 @@ function actionsMeant({ text, kind }: Part, { message, review, context }: Settin
     .sort((a, b) => score(b) - score(a))
 }
 
+/** "I can take the file size alert" has no word that an open action lacks. */
+export function isKnownAction({ text }: Part, { review }: Setting): boolean {
+  const count = new Set(keywords(text)).size
+  return count > 1 && linesOf(review, 'action').some((line) => !line.done && sharedWords(line.text, text) >= count)
+}
+
 const MOST_ACTIONS = 6
 
 /** Another owner or due day for an action, or that it's done. */

@@ -7,8 +7,8 @@ import { inDays } from '../review/first-slo.ts'
 import { linesLeftBehind } from '../review/left-behind.ts'
 import { type Hint, MOMENTS, ofValues, withColons } from '../review/offer-values.ts'
 import { sloCall } from '../slo/command-context.ts'
-import { DAYS, dateText, dayOf } from '../values/day.ts'
-import { DAY_MS, localOf } from '../values/time.ts'
+import { dateText, dayOf, weekdayNear } from '../values/day.ts'
+import { localOf } from '../values/time.ts'
 import { dayIn, stampsIn } from '../values/timeline/stamps.ts'
 import { typedTarget, valuesIn, withoutDenied } from '../values/values.ts'
 import { type Part, SURE } from './parts.ts'
@@ -32,12 +32,9 @@ export function ofDay({ text }: Part, { review, message }: Setting): Step | unde
   const [incident, other] = review.incidents
   const named = dayIn(withoutDenied(text))
   if (!incident?.clocked || !incident.endsAt || other || !named) return undefined
-  const { zone, now } = review.clock
+  const { zone } = review.clock
   const old = localOf(incident.startsAt, zone)
-  const isWeekday = DAYS.some((each) => named.toLowerCase().startsWith(each)) && !/\d/.test(named)
-  const latest = Math.min(now.epochMilliseconds, isWeekday ? incident.startsAt + 3 * DAY_MS : Infinity)
-  const clock = { zone, now: Temporal.Instant.fromEpochMilliseconds(latest) }
-  const day = dayOf(named, clock)
+  const day = weekdayNear(named, old.toPlainDate(), 3, review.clock) ?? dayOf(named, review.clock)
   const startsAt = day?.toZonedDateTime({ timeZone: zone, plainTime: old.toPlainTime() }).epochMilliseconds
   if (!day || !startsAt || startsAt === incident.startsAt) return undefined
   const moved = { label: `It was on ${dateText(startsAt, zone)}`, call: sloCall('edit', { when: day.toString() }) }

@@ -2,6 +2,7 @@
 
 import { allOf, type Call } from '../declarations/call.ts'
 import { unlessRefused } from '../declarations/refusal.ts'
+import { ofLengthInRange } from '../review/offer-values.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { dateText } from '../values/day.ts'
 import { readOutages } from '../values/outage/options.ts'
@@ -92,7 +93,12 @@ export function ofOpening(part: Part, setting: Setting): Step | undefined {
     .filter(({ call }) => call.form === 'tell')
   if (part.kind === 'detected') return timed[0] && ofDetection(part, ownLines([part]))
   const length = part.kind === 'outage' && !timed[0] && lengthIn(part.text)
-  const told = length ? [{ label: `Down for ${length}`, call: sloCall('tell', { when: length }) }] : timed
+  const readings = ofLengthInRange(setting.message.own, setting.review)
+  const told = readings[0]
+    ? readings
+    : length
+      ? [{ label: `Down for ${length}`, call: sloCall('tell', { when: length }) }]
+      : timed
   const lines = ownLines(parts.filter(({ kind }) => kind === 'start' || kind === 'end'))
   const step = stepOf(
     told.map(({ label, call }) => ({

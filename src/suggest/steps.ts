@@ -16,10 +16,11 @@ import { shortened } from '../review/wording.ts'
 import { outagesInWords } from '../slo/calls.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { printOutages } from '../values/outage/print.ts'
-import { KINDS, LINE_KINDS, type LineKind } from '../values/review/kinds.ts'
+import { KINDS, kindOfLabel, LINE_KINDS, type LineKind } from '../values/review/kinds.ts'
+import { words } from '../values/scan/words.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { valuesIn } from '../values/values.ts'
-import { changedAction, newAction } from './actions.ts'
+import { changedAction, isKnownAction, newAction } from './actions.ts'
 import { answers, isDescribed, isOfDay } from './coverage.ts'
 import { ofDay, offered, ofTarget } from './facts.ts'
 import { ofOpening } from './opening.ts'
@@ -36,7 +37,7 @@ const lineKindOf = (kind: PartKind, text: string): LineKind | undefined =>
 const keeps = ({ ranked, text }: Part): Choice[] =>
   ranked.flatMap((each) => {
     const kind = lineKindOf(each, text)
-    return kind ? keptAs(kind, text) : []
+    return kind ? [keptAs(kind, text), ...(kind === 'factor' ? [keptAs('trigger', text)] : [])] : []
   })
 
 /** What the built-in reader makes of a part by itself, if that is the kind of thing that it asks for. */
@@ -125,11 +126,20 @@ function ofLine(line: LineKind, part: Part, setting: Setting): Step {
   return { ...step, others: [...step.others, ...others] }
 }
 
+/** The weights take a trigger for a cause. Its own word is the first label beside it. */
+function namesTrigger(part: Part, { parts, message: { text } }: Setting): boolean {
+  const before = parts.findLast(({ to }) => to <= part.from)?.to
+  const after = parts.some(({ from }) => from >= part.to) ? '' : text.slice(part.to)
+  const [label] = words(`${text.slice(before, part.from)} ${after}`).flatMap((word) => kindOfLabel(word) ?? [])
+  return label === 'trigger'
+}
+
 /** Undefined if there's nothing to do for it, or nothing new. */
 export async function stepFor(part: Assigned, setting: Setting): Promise<Step | undefined> {
   const { kind, text } = part
-  const line = lineKindOf(kind, text)
-  if (line) return ofLine(line, part, setting)
+  const line = kind === 'cause' && namesTrigger(part, setting) ? 'trigger' : lineKindOf(kind, text)
+  const known = kind === 'action' && isKnownAction(part, setting) && changedAction({ ...part, kind: 'task' }, setting)
+  if (line) return known || ofLine(line, part, setting)
   switch (kind) {
     case 'title': {
       const title = text.replace(/^"?([^"]*)"?$/, '$1')

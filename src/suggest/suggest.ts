@@ -3,7 +3,7 @@
 // It knows no patterns, and never writes or calculates: whatever it finds waits for a press.
 
 import { parseQuestion } from '../concepts/question.ts'
-import type { Call } from '../declarations/call.ts'
+import { type Call, HOME } from '../declarations/call.ts'
 import { type Candidate, findForm } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
@@ -13,8 +13,9 @@ import { ANSWER } from '../english/thread/pending.ts'
 import type { Decision } from '../english/understand.ts'
 import { answerCall } from '../replies/calls.ts'
 import { REQUESTS } from '../review/cannot.ts'
-import { ofParts } from '../review/offer-lines.ts'
+import { ofParts, otherZones } from '../review/offer-lines.ts'
 import { threadReview } from '../review/review.ts'
+import { zoneLabel } from '../review/wording.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { words } from '../values/scan/words.ts'
 import type { Layout } from '../values/timeline/layout.ts'
@@ -51,11 +52,14 @@ const OFTEN_MISREAD: readonly PartKind[] = [
 const EXPLAINING: readonly PartKind[] = ['cause', 'factor', 'fix', 'lesson', 'well', 'badly', 'lucky']
 
 /** Whether a part is reason enough to put up buttons in place of the reader's reply. */
-function outweighs({ form, raw }: Call, part: Assigned): boolean {
+function outweighs({ form, raw }: Call, part: Assigned, isAlone: boolean): boolean {
   if (form === 'remark') return true
-  // "I can't do that" and "I can't see that" are answers of a kind.
+  // "I can't do that" and "I can't see that" are answers of a kind, but to one part only.
   if (raw.what === 'do' || form.startsWith('no-'))
-    return part.chance >= SURE && (isOf('statement', part) || OFTEN_MISREAD.includes(part.kind))
+    return (
+      part.chance >= (isAlone ? SURE : LIKELY) &&
+      (isOf('statement', part) || OFTEN_MISREAD.includes(part.kind) || (!isAlone && part.chance >= SURE))
+    )
   // The words of an offer are stored with its buttons, which small talk mustn't be.
   return part.chance >= (isOf('request', part) || (form === 'quiet' && isOf('statement', part)) ? SURE : LIKELY)
 }
@@ -64,7 +68,7 @@ async function inPlaceOfNothing({ call }: Candidate, setting: Setting): Promise<
   const { message } = setting
   const isOffer = call.form === 'remark'
   const all = likelyOf(setting)
-  const likely = all.some((part) => outweighs(call, part)) ? all : []
+  const likely = all.some((part) => outweighs(call, part, !setting.parts[1])) ? all : []
   const [only, other] = likely
   // "If" makes a what-if, unless the message is surely a lesson or the like.
   if (call.raw.kind === 'what-if' && !other && !(only && isOf('statement', only) && only.chance >= SURE)) return call
@@ -178,9 +182,20 @@ async function suggested(read: Candidate, story: Layout | undefined, setting: Se
   return gaveUp(read) ? read : besideAnswer(read, setting)
 }
 
+/** Whoever names a zone in a review mostly wants to read its times in that zone. */
+async function withReviewZone(read: Decision, { own }: Message, { context }: Scene): Promise<Decision> {
+  const review = await threadReview(context)
+  const [choice] = otherZones(own, review)
+  if (!choice) return read
+  if (!read.call.raw.zone) return { steps: read.steps, call: sloCall('cannot', { what: 'guess', text: own }) }
+  return { ...read, also: { ...choice, question: `This review's times are still in ${zoneLabel(review.clock.zone)}.` } }
+}
+
 /** The reader's decision, or a question in its place or beside it. */
 export async function withSuggestion(read: Decision, message: Message, scene: Scene): Promise<Decision> {
   const { call, steps } = read
+  if (call.command === HOME && call.form === 'zone' && isReview(scene.thread))
+    return withReviewZone(read, message, scene)
   const isSettled = !gaveUp(read) && (!isKnown(call) || steps[0]?.name === ANSWER.name)
   if (!scene.context.asker.conversation || isSettled || message.text.length > LONGEST) return read
   const named = gaveUp(read) && serviceFromOther(message, scene)
@@ -190,6 +205,7 @@ export async function withSuggestion(read: Decision, message: Message, scene: Sc
     ? paste.isProse
     : isReview(scene.thread) ||
       call.form === 'remark' ||
+      (call.form === 'note' && stampsIn(message.text)[1]) ||
       isToldAsNumbers(read, message, scene) ||
       opensReview(read, message, scene)
   const parts = isOurs ? assigned(partsOf(message.text), message.text) : []

@@ -3,6 +3,7 @@
 import type { Call } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import { unlessRefused } from '../declarations/refusal.ts'
+import { CORRECTS } from '../english/slo/subject.ts'
 import { detectedAt } from '../review/events.ts'
 import { utcText } from '../review/new-values.ts'
 import type { Draft } from '../review/record.ts'
@@ -10,6 +11,7 @@ import { draftsOf, timedLine } from '../review/timed-line.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { foreignWords, isCommonWord } from '../values/outage/vocabulary.ts'
 import { linesToKeep } from '../values/review/labels.ts'
+import { momentIn } from '../values/review/moments.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { valuesIn } from '../values/values.ts'
 import { actionOf } from './actions.ts'
@@ -20,6 +22,8 @@ import { isOf, LIKELY, SURE } from './parts.ts'
 import type { Assigned, Setting } from './setting.ts'
 import { ofLog } from './steps.ts'
 
+const isTimed = (part: Assigned): boolean => part.kind === 'event' || isFact(part)
+
 /** Whether lines that the reader would keep hold the parts as they are. A label counts for more than what the words after it look like. */
 function areKept({ raw }: Call, parts: readonly Assigned[], setting: Setting): boolean {
   const { review, context, message } = setting
@@ -27,8 +31,10 @@ function areKept({ raw }: Call, parts: readonly Assigned[], setting: Setting): b
   const drafts = unlessRefused(() => lines.flatMap((line) => draftsOf(line, review, context)))
   if (!drafts) return true
   const draftsAs = (kind: string) => drafts.filter((draft) => draft.kind === kind)
-  const timed = parts.filter((part) => part.kind === 'event' || isFact(part))
-  if (draftsAs('timeline')[0] && timed.length > draftsAs('timeline').length) return false
+  // Without a colon, "we need to" and "add that" only sound like labels.
+  const isLoose = !raw.kind && !drafts.some(({ text }) => message.text.includes(`: ${text}`))
+  if (isLoose && !draftsAs('timeline')[0] && likelyOf(setting).filter(isTimed).length > 1) return false
+  if (draftsAs('timeline')[0] && parts.filter(isTimed).length > draftsAs('timeline').length) return false
   const actions = parts.flatMap((part) => (part.kind === 'action' ? actionOf(part, setting) : []))
   const count = (all: readonly Pick<Draft, 'owner' | 'due'>[]): number[] => [
     all.length,
@@ -90,13 +96,30 @@ function onlyEdge({ parts }: Setting): Assigned | undefined {
 /** Undefined if the write may go ahead. */
 export async function inPlaceOfWrite({ call, ask }: Candidate, setting: Setting): Promise<Call | undefined> {
   const { form, raw } = call
-  const { parts } = setting
+  const { parts, message } = setting
   const likely = likelyOf(setting)
   const fact =
     form === 'edit' && raw.start && raw.end
       ? onlyEdge(setting)
       : isCut(call, setting) && isMiscalled(call, setting) && likely.find(({ kind }) => kind === 'detected')
   if (fact) return ofOneValue(call, fact, setting)
+  // In "one correction to the timeline: …", the label doesn't ask for another line.
+  const [lead = ''] = message.own.split(': ', 1)
+  if (
+    form === 'note' &&
+    lead !== message.own &&
+    CORRECTS.test(lead) &&
+    !stampsIn(lead)[0] &&
+    parts[0] &&
+    !parts[1] &&
+    stampsIn(parts[0].text)[0] &&
+    !isOf('statement', parts[0]) &&
+    parts[0].kind !== 'action'
+  )
+    return sloCall('remark', {
+      text: message.own.slice(lead.length + 2),
+      kind: momentIn(parts[0].text).role === 'detected' ? 'detected' : undefined,
+    })
   if (form === 'note') {
     // A statement that is lost or misfiled takes a form to put right, so it needn't be sure.
     const told = parts.filter((part) => part.chance >= (parts[1] && isOf('statement', part) ? LIKELY : SURE))

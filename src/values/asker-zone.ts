@@ -11,6 +11,7 @@ import { bareAnswer } from './answer.ts'
 import { compile, matchesOf } from './scan/patterns.ts'
 import { matched } from './spots.ts'
 import { isCity, zoneNamed, zoneNames } from './time-zones.ts'
+import { zonesIn } from './timeline/stamps.ts'
 
 /** Cities of the zones that an abbreviation is used for, the largest first. */
 const CITIES: Readonly<Record<string, readonly string[]>> = {
@@ -124,8 +125,9 @@ export const zone: Kind<string> = {
   ...named,
   rest: true,
   spot({ text }) {
-    if (/\bquiz/i.test(text)) return []
     const full = fullNames(text)
+    // In "Berlin time please, nobody thinks in UTC", only the zone that isn't wanted has a full name.
+    if (/\bquiz/i.test(text) || (full[0] && zonesIn(text)[1])) return []
     const own = OWN_ZONE.exec(text)
     if (full.length > 0 || !own) return full
     const { 0: name, 1: verb, index } = own

@@ -57,6 +57,22 @@ export function dayOf(text: string, clock: Clock): Temporal.PlainDate | undefine
   return latest(...[today, today.subtract({ months: 1 })].map(({ year, month }) => calendarDay(year, month, day)))
 }
 
+/**
+ * In a story of another week, "Thursday" is the one near the day that it's about. Undefined for any other word than a bare weekday.
+ * @param back how many days before that day it may be
+ */
+export function weekdayNear(
+  text: string,
+  day: Temporal.PlainDate,
+  back: number,
+  clock: Clock,
+): Temporal.PlainDate | undefined {
+  const weekday = DAYS.findIndex((name) => text.toLowerCase().replace(/^on /, '').startsWith(name)) + 1
+  if (weekday === 0 || /\d|last/i.test(text)) return undefined
+  const near = day.add({ days: ((weekday - day.dayOfWeek + 7 + back) % 7) - back })
+  return Temporal.PlainDate.compare(near, todayOf(clock)) > 0 ? dayOf(text, clock) : near
+}
+
 /** Throws a Refusal for a day that no calendar has. */
 export function readDay(text: string, clock: Clock): Temporal.PlainDate {
   const day = dayOf(text, clock)

@@ -4,7 +4,7 @@
 
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Clock, Scanned } from '../declarations/values.ts'
-import { readDay } from './day.ts'
+import { readDay, weekdayNear } from './day.ts'
 import { exact } from './scan/numbers.ts'
 import { scan } from './scan/scan.ts'
 import { readZone } from './time-zones.ts'
@@ -29,8 +29,10 @@ type Parts = NonNullable<Scanned['parts']>
 interface Hints {
   /** A day that was named elsewhere. */
   readonly day?: string | undefined
-  /** Without a day, the time is the one nearest to this instant. */
+  /** Without a date, the time is the one nearest to this instant. */
   readonly near?: number | undefined
+  /** It can't be before that instant. */
+  readonly isAfter?: true
 }
 
 /** What the clocks of a zone showed. */
@@ -83,9 +85,12 @@ const roughly = ({ time, zone }: Local): number => time.toZonedDateTime(zone).ep
 const mayBePm = (time: string): boolean => /^(?:[1-9]|1[0-2])(?::\d\d){0,2}$/.test(time)
 const MERIDIEM = /[ap]\.?m/i
 
-function localTime(written: string, zone: string, clock: Clock, { day, near }: Hints): Local {
+function localTime(written: string, zone: string, clock: Clock, { day, near, isAfter }: Hints): Local {
   if (day !== undefined) {
-    const time = onDay(readDay(day, clock.isAssumed ? { ...clock, zone } : clock), written)
+    const own = clock.isAssumed ? { ...clock, zone } : clock
+    const weekday =
+      near === undefined ? undefined : weekdayNear(day, localOf(near, zone).toPlainDate(), isAfter ? 0 : 3, own)
+    const time = onDay(weekday ?? readDay(day, own), written)
     const isNight = /night/i.test(day)
     const isLate = isNight ? time.hour >= 7 : /afternoon|evening/i.test(day) && time.hour < 12
     const hours = isLate && mayBePm(written) ? 12 : /last night/i.test(day) && time.hour < 12 ? 24 : 0
@@ -180,7 +185,10 @@ export function readRange(parts: Parts, clock: Clock, hints: Hints = {}): Range 
   const start = localTime(time, readZone(fromZone ?? toZone) ?? clock.zone, clock, { ...hints, day })
   const zone = readZone(toZone ?? fromZone) ?? clock.zone
   const endDay = first === undefined ? parts.toDay : (last ?? parts.onDay)
-  const end = endDay === undefined ? endAfter(start, toTime, zone) : localTime(toTime, zone, clock, { day: endDay })
+  const end =
+    endDay === undefined
+      ? endAfter(start, toTime, zone)
+      : localTime(toTime, zone, clock, { day: endDay, near: roughly(start), isAfter: true })
   const ranges = instantsOf(start).flatMap((from) => instantsOf(end).flatMap((to) => (from < to ? { from, to } : [])))
   if (ranges.length > 1)
     throw happenedTwice(

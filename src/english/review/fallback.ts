@@ -212,10 +212,8 @@ export const AFTER_DETOUR: Rule = {
     const { own } = message
     if (call.command !== 'concept' || !isReview(thread) || library.namesIn(own).length > 0) return undefined
     if (hasCue(own, 'before') && hasCue(own, 'this')) return { call: sloCall('cannot', { what: 'know', text: own }) }
-    const kind = library.concept(thread.term?.ids[0] ?? '')?.kind ?? 'failure'
-    return kind !== 'failure' && asksToPrevent(message) && strangeIn(own).length < 3
-      ? { call: sloCall('prevent') }
-      : undefined
+    const isDetour = (library.concept(thread.term?.ids[0] ?? '')?.kind ?? 'failure') !== 'failure'
+    return isDetour && asksToPrevent(message) && strangeIn(own).length < 3 ? { call: sloCall('prevent') } : undefined
   },
 }
 
@@ -225,17 +223,12 @@ export const OF_ANOTHER: Rule = {
   catches: '/slo set api 99.9 || log 20 minutes || was there a data breach?',
   leaves: '/slo set api 99.9 || log 20 minutes || was there a breach of the SLO?',
   apply({ call, ask }, message, { thread }) {
-    const isOfHistory =
-      /\bwe\b.*\b(?:incidents|outages)\b/i.test(message.own) && !/\b(?:how|why|should|can)\b/i.test(message.own)
-    if (call.command === 'concept' && isReview(thread) && message.asks && isOfHistory)
-      return { call: sloCall('similar', { text: message.own, period: message.period }) }
+    const { own, asks, names, values, period } = message
+    if (!isReview(thread) || !asks) return undefined
+    const isOfHistory = /\bwe\b.*\b(?:incidents|outages)\b/i.test(own) && !/\b(?:how|why|should|can)\b/i.test(own)
+    if (call.command === 'concept' && isOfHistory) return { call: sloCall('similar', { text: own, period }) }
     const isBudget = !ask && (call.form === 'would' || call.form === 'show') && call.command === 'slo'
-    return isBudget &&
-      isReview(thread) &&
-      message.asks &&
-      message.names.length === 0 &&
-      message.values.length === 0 &&
-      isAboutOther(message)
+    return isBudget && !names[0] && !values[0] && isAboutOther(message)
       ? { call: sloCall('cannot', { what: 'know' }) }
       : undefined
   },
@@ -300,13 +293,10 @@ export const UNKNOWN: Rule = {
       call.form === 'would' &&
       !ask &&
       Object.keys(call.raw).every((name) => ['name', 'outages', 'apart', 'period'].includes(name))
-    if (
-      mood === 'hypothetical' &&
-      (isReal || ask?.code === 'not-understood') &&
-      hasOutage(scene.thread.subject) &&
-      /\b(?:if|suppose|imagine|without)\b/i.test(own)
-    )
-      return { call: sloCall('remark', { text: own, kind: 'what-if' }) }
+    const isWhatIf = mood === 'hypothetical' && hasOutage(scene.thread.subject)
+    const offered = { call: sloCall('remark', { text: own, kind: 'what-if' }) }
+    if (isWhatIf && (isReal || ask?.code === 'not-understood') && /\b(?:if|suppose|imagine|without)\b/i.test(own))
+      return offered
     const isTask = asksToDo(message)
     if (!wantsSomething(message)) return undefined
     // "What got us out of it was a restart" only begins like a question.
@@ -330,8 +320,7 @@ export const UNKNOWN: Rule = {
       /^(?:concept|comparison)$/.test(scene.thread.answered ?? '') &&
       /\b(?:it|one|them|which|how do (?:you|u))\b/i.test(own)
     if (followsTerm && !/\d/.test(own)) return { call: answerCall({ query: own }) }
-    if (mood === 'hypothetical' && hasOutage(scene.thread.subject))
-      return { call: sloCall('remark', { text: own, kind: 'what-if' }) }
+    if (isWhatIf) return offered
     // What only lacks a verb that is known may be a statement.
     const kind = own.includes('?') ? undefined : kindOfRemark(message, scene.context.library)
     if (kind && kind !== 'note') return { call: sloCall('remark', { text: own, kind }) }

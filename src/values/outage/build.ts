@@ -35,7 +35,7 @@ export interface PlacedOutage<S extends Share = Share> extends Place {
 
 /** Before a time, these make it the end. */
 const ENDS =
-  /\b(?:until|till?|end(?:ed|ing|s)?|finished|back|over|recover(?:ed|y)|resolved|restored|fixed|mitigated|up|clear|normal|(?:working|serving|healthy|fine) again|stopped)(?:\s+(?:again|at|since|by|around|about|as of|was|is|it|time|to|only|already|should|be))*:?\s+$/i
+  /\b(?:until|till?|end(?:ed|ing|s)?|finished|back|over|recover(?:ed|y)|resolved|restored|fixed|mitigated|up|clear|normal|(?:working|serving|healthy|fine) again|stopped)(?:\s+(?:again|at|on|\w+day|morning|afternoon|evening|night|since|by|around|about|as of|was|is|it|time|to|only|already|should|be))*:?\s+$/i
 export const isEnd = (text: string, { from }: Place): boolean => ENDS.test(text.slice(Math.max(0, from - 60), from))
 
 export const between = (text: string, a: Place, b: Place): string =>
@@ -178,8 +178,9 @@ export function buildOutages<S extends Share>(
 export const isDayOfAny = ({ text }: Scanned, placed: readonly PlacedOutage[], clock: Clock): boolean =>
   /night/i.test(text) || placed.some(({ outage }) => outage.day === dayOf(text, clock)?.toString())
 
-/** Between two outages, rather than two ways to say one. */
-export const JOINS = /;|\+|\b(?:and|plus|then|another|again|more|later|also)\b/i
+/** Between two outages, rather than two ways to say one. "Up and down" joins nothing. */
+export const JOINS =
+  /;|\+|\b(?!(?<=up )and down|(?<=on )and off|(?<=off )and on)(?:and|plus|then|another|again|more|later|also)\b/i
 
 /** A length that agrees to the minute with a clock range, or that is the sum of the others. */
 function isToldTwice(

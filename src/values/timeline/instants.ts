@@ -1,6 +1,6 @@
 // Turns the timestamps of a timeline into instants: newest first, past midnight, with a date or a zone that is stated only once.
 
-import { dayOf } from '../day.ts'
+import { dayOf, weekdayNear } from '../day.ts'
 import { minutesOf } from '../time.ts'
 import { cuesOf, END } from './cues.ts'
 import type { Entry, Layout } from './layout.ts'
@@ -99,21 +99,27 @@ function isNewestFirst(entries: readonly Dated[]): boolean {
 export function placeInTime({ entries }: Pick<Layout, 'entries'>, setting: Setting): readonly TimedLine[] {
   const days = entries.map(({ stamp, heading }) => `${heading} ${stamp.day}`).join(' ')
   const [year, otherYear] = new Set(days.match(/\b20\d\d\b/g))
+  // A whole paste may be about another incident than the one at hand.
+  const around = setting.near === undefined || entries[1] ? undefined : dateAt(setting.near, setting.zone)
   let before: Temporal.PlainDate | undefined
   const dated = entries.flatMap((entry, index): Dated[] => {
     const { stamp, heading } = entry
     // Under a date, "Tuesday" isn't last Tuesday.
-    const named = /\d/.test(heading ?? '') && !/\d/.test(stamp.day ?? '') ? heading : (stamp.day ?? heading)
+    const isUnderDate = /\d/.test(heading ?? '') && !/\d/.test(stamp.day ?? '')
+    const named = isUnderDate ? heading : (stamp.day ?? heading)
     // A chat's "Today" may have been copied before midnight.
     const written = /^today$/i.test(named ?? '') && entry.isReport && !/yesterday/i.test(days) ? undefined : named
     const read = written === undefined ? undefined : readDate(written, setting, otherYear ? undefined : year)
     // After "Tuesday last week", "Wednesday" is of that week too.
     const weeks =
       read && before && !/[\d ]|^(?:to|y)/i.test(written ?? '') ? Math.floor(before.until(read).days / 7) : 0
-    const date = read?.subtract({ weeks: Math.max(0, weeks) })
+    // A heading's date is rarely before the first line's, and the lines go on from there.
+    const [anchor, back] = isUnderDate ? [before ?? read, before ? 2 : 5] : [around, 3]
+    const near = anchor && weekdayNear(stamp.day ?? '', anchor, back, setting)
+    const date = near ?? read?.subtract({ weeks: Math.max(0, weeks) })
     before = date ?? before
     if (Number.isNaN(startOf(stamp) + startOf(stamp.until ?? stamp)) || (written && !date)) return []
-    return [{ ...entry, stamp: written === stamp.day ? stamp : { ...stamp, day: undefined }, date, index }]
+    return [{ ...entry, stamp: near || written === stamp.day ? stamp : { ...stamp, day: undefined }, date, index }]
   })
   const { listed = [], recalled = [] } = Object.groupBy(dated, (entry) => (entry.isRecalled ? 'recalled' : 'listed'))
   const ordered = isNewestFirst(listed) ? listed.toReversed() : listed

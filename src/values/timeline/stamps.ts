@@ -128,13 +128,15 @@ export function dayIn(line: string): string | undefined {
 
 const STATED_ZONE = new RegExp(String.raw`\b(?:${OFFSET}|${AREA}|(?!z\b)(?:${ABBREVIATION})\b)`, 'i')
 /** The zone that a heading names: "All times in CET", "Time (UTC)", "Israel time". */
-export function zoneIn(line: string): string | undefined {
-  if (/central europe/i.test(line)) return ZONES.get('cet')
-  const named = [
-    ...matchesOf(
-      line,
-      /((?:new |los |hong )?\p{L}+) (?:standard |daylight )?time\b|times (?:are )?(?:in )?(\p{L}+)/giu,
-    ),
-  ]
-  return [STATED_ZONE.exec(line)?.[0], ...named.map(([, before, after]) => before ?? after)].map(zoneOf).find(Boolean)
+export const zoneIn = (line: string): string | undefined => zonesIn(line)[0]
+
+export function zonesIn(line: string): readonly string[] {
+  const named = matchesOf(
+    line,
+    /((?:new |los |hong )?\p{L}+) (?:standard |daylight )?time\b|times (?:are )?(?:in )?(\p{L}+)/giu,
+  )
+  const written = /central europe/i.test(line)
+    ? ['cet']
+    : [STATED_ZONE.exec(line)?.[0], ...named.map(([, before, after]) => before ?? after)]
+  return [...new Set(written.flatMap((each) => zoneOf(each) ?? []))]
 }

@@ -1,0 +1,51 @@
+// A length that nothing joins to a clock range, as in "flapping 9:00 to 10:00, 20 minutes in all". It may be a part of the range, a
+// correction of it, or another outage.
+
+import type { Call } from '../../declarations/call.ts'
+import type { Message, Report } from '../../declarations/message.ts'
+import type { Outage } from '../../declarations/outage.ts'
+import { Refusal } from '../../declarations/refusal.ts'
+import { spanText } from '../../format/numbers.ts'
+import { ratio } from '../../math/rational.ts'
+import { JOINS } from './build.ts'
+import { outagesText, printOutages } from './print.ts'
+
+interface Reading {
+  readonly label: string
+  readonly outages: readonly Outage[]
+}
+
+/** The likeliest first. Empty if the message has no such length. */
+export function readingsOfLength(text: string, { outages, doubts, roles }: Report): readonly Reading[] {
+  const [range, other] = outages.filter(({ from }) => from)
+  const told = roles.flatMap(({ role, value }) => (role === 'time' || role === 'doubt' ? value : []))
+  const [value, second] = told.filter(({ kind }) => kind === 'length')
+  if (!range || other || !value || second || doubts.length !== 1 || range.running) return []
+  const length = outages.find(({ from }) => !from) ?? { seconds: value.value }
+  const isApart = length.percent !== undefined || (length.day ?? range.day) !== range.day
+  // "20 minutes more" has its joining word behind it.
+  const isJoined = JOINS.test(text.slice(value.to).split(' ', 2)[1] ?? '')
+  const isInDoubt = doubts[0] === value.text || (outages[1] && told.some((each) => each.text === doubts[0]))
+  if (isApart || isJoined || !isInDoubt || length.seconds === range.seconds) return []
+  const [whole, part] = [range, length].map(({ seconds }) => spanText(ratio(Math.round(seconds), 1)))
+  const percent = ((range.percent ?? 100) * length.seconds) / range.seconds
+  return [
+    length.seconds < range.seconds
+      ? { label: `${part} within the ${whole}`, outages: [{ ...range, percent }] }
+      : { label: `Only the ${part}`, outages: [{ ...length, ...(range.percent && { percent: range.percent }) }] },
+    { label: `Only the ${whole}`, outages: [range] },
+    { label: 'Both', outages: [range, length] },
+  ]
+}
+
+/** Throws the question as a Refusal, if the call would add the two up. */
+export function askAboutLength(call: Call, { text, report }: Message): undefined {
+  const counted = call.raw.outages?.split(';') ?? []
+  const print = call.command === 'slo' ? printOutages : outagesText
+  const choices = (counted[1] ? readingsOfLength(text, report) : []).map(({ label, outages }) => ({
+    label,
+    call: { ...call, raw: { ...call.raw, outages: [...counted.slice(0, -2), print(outages)].join(';') } },
+  }))
+  const question = "The length that you give isn't that of the times. What should I count?"
+  if (choices[0]) throw new Refusal('which-outage', question, '/budget 99.9 30d 47m').offering(choices)
+}

@@ -1,0 +1,179 @@
+// A time, a length or a zone that is told in a review ends up where it was meant, or Nines asks.
+
+import { describe, expect, test } from 'vitest'
+import { openChat } from '../support/chat.ts'
+
+const SLO = '/slo set checkout 99.9 30d'
+const REVIEW = `${SLO} || 14:02 errors start\n14:10 on-call paged\n14:30 rollback started\n14:49 recovered`
+
+/** The reply to the last message, or to a press on its button. */
+async function played(messages: string, label?: string) {
+  const chat = openChat()
+  const reply = await chat.say(messages)
+  return { chat, reply: label ? await chat.press(reply.tokenOf(label)) : reply }
+}
+
+describe('a length that nothing joins to a range', () => {
+  const FLAPPED =
+    'it kept crashing yesterday between 9:00 and 10:00. it was up and down, 20 minutes of downtime in total'
+
+  test.each([
+    [`${SLO} || ${FLAPPED}`, '20 minutes within the 1 hour', 20],
+    [`${SLO} || ${FLAPPED}`, 'Only the 1 hour', 60],
+    [`${SLO} || ${FLAPPED}`, 'Both', 80],
+    [`${SLO} || down 9:00 to 10:00 (20 minutes), what's left?`, '20 minutes within the 1 hour', 20],
+    [
+      'flapping from 9:00 to 10:00, down for 20 minutes of it, SLO 99.9 over 30 days',
+      '20 minutes within the 1 hour',
+      20,
+    ],
+    ["we were down 14:02-14:49 (57 min), SLO 99.9, what's left?", 'Only the 57 minutes', 57],
+    ['flapping from 9:00 to 10:00, 20 minutes down altogether. what does that cost at 99.9?', 'Only the 1 hour', 60],
+  ])('is asked about: %j, then %j', async (said, label, minutes) => {
+    expect((await played(said)).reply.answer).not.toHaveProperty('spentSeconds')
+    expect((await played(said, label)).reply.answer).toMatchObject({ spentSeconds: 60 * minutes })
+  })
+
+  test.each([
+    "we were down 14:02-14:49 and 20 minutes, SLO 99.9, what's left?",
+    "we were down yesterday 20 minutes, today 14:02-14:49, SLO 99.9, what's left?",
+    "we were down 14:02-14:49, 20 minutes more after lunch, SLO 99.9, what's left?",
+  ])('is not that of %j', async (said) => {
+    expect((await played(said)).reply.answer).toMatchObject({ spentSeconds: 67 * 60 })
+  })
+})
+
+describe('a day', () => {
+  test.each([
+    'it ended on November 12 at 19:30',
+    'No, it ended on Thursday, November 12 at 7:30 PM.',
+    'it ended on Thursday at 7:30 PM',
+    'it ended Thursday evening at 7:30',
+  ])('before the time of an end leaves it the end: %j', async (said) => {
+    const { reply } = await played(`on 11 Nov we were down 12:30 to 19:30 || ${said}`)
+    expect(reply.text).toContain('End 11 Nov 19:30 → 12 Nov 19:30, so 7 hours → 31 hours')
+  })
+
+  test.each([
+    ['on 11 Nov we were down 12:30 to 19:30 || it started on Tuesday at 23:00', '11 Nov 12:30 → 10 Nov 23:00'],
+    [
+      'on 11 Nov we were down 12:30 to 19:30 || timeline: Thursday 09:00 we told the customers',
+      '13 hours 30 minutes after the end',
+    ],
+    ['it broke on 11 Nov at 12:30 and we recovered on Thursday at 19:30', '31 hours'],
+    ['we were down from Friday 6 Nov 22:10 until Saturday 01:40', '3 hours 30 minutes'],
+    ['Postmortem written 16 Nov\nWed 09:00 errors start\nWed 09:10 paged\nWed 09:45 recovered', 'on 11 Nov'],
+  ])("of the week is counted from the incident's day, not from today: %j", async (said, reply) => {
+    expect((await played(said)).reply.text).toContain(reply)
+  })
+
+  test.each([
+    ['Thursday', '12 Nov'],
+    ['Sunday', '15 Nov'],
+  ])('of the week, such as %s, is the one near the date of its timeline', async (weekday, date) => {
+    const { reply } = await played(`Outage of 11 Nov\n12:30 errors start\n13:15 paged\n${weekday} 19:30 recovered`)
+    expect(reply.text).toContain(`12:30 to ${date} 19:30`)
+  })
+})
+
+describe('a zone', () => {
+  test.each([
+    'can we have that in London time please, nobody here thinks in UTC',
+    'show it in London time, not Europe/Berlin',
+    'my time zone is Europe/London',
+  ])('can be that of the review with one press: %j', async (said) => {
+    const { reply } = await played(`${REVIEW} || ${said}`, 'Show times in London time')
+    expect(reply.text).toContain('Berlin time → London time')
+  })
+
+  test("isn't saved for a person who names two", async () => {
+    const { chat } = await played('can we have that in London time please, nobody here thinks in UTC')
+    expect((await chat.send({ command: '/nines zone' })).answer).toMatchObject({ zone: 'Europe/Berlin' })
+  })
+})
+
+test.each([
+  [
+    'The timeline is thin. Please add that the new cluster was deployed at 13:58 and that we raised the priority at 14:35.',
+    'Yes',
+    /13:58.*new cluster.*14:35.*raised the priority/s,
+  ],
+  [
+    'One correction to the timeline: the page actually went out at 2:08 PM.',
+    'Move “on-call paged” to 14:08',
+    '14:10 → 14:08',
+  ],
+  [
+    'a customer actually tweeted at us at 14:05, before the alarm, so we knew 5 minutes earlier than it says',
+    'Detected 14:05',
+    '14:10 → 14:05',
+  ],
+  [
+    'what if we had raised the limit as soon as we saw the db problem at 14:20 instead of 14:30?',
+    'What if 10m shorter?',
+    '37 minutes',
+  ],
+  ['Can we call this review "Shard0 outgrew its RAM"?', 'Title: Shard0 outgrew its RAM', 'Title: “Shard0'],
+  [
+    "cause: someone dropped the braces || we do blameless here, can you change 'someone dropped' to 'a PR dropped' in the cause",
+    'Change “someone dropped” to “a PR dropped”',
+    'to: a PR dropped the braces',
+  ],
+  [
+    'todo: add an alert on table file size || todo: test restores || I can take the file size alert, and I will have it done by Tuesday.',
+    'Action 1 goes to me and is due Tue 24 Nov',
+    'file size (@',
+  ],
+  ['Is anything still missing? If not, please generate the postmortem.', 'Yes', '# Postmortem'],
+  [
+    "did anyone lose backups? no. worth recording that no customer data was lost, people just couldn't restore archives",
+    'Note',
+    'no customer data was lost',
+  ],
+  ['the provider flipping the LB default is the trigger, not a root cause', 'Trigger', 'Kept as the trigger'],
+])('%j takes one press', async (said, label, reply) => {
+  expect((await played(`${REVIEW} || ${said}`, label)).reply.text).toMatch(reply)
+})
+
+test('a story that begins with "we need to" is no action', async () => {
+  const { reply } = await played(
+    'hi, we need to do review of yesterday flash sale. Sale opened at 12:00. At 12:05 whole site stopped responding. By 12:25 everything was working again',
+  )
+  expect(reply.text).toContain('Down 12:05 to 12:25')
+})
+
+test.each([
+  ['what if it had ended at 14:20?', 'That would have saved 29 minutes of the budget.'],
+  ['log it || what if it had ended at 14:20?', 'That would have saved 29 minutes of the budget.'],
+  [
+    'it was 50% of requests || what if it had been 10 minutes shorter?',
+    'That would have saved 5 minutes of the budget.',
+  ],
+])('a what-if says what it saves: %j', async (said, saving) => {
+  expect((await played(`${REVIEW} || ${said}`)).reply.text).toContain(saving)
+})
+
+test('a postmortem doesn\'t say "down" where the team has its own words for the impact', async () => {
+  const { reply } = await played(`${REVIEW} || impact: people could read, but not post || write the postmortem`)
+  expect(reply.answer.markdown).toMatch(/checkout was disrupted from 14:02.*Impact: people could read, but not post\./)
+  expect(reply.answer.markdown).not.toMatch(/was down|unavailable|a full outage/)
+})
+
+describe('a form whose times are emptied', () => {
+  async function submitted(opening: string, emptied: readonly string[]) {
+    const { chat } = await played(`${opening} || we had another outage 16:00 to 16:10`)
+    const { form } = await chat.send({ call: { command: 'slo', form: 'record', raw: {} } })
+    const values = (form?.fields ?? []).map(({ name, value = '' }) => [name, emptied.includes(name) ? '' : value])
+    return chat.send({ fill: form?.submit ?? '', values: Object.fromEntries(values) })
+  }
+
+  test('removes that outage', async () => {
+    const reply = await submitted(REVIEW, ['start2', 'end2'])
+    expect(reply.text).toContain('Removed: 10 minutes')
+    expect(reply.answer).toMatchObject({ spentSeconds: 47 * 60 })
+  })
+
+  test('refuses to lose only one of them', async () => {
+    expect((await submitted(REVIEW, ['end2'])).answer).toMatchObject({ type: 'refusal' })
+  })
+})
