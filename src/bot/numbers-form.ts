@@ -35,10 +35,10 @@ export const changeButton = (call: Call, commands: Commands, toButton: MakeButto
   fieldsOf(call, commands).length > 0 ? toButton('Change the numbers', { act: 'edit', call }) : undefined
 
 export function fillButton(refusal: Refusal, call: Call, commands: Commands, toButton: MakeButton): Button | undefined {
-  // Whatever is wrong with the values of a calculation, its form can put it right. The meanings of a clock time need all the buttons.
+  // Whatever is wrong with the values of a calculation, its form can put it right. The meanings of a time need all the buttons.
   const isSettled =
     ABOUT_VALUES.test(refusal.code) ||
-    (isCalculation(commands, call) && hasExample(refusal) && refusal.code !== 'ambiguous-time')
+    (isCalculation(commands, call) && hasExample(refusal) && !['ambiguous-time', 'which-outage'].includes(refusal.code))
   return isSettled && fieldsOf(call, commands).length > 0 ? toButton('Fill it in', { act: 'edit', call }) : undefined
 }
 

@@ -14,6 +14,7 @@ import { threadReview } from './review.ts'
 const REPLIES = {
   know: "I don't know that. I only know your logged incidents and what I've been told in this review. Is it one of these?",
   guess: "I haven't changed anything yet. Tell me what it should be, or edit the review.",
+  part: "I haven't done any of it yet. To leave a part out or change it, pick that under “Something else” above.",
   do: "I can't do that, so I've changed nothing. I keep this review's record, work out its numbers and explain terms.",
 }
 
@@ -44,12 +45,13 @@ export const cannot = form({
   about: "Says that a request in a review can't be met",
   hidden: 'fixed',
   options: {
-    what: needed(oneOf('verb', ['know', 'guess', 'do']), "What it can't"),
+    what: needed(oneOf('verb', ['know', 'guess', 'part', 'do']), "What it can't"),
     zone: optional(zone, 'A time zone that it names'),
     text: optional(ownWords, 'The request'),
     first: optional(oneOf('request', Object.keys(REQUESTS)), 'What it most likely wants'),
   },
   async run({ what, zone: named, text: request = '', first }, context) {
+    if (what === 'part') return { private: true, blocks: [text(REPLIES.part)], answer: { type: 'cannot' } }
     const review = await threadReview(context)
     // What I can't do, somebody else may have to. And what has no question mark may have been a statement.
     const keeps = (request && (what === 'do' || !request.includes('?')) ? KEPT_AS : []).map((kind) => ({

@@ -40,7 +40,9 @@ export function findLines(
   if (id) return { lines: review.lines.filter((line) => line.id === Number(id)), all: true }
   if (stampsIn(name).length > 0) {
     const { at } = timedLine(name, review, review.clock.zone)
-    return { lines: linesOf(review, 'timeline').filter(({ happenedAt }) => Math.abs((happenedAt ?? 0) - at) < 60_000) }
+    const [, exact] = / "(.+)"$/.exec(name) ?? []
+    const there = linesOf(review, 'timeline').filter(({ happenedAt }) => Math.abs((happenedAt ?? 0) - at) < 60_000)
+    return { lines: there.filter(({ text }) => text === (exact ?? text)) }
   }
   const { kind: named, numbers, words, which } = readLineName(name)
   const kind = usual ?? named

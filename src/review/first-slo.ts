@@ -1,17 +1,18 @@
 // Logs an outage in a channel that has no SLO yet. It asks what the service is called, and saves its SLO on the way.
 
-import { type Call, defined, type Raw } from '../declarations/call.ts'
+import { type Call, defined, homeCall, printJson, type Raw } from '../declarations/call.ts'
 import type { Form } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 import { form } from '../declarations/form.ts'
 import { needed, optional } from '../declarations/option.ts'
 import { confirmation, Refusal, unlessRefused } from '../declarations/refusal.ts'
-import { text } from '../declarations/reply.ts'
+import { buttons, buttonsOf, isRow, text } from '../declarations/reply.ts'
 import { SET_EXAMPLE, sloCall, slosOf } from '../slo/command-context.ts'
 import { log, once } from '../slo/log-incident.ts'
 import { sloName, window } from '../slo/options.ts'
 import { promiseText, readWindow, set } from '../slo/set.ts'
 import { monthOf } from '../values/day.ts'
+import { printOutages } from '../values/outage/print.ts'
 import { targetAnswer } from '../values/slo-answers.ts'
 import { target } from '../values/target.ts'
 
@@ -34,11 +35,28 @@ export const logFirst = form({
   async run({ name }, context, { target, window, ...values }) {
     // Whoever presses second mustn't change the target that the first has saved.
     const saved = (await slosOf(context))[0] ? undefined : await set.call(defined({ name, target, window }), context)
-    const logged = await once.call({ ...values, after: '0' }, context)
+    const when = values.when ?? printOutages(context.thread.subject?.told ?? [])
+    if (!when) throw new Refusal('changed-since', "That's already logged.", '/slo incidents')
+    const logged = await once.call({ ...values, when, after: '0' }, context)
     const [[said], [first, ...rest]] = [saved?.blocks ?? [], logged.blocks]
-    return said?.kind === 'text' && first?.kind === 'text'
-      ? { ...logged, blocks: [text(...first.text, '\n', ...said.text), ...rest] }
-      : logged
+    if (said?.kind !== 'text' || first?.kind !== 'text') return logged
+    // Without its SLO the thread has no outage, so that's told again.
+    const undos = [
+      sloCall('tell', { when, share: values.share, target, window }),
+      saved?.thread?.undo,
+      logged.thread?.undo,
+    ]
+    const undo = homeCall('undo-all', { calls: printJson(undos.filter(Boolean)) })
+    const others = buttonsOf(logged).filter(({ label }) => label !== 'Undo')
+    return {
+      ...logged,
+      blocks: [
+        text(...first.text, '\n', ...said.text),
+        ...rest.filter((block) => !isRow(block)),
+        ...buttons([context.button('Undo', undo), ...others]),
+      ],
+      thread: { ...logged.thread, undo },
+    }
   },
 })
 
@@ -54,11 +72,13 @@ export const logOnce: Form = {
 
 /** The call that saves the thread's target and logs, and that target in words if the thread has one. */
 export function firstSlo(values: Raw, { thread }: Context): { readonly call: Call; readonly promise?: string } {
-  const { target: percent, window: asked = '30d' } = thread.subject ?? {}
+  const { target: percent, window: asked = '30d', told = [] } = thread.subject ?? {}
   // Whoever asked about December holds their SLO over calendar months.
   const over = /^\d{4}-\d\d\b/.test(asked) || monthOf(asked) > 0 ? 'calendar month' : inDays(asked)
   const held = unlessRefused(() => readWindow(over))
-  const call = sloCall('log-first', { ...values, target: percent?.toString(), window: held && over })
+  // The thread's outage may be corrected before the answer comes.
+  const when = values.when === printOutages(told) ? undefined : values.when
+  const call = sloCall('log-first', { ...values, when, target: percent?.toString(), window: held && over })
   return { call, ...(percent && { promise: promiseText({ target: String(percent), window: held ?? '30d' }) }) }
 }
 

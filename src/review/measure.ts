@@ -258,7 +258,11 @@ export const measureForm = form({
     raw,
   ) {
     const whole = await findReview(which, context, sloCall('measure', raw))
-    const picked = whole.incidents.length > 1 ? whole.incidents[Number(nth) - 1] : undefined
+    // A detection counts from the start of its own outage.
+    const noticed =
+      asked === 'between' && from === 'start' && momentIn(to).role === 'detected' && eventsFor(to, whole)[0]
+    const own = whole.incidents[Number(nth) - 1] ?? (noticed ? nearest(whole.incidents, noticed.at) : undefined)
+    const picked = whole.incidents.length > 1 ? own : undefined
     // "From the end of the first to the start of the second" needs both.
     const review = picked && pointerIn(to).ordinal === undefined ? onlyWith(picked, whole) : whole
     if (review.incidents.length === 0 && !['between', 'step', 'when'].includes(asked)) throw noOutage()

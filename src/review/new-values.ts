@@ -33,6 +33,9 @@ export type NewValues = Partial<Record<keyof typeof NEW_VALUES | 'when' | 'plann
 /** An instant in the words that every option reads, whatever the zone. */
 export const utcText = (at: Ms): string => `${dateTimeText(at, 'UTC')} UTC`
 
+/** For a button. Near the old value it's only a time of day, so it still holds if the incident has moved to another day since. */
+export const momentText = (at: Ms, old: Ms): string => utcText(at).slice(Math.abs(at - old) < DAY_MS / 4 ? 11 : 0)
+
 /**
  * A time of an incident. People read it off the review or off their own clock, so of those two readings the one nearer to the old
  * value counts. Throws a Refusal if the text is anything but one time.
@@ -87,8 +90,8 @@ export function changeOf(values: NewValues, incident: Incident, clocks: readonly
   const told = { ...readChange(values.when ?? '', clock), ...readChange(values.length ?? '', clock) }
   const start = at('start', startsAt)
   const now = clock.now.epochMilliseconds
-  // One that has been running for days was told long after it began, and ended on that day.
-  const isForgotten = now - startsAt > 2 * DAY_MS
+  // One that isn't logged and has been running for days was told long after it began, and ended on that day.
+  const isForgotten = incident.number <= 0 && now - startsAt > 2 * DAY_MS
   const keepsEnd = start && clocked && endsAt !== null && Object.keys(told).length === 0
   return {
     ...told,

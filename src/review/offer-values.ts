@@ -27,7 +27,7 @@ import { lineLabel } from '../values/timeline/timeline.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../values/values.ts'
 import { bestMatches, detectedAt, detectionField, eventsOf, lineAt } from './events.ts'
 import { linesLeftBehind } from './left-behind.ts'
-import { timeBeside, utcText } from './new-values.ts'
+import { momentText, timeBeside, utcText } from './new-values.ts'
 import { distanceTo, incidentsOf, linesOf, namingOf, nearest, type Review } from './review.ts'
 import { timedLine } from './timed-line.ts'
 import { fromToText, minutesText, shortened, zoneLabel } from './wording.ts'
@@ -111,7 +111,7 @@ function ofTime(
   )
     .sort((a, b) => away(a) - away(b))
     .map((moment) => {
-      const raw = { ...namingOf(incident, review), [moment]: utcText(at) }
+      const raw = { ...namingOf(incident, review), [moment]: momentText(at, clocked && endsAt ? old[moment] : 0) }
       if (hint !== 'what-if') return choice(`${capitalized(moment)} ${timeBeside(at, old[moment], zone)}`, 'edit', raw)
       return choice(
         `What if it ${{ start: 'started', end: 'ended', detected: 'was detected' }[moment]} at ${time}?`,
@@ -157,7 +157,7 @@ function ofTime(
   const isOfField = [line?.role, hint].some((each) => each === 'start' || each === 'end')
   // A tweet before the page is the detection, and leaves the page where it was.
   if (line && !named.includes(line)) return [...own.slice(0, 1), ...moves, ...own.slice(1), ...keeps]
-  if (hint === 'timeline' && !denied) return [...keeps, ...moves, ...own]
+  if (hint === 'timeline' && !denied && !isNamed) return [...keeps, ...moves, ...own]
   return isOfField ? [...own, ...moves, ...keeps] : [...moves, ...own, ...keeps]
 }
 
@@ -178,7 +178,12 @@ function ofAmount(value: Scanned, { text: said, hint, review }: Said): Choice[] 
   const isLength = option === 'length' && !isBy
   const imagined = choice(`What if ${text}?`, 'what-if', raw)
   const later = `${minutesText(value.value * 1000)} after the start`
-  if (hint === 'detected' && option === 'length') return [choice(`Detected ${later}`, 'edit', { detected: later })]
+  if (hint === 'detected' && option === 'length') {
+    const [old] = isBy ? review.incidents.flatMap((each) => detectedAt(review, each) ?? []) : []
+    const at = old && old + 1000 * (change.endBy ?? 0)
+    const moved = at ? [choice(`Detected ${clockText(at, review.clock.zone)}`, 'edit', { detected: utcText(at) })] : []
+    return [...moved, choice(`Detected ${later}`, 'edit', { detected: later })]
+  }
   if (hint !== 'what-if') {
     const another = isLength ? [choice(`Another outage of ${text}`, 'tell', { when: raw.length })] : []
     return [choice(`${isBy ? 'Make it' : 'Set it to'} ${text}`, 'edit', raw), imagined, ...another]

@@ -8,15 +8,16 @@ import { drop } from '../declarations/question.ts'
 import { Refusal } from '../declarations/refusal.ts'
 import { plural } from '../format/numbers.ts'
 import { clockForTimes } from '../slo/ask-zone.ts'
-import { sloCall, sloMeant } from '../slo/command-context.ts'
+import { sloCall, sloMeant, slosOf } from '../slo/command-context.ts'
 import { checkTime, incidentOf, outageOf } from '../slo/incident-time.ts'
 import { isAlike, log } from '../slo/log-incident.ts'
 import { sloName, when, window as windowKind } from '../slo/options.ts'
 import { percentOf } from '../slo/set.ts'
 import { clockOf } from '../values/asker-zone.ts'
 import { readImpact, readOutages } from '../values/outage/options.ts'
-import { printOutages } from '../values/outage/print.ts'
+import { isPrinted, printOutages } from '../values/outage/print.ts'
 import { badWhen, readReport } from '../values/outage/report.ts'
+import { findName } from '../values/slo-names.ts'
 import { targetKind } from '../values/target.ts'
 import { valuesIn } from '../values/values.ts'
 import { askForSlo } from './first-slo.ts'
@@ -39,17 +40,19 @@ export const tell = form({
   },
   async run({ when: words, share, name, target, window }, context, raw) {
     const { subject = NO_SUBJECT } = context.thread
-    const slo = name === undefined ? subject.slo : (await sloMeant(name, context)).name
-    if (subject.incidents.length > 0 && slo !== subject.slo)
+    // The thread's SLO may have been taken back.
+    const known = subject.slo && findName(subject.slo, await slosOf(context)) ? subject.slo : undefined
+    const slo = name === undefined ? known : (await sloMeant(name, context)).name
+    if (known && subject.incidents.length > 0 && slo !== known)
       throw new Refusal(
         'which',
         `This review is about ${subject.slo}. Tell me of ${slo} in a thread of its own.`,
         '/slo incidents',
       )
     const promised = slo === undefined ? drop({ target: target && Number(percentOf(target)), window }) : {}
-    // A review begins in the zone that its first times were told in.
+    // A review begins in the zone that its first times were told in. A button has them in UTC whatever that was.
     const zone =
-      hasOutage(subject) || context.asker.direct
+      hasOutage(subject) || context.asker.direct || isPrinted(words ?? '')
         ? undefined
         : readReport(words ?? '', await clockOf(context)).outages[0]?.zone
     const review = await reviewOf({ ...subject, slo, ...promised, ...drop({ zone }) }, context)

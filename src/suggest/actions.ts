@@ -16,7 +16,7 @@ import { keywords } from '../values/review/keywords.ts'
 import { kindOfLabel } from '../values/review/kinds.ts'
 import { readLineName } from '../values/review/line-name.ts'
 import { words } from '../values/scan/words.ts'
-import { withoutDenied } from '../values/values.ts'
+import { valuesIn, withoutDenied } from '../values/values.ts'
 import { isOf, LIKELY, type Part } from './parts.ts'
 import type { Assigned, Setting, Step } from './setting.ts'
 
@@ -174,7 +174,15 @@ const MOST_ACTIONS = 6
 /** Another owner or due day for an action, or that it's done. */
 export function changedAction(part: Assigned, setting: Setting): Step | undefined {
   const { clock } = setting.review
-  const [owner, due] = [ownerOf(part, setting), part.due && dueDayIn(part.due.text, clock)]
+  const [action, ...others] = actionsMeant(part, setting).slice(0, MOST_ACTIONS)
+  // "Push it by a week" counts from the day that it has.
+  const isPushed =
+    action?.due &&
+    part.due &&
+    setting.message.text.slice(0, part.due.from).endsWith(' by ') &&
+    valuesIn(part.due.text)[0]?.kind === 'length'
+  const now = isPushed ? Temporal.PlainDate.from(action.due).toZonedDateTime(clock.zone).toInstant() : clock.now
+  const [owner, due] = [ownerOf(part, setting), part.due && dueDayIn(part.due.text, { ...clock, now })]
   const change = part.kind === 'done' ? { to: 'done' } : defined({ owner, due })
   if (Object.keys(change).length === 0) return undefined
   const what = (whose: string | undefined): string =>
@@ -185,7 +193,6 @@ export function changedAction(part: Assigned, setting: Setting): Step | undefine
     label: `Action ${number} ${what(owner === mention(setting.context.asker.person) ? 'me' : owner && hasMention(owner) ? 'that person' : owner)}`,
     call: sloCall('line', { line: `id${id}`, ...change }),
   })
-  const [action, ...others] = actionsMeant(part, setting).slice(0, MOST_ACTIONS)
   const isWork = part.kind === 'task' && keywords(part.text).length > (action ? 1 : 0) && !/\d/.test(part.text)
   const fresh = isWork ? newAction(part, setting) : undefined
   // "Raj owns the migration to Envoy" is a new action, unless the review has one like it.

@@ -108,7 +108,8 @@ export function answers(call: Call, part: Assigned, setting: Setting): boolean {
   if (kind === 'prevent' && name === 'prevent') return call.raw.text !== undefined
   if (kind === 'term' && name !== 'concept' && setting.parts[1]) return false
   if (name === 'budget' || name === 'would') {
-    if (kind === 'whatif') return !isOfOutage(part, setting)
+    // Without a value, it only mentions the page: "what if we'd rolled back when we were paged?"
+    if (kind === 'whatif') return !isOfOutage(part, setting) && (call.form !== 'paged' || valuesIn(text).length > 0)
     if (kind === 'deploy') return name === 'would'
     // It would count the time between two steps as an outage.
     if (kind === 'between') return !stampsIn(text)[0] && call.form !== 'paged'

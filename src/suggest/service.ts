@@ -1,11 +1,12 @@
 // What a message calls the team's service. It's only proposed as the name of the SLO that logging needs.
 
-import type { Call } from '../declarations/call.ts'
+import type { Candidate } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
+import { Refusal } from '../declarations/refusal.ts'
+import { SET_EXAMPLE } from '../slo/command-context.ts'
 import { isCommonWord } from '../values/outage/vocabulary.ts'
 import { nameAnswer } from '../values/slo-answers.ts'
-import { asking } from './questions.ts'
 import type { Setting } from './setting.ts'
 
 const BEFORE = new Set(['under', 'against', 'called', 'is', 'on', 'for'])
@@ -33,10 +34,12 @@ export function serviceIn({ parts, message }: Setting): string | undefined {
 }
 
 /** Only whoever asked to log can answer in words, but anybody may know the name. They get a button. */
-export function serviceFromOther(message: Message, scene: Scene): Call | undefined {
+export function serviceFromOther(message: Message, scene: Scene): Candidate | undefined {
   const { pending } = scene.thread
   if (pending?.kind !== 'value' || pending.call.form !== 'log-first' || pending.option !== 'name') return undefined
   const name = pending.waitsFor === scene.context.asker.person ? undefined : nameAnswer(message, '', scene)
-  const call = { ...pending.call, raw: { ...pending.call.raw, name: name ?? '' } }
-  return name ? asking(`Should I call the service ${name}, and log this?`, [], [{ label: 'Yes', call }], []) : undefined
+  if (!name) return undefined
+  // It's still the question for the name, so another answer isn't lost.
+  const ask = new Refusal('missing', `Should I call the service ${name}, and log this?`, SET_EXAMPLE, [name], 'name')
+  return { call: pending.call, ask }
 }

@@ -3,7 +3,7 @@
 // It knows no patterns, and never writes or calculates: whatever it finds waits for a press.
 
 import { parseQuestion } from '../concepts/question.ts'
-import { type Call, HOME } from '../declarations/call.ts'
+import { type Call, HOME, isSeveral } from '../declarations/call.ts'
 import { type Candidate, findForm } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
@@ -196,10 +196,14 @@ export async function withSuggestion(read: Decision, message: Message, scene: Sc
   const { call, steps } = read
   if (call.command === HOME && call.form === 'zone' && isReview(scene.thread))
     return withReviewZone(read, message, scene)
+  const { pending } = scene.thread
+  const isOpen = pending?.kind === 'choose' && pending.choices.some((each) => isSeveral(each.call))
+  if (isOpen && steps[0]?.name !== ANSWER.name && words(message.text)[0] === 'yes' && words(message.text).length < 7)
+    return { steps, call: sloCall('cannot', { what: 'part' }) }
   const isSettled = !gaveUp(read) && (!isKnown(call) || steps[0]?.name === ANSWER.name)
   if (!scene.context.asker.conversation || isSettled || message.text.length > LONGEST) return read
   const named = gaveUp(read) && serviceFromOther(message, scene)
-  if (named) return { call: named, steps }
+  if (named) return { ...named, steps }
   const paste = call.form === 'note' && call.raw.kind ? findTimeline(message.text) : undefined
   const isOurs = paste
     ? paste.isProse

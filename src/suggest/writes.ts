@@ -12,6 +12,7 @@ import { sloCall } from '../slo/command-context.ts'
 import { foreignWords, isCommonWord } from '../values/outage/vocabulary.ts'
 import { linesToKeep } from '../values/review/labels.ts'
 import { momentIn } from '../values/review/moments.ts'
+import { words } from '../values/scan/words.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { valuesIn } from '../values/values.ts'
 import { actionOf } from './actions.ts'
@@ -78,11 +79,13 @@ const isMiscalled = ({ raw }: Call, { review, message }: Setting): boolean =>
 export function inOwnWords(read: Call, setting: Setting): Pick<Candidate, 'also'> {
   const { message, review, clock } = setting
   const saysMore = foreignWords(message.own).filter((word) => !isCommonWord(word)).length > 1
-  const at =
-    isCut(read, setting) && saysMore && unlessRefused(() => timedLine(read.raw.text ?? '', review, clock.zone).at)
-  // The new line has no id yet, so only its time can point at it.
-  if (!at || review.lines.some(({ happenedAt }) => happenedAt === at)) return {}
-  const call = sloCall('line', { line: utcText(at), text: message.own })
+  const kept =
+    isCut(read, setting) &&
+    saysMore &&
+    unlessRefused(() => timedLine(read.raw.text?.slice('timeline: '.length) ?? '', review, clock.zone))
+  // The new line has no id yet, so only its time and its words can point at it.
+  if (!kept || review.lines.some(({ happenedAt }) => happenedAt === kept.at)) return {}
+  const call = sloCall('line', { line: `${utcText(kept.at)} "${kept.text}"`, text: message.own })
   return { also: { question: 'I only kept the time and the kind of event.', label: 'Keep my words', call } }
 }
 
@@ -127,7 +130,8 @@ export async function inPlaceOfWrite({ call, ask }: Candidate, setting: Setting)
   }
   // The reader takes all that follows "give it to" for the owner.
   const [who] = parts.flatMap((part) => part.who ?? [])
-  const overruns = form === 'line' && who && /[\d,.]/.test(raw.owner?.split(who.text)[1] ?? '')
+  const rest = (form === 'line' && who && raw.owner?.split(who.text)[1]) || ''
+  const overruns = /[\d,.]/.test(rest) || words(rest).length > 1
   // A question about the SLO would follow the reader's own.
   const asksTwice = ask?.code === 'confirm' && form === 'once' && ofLog(setting)?.call.form === 'log-first'
   return overruns || asksTwice ? offer(likely, [], setting) : undefined

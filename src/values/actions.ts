@@ -32,10 +32,12 @@ export const owner: Kind<string> = {
   mentions: true,
   pin: (text, { asker }) => ownerOf(text, asker.person) ?? text,
   read(text, { asker }) {
-    if (text.length > LONGEST_OWNER || (text.match(MENTION)?.length ?? 0) > 1)
+    const [person = '', other] = text.match(MENTION) ?? []
+    // In "Mia instead of @Raj", the mention is whom it doesn't go to.
+    if (text.length > LONGEST_OWNER || other || !text.startsWith(person))
       throw new Refusal('bad-choice', 'An action has one owner: a person or a team.', EXAMPLE)
     // The rest of "@Raj instead, Lin is away" is no part of the name.
-    return text.match(MENTION)?.[0] ?? ownerOf(text, asker.person) ?? ''
+    return person || (ownerOf(text, asker.person) ?? '')
   },
 }
 

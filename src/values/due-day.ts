@@ -39,7 +39,7 @@ const SPELLINGS: readonly (readonly [RegExp, (today: Day, ...parts: string[]) =>
   [/^(?:eom|this month|end of (?:this )?month)$/, lastOfMonth],
   [/^(?:end of )?next month$/, (today) => lastOfMonth(today.add({ months: 1 }))],
   [/^(?:eoq|end of (?:this )?quarter)$/, (today) => lastOfMonth(today.with({ month: Math.ceil(today.month / 3) * 3 }))],
-  [/^(?:mid[ -]|middle of )(\w+)$/, (today, month) => dated(today, 15, numberIn(MONTHS, month))],
+  [/^(?:mid[ -]|middle of )(\w+)$/, (today, month) => dated(today.with({ day: 1 }), 15, numberIn(MONTHS, month))],
   [
     /^first week (?:of|in) (\w+)$/,
     (today, month) => coming(dated(today.with({ day: 1 }), 4, numberIn(MONTHS, month)), FRIDAY),
@@ -95,7 +95,9 @@ export function dueDayIn(text: string, { now, zone }: Clock): string | undefined
     const month = today.add({ months: Number(Number(nth) < today.day) }).month
     const own = words === nth ? `${nth} ${MONTHS[month - 1]}` : (named > 0 && date) || words
     const [pattern, read] = SPELLINGS.find(([each]) => each.test(own)) ?? []
-    const day = read?.(today, ...(pattern?.exec(own)?.slice(1) ?? []))
+    // On a Thursday, "this Thursday" and "EOD Thursday" are today.
+    const isToday = /\b(?:this|eod) /i.test(text) && numberIn(WEEKDAYS, own.replace(/^this /, '')) === today.dayOfWeek
+    const day = isToday ? today : read?.(today, ...(pattern?.exec(own)?.slice(1) ?? []))
     return named > 0 && day?.dayOfWeek !== named ? undefined : day?.toString()
   } catch (error) {
     if (error instanceof RangeError) return undefined

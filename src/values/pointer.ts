@@ -7,7 +7,7 @@ const NUMBERED = /(?:\b(?:incident|outage|entry|number) #?|#)(\d{1,6})\b(?![:.]\
 const LAST = /\b(?:last|latest|previous|most recent) (?:theservice |logged )?(?:one|entry|incident|outage)\b/i
 const DAY = String.raw`(?:last )?\w+day|last night|this morning`
 const DATED = new RegExp(
-  String.raw`\b(${DAY})'s(?: ${NAME})?(?: (?:one|entry|incident|outage))?\b|\b(?:one|entry|incident|outage) (?:(?:from|of|on) )?(${DAY})\b|\bthe (${MONTH}|\w+day) (?:one|incident|outage)\b`,
+  String.raw`\b(${DAY})'s(?: ${NAME})?(?: (?:one|entry|incident|outage))?\b|(?<!\ban? (?:\S+ ){0,2})\b(?:one|entry|incident|outage) (?:(?:from|of|on) )?(${DAY})\b|\bthe (${MONTH}|\w+day) (?:one|incident|outage)\b`,
   'i',
 )
 const PART = 'one|incident|outage|drop|dip|blip|wave|hit|episode|stretch|window|spike|round'
@@ -21,6 +21,7 @@ export interface Pointer {
   readonly incident?: string | undefined
   /** 0 for "the first one". */
   readonly ordinal?: number
+  readonly isPlural?: boolean
   /** The text with "it" in its place. */
   readonly rest: string
 }
@@ -29,7 +30,7 @@ export function pointerIn(text: string): Pointer {
   const match = NUMBERED.exec(text) ?? LAST.exec(text) ?? DATED.exec(text)
   if (match) return { incident: match.slice(1).find(Boolean) ?? 'last', rest: text.replace(match[0], 'it') }
   const [words, ...named] = ORDINAL.exec(text) ?? []
-  if (words === undefined) return { rest: text }
+  if (words === undefined) return { rest: text, isPlural: /\b(?:both|each|all of them)\b/i.test(text) }
   return {
     ordinal: [/^[fo1]/i, /^(?:s|tw|2|r)/i, /./].findIndex((each) => each.test(named.find(Boolean) ?? '')),
     rest: text.replace(words, 'it'),

@@ -9,6 +9,9 @@ import { typedTarget, valuesIn } from './values.ts'
 
 type Answer = NonNullable<Kind<string>['answer']>
 
+const NO_ANSWER =
+  /\b(?:never ?mind|nvm|dunno|idk|skip|pass|unknown|unsure|complicated|whatever|none|nothing|tbd|brb|afk|lol|sec|huh|stop)\W*$/i
+
 export const nameAnswer: Answer = ({ text, masked, names }, _, { thread: { pending } }) => {
   if (names[0])
     return /^(?:\W*\b(?:on|for|the|it'?s|it was|that was|i meant?|sorry|oh|please|one|theservice)\b)+\W*$/i.test(masked)
@@ -16,7 +19,7 @@ export const nameAnswer: Answer = ({ text, masked, names }, _, { thread: { pendi
       : undefined
   const isNew =
     pending?.kind === 'value' && ['set', 'log-first'].includes(pending.call.form) && foreignWords(masked).length > 0
-  return isNew
+  return isNew && !NO_ANSWER.test(text)
     ? /^(?:(?:we (?:just )?)?call it |it'?s (?:called )?|(?:the )?service is )?(?:the )?([\p{L}\d_.-]+?)(?: service)?[.!]?$/iu.exec(
         text,
       )?.[1]

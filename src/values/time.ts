@@ -93,7 +93,9 @@ function localTime(written: string, zone: string, clock: Clock, { day, near, isA
     const time = onDay(weekday ?? readDay(day, own), written)
     const isNight = /night/i.test(day)
     const isLate = isNight ? time.hour >= 7 : /afternoon|evening/i.test(day) && time.hour < 12
-    const hours = isLate && mayBePm(written) ? 12 : /last night/i.test(day) && time.hour < 12 ? 24 : 0
+    // The small hours of Tuesday night are on Wednesday.
+    const isNextDay = /last night/i.test(day) ? time.hour < 12 : /day night/i.test(day) && time.hour < 7
+    const hours = isLate && mayBePm(written) ? 12 : isNextDay ? 24 : 0
     return { time: time.add({ hours }), zone }
   }
   const now = clock.now.epochMilliseconds
@@ -182,7 +184,14 @@ export function readRange(parts: Parts, clock: Clock, hints: Hints = {}): Range 
     mark === undefined ? fromTime : fromTime + (minutesOf(fromTime, toTime) < minutesOf(toTime) ? mark : other)
   // A day behind the range holds for both ends, unless the start has its own.
   const day = first ?? parts.toOnDay ?? parts.onDay ?? hints.day
-  const start = localTime(time, readZone(fromZone ?? toZone) ?? clock.zone, clock, { ...hints, day })
+  const told = localTime(time, readZone(fromZone ?? toZone) ?? clock.zone, clock, { ...hints, day })
+  // "23:40 to 00:20 today" only ends today.
+  const isOvernight =
+    first === undefined && day?.toLowerCase() === 'today' && told.time.hour >= 12 && minutesOf(toTime) < 360
+  const start =
+    isOvernight && roughly(told) > clock.now.epochMilliseconds
+      ? { ...told, time: told.time.subtract({ days: 1 }) }
+      : told
   const zone = readZone(toZone ?? fromZone) ?? clock.zone
   const endDay = first === undefined ? parts.toDay : (last ?? parts.onDay)
   const end =

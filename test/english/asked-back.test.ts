@@ -35,3 +35,8 @@ test('a window without its unit is asked for, and no button assumes 30 days', as
   const pressed = await bot.answer({ press: offered[0]?.token ?? '', on: 'public' }, asker())
   expect(pressed.reply.answer).toMatchObject({ windowSeconds: 168 * 3600, downSeconds: 7200 })
 })
+
+test('a reading without any number still has a label', async () => {
+  const reply = await say('not sure abt this, do 429s count against an sli? if so how much did we lose')
+  expect(buttonsOf(reply).map(({ label }) => label)).not.toContain('')
+})

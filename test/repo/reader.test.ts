@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { parseAst } from 'rolldown/parseAst'
 import { describe, expect, test } from 'vitest'
 
-const READER = { lines: 10_246, patterns: 57_769 }
+const READER = { lines: 10_247, patterns: 57_769 }
 
 /** The characters of English patterns in each feature. They parse the values of options and the formats of files. */
 const FEATURES = {

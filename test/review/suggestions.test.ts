@@ -44,6 +44,28 @@ describe('a message with several parts', () => {
     expect([await lines('cause'), await lines('fix')]).toEqual([[], []])
   })
 
+  test.each(['yes, only the cause', 'yes, except the fix'])("isn't done on %j", async (said) => {
+    const { reply, lines } = await played(`${REVIEW} || ${TWO} || ${said}`)
+    expect(reply.text).toContain("I haven't done any of it yet")
+    expect(await lines('fix')).toEqual([])
+  })
+
+  test.each(['several', 'undo-all'])("can't be made up by typing /nines %s", async (form) => {
+    const likely = [{ label: 'Yes', call: { command: 'quiz', form: 'privacy', raw: { choice: 'delete' } } }]
+    const offer = JSON.stringify({ question: 'Is that right?', steps: [], likely, others: [] })
+    const calls = JSON.stringify([{ command: 'slo', form: 'suggestion', raw: { offer } }])
+    expect((await played(`${REVIEW} || /nines ${form} ${calls}`)).reply.labels).not.toContain('Yes')
+  })
+
+  test('keeps its times of day if the incident has moved to another day since', async () => {
+    const { chat, press, record } = await played(
+      `/slo set checkout 99.9 30d || we were down today from 09:00 to 09:40 || The cause was a full disk. It ended at 09:55, and we got paged at 09:05.`,
+    )
+    await chat.say('it was on Tuesday || yes')
+    await press('Yes')
+    expect(await record()).toMatchObject({ incidents: [{ seconds: 55 * 60 }] })
+  })
+
   test.each([
     ['Yes, but without 1', 0, 1],
     ['As I typed it', 1, 0],
@@ -296,8 +318,35 @@ describe('logging without an SLO', () => {
   test('takes the name from anybody', async () => {
     const { chat } = await played(`${TIMELINE} || our SLO is 99.9 || log it`)
     const asked = await chat.say('kinesis-api', { person: 'somebody-else' })
-    await chat.press(asked.tokenOf('Yes'), { person: 'somebody-else' })
+    await chat.press(asked.tokenOf('kinesis-api'), { person: 'somebody-else' })
     expect(await chat.spent('kinesis-api')).toBe(47)
+  })
+
+  test("still takes the asker's name after somebody else's", async () => {
+    const { chat } = await played(`${TIMELINE} || our SLO is 99.9 || log it`)
+    await chat.say('kinesis-api', { person: 'somebody-else' })
+    await chat.press((await chat.say('payments')).tokenOf('payments'))
+    expect(await chat.spent('payments')).toBe(47)
+  })
+
+  test.each(['nevermind', 'dunno', "it's complicated"])('takes %j for no name', async (said) => {
+    const { chat } = await played(`${TIMELINE} || our SLO is 99.9 || log it || ${said}`)
+    expect((await chat.send({ command: '/slo' })).text).not.toContain('99.9% over')
+  })
+
+  test('logs the outage as it is when the answer comes', async () => {
+    const { chat, press } = await played(`${TIMELINE} || uploads SLO is 99.9 on a rolling 30 days || log it`)
+    await chat.say('it ended at 14:55')
+    await press('Yes')
+    expect(await chat.spent('uploads')).toBe(53)
+  })
+
+  test('takes back the SLO too with Undo, and keeps the review', async () => {
+    const { chat, reply, record } = await played(`${TIMELINE} || our SLO is 99.9 || log it || payments`)
+    await chat.press(reply.tokenOf('Undo'))
+    expect((await chat.send({ command: '/slo payments' })).answer).toMatchObject({ type: 'refusal' })
+    expect(await record()).toMatchObject({ incidents: [{ seconds: 2820 }] })
+    expect((await chat.say('log it || billing')).text).toContain('on billing: 47 minutes, today 14:02.')
   })
 
   test('takes one press together with the postmortem', async () => {

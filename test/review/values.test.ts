@@ -1,6 +1,7 @@
 // A time, a length or a zone that is told in a review ends up where it was meant, or Nines asks.
 
 import { describe, expect, test } from 'vitest'
+import { mention } from '../../src/format/mentions.ts'
 import { openChat } from '../support/chat.ts'
 
 const SLO = '/slo set checkout 99.9 30d'
@@ -28,6 +29,7 @@ describe('a length that nothing joins to a range', () => {
       20,
     ],
     ["we were down 14:02-14:49 (57 min), SLO 99.9, what's left?", 'Only the 57 minutes', 57],
+    ["we were down 14:02-14:49 (57 min), SLO 99.9, what's left?", 'Both', 104],
     ['flapping from 9:00 to 10:00, 20 minutes down altogether. what does that cost at 99.9?', 'Only the 1 hour', 60],
   ])('is asked about: %j, then %j', async (said, label, minutes) => {
     expect((await played(said)).reply.answer).not.toHaveProperty('spentSeconds')
@@ -176,4 +178,93 @@ describe('a form whose times are emptied', () => {
   test('refuses to lose only one of them', async () => {
     expect((await submitted(REVIEW, ['end2'])).answer).toMatchObject({ type: 'refusal' })
   })
+})
+
+test.each([
+  ['checkout went down at 10:00 and recovered 25 minutes later', '25 minutes, today 10:00'],
+  ['checkout broke at 10:00, we rolled back at 10:20 and it recovered 5 minutes later', '25 minutes, today 10:00'],
+  ['checkout went down at 9:10, we got paged at 9:25 and fixed it 20 minutes after that', '35 minutes, today 09:10'],
+  ['checkout went down at 13:00, paged at 13:10, recovered 30 minutes after the page', '40 minutes, today 13:00'],
+  ['checkout went down at 13:00, recovered 30 minutes after the rollback', "I can't tell how “30 minutes” fits in"],
+  ['checkout was down from 4:00 to 4:30 yesterday afternoon', 'yesterday 16:00'],
+  ['checkout was down yesterday from 4:00 to 4:30 in the afternoon', 'yesterday 16:00'],
+  ['checkout was down from 9 to 9:30 Tuesday night', '17 Nov 21:00'],
+  ['checkout was down Tuesday night from 1am to 2am', '18 Nov 01:00'],
+  ['checkout was down from 23:40 to 00:20 today', 'yesterday 23:40'],
+  ['checkout success rate dropped by 15% for 40 minutes today', '15% impact'],
+  ['checkout success rate was down 5% for an hour today', '5% impact'],
+  ['checkout had 50% errors 10:00-10:15 and 11:00-11:20', '17.5 spent'],
+  ['checkout was down 10:00-10:30 today, the database was down 09:55-10:25', "I can't tell how “09:55-10:25” fits in"],
+  ['checkout was down 10:00-10:30 UTC (11:00-11:30 CET) yesterday', '(30 minutes, yesterday 10:00 UTC)'],
+  ['checkout had a 30 minute outage yesterday that ended at 17:00', '30 minutes, yesterday 16:30'],
+  ['checkout came back at 10:20 this morning after being down for 35 minutes', '35 minutes, today 09:45'],
+])('an outage is counted as it was told: %j', async (said, reply) => {
+  expect((await played(`${SLO} || ${said}`)).reply.text).toContain(reply)
+})
+
+test.each([
+  ['we noticed at 10:12 || no, 10:15', 'Detected 10:15'],
+  ['it ended at 10:50 || no sorry, 10:52', 'End 10:52'],
+  ['10:45, not 10:40', 'End 10:45'],
+  ['we noticed at 10:12 || we noticed 5 minutes earlier', 'Detected 10:07'],
+  [
+    'action: add fencing, Mia, by Friday || assign action 1 to Tom by Monday',
+    'Action 1 goes to Tom and is due Mon 23 Nov',
+  ],
+  ['action: add fencing, Mia, by Monday || push action 1 by a week', 'Action 1 is due Mon 30 Nov'],
+])('the first offer for %j is %j', async (said, label) => {
+  const { reply } = await played(`${SLO} || checkout was down from 10:00 to 10:40 yesterday || ${said}`)
+  expect(reply.labels[0]).toBe(label)
+})
+
+test("an action doesn't go to whoever is ruled out", async () => {
+  const { chat } = await played(
+    `${REVIEW} || action: add a lint rule || give action 1 to Mia instead of ${mention('raj')}`,
+  )
+  expect((await chat.send({ command: '/slo review' })).answer.lines).not.toContainEqual(
+    expect.objectContaining({ owner: expect.stringContaining('raj') }),
+  )
+})
+
+test.each([
+  ['this Friday', 'Fri 20 Nov'],
+  ['EOD Friday', 'Fri 20 Nov'],
+  ['mid November', 'Sun 15 Nov)'],
+])("an action that is due by %j isn't put off for a week or a year", async (day, shown) => {
+  expect((await played(`${REVIEW} || action: add fencing by ${day}`)).reply.text).toContain(shown)
+})
+
+describe('with two outages', () => {
+  const TWICE = `${SLO} || checkout was down twice yesterday, 10:00-10:15 and 16:30-16:50`
+
+  test('a share of both reaches both', async () => {
+    expect((await played(`${TWICE} || both were 50% of requests`, 'Both')).reply.answer).toMatchObject({
+      spentSeconds: 1050,
+    })
+  })
+
+  test('a detection counts from the start of its own', async () => {
+    expect((await played(`${TWICE} || we were paged at 16:35 || how long to detect?`)).reply.answer).toMatchObject({
+      seconds: 300,
+    })
+  })
+})
+
+test('the time from detection to recovery leaves out the time to detect', async () => {
+  expect((await played(`${REVIEW} || how long from detection to recovery?`)).reply.answer).toMatchObject({
+    seconds: 39 * 60,
+  })
+})
+
+test('the end of a logged incident that has run for days is the latest such time', async () => {
+  const { reply } = await played(`${SLO} || /slo log checkout since Monday 09:00 || /slo edit end=14:55`)
+  expect(reply.text).toContain('4 days')
+})
+
+test('Keep my words leaves another line of that time alone', async () => {
+  const { chat, reply } = await played(
+    `${SLO} || we were down today from 09:00 to 09:40 || we got paged at 09:05 by pagerduty while Frobnitz was at the dentist`,
+  )
+  await chat.say('undo || timeline: 09:05 Mia restarted the primary')
+  expect((await chat.press(reply.tokenOf('Keep my words'))).answer).toMatchObject({ code: 'no-line' })
 })

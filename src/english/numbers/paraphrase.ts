@@ -112,6 +112,6 @@ export function inWords({ wanted, facts }: Question, offered: readonly Question[
   const parts = offered.length > 1 && all.join(', ').length > MOST - 25 ? (own.length > 0 ? own : all.slice(0, 1)) : all
   const lead = ASKS[wanted]
   const text = `${lead === undefined ? '' : `${lead}: `}${parts.join(', ')}${facts.window === undefined ? '' : ` ${window(facts.window)}`}`
-  const whole = capitalized(text)
+  const whole = capitalized(text) || 'The budget'
   return whole.length > MOST ? `${whole.slice(0, MOST - 1)}…` : whole
 }

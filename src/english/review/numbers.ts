@@ -126,7 +126,8 @@ export const TIMES: Intent = {
       return undefined
     const { masked } = message
     const question = masked.split(/(?<=[.?!]) /).find((each) => hasCue(each, 'long') || hasCue(each, 'when')) ?? masked
-    if (want === 'metrics') {
+    const asked = (want === 'length' || want === 'metrics') && lengthAsked(question)
+    if (want === 'metrics' && !(asked && asked.from === 'detection')) {
       const isOurMean =
         /\bour mttr\b/i.test(masked) &&
         !/\b(?:this|here|that|mttd)\b/i.test(masked) &&
@@ -135,8 +136,7 @@ export const TIMES: Intent = {
     }
     const isCounted = scene.slos.some(({ name, indicator }) => name === thread.subject?.slo && indicator)
     if (want === 'extent' || (want === 'count' && isCounted)) return measureCall(message, scene, { what: 'extent' })
-    const asked = want === 'length' && !scene.context.library.asksMeaning(message.own) && lengthAsked(question)
-    if (asked) return measureCall(message, scene, asked)
+    if (asked && !scene.context.library.asksMeaning(message.own)) return measureCall(message, scene, asked)
     const moment = want === 'when' && (/\b(?:did|was|were) ([^?]+)/i.exec(question)?.[1] ?? question)
     if (!moment || !thread.subject) return undefined
     // "When was the thing with kafka?" may be an earlier incident.

@@ -67,6 +67,7 @@ async function whichOne(message: Message, change: Change, scene: Scene): Promise
   }
   const { incidents, lines, told } = review
   const time = change.end ?? change.start
+  if (pointer.isPlural && incidents[1]) return {}
   const isLatest = lines.length === 0 && (told.size > 0 || /^\d+$/.test(scene.thread.undo?.raw.incident ?? ''))
   const incident = !incidents[1]
     ? incidents[0]
@@ -98,13 +99,9 @@ function plainChange({ clauses, asks }: Message, { thread, clock }: Scene): Chan
   if (foreignWords(said.replace(ASIDES, '')).length > 0 || IS_ANOTHER.test(said)) return undefined
   const corrects = CORRECTS.test(rest)
   const { change, doubts, aside, problem, outages, when } = readReport(corrects ? inMinutes(said, thread) : said, clock)
-  // "It didn't start until 14:05" gives no end.
-  const isWhole =
-    !(change.end && !change.start && BEGAN.test(said)) &&
-    !doubts[0] &&
-    !(aside[0] && !change.factor) &&
-    !outages[1] &&
-    !(problem && when === '')
+  // "It didn't start until 14:05" gives no end, and "no, 10:15" may correct any time.
+  const isOpen = BEGAN.test(said) ? change.end && !change.start : change.start && !outages[0] && !IS_ABOUT_IT.test(said)
+  const isWhole = !isOpen && !doubts[0] && !(aside[0] && !change.factor) && !outages[1] && !(problem && when === '')
   const isSaid = hasTime(said) || SAYS_IT.test(said) || change.planned !== undefined
   const isCorrection =
     corrects || !hasTime(said) || (IS_ABOUT_IT.test(said) && !asks) || (ENDED.test(said) && !change.start)

@@ -192,7 +192,9 @@ export const END: Intent = {
     const name = nameOf(message, main, scene)
     const { when, doubts, change } = message.report
     const isOurs = threadIncident(thread) !== undefined && isSameSlo(name, threadSlo(thread), scene)
-    const hasBothEnds = (change.start && change.end) || message.values.some((each) => each.kind === 'range')
+    const hasBothEnds =
+      (change.end && (change.start ?? (!isOurs && change.seconds))) ||
+      message.values.some((each) => each.kind === 'range')
     if (hasBothEnds || main.values.some(isShare) || change.endBy) return undefined
     // The end of an incident that is over is a correction.
     if (isOurs && when !== '' && (await incidentMeant({ rest: '' }, name, scene))?.endsAt !== null) return undefined

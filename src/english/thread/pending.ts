@@ -2,7 +2,7 @@
 //
 // Anybody may answer a question about numbers. A write can only be confirmed by the person who was asked, within ten minutes.
 
-import { type Call, type Choice, homeCall } from '../../declarations/call.ts'
+import { type Call, type Choice, homeCall, isSeveral } from '../../declarations/call.ts'
 import { findForm } from '../../declarations/command.ts'
 import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
@@ -21,7 +21,9 @@ function chosen({ text, asks, agrees, values }: Message, choices: readonly Choic
   if (named) return named
   if (/^(?:the )?(?:second|other|latter)(?: one)?\W*$/i.test(text)) return choices[1]
   const [first, ...all] = words(text).filter((word) => !['the', 'one', 'it', 'a', 'an', 'as', 'please'].includes(word))
-  const said = first === 'no' || first === 'yes' ? [first] : [first, ...all]
+  // "Yes, only the cause" is no yes to several steps.
+  const isWhole = first === 'no' || (first === 'yes' && !choices.some(({ call }) => isSeveral(call)))
+  const said = isWhole ? [first] : [first, ...all]
   const fitting = choices.filter(({ label }) => said.every((word) => word && words(label).includes(word)))
   if (!asks && values.length === 0 && all.length < 3 && fitting.length === 1) return fitting[0]
   return agrees ? choices[0] : undefined

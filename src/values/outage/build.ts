@@ -111,13 +111,24 @@ function writtenAs([first, second]: readonly [Scanned, Scanned?], text: string, 
 const ownDay = ({ parts = {} }: Scanned): string | undefined =>
   parts.fromDay ?? parts.day ?? parts.fromOnDay ?? parts.onDay ?? parts.toOnDay
 
+/** The scanner ends a value before "in the afternoon", and at the day of "yesterday evening". */
+function withPartOfDay(value: Scanned, text: string): Scanned {
+  const [said, part = ''] = /^ (?:in the )?(morning|afternoon|evening|night)\b/i.exec(text.slice(value.to)) ?? []
+  const { parts = {} } = value
+  const day = ['onDay', 'toOnDay'].find((each) => parts[each])
+  const time = ['toTime', 'time'].find((each) => /^[1-9](?::\d\d)?$|^1[01]\b(?!.*m)/i.test(parts[each] ?? ''))
+  const own = day ? { [day]: `${parts[day]} ${part}` } : time && /^[ae]/i.test(part) && { [time]: `${parts[time]}pm` }
+  return said && own ? { ...value, text: value.text + said, parts: { ...parts, ...own } } : value
+}
+
 /** Each outage with its day and its share. `loose` are the shares that belong to none. */
 export function buildOutages<S extends Share>(
   values: OutageValues<S>,
   asker: Clock,
 ): { placed: PlacedOutage<S>[]; loose: S[] } {
-  const { text, days, shares, times } = values
-  const groups = grouped(values) as [Scanned, Scanned?][]
+  const { text, days, shares } = values
+  const times = values.times.map((each) => withPartOfDay(each, text))
+  const groups = grouped({ ...values, times }) as [Scanned, Scanned?][]
   // A zone that is named once holds for the other times too.
   const named = times.every(isAbsolute)
     ? undefined
@@ -164,9 +175,19 @@ export function buildOutages<S extends Share>(
   const kept = all.filter((each, at) => !isToldTwice(each, at, all, values))
   const paired = pairUp(text, kept, shares)
   const used = [...paired.values()]
+  // "50% errors 10:00-10:15 and 11:00-11:20"
+  const isOfAll =
+    !values.isList &&
+    !shares[1] &&
+    (shares[0]?.to ?? 0) <= (kept[0]?.from ?? 0) &&
+    kept.every(
+      (each, at) =>
+        !each.length &&
+        (at === 0 || /^,? and (?:again )?(?:from )?$/i.test(between(text, kept[at - 1] as Place, each))),
+    )
   return {
     placed: kept.map((each) => {
-      const share = paired.get(each)
+      const share = paired.get(each) ?? (isOfAll ? shares[0] : undefined)
       return share ? { ...each, share, outage: drop({ ...each.outage, percent: share.percent, of: share.of }) } : each
     }),
     // "One of four shards, so 25%" says it twice.
@@ -182,7 +203,7 @@ export const isDayOfAny = ({ text }: Scanned, placed: readonly PlacedOutage[], c
 export const JOINS =
   /;|\+|\b(?!(?<=up )and down|(?<=on )and off|(?<=off )and on)(?:and|plus|then|another|again|more|later|also)\b/i
 
-/** A length that agrees to the minute with a clock range, or that is the sum of the others. */
+/** A range in a second zone, or a length that agrees to the minute with a range or is the sum of the others. */
 function isToldTwice(
   one: PlacedOutage,
   at: number,
@@ -190,7 +211,15 @@ function isToldTwice(
   { text, isList }: OutageValues,
 ): boolean {
   const { seconds, from, written } = one.outage
-  if (from !== undefined || written !== undefined) return false
+  // "10:00-10:30 UTC (11:00-11:30 CET)"
+  if (from !== undefined)
+    return (
+      !isList &&
+      all
+        .slice(0, at)
+        .some(({ outage }) => outage.from === from && outage.seconds === seconds && outage.zone !== one.outage.zone)
+    )
+  if (written !== undefined) return false
   const others = all.filter((each) => each !== one)
   const ranges = others.filter(({ outage }) => outage.from !== undefined)
   const addsUp = (list: readonly PlacedOutage[]): boolean =>

@@ -1,6 +1,8 @@
 // Runs the rules of `roles.ts` over the values of a report.
 
 import type { Place, Scanned } from '../../declarations/values.ts'
+import { keywords } from '../review/keywords.ts'
+import { minutesOf } from '../time.ts'
 import { isTimed, valuesIn } from '../values.ts'
 import { between } from './build.ts'
 import { phrasesIn } from './clauses.ts'
@@ -28,13 +30,35 @@ function withUnit(value: Scanned, values: readonly Scanned[], text: string): Sca
   return unit === 60 || (isListed && unit > 0) ? { ...value, kind: 'length', value: value.value * unit } : value
 }
 
+const RECOVERS = /\b(?:recover\w+|(?<!roll\w* (?:it )?)back|fixed|resolved|restored|mitigated|over|ended|up again)\b/i
+
+/** In "down at 9:10, paged at 9:25, fixed 20 minutes later", the length counts from the time before it. */
+function fromLastTime(beside: Beside, earlier: readonly Placement[], isLast: boolean): Placement | undefined {
+  const { value, phrase, after, isLater, isWhole } = beside
+  const [, word, event] = /^ (later|after(?:wards)?)\b(?: th(?:at|is))?(.*\w)?/i.exec(after) ?? []
+  if (value.kind !== 'length' || !word || !isLater || isWhole || !isLast || !RECOVERS.test(phrase)) return undefined
+  const times = earlier.filter((each) => isTimed(each.value))
+  const [start, last] = [times.find(({ role }) => role === 'time'), times.at(-1)].map((each) =>
+    minutesOf(each?.value.parts?.time ?? ''),
+  )
+  const before = ((last ?? 0) - (start ?? 0) + 1440) % 1440
+  // "After the rollback" may be a step that has no time.
+  const isNamed =
+    word === 'later' || !event || keywords(event).some((each) => keywords(times.at(-1)?.phrase ?? '').includes(each))
+  return isNamed && before < 720
+    ? { ...beside, value: { ...value, value: value.value + 60 * before }, role: 'time', rule: 'its end' }
+    : { ...beside, role: 'doubt', rule: 'its end' }
+}
+
 /** Every value of a report with its role, in order. */
 export function placeValues(text: string, isTyped = false): readonly Placement[] {
   const values = valuesIn(text)
   const phrases = phrasesIn(text)
+  const lastTimed = values.findLast(isTimed)
   let [isLater, isWhole] = [false, false]
   let typed: Beside['typed'] = isTyped ? 'values' : undefined
-  return values.map((found, at) => {
+  const placed: Placement[] = []
+  for (const [at, found] of values.entries()) {
     const { from, to } = phrases.find((each) => found.from < each.to) as Place
     const start = values[at - 1]?.to ?? 0
     if (typed && isLater && !isPlainReport(text.slice(start, found.from))) typed = 'note'
@@ -47,11 +71,13 @@ export function placeValues(text: string, isTyped = false): readonly Placement[]
       isWhole,
       typed,
     }
+    const end = !isTyped && fromLastTime(beside, placed, found === lastTimed)
     const rule = ROLE_RULES.find(({ kinds, holds }) => kinds.includes(beside.value.kind) && holds(beside))
     isLater ||= rule?.role === 'time'
     isWhole ||= rule?.role === 'time' && found.kind !== 'time'
     // What no rule places in the note of a typed line is text, unless it's a day that ends the line.
     const isText = typed === 'note' && (found.kind === 'day' ? beside.after !== '' : !isTimed(found))
-    return { ...beside, role: rule?.role ?? (isText ? 'aside' : 'doubt'), rule: rule?.name ?? 'none' }
-  })
+    placed.push(end || { ...beside, role: rule?.role ?? (isText ? 'aside' : 'doubt'), rule: rule?.name ?? 'none' })
+  }
+  return placed
 }

@@ -5,7 +5,7 @@ import type { Scanned, ScannedKind } from '../../declarations/values.ts'
 import { hasTime, isShare } from '../values.ts'
 import { CAUSE } from './clauses.ts'
 import { PLANNED } from './planned.ts'
-import { sideOf } from './share.ts'
+import { FELL_BY, sideOf } from './share.ts'
 import { foreignWords, isCommonWord, isPlainReport } from './vocabulary.ts'
 
 export type OutageRole =
@@ -123,7 +123,7 @@ export const ROLE_RULES: readonly RoleRule[] = [
     catches: 'sorry, off by 5 minutes',
     leaves: '10 minutes, followed by 5 minutes',
     holds: ({ value, before, after }) =>
-      /(?<!followed|hit) by $/i.test(before) ||
+      (/(?<!followed|hit) by $/i.test(before) && !(isShare(value) && FELL_BY.test(before))) ||
       (isShare(value) && /^ (?:longer|shorter|more|less|fewer|worse|faster|slower)\b/i.test(after)),
   },
   {
@@ -182,6 +182,25 @@ export const ROLE_RULES: readonly RoleRule[] = [
       isLater && (INSIDE.test(`${before}#${after}`) || /\btotal|\bafter $/i.test(before)),
   },
   {
+    name: 'a length before another moment',
+    kinds: ['length'],
+    role: 'doubt',
+    catches: 'paged at 10:15, it had already been down for 10 minutes',
+    leaves: 'it has been down for 10 minutes',
+    holds: ({ before }) => /(?:\bhad|'d) (?:already )?been (?:\w+ ){1,3}$/i.test(before) && /already/i.test(before),
+  },
+  {
+    name: "another service's time",
+    kinds: ['range'],
+    role: 'doubt',
+    catches: 'down 10:00-10:30, and billing was down 10:00-11:00',
+    leaves: 'down 10:00-10:30, and the site was down 10:40-11:00',
+    holds: ({ before, isWhole, typed }) =>
+      isWhole &&
+      !typed &&
+      foreignWords(/(\w+) (?:was|were|went) /i.exec(before)?.[1] ?? '').some((word) => !isCommonWord(word)),
+  },
+  {
     name: 'its time',
     kinds: TIMES,
     role: 'time',
@@ -215,13 +234,14 @@ export const ROLE_RULES: readonly RoleRule[] = [
     catches: '40 minutes, 75% of users were fine',
     leaves: "40 minutes, 75% of users weren't fine",
     holds: ({ value, before, after }) =>
-      sideOf(before, `${value.text} ${after}`) === 'good' ||
-      (/\b(?:availability|uptime|sli)(?: \w+){1,2} (?:at|to|around|about|near) $/i.test(before) &&
-        !/\b(?:by|loss|drop)\b/i.test(before)) ||
-      /\b(?:availability|uptime|success|(?<!not |n't )(?:fine|ok|worked|working) for)(?: (?:was|at|of|only|dropped|fell|dipped|down|to|around|about))* $/i.test(
-        before,
-      ) ||
-      /^ (?:availab|uptime)|^(?: \w+){0,4}(?: not|n't) (?:affected|impacted|hit)\b/i.test(after),
+      !FELL_BY.test(before) &&
+      (sideOf(before, `${value.text} ${after}`) === 'good' ||
+        (/\b(?:availability|uptime|sli)(?: \w+){1,2} (?:at|to|around|about|near) $/i.test(before) &&
+          !/\b(?:by|loss|drop)\b/i.test(before)) ||
+        /\b(?:availability|uptime|success|(?<!not |n't )(?:fine|ok|worked|working) for)(?: (?:was|at|of|only|dropped|fell|dipped|down|to|around|about))* $/i.test(
+          before,
+        ) ||
+        /^ (?:availab|uptime)|^(?: \w+){0,4}(?: not|n't) (?:affected|impacted|hit)\b/i.test(after)),
   },
   {
     name: 'the share that was hit',
@@ -232,7 +252,7 @@ export const ROLE_RULES: readonly RoleRule[] = [
     holds({ value, before, after, phrase, typed, isLater }) {
       if (
         CAUSE.test(phrase) ||
-        /\b(?:peak\w*|spik\w+|up to|all but|except|usual\w*|normal\w*|baseline|threshold)\b/i.test(
+        /\b(?:peak\w*|spik\w+|ramp\w*|up to|all but|except|usual\w*|normal\w*|baseline|threshold)\b/i.test(
           before + nextWord(after),
         )
       )

@@ -8,8 +8,13 @@ const GOOD =
 const BAD =
   /\b(?:fail\w*|err(?:or|ors|ored|oring)|affected|impacted|timed out|slower|locked out|could(?: not|n['’]?t)|unable)\b/i
 
+/** What worked has fallen by the share that follows, and not to it. */
+export const FELL_BY =
+  /\b(?:success(?: rat(?:e|io))?|availability|uptime)(?: \w+)? (?:dropped|fell|dipped|down)(?: by)?(?: about| around)? $/i
+
 /** Whether the words right beside a share call it the good or the bad one. Taking one for the other turns 3% into 97%. */
 export function sideOf(before: string, after: string): 'good' | 'bad' | undefined {
+  if (FELL_BY.test(before)) return 'bad'
   const named = /\b(?:success|error|failure) rat(?:e|io)(?: (?!by\b)\w+){0,3}\W*$/i.exec(before)?.[0]
   const words =
     named ??

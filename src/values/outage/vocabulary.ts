@@ -22,7 +22,7 @@ const REPORTING = wordsOf(`${NAME}
   responding throwing returning start started starting began begun open ongoing having stopped
   dark reachable available happened occurred create scrap
   back online recovered recovery resolved restored fixed healthy stable normal green good fine clear working works running alive
-  end ended ends close closed hit hits hitting affected affecting affects impacted impacting saw seeing lost
+  end ended ending ends close closed hit hits hitting affected affecting affects impacted impacting saw seeing lost
   users user customers traffic requests people clients everyone everybody half
   planned unplanned scheduled unscheduled maintenance count counts counted exclude towards toward
   log logged record add note track register book put write enter file save ledger list delete remove drop scratch discard erase strike cancel
