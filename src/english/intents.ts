@@ -4,7 +4,7 @@ import { ACTIONS } from './actions.ts'
 import { FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './concepts.ts'
 import { type Intent, type Rule, STAGES } from './intent.ts'
 import { EXPLAIN_QUESTION, QUIZ_RULES } from './quiz.ts'
-import { LENGTH_IN_RANGE, TOO_MANY } from './readers/ask-back.ts'
+import { OVERLAP, TOO_MANY } from './readers/ask-back.ts'
 import { GUESSES } from './readers/guesses.ts'
 import { RECALCULATE } from './readers/recalculate.ts'
 import { APPLIED } from './review/applied.ts'
@@ -80,7 +80,7 @@ export const RULES: readonly Rule[] = [
   ...MISSED_CHANGE_RULES,
   IN_THREAD,
   ...SAVED_SLO_RULES,
-  LENGTH_IN_RANGE,
+  OVERLAP,
   FREEZE,
   NO_TIMELINE,
   CREDIT,

@@ -6,6 +6,7 @@ import { form } from '../declarations/form.ts'
 import { type Args, needed, optional } from '../declarations/option.ts'
 import { drop } from '../declarations/question.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
+import { MENTION } from '../format/mentions.ts'
 import { capitalized, listText } from '../format/text.ts'
 import { actionText } from '../replies/action-text.ts'
 import { sloCall } from '../slo/command-context.ts'
@@ -13,7 +14,8 @@ import { WHICH } from '../slo/edit.ts'
 import { clockText } from '../slo/incident-time.ts'
 import type { Ms, ReviewLine } from '../store/schema.ts'
 import { owner } from '../values/actions.ts'
-import { due, dueDay } from '../values/due-day.ts'
+import { due, dueDay, dueDayIn } from '../values/due-day.ts'
+import { isCommonWord } from '../values/outage/vocabulary.ts'
 import { KINDS, kindOfLabel, LINE_KINDS, type LineKind } from '../values/review/kinds.ts'
 import { readLineName } from '../values/review/line-name.ts'
 import { withoutStamp } from '../values/timeline/layout.ts'
@@ -171,6 +173,14 @@ function valuesFor(line: ReviewLine, { to, text, time, kind }: Args<typeof OPTIO
   return line.kind === 'timeline' ? timeAndText(to) : { text: to }
 }
 
+/** In "change action 2 to Monday" or "to Priya", nobody means its whole text. */
+function ofAction(args: Args<typeof OPTIONS>, { clock }: Review, context: Context): Args<typeof OPTIONS> {
+  const { to = '' } = args
+  if (dueDayIn(to, clock)) return { ...args, to: undefined, due: to }
+  const isName = /^\p{Lu}\p{Ll}+$/u.test(to) && !isCommonWord(to) && !STATES.some((each) => each === to.toLowerCase())
+  return isName || to === to.match(MENTION)?.[0] ? { ...args, to: undefined, owner: owner.read(to, context) } : args
+}
+
 /** A timeline's line as it's typed: "14:22 rollback started". */
 export function timeAndText(typed: string): LineValues {
   const [stamp] = stampsIn(typed.split('\n', 1)[0] ?? '')
@@ -215,11 +225,12 @@ export const editLine = form({
       'Corrected',
       review,
       lines.flatMap((line) => {
+        const own = line.kind === 'action' ? ofAction(args, review, context) : args
         const change = drop({
-          owner: args.owner === '' ? null : args.owner,
-          due: args.due && dueDay(args.due, review.clock),
+          owner: own.owner === '' ? null : own.owner,
+          due: own.due && dueDay(own.due, review.clock),
         })
-        return withActionChange(lineEdits(line, valuesFor(line, args), review, context), line, change, review)
+        return withActionChange(lineEdits(line, valuesFor(line, own), review, context), line, change, review)
       }),
       context,
     )

@@ -26,8 +26,13 @@ export function detectedAt(review: Review, incident: Incident): Ms | undefined {
   const field = detectionField(review, incident)
   if (field) return field.text === 'none' ? undefined : (field.happenedAt ?? undefined)
   const times = linesOf(review, 'timeline').flatMap(({ role, happenedAt }) => (role === 'detected' && happenedAt) || [])
+  // If the incident has moved to an earlier day without its timeline, that has a start of its own.
+  const isLeftBehind = (at: Ms): boolean =>
+    linesOf(review, 'timeline').some(
+      ({ role, happenedAt: start }) => role === 'start' && start && start > (incident.endsAt ?? start) && start <= at,
+    )
   const own = times
-    .filter((at) => at !== incident.endsAt && nearest(review.incidents, at) === incident)
+    .filter((at) => at !== incident.endsAt && !isLeftBehind(at) && nearest(review.incidents, at) === incident)
     .sort((a, b) => a - b)
   const since = (earliest: Ms): Ms | undefined => own.find((at) => at >= earliest)
   return incident.clocked ? (since(incident.startsAt) ?? since(incident.startsAt - EARLIEST_WARNING_MS)) : undefined

@@ -26,7 +26,7 @@ import { type Role, roleOf } from '../values/timeline/roles.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { lineLabel } from '../values/timeline/timeline.ts'
 import { asMeasured, budgetOfReview, overAt, totalOf } from './budget.ts'
-import { bestMatches, detectedAt, eventOf, eventsOf, type TimelineEvent, timeToDetect } from './events.ts'
+import { bestMatches, detectedAt, eventOf, eventsOf, sharedWords, type TimelineEvent, timeToDetect } from './events.ts'
 import { BUDGET_MEASURES, type Measured, type measureAnswer, ofBudget } from './measure-budget.ts'
 import { BY_CALCULATOR, byCalculator, isByCalculator } from './measure-calls.ts'
 import { utcText } from './new-values.ts'
@@ -110,6 +110,15 @@ function eventsFor(phrase: string, review: Review): readonly TimelineEvent[] {
     return [
       ...new Set([...matches.filter((each) => each === ofRole), ...(role === 'end' ? matches.toReversed() : matches)]),
     ]
+  // The page may have come after the detection.
+  const named =
+    role === 'detected'
+      ? bestMatches(
+          kept.filter(({ line }) => line?.role === role),
+          phrase,
+        )
+      : []
+  if (named[0] && sharedWords(phrase, 'detection detected') === 0) return named
   const later = role === 'cause' ? kept.filter(({ text }) => roleOf(text) === role) : []
   return ofRole && isRole(phrase, review) ? [...new Set([ofRole, ...later])] : []
 }

@@ -17,7 +17,7 @@ import { readOutages } from '../values/outage/options.ts'
 import { printChange, printImpact, printOutages } from '../values/outage/print.ts'
 import { readReport } from '../values/outage/report.ts'
 import { foreignWords } from '../values/outage/vocabulary.ts'
-import { readingsOfLength } from '../values/outage/within.ts'
+import { readingsOf } from '../values/outage/within.ts'
 import type { LineKind } from '../values/review/kinds.ts'
 import { momentIn } from '../values/review/moments.ts'
 import { exact } from '../values/scan/numbers.ts'
@@ -205,8 +205,8 @@ function ofAmount(value: Scanned, { text: said, hint, review }: Said): Choice[] 
 }
 
 /** For a review's first outage. */
-export const ofLengthInRange = (said: string, { clock }: Review): Choice[] =>
-  readingsOfLength(said, readReport(said, clock)).map(({ label, outages }) =>
+export const ofOverlap = (said: string, { clock }: Review): Choice[] =>
+  readingsOf(said, readReport(said, clock)).map(({ label, outages }) =>
     choice(label, 'tell', { when: printOutages(outages) }),
   )
 
@@ -231,7 +231,7 @@ function ofOutage(values: readonly Scanned[], { text: said, hint, review }: Said
   const share = printImpact(readReport(said, review.clock).change)
   if (hint === 'what-if') return [choice(`What if ${label}?`, 'what-if', { length: when })]
   if (review.incidents.length === 0) {
-    const readings = ofLengthInRange(said, review)
+    const readings = ofOverlap(said, review)
     return readings[0] ? readings : [choice(`Down ${label}`, 'tell', { when, share })]
   }
   const both = [

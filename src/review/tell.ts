@@ -19,7 +19,7 @@ import { isPrinted, printOutages } from '../values/outage/print.ts'
 import { badWhen, readReport } from '../values/outage/report.ts'
 import { findName } from '../values/slo-names.ts'
 import { targetKind } from '../values/target.ts'
-import { valuesIn } from '../values/values.ts'
+import { namesDay, valuesIn } from '../values/values.ts'
 import { askForSlo } from './first-slo.ts'
 import { NEW_VALUES } from './new-values.ts'
 import { linesReply } from './record.ts'
@@ -60,9 +60,7 @@ export const tell = form({
     const clock = review.clock.isAssumed ? await clockForTimes(words, sloCall('tell', raw), context) : review.clock
     const last = review.incidents.findLast(({ clocked }) => clocked)
     // A further outage without a day is on that of the review.
-    const isUndated = valuesIn(words ?? '').every(
-      ({ kind, parts }) => kind !== 'day' && !(parts?.fromDay ?? parts?.day ?? parts?.onDay ?? parts?.ago),
-    )
+    const isUndated = !valuesIn(words ?? '').some(namesDay)
     const day = last && isUndated ? `${outageOf(last, clock).day} ` : ''
     const outages = (words === undefined ? [] : readOutages(day + words, clock)).map((each) => ({
       ...each,

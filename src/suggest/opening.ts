@@ -2,7 +2,7 @@
 
 import { allOf, type Call } from '../declarations/call.ts'
 import { unlessRefused } from '../declarations/refusal.ts'
-import { ofLengthInRange } from '../review/offer-values.ts'
+import { ofOverlap } from '../review/offer-values.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { dateText } from '../values/day.ts'
 import { readOutages } from '../values/outage/options.ts'
@@ -93,7 +93,7 @@ export function ofOpening(part: Part, setting: Setting): Step | undefined {
     .filter(({ call }) => call.form === 'tell')
   if (part.kind === 'detected') return timed[0] && ofDetection(part, ownLines([part]))
   const length = part.kind === 'outage' && !timed[0] && lengthIn(part.text)
-  const readings = ofLengthInRange(setting.message.own, setting.review)
+  const readings = ofOverlap(setting.message.own, setting.review)
   const told = readings[0]
     ? readings
     : length

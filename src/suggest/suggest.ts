@@ -21,7 +21,7 @@ import { words } from '../values/scan/words.ts'
 import type { Layout } from '../values/timeline/layout.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { findTimeline } from '../values/timeline/timeline.ts'
-import { isShare, isTimed } from '../values/values.ts'
+import { isShare, isTimed, valuesIn } from '../values/values.ts'
 import { assigned } from './actions.ts'
 import { answers, gaveUp, isDescribed, isFact, isKnown, isOfDay } from './coverage.ts'
 import { offered, ofOneValue } from './facts.ts'
@@ -126,8 +126,10 @@ function asksBeside({ code }: Refusal, left: readonly Assigned[], setting: Setti
   const { review, message } = setting
   const sure = likelyOf(setting).filter(({ chance }) => chance >= SURE)
   const settling = review.incidents[0] ? 'whatif' : stampsIn(message.own)[0] && 'outage'
+  // No part stands for a word such as "partially".
+  const isOfValues = message.report.doubts.every((doubt) => valuesIn(doubt)[0])
   return (
-    (code === 'which' && sure.some(({ kind }) => kind === settling)) ||
+    (code === 'which' && isOfValues && sure.some(({ kind }) => kind === settling)) ||
     left.some(({ kind }) => OFTEN_MISREAD.includes(kind) && kind !== 'action') ||
     sure.filter((part) => !isOf('statement', part) && !['action', 'slo'].includes(part.kind)).length > 1
   )

@@ -13,6 +13,7 @@ import { foreignWords, isCommonWord } from '../values/outage/vocabulary.ts'
 import { linesToKeep } from '../values/review/labels.ts'
 import { momentIn } from '../values/review/moments.ts'
 import { words } from '../values/scan/words.ts'
+import { DAY_MS } from '../values/time.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { valuesIn } from '../values/values.ts'
 import { actionOf } from './actions.ts'
@@ -96,6 +97,14 @@ function onlyEdge({ parts }: Setting): Assigned | undefined {
   return !other && only?.kind !== 'outage' && !values[1] && values[0]?.kind === 'time' ? only : undefined
 }
 
+/** "It went down at 13:55" is about the review's outage if that began around then, on whichever day. */
+function isNearStart({ message, review, clock }: Setting): boolean {
+  const at = stampsIn(message.own)[0] && unlessRefused(() => timedLine(message.own, review, clock.zone).at)
+  return review.incidents.some(
+    ({ startsAt, endsAt, clocked }) => at && clocked && endsAt && at < endsAt && startsAt - at < DAY_MS / 24,
+  )
+}
+
 /** Undefined if the write may go ahead. */
 export async function inPlaceOfWrite({ call, ask }: Candidate, setting: Setting): Promise<Call | undefined> {
   const { form, raw } = call
@@ -106,6 +115,8 @@ export async function inPlaceOfWrite({ call, ask }: Candidate, setting: Setting)
       ? onlyEdge(setting)
       : isCut(call, setting) && isMiscalled(call, setting) && likely.find(({ kind }) => kind === 'detected')
   if (fact) return ofOneValue(call, fact, setting)
+  if (form === 'log' && raw.when?.startsWith('since ') && isNearStart(setting))
+    return sloCall('remark', { text: message.own, kind: 'start' })
   // In "one correction to the timeline: …", the label doesn't ask for another line.
   const [lead = ''] = message.own.split(': ', 1)
   if (

@@ -12,7 +12,7 @@ const DATED = new RegExp(
 )
 const PART = 'one|incident|outage|drop|dip|blip|wave|hit|episode|stretch|window|spike|round'
 const ORDINAL = new RegExp(
-  String.raw`\b(?:(?:the (?=\w+(?:\W*$| was| had| only| (?:\w+ly )?(?:ended|started|lasted|finished|ran|hit)\b))|(?:the )?(?=\w+ (?:${PART})\b)|(?=\d\w\w (?:was|only|\w+ed)))(first|1st|second|2nd|third|3rd)(?: (?:${PART}))?|round (one|two|three|[123])|the (?:\w+ )?(recurrence|relapse))\b(?<!\ba \w+ \w+)`,
+  String.raw`\b(?:(?:the (?=\w+(?:\W*$| was| had| only| (?:\w+ly )?(?:ended|started|lasted|finished|ran|hit)\b))|(?:the )?(?=\w+ (?:${PART})\b)|(?=\d\w\w (?:was|only|\w+ed)))(first|1st|second|2nd|third|3rd)(?: (?:${PART}))?|the (earlier|later) (?:${PART})|round (one|two|three|[123])|the (?:\w+ )?(recurrence|relapse))\b(?<!\ba \w+ \w+)`,
   'i',
 )
 
@@ -32,7 +32,7 @@ export function pointerIn(text: string): Pointer {
   const [words, ...named] = ORDINAL.exec(text) ?? []
   if (words === undefined) return { rest: text, isPlural: /\b(?:both|each|all of them)\b/i.test(text) }
   return {
-    ordinal: [/^[fo1]/i, /^(?:s|tw|2|r)/i, /./].findIndex((each) => each.test(named.find(Boolean) ?? '')),
+    ordinal: [/^[efo1]/i, /^(?:s|tw|2|r|l)/i, /./].findIndex((each) => each.test(named.find(Boolean) ?? '')),
     rest: text.replace(words, 'it'),
   }
 }

@@ -189,3 +189,7 @@ export const targetsIn = (text: string): readonly Scanned[] =>
 
 export const typedTarget = ({ kind, text, value }: Scanned): string =>
   kind === 'nines' ? String(Number((value * 100).toPrecision(12))) : text
+
+/** It's a day, or a time that says on which day it lies. */
+export const namesDay = ({ kind, parts }: Scanned): boolean =>
+  kind === 'day' || (parts?.day ?? parts?.fromDay ?? parts?.onDay ?? parts?.ago) !== undefined

@@ -268,3 +268,64 @@ test('Keep my words leaves another line of that time alone', async () => {
   await chat.say('undo || timeline: 09:05 Mia restarted the primary')
   expect((await chat.press(reply.tokenOf('Keep my words'))).answer).toMatchObject({ code: 'no-line' })
 })
+
+describe('an outage that is told again', () => {
+  const LOGGED = `${SLO} || checkout was down yesterday from 14:02 to 14:49 || log it`
+
+  test.each([
+    'impact: checkout was down for 47 minutes',
+    'so checkout was down for 47 minutes',
+    'we were down for 53 minutes in total',
+    'checkout went down at 13:55',
+  ])("isn't counted twice: %j", async (said) => {
+    const { chat } = await played(`${LOGGED} || ${said}`)
+    expect((await chat.say("what's left?")).answer).toMatchObject({ spentSeconds: 47 * 60 })
+  })
+})
+
+test.each([
+  ['Last week we had an outage on Monday from 10:00 to 10:30', '9 Nov 10:00'],
+  ['checkout was down last week on Wednesday from 10:00 to 10:30', '11 Nov 10:00'],
+  ['checkout was down from 10:00 to 10:30 (10:00 to 10:30 CET)', '(30 minutes, today 10:00'],
+  ['checkout went down at 10:00 UTC and came back at 11:30 UTC || it ended at 11:20', '90 → 80 minutes'],
+  ['checkout was partially down from 10:00 to 10:30', '“partially”'],
+  ['checkout was down for a handful of customers from 10:00 to 10:30', '“a handful of customers”'],
+  ['log Monday 09:00-09:20 || log Monday 14:00-14:15 || the earlier one ran 5 minutes longer', 'Corrected #1'],
+])('the words around the times count: %j', async (said, reply) => {
+  expect((await played(`${SLO} || ${said}`)).reply.text).toContain(reply)
+})
+
+test("a dependency's outage around the team's own is asked about", async () => {
+  const said = `${SLO} || Stripe was down from 10:00 to 11:00, but checkout only failed from 10:20 to 10:35`
+  expect((await played(said, 'Only 10:20 to 10:35')).reply.answer).toMatchObject({ spentSeconds: 15 * 60 })
+})
+
+test.each(['checkout went down at 10:00 on Tuesday', 'checkout went down at 14:02 yesterday'])(
+  "%j isn't logged as still running",
+  async (said) => {
+    const { chat, reply } = await played(`${SLO} || ${said}`)
+    expect(reply.labels).not.toEqual([])
+    expect(await chat.spent('checkout')).toBe(0)
+  },
+)
+
+test.each([
+  ['how long was it down after the rollback?', 19],
+  ['we detected it at 14:06 || how long from the page to the end?', 39],
+])('%j is measured between the right lines', async (said, minutes) => {
+  expect((await played(`${REVIEW} || ${said}`)).reply.answer).toMatchObject({ seconds: 60 * minutes })
+})
+
+test.each([
+  ['Monday', 'add fencing (Mia, due Mon 23 Nov)'],
+  ['Priya', 'add fencing (Priya, due Wed 25 Nov)'],
+  ['test the fencing', 'to: test the fencing'],
+])('an action that is changed to %j keeps the rest', async (to, reply) => {
+  const said = `${REVIEW} || action: add fencing, Mia, by Wednesday || change action 1 to ${to}`
+  expect((await played(said)).reply.text).toContain(reply)
+})
+
+test("a timeline that stays behind on another day doesn't give the detection", async () => {
+  const { reply } = await played(`${REVIEW} || it was yesterday || yes || write the postmortem`)
+  expect(reply.answer.markdown).not.toContain('24 hours')
+})

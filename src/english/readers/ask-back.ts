@@ -7,7 +7,7 @@ import { type Question, without } from '../../declarations/question.ts'
 import { confirmation, ITS_LINE, Refusal } from '../../declarations/refusal.ts'
 import { writeLine } from '../../typed/command-line.ts'
 import { MOST_OUTAGES, tooMany } from '../../values/outage/report.ts'
-import { askAboutLength } from '../../values/outage/within.ts'
+import { askWhichCounts } from '../../values/outage/within.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { targetsIn, typedTarget } from '../../values/values.ts'
@@ -63,12 +63,12 @@ export const TOO_MANY: Rule = {
   },
 }
 
-export const LENGTH_IN_RANGE: Rule = {
+export const OVERLAP: Rule = {
   name: 'a length is not added to a range that it may be a part of',
   after: ['ledger', 'guess'],
   catches: 'flapping from 9:00 to 10:00, 20 minutes down altogether. what does that cost at 99.9?',
   leaves: 'down from 9:00 to 10:00, and 20 minutes later on. what does that cost at 99.9?',
-  apply: ({ call }, message) => askAboutLength(call, message),
+  apply: ({ call }, message) => askWhichCounts(call, message),
 }
 
 /** After a message that may have been a change, every later answer could be wrong. So the next one is confirmed first. */

@@ -21,7 +21,7 @@ import { printImpact, printOutages } from '../../values/outage/print.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { momentIn } from '../../values/review/moments.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
-import { isShare, isTimed } from '../../values/values.ts'
+import { isShare, isTimed, namesDay } from '../../values/values.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Rule } from '../intent.ts'
 import { confirming } from '../readers/ask-back.ts'
@@ -94,15 +94,13 @@ function hintOf(message: Message, scene: Scene): string {
 /** Whether a further outage can be taken as it's told. It may be somebody else's, or its time may be on the day under review. */
 function isAnother(message: Message, outage: Outage | undefined, review: Review): boolean {
   const { masked, values } = message
-  const hasDay = values.some(
-    ({ kind, parts }) => kind === 'day' || (parts?.day ?? parts?.fromDay ?? parts?.onDay ?? parts?.ago),
-  )
+  const [hasDay, isClocked] = [values.some(namesDay), outage?.from !== undefined]
   const isPlaced =
-    hasDay ||
-    outage?.from === undefined ||
-    review.incidents.some((each) => outageOf(each, review.clock).day === outage.day)
+    hasDay || !isClocked || review.incidents.some((each) => outageOf(each, review.clock).day === outage?.day)
   const isSaid =
-    (TROUBLE.test(masked) && !/\b(?:was|lasted|took) (?:only |just |about )?\d/i.test(masked)) ||
+    (TROUBLE.test(masked) &&
+      (hasDay || isClocked) &&
+      !/\b(?:was|lasted|took) (?:only |just |about )?\d/i.test(masked)) ||
     ANOTHER.test(masked) ||
     (!CORRECTS.test(masked) && (hasDay || message.asks || /^\W*and\b/i.test(masked)))
   return isPlaced && isSaid && !tellsOfOther(message, review) && !HEDGED.test(masked.replace(/don'?t forget/i, ''))

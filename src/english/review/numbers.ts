@@ -53,7 +53,7 @@ export function lengthAsked(question: string): Raw | undefined {
     return {
       what: 'between',
       from: both.from,
-      to: both.to.replace(/^(?:still |we )*down$|^it (?:go on|last)$|^finish$/, 'end'),
+      to: both.to.replace(/^(?:(?:still |we |it )*down|it go on|it last|finish)$/, 'end'),
     }
   const moment = MOMENT_WORDS.find(([words]) => words.test(said.replace(/status page/i, '')))?.[1]
   if (moment) return { what: 'between', ...moment }
@@ -62,7 +62,7 @@ export function lengthAsked(question: string): Raw | undefined {
   )?.[1]
   if (to) return { what: 'between', to }
   const step =
-    /\b(?:did (?<step>.+?) (?:take|run)|(?:spend|spent|burn|lose|lost|waste)\w* (?:on |to )?(?<step>.+)|long was (?<step>the \w+)$)/i.exec(
+    /\b(?:did (?<step>.+?) (?:take|run)|(?:spen[dt]|burn|lose|lost|waste)\w* (?:on |to )?(?<step>.+)|long was (?<step>the \w+)$)/i.exec(
       said,
     )?.groups?.step
   if (step && !WHOLE.test(step)) return { what: 'step', to: step }

@@ -8,7 +8,7 @@ import { isOnLedger } from '../../declarations/thread.ts'
 import { logCall, onlyOnce, outagesInWords } from '../../slo/calls.ts'
 import { sloCall } from '../../slo/command-context.ts'
 import { applyChange } from '../../values/outage/change.ts'
-import { doubtText } from '../../values/outage/report.ts'
+import { doubtText, isOfThePast } from '../../values/outage/report.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { foreignWords, isCommonWord, strangerIn, withoutValues } from '../../values/outage/vocabulary.ts'
 import { periodIn } from '../../values/period.ts'
@@ -163,10 +163,12 @@ export const START: Intent = {
     const since = { ...report, outages: [], when: `since ${report.when || 'now'}${isSoFar ? ' ago' : ''}` }
     const running = isSoFar || !report.outages[0] ? since : report
     const call = logCall(name ?? threadSlo(thread), { ...running, doubts: [] }, clock)
+    if (running === since && isOfThePast(message.text, since.when, clock)) return undefined
     const text = masked.replace(/\balert\b/i, '').replace(names.length === 0 ? (name ?? '') : '', '')
     const question = 'Should I log that as an incident?'
     const candidate = ifCertain(message, text, 'started', question, call)
-    return candidate && report.doubts[0] ? confirming(`${doubtText(report.doubts)} ${question}`, call) : candidate
+    if (candidate && report.doubts[0]) return confirming(`${doubtText(report.doubts)} ${question}`, call)
+    return candidate && { ...candidate, next: inZoneOf(report.outages, thread) }
   },
 }
 

@@ -5,7 +5,7 @@ import { drop } from '../../declarations/question.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock, Place, Scanned } from '../../declarations/values.ts'
 import { dayOf, readDay } from '../day.ts'
-import { ZONE } from '../scan/times.ts'
+import { WEEKDAY, ZONE } from '../scan/times.ts'
 import { isAbsolute, localOf, type Range, rangeBetween, readRange, readTime } from '../time.ts'
 import { readZone } from '../time-zones.ts'
 
@@ -22,6 +22,8 @@ interface OutageValues<S extends Share = Share> {
   readonly days: readonly Scanned[]
   /** They're the list of an option, where a length is another outage unless it repeats the ranges exactly. */
   readonly isList?: true
+  /** The text says so, apart from its days. */
+  readonly isLastWeek?: boolean
 }
 
 export interface PlacedOutage<S extends Share = Share> extends Place {
@@ -121,13 +123,22 @@ function withPartOfDay(value: Scanned, text: string): Scanned {
   return said && own ? { ...value, text: value.text + said, parts: { ...parts, ...own } } : value
 }
 
+const BARE_WEEKDAY = new RegExp(`^${WEEKDAY}$`, 'i')
+const inLastWeek = (day = ''): string => day.replace(BARE_WEEKDAY, '$& last week')
+
+function ofLastWeek(value: Scanned): Scanned {
+  const parts = Object.entries(value.parts ?? {}).map(([name, part]) => [name, part && inLastWeek(part)])
+  return { ...value, text: inLastWeek(value.text), parts: Object.fromEntries(parts) }
+}
+
 /** Each outage with its day and its share. `loose` are the shares that belong to none. */
 export function buildOutages<S extends Share>(
   values: OutageValues<S>,
   asker: Clock,
 ): { placed: PlacedOutage<S>[]; loose: S[] } {
-  const { text, days, shares } = values
-  const times = values.times.map((each) => withPartOfDay(each, text))
+  const { text, shares, isLastWeek } = values
+  const times = values.times.map((each) => withPartOfDay(isLastWeek ? ofLastWeek(each) : each, text))
+  const days = isLastWeek ? values.days.map(ofLastWeek) : values.days
   const groups = grouped({ ...values, times }) as [Scanned, Scanned?][]
   // A zone that is named once holds for the other times too.
   const named = times.every(isAbsolute)
@@ -208,17 +219,20 @@ function isToldTwice(
   one: PlacedOutage,
   at: number,
   all: readonly PlacedOutage[],
-  { text, isList }: OutageValues,
+  { text, times, isList }: OutageValues,
 ): boolean {
   const { seconds, from, written } = one.outage
-  // "10:00-10:30 UTC (11:00-11:30 CET)"
-  if (from !== undefined)
-    return (
-      !isList &&
-      all
-        .slice(0, at)
-        .some(({ outage }) => outage.from === from && outage.seconds === seconds && outage.zone !== one.outage.zone)
-    )
+  if (from !== undefined) {
+    // Of "10:00-10:30 (11:00-11:30 CET)", the first one with a zone counts.
+    const hasZone = ({ from: start, to }: PlacedOutage) =>
+      times.some(({ from: own, parts }) => start <= own && own < to && (parts?.toZone ?? parts?.fromZone))
+    const isTwin = (other?: PlacedOutage): other is PlacedOutage =>
+      other?.outage.from !== undefined &&
+      other.outage.seconds === seconds &&
+      /^ ?[(/] ?$/.test(between(text, one, other))
+    const [before, next] = [all[at - 1], all[at + 1]]
+    return (isTwin(before) && hasZone(before) && hasZone(one)) || (isTwin(next) && hasZone(next) && !hasZone(one))
+  }
   if (written !== undefined) return false
   const others = all.filter((each) => each !== one)
   const ranges = others.filter(({ outage }) => outage.from !== undefined)

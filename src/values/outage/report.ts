@@ -8,6 +8,7 @@ import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Clock, Place, Scanned } from '../../declarations/values.ts'
 import { listText } from '../../format/text.ts'
 import { exact } from '../scan/numbers.ts'
+import { matchesOf } from '../scan/patterns.ts'
 import { DAY_MS } from '../time.ts'
 import { blanked, hasTime, valuesIn, withoutDenied } from '../values.ts'
 import { between, buildOutages, isDayOfAny, isEnd, JOINS, type PlacedOutage, type Share } from './build.ts'
@@ -106,11 +107,13 @@ export function readReport(written: string, clock: Clock, taken: readonly Place[
   const textOf = ({ from, to }: Place): string => written.slice(from, to).trim()
   const shares = playing('hit', 'spared').map(shareOf)
   const times = valuesOf('time').filter(({ kind, value }) => kind !== 'length' || value * 1000 <= 366 * DAY_MS)
-  const { placed, loose } = buildOutages({ text, times, days: valuesOf('day'), shares }, clock)
+  const isLastWeek = /(?<!\b(?:like|as|than|since|from|unlike) )\blast week\b(?!['’]s)/i.test(written.slice(0, colon))
+  const { placed, loose } = buildOutages({ text, times, days: valuesOf('day'), shares, isLastWeek }, clock)
   const doubts: Place[] = [
     ...valuesOf('doubt'),
     ...loose.slice(placed.length > 0 ? 0 : 1),
     ...unclear(placed, all, text, clock),
+    ...(isTyped ? [] : [...overlapping(placed), ...(placed[0] && !shares[0] ? vagueShares(text) : [])]),
   ]
 
   let planned: boolean | undefined
@@ -181,6 +184,19 @@ export function readReport(written: string, clock: Clock, taken: readonly Place[
   }
 }
 
+/** Two ranges at once are mostly those of two services, unless their shares differ. */
+const overlapping = (placed: readonly PlacedOutage[]): PlacedOutage[] =>
+  placed.filter(({ outage: b }, at) => {
+    const a = placed[at - 1]?.outage
+    if (a?.from === undefined || b.from === undefined || a.percent !== b.percent) return false
+    return a.from < b.from + 1000 * b.seconds && b.from < a.from + 1000 * a.seconds
+  })
+
+const VAGUE_SHARE =
+  /\b(?:partially|partly|(?:a handful of|a few|some)(?: of)?(?: our| the)? (?:users|customers)(?= (?:from|for|between)\b)|every (?:other|third|fourth|fifth|tenth)(?= (?:\w+ )?request))\b/gi
+const vagueShares = (text: string): Place[] =>
+  matchesOf(text, VAGUE_SHARE).map(({ 0: words, index }) => ({ from: index, to: index + words.length }))
+
 /** What has a role, and still leaves open how it goes together with the rest. */
 function unclear(placed: readonly PlacedOutage[], all: readonly Placement[], text: string, clock: Clock): Place[] {
   // Two times are two outages only if something joins them. "14:02-14:49 (57 min)" contradicts itself.
@@ -207,6 +223,12 @@ function unclear(placed: readonly PlacedOutage[], all: readonly Placement[], tex
     return role === 'day' && placed.length > 0 && !isDayOfAny(value, placed, clock)
   })
   return [...unjoined, ...stray.map(({ value }) => value)]
+}
+
+/** "It went down on Tuesday" begins a story. Whoever means that it's still down says so. */
+export function isOfThePast(text: string, since: string, clock: Clock): boolean {
+  const seconds = readReport(since, clock).outages[0]?.seconds ?? 0
+  return 1000 * seconds > DAY_MS && !/\b(?:since|still|been|ongoing|is)\b/i.test(text)
 }
 
 export const doubtText = (doubts: readonly string[]): string =>

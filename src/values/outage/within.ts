@@ -1,5 +1,5 @@
-// A length that nothing joins to a clock range, as in "flapping 9:00 to 10:00, 20 minutes in all". It may be a part of the range, a
-// correction of it, or another outage.
+// A length or a second range that may lie within a clock range, as in "flapping 9:00 to 10:00, 20 minutes in all". It may be a part of
+// the range, a correction of it, or another outage.
 
 import type { Call } from '../../declarations/call.ts'
 import type { Message, Report } from '../../declarations/message.ts'
@@ -15,8 +15,7 @@ interface Reading {
   readonly outages: readonly Outage[]
 }
 
-/** The likeliest first. Empty if the message has no such length. */
-export function readingsOfLength(text: string, { outages, doubts, roles }: Report): readonly Reading[] {
+function ofLength(text: string, { outages, doubts, roles }: Report): readonly Reading[] {
   const [range, other] = outages.filter(({ from }) => from)
   const told = roles.flatMap(({ role, value }) => (role === 'time' || role === 'doubt' ? value : []))
   const [value, second] = told.filter(({ kind }) => kind === 'length')
@@ -38,14 +37,31 @@ export function readingsOfLength(text: string, { outages, doubts, roles }: Repor
   ]
 }
 
+/** "Stripe was down 10:00-11:00, but we only failed 10:20-10:35" */
+function ofRanges({ outages, doubts, roles }: Report): readonly Reading[] {
+  const ranges = roles.flatMap(({ role, value }) => (role === 'time' && value.kind === 'range' ? value : []))
+  if (outages.length !== 2 || ranges.length !== 2 || doubts.length !== 1 || doubts[0] !== ranges[1]?.text) return []
+  const each = ranges.map(({ parts }, at) => ({
+    label: `Only ${parts?.fromTime} to ${parts?.toTime}`,
+    outages: outages.slice(at, at + 1),
+  }))
+  return [...each.toReversed(), { label: 'Both', outages }]
+}
+
+/** The likeliest first. Empty if the message has no such value. */
+export const readingsOf = (text: string, report: Report): readonly Reading[] => [
+  ...ofLength(text, report),
+  ...ofRanges(report),
+]
+
 /** Throws the question as a Refusal, if the call would add the two up. */
-export function askAboutLength(call: Call, { text, report }: Message): undefined {
+export function askWhichCounts(call: Call, { text, report }: Message): undefined {
   const counted = call.raw.outages?.split(';') ?? []
   const print = call.command === 'slo' ? printOutages : outagesText
-  const choices = (counted[1] ? readingsOfLength(text, report) : []).map(({ label, outages }) => ({
+  const choices = (counted[1] ? readingsOf(text, report) : []).map(({ label, outages }) => ({
     label,
     call: { ...call, raw: { ...call.raw, outages: [...counted.slice(0, -2), print(outages)].join(';') } },
   }))
-  const question = "The length that you give isn't that of the times. What should I count?"
+  const question = 'One of those may be a part of the other. What should I count?'
   if (choices[0]) throw new Refusal('which-outage', question, '/budget 99.9 30d 47m').offering(choices)
 }
