@@ -170,7 +170,9 @@ function valuesFor(line: ReviewLine, { to, text, time, kind }: Args<typeof OPTIO
   const state = STATES.find((each) => each === to?.toLowerCase())
   if (state || to === undefined) return { state, text, time, kind }
   if (to.startsWith('+ ')) return { text: `${line.text.replace(/\.$/, '')} (${to.slice(2)})` }
-  return line.kind === 'timeline' ? timeAndText(to) : { text: to }
+  // The sentence may have gone on after the closing quote.
+  const own = to.replace(/^([^"]*)"[.!]$/, '$1')
+  return line.kind === 'timeline' ? timeAndText(own) : { text: own }
 }
 
 /** In "change action 2 to Monday" or "to Priya", nobody means its whole text. */

@@ -21,7 +21,7 @@ export const zoneChoice = (zone: string): Choice => ({
 const QUOTED = /(?<![\p{L}\d])["“'‘`](.+?)["”'’`](?![\p{L}\d])/gu
 
 /** Of two phrases in quotes, the one that a line has may give way to the other. */
-function swapsIn(remark: string, { lines }: Review): Choice[] {
+export function swapsIn(remark: string, { lines }: Review): Choice[] {
   const [a = '', b, third] = matchesOf(remark, QUOTED).map(([, words]) => words)
   if (!b || third) return []
   return lines.flatMap(({ id, text }) => {

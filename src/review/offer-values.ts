@@ -1,14 +1,12 @@
 // What the times, lengths and shares in a remark could be: a field of the incident, another outage, or a what-if.
 
 import { allOf, type Choice } from '../declarations/call.ts'
-import type { Context } from '../declarations/context.ts'
 import type { Change } from '../declarations/outage.ts'
 import { quoted, unlessRefused } from '../declarations/refusal.ts'
 import type { Clock, Scanned } from '../declarations/values.ts'
 import { capitalized } from '../format/text.ts'
 import { toNumber } from '../math/rational.ts'
 import { sloCall } from '../slo/command-context.ts'
-import { incidentText } from '../slo/incident.ts'
 import { clockText } from '../slo/incident-time.ts'
 import { lengthOf, shareOf } from '../slo/ledger.ts'
 import type { Ms } from '../store/schema.ts'
@@ -21,14 +19,13 @@ import { readingsOf } from '../values/outage/within.ts'
 import type { LineKind } from '../values/review/kinds.ts'
 import { momentIn } from '../values/review/moments.ts'
 import { exact } from '../values/scan/numbers.ts'
-import { DAY_MS, dateTimeText } from '../values/time.ts'
-import { dayIn } from '../values/timeline/stamps.ts'
-import { lineLabel } from '../values/timeline/timeline.ts'
-import { isShare, isTimed, valuesIn, withoutDenied } from '../values/values.ts'
+import { DAY_MS, dateTimeText, localOf, readTime } from '../values/time.ts'
+import { dayIn, daysLaterIn } from '../values/timeline/stamps.ts'
+import { isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../values/values.ts'
 import { bestMatches, detectedAt, detectionField, eventsOf, lineAt } from './events.ts'
 import { linesLeftBehind } from './left-behind.ts'
 import { momentText, timeBeside, utcText } from './new-values.ts'
-import { distanceTo, incidentsOf, linesOf, namingOf, nearest, type Review } from './review.ts'
+import { distanceTo, linesOf, namingOf, nearest, type Review } from './review.ts'
 import { timedLine } from './timed-line.ts'
 import { fromToText, minutesText, shortened, zoneLabel } from './wording.ts'
 
@@ -63,7 +60,9 @@ function ofTime(
   // "On Monday … at 15:39" has its day apart from its time.
   const day = review.incidents[0] || value.parts?.day || value.parts?.onDay ? '' : (dayIn(said) ?? '')
   const instantOf = (each: Scanned): Ms => timedLine(`${day} ${each.text}`.trim(), review, clocks[1].zone).at
-  const at = instantOf(value)
+  const [near, days] = [review.incidents[0]?.startsAt, others[0] ? 0 : daysLaterIn(said)]
+  const hints = near && days ? { day: localOf(near, zone).toPlainDate().add({ days }).toString() } : { near }
+  const at = near && (days || namesDay(value)) ? readTime(value.parts ?? {}, review.clock, hints) : instantOf(value)
   const incident = nearest(review.incidents, at)
   const time = clockText(at, zone)
   const named = bestMatches(linesOf(review, 'timeline'), said).filter(({ happenedAt }) => happenedAt !== at)
@@ -247,36 +246,6 @@ function ofOutage(values: readonly Scanned[], { text: said, hint, review }: Said
   return !day && review.incidents.some((each) => distanceTo(each, middle) === 0) ? both.toReversed() : both
 }
 
-/** What people imagine most, for the review's incidents and the others of that day, or else for the latest ones. */
-export async function usualWhatIfs(review: Review, context: Context): Promise<Choice[]> {
-  const {
-    slo,
-    clock,
-    incidents: [first],
-  } = review
-  const [from, to] = first
-    ? [first.startsAt - DAY_MS / 2, first.startsAt + DAY_MS / 2]
-    : [0, clock.now.epochMilliseconds]
-  const near = await incidentsOf(slo ? [slo] : [], from, to, context)
-  const all = [
-    ...review.incidents,
-    ...near.flatMap(({ incident }) =>
-      review.incidents.some(({ number }) => number === incident.number) ? [] : incident,
-    ),
-  ]
-  return [
-    ...(first && first.share !== '1/1' ? [choice('Everybody affected', 'what-if', { share: '100%' })] : []),
-    choice('The same once more', 'what-if', { times: '2' }),
-    ...all.slice(-2).map((each) =>
-      choice(all[1] ? `Without ${incidentText(each, review.clock)}` : 'Without it', 'what-if', {
-        ...namingOf(each, review),
-        times: '0',
-      }),
-    ),
-    choice('Half as long', 'what-if', { length: 'half as long' }),
-  ]
-}
-
 /** Whether the review has this value already, so that it's the old one. */
 function isOld(value: Scanned, { review, hint }: Said): boolean {
   const at = value.kind === 'time' && unlessRefused(() => timedLine(value.text, review, review.clock.zone).at)
@@ -389,11 +358,3 @@ export function ofValues(said: Said): { readonly choices: readonly Choice[]; rea
       fresh[0] && { value: fresh.at(-1)?.text ?? '' }),
   }
 }
-
-/** "What if the first restore had worked?" ends it at that line. */
-export const earlierEnds = (review: Review): Choice[] =>
-  eventsOf(review).flatMap((event) => {
-    const incident = review.incidents.find(({ startsAt, endsAt }) => startsAt < event.at && event.at < (endsAt ?? 0))
-    const label = `Over at ${lineLabel(event, review.clock.zone)}`
-    return incident ? choice(label, 'what-if', { ...namingOf(incident, review), end: utcText(event.at) }) : []
-  })

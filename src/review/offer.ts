@@ -7,9 +7,11 @@ import { buttons, text } from '../declarations/reply.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { clockOf } from '../values/asker-zone.ts'
 import { KINDS, kindOfLabel, LINE_KINDS } from '../values/review/kinds.ts'
+import { linesToKeep } from '../values/review/labels.ts'
 import { cannot } from './cannot.ts'
 import { meantText, ofParts, otherKeeps, withKeeps } from './offer-lines.ts'
-import { earlierEnds, type Hint, MOMENTS, MOST_OFFERED, ofValues, usualWhatIfs, withColons } from './offer-values.ts'
+import { type Hint, MOMENTS, MOST_OFFERED, ofValues, withColons } from './offer-values.ts'
+import { earlierEnds, usualWhatIfs } from './offer-what-ifs.ts'
 import { oneOf, ownWords } from './options.ts'
 import { threadReview } from './review.ts'
 import { pointerTo } from './times.ts'
@@ -39,7 +41,9 @@ export const offerLine = form({
       review,
       clocks: [review.clock, await clockOf(context)],
     })
-    const kind = LINE_KINDS.find((each) => each === hint && each !== 'timeline')
+    const [line, second] = linesToKeep(remark)
+    const labelled = line && !second && !line.isLoose && hint === 'note' ? line : undefined
+    const kind = LINE_KINDS.find((each) => each === (labelled?.kind ?? hint) && each !== 'timeline')
     const values = [...(hint === 'what-if' ? [] : ofParts(remark, review)), ...found]
     const fields = values.filter(({ label }, at) => values.findIndex((each) => each.label === label) === at)
     const all =
@@ -47,7 +51,7 @@ export const offerLine = form({
         ? fields[0]
           ? fields
           : await usualWhatIfs(review, context)
-        : withKeeps(fields, remark, review, given === undefined ? undefined : kind)
+        : withKeeps(fields, labelled?.text ?? remark, review, (given ?? labelled) === undefined ? undefined : kind)
     const choices = all.slice(0, MOST_OFFERED)
     const more = (
       hint === 'what-if'

@@ -62,7 +62,11 @@ export function askForLine(
     thread: threadOf(review),
     awaits: {
       kind: 'choose',
-      choices: offered.map((each) => ({ ...each, call: withOption(each.call, { asked: about }) })),
+      // The choices tell a typed time what was asked, so there has to be one.
+      choices: (offered[0] ? offered : [{ label: '', call: timesCall(review, picked) }]).map((each) => ({
+        ...each,
+        call: withOption(each.call, { asked: about }),
+      })),
     },
   }
 }

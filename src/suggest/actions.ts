@@ -45,6 +45,15 @@ function withAllItems(parts: readonly Part[], text: string): readonly Part[] {
   return [...parts.filter((part) => !isInMissed(part)), ...missed].sort((a, b) => a.from - b.from)
 }
 
+/** An action goes on to the end of its clause, or to the next part. The weights may stop at what looks like its end. */
+function withWholeClause(part: Part, next: Part | undefined, text: string): Part {
+  const [rest = ''] = /^(?: [\p{L}\d'’-]+)+(?=[,.;\n]|$)/u.exec(text.slice(part.to)) ?? []
+  const to = part.to + rest.length
+  const isCut =
+    part.kind === 'action' && to < (next?.from ?? Infinity) && keywords(rest).length > 0 && words(rest).length > 2
+  return isCut ? { ...part, to, text: part.text + rest } : part
+}
+
 /** "todo Anouk: add a lint rule" */
 function labelledOwner(action: Part, details: readonly Part[], text: string): Part[] {
   const [, name = ''] = /\p{Ll} (\p{Lu}\p{Ll}+): $/u.exec(text.slice(0, action.from)) ?? []
@@ -55,7 +64,8 @@ function labelledOwner(action: Part, details: readonly Part[], text: string): Pa
 
 /** Gives each owner and due day to the nearest action or task that has none. Without either, they're about an action that isn't named. */
 export function assigned(parts: readonly Part[], text: string): readonly Assigned[] {
-  const { details = [], own = [] } = Object.groupBy(withAllItems(parts, text), (part) =>
+  const whole = parts.map((part, at) => withWholeClause(part, parts[at + 1], text))
+  const { details = [], own = [] } = Object.groupBy(withAllItems(whole, text), (part) =>
     isDetail(part) ? 'details' : 'own',
   )
   // In "add a canary, I'll own that one", the task is the new action.

@@ -9,7 +9,7 @@ import { isCommonWord } from '../values/outage/vocabulary.ts'
 import { nameAnswer } from '../values/slo-answers.ts'
 import type { Setting } from './setting.ts'
 
-const BEFORE = new Set(['under', 'against', 'called', 'is', 'on', 'for'])
+const BEFORE = new Set(['under', 'against', 'called', 'is', 'on', 'for', 'as'])
 const SKIPPED = new Set(['the', 'our', 'a', 'service'])
 const NO_NAME = new Set(
   'record books ledger log slo sla target budget calendar rolling supposed called three four five'.split(' '),

@@ -108,7 +108,7 @@ async function ofRequest(part: Part, setting: Setting): Promise<Step | undefined
 }
 
 /** A cause or a fix that is told again may be meant to replace the one that the review has. */
-function inPlaceOfOld(kind: LineKind, text: string, { review }: Setting): Choice[] {
+export function inPlaceOfOld(kind: LineKind, text: string, { review }: Setting): Choice[] {
   const [old, other] = kind === 'cause' || kind === 'fix' ? linesOf(review, kind) : []
   return old && !other
     ? [{ label: `Replace ${KINDS[kind].said}`, call: sloCall('line', { line: `id${old.id}`, text }) }]

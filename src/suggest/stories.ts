@@ -41,7 +41,9 @@ function isMistimed(story: Layout, { parts, review }: Setting): boolean {
   const { lines = [], stretches = [] } = readTimeline(story, review.clock) ?? {}
   const isAt = (time: string, at?: number): boolean =>
     lines.some((line) => line.at === at && story.entries[line.entry ?? -1]?.stamp.time === time)
-  return !stretches[1] && !(isAt(from, stretches[0]?.from) && isAt(to, stretches[0]?.to))
+  // "They began to scrub the traffic" may look like a second start.
+  const starts = sure.flatMap(({ kind, text }) => (kind === 'start' && stampsIn(text)[0]?.time) || [])
+  return !stretches[1] && !(starts.some((time) => isAt(time, stretches[0]?.from)) && isAt(to, stretches[0]?.to))
 }
 
 /** Outside a review, what the reader couldn't place may begin one: an outage with its times, or a statement about the thread's. */

@@ -6,6 +6,7 @@ import { unlessRefused } from '../declarations/refusal.ts'
 import { CORRECTS } from '../english/slo/subject.ts'
 import { detectedAt } from '../review/events.ts'
 import { utcText } from '../review/new-values.ts'
+import { swapsIn } from '../review/offer-lines.ts'
 import type { Draft } from '../review/record.ts'
 import { draftsOf, timedLine } from '../review/timed-line.ts'
 import { sloCall } from '../slo/command-context.ts'
@@ -21,8 +22,9 @@ import { isFact } from './coverage.ts'
 import { ofOneValue } from './facts.ts'
 import { asTyped, likelyOf, offer } from './offer.ts'
 import { isOf, LIKELY, SURE } from './parts.ts'
+import { asking } from './questions.ts'
 import type { Assigned, Setting } from './setting.ts'
-import { ofLog } from './steps.ts'
+import { inPlaceOfOld, ofLog } from './steps.ts'
 
 const isTimed = (part: Assigned): boolean => part.kind === 'event' || isFact(part)
 
@@ -134,6 +136,10 @@ export async function inPlaceOfWrite({ call, ask }: Candidate, setting: Setting)
       text: message.own.slice(lead.length + 2),
       kind: momentIn(parts[0].text).role === 'detected' ? 'detected' : undefined,
     })
+  const [labelled, more] = form === 'note' && words(lead).includes('should') ? linesToKeep(raw.text ?? '') : []
+  const [swap] = form === 'line' && raw.to ? swapsIn(message.own, setting.review) : []
+  const reworded = labelled && !more ? inPlaceOfOld(labelled.kind, labelled.text, setting)[0] : swap
+  if (reworded) return asking(`${reworded.label}?`, [], [reworded, asTyped(call)], [])
   if (form === 'note') {
     // A statement that is lost or misfiled takes a form to put right, so it needn't be sure.
     const told = parts.filter((part) => part.chance >= (parts[1] && isOf('statement', part) ? LIKELY : SURE))

@@ -65,6 +65,8 @@ const SPELLINGS: readonly (readonly [RegExp, (today: Day, ...parts: string[]) =>
   ],
   [/^(1[3-9]|[23]\d)[/ ](\d\d?)$/, (today, day, month) => dated(today, Number(day), Number(month))],
   [/^(\d\d?)\/(1[3-9]|[23]\d)$/, (today, month, day) => dated(today, Number(day), Number(month))],
+  // Only 11.1.2027 has lost its signs by now, and with dots the day comes first.
+  [/^(\d\d?) (\d\d?) (\d{4})$/, (today, day, month, year) => dated(today, Number(day), Number(month), year)],
   [/^(\d{4})-(\d\d)-(\d\d)$/, (today, year, month, day) => dated(today, Number(day), Number(month), year)],
   [
     /^(\d\d?) (?:of )?([a-z]+)(?: (\d{4}))?$/,

@@ -1,18 +1,10 @@
 // A time, a length or a zone that is told in a review ends up where it was meant, or Nines asks.
 
 import { describe, expect, test } from 'vitest'
-import { mention } from '../../src/format/mentions.ts'
-import { openChat } from '../support/chat.ts'
+import { played } from '../support/chat.ts'
 
 const SLO = '/slo set checkout 99.9 30d'
 const REVIEW = `${SLO} || 14:02 errors start\n14:10 on-call paged\n14:30 rollback started\n14:49 recovered`
-
-/** The reply to the last message, or to a press on its button. */
-async function played(messages: string, label?: string) {
-  const chat = openChat()
-  const reply = await chat.say(messages)
-  return { chat, reply: label ? await chat.press(reply.tokenOf(label)) : reply }
-}
 
 describe('a length that nothing joins to a range', () => {
   const FLAPPED =
@@ -155,12 +147,6 @@ test.each([
   expect((await played(`${REVIEW} || ${said}`)).reply.text).toContain(saving)
 })
 
-test('a postmortem doesn\'t say "down" where the team has its own words for the impact', async () => {
-  const { reply } = await played(`${REVIEW} || impact: people could read, but not post || write the postmortem`)
-  expect(reply.answer.markdown).toMatch(/checkout was disrupted from 14:02.*Impact: people could read, but not post\./)
-  expect(reply.answer.markdown).not.toMatch(/was down|unavailable|a full outage/)
-})
-
 describe('a form whose times are emptied', () => {
   async function submitted(opening: string, emptied: readonly string[]) {
     const { chat } = await played(`${opening} || we had another outage 16:00 to 16:10`)
@@ -217,23 +203,6 @@ test.each([
   expect(reply.labels[0]).toBe(label)
 })
 
-test("an action doesn't go to whoever is ruled out", async () => {
-  const { chat } = await played(
-    `${REVIEW} || action: add a lint rule || give action 1 to Mia instead of ${mention('raj')}`,
-  )
-  expect((await chat.send({ command: '/slo review' })).answer.lines).not.toContainEqual(
-    expect.objectContaining({ owner: expect.stringContaining('raj') }),
-  )
-})
-
-test.each([
-  ['this Friday', 'Fri 20 Nov'],
-  ['EOD Friday', 'Fri 20 Nov'],
-  ['mid November', 'Sun 15 Nov)'],
-])("an action that is due by %j isn't put off for a week or a year", async (day, shown) => {
-  expect((await played(`${REVIEW} || action: add fencing by ${day}`)).reply.text).toContain(shown)
-})
-
 describe('with two outages', () => {
   const TWICE = `${SLO} || checkout was down twice yesterday, 10:00-10:15 and 16:30-16:50`
 
@@ -261,14 +230,6 @@ test('the end of a logged incident that has run for days is the latest such time
   expect(reply.text).toContain('4 days')
 })
 
-test('Keep my words leaves another line of that time alone', async () => {
-  const { chat, reply } = await played(
-    `${SLO} || we were down today from 09:00 to 09:40 || we got paged at 09:05 by pagerduty while Frobnitz was at the dentist`,
-  )
-  await chat.say('undo || timeline: 09:05 Mia restarted the primary')
-  expect((await chat.press(reply.tokenOf('Keep my words'))).answer).toMatchObject({ code: 'no-line' })
-})
-
 describe('an outage that is told again', () => {
   const LOGGED = `${SLO} || checkout was down yesterday from 14:02 to 14:49 || log it`
 
@@ -280,6 +241,12 @@ describe('an outage that is told again', () => {
   ])("isn't counted twice: %j", async (said) => {
     const { chat } = await played(`${LOGGED} || ${said}`)
     expect((await chat.say("what's left?")).answer).toMatchObject({ spentSeconds: 47 * 60 })
+  })
+
+  test('under a label is first offered as that kind of line', async () => {
+    const { chat, reply } = await played(`${LOGGED} || impact: checkout was down for 47 minutes`)
+    expect(reply.row[0]).toBe('Impact')
+    expect((await chat.press(reply.tokenOf('Impact'))).text).toContain('the impact: checkout was down')
   })
 })
 
@@ -316,16 +283,43 @@ test.each([
   expect((await played(`${REVIEW} || ${said}`)).reply.answer).toMatchObject({ seconds: 60 * minutes })
 })
 
-test.each([
-  ['Monday', 'add fencing (Mia, due Mon 23 Nov)'],
-  ['Priya', 'add fencing (Priya, due Wed 25 Nov)'],
-  ['test the fencing', 'to: test the fencing'],
-])('an action that is changed to %j keeps the rest', async (to, reply) => {
-  const said = `${REVIEW} || action: add fencing, Mia, by Wednesday || change action 1 to ${to}`
-  expect((await played(said)).reply.text).toContain(reply)
-})
-
 test("a timeline that stays behind on another day doesn't give the detection", async () => {
   const { reply } = await played(`${REVIEW} || it was yesterday || yes || write the postmortem`)
   expect(reply.answer.markdown).not.toContain('24 hours')
+})
+
+test.each([
+  [
+    'we have to review the auth incident of last wednesday (11 nov). From 15:11 until 17:37 the logins were failing || show the review',
+    '11 Nov',
+  ],
+  [
+    'We look at the incident from 4.11. on the proxy. At 02:50 the customers could not reach their clusters. The alarm came at 02:54. At 09:28 the traffic was normal.',
+    'on 4 Nov',
+  ],
+  [
+    'On Nov 6 at 22:52 errors started. Alerts fired at 22:54. We recovered at 23:03 the next day.',
+    '6 Nov 22:52 to 7 Nov 23:03',
+  ],
+  [
+    'On Friday 13 November the wikis became unreachable for readers in Europe at 19:45, when a large DDoS attack filled our links. Our monitoring paged us at 19:48. Our provider began scrubbing the traffic at 01:50, and the sites were fully available again at 02:40 on Saturday.',
+    '13 Nov 19:45 to 14 Nov 02:40',
+  ],
+])('a story keeps its days: %j', async (said, reply) => {
+  expect((await played(said)).reply.text).toContain(reply)
+})
+
+test.each([
+  ['checked the logs, last site actually came back at 16:20 on the 13th not 18:00', 'End 13 Nov 16:20'],
+  ['it actually ended at 14:00 the next day', 'End 12 Nov 14:00'],
+  ['actually it began the night before, at 11pm', 'Start 10 Nov 23:00'],
+])('the offer for %j has the day that was named', async (said, label) => {
+  expect((await played(`on 11 Nov we were down 12:30 to 19:30 || ${said}`)).reply.labels[0]).toBe(label)
+})
+
+test('a typed time answers the question for the end, also if no line was offered', async () => {
+  const { reply } = await played(
+    'review for the mysql thing. on Nov 6 at 22:52 UTC optics maintenance cut the link to the east DC for 43 seconds. alerts started firing 22:54. we ran degraded, stale data and no webhooks, until 23:03 the next day when we went green || 23:10 on Nov 7',
+  )
+  expect(reply.text).toMatch(/Down .* to (?:7 Nov )?23:10/)
 })

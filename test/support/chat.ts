@@ -61,3 +61,10 @@ export function openChat(usual: Partial<Asker> = {}, bot = shared) {
       Number((await send({ command: `/slo ${name}` }, { conversation: { id: 'aside' } })).answer.spentSeconds) / 60,
   }
 }
+
+/** In a channel of its own: the reply to the last message, or to a press on its button. */
+export async function played(messages: string, label?: string) {
+  const chat = openChat()
+  const reply = await chat.say(messages)
+  return { chat, reply: label ? await chat.press(reply.tokenOf(label)) : reply }
+}

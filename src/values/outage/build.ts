@@ -131,6 +131,15 @@ function ofLastWeek(value: Scanned): Scanned {
   return { ...value, text: inLastWeek(value.text), parts: Object.fromEntries(parts) }
 }
 
+/** "Last Wednesday (9 Dec)" is one day, and its date says which. */
+function onlyDay(days: readonly Scanned[], clock: Clock): string | undefined {
+  const [first, second, third] = days
+  if (!first || !second) return first?.text
+  const [weekday, date] = /\d/.test(first.text) ? [second, first] : [first, second]
+  const [a, b] = [weekday, date].map(({ text }) => dayOf(text, clock)?.dayOfWeek)
+  return !third && a === b && second.from - first.to < 4 && !/\d/.test(weekday.text) ? date.text : undefined
+}
+
 /** Each outage with its day and its share. `loose` are the shares that belong to none. */
 export function buildOutages<S extends Share>(
   values: OutageValues<S>,
@@ -147,8 +156,7 @@ export function buildOutages<S extends Share>(
   const zone = unlessRefused(() => readZone(named))
   const clock = zone === undefined ? asker : { now: asker.now, zone }
   // So does a day: "yesterday 10:04-10:16 and 15:40-15:58".
-  let shared =
-    (days.length === 1 ? days[0]?.text : undefined) ?? times.at(-1)?.parts?.onDay ?? times.at(-1)?.parts?.toOnDay
+  let shared = onlyDay(days, clock) ?? times.at(-1)?.parts?.onDay ?? times.at(-1)?.parts?.toOnDay
   const all = groups.map((group): PlacedOutage<S> => {
     const [first, last = first] = group
     const length = last.kind === 'length' ? last : undefined

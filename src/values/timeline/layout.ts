@@ -4,7 +4,7 @@
 
 import { cuesOf, END, START } from './cues.ts'
 import { withRelativeTimes } from './relative.ts'
-import { dayIn, type Stamp, stampsIn, zoneIn } from './stamps.ts'
+import { dayIn, daysLaterIn, type Stamp, stampsIn, zoneIn } from './stamps.ts'
 
 export interface Entry {
   readonly stamp: Stamp
@@ -284,6 +284,7 @@ function inSentences(line: Line): Omit<Entry, 'heading'>[] {
       const clause = sentence.slice(cut, cuts[at + 1])
       return {
         stamp,
+        isNextDay: daysLaterIn(clause) > 0,
         text: tidy(isInside ? clause : withoutStamp(clause, { from: stamp.from - cut, to: stamp.to - cut })),
       }
     })

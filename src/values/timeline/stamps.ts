@@ -55,6 +55,7 @@ const DATE = [
   String.raw`\d{4}[-/.]\d\d?[-/.]\d\d?(?!\d)`,
   String.raw`\d\d?[-/.]\d\d?[-/.]20\d\d(?!\d)`,
   String.raw`\d\d?\/\d\d?\/\d\d(?!\d)`,
+  String.raw`(?<=(?:incident|outage) (?:from|of|on) )[0-3]?\d\.[01]?\d\.(?!\d)`,
   String.raw`\d\d?[/-]${MONTH}[/-](?:20)?\d\d(?!\d)`,
   String.raw`(?:\d\d?\/\d\d?|\d\d-\d\d|\d\d?\.\d\d?\.)(?=[, |]+~?\d\d?:\d\d)`,
   String.raw`(?:${NTH}\.?[ -](?:of )?${MONTH}|${MONTH} +${NTH}(?![\d%a-z]|:\d))(?:,?[ -]20\d\d(?!\d))?`,
@@ -140,3 +141,8 @@ export function zonesIn(line: string): readonly string[] {
     : [STATED_ZONE.exec(line)?.[0], ...named.map(([, before, after]) => before ?? after)]
   return [...new Set(written.flatMap((each) => zoneOf(each) ?? []))]
 }
+
+/** By how many days a time lies after the day that its story is on: "23:03 the next day", "the night before". */
+export const daysLaterIn = (text: string): number =>
+  Number(/\b(?:next|following) (?:day|morning)\b/i.test(text)) -
+  Number(/\b(?:day|night|evening) before\b(?! \w)/i.test(text))
