@@ -4,7 +4,7 @@ import { tagChances } from '../../src/math/chain.ts'
 import { mayFollow, scoresOf, TAGS, transitionFeature } from '../../src/suggest/parts.ts'
 import { seededRandom, type Trained, type Training } from './train.ts'
 
-export interface Tagged {
+interface Tagged {
   readonly features: readonly (readonly number[])[]
   readonly tags: readonly number[]
 }

@@ -23,7 +23,7 @@ const linesIn = (folder: string): string[] => textsIn(folder).flatMap((text) => 
 export const digestOf = (folder: string): string => String(crc32(textsIn(folder).join('\n')))
 
 /** The first id of a line counts twice. */
-export function learnCauses(lines: readonly string[]): { readonly model: Trained; readonly names: readonly string[] } {
+function learnCauses(lines: readonly string[]): { readonly model: Trained; readonly names: readonly string[] } {
   const read = lines.map((line) => {
     const [ids = '', ...text] = line.split(' | ')
     return { ids: ids.split(' '), features: causeFeatures(text.join(' ')) }
@@ -37,7 +37,7 @@ export function learnCauses(lines: readonly string[]): { readonly model: Trained
 }
 
 /** @param timelines each with lines such as "S 14:02 errors start" */
-export function learnEdges(timelines: readonly string[]): Trained[] {
+function learnEdges(timelines: readonly string[]): Trained[] {
   const lines = timelines.flatMap((timeline) => {
     const own = timeline.split('\n').map((line) => line.split(' '))
     return lineFeatures(own.map((line) => line.slice(2).join(' '))).map((features, at) => ({

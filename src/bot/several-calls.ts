@@ -1,6 +1,6 @@
 // Makes the calls of a translated message one after the other, and repairs a refused one. Joins the replies to one message.
 
-import { type Call, callsIn, homeCall, isSeveral } from '../declarations/call.ts'
+import { type Call, callsIn, homeCall, isSeveral, printJson } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 import type { Translation } from '../declarations/model.ts'
@@ -63,7 +63,7 @@ export async function joined(all: readonly Answered[], maker: ButtonMaker): Prom
   if (all.length === 1 && !isCut) return last
   const replies = all.map(({ outcome }) => outcome.reply)
   const undos = all.flatMap(({ changes }): Call | [] => changes?.undo ?? [])
-  const undo = undos[1] ? homeCall('undo-all', { calls: JSON.stringify(undos) }) : undos[0]
+  const undo = undos[1] ? homeCall('undo-all', { calls: printJson(undos) }) : undos[0]
   const rows = last.outcome.reply.blocks.filter(isRow)
   const theirs = rows.flatMap((each) => (each.menu ? [] : each.buttons))
   const row = [

@@ -195,6 +195,10 @@ export function buttons(row: readonly Maybe<Button>[]): Block[] {
   return made.length === 0 ? [] : [{ kind: 'buttons', buttons: made }]
 }
 
+/** The same as a menu with this label. */
+export const menu = (label: string, row: readonly Maybe<Button>[]): Block[] =>
+  buttons(row).map((block) => ({ ...block, menu: label }))
+
 export const isRow = (block: Block): block is BlockOf<'buttons'> => block.kind === 'buttons'
 
 /** The buttons of all rows. */

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { form } from '../declarations/form.ts'
 import { needed, optional } from '../declarations/option.ts'
-import { buttons, text } from '../declarations/reply.ts'
+import { buttons, menu, text } from '../declarations/reply.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { zone } from '../values/asker-zone.ts'
 import { KINDS } from '../values/review/kinds.ts'
@@ -75,7 +75,7 @@ export const cannot = form({
         // A question may well end on words in quotes.
         text(parts[0] && !(what === 'know' && parts[0].call.raw.title) ? meantText(parts[0]) : REPLIES[what]),
         ...buttons(all.slice(0, MOST_BUTTONS)),
-        { kind: 'buttons', menu: 'Something else', buttons: all.slice(MOST_BUTTONS) },
+        ...menu('Something else', all.slice(MOST_BUTTONS)),
       ],
       answer: { type: 'cannot' },
     }

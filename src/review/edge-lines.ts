@@ -46,9 +46,8 @@ export function lineFeatures(lines: readonly string[]): number[][] {
 export function rankedAs<Line extends { readonly text: string }>(
   edge: Edge,
   lines: readonly Line[],
-  models = openModels(EDGE_WEIGHTS).models,
 ): { readonly line: Line; readonly chance: number }[] {
-  const model = models[EDGES.indexOf(edge)] as Model
+  const model = openModels(EDGE_WEIGHTS).models[EDGES.indexOf(edge)] as Model
   return lineFeatures(lines.length > MOST_LINES ? [] : lines.map(({ text }) => text))
     .map((features, at) => ({ line: lines[at] as Line, chance: chancesOf(model, features)[1] ?? 0 }))
     .filter((_, at) => at !== { start: lines.length - 1, detected: -1, end: 0 }[edge])
@@ -60,10 +59,9 @@ function rivalOf(
   edge: Edge,
   taken: readonly (number | undefined)[],
   { lines, stretches }: Roles,
-  models: readonly Model[],
 ): TimelineLine | undefined {
   const isUnusual = lines.filter(({ role }) => role === 'start')[1] || stretches[1] || lines.some(({ until }) => until)
-  const ranked = isUnusual ? [] : rankedAs(edge, lines, models)
+  const ranked = isUnusual ? [] : rankedAs(edge, lines)
   const own = ranked.find(({ line }) => taken.includes(line.at))?.chance ?? 0
   // Many timelines don't say when it was detected, and nobody is asked about that.
   const least = edge === 'detected' ? 0.5 : LEAST
@@ -71,7 +69,7 @@ function rivalOf(
 }
 
 /** The edges to ask about: those that the rules are unsure of, and those for which another line is much likelier. */
-export function doubtsIn(roles: Roles, models = openModels(EDGE_WEIGHTS).models): readonly Doubt[] {
+export function doubtsIn(roles: Roles): readonly Doubt[] {
   const { lines, stretches, doubt } = roles
   const lineAs = (role: Edge): TimelineLine | undefined => lines.find((line) => line.role === role)
   const taken = {
@@ -86,17 +84,16 @@ export function doubtsIn(roles: Roles, models = openModels(EDGE_WEIGHTS).models)
         about,
         own.map(({ at }) => at),
         roles,
-        models,
       )
     return rival ? { about, choices: [rival, ...own] } : doubt?.about === about ? doubt : []
   })
 }
 
 /** The roles to keep: none for an edge that is asked about, and the detection at the likelier line. */
-export function withSecondOpinion<T extends Roles>(roles: T, models = openModels(EDGE_WEIGHTS).models): T {
-  const doubts = doubtsIn(roles, models)
+export function withSecondOpinion<T extends Roles>(roles: T): T {
+  const doubts = doubtsIn(roles)
   const old = roles.lines.find(({ role }) => role === 'detected')
-  const rival = rivalOf('detected', [old?.at], roles, models)
+  const rival = rivalOf('detected', [old?.at], roles)
   const detected = rival?.role === 'start' || rival?.role === 'end' ? undefined : rival
   const lines = roles.lines.map((line): TimelineLine => {
     if (line === detected) return { ...line, role: 'detected' }

@@ -27,8 +27,8 @@ export const LIKELY = 0.5
 export function failuresIn(
   cause: string,
   { library }: Pick<Context, 'library'>,
-  { head, models } = openModels(CAUSE_WEIGHTS),
 ): readonly { readonly entry: Concept; readonly score: number }[] {
+  const { head, models } = openModels(CAUSE_WEIGHTS)
   const scores = new Map<Concept, number>()
   const add = (id: string | undefined, score: number): void => {
     const entry = library.concept(id ?? '')

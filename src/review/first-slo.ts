@@ -33,10 +33,10 @@ export const logFirst = form({
     ...OUTAGE,
   },
   async run({ name }, context, { target, window, ...values }) {
+    const when = values.when ?? printOutages(context.thread.subject?.told ?? [])
+    if (!when) throw new Refusal('changed-since', "There's nothing to log any more.", '/slo incidents')
     // Whoever presses second mustn't change the target that the first has saved.
     const saved = (await slosOf(context))[0] ? undefined : await set.call(defined({ name, target, window }), context)
-    const when = values.when ?? printOutages(context.thread.subject?.told ?? [])
-    if (!when) throw new Refusal('changed-since', "That's already logged.", '/slo incidents')
     const logged = await once.call({ ...values, when, after: '0' }, context)
     const [[said], [first, ...rest]] = [saved?.blocks ?? [], logged.blocks]
     if (said?.kind !== 'text' || first?.kind !== 'text') return logged

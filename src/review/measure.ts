@@ -4,7 +4,6 @@ import type { z } from 'zod'
 import type { Context } from '../declarations/context.ts'
 import { form } from '../declarations/form.ts'
 import { needed, optional } from '../declarations/option.ts'
-import { quoted } from '../declarations/refusal.ts'
 import { bold, buttons, type Reply, text } from '../declarations/reply.ts'
 import { listText } from '../format/text.ts'
 import { sloCall } from '../slo/command-context.ts'
@@ -16,19 +15,18 @@ import { when } from '../slo/options.ts'
 import { percentOf } from '../slo/set.ts'
 import { secondsOf, statusReply } from '../slo/status.ts'
 import type { Ms } from '../store/schema.ts'
-import type { Incident } from '../store/slos.ts'
 import { zone as zoneKind } from '../values/asker-zone.ts'
 import { dateText } from '../values/day.ts'
 import { pointerIn } from '../values/pointer.ts'
 import { momentIn, STEP_ENDS } from '../values/review/moments.ts'
 import { targetKind } from '../values/target.ts'
-import { type Role, roleOf } from '../values/timeline/roles.ts'
-import { stampsIn } from '../values/timeline/stamps.ts'
+import type { Role } from '../values/timeline/roles.ts'
 import { lineLabel } from '../values/timeline/timeline.ts'
 import { asMeasured, budgetOfReview, overAt, totalOf } from './budget.ts'
-import { bestMatches, detectedAt, eventOf, eventsOf, sharedWords, type TimelineEvent, timeToDetect } from './events.ts'
+import { bestMatches, eventOf, eventsOf, type TimelineEvent, timeToDetect } from './events.ts'
 import { BUDGET_MEASURES, type Measured, type measureAnswer, ofBudget } from './measure-budget.ts'
 import { BY_CALCULATOR, byCalculator, isByCalculator } from './measure-calls.ts'
+import { eventFor, eventsFor, onlyWith, pairsFor } from './named-events.ts'
 import { utcText } from './new-values.ts'
 import { freeText, oneOf } from './options.ts'
 import {
@@ -42,9 +40,7 @@ import {
   threadOf,
   threadOfFacts,
 } from './review.ts'
-import { searchWords } from './similar.ts'
 import { answerOf } from './state.ts'
-import { timedLine } from './timed-line.ts'
 import { fromToText, minutesText, shortened, storyText, withStop, zoneLabel } from './wording.ts'
 
 function length(review: Review): Measured {
@@ -81,68 +77,6 @@ async function extent(told: Review, context: Context): Promise<Measured> {
   const isWhole = review.incidents.every(({ share }) => share === '1/1')
   return { said: [storyText(review), isWhole ? ' It counts as a full outage.' : '', ...counted, ...impact.slice(0, 2)] }
 }
-
-const onlyWith = (incident: Incident, review: Review): Review => ({
-  ...review,
-  incidents: [incident],
-  lines: review.lines.filter(({ happenedAt }) => nearest(review.incidents, happenedAt ?? 0) === incident),
-})
-
-/** The lines that a phrase may mean, the likeliest first: by its time, by its words, or by its role. */
-function eventsFor(phrase: string, review: Review): readonly TimelineEvent[] {
-  const { ordinal, rest } = pointerIn(phrase)
-  const picked = review.incidents.length > 1 && review.incidents[ordinal ?? -1]
-  if (picked) return eventsFor(rest, onlyWith(picked, review))
-  const events = eventsOf(review)
-  const kept = events.filter(({ line }) => line)
-  if (stampsIn(phrase).length > 0) {
-    const { at } = timedLine(phrase, review, review.clock.zone)
-    return [kept.find((event) => event.at === at) ?? { at, text: '' }]
-  }
-  const { role, rest: own } = momentIn(phrase)
-  const [incident] = review.incidents
-  const detected = role === 'detected' && incident && detectedAt(review, incident)
-  const ofRole = events.find((event) => role && event.role === role) ?? events.find(({ at }) => at === detected)
-  const alike = bestMatches(bestMatches(kept, own), phrase)
-  const word = alike.filter(({ text }) => text.toLowerCase().includes(phrase.toLowerCase()))
-  const matches = word.length === 1 && phrase.split(' ').length > 2 ? word : alike
-  if (matches[0])
-    return [
-      ...new Set([...matches.filter((each) => each === ofRole), ...(role === 'end' ? matches.toReversed() : matches)]),
-    ]
-  // The page may have come after the detection.
-  const named =
-    role === 'detected'
-      ? bestMatches(
-          kept.filter(({ line }) => line?.role === role),
-          phrase,
-        )
-      : []
-  if (named[0] && sharedWords(phrase, 'detection detected') === 0) return named
-  const later = role === 'cause' ? kept.filter(({ text }) => roleOf(text) === role) : []
-  return ofRole && isRole(phrase, review) ? [...new Set([ofRole, ...later])] : []
-}
-
-/** "The start of the rollback" isn't the start of the outage. */
-function isRole(phrase: string, { slo }: Review): boolean {
-  const { role, rest } = momentIn(phrase)
-  return role !== 'start' || searchWords(rest, slo ? [slo] : []).length === 0
-}
-
-/** The likeliest of them, or else what's missing. */
-export function eventFor(phrase: string, review: Review): TimelineEvent | string {
-  const { role, said } = momentIn(phrase)
-  return (
-    eventsFor(phrase, review)[0] ??
-    `The timeline doesn't say when ${isRole(phrase, review) && said ? said : `${quoted(phrase)} was`}. Tell me with a line like “timeline: 14:10 ${role === 'detected' ? 'paged' : '…'}”.`
-  )
-}
-
-/** The pairs of lines that two phrases may mean, if they're in that order. */
-const pairsFor = (from: string, to: string, review: Review): (readonly [TimelineEvent, TimelineEvent])[] =>
-  eventsFor(from, review).flatMap((first) =>
-    eventsFor(to, review).flatMap((second) => (first.at < second.at ? [[first, second] as const] : [])),
-  )
 
 function between(first: TimelineEvent | string, second: TimelineEvent | string, { clock: { zone } }: Review): Measured {
   if (typeof first === 'string') return { said: [first] }

@@ -25,9 +25,10 @@ import { isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../values/v
 import { bestMatches, detectedAt, detectionField, eventsOf, lineAt } from './events.ts'
 import { linesLeftBehind } from './left-behind.ts'
 import { momentText, timeBeside, utcText } from './new-values.ts'
+import { inPlaceOfReal, withShiftedStep } from './offer-what-ifs.ts'
 import { distanceTo, linesOf, namingOf, nearest, type Review } from './review.ts'
 import { timedLine } from './timed-line.ts'
-import { fromToText, minutesText, shortened, zoneLabel } from './wording.ts'
+import { fromToText, minutesText, zoneLabel } from './wording.ts'
 
 export const MOST_OFFERED = 4
 /** Anything longer is a due day or a window. */
@@ -58,7 +59,7 @@ function ofTime(
 ): Choice[] {
   const { zone, now } = review.clock
   // "On Monday … at 15:39" has its day apart from its time.
-  const day = review.incidents[0] || value.parts?.day || value.parts?.onDay ? '' : (dayIn(said) ?? '')
+  const day = review.incidents[0] || namesDay(value) ? '' : (dayIn(said) ?? '')
   const instantOf = (each: Scanned): Ms => timedLine(`${day} ${each.text}`.trim(), review, clocks[1].zone).at
   const [near, days] = [review.incidents[0]?.startsAt, others[0] ? 0 : daysLaterIn(said)]
   const hints = near && days ? { day: localOf(near, zone).toPlainDate().add({ days }).toString() } : { near }
@@ -119,25 +120,7 @@ function ofTime(
       )
     })
   if (hint === 'what-if') {
-    // A step that comes sooner brings all later ones with it.
-    const [step] = bestMatches(
-      linesOf(review, 'timeline').filter(({ role }) => role !== 'start' && role !== 'end'),
-      said,
-    )
-    const endBy = (at - (step?.happenedAt ?? at)) / 1000
-    const length = printChange({ endBy })
-    const shifted =
-      step && endBy && !linesOf(review, 'timeline').some(({ happenedAt }) => happenedAt === at)
-        ? [
-            choice(`${shortened(step.text, 30)} at ${time}, so ${length}`, 'what-if', {
-              ...namingOf(incident, review),
-              length,
-            }),
-          ]
-        : []
-    const ends = fields.toSorted((a, b) => Number('end' in b.call.raw) - Number('end' in a.call.raw))
-    // People rarely imagine that it had gone worse.
-    return endBy < 0 ? [...shifted, ...ends] : [...ends, ...shifted]
+    return withShiftedStep(fields, at, said, incident, review)
   }
   const [likeliest] = fields
   const edge = (['start', 'end'] as const).find((each) => likeliest?.call.raw[each])
@@ -285,23 +268,6 @@ function hintBeside({ text: time }: Scanned, { text: said, hint }: Said): Hint {
   return hint === 'what-if' ? hint : (MOMENTS.find((each) => each === role) ?? hint)
 }
 
-/** In seconds. A step "at 14:20 instead of 14:30" brings all later ones with it. */
-function shiftIn({ text, hint, review }: Said): number {
-  const [all = [], [imagined, other] = []] = [text, withoutDenied(text)].map((each) =>
-    valuesIn(each).filter(({ kind }) => kind === 'time'),
-  )
-  const real = all.find(({ from }) => from !== imagined?.from)
-  if (hint !== 'what-if' || !imagined || !real || other || all[2]) return 0
-  const [at, old] = [imagined, real].map((each) =>
-    unlessRefused(() => timedLine(each.text, review, review.clock.zone).at),
-  )
-  // An earlier start makes it longer, and a new end has a button of its own.
-  const isStep = review.incidents.some(
-    ({ startsAt, endsAt }) => at && old && startsAt < Math.min(at, old) && old < (endsAt ?? 0),
-  )
-  return isStep && at && old ? (at - old) / 1000 : 0
-}
-
 export function ofValues(said: Said): { readonly choices: readonly Choice[]; readonly value?: string } {
   // Whoever writes 19:00 means a version by 1.24.
   const isVersion = ({ text }: Scanned): boolean => /\b\d\.\d\d\b/.test(text) && /\d:\d\d/.test(said.text)
@@ -310,17 +276,7 @@ export function ofValues(said: Said): { readonly choices: readonly Choice[]; rea
       ? each.value <= 1
       : isTimed(each) && (each.kind === 'length' ? each.value < LONGEST_SECONDS : !isVersion(each))
   const all = valuesIn(said.text).filter(isUsable)
-  // "In 10 minutes instead of 40"
-  const [lengths = [], [imagined, other] = []] = [all, valuesIn(withoutDenied(said.text))].map((each) =>
-    each.filter(({ kind }) => kind === 'length'),
-  )
-  const numbersIn = (text: string): Scanned[] => valuesIn(text).filter(({ kind }) => kind === 'number')
-  const bare = numbersIn(withoutDenied(said.text))[0] ? undefined : numbersIn(said.text)[0]
-  const [inItsUnit] = imagined && bare ? valuesIn(imagined.text.replace(/^[\d.]+/, bare.text)) : []
-  const real = lengths[2] || other ? undefined : [...lengths, inItsUnit].find((each) => each?.value !== imagined?.value)
-  const endBy = imagined && real ? imagined.value - real.value : shiftIn(said)
-  const length = said.hint === 'what-if' && endBy !== 0 && printChange({ endBy })
-  const sooner = length ? [choice(`What if ${length}?`, 'what-if', { length })] : []
+  const sooner = said.hint === 'what-if' ? inPlaceOfReal(said.text, all, said.review) : []
   const fresh = valuesIn(withoutDenied(said.text))
     .map(asShare)
     .filter((each) => isUsable(each) && !isOld(each, said))

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { form } from '../declarations/form.ts'
 import { needed, optional } from '../declarations/option.ts'
-import { buttons, text } from '../declarations/reply.ts'
+import { buttons, menu, text } from '../declarations/reply.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { clockOf } from '../values/asker-zone.ts'
 import { KINDS, kindOfLabel, LINE_KINDS } from '../values/review/kinds.ts'
@@ -76,10 +76,10 @@ export const offerLine = form({
           ...choices.map(({ label, call }) => context.answerButton(label, call)),
           canEdit ? context.button('Edit', sloCall('record', pointerTo(review))) : undefined,
         ]),
-        ...buttons(more.map(({ label, call }) => context.answerButton(label, call))).map((row) => ({
-          ...row,
-          menu: 'Something else',
-        })),
+        ...menu(
+          'Something else',
+          more.map(({ label, call }) => context.answerButton(label, call)),
+        ),
       ],
       answer: { type: 'review-offer' },
       awaits: { kind: 'choose', choices },

@@ -39,7 +39,7 @@ import {
 import { incidentAnswers, reviewedFields } from './times.ts'
 import {
   customerText,
-  isDescribed,
+  hasOwnImpact,
   isUndated,
   longDate,
   minutesText,
@@ -94,7 +94,7 @@ const linesBlock = (lines: readonly ReviewLine[]): Block[] =>
 function impactItems(review: Review, budget: Standing | undefined): readonly (string | Text)[] {
   const { incidents, clock } = review
   const lengths = incidents.map((incident) => lengthOf(incident, clock.now.epochMilliseconds))
-  const whole = isDescribed(review) ? 'counted in full' : 'a full outage'
+  const whole = hasOwnImpact(review) ? 'counted in full' : 'a full outage'
   const shares = incidents.map((incident) => (incident.share === '1/1' ? whole : extentText(incident)))
   const told = [
     `Duration: ${minutesText(totalOf(review))}${lengths.length > 1 ? ` (${listText(lengths.map(minutesText))})` : ''}.`,

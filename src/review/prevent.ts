@@ -1,9 +1,11 @@
 // How to prevent the incident under review, or what to call it. People pick among the library's failures that are nearest to their words.
 
 import type { Concept } from '../content/entry.ts'
+import type { Raw } from '../declarations/call.ts'
+import type { Context } from '../declarations/context.ts'
 import { form } from '../declarations/form.ts'
 import { needed, optional } from '../declarations/option.ts'
-import { type Block, buttons, text } from '../declarations/reply.ts'
+import { type Button, buttons, menu, type Reply, text } from '../declarations/reply.ts'
 import { answerCall } from '../replies/calls.ts'
 import { sloCall } from '../slo/command-context.ts'
 import { failuresIn, LIKELY } from './failures.ts'
@@ -16,6 +18,18 @@ import { pointerTo } from './times.ts'
 const [MOST_BUTTONS, MOST_OFFERED] = [3, 12]
 /** A question with fewer telling words only says "this". */
 const FEWEST_WORDS = 3
+
+const ANOTHER = 'Another failure'
+
+const buttonsFor = (failures: readonly { readonly entry: Concept }[], asked: Raw, context: Context): Button[] =>
+  failures
+    .slice(0, MOST_OFFERED)
+    .flatMap(({ entry }) => context.answerButton(entry.title, answerCall({ term: entry.id, ...asked })) ?? [])
+
+const pickOne = (question: string, offered: readonly Button[]): Reply => ({
+  blocks: [text(question), ...buttons(offered.slice(0, MOST_BUTTONS)), ...menu(ANOTHER, offered.slice(MOST_BUTTONS))],
+  answer: { type: 'review-offer' },
+})
 
 export const prevent = form({
   about: "How to prevent this review's incident",
@@ -41,12 +55,7 @@ export const prevent = form({
     const isTopic = ({ entry }: { entry: Concept }): boolean => !!context.thread.term?.ids.includes(entry.id)
     const all = rank(isOwn ? question : told.join(' '))
     const ranked = [...new Set([...all.slice(0, 1), ...all.filter(isTopic), ...all])]
-    const offered = ranked
-      .slice(0, MOST_OFFERED)
-      .flatMap(
-        ({ entry: { id, title } }) => context.answerButton(title, answerCall({ term: id, aspect: 'prevent' })) ?? [],
-      )
-    const menu = (from: number): Block => ({ kind: 'buttons', menu: 'Another failure', buttons: offered.slice(from) })
+    const offered = buttonsFor(ranked, { aspect: 'prevent' }, context)
     const [best] = ranked
     if ((isOwn || cause) && best && best.score >= LIKELY) {
       const term = { ids: [best.entry.id], shown: [], isGuess: !isOwn }
@@ -54,16 +63,12 @@ export const prevent = form({
         ...context,
         thread: { ...context.thread, term },
       })
-      return { ...reply, blocks: [...reply.blocks, menu(1)] }
+      return { ...reply, blocks: [...reply.blocks, ...menu(ANOTHER, offered.slice(1))] }
     }
-    return {
-      blocks: [
-        text(`Which kind of failure was it? These are the nearest to ${cause ? 'your cause' : 'the timeline'}.`),
-        ...buttons(offered.slice(0, MOST_BUTTONS)),
-        menu(MOST_BUTTONS),
-      ],
-      answer: { type: 'review-offer' },
-    }
+    return pickOne(
+      `Which kind of failure was it? These are the nearest to ${cause ? 'your cause' : 'the timeline'}.`,
+      offered,
+    )
   },
 })
 
@@ -71,17 +76,9 @@ export const nameIt = form({
   about: 'The failures that are nearest to a description',
   hidden: 'plumbing',
   options: { text: needed(freeText, 'The description') },
-  run({ text: description }, context) {
-    const offered = failuresIn(description, context)
-      .slice(0, MOST_OFFERED)
-      .flatMap(({ entry: { id, title } }) => context.answerButton(title, answerCall({ term: id })) ?? [])
-    return {
-      blocks: [
-        text("I'm not sure what that's called. These failures are the nearest."),
-        ...buttons(offered.slice(0, MOST_BUTTONS)),
-        { kind: 'buttons', menu: 'Another failure', buttons: offered.slice(MOST_BUTTONS) },
-      ],
-      answer: { type: 'review-offer' },
-    }
-  },
+  run: ({ text: description }, context) =>
+    pickOne(
+      "I'm not sure what that's called. These failures are the nearest.",
+      buttonsFor(failuresIn(description, context), {}, context),
+    ),
 })

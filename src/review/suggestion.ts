@@ -5,7 +5,7 @@ import { badButton } from '../declarations/buttons.ts'
 import { callSchema, parsedAs } from '../declarations/call.ts'
 import { form } from '../declarations/form.ts'
 import { needed } from '../declarations/option.ts'
-import { buttons, list, spans, text } from '../declarations/reply.ts'
+import { buttons, list, menu, spans, text } from '../declarations/reply.ts'
 import { ownWords } from './options.ts'
 
 const choices = z.array(z.object({ label: z.string().min(1).max(75), call: callSchema }))
@@ -27,7 +27,7 @@ export const suggestion = form({
     const found = parsedAs(schema, offer)
     if (!found) throw badButton()
     const { question, steps, likely, others } = found
-    const [row = [], menu = []] = [likely, others].map((all) =>
+    const [row = [], more = []] = [likely, others].map((all) =>
       all.flatMap(({ label, call }) => context.answerButton(label, call) ?? []),
     )
     return {
@@ -42,7 +42,7 @@ export const suggestion = form({
             ]
           : []),
         ...buttons(row),
-        ...buttons(menu).map((block) => ({ ...block, menu: 'Something else' })),
+        ...menu('Something else', more),
       ],
       answer: { type: 'review-offer' },
       awaits: { kind: 'choose', choices: likely },

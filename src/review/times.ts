@@ -7,7 +7,7 @@ import { form } from '../declarations/form.ts'
 import { type Args, needed, optional } from '../declarations/option.ts'
 import type { Outage } from '../declarations/outage.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
-import { type Block, type Button, bold, buttons, type Reply, text } from '../declarations/reply.ts'
+import { type Block, type Button, bold, buttons, menu, type Reply, text } from '../declarations/reply.ts'
 import type { Subject } from '../declarations/thread.ts'
 import { capitalized, listText } from '../format/text.ts'
 import { sloCall } from '../slo/command-context.ts'
@@ -168,7 +168,7 @@ function runnersUp(review: Review, context: Context): Block[] {
         ),
       ),
   )
-  return buttons(others).map((row) => ({ ...row, menu: 'Not those lines?' }))
+  return menu('Not those lines?', others)
 }
 
 /**

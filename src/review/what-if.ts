@@ -144,7 +144,11 @@ export const whatIf = form({
     const reply = call && (await answerOf(call, own))
     const [first = text(`${listed}. Tell me your SLO, and I can work out the budget.`), ...rest] = reply?.blocks ?? []
     const seconds = outages.reduce((sum, each) => sum + each.seconds, 0)
-    const asItWas = isOfIncident && !another && budgetCall(review, subject.told, { target: raw.target, period: window })
+    const asItWas =
+      isOfIncident &&
+      !another &&
+      !repeats[0] &&
+      budgetCall(review, subject.told, { target: raw.target, period: window })
     const saving = asItWas ? savingText(await answerOf(asItWas, own), reply) : ''
     const lead = text(
       review.slo ? '' : 'As a what-if: ',

@@ -62,11 +62,11 @@ export const isUndated = ({ subject }: Review): boolean =>
   subject.told.some(({ from, day }) => from === undefined && day === undefined)
 
 /** An impact in the team's own words may say that it wasn't down at all, but slow or read-only. */
-export const isDescribed = (review: Review): boolean => linesOf(review, 'impact').length > 0
+export const hasOwnImpact = (review: Review): boolean => linesOf(review, 'impact').length > 0
 
 /** "On 10 July 2026, api was down from 16:35 to 17:02 UTC (27 minutes) and again from 21:14 to 22:47 (93 minutes)." */
 export function storyText(review: Review, usual = 'down'): string {
-  const down = isDescribed(review) ? 'disrupted' : usual
+  const down = hasOwnImpact(review) ? 'disrupted' : usual
   const {
     incidents,
     clock: { zone, now },
@@ -105,7 +105,7 @@ export function titleOf(review: Review): string {
   const [first] = review.incidents
   const tense = first?.endsAt === null ? 'running' : 'over'
   const shares = new Set(review.incidents.map(({ share }) => share))
-  const down = isDescribed(review) ? 'disrupted' : 'down'
+  const down = hasOwnImpact(review) ? 'disrupted' : 'down'
   // No share holds for all phases, so the title names none.
   const mixed = `${nameOf(review)} ${VERBS[tense].down} ${shares.has('1/1') ? 'fully or ' : ''}partly ${down}`
   const effect = shares.size > 1 ? mixed : first ? effectText(first, nameOf(review), tense, down) : 'Incident review'

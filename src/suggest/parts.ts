@@ -160,8 +160,8 @@ function isFragmented(parts: readonly Part[], text: string): boolean {
 }
 
 /** In the order of the text. Talk has none. */
-export function partsOf(text: string, models = openModels(PART_WEIGHTS).models): readonly Part[] {
-  const [edges, kinds] = models as [Model, Model]
+export function partsOf(text: string): readonly Part[] {
+  const [edges, kinds] = openModels(PART_WEIGHTS).models as [Model, Model]
   const tokens = tokensOf(text)
   if (tokens.length > MOST_TOKENS) return []
   const chances = chancesIn(tokens, edges)

@@ -151,7 +151,7 @@ function readHome(home: Command, rest: string, commands: Commands, slash: boolea
   const takesNothing = Object.keys(home.forms[form]?.options ?? {}).length === 0
   if (Object.hasOwn(home.forms, form) && takesNothing && after.trim() !== '') return undefined
   // Whoever could type the calls of a button could have the bot post one that does other things than it says.
-  if (Object.hasOwn(home.forms[form]?.options ?? {}, 'calls')) return undefined
+  if (home.forms[form]?.hidden === 'plumbing' && home.forms[form].changes) return undefined
   if (Object.hasOwn(home.forms, form)) return made(home.name, form, takeOptions(home.forms[form] as Form, after))
   const other = commands.find(({ name }) => name === form && name !== home.name)
   return other ? readForms(other, after, commands) : undefined

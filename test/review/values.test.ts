@@ -174,6 +174,8 @@ test.each([
   ['checkout went down at 13:00, recovered 30 minutes after the rollback', "I can't tell how “30 minutes” fits in"],
   ['checkout was down from 4:00 to 4:30 yesterday afternoon', 'yesterday 16:00'],
   ['checkout was down yesterday from 4:00 to 4:30 in the afternoon', 'yesterday 16:00'],
+  ['checkout fell over on Tuesday at 10:00 for 20 minutes', '20 minutes, 17 Nov 10:00'],
+  ['checkout fell over at 10:00 for 20 minutes', '20 minutes, today 10:00'],
   ['checkout was down from 9 to 9:30 Tuesday night', '17 Nov 21:00'],
   ['checkout was down Tuesday night from 1am to 2am', '18 Nov 01:00'],
   ['checkout was down from 23:40 to 00:20 today', 'yesterday 23:40'],

@@ -65,6 +65,10 @@ export function openChat(usual: Partial<Asker> = {}, bot = shared) {
 /** In a channel of its own: the reply to the last message, or to a press on its button. */
 export async function played(messages: string, label?: string) {
   const chat = openChat()
-  const reply = await chat.say(messages)
-  return { chat, reply: label ? await chat.press(reply.tokenOf(label)) : reply }
+  const said = await chat.say(messages)
+  const press = (button: string) => chat.press(said.tokenOf(button))
+  const record = async () => (await chat.send({ command: '/slo review' })).answer
+  const lines = async (kind: string) =>
+    ((await record()).lines as { kind: string; text: string; at?: string }[]).filter((line) => line.kind === kind)
+  return { chat, reply: label ? await press(label) : said, press, record, lines }
 }

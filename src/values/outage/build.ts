@@ -35,9 +35,9 @@ export interface PlacedOutage<S extends Share = Share> extends Place {
   readonly problem?: Refusal
 }
 
-/** Before a time, these make it the end. */
+/** Before a time, these make it the end. What falls over or blows up has only begun. */
 const ENDS =
-  /\b(?:until|till?|end(?:ed|ing|s)?|finished|back|over|recover(?:ed|y)|resolved|restored|fixed|mitigated|up|clear|normal|(?:working|serving|healthy|fine) again|stopped)(?:\s+(?:again|at|on|\w+day|morning|afternoon|evening|night|since|by|around|about|as of|was|is|it|time|to|only|already|should|be))*:?\s+$/i
+  /(?<!\b(?:fell|falls?|fallen|keeled|tipped|blew|piled|backed|showed) )\b(?:until|till?|end(?:ed|ing|s)?|finished|back|over|recover(?:ed|y)|resolved|restored|fixed|mitigated|up|clear|normal|(?:working|serving|healthy|fine) again|stopped)(?:\s+(?:again|at|on|\w+day|morning|afternoon|evening|night|since|by|around|about|as of|was|is|it|time|to|only|already|should|be))*:?\s+$/i
 export const isEnd = (text: string, { from }: Place): boolean => ENDS.test(text.slice(Math.max(0, from - 60), from))
 
 export const between = (text: string, a: Place, b: Place): string =>

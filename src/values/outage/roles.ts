@@ -117,13 +117,21 @@ export const ROLE_RULES: readonly RoleRule[] = [
       (isLater || value.value < 120 || !/^ \w+s\b/.test(after)),
   },
   {
+    name: 'a fall in what worked',
+    kinds: SHARES,
+    role: 'hit',
+    catches: '40 minutes, success rate dropped by 15%',
+    leaves: '40 minutes, success rate dropped to 85%',
+    holds: ({ before }) => FELL_BY.test(before),
+  },
+  {
     name: 'a difference of unknown size',
     kinds: ['length', ...SHARES],
     role: 'doubt',
     catches: 'sorry, off by 5 minutes',
     leaves: '10 minutes, followed by 5 minutes',
     holds: ({ value, before, after }) =>
-      (/(?<!followed|hit) by $/i.test(before) && !(isShare(value) && FELL_BY.test(before))) ||
+      /(?<!followed|hit) by $/i.test(before) ||
       (isShare(value) && /^ (?:longer|shorter|more|less|fewer|worse|faster|slower)\b/i.test(after)),
   },
   {
@@ -187,7 +195,7 @@ export const ROLE_RULES: readonly RoleRule[] = [
     role: 'doubt',
     catches: 'paged at 10:15, it had already been down for 10 minutes',
     leaves: 'it has been down for 10 minutes',
-    holds: ({ before }) => /(?:\bhad|'d) (?:already )?been (?:\w+ ){1,3}$/i.test(before) && /already/i.test(before),
+    holds: ({ before }) => /(?:\bhad|'d) (?:already been|been(?=.*already)) (?:\w+ ){1,3}$/i.test(before),
   },
   {
     name: "another service's time",
@@ -234,14 +242,13 @@ export const ROLE_RULES: readonly RoleRule[] = [
     catches: '40 minutes, 75% of users were fine',
     leaves: "40 minutes, 75% of users weren't fine",
     holds: ({ value, before, after }) =>
-      !FELL_BY.test(before) &&
-      (sideOf(before, `${value.text} ${after}`) === 'good' ||
-        (/\b(?:availability|uptime|sli)(?: \w+){1,2} (?:at|to|around|about|near) $/i.test(before) &&
-          !/\b(?:by|loss|drop)\b/i.test(before)) ||
-        /\b(?:availability|uptime|success|(?<!not |n't )(?:fine|ok|worked|working) for)(?: (?:was|at|of|only|dropped|fell|dipped|down|to|around|about))* $/i.test(
-          before,
-        ) ||
-        /^ (?:availab|uptime)|^(?: \w+){0,4}(?: not|n't) (?:affected|impacted|hit)\b/i.test(after)),
+      sideOf(before, `${value.text} ${after}`) === 'good' ||
+      (/\b(?:availability|uptime|sli)(?: \w+){1,2} (?:at|to|around|about|near) $/i.test(before) &&
+        !/\b(?:by|loss|drop)\b/i.test(before)) ||
+      /\b(?:availability|uptime|success|(?<!not |n't )(?:fine|ok|worked|working) for)(?: (?:was|at|of|only|dropped|fell|dipped|down|to|around|about))* $/i.test(
+        before,
+      ) ||
+      /^ (?:availab|uptime)|^(?: \w+){0,4}(?: not|n't) (?:affected|impacted|hit)\b/i.test(after),
   },
   {
     name: 'the share that was hit',
