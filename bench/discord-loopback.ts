@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import type { Json } from '../test/adapters/discord/check.ts'
 import { createGateway } from '../test/adapters/discord/gateway.ts'
 import { type Answer, createHttp, type Request } from '../test/adapters/discord/http.ts'
-import { BOT, snowflake, user } from '../test/adapters/discord/world.ts'
+import { BOT, CHANNEL, guild, member, snowflake, user } from '../test/adapters/discord/world.ts'
 
 /** What the bot answered: the body of a message or of a form, and the bytes of its pictures. */
 export interface Answered {
@@ -67,6 +67,8 @@ export async function openLoopback(refuse?: (request: Request) => Answer | undef
     const [, door = '', id = '', token = ''] = path.split('/')
     if (path === '/gateway/bot') return ok({ url: `ws://127.0.0.1:${port}`, shards: 1, session_start_limit: LIMIT })
     if (path.startsWith('/users/')) return ok(user(BOT))
+    // A card names who changed it. Without a gateway, as during a stop, the bot has to ask for the server too.
+    if (door === 'guilds') return ok(token === 'members' ? { ...member(), user: user(BOT) } : guild(id, CHANNEL))
     const refusal = refuse?.(request)
     if (refusal) return refusal
     if (method === 'DELETE') return done
@@ -105,7 +107,7 @@ export async function openLoopback(refuse?: (request: Request) => Answer | undef
     url: `http://127.0.0.1:${port}/api`,
     interact: (data) => tell('INTERACTION_CREATE', data, String(data.token)),
     say: (message) => tell('MESSAGE_CREATE', message, String(message.id)),
-    join: (guild) => gateway.dispatch('GUILD_CREATE', guild),
+    join: (server) => gateway.dispatch('GUILD_CREATE', server),
     close() {
       gateway.close()
       http.server.closeAllConnections()

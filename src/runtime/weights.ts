@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs'
 import type { Model } from '../math/regression.ts'
-import { cacheRecent } from './recent.ts'
 
 export interface Head {
   /** `digest()` of the lines and the code that it was learned from. */
@@ -15,22 +14,44 @@ export interface Head {
 
 export const padded = (length: number): number => Math.ceil(length / 8) * 8
 
+interface Weights {
+  readonly head: Head
+  readonly models: readonly Model[]
+}
+
+/** A binary search, since the file has them sorted. A Map of them would take megabytes, and block the process while it's built. */
+function findRow(features: Uint32Array, feature: number): number | undefined {
+  let from = 0
+  let to = features.length
+  while (from < to) {
+    const middle = (from + to) >>> 1
+    if ((features[middle] as number) < feature) from = middle + 1
+    else to = middle
+  }
+  return features[from] === feature ? from : undefined
+}
+
 /** Reads the file that `packWeights` made. */
-export function unpackModels(file: Uint8Array): { readonly head: Head; readonly models: readonly Model[] } {
+export function unpackModels(file: Uint8Array): Weights {
   const bytes = new Uint8Array(file).buffer
   const end = file.indexOf(10)
   const head = JSON.parse(new TextDecoder().decode(file.subarray(0, end))) as Head
   let at = padded(end + 1)
   const models = head.models.map(({ classes, features, scale }) => {
-    // Signed, because a Map holds those without a box for each.
-    const rows = new Map(Array.from(new Int32Array(bytes, at, features), (feature, row) => [feature, row]))
+    const sorted = new Uint32Array(bytes, at, features)
     at += padded(4 * features)
     const weights = new Int8Array(bytes, at, features * classes)
     at += padded(features * classes)
-    return { classes, weights, scale, row: (feature: number) => rows.get(feature | 0) }
+    return { classes, weights, scale, row: (feature: number) => findRow(sorted, feature >>> 0) }
   })
   return { head, models }
 }
 
+const opened = new Map<string, Weights>()
+
 /** Each file is read once. */
-export const openModels = cacheRecent((path) => unpackModels(readFileSync(path)))
+export function openModels(path: string): Weights {
+  const weights = opened.get(path) ?? unpackModels(readFileSync(path))
+  opened.set(path, weights)
+  return weights
+}

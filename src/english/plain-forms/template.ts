@@ -68,5 +68,5 @@ export function matchWhole(template: string, message: Message, scene: Scene): Fi
             .map((to) => match(rest, to, { ...filled, [part.slot]: text.slice(at, to) }))
     return tries.find(Boolean)
   }
-  return match([parse('[<opening>]'), parse(template), parse('[<closing>]')], 0, {})
+  return match([parse('<opening>'), parse(template), parse('[<closing>]')], 0, {})
 }
