@@ -3,11 +3,14 @@
 import { HOME, homeCall } from '../declarations/call.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
+import { isReview } from '../declarations/thread.ts'
 import { findAnswer, likelyEntries, namesNumber, toldIn } from '../features/concepts/answer.ts'
 import { parseQuestion } from '../features/concepts/question.ts'
 import { answerCall } from '../replies/calls.ts'
 import type { Intent, Rule } from './intent.ts'
 import { ownSentence, routesIn } from './readers/forms.ts'
+import { hasCue } from './review/cues.ts'
+import { isRequest, wantOf } from './review/wants.ts'
 import { isOwnState } from './rules/weak-guess.ts'
 
 export { likelyEntries }
@@ -122,5 +125,27 @@ export const BEST_GUESS: Rule = {
     if (!terms[0]) return undefined
     // A passage that was turned down is still worth a button.
     return { call: isForUs && !best ? answerCall({ query: own }) : homeCall('unsure', { terms: terms.join(' ') }) }
+  },
+}
+
+export const APPLIED: Intent = {
+  name: 'a term applied to the incident under review',
+  stage: 'follow-up',
+  catches: 'cause: a bad deploy || would a canary release have caught it?',
+  leaves: 'cause: a bad deploy || would a burn rate alert have caught it?',
+  propose(message, { thread, context: { library } }) {
+    // "It was fine at 1%" after the question only gives background.
+    const own = /^.*\?/s.exec(message.own)?.[0] ?? message.own
+    const values = message.values.filter(({ from }) => from < own.length)
+    if (!isReview(thread) || !isRequest(message) || wantOf(message) || values.some(({ kind }) => kind !== 'day'))
+      return undefined
+    if (/\b(?:how|why|what(?! we| happened)|which|budget)\b/i.test(own)) return undefined
+    const named = library.namesIn(own).flatMap(({ entry }) => library.concept(entry.id) ?? [])
+    const failure = named.find(({ kind }) => kind === 'failure')
+    if (failure && hasCue(own, 'isCase')) return { call: answerCall({ term: failure.id, aspect: 'is-this' }) }
+    const remedy = named.find(
+      ({ kind, id }) => ['pattern', 'mechanism', 'practice'].includes(kind) && id !== 'alerting',
+    )
+    return remedy && hasCue(own, 'helps') ? { call: answerCall({ term: remedy.id, aspect: 'would-help' }) } : undefined
   },
 }

@@ -6,13 +6,10 @@ import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { printOutages } from '../values/outage/print.ts'
 import { INTENTS } from './intents.ts'
-import { readQuestion, type WeighedReading } from './numbers/question.ts'
 import { orQuestionBack } from './readers/ask-back.ts'
-import { routesIn } from './readers/forms.ts'
 import { knowsOutage } from './review/asked.ts'
 import { wantOf } from './review/wants.ts'
 import { likeliestOf } from './rules/weak-guess.ts'
-import { questionBefore } from './thread/question.ts'
 import type { Decision } from './understand.ts'
 
 const callText = ({ command, form, raw }: Call): string =>
@@ -35,18 +32,6 @@ function valueLines({ values, targets, report }: Message): string[] {
         : 'no part in an outage'
     return `"${text}" (${kind}): ${part}`
   })
-}
-
-/** What the learned models make of a message. Only intents of the stage "guess" go by that. */
-function guessLines(message: Message, scene: Scene): string[] {
-  const before = questionBefore(message, scene)
-  const readings = readQuestion(message.own, { ...scene.clock, ...(before && { before }) })
-  const line = ({ probability, call, doubt }: Pick<WeighedReading, 'probability' | 'call' | 'doubt'>): string =>
-    `${percentText(probability)} ${call ? callText(call) : 'about something else'}${doubt ? `, in doubt by "${doubt}"` : ''}`
-  return [
-    ...section('Learned readings (src/english/numbers/question.ts)', readings.slice(0, 3).map(line)),
-    ...section('Learned routes (src/english/readers/route.ts)', routesIn(message.own, scene).slice(0, 2).map(line)),
-  ]
 }
 
 /** A typed line has no message. */
@@ -80,7 +65,6 @@ export async function explanation(
       message.report.outages.map((each) => printOutages([each])),
     ),
     ...section('Review (src/english/review/wants.ts)', knowsOutage(scene.thread) ? [wantOf(message) ?? 'nothing'] : []),
-    ...guessLines(message, scene),
     ...section('Candidates, in the order they are heard (src/english/understand.ts)', candidates),
     ...section('Decided by (search src/ for the name)', decided),
   ].join('\n')

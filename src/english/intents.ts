@@ -1,22 +1,19 @@
 // Every intent and rule of the reader, in the order in which they're heard.
 
 import { ACTIONS } from './actions.ts'
-import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './concepts.ts'
+import { APPLIED, BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './concepts.ts'
 import { type Intent, type Rule, STAGES } from './intent.ts'
 import { PLAIN_FORM } from './plain-forms/table.ts'
-import { EXPLAIN_QUESTION, QUIZ_RULES } from './quiz.ts'
-import { UNFAIR_QUESTION } from './quiz-complaint.ts'
+import { EXPLAIN_QUESTION, QUIZ_RULES, UNFAIR_QUESTION } from './quiz.ts'
 import { OVERLAP, TOO_MANY } from './readers/ask-back.ts'
 import { GUESSES } from './readers/guesses.ts'
 import { RECALCULATE } from './readers/recalculate.ts'
-import { APPLIED } from './review/applied.ts'
-import { CHANGE_LINE } from './review/change.ts'
 import { AFTER_DETOUR, DOUBTFUL_VALUE, OF_ANOTHER, OPENER, UNANSWERED } from './review/fallback.ts'
 import { LABELLED, PASTE, TO_KEEP } from './review/keep.ts'
 import { CREDIT, OF_THE_BUDGET, STANDING, TIMES } from './review/numbers.ts'
 import { AMEND, CORRECT, IMAGINE } from './review/revise.ts'
 import { HISTORY, SHOW, START_REVIEW } from './review/show.ts'
-import { NO_TIMELINE, PICK_TIMES, RELATIVE } from './review/times.ts'
+import { PICK_TIMES, RELATIVE } from './review/times.ts'
 import { DECIDING_WORD_RULES } from './rules/deciding-words.ts'
 import { OTHER_OBJECTIVE } from './rules/objectives.ts'
 import { REPLY_RULES, SILENCE_RULES } from './rules/silence.ts'
@@ -51,7 +48,6 @@ export const INTENTS: readonly Intent[] = [
   TERM_QUESTION,
   TO_KEEP,
   PICK_TIMES,
-  CHANGE_LINE,
   AMEND,
   IMAGINE,
   HISTORY,
@@ -86,7 +82,6 @@ export const RULES: readonly Rule[] = [
   ...SAVED_SLO_RULES,
   OVERLAP,
   FREEZE,
-  NO_TIMELINE,
   CREDIT,
   OPENER,
   DOUBTFUL_VALUE,

@@ -7,8 +7,6 @@ import { pinRaw, pinSome } from '../declarations/form.ts'
 import type { Message, Report } from '../declarations/message.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Place } from '../declarations/values.ts'
-import { draftsOf } from '../features/review/editing/timed-line.ts'
-import { threadReview } from '../features/review/record/load.ts'
 import { hasOutage } from '../features/review/record/review.ts'
 import { sharedWords } from '../features/review/views/events.ts'
 import { withStore } from '../features/slo/command-context.ts'
@@ -16,7 +14,6 @@ import { incidentText } from '../features/slo/incident.ts'
 import { readIncidents } from '../features/slo/log-incident.ts'
 import { offer as offerSlo } from '../features/slo/set.ts'
 import { listText } from '../format/text.ts'
-import { actionText } from '../replies/action-text.ts'
 import { plainReply } from '../replies/plain-text.ts'
 import type { SloRow } from '../store/schema.ts'
 import { writeLine } from '../typed/command-line.ts'
@@ -26,8 +23,6 @@ import { readOutages } from '../values/outage/options.ts'
 import { printOutages } from '../values/outage/print.ts'
 import { foreignWords, isPlainReport } from '../values/outage/vocabulary.ts'
 import { keywords } from '../values/review/keywords.ts'
-import { KINDS } from '../values/review/kinds.ts'
-import { linesToKeep } from '../values/review/labels.ts'
 import { findName, placeOf } from '../values/slo-names.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { valuesIn, withoutDenied } from '../values/values.ts'
@@ -40,17 +35,6 @@ const valuesText = ({ name, incident, nth, line, ...values }: Raw): string =>
   listText(
     Object.entries(values).map(([option, value]) => `the ${option} to ${quoted(value.replace(/^at /, ''), 200)}`),
   )
-
-async function noteText({ text = '', kind }: Raw, { context }: Scene): Promise<string> {
-  if (kind) return 'Should I keep that as the timeline?'
-  const review = await threadReview(context)
-  const drafts = linesToKeep(text).flatMap((line) => draftsOf(line, review, context))
-  const said = drafts.map(({ kind, text, owner = null, due = null }) => {
-    const words = kind === 'action' ? actionText({ text, owner, due, done: 0 }, review.clock) : text
-    return `${quoted(words, 300)} ${kind === 'note' ? 'with the review' : `as ${KINDS[kind].said}`}`
-  })
-  return `Should I keep ${listText(said)}?`
-}
 
 function outageText({ when = '', phases, note, ...values }: Raw, { clock }: Scene): string {
   const incidents = readIncidents(phases ?? when, phases !== undefined, values, clock).map(
@@ -70,7 +54,7 @@ const WORDINGS: Readonly<Record<string, Wording>> = {
   end: ({ name, when }) => `Should I end the incident${name ? ` on ${name}` : ''} ${when ? `(${when})` : 'now'}?`,
   edit: (raw) => `Should I ${raw.move ? `move the incident to ${raw.move}` : `set ${valuesText(raw)}`}?`,
   policy: ({ text = '' }) => `Should I save ${quoted(text, 500)} as your policy?`,
-  note: noteText,
+  note: () => 'Should I add that to the timeline?',
 }
 
 /** The clauses that say something and aren't used, as a sentence. */

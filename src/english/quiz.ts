@@ -1,9 +1,10 @@
-// Plain words about the quiz: why an answer is right, and what the router leaves open in a change of the schedule.
+// Plain words about the quiz: why an answer is right, a complaint, and what the router leaves open in a change of the schedule.
 
 import { type Call, quizCall, type Raw } from '../declarations/call.ts'
 import type { Services } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { optional } from '../declarations/option.ts'
+import type { Thread } from '../declarations/thread.ts'
 import { change, pause } from '../features/quiz/command-daily.ts'
 import { whyCall } from '../features/quiz/command-why.ts'
 import { topicNamed } from '../features/quiz/topics.ts'
@@ -20,6 +21,9 @@ const WHY_LETTER =
 const THE_ANSWER =
   /^\W*(?:(?:so|and|ok|please|can|you|what'?s?|which|is|was|tell|show|give|me|us|explain|remind|of|the|right|correct|quiz|last|previous|\w+day'?s) )+(?:answer|solution)(?: (?:to|for|of|from|the|quiz|question|last|previous|again|please|\w+day(?:'?s)?))*\W*$/i
 
+/** In a thread about something else, "the answer" and "that question" are about that. */
+const isElsewhere = ({ answered = 'quiz' }: Thread): boolean => !answered.startsWith('quiz')
+
 export const EXPLAIN_QUESTION: Intent = {
   name: 'the answer to a quiz question',
   stage: 'follow-up',
@@ -28,9 +32,8 @@ export const EXPLAIN_QUESTION: Intent = {
   propose({ own }, { thread }) {
     const said = own.replaceAll('’', "'")
     const letter = WHY_LETTER.exec(said)?.[1]?.toLowerCase()
-    // In a thread about something else, "what's the answer?" is about that.
-    const isElsewhere = thread.answered !== undefined && !thread.answered.startsWith('quiz') && !/quiz|day/i.test(said)
-    if (letter === undefined && (!THE_ANSWER.test(said) || isElsewhere)) return undefined
+    if (letter === undefined && (!THE_ANSWER.test(said) || (isElsewhere(thread) && !/quiz|day/i.test(said))))
+      return undefined
     const which = /(?<!to)day/i.test(said) ? 'daily' : /\b(?:last|previous)\b/i.test(said) ? 'closed' : 'latest'
     return { call: whyCall(which, letter) }
   },
@@ -135,3 +138,21 @@ export const QUIZ_RULES: readonly Rule[] = [
     },
   },
 ]
+
+const QUESTION = String.raw`(?:that|this|the|the last|\w+day['’]?s) (?:quiz (?:question|answer)|question|quiz)`
+const FAULT = 'unfair|not fair|wrong|incorrect|ambiguous|misleading|unclear|confusing|outdated|out of date'
+const COMPLAINT = new RegExp(
+  String.raw`\b${QUESTION}(?:['’]s| (?:is|was|seems?|seemed|looks|feels|felt))(?: (?:a bit|a little|so|really|pretty|totally|just|kinda))? (?:${FAULT})\b|^\W*(?:what an? )?(?:${FAULT}) (?:quiz )?question\W*$`,
+  'i',
+)
+
+export const UNFAIR_QUESTION: Intent = {
+  name: 'a complaint about a quiz question',
+  stage: 'follow-up',
+  catches: 'that question was unfair',
+  leaves: 'down 47m, slo 99.9 || that question was wrong',
+  propose({ own }, { thread }) {
+    if ((isElsewhere(thread) && !/quiz/i.test(own)) || !COMPLAINT.test(own)) return undefined
+    return { call: quizCall('complain', { which: /(?<!to)day/i.test(own) ? 'daily' : 'latest' }) }
+  },
+}

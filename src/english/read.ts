@@ -1,10 +1,56 @@
-// The built-in reader as a whole: it decides what a message means, adds the suggestions of a review, and makes a guess wait for a press.
+// The built-in reader as a whole: it decides what a message means, and adds the suggestions of a review. Unless the message is plain, a
+// write then waits for a Yes, and an outage is only a condition.
 
+import { type Call, withArguments } from '../declarations/call.ts'
+import type { Candidate } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
-import { asProposal } from './proposal.ts'
+import { isOnLedger, isReview, type Thread } from '../declarations/thread.ts'
+import { hasOutage } from '../features/review/record/review.ts'
+import { printOutages } from '../values/outage/print.ts'
+import { isWrite } from './is-write.ts'
+import { knownIn } from './numbers/thread.ts'
+import { offerWrite } from './offer.ts'
+import { orQuestionBack } from './readers/ask-back.ts'
+import { APART_FROM_LEDGER } from './slo/saved-target.ts'
+import { toldOutages } from './slo/subject.ts'
 import { withSuggestion } from './suggest/suggest.ts'
 import { type Decision, decide } from './understand.ts'
+
+/** Whether its outages come from this message, or from a condition that it follows up. */
+function isGuessedOutage({ raw: { name, outages } }: Call, scene: Scene): boolean {
+  const { scenario } = scene.thread
+  const known = [toldOutages(name, scene), scenario?.isGuess ? [] : (scenario?.outages ?? [])]
+  return outages !== undefined && known.every((each) => printOutages(each) !== outages)
+}
+
+/** A calculation's outages would become the thread's own, and count in the next answer about a saved SLO or the review. */
+function withoutKeeping(read: Candidate, { thread, slos }: Scene): Candidate {
+  const { question } = read.next ?? {}
+  const { target, window, ...spent } = question?.facts ?? {}
+  const { outages = [] } = question ? knownIn(question) : {}
+  const { subject } = thread
+  const isReviewed = isReview(thread) && hasOutage(subject)
+  const isBudget = ['left', 'observed'].includes(read.call.form) && !read.call.raw.each && Object.keys(spent).length > 0
+  const apart = slos[0] && isBudget && !isReviewed && APART_FROM_LEDGER
+  const isOther = isReviewed ? outages[0] && printOutages(outages) !== printOutages(subject?.told ?? []) : slos[0]
+  const next = isOther && {
+    ...read.next,
+    subject,
+    ...(isReviewed && !isOnLedger(subject) && { scenario: { outages } }),
+  }
+  return { ...apart, ...read, ...(next && { next }) }
+}
+
+/** What becomes of a reading that wasn't plain. */
+async function asProposal(read: Candidate, message: Message, scene: Scene): Promise<Candidate> {
+  const { call, ask, next: { subject, ...others } = {} } = read
+  const next = (): Thread => ({ ...others, proposedZone: message.report.outages[0]?.zone })
+  if (call.form === 'would' && isGuessedOutage(call, scene))
+    return ask ? read : { ...read, call: withArguments(call, { unsure: 'yes' }), next: next() }
+  if (ask || !isWrite(call, scene.context)) return withoutKeeping(read, scene)
+  return (await orQuestionBack(async () => ({ ...(await offerWrite(read, message, scene)), next: next() }))) ?? read
+}
 
 /** @param isPasted the words came with a paste, so they get no suggestions */
 export async function readMessage(message: Message, scene: Scene, isPasted: boolean): Promise<Decision> {

@@ -9,7 +9,7 @@ import { parseAst } from 'rolldown/parseAst'
 import { describe, expect, test } from 'vitest'
 
 /** In characters without white space, so the layout of the code doesn't count. */
-const READER = 562_000
+const READER = 542_950
 
 /** The characters of English patterns in each feature. They parse the values of options and the formats of files. */
 const FEATURES = {

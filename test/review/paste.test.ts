@@ -119,9 +119,11 @@ test('times that count from an unnamed T give lengths, and no clock is made up',
 })
 
 test('a pasted log gets no card and keeps nothing', async () => {
-  const { answer } = await openChat().say('10:00:01 ERROR connection refused\n10:04:06 ERROR timeout after 2000ms')
+  const chat = openChat()
+  const { answer } = await chat.say('10:00:01 ERROR connection refused\n10:04:06 ERROR timeout after 2000ms')
 
-  expect(answer).toMatchObject({ type: 'refusal', code: 'no-incident' })
+  expect(answer.type).toBe('review-offer')
+  expect((await chat.say('/slo review')).answer.lines ?? []).toEqual([])
 })
 
 test('where it may be logged, a timeline without a zone waits for one', async () => {

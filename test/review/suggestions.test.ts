@@ -53,7 +53,7 @@ describe('a message with several parts', () => {
 
   test.each([
     ['Yes, but without 1', 0, 1],
-    ['As I typed it', 1, 0],
+    ['Yes, but without 2', 1, 0],
   ])('can be kept otherwise with %j', async (label, causes, fixes) => {
     const { press, lines } = await played(`${REVIEW} || ${TWO}`)
     await press(label)
@@ -169,12 +169,7 @@ test.each([
     'What if it ended at 14:25?',
     '23 minutes',
   ],
-  ['no, it started at 14:10. 14:02 was just the change', 'Start 14:10', '47 → 39 minutes'],
-  [
-    'hang on, I checked the calendar and it was Thursday not Friday',
-    'It was on 19 Nov, with its timeline',
-    '19 Nov 14:30',
-  ],
+  ['hang on, I checked the calendar and it was Thursday not Friday', 'It was on 19 Nov', '19 Nov 14:02'],
   ['We need to stagger the rollouts in the DNS script by next Wednesday.', 'My action', 'Action 1 added'],
   [
     'what do you call it when the tool you need to fix DNS depends on DNS?',
@@ -187,7 +182,7 @@ test.each([
     '84 minutes, 12 Nov 14:02',
   ],
   ['what if we had recovered in half the time?', 'Half as long', '23.5'],
-  ['no, last week. it started 12 nov', 'It was on 12 Nov, with its timeline', '12 Nov 14:30'],
+  ['no, last week. it started 12 nov', 'It was on 12 Nov', '12 Nov 14:02'],
   ['Thiago upgrades grpc-java everywhere by 22 dec', 'Action', 'added: upgrade grpc-java everywhere (Thiago'],
   ['todo Anouk: lint rule for manual date math, 8 jan. todo Wouter: clock-shifted test env', 'Yes', 'date math (Anouk'],
   [
@@ -201,11 +196,6 @@ test.each([
     'It was “I broke it”',
   ],
   ['I misspoke about the page earlier. PagerDuty shows that it went out at 14:08.', 'Detected 14:08', '14:10 → 14:08'],
-  [
-    'The root cause was a regex that ate all the CPU. We fixed it by turning it off.',
-    'No, all of it is the cause',
-    'turning it off',
-  ],
   ['and if the first rollback had worked?', 'Over at 14:30 rollback started', '28 minutes'],
   [
     'I checked the graphs, and the carts were filling again at 14:45, not 14:49',
@@ -216,6 +206,14 @@ test.each([
   const { reply, press } = await played(`${REVIEW} || ${said}`)
   expect(reply.labels, reply.text).toContain(label)
   expect((await press(label)).text).toContain(expected)
+})
+
+test("the offer of a story's outage doesn't say that it leaves out the end", async () => {
+  const { reply } = await played(
+    'We got the page at 04:20. Withdrawals had been stuck since 04:05, and were moving again at 05:00.',
+  )
+  expect(reply.text).toContain('Down 04:05 to 05:00')
+  expect(reply.text).not.toContain('leaves out')
 })
 
 test('a suggestion never changes the review by itself', async () => {

@@ -114,7 +114,7 @@ test.each([
     'to: a PR dropped the braces',
   ],
   [
-    'todo: add an alert on table file size || todo: test restores || I can take the file size alert, and I will have it done by Tuesday.',
+    "todo: add an alert on table file size || todo: test restores || I'll own the file size one, by Tuesday.",
     'Action 1 goes to me and is due Tue 24 Nov',
     'file size (@',
   ],

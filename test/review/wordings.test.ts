@@ -71,3 +71,8 @@ test('the name to log under counts for more than one that was only mentioned', a
   const { reply } = await played('we were down 9:30 to 10:15 || slo for the router is 99.99 || log it as smars')
   expect(reply.text).toMatch(/ave smars as 99\.99%/)
 })
+
+test('a numbered list under a label of two words is kept at once', async () => {
+  const { lines } = await played('down 14:02-14:49 || Lessons learned:\n1. Store time in UTC\n2. Watch it at weekends')
+  expect(await lines('lesson')).toMatchObject([{ text: 'Store time in UTC' }, { text: 'Watch it at weekends' }])
+})

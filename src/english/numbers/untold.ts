@@ -86,6 +86,12 @@ const UNTOLD: readonly Untold[] = [
     option: 'outages',
   },
   {
+    // "99.9 per sprint" isn't the usual 30 days.
+    said: /\b9\d[\d.]*%? per \p{L}/iu,
+    open: (facts) => isDown(facts) && facts.window === undefined,
+    ask: 'Over how many days is your SLO?',
+  },
+  {
     // "25 minutes last month and 10 this month"
     said: /\b(?:last|previous) (month|quarter|year)\b.*\bthis \1\b|\bthis (month|quarter|year)\b.*\b(?:last|previous) \2\b/i,
     open: ({ outages = [] }) => outages.length > 1,

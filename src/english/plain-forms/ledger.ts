@@ -170,7 +170,7 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Saves the policy',
-    templates: ['our [error budget] policy [is] : {text}'],
+    templates: ['[remember] our [error budget] policy [is] : {text}', 'set (our|the) policy to {text}'],
     examples: ['our policy is: only fixes'],
     after: SAVED,
     read: ({ text }, _, { slos }) => slos[0] && sloCall('policy', { text }),

@@ -60,7 +60,7 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Drops it',
-    templates: ['(drop|delete|remove) <action>'],
+    templates: ['(drop|delete|remove|get rid of) <action>'],
     examples: ['drop the last action'],
     after: WITH_ACTION,
     read(filled, message) {
@@ -70,7 +70,11 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Rewords a line',
-    templates: ['change (<action>|the {label}) to [:] {text}'],
+    templates: [
+      '(change|reword) (<action>|(the|that) {label}) to [say] [:] {text}',
+      'make <action> say [:] {text}',
+      '(<action>|[the] {label}) should (say|read) : {text}',
+    ],
     examples: ['change the cause to a bad regex'],
     after: WITH_ACTION,
     read(filled, message, { thread }) {

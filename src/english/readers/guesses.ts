@@ -160,13 +160,6 @@ const INTENTS: readonly Omit<Intent, 'stage'>[] = [
     },
   },
   {
-    name: 'a mistyped name',
-    catches: 'circuit braker',
-    leaves: 'circus baker',
-    propose: (message, { context }) =>
-      !hasNumbers(message) && context.library.isNearName(sentenceOf(message)) ? lookUp(sentenceOf(message)) : undefined,
-  },
-  {
     name: 'a calculator',
     catches: 'eight cores, 90% parallel, what speedup?',
     leaves: 'two replicas of 99.5 in parallel',

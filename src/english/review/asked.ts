@@ -1,4 +1,4 @@
-// What the intents of a review share: whether a thread is one, and which incident a message points at.
+// What the intents of a review share: whether a thread is one, and which incident a message is about, if any.
 
 import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
@@ -7,7 +7,9 @@ import type { Which } from '../../features/review/record/find.ts'
 import { reviewOf } from '../../features/review/record/load.ts'
 import type { ReviewedIncident } from '../../features/review/record/review.ts'
 import { hasOutage, loggedOf, type Review, unloggedOf } from '../../features/review/record/review.ts'
+import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
+import { keywords } from '../../values/review/keywords.ts'
 import { localOf } from '../../values/time.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import { isSameSlo } from '../slo/subject.ts'
@@ -62,3 +64,27 @@ export async function reviewFor(message: Message, scene: Scene): Promise<Review 
     ? reviewOf(subject, scene.context)
     : undefined
 }
+
+/** The words of a text that say nothing of the incident, apart from those in `known`. */
+export const strangeIn = (text: string, ...known: readonly ReadonlySet<string>[]): readonly string[] =>
+  foreignWords(text)
+    .filter((word) => !isCommonWord(word) && !word.endsWith("n't"))
+    .flatMap(keywords)
+    .filter((word) => !known.some((each) => each.has(word)))
+
+const WHOSE = [
+  /\b(?:did|does|has|was|is|were) (?:the )?(\w+)(?:'s)? (?:\w+ )?(?:breach|violat|miss|meet|keep|recover|cost|down\b)/gi,
+  /\b(\w+)(?:'s)? (?:breach|sl[oa]|target|uptime|availability|promise)\b/gi,
+  /\b(?:uptime|availability|burn rate) (?:of|on) (?:the )?(\w+)/gi,
+  /\bviolat\w+ (?:the )?(\w+)/gi,
+]
+/** Kinds of SLO, and of whoever was promised one. */
+const OF_OUR_SLO = new Set(
+  keywords(`enterprise contract contractual customer client internal external official formal true overall actual revised resulting
+    percent percentage whole entire alone call report quote express avoid blow blew violate breach promise commit single error weighted particular`),
+)
+
+/** "Was there a data breach?", "what's AWS's uptime?": the question has the words of one about the review, and is about something else. */
+export const isAboutOther = ({ masked }: Message): boolean =>
+  !/\b9\d/.test(masked) &&
+  WHOSE.some((place) => [...masked.matchAll(place)].some(([, word = '']) => strangeIn(word, OF_OUR_SLO).length > 0))

@@ -63,8 +63,6 @@ const PATTERNS = {
   allowed: `(?:can|may|could|should|shall|must|do) (?:we|i|the)|we can|allowed|permitted|acceptable|ok(?:ay)?|safe|clear|green light|go ahead|good to|still on|freez\\w+|frozen|hold`,
 
   // A term, applied to the incident
-  wouldHelp: `(?:^woulda|(?:would|could|might)(?:n't)? (?:it|that|this|they|one|those)|(?:it|that|this|they) (?:would|could))\\b.*\\b(?:help|save|prevent|caught|catch|protect|stop|avoid|fix|solve|resolve|matter|contain|work|made? an?y? difference)\\w*`,
-  ourCase: `(?:that|this|it) what (?:happened|this was)|our (?:case)|appl(?:y|ies) (?:here|to us)`,
   isCase: `call(?:ing)? (?:it|this|that|\\w+ an?)|count\\w* as|qualif\\w+|case of|(?:is|was) (?:this|that|it)(?: \\w+ly| just)? an?`,
   helps: `(?:would|could|might|if we|woulda)\\w*\\b.*\\b(?:help|save|prevent|caught|catch|protect|stop|avoid|contain|made? an?y? difference|kept|handle)\\w*`,
 

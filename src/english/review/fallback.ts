@@ -5,17 +5,13 @@ import { HOME, homeCall, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import type { Outage } from '../../declarations/outage.ts'
-import { unlessRefused } from '../../declarations/refusal.ts'
 import { isOnLedger, isReview } from '../../declarations/thread.ts'
 import type { Scanned } from '../../declarations/values.ts'
 import { parseQuestion } from '../../features/concepts/question.ts'
 import { hasOutage, NO_SUBJECT } from '../../features/review/record/review.ts'
-import { sharedWords } from '../../features/review/views/events.ts'
-import { answerCall } from '../../replies/calls.ts'
-import { readOutages } from '../../values/outage/options.ts'
 import { printOutages } from '../../values/outage/print.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
+import { LABEL } from '../../values/review/kinds.ts'
 import { momentIn } from '../../values/review/moments.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
 import { zonesIn } from '../../values/timeline/stamps.ts'
@@ -27,10 +23,7 @@ import { isUnanswered } from '../readers/ask-back.ts'
 import { isOurs } from '../readers/budget-question.ts'
 import { EXPLAIN } from '../readers/guesses.ts'
 import { CORRECTS, inZoneOf, OF_BUDGET } from '../slo/subject.ts'
-import { reviewFor } from './asked.ts'
-import { isAboutOther, strangeIn } from './certain.ts'
-import { A_LINE } from './change.ts'
-import { hasCue } from './cues.ts'
+import { isAboutOther, reviewFor, strangeIn } from './asked.ts'
 import { asksOutright, asksToDo } from './wants.ts'
 
 /** Nothing answered it, or only a card that it didn't ask for. */
@@ -42,17 +35,6 @@ const isOfNumbers = ({ call }: Candidate): boolean => isOurs(call) || call.form 
 /** A card that the search found for words that asked for none. */
 const isStrayCard = ({ call }: Candidate, { own }: Message, { context: { library } }: Scene): boolean =>
   call.command === 'concept' && !EXPLAIN.test(own) && !library.isName(own) && !library.isNearName(own)
-
-/** The outages that aren't logged, as a candidate would leave them. */
-function toldAfter(
-  { call, ask, next }: Candidate,
-  { thread: { subject }, clock }: Scene,
-): readonly Outage[] | undefined {
-  if (ask || !subject) return undefined
-  if (call.form !== 'would') return isOnLedger(subject) ? undefined : next?.question?.facts.outages
-  const isFact = !call.raw.imagined && (call.raw.name ?? subject.slo) === subject.slo
-  return isFact && call.raw.outages ? unlessRefused(() => readOutages(call.raw.outages ?? '', clock)) : undefined
-}
 
 /** It may lack its colon. */
 const isClockTime = ({ kind, text }: Scanned): boolean =>
@@ -93,19 +75,16 @@ export const DOUBTFUL_VALUE: Rule = {
         ? { call: homeCall('quiet') }
         : undefined
     }
-    const after = toldAfter(candidate, scene) ?? told
-    const isChange = printOutages(after) !== printOutages(told)
     // A further outage of a saved SLO is stated as a condition.
-    const isFurther = call.form === 'would' && isChange && printOutages(after.slice(0, -1)) === printOutages(told)
+    const isFurther = call.form === 'would' && (call.raw.outages ?? '') !== printOutages(told)
     if (isFurther && (message.asks || message.values.some(namesDay))) return undefined
     // In "it was detected at 17:25, when we declared", nothing is asked.
     const asks = own.includes('?') || (/\b(?:how|what)\b/i.test(own) && asksOutright(message))
-    if (asks && !TROUBLE.test(masked) && isChange) return { call: sloCall('cannot', { what: 'know' }) }
     const isGuessed = isOfNumbers(candidate) && !call.raw.imagined && (call.raw.name ?? slo) === slo
-    const isDropped = isUnread || value.kind === 'number' || isGuessed || unread.includes(value.text)
-    if (!isChange && (!isDropped || (asks && !CORRECTS.test(masked)))) return undefined
+    if (!isUnread && !isGuessed && value.kind !== 'number' && !unread.includes(value.text)) return undefined
     const isOrder = mood === 'order' && !/\b(?:it|that)\b/i.test(masked) && !momentIn(masked).role
-    if (!CORRECTS.test(masked) && (TALK.test(own) || isOrder)) return isChange ? { call: homeCall('quiet') } : undefined
+    if (!CORRECTS.test(masked) && (asks || TALK.test(own) || isOrder))
+      return isGuessed && !asks ? { call: homeCall('quiet') } : undefined
     return { call: sloCall('remark', { text: own, kind: hintOf(message) }) }
   },
 }
@@ -142,9 +121,6 @@ export const OPENER: Rule = {
   },
 }
 
-const asksToPrevent = ({ own, asks }: Message): boolean =>
-  parseQuestion(own).aspect === 'prevent' || (asks && sharedWords(own, 'prevent avoid') > 0)
-
 export const AFTER_DETOUR: Rule = {
   name: 'after a term that is no failure, "this" is the incident again',
   after: ['follow-up', 'question', 'guess'],
@@ -153,28 +129,29 @@ export const AFTER_DETOUR: Rule = {
   apply({ call }, message, { thread, context: { library } }) {
     const { own } = message
     if (call.command !== 'concept' || !isReview(thread) || library.namesIn(own).length > 0) return undefined
-    if (hasCue(own, 'before') && hasCue(own, 'this')) return { call: sloCall('cannot', { what: 'know', text: own }) }
     const isDetour = (library.concept(thread.term?.ids[0] ?? '')?.kind ?? 'failure') !== 'failure'
-    return isDetour && asksToPrevent(message) && strangeIn(own).length < 3 ? { call: sloCall('prevent') } : undefined
+    return isDetour && parseQuestion(own).aspect === 'prevent' && strangeIn(own).length < 3
+      ? { call: sloCall('prevent') }
+      : undefined
   },
 }
 
 export const OF_ANOTHER: Rule = {
-  name: "the review's budget or a term is no answer about something else",
+  name: "the review's budget is no answer about something else",
   after: ['question', 'ledger', 'guess'],
   catches: '/slo set api 99.9 || log 20 minutes || was there a data breach?',
   leaves: '/slo set api 99.9 || log 20 minutes || was there a breach of the SLO?',
   apply({ call, ask }, message, { thread }) {
-    const { own, asks, names, values, period } = message
+    const { asks, names, values } = message
     if (!isReview(thread) || !asks) return undefined
-    const isOfHistory = /\bwe\b.*\b(?:incidents|outages)\b/i.test(own) && !/\b(?:how|why|should|can)\b/i.test(own)
-    if (call.command === 'concept' && isOfHistory) return { call: sloCall('similar', { text: own, period }) }
     const isBudget = !ask && (call.form === 'would' || call.form === 'show') && call.command === 'slo'
     return isBudget && !names[0] && !values[0] && isAboutOther(message)
       ? { call: sloCall('cannot', { what: 'know' }) }
       : undefined
   },
 }
+
+const OBJECTION = new RegExp(String.raw`\b(?:${LABEL}|wrong)\b`, 'gi')
 
 export const UNANSWERED: Rule = {
   name: "a request that a review can't meet",
@@ -197,17 +174,11 @@ export const UNANSWERED: Rule = {
     if (isTold || !(isUnanswered(candidate) || isBeside || (isTask && isStrayCard(candidate, message, scene))))
       return undefined
     if (isTask) return { call: sloCall('cannot', { what: 'do', text: own }) }
-    if (
-      !message.asks &&
-      /\b(?:wrong|right)\b/i.test(own) &&
-      !strangeIn(own.replace(A_LINE, '').replace('wrong', ''))[0]
-    )
+    if (!message.asks && /\b(?:wrong|right)\b/i.test(own) && !strangeIn(own.replace(OBJECTION, ''))[0])
       return { call: sloCall('cannot', { what: 'guess' }) }
     // The suggestions say what kind of line it is.
     const isFact = !TALK.test(own) && (scene.context.library.namesIn(own)[0] ?? zonesIn(own)[0])
     if (!message.asks) return { call: isFact ? sloCall('remark', { text: own }) : homeCall('quiet') }
-    if (asksToPrevent(message)) return { call: sloCall('prevent') }
-    const followsTerm = scene.thread.answered === 'concept' && /\b(?:it|one|them|which)\b/i.test(own) && !values[0]
-    return { call: followsTerm ? answerCall({ query: own }) : sloCall('cannot', { what: 'know', text: own }) }
+    return { call: sloCall('cannot', { what: 'know', text: own }) }
   },
 }

@@ -62,7 +62,7 @@ function keeping(message: Message, { thread }: Scene): Candidate | undefined {
 function isLabelled({ text }: Message): boolean {
   const [first] = linesToKeep(text)
   const head = text.slice(0, Math.max(0, text.indexOf(first?.text.split(' ', 1)[0] ?? '', text.search(MARK))))
-  const remark = head.replace(/[^.!,]*$/, '')
+  const remark = text.slice(0, text.search(MARK)).replace(/[^.!,]*$/, '')
   const endsInMark = /(?:[:–—\]】>=-]|^#\w+)[\s"*_•◦\d.)[\]-]*$/.test(head)
   const isAside = first?.replaces || (keywords(remark).length < 3 && !REWORDS.test(head))
   return endsInMark && isAside && !/[.!] [^.!]*\?$/.test(text)
@@ -90,6 +90,9 @@ export const TO_KEEP: Intent = {
     if (timelineIn(text)) return { call: sloCall('note', { text, kind: 'timeline' }) }
     const isMeant = isReview(scene.thread) || /:|\b(?:add|note|keep|record|todo|action)\b/i.test(text)
     const movesLine = REWORDS.test(text) && hasTime(text)
-    return isMeant && !movesLine && !hasCue(own, 'elsewhere') ? keeping(message, scene) : undefined
+    const kept = isMeant && !movesLine && !hasCue(own, 'elsewhere') ? keeping(message, scene) : undefined
+    const [line, second] = linesToKeep(text)
+    if (!kept || line?.kind === 'timeline') return kept
+    return { call: sloCall('remark', second ? { text } : { text: line?.text, kind: line?.kind }) }
   },
 }

@@ -7,20 +7,17 @@ import type { Message } from '../../declarations/message.ts'
 import { isOnLedger, isReview } from '../../declarations/thread.ts'
 import { BUDGET_MEASURES } from '../../features/review/questions/measure-budget.ts'
 import { monthOf } from '../../features/review/questions/measure-calls.ts'
-import { eventFor } from '../../features/review/questions/named-events.ts'
 import { reviewOf, threadReview } from '../../features/review/record/load.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { keywords } from '../../values/review/keywords.ts'
-import { momentIn } from '../../values/review/moments.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
 import { zoneIn } from '../../values/timeline/stamps.ts'
 import { isShare, isTimed, typedTarget } from '../../values/values.ts'
 import type { Intent, Rule } from '../intent.ts'
 import { isSameSlo } from '../slo/subject.ts'
 import { wouldCall } from '../slo/what-if.ts'
-import { pointedAt, whichIn } from './asked.ts'
-import { isAboutOther, strangeIn } from './certain.ts'
+import { isAboutOther, pointedAt, strangeIn, whichIn } from './asked.ts'
 import { hasCue } from './cues.ts'
 import { wantOf } from './wants.ts'
 
@@ -138,17 +135,9 @@ export const TIMES: Intent = {
     if (want === 'extent' || (want === 'count' && isCounted)) return measureCall(message, scene, { what: 'extent' })
     if (asked && !scene.context.library.asksMeaning(message.own)) return measureCall(message, scene, asked)
     const moment = want === 'when' && (/\b(?:did|was|were) ([^?]+)/i.exec(question)?.[1] ?? question)
-    if (!moment || !thread.subject) return undefined
-    // "When was the thing with kafka?" may be an earlier incident.
-    const isElsewhere =
-      !momentIn(moment).role && typeof eventFor(moment, await reviewOf(thread.subject, scene.context)) === 'string'
-    return isElsewhere
-      ? { call: sloCall('similar', { text: moment }) }
-      : measureCall(message, scene, {
-          what: 'when',
-          to: moment.replace(/ in \S+(?: time)?$/, ''),
-          zone: zoneNamed(zoneIn(moment) ?? ''),
-        })
+    if (!moment) return undefined
+    const zone = zoneNamed(zoneIn(moment) ?? '')
+    return measureCall(message, scene, { what: 'when', to: moment.replace(/ in \S+(?: time)?$/, ''), zone })
   },
 }
 

@@ -1,4 +1,4 @@
-// Plain words about the start and the end of a pasted timeline, and what to say to a list of times that isn't one.
+// Plain words about the start and the end of a pasted timeline.
 
 import { calcCall, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
@@ -13,7 +13,7 @@ import { readLayout } from '../../values/timeline/layout.ts'
 import { lacksZero } from '../../values/timeline/relative.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
-import type { Intent, Rule } from '../intent.ts'
+import type { Intent } from '../intent.ts'
 import { asking } from '../readers/ask-back.ts'
 
 const WHICH_LINES =
@@ -87,20 +87,5 @@ export const RELATIVE: Intent = {
     return {
       call: wantsLengths ? calcCall('incidents', { list: text }) : sloCall('note', { text, kind: 'timeline' }),
     }
-  },
-}
-
-export const NO_TIMELINE: Rule = {
-  name: 'a list of times is no question about a term',
-  after: ['guess'],
-  catches: '10:00:01 ERROR connection refused\n10:00:06 ERROR timeout after 2000ms',
-  leaves: '10:00:01 ERROR connection refused\n10:00:06 ERROR timeout after 2000ms\nwhat is connection draining?',
-  apply({ call }, { text, asks }) {
-    if ((call.command !== 'concept' && call.form !== 'unsure') || asks || !text.includes('\n')) return undefined
-    const { entries, isProse } = readLayout(text)
-    if (isProse || entries.length < 2) return undefined
-    const message =
-      "I can't tell from those lines when users were affected, so I haven't kept them. Tell me when it was down."
-    return asking(new Refusal('no-incident', message, '/budget 99.9 30d 14:02-14:49'))
   },
 }

@@ -1,6 +1,5 @@
 // When to speak in a conversation: talk among people gets nothing, and a question or an instruction always gets a reply.
 
-import { isDeepStrictEqual } from 'node:util'
 import { HOME, homeCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import { isOnLedger } from '../../declarations/thread.ts'
@@ -51,25 +50,6 @@ export const SILENCE_RULES = inConversation([
       if (before && ask?.code === 'not-understood' && !ASKS.test(own) && chance < CHANCE_OF_CHANGE.possible)
         return QUIET
       return speech.talk < TALK.overQuestionBack || chance >= CHANCE_OF_CHANGE.likely ? undefined : QUIET
-    },
-  },
-  {
-    name: "a remark doesn't get the last answer again",
-    catches: 'down 47m, slo 99.9 || well there goes the budget',
-    leaves: "down 47m, slo 99.9 || what's left?",
-    apply({ next, ask }, message, { thread: { question: before } }) {
-      if (
-        ask ||
-        !before ||
-        before.open ||
-        next?.question?.wanted !== before.wanted ||
-        !isDeepStrictEqual(next.question.facts, before.facts)
-      )
-        return undefined
-      const { own, speech } = message
-      return speech.numbers < LEAST_NUMBERS && !ASKS.test(own) && !/[\d%]|\b(?:left|remain\w*|used)\b/i.test(own)
-        ? QUIET
-        : undefined
     },
   },
   {

@@ -6,7 +6,7 @@ import { outagesText } from '../../values/outage/print.ts'
 import type { Rule } from '../intent.ts'
 import { weighed } from '../numbers/option-texts.ts'
 import { carriedOver, inWords } from '../numbers/paraphrase.ts'
-import { chanceOfChange, readQuestion } from '../numbers/question.ts'
+import { chanceOfChange } from '../numbers/question.ts'
 import { asking, inDoubt, notUnderstood, offer } from '../readers/ask-back.ts'
 import { isOurs } from '../readers/budget-question.ts'
 import { lookUp } from '../readers/forms.ts'
@@ -71,19 +71,6 @@ export const THREAD_RULES: readonly Rule[] = [
 ]
 
 export const MISSED_CHANGE_RULES: readonly Rule[] = [
-  {
-    // It must not be missing from the budget that is asked for next, so it's kept to be confirmed.
-    name: 'an outage told in passing',
-    after: ['guess'],
-    catches: 'both nodes thought they were primary and we were down for 12 minutes, what is that called?',
-    leaves: 'both nodes thought they were primary, what is that called?',
-    apply(candidate, { own, speech }, { thread, clock, context }) {
-      if (thread.question || !context.asker.conversation || !isAside(candidate) || !/\d/.test(own) || speech.talk > 0.5)
-        return undefined
-      const reading = readQuestion(own, clock).find(({ facts, probability }) => facts.outages && probability > 0.02)
-      return reading && { ...candidate, next: { question: { wanted: 'budget', facts: reading.facts, unsure: true } } }
-    },
-  },
   {
     name: 'a change that no reading found',
     after: ['guess'],

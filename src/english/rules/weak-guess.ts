@@ -10,7 +10,6 @@ import { parseQuestion } from '../../features/concepts/question.ts'
 import { isLimit } from '../../features/help/cannot.ts'
 import { type Answerable, readQuestion } from '../numbers/question.ts'
 import { asking, notUnderstood, which } from '../readers/ask-back.ts'
-import { readWithoutNumbers } from '../readers/budget-question.ts'
 import { EXPLAIN } from '../readers/guesses.ts'
 
 /** How likely a message must be talk to get no reply: more if it reads as numbers than if it would only be asked about. */
@@ -21,7 +20,7 @@ export const ASKS =
 export const QUIET: Candidate = { call: homeCall('quiet') }
 
 const MOST_IN_FRAGMENT = 3
-const LEAST_TERM = 0.2
+
 /** What each kind of speech adds to a passage's score. A remark has the same words as a symptom, so there its tone counts for more. */
 const LEAN: Record<'followUp' | 'asked' | 'told' | 'toldToAll', Partial<Likely>> = {
   followUp: { term: 1, talk: 0, unknown: 0, numbers: 0, cause: 0, self: 0 },
@@ -37,9 +36,6 @@ const LEAST_LIMIT = 0.45
 
 /** "Rolling back" is a name of an entry, and what somebody is doing. */
 const DOING = /^(?:\w+,? )?\w+(?:ing|ed) (?:back|over|forward|up|out)\b[^?]*$/i
-/** Only a question about the team's own budget is worth asking for their numbers. */
-const ABOUT_US =
-  /^(?=.*\b(?:we|our|us|they|impact|minutes?|mins?|hours?|left|gone|that|this|customer)\b).*\b(?:budget|sl[ao]|downtime|outage|uptime|availability|breach\w*|burn\w*|paged?|credit|down)\b/is
 type Likely = Message['speech']
 export const likeliestOf = (speech: Likely): Speech =>
   SPEECH.reduce((best, kind) => (speech[kind] > speech[best] ? kind : best))
@@ -85,9 +81,6 @@ export function wantsCard(own: string, speech: Likely, context: Context, before:
 export function withoutCard(own: string, speech: Likely, before: Question | undefined, scene: Scene): Candidate {
   const { asker, library } = scene.context
   const kind = likeliestOf(speech)
-  const asked =
-    speech.numbers >= LEAST_TERM && !before && ABOUT_US.test(own) ? readWithoutNumbers(own, scene) : undefined
-  if (asked) return asked
   if (
     kind === 'numbers' &&
     /\d/.test(own) &&

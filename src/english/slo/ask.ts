@@ -1,4 +1,4 @@
-// Plain words that ask about the ledger ("can we deploy?", "how often were we down in November?"), or set its policy or weekly post.
+// Plain words that ask about the ledger ("can we deploy?", "how often were we down in November?"), or set its weekly post.
 
 import { type Call, homeCall, sloCall, withArguments } from '../../declarations/call.ts'
 import type { Scene } from '../../declarations/context.ts'
@@ -170,8 +170,6 @@ function readQuery(message: Message, scene: Scene): Call | Promise<Call> | undef
 }
 
 const WEEKLY_VALUES = { days: optional(days, ''), time: optional(timeOfDay, ''), zone: optional(zoneBeside, '') }
-const SETS_POLICY = /^[^:]{0,40}?\bpolicy(?: is| to| as|:)+ (.+[^?])$/is
-
 /** The schedule or the state that a sentence gives the weekly post. Without either, the call only shows it. */
 export function weeklyCall({ text }: Message): Call {
   const state =
@@ -186,10 +184,7 @@ export function weeklyCall({ text }: Message): Call {
 
 function readSetting(message: Message, { slos }: Scene): Call | undefined {
   const { text, asks } = message
-  if (slos.length === 0 || /\b(?:retry|retention|security) policy|\b(?:quiz|question|meeting)/i.test(text))
-    return undefined
-  const policy = !asks && SETS_POLICY.exec(text)?.[1]
-  if (policy) return sloCall('policy', { text: policy })
+  if (slos.length === 0 || /\b(?:quiz|question|meeting)/i.test(text)) return undefined
   if (chanceOf(message, 'weekly') < 0.5 || !/weekly|every|each|days\b|a week|monthly|fortnight/i.test(text))
     return undefined
   return asks || /\b(?:not|never|no reason)\b|n't\b/i.test(text) ? sloCall('weekly') : weeklyCall(message)
@@ -219,9 +214,9 @@ export const FREEZE: Rule = {
 }
 
 export const SETTING: Intent = {
-  name: 'the policy or the weekly post',
+  name: 'the weekly post',
   stage: 'write',
-  catches: '/slo set api 99.9 || set the policy to only fixes',
-  leaves: '/slo set api 99.9 || our retry policy is: three times',
+  catches: '/slo set api 99.9 || post a summary every monday at 9',
+  leaves: '/slo set api 99.9 || post the quiz every monday at 9',
   propose: proposing(readSetting),
 }

@@ -15,7 +15,6 @@ import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { isTimed, namesDay, typedTarget } from '../../values/values.ts'
 import { IMAGINED, LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
-import { chanceOf } from '../models/ledger.ts'
 import { asking } from '../readers/ask-back.ts'
 import { asksForMore, unplacedIn } from '../readers/outage-budget.ts'
 import { SUPPOSES_ANEW, standsAlone } from '../thread/question.ts'
@@ -120,7 +119,7 @@ export const TELL_OUTAGE: Intent = {
     if (message.targets[0] && names.length === 0 && !(thread.about && isImagined)) return undefined
     const isOurs =
       names[0] || isPlan || OF_BUDGET.test(masked.replace(/minutes/i, '')) || (isImagined && !hasOutage(thread.subject))
-    const isOutage = TROUBLE.test(masked) ? isOurs || isImagined || chanceOf(message, 'left', 'deploy') > 0.3 : isOurs
+    const isOutage = isOurs || (isImagined && TROUBLE.test(masked))
     const isShort = isPlain(message) && (thread.about !== undefined || TROUBLE.test(masked))
     // These lengths lie ahead, or are a part of the budget.
     if (!(isOutage || isShort) || /\b(?:in|me|us|wait) \d|\d ?\w+ left|\balready (?:used|spent)/i.test(masked))

@@ -14,7 +14,7 @@ import { keywords } from '../../values/review/keywords.ts'
 import { readLineName } from '../../values/review/line-name.ts'
 import { words } from '../../values/scan/words.ts'
 import { valuesIn, withoutDenied } from '../../values/values.ts'
-import { LIKELY, type Part } from './parts.ts'
+import type { Part } from './parts.ts'
 import type { Assigned, Setting, Step } from './setting.ts'
 
 const SENTENCE = 10
@@ -45,14 +45,7 @@ export function assigned(parts: readonly Part[], text: string): readonly Assigne
   const isEcho = (part: Part, at: number): boolean =>
     part.kind === 'task' && own[at - 1]?.kind === 'action' && keywords(part.text).length < 2 && !/\d/.test(part.text)
   const unnamed = details.slice(0, 1).map((part): Assigned => ({ ...part, kind: 'task', text: '' }))
-  // What follows an action and could be anything is mostly another.
-  const listed = own.map(
-    (part, at): Assigned =>
-      part.chance < LIKELY && own[at - 1]?.kind === 'action' && keywords(part.text).length > 2
-        ? { ...part, kind: 'action', chance: LIKELY }
-        : part,
-  )
-  const all: Assigned[] = own[0] ? listed.filter((part, at) => !isEcho(part, at)) : unnamed
+  const all: Assigned[] = own[0] ? own.filter((part, at) => !isEcho(part, at)) : unnamed
   const anchors = all.filter(({ kind }) => kind === 'action' || kind === 'task')
   const standing = withoutDenied(text)
   const pairs = details
@@ -144,12 +137,6 @@ function actionsMeant({ text, kind }: Part, { message, review, context }: Settin
     .sort((a, b) => score(b) - score(a))
 }
 
-/** "I can take the file size alert" has no word that an open action lacks. */
-export function isKnownAction({ text }: Part, { review }: Setting): boolean {
-  const count = new Set(keywords(text)).size
-  return count > 1 && linesOf(review, 'action').some((line) => !line.done && sharedWords(line.text, text) >= count)
-}
-
 const MOST_ACTIONS = 6
 
 /** Another owner or due day for an action, or that it's done. */
@@ -158,9 +145,7 @@ export function changedAction(part: Assigned, setting: Setting): Step | undefine
   const [action, ...others] = actionsMeant(part, setting).slice(0, MOST_ACTIONS)
   // "Push it by a week" counts from the day that it has.
   const isPushed =
-    part.due &&
-    setting.message.text.slice(0, part.due.from).endsWith(' by ') &&
-    valuesIn(part.due.text)[0]?.kind === 'length'
+    part.due && setting.message.text.includes(` by ${part.due.text}`) && valuesIn(part.due.text)[0]?.kind === 'length'
   const now =
     isPushed && action?.due ? Temporal.PlainDate.from(action.due).toZonedDateTime(clock.zone).toInstant() : clock.now
   const [owner, due] = [ownerOf(part, setting), part.due && dueDayIn(part.due.text, { ...clock, now })]

@@ -1,16 +1,20 @@
-// What a part with a time, a day, a share or a target would change in a review.
+// What a part with a time, a day, a share or a target would change in a review, or which first outage it gives one.
 
 import { allOf, type Call, type Choice, sloCall } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
-import { linesLeftBehind } from '../../features/review/editing/left-behind.ts'
 import { inDays } from '../../features/review/editing/log.ts'
 import { type Hint, MOMENTS, ofValues, withColons } from '../../features/review/offers/offer-values.ts'
 import { dateText, dayOf, weekdayNear } from '../../values/day.ts'
-import { localOf } from '../../values/time.ts'
+import { readOutages } from '../../values/outage/options.ts'
+import { foreignWords } from '../../values/outage/vocabulary.ts'
+import { dateTimeText, localOf } from '../../values/time.ts'
+import { readLayout } from '../../values/timeline/layout.ts'
 import { dayIn, stampsIn } from '../../values/timeline/stamps.ts'
+import { readTimeline } from '../../values/timeline/timeline.ts'
 import { typedTarget, valuesIn, withoutDenied } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
-import { type Part, SURE } from './parts.ts'
+import { lastOf } from './coverage.ts'
+import type { Part, PartKind } from './parts.ts'
 import { type Assigned, type Setting, type Step, stepOf } from './setting.ts'
 
 export function offered(text: string, hint: Hint, { review, clock }: Setting): readonly Choice[] {
@@ -27,7 +31,7 @@ export function ofTarget({ text }: Part, setting: Setting): Step | undefined {
 }
 
 /** The whole outage on another day. A weekday is the one nearest to the day that the review has. */
-export function ofDay({ text }: Part, { review, message }: Setting): Step | undefined {
+export function ofDay({ text }: Part, { review }: Setting): Step | undefined {
   const [incident, other] = review.incidents
   const named = dayIn(withoutDenied(text))
   if (!incident?.clocked || !incident.endsAt || other || !named) return undefined
@@ -36,26 +40,71 @@ export function ofDay({ text }: Part, { review, message }: Setting): Step | unde
   const day = weekdayNear(named, old.toPlainDate(), 3, review.clock) ?? dayOf(named, review.clock)
   const startsAt = day?.toZonedDateTime({ timeZone: zone, plainTime: old.toPlainTime() }).epochMilliseconds
   if (!day || !startsAt || startsAt === incident.startsAt) return undefined
-  const moved = { label: `It was on ${dateText(startsAt, zone)}`, call: sloCall('edit', { when: day.toString() }) }
-  // Its other times change the lines first, so the reply has to offer to move them.
-  const along =
-    !stampsIn(message.text)[0] &&
-    linesLeftBehind(incident, { startsAt, endsAt: incident.endsAt + startsAt - incident.startsAt }, review)
-  return stepOf([
-    ...(along ? [{ label: `${moved.label}, with its timeline`, call: allOf([moved.call, along.call]) }] : []),
-    moved,
-  ])
+  return stepOf([{ label: `It was on ${dateText(startsAt, zone)}`, call: sloCall('edit', { when: day.toString() }) }])
 }
 
 /** The reader's offer of what a value could be, with a better guess if it has none of its own. */
 export function offerFieldsForValue(call: Call, part: Assigned, { message }: Setting): Call {
-  // The other times of the message would be taken for a range's day, or for "four minutes later".
-  const [stamp] = stampsIn(part.text)
-  const isOwn =
-    part.kind === 'outage' ? stamp?.until?.day : part.kind === 'detected' && !stamp && valuesIn(part.text)[0]
-  if (isOwn && part.chance >= SURE) return sloCall('remark', { text: part.text, kind: stamp ? undefined : part.kind })
   const isOfMoment = (kind?: string): boolean => MOMENTS.some((each) => each === kind)
   if (call.form === 'remark' && isOfMoment(call.raw.kind)) return call
   const kind = isOfMoment(part.kind) ? part.kind : part.kind === 'event' ? 'timeline' : undefined
   return sloCall('remark', { text: message.own, kind })
+}
+
+/** A story that goes on for days names them in other sentences than its start and its end. Its timeline knows where each time lies. */
+function placedOutage({ parts, message, review: { clock } }: Setting): string | undefined {
+  const story = readLayout(message.own)
+  const { lines = [], zone = clock.zone } = readTimeline(story, clock) ?? {}
+  const [from, to] = (['start', 'end'] as const).map((edge) => {
+    const time = stampsIn(lastOf(edge, parts)?.text ?? '').at(-1)?.time
+    return lines.find(({ entry = -1 }) => time && story.entries[entry]?.stamp.time === time)?.at
+  })
+  const isOvernight = from && to && from < to && dateText(from, zone) !== dateText(to, zone)
+  return isOvernight
+    ? `${dateTimeText(from, zone)} to ${dateTimeText(to, zone)}${zone === clock.zone ? '' : ` ${zone}`}`
+    : undefined
+}
+
+/** What a story tells of a moment would be lost with only its time. */
+function ownLines(parts: readonly Part[]): Call[] {
+  // A line stands at its first time, which isn't the end.
+  const lines = parts
+    .filter(({ kind, text }) => stampsIn(text)[0] && (kind === 'start' || !stampsIn(text)[1]) && foreignWords(text)[0])
+    .map(({ text }) => `timeline: ${text}`)
+  return lines[0] ? [sloCall('note', { text: lines.join('\n') })] : []
+}
+
+const lengthIn = (text: string): string | undefined => valuesIn(text).find(({ kind }) => kind === 'length')?.text
+
+function ofDetection({ text }: Part): Step | undefined {
+  const later = lengthIn(text)
+  const detected = stampsIn(text)[0]?.time ?? (later && `${later} after the start`)
+  return stepOf(detected ? [{ label: `Detected ${detected}`, call: sloCall('edit', { detected }) }] : [])
+}
+
+const EDGES: readonly PartKind[] = ['start', 'outage', 'end']
+
+/** One part gets the step for the whole outage, which may stand in several. A detection needs that outage to count from. */
+export function ofOpening(part: Part, setting: Setting): Step | undefined {
+  const { parts, review } = setting
+  const edges = EDGES.flatMap((edge) => lastOf(edge, parts) ?? [])
+  const [placed, day, share] = [placedOutage(setting), lastOf('day', parts), lastOf('share', parts)]
+  const facts = [day ?? [], edges, share ?? []].flat()
+  const hint = edges.every(({ kind }) => kind === 'start') ? 'start' : 'note'
+  const when = placed ? `${placed}, ${share?.text ?? ''}` : facts.map(({ text }) => text).join(', ')
+  const timed = offered(when, hint, setting).filter(({ call }) => call.form === 'tell')
+  if (part.kind === 'detected') return timed[0] && ofDetection(part)
+  if (part !== edges[0]) return undefined
+  const length = lengthIn(part.text)
+  const told = timed[0] || !length ? timed : [{ label: `Down for ${length}`, call: sloCall('tell', { when: length }) }]
+  const lines = ownLines(edges.filter(({ kind }) => kind !== 'outage'))
+  const from = unlessRefused(() => readOutages(told[0]?.call.raw.when ?? '', review.clock))?.[0]?.from
+  const more = [from && `starting on ${dateText(from, review.clock.zone)}`, lines[0] && 'with its lines']
+  const step = stepOf(
+    told.map(({ label, call }) => ({
+      label: [label, call.raw.share].filter(Boolean).join(', '),
+      call: allOf([call, ...lines]),
+    })),
+  )
+  return step && { ...step, said: [step.said, ...more].filter(Boolean).join(', ') }
 }

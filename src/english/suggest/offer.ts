@@ -1,10 +1,9 @@
 // Picks the parts of a message that are worth a step, and makes one question of them.
 
 import { type Call, type Choice, callsIn, isSeveral } from '../../declarations/call.ts'
-import { keptAs } from '../../features/review/offers/offer-lines.ts'
 import { isoDay } from '../../values/day.ts'
 import { keywords } from '../../values/review/keywords.ts'
-import { KINDS, kindOfLabel, LINE_KINDS } from '../../values/review/kinds.ts'
+import { kindOfLabel } from '../../values/review/kinds.ts'
 import { leftOutText } from '../offer.ts'
 import { isFact, lastOf } from './coverage.ts'
 import { isOf, LIKELY, SURE } from './parts.ts'
@@ -34,9 +33,11 @@ export function likelyOf({ parts, message }: Setting): readonly Assigned[] {
 /** These forms only ask or guess themselves, and say so. */
 const mayAsk = ({ call }: Step): boolean => ['prevent', 'name-it', 'remark'].includes(call.form)
 
+const firstCall = ({ call }: Step): Call => (isSeveral(call) && callsIn(call.raw.calls ?? '')[0]) || call
+
 /** The outage comes before its lines, those before logging, and that before what reads the review. Only the last step can ask back. */
 function rankOf(step: Step): number {
-  const [{ form, raw } = step.call] = isSeveral(step.call) ? callsIn(step.call.raw.calls ?? '') : []
+  const { form, raw } = firstCall(step)
   // The other steps hold their times on the day that the review has now.
   const name = form === 'edit' && isoDay(raw.when ?? '') ? 'day' : form
   const ranks = [['tell'], ['edit', 'note', 'line'], ['day'], ['log-review', 'log-first']]
@@ -52,15 +53,6 @@ export async function stepsFor(parts: readonly Assigned[], setting: Setting): Pr
     .sort((a, b) => rankOf(a) - rankOf(b))
 }
 
-/** An explanation may have been cut into parts that it doesn't have. */
-const asOneLine = (parts: readonly Assigned[], { message }: Setting): Choice[] =>
-  parts.every((part) => isOf('statement', part) || part.kind === 'action')
-    ? LINE_KINDS.filter((kind) => kind !== 'action' && parts.some((part) => part.kind === kind)).map((kind) => ({
-        ...keptAs(kind, message.text),
-        label: `No, all of it is ${KINDS[kind].said}`,
-      }))
-    : []
-
 /**
  * Undefined if there's nothing to do for them, or too much for one question.
  * @param instead what the built-in reader would have done
@@ -73,16 +65,14 @@ export async function offer(
   const steps = await stepsFor(parts, setting)
   const [step, second] = steps
   if (!step || parts.length > MOST_STEPS) return undefined
-  const used = await Promise.all(
-    parts.map(async (part) => ((await stepFor(part, setting)) ? [part, part.who, part.due] : [])),
-  )
+  // One step stands for all the facts of a first outage.
+  const opens = firstCall(step).form === 'tell' && !setting.review.incidents[0]
+  const isUsed = async (part: Assigned) => (opens && isFact(part)) || stepFor(part, setting)
+  const used = await Promise.all(parts.map(async (part) => ((await isUsed(part)) ? [part, part.who, part.due] : [])))
   const leftOut = leftOutText(setting.message, ({ from, to }) =>
     used.flat().some((part) => part && part.from < to && from < part.to),
   )
-  if (second) return askAll(steps, instead, asOneLine(parts, setting), leftOut)
+  if (second) return askAll(steps, instead, leftOut)
   const isLookUp = step.call.command === 'concept' && !instead[0] && parts.every(({ chance }) => chance >= SURE)
   return mayAsk(step) || isLookUp ? step.call : askOne(step, instead, setting, leftOut)
 }
-
-/** What the built-in reader would have done. */
-export const asTyped = (call: Call): Choice => ({ label: 'As I typed it', call })

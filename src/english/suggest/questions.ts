@@ -8,6 +8,7 @@ import { shortened, withStop } from '../../features/review/views/wording.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { keywords } from '../../values/review/keywords.ts'
 import { KINDS, LINE_KINDS, type LineKind } from '../../values/review/kinds.ts'
+import { linesToKeep } from '../../values/review/labels.ts'
 import { MOST_ALTERNATIVES } from '../offer.ts'
 import { LIKELY } from './parts.ts'
 import type { Setting, Step } from './setting.ts'
@@ -57,7 +58,7 @@ export function askOne(
   // What is left out may be more than a lead-in.
   const isMuch = kind !== 'action' && keywords(message.text.replace(call.raw.text ?? '', '')).length > 1
   const likely = [
-    instead[0]?.call.form === 'note' ? { call, label: 'Yes' } : step,
+    linesToKeep(message.text)[0]?.kind === kind ? { call, label: 'Yes' } : step,
     ...instead,
     ...(isMuch ? all : []),
     ...others.slice(0, 2),
@@ -70,24 +71,15 @@ export function askOne(
   )
 }
 
-/** The menu has the same with one step changed or left out, so that a misread step costs no second press. */
-export function askAll(
-  steps: readonly Step[],
-  instead: readonly Choice[],
-  others: readonly Choice[] = [],
-  leftOut = '',
-): Call {
+/** The menu has the same with one step left out, so that a misread step costs no second press. */
+export function askAll(steps: readonly Step[], instead: readonly Choice[], leftOut: string): Call {
   const calls = steps.map(({ call }) => call)
-  const changed = (nth: number): Choice[] =>
-    steps.flatMap(({ others: { [nth]: other } }, at) =>
-      other ? { label: `Yes, but ${at + 1} is: ${other.label}`, call: allOf(calls.with(at, other.call)) } : [],
-    )
   const without = calls.map((_, at) => ({ label: `Yes, but without ${at + 1}`, call: allOf(calls.toSpliced(at, 1)) }))
   return asking(
     `Is that right? I haven't done any of it yet.${leftOut}`,
     steps.map(({ said }) => said),
     [{ label: 'Yes', call: allOf(calls) }, ...instead],
-    [...others.slice(0, 1), ...without, ...changed(0)],
+    without,
   )
 }
 

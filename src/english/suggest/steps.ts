@@ -9,17 +9,15 @@ import { carried } from '../../features/review/record/find.ts'
 import { linesOf } from '../../features/review/record/review.ts'
 import { shortened } from '../../features/review/views/wording.ts'
 import { answerCall } from '../../replies/calls.ts'
-import { KINDS, kindOfLabel, LINE_KINDS, type LineKind } from '../../values/review/kinds.ts'
-import { words } from '../../values/scan/words.ts'
+import { KINDS, LINE_KINDS, type LineKind } from '../../values/review/kinds.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 import { valuesIn } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
 import { lengthAsked } from '../review/numbers.ts'
 import { decide } from '../understand.ts'
-import { changedAction, isKnownAction, newAction } from './actions.ts'
+import { changedAction, newAction } from './actions.ts'
 import { answers, isDescribed, isOfDay } from './coverage.ts'
-import { ofDay, offered, ofTarget } from './facts.ts'
-import { ofOpening } from './opening.ts'
+import { ofDay, offered, ofOpening, ofTarget } from './facts.ts'
 import type { Part, PartKind } from './parts.ts'
 import { type Assigned, type Setting, type Step, stepOf } from './setting.ts'
 
@@ -92,7 +90,7 @@ async function ofRequest(part: Part, setting: Setting): Promise<Step | undefined
 }
 
 /** A cause or a fix that is told again may be meant to replace the one that the review has. */
-export function inPlaceOfOld(kind: LineKind, text: string, { review }: Setting): Choice[] {
+function inPlaceOfOld(kind: LineKind, text: string, { review }: Setting): Choice[] {
   const [old, other] = kind === 'cause' || kind === 'fix' ? linesOf(review, kind) : []
   return old && !other
     ? [{ label: `Replace ${KINDS[kind].said}`, call: sloCall('line', { line: `id${old.id}`, text }) }]
@@ -110,20 +108,11 @@ function ofLine(line: LineKind, part: Part, setting: Setting): Step {
   return { ...step, others: [...step.others, ...others] }
 }
 
-/** The weights take a trigger for a cause. Its own word is the first label beside it. */
-function namesTrigger(part: Part, { parts, message: { text } }: Setting): boolean {
-  const before = parts.findLast(({ to }) => to <= part.from)?.to
-  const after = parts.some(({ from }) => from >= part.to) ? '' : text.slice(part.to)
-  const [label] = words(`${text.slice(before, part.from)} ${after}`).flatMap((word) => kindOfLabel(word) ?? [])
-  return label === 'trigger'
-}
-
 /** Undefined if there's nothing to do for it, or nothing new. */
 export async function stepFor(part: Assigned, setting: Setting): Promise<Step | undefined> {
   const { kind, text } = part
-  const line = kind === 'cause' && namesTrigger(part, setting) ? 'trigger' : lineKindOf(kind, text)
-  const known = kind === 'action' && isKnownAction(part, setting) && changedAction({ ...part, kind: 'task' }, setting)
-  if (line) return known || ofLine(line, part, setting)
+  const line = lineKindOf(kind, text)
+  if (line) return ofLine(line, part, setting)
   switch (kind) {
     case 'title': {
       const title = text.replace(/^"?([^"]*)"?$/, '$1')

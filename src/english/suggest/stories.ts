@@ -10,8 +10,7 @@ import { stampsIn } from '../../values/timeline/stamps.ts'
 import { readTimeline } from '../../values/timeline/timeline.ts'
 import { valuesIn } from '../../values/values.ts'
 import { gaveUp, lastOf } from './coverage.ts'
-import { asTyped, likelyOf, offer, stepsFor } from './offer.ts'
-import { ofDetection } from './opening.ts'
+import { likelyOf, offer, stepsFor } from './offer.ts'
 import { isOf, LIKELY, partsOf, SURE } from './parts.ts'
 import { askAlso } from './questions.ts'
 import type { Assigned, Setting } from './setting.ts'
@@ -20,15 +19,11 @@ import type { Assigned, Setting } from './setting.ts'
 const isLikely = (part: Assigned): boolean => part.chance >= (isOf('statement', part) ? LIKELY : SURE)
 
 /** A story's lines are its sentences with a time, and the detection among them may not say so in the usual words. */
-const leftOfStory = (story: Layout, { parts, review }: Setting): readonly Assigned[] =>
-  parts.filter((part, at) => {
-    if (!isLikely(part)) return false
-    if (part.kind !== 'detected')
-      return isOf('statement', part) && !story.entries.some(({ text }) => text.includes(part.text))
-    const isEarly = parts.slice(at).some(({ kind }) => kind === 'start')
-    const isFound = readTimeline(story, review.clock)?.lines.some(({ role }) => role === 'detected')
-    return isEarly || !stampsIn(part.text)[0] || !isFound
-  })
+function isKept(part: Assigned, story: Layout, { review }: Setting): boolean {
+  return part.kind === 'detected'
+    ? readTimeline(story, review.clock)?.lines.some(({ role }) => role === 'detected') === true
+    : story.entries.some(({ text }) => text.includes(part.text))
+}
 
 /** Whether the story that opens a review surely starts or ends at another time than the reader's rules find. */
 function isMistimed(story: Layout, { parts, review }: Setting): boolean {
@@ -75,24 +70,12 @@ export const isToldAsNumbers = (
 
 /** @param story its layout, if the reader keeps its sentences as a timeline */
 export async function ofStory(read: Candidate, story: Layout | undefined, setting: Setting): Promise<Candidate> {
-  const likely = likelyOf(setting)
-  const hasTimes = async (): Promise<boolean> =>
-    (
-      await stepsFor(
-        likely.filter(({ kind }) => kind === 'start'),
-        setting,
-      )
-    ).length > 0
   const retold =
-    story && isMistimed(story, setting) && (await hasTimes()) && (await offer(likely, [asTyped(read.call)], setting))
+    story &&
+    isMistimed(story, setting) &&
+    (await offer(likelyOf(setting), [{ label: 'As I typed it', call: read.call }], setting))
   if (retold) return { call: retold }
-  const left = story
-    ? leftOfStory(story, setting)
-    : setting.parts.filter((part) => isLikely(part) && (isOf('statement', part) || part.kind === 'detected'))
-  // The story's own lines hold the words of its detection.
-  const { detections = [], others = [] } = Object.groupBy(left, ({ kind }) =>
-    story && kind === 'detected' && !setting.review.incidents[0] ? 'detections' : 'others',
-  )
-  const steps = [...detections.flatMap((part) => ofDetection(part) ?? []), ...(await stepsFor(others, setting))]
-  return { ...read, ...askAlso(steps) }
+  const told = setting.parts.filter((part) => isLikely(part) && (isOf('statement', part) || part.kind === 'detected'))
+  const left = told.filter((part) => !(story && isKept(part, story, setting)))
+  return { ...read, ...askAlso(await stepsFor(left, setting)) }
 }

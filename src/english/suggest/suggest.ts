@@ -2,7 +2,7 @@
 //
 // It knows no patterns, and never writes or calculates: whatever it finds waits for a press.
 
-import { type Call, HOME, isSeveral, sloCall, withArguments } from '../../declarations/call.ts'
+import { type Call, isSeveral, sloCall, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
@@ -11,7 +11,6 @@ import { parseQuestion } from '../../features/concepts/question.ts'
 import { REQUESTS } from '../../features/review/offers/cannot.ts'
 import { ofParts, otherZones } from '../../features/review/offers/offer-lines.ts'
 import { threadReview } from '../../features/review/record/load.ts'
-import { zoneLabel } from '../../features/review/views/wording.ts'
 import { answerCall } from '../../replies/calls.ts'
 import { keywords } from '../../values/review/keywords.ts'
 import { words } from '../../values/scan/words.ts'
@@ -29,10 +28,8 @@ import { offered, offerFieldsForValue } from './facts.ts'
 import { likelyOf, offer, stepsFor } from './offer.ts'
 import { isOf, LIKELY, type PartKind, partsOf, SURE } from './parts.ts'
 import { askAlso } from './questions.ts'
-import { serviceFromOther } from './service.ts'
 import type { Assigned, Setting } from './setting.ts'
 import { isToldAsNumbers, ofStory, opensReview } from './stories.ts'
-import { offerPartsForWrite } from './writes.ts'
 
 /** In characters. */
 const LONGEST = 1200
@@ -75,17 +72,13 @@ async function offerForUnreadMessage({ call }: Candidate, setting: Setting): Pro
   const [only, other] = likely
   // "If" makes a what-if, unless the message is surely a lesson or the like.
   if (call.raw.kind === 'what-if' && !other && !(only && isOf('statement', only) && only.chance >= SURE)) return call
-  // A review's first time is mostly when it began, whatever else its sentence tells.
-  const isFirstTime = setting.review.incidents.length === 0 && stampsIn(message.own)[0] && !likely.some(isFact)
-  if (isFirstTime && setting.parts[0] && likely.every(({ chance }) => chance < SURE))
-    return offerFieldsForValue(call, { ...setting.parts[0], kind: 'start' }, setting)
   // A doubtful guess only comes first under "I don't know".
   const [guess] = all
   if (!only && guess && call.form === 'cannot' && guess.kind in REQUESTS)
     return sloCall('cannot', { ...call.raw, first: guess.kind })
-  // The reader's own offer of a title or a zone stands.
+  // The reader's own offer of a title, a zone or other words stands.
   const [named] = !other || only?.kind === other.kind ? ofParts(message.own, setting.review) : []
-  if (named && only?.kind === 'title') return sloCall('remark', { text: message.own })
+  if (named && (only?.kind === 'title' || named.call.form === 'line')) return sloCall('remark', { text: message.own })
   if (!only || (isOffer && named)) return undefined
   if (only && !other && (isFact(only) || only.kind === 'event') && !isOfDay(only) && message.values[0])
     return offerFieldsForValue(call, only, setting)
@@ -137,6 +130,13 @@ async function withUndoneParts(read: Candidate, setting: Setting): Promise<Candi
   return ask ? read : { ...read, call: withoutTalk(call, setting), ...askAlso(await stepsFor(rest, setting)) }
 }
 
+/** Undefined if the reader's own offer says it all. */
+async function offerPartsForWrite({ call, ask }: Candidate, setting: Setting): Promise<Call | undefined> {
+  const likely = likelyOf(setting)
+  const hasMore = likely.some((part) => !answers(call, part, setting) && (likely.length > 1 || part.kind === 'log'))
+  return !ask && hasMore ? offer(likely, [], setting) : undefined
+}
+
 async function suggested(read: Candidate, story: Layout | undefined, setting: Setting): Promise<Candidate> {
   if (story || isToldAsNumbers(read, setting.message, setting)) return ofStory(read, story, setting)
   const isOffer = isWrite(read.call, setting.context)
@@ -145,20 +145,13 @@ async function suggested(read: Candidate, story: Layout | undefined, setting: Se
   return call && call !== read.call ? { call } : { ...read, call: withoutTalk(read.call, setting) }
 }
 
-/** Whoever names a zone in a review mostly wants to read its times in that zone. */
-async function withReviewZone(read: Decision, { own }: Message, { context }: Scene): Promise<Decision> {
-  const review = await threadReview(context)
-  const [choice] = otherZones(own, review)
-  if (!choice) return read
-  if (!read.isPlain) return { steps: read.steps, call: sloCall('cannot', { what: 'guess', text: own }) }
-  return { ...read, also: { ...choice, question: `This review's times are still in ${zoneLabel(review.clock.zone)}.` } }
-}
-
 /** The reader's decision, or a question in its place or beside it. */
 export async function withSuggestion(read: Decision, message: Message, scene: Scene): Promise<Decision> {
   const { call, steps } = read
-  if (call.command === HOME && call.form === 'zone' && isReview(scene.thread))
-    return withReviewZone(read, message, scene)
+  // Whoever names a zone in a review mostly wants to read its times in that zone.
+  const [zone] =
+    call.form === 'zone' && isReview(scene.thread) ? otherZones(message.own, await threadReview(scene.context)) : []
+  if (zone) return { ...read, also: { ...zone, question: "That doesn't change this review's times." } }
   const { pending } = scene.thread
   const isOpen = pending?.kind === 'choose' && pending.choices.some((each) => isSeveral(each.call))
   if (isOpen && steps[0]?.name !== ANSWER.name && words(message.text)[0] === 'yes' && words(message.text).length < 7)
@@ -166,14 +159,11 @@ export async function withSuggestion(read: Decision, message: Message, scene: Sc
   const isStory = steps[0]?.name === PASTE.name
   const isSettled = read.isPlain ? !isStory : !gaveUp(read) && !isKnown(call)
   if (!scene.context.asker.conversation || isSettled || message.text.length > LONGEST) return read
-  const named = gaveUp(read) && serviceFromOther(message, scene)
-  if (named) return { ...named, steps }
   const paste = call.form === 'note' && call.raw.kind ? findTimeline(message.text) : undefined
   const isOurs = paste
     ? paste.isProse
     : isReview(scene.thread) ||
       call.form === 'remark' ||
-      (call.form === 'note' && stampsIn(message.text)[1]) ||
       isToldAsNumbers(read, message, scene) ||
       opensReview(read, message, scene)
   const parts = isOurs ? assigned(partsOf(message.text), message.text) : []

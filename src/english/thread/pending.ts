@@ -64,6 +64,18 @@ export const ANSWER: Intent = {
     }
     const isLate = asker.now.epochMilliseconds > pending.waitsUntil
     if (findForm(commands, call)?.changes && (!isAsked || isLate)) {
+      // Anybody may know the service's name, and gets a button for it.
+      const { name } = call.raw
+      if (
+        !isLate &&
+        name &&
+        pending.kind === 'value' &&
+        pending.call.form === 'log-first' &&
+        pending.option === 'name'
+      ) {
+        const ask = new Refusal('missing', `Should I call the service ${name}, and log this?`, '/slo', [name], 'name')
+        return { call: pending.call, ask }
+      }
       if (!message.agrees && !(isLate && (isAsked || pending.waitsFor === ''))) return undefined
       const why = isLate ? 'That question has expired' : 'I asked somebody else'
       throw new Refusal(
@@ -84,11 +96,11 @@ export const UNDO: Intent = {
   stage: 'follow-up',
   catches: '/slo set api 99.9 || log 5 minutes || oh wait, revert it',
   leaves: '/slo set api 99.9 || log 5 minutes || what is a canary release? || scratch that',
-  propose(message, { thread: { undo } }) {
+  propose(message, { thread: { undo, answered } }) {
     return undo &&
       !message.values[0] &&
       /\b(?:undo|scra(?:tch|p)|revert|restore|back)\b/i.test(message.own) &&
-      chanceOf(message, 'undo') > 0.5
+      ((answered === 'review-lines' && /last one/i.test(message.own)) || chanceOf(message, 'undo') > 0.5)
       ? asking(confirmation('Should I undo my last change?', undo))
       : undefined
   },

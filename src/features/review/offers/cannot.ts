@@ -15,7 +15,7 @@ const REPLIES = {
   know: "I don't know that. I only know your logged incidents and what I've been told in this review. Is it one of these?",
   guess: "I haven't changed anything yet. Tell me what it should be, or edit the review.",
   part: "I haven't done any of it yet. To leave a part out or change it, pick that under “Something else” above.",
-  do: "I can't do that, so I've changed nothing. I keep this review's record, work out its numbers and explain terms.",
+  do: "I can't do that, or didn't understand it, so I've changed nothing. I keep this review's record, work out its numbers and explain terms.",
 }
 
 const EDIT = { label: 'Edit the review', call: sloCall('record') }
