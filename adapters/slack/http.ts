@@ -94,9 +94,12 @@ function faultOfSignature({ headers, rawBody }: BufferedIncomingMessage, secret:
  * Each replica has its own. A replay at another one does little: messages and removals are claimed in the store by all replicas, an
  * answer to a question counts once there, and a lookup gives the same answer again. Asking the store would cost each command a write.
  */
-const createSeenSignatures = (): ((signature: string) => boolean) =>
-  // Full at 80 requests a second for ten minutes; the oldest go early then.
-  createFirstSeen(50_000, 2 * MAX_SKEW_MS + 1000)
+function createSeenSignatures(): (signature: string) => boolean {
+  // Full at 80 requests a second for ten minutes; the oldest may go early then.
+  const isFirstSeen = createFirstSeen(50_000, 2 * MAX_SKEW_MS + 1000)
+  // The first 52 bits after "v0=" tell them apart, and a number is much smaller than the text.
+  return (signature) => isFirstSeen(Number.parseInt(signature.slice(3, 16), 16))
+}
 
 /** The request is answered with this status and no body. `reason` is for the log; without one there's nothing to log. */
 class RequestRefused extends Error {

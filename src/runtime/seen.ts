@@ -1,14 +1,23 @@
 // Remembers keys for a while, so that what comes twice is handled once.
 
-import { LRUCache } from 'lru-cache'
-
-/** A function that is true for a key that it hasn't seen within `ttl` milliseconds. Beyond `most` keys, the oldest go early. */
-export function createFirstSeen(most: number, ttl: number): (key: string) => boolean {
-  // `max` would allocate room for all of them up front.
-  const seen = new LRUCache<string, true>({ maxSize: most, sizeCalculation: () => 1, ttl })
+/**
+ * A function that is true for a key that it hasn't seen within `ttl` milliseconds. Beyond `most` keys, the oldest may go early.
+ *
+ * A busy bot adds a key for every request. Two plain maps that take turns need a third of the memory of an LRU cache for that.
+ */
+export function createFirstSeen(most: number, ttl: number): (key: string | number) => boolean {
+  let newer = new Map<string | number, number>()
+  let older = newer
+  let swappedAt = performance.now()
   return (key) => {
-    if (seen.has(key)) return false
-    seen.set(key, true)
+    const now = Math.floor(performance.now())
+    if (now - (newer.get(key) ?? older.get(key) ?? Number.NEGATIVE_INFINITY) <= ttl) return false
+    if (newer.size >= most || now - swappedAt > ttl) {
+      older = newer
+      newer = new Map()
+      swappedAt = now
+    }
+    newer.set(key, now)
     return true
   }
 }
