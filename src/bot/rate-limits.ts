@@ -1,5 +1,6 @@
 // Rate limits per person and workspace, and a concurrency limit. Whoever hits one is told privately.
 
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Event } from '../declarations/adapter.ts'
 import { text } from '../declarations/reply.ts'
 import { plural } from '../format/numbers.ts'
@@ -83,8 +84,14 @@ export function createQueue({ atOnce, waiting, waitMs }: Limits['work']): Queue 
   let running = 0
   const queue = new Set<(hasRoom: boolean) => void>()
 
+  let lastTurn: Promise<void> = Promise.resolve()
+
   async function counted<T>(work: () => Promise<T>): Promise<T> {
+    // Node accepts one new connection per turn of its event loop. If a turn took on every call that has arrived, a busy process would
+    // leave Slack's new connections waiting for seconds, while later requests on open ones are answered.
+    lastTurn = lastTurn.then(() => nextTurn())
     try {
+      await lastTurn
       return await work()
     } finally {
       const [next] = queue

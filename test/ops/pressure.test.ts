@@ -200,3 +200,23 @@ test('never more is worked on at once than there is room for, and nobody is forg
     { numRuns: 30 },
   )
 })
+
+// Node accepts one connection per turn, so a turn that takes on a whole backlog keeps new connections out.
+test('calls that arrive together are begun in order, each in a turn of the event loop of its own', async () => {
+  const queue = createQueue(LIMITS.work)
+  let turns = 0
+  const count = () => {
+    turns++
+    counting = setImmediate(count)
+  }
+  let counting = setImmediate(count)
+  const turnOfCall = () =>
+    queue.run(
+      async () => turns,
+      () => false,
+    )
+  const begun = await Promise.all(Array.from({ length: 20 }, turnOfCall))
+  clearImmediate(counting)
+
+  expect(begun.filter((turn, at) => at > 0 && Number(turn) <= Number(begun[at - 1]))).toEqual([])
+})
