@@ -15,7 +15,7 @@ import { createTicker } from '../runtime/ticker.ts'
 import { isTemporary } from '../store/errors.ts'
 import { type Config, open } from './open.ts'
 import { createReload, healthChecks, shutDown, startAdapters } from './start-stop.ts'
-import { warmUp } from './warm-up.ts'
+import { FIRST_MESSAGES, laterMessages, warmUp } from './warm-up.ts'
 
 /** Posts need no connection to come in by, so they wait no longer than this for one, in milliseconds. */
 const STARTING_MS = 10_000
@@ -97,7 +97,7 @@ export async function serve(config: Config): Promise<number> {
   })
   process.on('SIGHUP', onHangUp)
   try {
-    await warmUp(library)
+    await warmUp(FIRST_MESSAGES, library, stopping.signal)
     await http?.start()
     const begun = startAdapters(adapters, {
       stopping: stopping.signal,
@@ -118,6 +118,7 @@ export async function serve(config: Config): Promise<number> {
         },
         'ready',
       )
+      warmUp(laterMessages(library()), library, stopping.signal).catch((error) => onError('warming up failed', error))
     }
     log.info({ signal: await Promise.race([stopped, begun.then(() => stopped)]) }, 'stopping')
   } finally {

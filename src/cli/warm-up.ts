@@ -1,4 +1,4 @@
-// Answers a few made-up messages before the bot connects, so that the first real ones aren't slow.
+// Answers a few made-up messages at the start, so that the first real ones aren't slow.
 //
 // The first questions open the search index, unpack the models and compile hundreds of regular expressions. That blocks the process
 // for seconds, and a platform only waits three.
@@ -6,6 +6,7 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { createBot } from '../bot/bot.ts'
 import { commands } from '../commands.ts'
+import { shown } from '../content/entry.ts'
 import type { Library } from '../features/concepts/library.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
 import { openParts } from './open.ts'
@@ -24,15 +25,31 @@ const REVIEW = [
   'how do we prevent that?',
 ]
 
+/** Without these, the first answer of all would take seconds. */
+export const FIRST_MESSAGES = [...MESSAGES, ...REVIEW]
+
+const MOST_SYMPTOMS = 60
+
+/** Each command's examples, and symptoms for the library. They only make a busy bot's first seconds faster. */
+export function laterMessages({ concepts }: Library): string[] {
+  const examples = commands.flatMap(({ examples, asked }) => [
+    ...examples,
+    ...Object.values(asked).flatMap(([first]) => first ?? []),
+  ])
+  const symptoms = concepts.flatMap(({ looksLike: [first] }) => (first ? shown(first) : [])).slice(0, MOST_SYMPTOMS)
+  return [...examples, ...symptoms]
+}
+
 /** Uses a bot and a store of its own, so nothing is saved, logged or counted. */
-export async function warmUp(library: () => Library): Promise<void> {
+export async function warmUp(messages: readonly string[], library: () => Library, stop: AbortSignal): Promise<void> {
   const parts = openParts({ library, content: [], store: IN_MEMORY })
   const bot = createBot({ commands, library, ...parts })
   const asker = { workspace: '', person: '', name: '', place: '', direct: true, manager: false }
-  for (const say of [...MESSAGES, ...REVIEW]) {
+  for (const say of messages) {
+    if (stop.aborted) break
     const inThread = REVIEW.includes(say) && { conversation: { id: 'review' } }
     await bot.answer({ say }, { ...asker, ...inThread, now: Temporal.Now.instant() })
-    // Lets signals through.
+    // Lets signals and real requests through.
     await turn()
   }
   await parts.close()
