@@ -65,9 +65,9 @@ export async function offer(
   const steps = await stepsFor(parts, setting)
   const [step, second] = steps
   if (!step || parts.length > MOST_STEPS) return undefined
-  // One step stands for all the facts of a first outage.
+  // One step stands for all the times of a first outage.
   const opens = firstCall(step).form === 'tell' && !setting.review.incidents[0]
-  const isUsed = async (part: Assigned) => (opens && isFact(part)) || stepFor(part, setting)
+  const isUsed = async (part: Assigned) => (opens && isFact(part) && part.kind !== 'share') || stepFor(part, setting)
   const used = await Promise.all(parts.map(async (part) => ((await isUsed(part)) ? [part, part.who, part.due] : [])))
   const leftOut = leftOutText(setting.message, ({ from, to }) =>
     used.flat().some((part) => part && part.from < to && from < part.to),
