@@ -80,18 +80,46 @@ interface Queue {
   run<T>(work: () => Promise<T>, isLight: () => boolean): Promise<T | undefined>
 }
 
+/** More calls than this in one turn of the event loop are a backlog. */
+const MOST_IN_TURN = 10
+
+/**
+ * Gives each call of a backlog a turn of its own to wait for, in order. Other calls get undefined.
+ *
+ * Node accepts one new connection per turn. If a turn took on every call that has arrived, a busy process would leave Slack's new
+ * connections waiting for seconds, while it answers later requests on open ones.
+ */
+function createTurns(): () => Promise<void> | undefined {
+  let begun = 0
+  let waiting = 0
+  let last: Promise<void> = Promise.resolve()
+  return () => {
+    if (waiting === 0 && begun < MOST_IN_TURN) {
+      if (begun++ === 0)
+        setImmediate(() => {
+          begun = 0
+        })
+      return undefined
+    }
+    waiting++
+    last = last.then(async () => {
+      await nextTurn()
+      waiting--
+    })
+    return last
+  }
+}
+
 export function createQueue({ atOnce, waiting, waitMs }: Limits['work']): Queue {
   let running = 0
   const queue = new Set<(hasRoom: boolean) => void>()
 
-  let lastTurn: Promise<void> = Promise.resolve()
+  const turnToWaitFor = createTurns()
 
   async function counted<T>(work: () => Promise<T>): Promise<T> {
-    // Node accepts one new connection per turn of its event loop. If a turn took on every call that has arrived, a busy process would
-    // leave Slack's new connections waiting for seconds, while later requests on open ones are answered.
-    lastTurn = lastTurn.then(() => nextTurn())
+    const turn = turnToWaitFor()
     try {
-      await lastTurn
+      if (turn) await turn
       return await work()
     } finally {
       const [next] = queue

@@ -202,7 +202,7 @@ test('never more is worked on at once than there is room for, and nobody is forg
 })
 
 // Node accepts one connection per turn, so a turn that takes on a whole backlog keeps new connections out.
-test('calls that arrive together are begun in order, each in a turn of the event loop of its own', async () => {
+test('ten calls that arrive together are begun at once, and each further one in a turn of the event loop of its own', async () => {
   const queue = createQueue(LIMITS.work)
   let turns = 0
   const count = () => {
@@ -218,5 +218,6 @@ test('calls that arrive together are begun in order, each in a turn of the event
   const begun = await Promise.all(Array.from({ length: 20 }, turnOfCall))
   clearImmediate(counting)
 
-  expect(begun.filter((turn, at) => at > 0 && Number(turn) <= Number(begun[at - 1]))).toEqual([])
+  expect(begun.slice(0, 10)).toEqual(Array(10).fill(0))
+  expect(begun.filter((turn, at) => at >= 10 && Number(turn) <= Number(begun[at - 1]))).toEqual([])
 })
