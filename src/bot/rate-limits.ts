@@ -86,7 +86,7 @@ const MOST_IN_TURN = 10
 /**
  * Gives each call of a backlog a turn of its own to wait for, in order. Other calls get undefined.
  *
- * Node accepts one new connection per turn. If a turn took on every call that has arrived, a busy process would leave Slack's new
+ * Node accepts one new connection per turn. If a turn took on every call that has arrived, a busy process would leave new
  * connections waiting for seconds, while it answers later requests on open ones.
  */
 function createTurns(): () => Promise<void> | undefined {
