@@ -17,8 +17,8 @@ import { PICK_TIMES, RELATIVE } from './review/times.ts'
 import { DECIDING_WORD_RULES } from './rules/deciding-words.ts'
 import { OTHER_OBJECTIVE } from './rules/objectives.ts'
 import { REPLY_RULES, SILENCE_RULES } from './rules/silence.ts'
-import { MISSED_CHANGE_RULES, THREAD_RULES } from './rules/thread.ts'
-import { FREEZE, QUERY, SETTING } from './slo/ask.ts'
+import { MISSED_CHANGE, THREAD_RULES } from './rules/thread.ts'
+import { FREEZE, QUERY, WEEKLY } from './slo/ask.ts'
 import { ACROSS } from './slo/history.ts'
 import { IMPORT } from './slo/import.ts'
 import { BURNS, DISCOVER } from './slo/measured.ts'
@@ -58,7 +58,7 @@ export const INTENTS: readonly Intent[] = [
   APPLIED,
   BURNS,
   DISCOVER,
-  SETTING,
+  WEEKLY,
   SAVE,
   REMOVE,
   LOG,
@@ -77,7 +77,7 @@ export const RULES: readonly Rule[] = [
   ...THREAD_RULES,
   ...DECIDING_WORD_RULES,
   ...SILENCE_RULES,
-  ...MISSED_CHANGE_RULES,
+  MISSED_CHANGE,
   IN_THREAD,
   ...SAVED_SLO_RULES,
   OVERLAP,

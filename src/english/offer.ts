@@ -54,7 +54,7 @@ const WORDINGS: Readonly<Record<string, Wording>> = {
   end: ({ name, when }) => `Should I end the incident${name ? ` on ${name}` : ''} ${when ? `(${when})` : 'now'}?`,
   edit: (raw) => `Should I ${raw.move ? `move the incident to ${raw.move}` : `set ${valuesText(raw)}`}?`,
   policy: ({ text = '' }) => `Should I save ${quoted(text, 500)} as your policy?`,
-  note: () => 'Should I add that to the timeline?',
+  note: ({ text = '' }) => `Should I add this to the review: ${quoted(text, 300)}?`,
 }
 
 /** The clauses that say something and aren't used, as a sentence. */

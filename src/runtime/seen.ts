@@ -3,7 +3,8 @@
 /**
  * A function that is true for a key that it hasn't seen within `ttl` milliseconds. Beyond `most` keys, the oldest may go early.
  *
- * A busy bot adds a key for every request. Two plain maps that take turns need a third of the memory of an LRU cache for that.
+ * A busy bot adds a key for every request, so this has to be small. It keeps two maps, and drops the older one when the newer one is full
+ * or expired. An LRU cache takes three times as much memory.
  */
 export function createFirstSeen(most: number, ttl: number): (key: string | number) => boolean {
   let newer = new Map<string | number, number>()

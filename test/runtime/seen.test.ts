@@ -5,7 +5,7 @@ import { createFirstSeen } from '../../src/runtime/seen.ts'
 
 afterEach(() => vi.useRealTimers())
 
-test('a key is known for its whole time, however often the maps take turns, and no longer', () => {
+test('a key is known for its whole time, however often a map is dropped, and no longer', () => {
   vi.useFakeTimers()
   const isFirst = createFirstSeen(1000, 100)
   for (let key = 0; key < 500; key++) {

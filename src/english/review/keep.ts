@@ -92,7 +92,8 @@ export const TO_KEEP: Intent = {
     const movesLine = REWORDS.test(text) && hasTime(text)
     const kept = isMeant && !movesLine && !hasCue(own, 'elsewhere') ? keeping(message, scene) : undefined
     const [line, second] = linesToKeep(text)
-    if (!kept || line?.kind === 'timeline') return kept
+    // A remark would lose its time or its owner.
+    if (!kept || line?.kind === 'timeline' || line?.owner) return kept
     return { call: sloCall('remark', second ? { text } : { text: line?.text, kind: line?.kind }) }
   },
 }

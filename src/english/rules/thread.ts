@@ -70,20 +70,18 @@ export const THREAD_RULES: readonly Rule[] = [
   },
 ]
 
-export const MISSED_CHANGE_RULES: readonly Rule[] = [
-  {
-    name: 'a change that no reading found',
-    after: ['guess'],
-    catches: 'down 47m and 12m, slo 99.9 || I think those overlapped',
-    leaves: 'down 47m and 12m, slo 99.9 || thanks',
-    apply(candidate, message, scene) {
-      const before = questionBefore(message, scene)
-      if (!before || before.isSaved || !isAside(candidate)) return undefined
-      const chance = chanceOfChange(message.own, { ...scene.clock, before })
-      if (chance < CHANCE_OF_CHANGE.possible) return undefined
-      return chance < CHANCE_OF_CHANGE.likely
-        ? { ...candidate, next: { question: inDoubt(before) } }
-        : asking(notUnderstood(message.text, before))
-    },
+export const MISSED_CHANGE: Rule = {
+  name: 'a change that no reading found',
+  after: ['guess'],
+  catches: 'down 47m and 12m, slo 99.9 || I think those overlapped',
+  leaves: 'down 47m and 12m, slo 99.9 || thanks',
+  apply(candidate, message, scene) {
+    const before = questionBefore(message, scene)
+    if (!before || before.isSaved || !isAside(candidate)) return undefined
+    const chance = chanceOfChange(message.own, { ...scene.clock, before })
+    if (chance < CHANCE_OF_CHANGE.possible) return undefined
+    return chance < CHANCE_OF_CHANGE.likely
+      ? { ...candidate, next: { question: inDoubt(before) } }
+      : asking(notUnderstood(message.text, before))
   },
-]
+}

@@ -182,7 +182,7 @@ export function weeklyCall({ text }: Message): Call {
   return sloCall('weekly', { when: state || raw.days ? parts.filter(Boolean).join(' ').replaceAll(';', ' ') : '' })
 }
 
-function readSetting(message: Message, { slos }: Scene): Call | undefined {
+function readWeekly(message: Message, { slos }: Scene): Call | undefined {
   const { text, asks } = message
   if (slos.length === 0 || /\b(?:quiz|question|meeting)/i.test(text)) return undefined
   if (chanceOf(message, 'weekly') < 0.5 || !/weekly|every|each|days\b|a week|monthly|fortnight/i.test(text))
@@ -213,10 +213,10 @@ export const FREEZE: Rule = {
   },
 }
 
-export const SETTING: Intent = {
+export const WEEKLY: Intent = {
   name: 'the weekly post',
   stage: 'write',
   catches: '/slo set api 99.9 || post a summary every monday at 9',
   leaves: '/slo set api 99.9 || post the quiz every monday at 9',
-  propose: proposing(readSetting),
+  propose: proposing(readWeekly),
 }

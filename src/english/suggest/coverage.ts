@@ -16,7 +16,7 @@ import { dayIn, stampsIn } from '../../values/timeline/stamps.ts'
 import { isTimed, valuesIn } from '../../values/values.ts'
 import { isUnanswered } from '../readers/ask-back.ts'
 import { ANOTHER } from '../slo/subject.ts'
-import { GROUPS, type Part, type PartKind } from './parts.ts'
+import type { Part, PartKind } from './parts.ts'
 import type { Assigned, Setting } from './setting.ts'
 
 const FACTS = ['start', 'end', 'detected', 'outage', 'day', 'share'] as const
@@ -41,7 +41,7 @@ const DOES: Readonly<Record<string, readonly PartKind[]>> = {
   log: ['log', ...FACTS],
   tell: ['slo', ...FACTS],
   edit: [...FACTS, 'event', 'title', 'change'],
-  line: ['task', 'done', 'change', 'event', 'detected', 'action', ...GROUPS.statement],
+  line: ['change'],
   note: [],
 }
 

@@ -188,7 +188,7 @@ function ofAmount(value: Scanned, { text: said, hint, review }: Said): Choice[] 
 }
 
 /** For a review's first outage. */
-export const ofOverlap = (said: string, { clock }: Review): Choice[] =>
+const ofOverlap = (said: string, { clock }: Review): Choice[] =>
   readingsOf(said, readReport(said, clock)).map(({ label, outages }) =>
     choice(label, sloCall('tell', { when: printOutages(outages) })),
   )
