@@ -3,7 +3,7 @@
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
 import type { Bot } from '../../src/bot/bot.ts'
-import type { Input } from '../../src/bot/input.ts'
+import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import { findCommand } from '../../src/declarations/command.ts'
 import { type BlockOf, type Button, formOf, type Reply, text as textBlock } from '../../src/declarations/reply.ts'
 import { promptFor, typedValue } from './forms.ts'

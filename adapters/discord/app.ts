@@ -9,10 +9,10 @@ import {
   type Message,
   Status,
 } from 'discord.js'
-import { createInFlight } from '../../src/bot/in-flight.ts'
-import { reportingRateLimits } from '../../src/bot/resend.ts'
-import { type AdapterOptions, createMessageHandler } from '../../src/bot/respond.ts'
-import { createThreadLinks } from '../../src/bot/thread-links.ts'
+import { createInFlight } from '../../src/bot/delivery/in-flight.ts'
+import { reportingRateLimits } from '../../src/bot/delivery/resend.ts'
+import { type AdapterOptions, createMessageHandler } from '../../src/bot/delivery/respond.ts'
+import { createThreadLinks } from '../../src/bot/thread/links.ts'
 import type { Adapter } from '../../src/declarations/adapter.ts'
 import { within } from '../../src/runtime/timeout.ts'
 import { answerInteraction, answerMessage, isFreshEdit } from './answer.ts'

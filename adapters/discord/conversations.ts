@@ -6,7 +6,7 @@
 
 import type { Message } from 'discord.js'
 import { LRUCache } from 'lru-cache'
-import type { ThreadLinks } from '../../src/bot/thread-links.ts'
+import type { ThreadLinks } from '../../src/bot/thread/links.ts'
 import { isAnswer, isShare } from '../../src/declarations/buttons.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 

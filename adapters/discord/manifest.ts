@@ -4,7 +4,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { DiscordAPIError, REST, type RESTPutAPIApplicationCommandsJSONBody, Routes } from 'discord.js'
-import { MESSAGE_MENU } from '../../src/bot/message-menu.ts'
+import { MESSAGE_MENU } from '../../src/bot/delivery/message-menu.ts'
 import { Unreachable } from '../../src/declarations/adapter.ts'
 import { HOME } from '../../src/declarations/call.ts'
 import {

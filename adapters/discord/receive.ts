@@ -1,7 +1,7 @@
 // Reads what discord.js receives: what was asked, by whom, and where. Pure: each function takes only the fields that it needs.
 
-import { addressed } from '../../src/bot/formatting.ts'
-import type { Input } from '../../src/bot/input.ts'
+import { addressed } from '../../src/bot/pipeline/read/formatting.ts'
+import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import { type Call, HOME, type Raw } from '../../src/declarations/call.ts'
 import { type Commands, findCommand, overflowForms, VALUES } from '../../src/declarations/command.ts'
 import type { Asker } from '../../src/declarations/context.ts'

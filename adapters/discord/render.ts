@@ -10,7 +10,7 @@ import type {
   APIModalInteractionResponseCallbackData,
   SelectMenuDefaultValueType,
 } from 'discord.js'
-import type { Amendment } from '../../src/bot/calm.ts'
+import type { Amendment } from '../../src/bot/delivery/calm.ts'
 import type { Suggestion } from '../../src/declarations/option.ts'
 import {
   type BlockOf,

@@ -12,10 +12,10 @@ import {
   RESTJSONErrorCodes,
   type RepliableInteraction,
 } from 'discord.js'
-import { type Amendment, forChat, placed } from '../../src/bot/calm.ts'
-import type { Outcome } from '../../src/bot/delivery.ts'
-import type { Input } from '../../src/bot/input.ts'
-import { acknowledgingIfSlow, notice, share } from '../../src/bot/respond.ts'
+import { type Amendment, forChat, placed } from '../../src/bot/delivery/calm.ts'
+import type { Outcome } from '../../src/bot/delivery/delivery.ts'
+import { acknowledgingIfSlow, notice, share } from '../../src/bot/delivery/respond.ts'
+import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import { formOf, type Reply } from '../../src/declarations/reply.ts'
 import { failureOf, isRefused } from './errors.ts'

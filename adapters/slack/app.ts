@@ -1,10 +1,10 @@
 // The Slack adapter: connects @slack/bolt to the bot.
 
 import { App, webApi } from '@slack/bolt'
-import { createInFlight } from '../../src/bot/in-flight.ts'
-import { reportingRateLimits } from '../../src/bot/resend.ts'
-import type { AdapterOptions } from '../../src/bot/respond.ts'
-import { createThreadLinks } from '../../src/bot/thread-links.ts'
+import { createInFlight } from '../../src/bot/delivery/in-flight.ts'
+import { reportingRateLimits } from '../../src/bot/delivery/resend.ts'
+import type { AdapterOptions } from '../../src/bot/delivery/respond.ts'
+import { createThreadLinks } from '../../src/bot/thread/links.ts'
 import { type Adapter, Unreachable } from '../../src/declarations/adapter.ts'
 import type { HttpOptions } from '../../src/ops/http.ts'
 import { ConfigError } from '../../src/runtime/config.ts'

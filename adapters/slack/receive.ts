@@ -1,9 +1,9 @@
 // Reads Slack's commands and messages: what was asked, by whom, and where. Pure.
 
 import { z } from 'zod'
-import { addressed } from '../../src/bot/formatting.ts'
-import type { Input } from '../../src/bot/input.ts'
-import type { ChatMessage } from '../../src/bot/respond.ts'
+import type { ChatMessage } from '../../src/bot/delivery/respond.ts'
+import { addressed } from '../../src/bot/pipeline/read/formatting.ts'
+import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import { decode, decodeByAuthor, decodeEnclosed, decodeFormatted, hasPicture } from './markup.ts'
 

@@ -1,10 +1,10 @@
 // Sends replies to Slack: to a channel, to one person, or to the response URL of a command or button.
 
 import type { types, webApi } from '@slack/bolt'
-import type { Amendment } from '../../src/bot/calm.ts'
-import { notAllowedToPost, type Outcome } from '../../src/bot/delivery.ts'
-import { createSender } from '../../src/bot/resend.ts'
-import { notice, share } from '../../src/bot/respond.ts'
+import type { Amendment } from '../../src/bot/delivery/calm.ts'
+import { notAllowedToPost, type Outcome } from '../../src/bot/delivery/delivery.ts'
+import { createSender } from '../../src/bot/delivery/resend.ts'
+import { notice, share } from '../../src/bot/delivery/respond.ts'
 import type { Posted } from '../../src/declarations/adapter.ts'
 import type { Reply } from '../../src/declarations/reply.ts'
 import { cut } from '../../src/format/text.ts'

@@ -2,8 +2,8 @@
 // pasted back, and its buttons give the answer or ask for the next value that is missing.
 
 import { describe, expect, test } from 'vitest'
-import type { Outcome } from '../../src/bot/delivery.ts'
-import type { Input } from '../../src/bot/input.ts'
+import type { Outcome } from '../../src/bot/delivery/delivery.ts'
+import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import { encodePress } from '../../src/declarations/buttons.ts'
 import type { Call, Raw } from '../../src/declarations/call.ts'
 import type { Reply } from '../../src/declarations/reply.ts'

@@ -1,7 +1,7 @@
 // An entry that was merged into another one is still reached by its id, wherever that id was kept.
 
 import { describe, expect, test } from 'vitest'
-import { printThread } from '../../src/bot/thread-row.ts'
+import { printThread } from '../../src/bot/thread/row.ts'
 import { readContentFiles } from '../../src/content/files.ts'
 import { loadContent } from '../../src/content/load.ts'
 import { loadQuestions } from '../../src/features/quiz/load-questions.ts'

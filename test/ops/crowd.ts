@@ -1,7 +1,7 @@
 // A program that makes 5,000 calls at once, each from a workspace of its own. It prints the type or refusal code of each answer.
 
 import '../../src/runtime/temporal.ts'
-import { withRateLimits } from '../../src/bot/rate-limits.ts'
+import { withRateLimits } from '../../src/bot/pipeline/run/rate-limits.ts'
 import { open, readEnvironment } from '../../src/cli/open.ts'
 
 const { bot, parts } = await open(readEnvironment())

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Input } from '../../src/bot/input.ts'
+import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import { commands } from '../../src/commands.ts'
 import type { Call } from '../../src/declarations/call.ts'
 import { type Form, isAskable } from '../../src/declarations/command.ts'

@@ -1,7 +1,7 @@
 // The same time, day or zone means the same in a typed line, a call, a sentence, a paste, a file and a calculator.
 
 import { describe, expect, test } from 'vitest'
-import { decodeFile } from '../../src/bot/download.ts'
+import { decodeFile } from '../../src/bot/delivery/download.ts'
 import { sloCall } from '../../src/declarations/call.ts'
 import { openChat } from '../support/chat.ts'
 

@@ -63,7 +63,7 @@ export async function heldForModel(id: string, context: Context): Promise<{ mode
   return { model, held }
 }
 
-/** Holds a pasted postmortem, and offers it to the model. Empty without one. An uploaded file gets this offer in `bot/file-offer.ts`. */
+/** Holds a pasted postmortem, and offers it to the model. Empty without one. An uploaded file gets this offer in `bot/pipeline/reply/file-offer.ts`. */
 export async function offerToModel(document: string, context: Context): Promise<Block[]> {
   const { workspace, place, now, conversation } = context.asker
   if (!context.model || !conversation) return []

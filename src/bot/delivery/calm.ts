@@ -1,0 +1,126 @@
+// Keeps a chat thread calm. The card is the review, so a button or a form changes the card and its own message, and posts little.
+//
+// Only chats go through this. The console and JSON lines get every reply whole.
+
+import type { Call } from '../../declarations/call.ts'
+import type { Asker } from '../../declarations/context.ts'
+import { isDirectMessage, nameOf } from '../../declarations/people.ts'
+import { type Block, buttonsOf, hasFile, isRow, type Look, person, type Reply, text } from '../../declarations/reply.ts'
+import type { OpenQuestion, Pending, Thread } from '../../declarations/thread.ts'
+import type { Input } from '../pipeline/read/input.ts'
+import type { Answered } from '../pipeline/run/turn.ts'
+import type { Outcome } from './delivery.ts'
+
+/** What becomes of the message that a button stands on: its text stays, spent buttons go, and `blocks` are added. */
+export interface Amendment {
+  isSpent(token: string): boolean
+  readonly blocks: readonly Block[]
+}
+
+export interface Placed {
+  /** What to post or replace. Nothing, if the card or the amendment says it all. */
+  readonly sent?: Outcome
+  readonly amendment?: Amendment
+}
+
+/** These answers only offer something. */
+const OFFERS: ReadonlySet<string> = new Set(['review-offer', 'catch-up', 'slo-import'])
+
+const keyOf = (pending: Pending | undefined): string | undefined =>
+  pending && `${pending.waitsFor} ${pending.waitsUntil}`
+
+function isAnswerTo(question: OpenQuestion, call: Call): boolean {
+  const offered = question.kind === 'choose' ? question.choices.map((each) => each.call) : [question.call]
+  const isMade = ({ form, raw }: Call): boolean =>
+    form === call.form && Object.entries(raw).every(([name, value]) => call.raw[name] === value)
+  return call.form === 'dropped' || offered.some(isMade)
+}
+
+/** A turn's outcome with what a chat has to know to place it. `before` and `kept` are its thread and what changes there. */
+export async function withPlacing(
+  answered: Answered,
+  input: Input,
+  asker: Asker,
+  before: Thread,
+  kept: Thread,
+): Promise<Outcome> {
+  const { outcome, event, writes, awaits } = answered
+  const call = answered.pressed ?? answered.request?.call
+  const isOffer =
+    event.code !== undefined ||
+    awaits?.kind === 'choose' ||
+    (OFFERS.has(outcome.reply.answer.type) && !answered.changes?.undo)
+  const asks = outcome.to === 'place' && isOffer && buttonsOf(outcome.reply).length > 0
+  // A message may be done in part, and ask about the rest. Replacing its reply would lose what was done.
+  const isQuestion = asks && !answered.hasAnswers
+  const isPressed = 'press' in input || 'fill' in input
+  const isSigned = writes && isPressed && !isQuestion && outcome.to === 'place' && !(await isDirectMessage(asker))
+  const answers = before.pending && call && isAnswerTo(before.pending, call) ? keyOf(before.pending) : undefined
+  const placing = {
+    ...(isQuestion && { isQuestion }),
+    ...(asks && { asks: keyOf(kept.pending) }),
+    ...(answers && { answers }),
+    ...(isSigned && { by: await nameOf(asker) }),
+    ...(writes && { writes, isUndo: call?.form.startsWith('undo') ?? false }),
+    ...(call?.form === 'tell' && 'fill' in input && { keepsButton: true }),
+    ...(call?.form === 'dropped' && !asker.readOnly && { isDropped: true }),
+  }
+  // A cached outcome stays the same object.
+  return Object.keys(placing).length > 0 ? { ...outcome, ...placing } : outcome
+}
+
+function without(reply: Reply, labels: readonly string[]): Reply {
+  const blocks = reply.blocks.flatMap((block): Block | Block[] => {
+    if (!isRow(block)) return block
+    const kept = block.buttons.filter(({ label }) => !labels.includes(label))
+    return kept.length > 0 ? { ...block, buttons: kept } : []
+  })
+  return { ...reply, blocks }
+}
+
+export const withoutButtons = (reply: Reply): Reply => ({
+  ...reply,
+  blocks: reply.blocks.filter((each) => !isRow(each)),
+})
+
+/** A reply as everybody in a chat sees it: without the buttons that the card has, and with who pressed. */
+export function forChat({ reply, to, by, onCard, isQuestion }: Outcome): Reply {
+  if (to !== 'place') return reply
+  const short = onCard && !isQuestion ? without(reply, onCard) : reply
+  const at = short.blocks.findLastIndex((block) => !isRow(block)) + 1
+  const signed = by ? { ...short, blocks: short.blocks.toSpliced(at, 0, text('Changed by ', person(by), '.')) } : short
+  return isQuestion ? { ...signed, look: 'question' } : signed
+}
+
+/** The button or form that led to an outcome. */
+export interface Used {
+  /** What the button's message is. Undefined for an ordinary answer that everybody sees. */
+  readonly on?: Look | 'private' | undefined
+  /** The button, or the one that opened the form. Undefined if that isn't known. */
+  readonly token?: string | undefined
+}
+
+/** Where the outcome of a button or a form goes. */
+export function placed(outcome: Outcome, { on, token }: Used): Placed {
+  const { to, act, writes, isMinor, isDropped, isQuestion, isUndo, keepsButton, answers } = outcome
+  const reply = forChat(outcome)
+  if (on === 'question' && isDropped) return { sent: { to: 'place', act: 'replace', reply } }
+  if (on === undefined && isDropped && answers && token)
+    return { amendment: { isSpent: () => true, blocks: withoutButtons(reply).blocks } }
+  if (to !== 'place' || act !== 'post') return { sent: { ...outcome, reply } }
+  // A file can't be put into a message that is there already.
+  if (on === 'question' && !hasFile(reply)) return { sent: { ...outcome, act: 'replace', reply } }
+
+  const isAmended = token !== undefined && (on === 'question' || (on === undefined && writes && !keepsButton))
+  const isSpent = (each: string): boolean =>
+    on === 'question' || isUndo === true || answers !== undefined || each === token
+  if (!isMinor || isQuestion)
+    return { sent: { ...outcome, reply }, ...(isAmended && { amendment: { isSpent, blocks: [] } }) }
+
+  // A receipt with a further line or a next step still has something to tell whoever pressed.
+  const receipt = without(outcome.reply, [...(outcome.onCard ?? []), 'Show the working'])
+  const own: Outcome = { ...outcome, to: 'asker', act: on === 'private' ? 'replace' : 'post' }
+  if (!isAmended) return on === 'card' && receipt.blocks.length === 1 ? {} : { sent: own }
+  const amendment = { isSpent, blocks: withoutButtons(reply).blocks }
+  return buttonsOf(receipt).length > 0 ? { amendment, sent: own } : { amendment }
+}

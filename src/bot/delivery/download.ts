@@ -1,0 +1,108 @@
+// Downloads the files that people send, from the platform's own hosts only, and decodes them as text.
+
+import { isUtf8 } from 'node:buffer'
+import type { TextFile } from '../../declarations/context.ts'
+import { COLOUR_CODE } from '../../format/text.ts'
+
+/** `problem` completes "I didn't read notes.pdf, because ...". */
+export interface UnreadFile {
+  readonly name: string
+  readonly problem: string
+}
+export type SentFile = TextFile | UnreadFile
+
+export const MOST_BYTES = 5 * 1024 * 1024
+export const TOO_LARGE = "it's over 5 MB"
+export const NOT_TEXT = 'I can only read text files'
+const ELSEWHERE = "it's stored somewhere else. Upload the file itself"
+const WEB_PAGE = "it's a web page or a canvas. Paste its text"
+/** The problems of pictures and documents, which often come with a question that doesn't need them. */
+export const NO_DATA: readonly string[] = [NOT_TEXT, ELSEWHERE, WEB_PAGE]
+const FAILED = "I couldn't download it. Send it again, or paste its text"
+const TIMEOUT_MS = 20_000
+const MOST_REDIRECTS = 3
+
+/** What a file's name or size says against reading it. */
+export function problemOf(name: string, size: number): string | undefined {
+  if (/\.(?:xlsx?|ods|numbers)$/i.test(name)) return "I can't open workbooks. Save it as CSV, or paste its cells"
+  if (/\.(?:png|jpe?g|gif|webp|heic|svg|mp4|mov|pdf|docx?|zip)$/i.test(name)) return NOT_TEXT
+  return size > MOST_BYTES ? TOO_LARGE : undefined
+}
+
+function encodingOf(bytes: Uint8Array): string {
+  const [first, second] = bytes
+  if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le'
+  if ((first === 0xfe && second === 0xff) || first === 0) return 'utf-16be'
+  return isUtf8(bytes) ? 'utf-8' : 'windows-1252'
+}
+
+/** Reads UTF-8, and what Windows programs save: UTF-16 and Windows-1252. */
+export function decodeFile(name: string, bytes: Uint8Array): SentFile {
+  if (bytes.length > MOST_BYTES) return { name, problem: TOO_LARGE }
+  const decoded = new TextDecoder(encodingOf(bytes)).decode(bytes)
+  // A crash or a database leaves a stray NUL in a text. Other files are full of control characters from the start.
+  const start = decoded.slice(0, 1000).replace(/\0+$/, '')
+  if (decoded.includes('\0') && (start.match(/[^\P{Cc}\s\u001b]/gu)?.length ?? 0) > 1 + start.length / 50)
+    return { name, problem: NOT_TEXT }
+  const text = decoded
+    .replace(COLOUR_CODE, '')
+    .replaceAll('\0', ' ')
+    .replace(/\r(?!\r*\n)/g, '\n')
+  return text.trim() === '' ? { name, problem: "it's empty" } : { name, text }
+}
+
+/** Reads no further than just past the limit, whatever size was announced. */
+export async function readStream(name: string, stream: AsyncIterable<Uint8Array>): Promise<SentFile> {
+  const chunks: Uint8Array[] = []
+  let size = 0
+  for await (const chunk of stream) {
+    size += chunk.length
+    if (size > MOST_BYTES) return { name, problem: TOO_LARGE }
+    chunks.push(chunk)
+  }
+  return decodeFile(name, Buffer.concat(chunks))
+}
+
+interface Source {
+  /** The origins that files may come from. */
+  readonly origins: readonly string[]
+  readonly headers?: Readonly<Record<string, string>>
+  /** The problem to report if the platform doesn't let us in. */
+  readonly denied?: string
+}
+
+interface Linked {
+  readonly name: string
+  readonly size: number
+  readonly url: string
+  /** The platform says that it's one of its own documents, or HTML. */
+  readonly isPage?: boolean
+}
+
+/** Never rejects. Follows redirects only among the origins, so that neither the request nor its token goes anywhere else. */
+export async function download(
+  { name, size, url, isPage = /\.html?$/i.test(name) }: Linked,
+  { origins, headers = {}, denied = FAILED }: Source,
+): Promise<SentFile> {
+  const isOwn = (address: URL | null): address is URL => origins.includes(address?.origin ?? '')
+  let address = URL.parse(url)
+  const problem = problemOf(name, size) ?? (isOwn(address) ? undefined : ELSEWHERE)
+  if (problem !== undefined) return { name, problem }
+  const signal = AbortSignal.timeout(TIMEOUT_MS)
+  try {
+    for (let redirects = 0; isOwn(address); redirects++) {
+      const { ok, status, body, headers: sent } = await fetch(address, { headers, redirect: 'manual', signal })
+      if (ok && body && !sent.get('content-type')?.startsWith('text/html')) return await readStream(name, body)
+      await body?.cancel()
+      const location = sent.get('location')
+      // A token without access may get the sign-in page, with status 200.
+      if (!location) return { name, problem: ok && isPage ? WEB_PAGE : status < 404 ? denied : FAILED }
+      if (redirects === MOST_REDIRECTS) return { name, problem: FAILED }
+      address = URL.parse(location, address.href)
+    }
+    // Or it's sent to that page.
+    return { name, problem: denied }
+  } catch {
+    return { name, problem: FAILED }
+  }
+}

@@ -1,0 +1,35 @@
+// Fits the values of a form's fields to what platforms can show, and carries their @-mentions there and back.
+
+import type { Call, Raw } from '../../declarations/call.ts'
+import type { Asker } from '../../declarations/context.ts'
+import { namesOf } from '../../declarations/people.ts'
+import type { Field } from '../../declarations/reply.ts'
+import { mention, mentionsIn, mentionText, personOf } from '../../format/mentions.ts'
+
+/** The option in which a form's call remembers who its texts mention. No form declares it. */
+const MENTIONED = '@'
+
+/** A picker can't show a name or a day as somebody typed it, and would send it back empty. */
+export function shownField({ picks, ...field }: Field): Field {
+  const { value = '' } = field
+  const fits = picks === 'person' ? personOf(value) : picks !== 'date' || /^\d{4}-\d\d-\d\d$/.test(value)
+  return picks && (fits || value === '') ? { ...field, picks } : field
+}
+
+/** A text field holds only text, so its mentions go out as names. */
+export function withMentioned(call: Call, fields: readonly Field[]): Call {
+  const texts = fields.map(({ picks, value = '' }) => (picks ? '' : value))
+  const ids = mentionsIn(texts.join(' '))
+  return ids.length > 0 ? { ...call, raw: { ...call.raw, [MENTIONED]: ids.map(mention).join('') } } : call
+}
+
+/** The arguments of a form that was filled in, with the names that are still in its texts as mentions again. */
+export async function filledIn({ [MENTIONED]: mentioned = '', ...raw }: Raw, values: Raw, asker: Asker): Promise<Raw> {
+  const names = await namesOf(asker, mentionsIn(mentioned))
+  const ids = new Map(mentionsIn(mentioned).flatMap((id) => (names.has(id) ? [[mentionText(id, names), id]] : [])))
+  if (ids.size === 0) return { ...raw, ...values }
+  const longestFirst = [...ids.keys()].sort((a, b) => b.length - a.length).map(RegExp.escape)
+  const name = new RegExp(`(?:${longestFirst.join('|')})(?![\\p{L}\\d])`, 'gu')
+  const restored = (text: string): string => text.replace(name, (found) => mention(ids.get(found) ?? ''))
+  return { ...raw, ...Object.fromEntries(Object.entries(values).map(([field, text]) => [field, restored(text)])) }
+}

@@ -1,0 +1,93 @@
+// Sends a message until the platform takes it: again after the wait that it asks for, or in a plainer form if it refuses the first.
+//
+// For answers, which people wait for. A daily post is sent again by the quiz, which also knows whether it is too late by then.
+
+import { setTimeout as pause } from 'node:timers/promises'
+import type { Failure } from '../../declarations/adapter.ts'
+
+/** After so many seconds of waiting nobody looks for the answer any more. */
+const PATIENCE_SECONDS = 300
+const LEAST_PAUSE_SECONDS = 1
+/** The pauses after failures that leave open whether the message went out. A duplicate is better than no answer, but the tries are few. */
+const BACKOFF_SECONDS = [0.25, 0.5, 1]
+/** A request that fails this late has timed out. A slow platform often posts it anyway, so it gets only one more try. */
+const SLOW_MS = 5000
+
+interface Platform<Message, Payload> {
+  /** The message as it should look, then ever plainer ones, the last of them mere text. */
+  formsOf(message: Message): readonly [Message, ...Message[]]
+  toPayload(message: Message): Payload | Promise<Payload>
+  /** What an error of sending means. */
+  failureOf(error: unknown): Failure
+}
+
+/** How answers are sent to one platform. `patience` is how many seconds may be waited in all: with 0, a message goes out now or not at all. */
+export function createSender<Message, Payload>({ formsOf, toPayload, failureOf }: Platform<Message, Payload>) {
+  /** Throws the last error if the platform doesn't take it. `simplify` says whether there's a plainer form to try. */
+  async function retried<Result>(
+    call: () => Promise<Result>,
+    patience = PATIENCE_SECONDS,
+    simplify = () => false,
+  ): Promise<Result> {
+    let waited = 0
+    let unknown = 0
+    for (;;) {
+      const began = performance.now()
+      try {
+        return await call()
+      } catch (error) {
+        const failure = failureOf(error)
+        if (failure.outcome === 'refused') {
+          if (failure.form && simplify()) continue
+          throw error
+        }
+        if (failure.outcome === 'unknown' && unknown > 0 && performance.now() - began > SLOW_MS) throw error
+        const seconds =
+          failure.outcome === 'later' ? Math.max(LEAST_PAUSE_SECONDS, failure.seconds) : BACKOFF_SECONDS[unknown++]
+        if (seconds === undefined || waited + seconds > patience) throw error
+        await pause(seconds * 1000)
+        waited += seconds
+      }
+    }
+  }
+
+  /** Sends the messages of a reply in order, each until it's taken, and resolves to what `sendOne` returned for each. */
+  async function send<Sent>(
+    messages: readonly Message[],
+    sendOne: (payload: Payload, index: number) => Promise<Sent>,
+    patience?: number,
+  ): Promise<readonly Sent[]> {
+    const sent: Sent[] = []
+    for (const [index, message] of messages.entries()) {
+      const forms = formsOf(message)
+      let at = 0
+      const call = async (): Promise<Sent> => sendOne(await toPayload(forms[at] ?? message), index)
+      sent.push(await retried(call, patience, () => ++at < forms.length))
+    }
+    return sent
+  }
+
+  return { send, retried }
+}
+
+/** When to try again if the platform doesn't say. */
+export const TRY_LATER: Failure = { outcome: 'later', seconds: 10 }
+const CONNECTION_ERRORS = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'UND_ERR_CONNECT_TIMEOUT'])
+
+/** Whether there was no connection, so that the platform never saw the request. */
+export function isConnectionError(error: unknown): boolean {
+  const { code } = ((error as Error | undefined)?.cause ?? error ?? {}) as NodeJS.ErrnoException
+  return CONNECTION_ERRORS.has(String(code))
+}
+
+/** The same request function, which also calls `onLimited` at each 429, "Too Many Requests". */
+export const reportingRateLimits =
+  <Args extends unknown[], Result extends { readonly status: number }>(
+    request: (...args: Args) => Promise<Result>,
+    onLimited?: () => void,
+  ) =>
+  async (...args: Args): Promise<Result> => {
+    const response = await request(...args)
+    if (response.status === 429) onLimited?.()
+    return response
+  }

@@ -1,0 +1,140 @@
+// What every chat platform does with an outcome: answers a message once, shares an answer, and says what's wrong with a form.
+
+import { hash } from 'node:crypto'
+import { LRUCache } from 'lru-cache'
+import type { Failure, LogProblem } from '../../declarations/adapter.ts'
+import { homeCall } from '../../declarations/call.ts'
+import type { Asker } from '../../declarations/context.ts'
+import { type Reply, text } from '../../declarations/reply.ts'
+import { plainReply } from '../../replies/plain-text.ts'
+import type { Store } from '../../store/store.ts'
+import type { Bot } from '../bot.ts'
+import { UNCHANGED } from '../pipeline/read/edits.ts'
+import type { Input, Meaning } from '../pipeline/read/input.ts'
+import { forChat, withoutButtons } from './calm.ts'
+import { CLAIMED_MS, type Claims } from './deduplicate.ts'
+import { notAllowedToPost, type Outcome } from './delivery.ts'
+
+/** What the adapter of every platform is given. */
+export interface AdapterOptions {
+  readonly bot: Bot
+  readonly claims: Claims
+  /** For links between messages, for installations, and to delete what's stored when the bot is removed. */
+  readonly store?: () => Promise<Store>
+  readonly log: LogProblem
+  /** Called each time the platform answers 429, "Too Many Requests". */
+  readonly onLimited?: () => void
+}
+
+/** What an adapter asks the bot when it arrives somewhere. */
+export const GREET: Input = { call: homeCall('greeting') }
+
+/** A mention or a direct message. */
+export interface ChatMessage {
+  readonly input: { readonly say: string }
+  readonly asker: Pick<Asker, 'direct' | 'canWhisper' | 'now'>
+  /** The same however often the message is delivered or edited. */
+  readonly key: string
+  /** If it was edited: how many milliseconds after it was posted. */
+  readonly editedAfter?: number | undefined
+}
+
+export type Edit = (reply: Reply) => Promise<unknown>
+
+interface MessageActions {
+  answer(input: Input): Promise<Outcome>
+  /** Resolves to a way to edit what it has posted, if that's one message. */
+  toPlace(reply: Reply): Promise<Edit | undefined>
+  toAsker(reply: Reply): Promise<unknown>
+  failureOf(error: unknown): Failure
+}
+
+export type MessageHandler = (message: ChatMessage, actions: MessageActions) => Promise<void>
+
+/** Answers each message once where it was asked, and again if an edit changes what it asks for. */
+export function createMessageHandler(claims: Claims): MessageHandler {
+  // What the latest messages meant, and hashes of their answers.
+  const answers = new LRUCache<string, { readonly meaning: Meaning | undefined; readonly said: string }>({ max: 500 })
+  // What takes the buttons off a question once it's answered in words. After a restart or on another replica they stay, and still work.
+  const closers = new LRUCache<string, () => Promise<unknown>>({ max: 500 })
+
+  return async ({ input, asker, key, editedAfter }, { answer, toPlace, toAsker, failureOf }) => {
+    if (editedAfter !== undefined && !(await claims.claim(`${key}/${editedAfter}`, asker.now))) return
+    // An edit that adds the mention is the first we hear of a message.
+    const isNew = (await claims.claim(key, asker.now)) && (editedAfter ?? 0) < CLAIMED_MS
+    if (!isNew && editedAfter === undefined) return
+
+    const before = answers.get(key)
+    const outcome = await answer(isNew ? input : { ...input, edited: true, answeredAs: before?.meaning })
+    const { to, updateCards, isCard, meaning = before?.meaning } = outcome
+    const reply = forChat(outcome)
+    const said = hash('sha256', plainReply(reply))
+    const isUnchanged = 'code' in reply.answer && reply.answer.code === UNCHANGED
+    if (!isNew && (isUnchanged || before?.said === said)) return
+    answers.set(key, { meaning, said })
+
+    if (isCard && (await updateCards?.())) return
+    if (to === 'asker' && !asker.direct && asker.canWhisper !== false) await toAsker(reply)
+    else {
+      const edit = await toPlace(reply).catch(async (error: unknown) => {
+        if (asker.direct || failureOf(error).outcome !== 'refused') throw error
+        await toAsker(notAllowedToPost(outcome.reply))
+      })
+      if (edit && outcome.asks) closers.set(outcome.asks, () => edit(withoutButtons(reply)))
+    }
+    const close = closers.get(outcome.answers ?? '')
+    closers.delete(outcome.answers ?? '')
+    await close?.().catch(() => {})
+    if (!isCard) await updateCards?.()
+  }
+}
+
+/** Platforms hang up after three seconds. */
+const ACKNOWLEDGE_MS = 2000
+
+/** Waits for an outcome. If that takes long, it calls `acknowledge` in the meantime and reports `isLate`. */
+export async function acknowledgingIfSlow(
+  answered: Promise<Outcome>,
+  acknowledge: () => Promise<unknown>,
+): Promise<Outcome & { readonly isLate?: true }> {
+  let acknowledged: Promise<unknown> | undefined
+  const timer = setTimeout(() => {
+    acknowledged = acknowledge()
+    // It may fail before the outcome is there, and is awaited only then.
+    acknowledged.catch(() => {})
+  }, ACKNOWLEDGE_MS)
+  try {
+    const outcome = await answered
+    return acknowledged ? acknowledged.then(() => ({ ...outcome, isLate: true })) : outcome
+  } finally {
+    clearTimeout(timer)
+  }
+}
+
+/** One line from an adapter about why it can't do something. */
+export const notice = (message: string): Reply => ({ blocks: [text(message)], answer: { type: 'refusal' } })
+
+interface ShareActions extends Pick<MessageActions, 'toAsker' | 'failureOf'> {
+  /** Resolves to whether everybody can see the post. */
+  post(): Promise<boolean>
+  removePrivateCopy(): Promise<unknown>
+}
+
+/** Posts an answer for everybody. If that fails, the asker is told and keeps their own copy. */
+export async function share({ post, removePrivateCopy, toAsker, failureOf }: ShareActions): Promise<void> {
+  const isShared = await post().catch(async (error: unknown) => {
+    if (failureOf(error).outcome === 'refused') return false
+    await toAsker(notice("I'm not sure that was shared. If you don't see it here, press Share again."))
+    throw error
+  })
+  await (isShared ? removePrivateCopy() : toAsker(notAllowedToPost()))
+}
+
+/** Why a form was refused, and beside which field to say it. Undefined if the reply should replace the form. */
+export function formError({ values }: Extract<Input, { fill: string }>, { reply, wrong }: Outcome): Outcome['wrong'] {
+  if (wrong && wrong.field in values) return wrong
+  const [field] = Object.keys(values)
+  // A refusal with buttons is a question, and its buttons carry what was typed.
+  const isDeadEnd = reply.answer.type === 'refusal' && reply.blocks.every(({ kind }) => kind === 'text')
+  return isDeadEnd && field !== undefined ? { field, message: plainReply(reply) } : undefined
+}

@@ -1,0 +1,57 @@
+// Decides what becomes of the files in a message. A form takes them, or they count as pasted text, or the reply says that they weren't read.
+
+import { sloCall } from '../../../declarations/call.ts'
+import type { TextFile } from '../../../declarations/context.ts'
+import { quoted, Refusal } from '../../../declarations/refusal.ts'
+import { text } from '../../../declarations/reply.ts'
+import { CATCH_UP } from '../../../english/actions.ts'
+import { ASKS_TO_IMPORT, isForImport } from '../../../english/slo/import.ts'
+import { countText } from '../../../format/numbers.ts'
+import { LONGEST_PASTE } from '../../../format/text.ts'
+import type { Outcome } from '../../delivery/delivery.ts'
+import { NO_DATA, type UnreadFile } from '../../delivery/download.ts'
+import type { Input } from './input.ts'
+
+export const readableFiles = ({ files = [] }: Input): readonly TextFile[] => files.filter((file) => 'text' in file)
+const unreadFiles = ({ files = [] }: Input): readonly UnreadFile[] => files.filter((file) => 'problem' in file)
+
+const unreadText = (files: readonly UnreadFile[]): string =>
+  files.map(({ name, problem }) => `I didn't read ${quoted(name)}, because ${problem}.`).join(' ')
+
+/** Moves the text of files that no form takes into the message, where it may be a timeline or a list of numbers. A transcript goes the other way. */
+export function withFilesPasted(input: Input): Input {
+  if (!('say' in input)) return input
+  const [first = '', ...pasted] = input.say.split('\n')
+  if (CATCH_UP.test(first) && (pasted.length > 0 || input.files) && !input.edited) {
+    const files = [...(input.files ?? []), { name: 'transcript', text: pasted.join('\n'), isPasted: true as const }]
+    return { call: sloCall('catch-up'), files }
+  }
+  if (!input.files) return input
+  const files = readableFiles(input)
+  const isTaken = (said: string) => files.some((file) => isForImport(file, said))
+  if (isTaken(input.say)) return input
+  const say = [input.say, ...files.map((file) => file.text.replace(/\r\n/g, '\n'))].join('\n').trim()
+  if (say.length <= LONGEST_PASTE) return { ...input, say, files: unreadFiles(input) }
+  const problem = isTaken('')
+    ? "it's too long for a question. Send it with “import this” first"
+    : `it's too long for a timeline, with over ${countText(LONGEST_PASTE)} characters, and isn't a table of incidents`
+  return { ...input, files: input.files.map((file) => ('text' in file ? { name: file.name, problem } : file)) }
+}
+
+/** Throws a Refusal if an answer without the unread files could be wrong. A picture or a linked document beside a question only gets a remark. */
+export function checkFiles(input: Input): void {
+  const unread = unreadFiles(input)
+  const hasMore =
+    readableFiles(input).length > 0 || ('say' in input && input.say !== '' && !ASKS_TO_IMPORT.test(input.say))
+  if (unread.some(({ problem }) => !NO_DATA.includes(problem) || !hasMore))
+    throw new Refusal('unread-file', unreadText(unread), '/slo import')
+}
+
+/** Adds that remark. */
+export function namingUnread(outcome: Outcome, input: Input): Outcome {
+  const unread = unreadFiles(input)
+  const { reply } = outcome
+  if (unread.length === 0 || (reply.answer as { code?: string }).code === 'unread-file') return outcome
+  const end = reply.blocks.findLastIndex(({ kind }) => kind !== 'buttons') + 1
+  return { ...outcome, reply: { ...reply, blocks: reply.blocks.toSpliced(end, 0, text(unreadText(unread))) } }
+}

@@ -1,0 +1,168 @@
+// Turns what reached the bot (a typed line, plain words, named options, a button, a form) into the call that it makes.
+
+import { badButton, type CallPress, decodePress, type Press, type StoredPress } from '../../../declarations/buttons.ts'
+import { type Call, homeCall, type Raw } from '../../../declarations/call.ts'
+import { type Candidate, findForm } from '../../../declarations/command.ts'
+import type { Context, Scene } from '../../../declarations/context.ts'
+import type { Message } from '../../../declarations/message.ts'
+import type { Translation } from '../../../declarations/model.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import type { Thread } from '../../../declarations/thread.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { analyse } from '../../../english/analyse.ts'
+import { isAboutDays } from '../../../english/left-over.ts'
+import { orQuestionBack } from '../../../english/readers/ask-back.ts'
+import { readTyped, usesClock } from '../../../english/readers/typed-line.ts'
+import { withTeamTerms } from '../../../english/team-terms.ts'
+import { check, type Decision } from '../../../english/understand.ts'
+import { countText } from '../../../format/numbers.ts'
+import { clean, LONGEST_PASTE, LONGEST_TEXT } from '../../../format/text.ts'
+import { UNREAD } from '../../../typed/command-line.ts'
+import { readWholeValues } from '../../../typed/whole-values.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { placeOf, readableBy } from '../../../values/slo-names.ts'
+import { missingOf } from '../../../values/take-values.ts'
+import { ANY_TIME } from '../../../values/time.ts'
+import { valuesIn } from '../../../values/values.ts'
+import type { SentFile } from '../../delivery/download.ts'
+import { filledIn } from '../../delivery/form-fields.ts'
+import { findStoredCall } from '../reply/stored-calls.ts'
+import type { Lookups } from './lookups.ts'
+import { readAsReply } from './replied-to.ts'
+import { understand } from './translation.ts'
+
+/** Hashes of a message's words, and of the calls that it made. */
+export interface Meaning {
+  readonly words: string
+  readonly calls: string
+}
+
+/** What reached the bot. `command` is a typed command, `say` a message addressed to it, `call` named options. */
+export type Input = (
+  | {
+      readonly say: string
+      readonly edited?: true
+      /** What it meant before its edit, if that's still known. */
+      readonly answeredAs?: Meaning | undefined
+      readonly isPasted?: true
+      readonly hasGaps?: true
+    }
+  | { readonly command: string }
+  | { readonly call: Call }
+  | { readonly explain: string }
+  | { readonly press: string; readonly on: 'private' | 'public' }
+  | { readonly fill: string; readonly values: Raw }
+) & { readonly files?: readonly SentFile[] }
+
+/** Throws a Refusal for input past the limit. An answer to only its first part could be wrong. */
+export function checkLength(input: Input): void {
+  const values = 'call' in input ? input.call.raw : 'fill' in input ? { ...input.values, token: input.fill } : input
+  for (const text of Object.values(values)) {
+    if (typeof text !== 'string' || text.length <= LONGEST_TEXT) continue
+    if (text.length <= LONGEST_PASTE && text.split('\n').length >= PASTE_LINES) continue
+    throw new Refusal(
+      'over-limit',
+      `That's too long, so I haven't read it. I can take ${countText(LONGEST_TEXT)} characters, or ${countText(LONGEST_PASTE)} in a paste of ${PASTE_LINES} lines or more.`,
+    )
+  }
+}
+
+const PASTE_LINES = 10
+
+/** What an input asks for. `message` is there if it was read from plain words. */
+export type Request =
+  | Extract<Press, { act: 'take-back' }>
+  | (CallPress &
+      Candidate & {
+        readonly steps?: Decision['steps']
+        readonly scene?: Scene
+        readonly message?: Message
+        /** It's one of several calls: those that the language model made of the message, or those of one button. */
+        readonly translation?: Translation
+      })
+
+/** The asker's zone may have to be fetched, so that's only done for a text with a time or a day in it, or one that may repeat an outage's. */
+const clockFor = async (text: string, context: Context): Promise<Clock> =>
+  context.thread.subject?.told[0]?.from !== undefined ||
+  (/[a-z]{3}.*[a-z]{3}|\d[:ap]/is.test(text) &&
+    valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range' || kind === 'day'))
+    ? clockOf(context)
+    : { now: context.asker.now, zone: 'UTC', isAssumed: true }
+
+/** Loads what a text is read against. Without the store, it's read as if nothing were saved. */
+async function sceneOf(text: string, context: Context, { read }: Lookups): Promise<Scene> {
+  const { thread, asker, library } = context
+  // A question about a term doesn't wait for the store.
+  const isTerm = !thread.about && !thread.pending && library.asksMeaning(text)
+  const rows = isTerm ? [] : ((await read(({ slos }) => slos.list(asker.workspace, placeOf(asker)))) ?? [])
+  return { context, thread, slos: readableBy(asker, rows), clock: await clockFor(text, context) }
+}
+
+/** The scene with all that a language model may need. Undefined if any of it couldn't be read. */
+async function wholeScene(context: Context, lookups: Lookups): Promise<Scene | undefined> {
+  const scene = { ...(await sceneOf('', context, lookups)), clock: await clockOf(context) }
+  return lookups.failure ? undefined : scene
+}
+
+/** "Availability of checkout this month?" only starts like a command, and "budget left" in a thread goes on with its numbers. */
+const isSentence = (line: string, { call }: Candidate, { question }: Thread): boolean =>
+  /^(?:budget|availability)\b/i.test(line) &&
+  (/^\w+ (?:left )?(?:of|for|on) \D+$/i.test(line) ||
+    (question !== undefined && Object.keys(call.raw).length < 2 && call.form !== 'compose'))
+
+/** What an input says without any words to read. Throws a Refusal for a button or a form that can't be read. */
+export function pressOf(input: Exclude<Input, { say: string } | { command: string }>): Press | StoredPress {
+  if ('call' in input) return { act: 'call', call: input.call }
+  if ('explain' in input) return { act: 'call', call: homeCall('explain', { text: input.explain }) }
+  if ('press' in input) return decodePress(input.press)
+  const press = decodePress(input.fill)
+  if (['call', 'answer'].includes(press.act === 'kept' ? press.as : press.act)) return press
+  throw badButton('form')
+}
+
+/** Lets the rules fill in what a command leaves out, such as the target of a saved SLO. */
+async function completed(typed: Candidate, context: Context, lookups: Lookups): Promise<Request> {
+  const form = findForm(context.commands, typed.call)
+  if (typed.ask || !form || missingOf(form, typed.call.raw).length === 0)
+    return { act: 'call', ...typed, call: withTeamTerms(typed.call, context.library) }
+  const scene = await sceneOf('', context, lookups)
+  const candidate = await check({ ...typed, steps: [] }, 'typed', analyse('', scene), scene)
+  return { act: 'call', ...candidate }
+}
+
+/** Throws a Refusal for what can't be read. */
+export async function readInput(input: Input, context: Context, lookups: Lookups, prefix: string): Promise<Request> {
+  const { asker, commands, thread } = context
+  if (!('say' in input || 'command' in input)) {
+    const found = pressOf(input)
+    const press: Press =
+      found.act === 'kept' ? { act: found.as, call: await findStoredCall(lookups, asker, found.hash) } : found
+    if (press.act === 'take-back') return press
+    if ('fill' in input)
+      return { ...press, call: { ...press.call, raw: await filledIn(press.call.raw, input.values, asker) } }
+    return press.act === 'call' ? completed(press, context, lookups) : press
+  }
+  const line = clean('say' in input ? input.say : input.command).trim()
+  const typed = await orQuestionBack(async () => {
+    const grammar = { commands, prefix }
+    const clock = () => clockFor(line.replace(/^\/\S+/, ''), context)
+    const now = usesClock(line, grammar) ? await clock() : ANY_TIME
+    const read = await readWholeValues(line, (text) => readTyped(text, now, grammar), context)
+    const command = read?.call.form === UNREAD ? commands.find(({ name }) => name === read.call.command) : undefined
+    return command?.reads
+      ? { call: command.reads(read?.call.raw.text ?? '', (await command.names?.(context)) ?? [], await clock()) }
+      : read
+  })
+  const isCommand = typed && !isAboutDays(line) && (typed.ask || !isSentence(line, typed, thread))
+  if (isCommand) return completed(typed, context, lookups)
+  // A sentence may follow /nines.
+  const text = line.replace(/^\/\S+\s+/, '')
+  const scene = await sceneOf(text, context, lookups)
+  const message = analyse(text, scene, { hasGaps: 'hasGaps' in input, isCommand: 'command' in input })
+  const candidate = await understand(message, scene, () => wholeScene(context, lookups), 'isPasted' in input)
+  const asReply =
+    asker.repliedTo &&
+    !('translation' in candidate) &&
+    (await readAsReply(message, candidate, context, (both) => sceneOf(both, context, lookups)))
+  return { act: 'call', ...(asReply || { ...candidate, message, scene }) }
+}

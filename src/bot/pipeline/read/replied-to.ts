@@ -1,0 +1,44 @@
+// Lets the built-in reader take a question's numbers from the message that it replies to.
+//
+// That message wasn't addressed to the bot and anybody may have written it, so it's only used for a calculation.
+
+import { type Candidate, isCalculation } from '../../../declarations/command.ts'
+import type { Context, Scene } from '../../../declarations/context.ts'
+import type { Message } from '../../../declarations/message.ts'
+import { isReview } from '../../../declarations/thread.ts'
+import { analyse } from '../../../english/analyse.ts'
+import { readMessage } from '../../../english/read.ts'
+import type { Decision } from '../../../english/understand.ts'
+import { withoutMentions } from '../../../format/mentions.ts'
+import { clean, LONGEST_TEXT } from '../../../format/text.ts'
+import { valuesIn } from '../../../values/values.ts'
+
+/** The second is a calculation with a saved SLO. */
+const calculates = ({ call }: Candidate, { commands }: Context): boolean =>
+  isCalculation(commands, call) || (call.command === 'slo' && call.form === 'would')
+
+/** Without an outage, "what did this cost?" is taken for a question about money, and "are we within budget?" for the saved SLOs. */
+const FOR_WANT_OF_NUMBERS = ['no-money', 'show', 'review']
+
+/**
+ * The question as it's read after the message that it replies to. Undefined unless it lacks numbers that the other has.
+ * @param alone what it means by itself
+ */
+export async function readAsReply(
+  message: Message,
+  alone: Candidate,
+  context: Context,
+  sceneFor: (text: string) => Promise<Scene>,
+): Promise<(Decision & { readonly message: Message; readonly scene: Scene }) | undefined> {
+  const { text = '', forwarded } = context.asker.repliedTo ?? {}
+  const before = withoutMentions(clean(text || forwarded || ''))
+  if (!before || before.length > LONGEST_TEXT || !message.asks || isReview(context.thread)) return undefined
+  const isAboutNumbers = calculates(alone, context) || FOR_WANT_OF_NUMBERS.includes(alone.call.form)
+  const lacksNumbers = alone.ask !== undefined || (isAboutNumbers && valuesIn(message.text).length === 0)
+  if (!lacksNumbers || valuesIn(before).length === 0) return undefined
+  const both = `${before}\n${message.text}`
+  const scene = await sceneFor(both)
+  const whole = analyse(both, scene)
+  const decision = await readMessage(whole, scene, false)
+  return calculates(decision, context) && !decision.also ? { ...decision, message: whole, scene } : undefined
+}

@@ -1,0 +1,51 @@
+// Decides who reads a message in plain words: the language model if there is one, and else the built-in reader.
+
+import type { Candidate } from '../../../declarations/command.ts'
+import type { Scene } from '../../../declarations/context.ts'
+import type { Message } from '../../../declarations/message.ts'
+import type { Translation } from '../../../declarations/model.ts'
+import { withTranslationChecked } from '../../../english/left-over.ts'
+import { isLabelled, isPlain, isSure } from '../../../english/plain.ts'
+import { readMessage } from '../../../english/read.ts'
+import { DIRECT_MESSAGE } from '../../../english/rules/silence.ts'
+import { QUIET } from '../../../english/rules/weak-guess.ts'
+import type { Decision } from '../../../english/understand.ts'
+import { TimeoutError } from '../../../runtime/timeout.ts'
+import { isStoreDown } from '../../../store/errors.ts'
+import { withOneQuestion } from '../run/one-question.ts'
+
+/**
+ * The model goes first, since the built-in reader answers most of what it misreads with confidence.
+ * @param whole loads all of the scene. The built-in reader's own leaves out what it won't need.
+ */
+export async function understand(
+  message: Message,
+  scene: Scene,
+  whole: () => Promise<Scene | undefined>,
+  isPasted: boolean,
+): Promise<(Candidate & { readonly translation: Translation }) | Decision> {
+  const { model } = scene.context
+  const loaded = model && !(await isPlain(message, scene)) && (await whole())
+  const ownReading = (): Promise<Decision> => readMessage(message, scene, isPasted)
+  if (!loaded) return ownReading()
+  const translation = await model.translate(message.text, loaded, isPasted).catch((error: unknown) => {
+    if (!isStoreDown(error) && !(error instanceof TimeoutError)) throw error
+  })
+  if (!translation) return ownReading()
+  const checked = isPasted ? translation.candidates : withTranslationChecked(translation.candidates, message, loaded)
+  const candidates = await withOneQuestion(checked, scene.context)
+  const [first] = candidates
+  const isUsable = translation.candidates.some(({ isDoubted }) => !isDoubted)
+  if (first && isUsable) return { ...first, translation: { ...translation, candidates } }
+  const own = await readMessage(message, scene, true)
+  // A weak model mustn't silence a plain question, or spoil it with values of its own.
+  const isOwnBetter = first
+    ? message.asks && isSure(own, message, scene)
+    : isSure(own, message, scene) || (await isLabelled(message, scene))
+  if (!isOwnBetter) {
+    const reading = first ?? (await DIRECT_MESSAGE.apply(QUIET, message, scene)) ?? QUIET
+    return { ...reading, translation: { ...translation, candidates } }
+  }
+  model.overrule(first ? 'guards' : 'silent')
+  return own
+}

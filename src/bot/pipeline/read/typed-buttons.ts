@@ -1,0 +1,125 @@
+// Lets a button's label be typed in place of a press. It works for the buttons of a thread's last reply, of its review's card, and of help.
+
+import { hash } from 'node:crypto'
+import { decodePress, encodePress } from '../../../declarations/buttons.ts'
+import { type Call, sloCall } from '../../../declarations/call.ts'
+import { findForm } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import { type Button, buttonsOf } from '../../../declarations/reply.ts'
+import { isReview, type Thread } from '../../../declarations/thread.ts'
+import { HELP_BUTTONS } from '../../../replies/help-buttons.ts'
+import { NOT_PERSONAL } from '../../delivery/delivery.ts'
+import { unreadableOptions, WAIT_MS } from '../../thread/pending.ts'
+import { findStoredCall } from '../reply/stored-calls.ts'
+import type { Answered, Turn } from '../run/turn.ts'
+import type { Input } from './input.ts'
+
+interface ShownButtons {
+  /** Tokens by the hash of their label, because a label may quote somebody. */
+  readonly tokens: Readonly<Record<string, string>>
+  /** Who got the reply. The store blanks this field by name when that person's data is deleted. */
+  readonly waitsFor: string
+  /** Until then they may also type a label that decides something. In epoch milliseconds. */
+  readonly waitsUntil: number
+}
+
+declare module '../../../declarations/thread.ts' {
+  interface Thread {
+    /** The buttons of the last reply that everybody saw. */
+    readonly buttons?: ShownButtons | undefined
+    /** Those of a later reply that only one person saw. */
+    readonly privateButtons?: ShownButtons | undefined
+  }
+}
+
+const LONGEST_LABEL = 100
+
+/** Case, spaces, quotes, formatting, a "please" and the final punctuation make no difference. */
+function labelKey(label: string): string {
+  const words = label
+    .toLowerCase()
+    .replaceAll('’', "'")
+    .split(' ')
+    .map((word) => word.trim().replace(/^["“'`*_]+|["”'`*_),.!?…]+$/g, ''))
+  const bare = words.filter((word) => word !== '' && word !== 'please').join(' ')
+  return hash('sha256', bare, 'base64url').slice(0, 8)
+}
+
+/** "More: Quorum" may be typed as "more". A label that two buttons share is left out, since it could mean either. */
+function tokensByLabel(row: readonly Button[]): Record<string, string> {
+  const named = row.flatMap(({ label, token }) =>
+    [label, label.split(': ')[0] ?? label].map((each) => ({ key: labelKey(each), token })),
+  )
+  const byKey = Map.groupBy(named, ({ key }) => key)
+  const isClear = ({ key, token }: (typeof named)[number]) => byKey.get(key)?.every((each) => each.token === token)
+  return Object.fromEntries(named.filter(isClear).map(({ key, token }) => [key, token]))
+}
+
+const fixedTokens = (calls: Readonly<Record<string, Call>>): Record<string, string> =>
+  tokensByLabel(
+    Object.entries(calls).map(([label, call]) => ({ label, token: encodePress({ act: 'call', call }) ?? '' })),
+  )
+
+const HELP_TOKENS = fixedTokens(HELP_BUTTONS)
+/** The card's other labels are sentences that the reader knows. */
+const CARD_TOKENS = fixedTokens({ Edit: sloCall('record'), Add: sloCall('add') })
+
+/** Whether a button changes something, publishes something or answers a question. One that has expired counts too. */
+async function decides(token: string, { context, lookups }: Turn): Promise<boolean> {
+  const press = decodePress(token)
+  const act = press.act === 'kept' ? press.as : press.act
+  if (press.act === 'take-back' || act === 'answer' || act === 'share') return true
+  let call: Call
+  try {
+    call = press.act === 'kept' ? await findStoredCall(lookups, context.asker, press.hash) : press.call
+  } catch (error) {
+    if (error instanceof Refusal) return true
+    throw error
+  }
+  return call.form === 'dropped' || findForm(context.commands, call)?.changes === true
+}
+
+/**
+ * The press that a message stands for, if it's nothing but a label. A button that decides something only counts for the person who got it,
+ * while it's fresh, and without a question mark of their own. Anything else is left to be read as a sentence.
+ */
+export async function typedPress(turn: Turn): Promise<Input | undefined> {
+  const { input, context } = turn
+  const { thread, asker } = context
+  if (!('say' in input) || input.edited || input.files?.length || input.say.length > LONGEST_LABEL) return undefined
+  const key = labelKey(input.say)
+  const mine = thread.privateButtons?.waitsFor === asker.person ? thread.privateButtons : undefined
+  const shown = [mine, thread.buttons].find((each) => each?.tokens[key])
+  const token = shown?.tokens[key] ?? HELP_TOKENS[key] ?? (isReview(thread) ? CARD_TOKENS[key] : undefined)
+  if (token === undefined) return undefined
+  const mayDecide =
+    shown?.waitsFor === asker.person && asker.now.epochMilliseconds <= shown.waitsUntil && !input.say.includes('?')
+  return mayDecide || !(await decides(token, turn)) ? { press: token, on: 'public' } : undefined
+}
+
+/** A refused value could be anybody's words, so a button that carries one isn't kept. */
+function hasRefusedValue(token: string, context: Context): boolean {
+  const press = decodePress(token)
+  return 'call' in press && unreadableOptions(press.call, context).length > 0
+}
+
+const expired = (shown: ShownButtons | undefined): ShownButtons | undefined => shown && { ...shown, waitsUntil: 0 }
+
+/** The buttons that the thread remembers after a turn. Help's work anyway. */
+export function buttonsAfter({ outcome: { reply, to }, event, writes }: Answered, context: Context): Thread {
+  const { asker, thread } = context
+  if (!asker.conversation || reply.answer.type === 'quiet') return {}
+  const row = buttonsOf(reply)
+    .filter(({ label, token }) => HELP_TOKENS[labelKey(label)] !== token && decodePress(token).act !== 'take-back')
+    .filter(({ token }) => !(event.code && hasRefusedValue(token, context)))
+  // After "Sorry, I don't know that one", the buttons above still count. Only "Undo" or "Yes" might now mean something else.
+  if (row.length === 0 && NOT_PERSONAL.has(reply.answer.type))
+    return { buttons: expired(thread.buttons), privateButtons: expired(thread.privateButtons) }
+  const waitsUntil = asker.now.epochMilliseconds + WAIT_MS
+  const shown = row.length > 0 ? { tokens: tokensByLabel(row), waitsFor: asker.person, waitsUntil } : undefined
+  const isSeenByAll = to === 'place' || asker.direct || asker.canWhisper === false
+  return isSeenByAll
+    ? { buttons: shown, privateButtons: undefined }
+    : { buttons: writes ? expired(thread.buttons) : thread.buttons, privateButtons: shown }
+}

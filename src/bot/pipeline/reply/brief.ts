@@ -1,0 +1,115 @@
+// Shortens replies: at most three lines and three buttons in a conversation, a little more for a command. The first button shows the rest.
+
+import type { Call } from '../../../declarations/call.ts'
+import {
+  type Block,
+  type Button,
+  buttons,
+  buttonsOf,
+  formOf,
+  hasFile,
+  menu,
+  type Reply,
+  text,
+} from '../../../declarations/reply.ts'
+import type { MakeButton } from '../../delivery/delivery.ts'
+
+export const MOST_BUTTONS = 3
+const MOST_IN_MENU = 5
+
+/** What stays of a reply beside its first line. A card has its number and its trap, a question back all that can be chosen. */
+const KEPT: Readonly<Record<string, readonly Block['kind'][]>> = {
+  concept: ['facts'],
+  choice: ['list'],
+  slos: ['list'],
+}
+/** These are short, or are asked for whole. */
+const WHOLE: ReadonlySet<string> = new Set([
+  'refusal',
+  'quiet',
+  'bug',
+  'zone',
+  'terms',
+  'help',
+  'calculators',
+  'report',
+  'slo',
+  'incident',
+  'slo-policy',
+  'slo-weekly',
+  'slo-export',
+  'slo-discovered',
+  'burns',
+  'postmortem',
+  'quotes',
+  'review',
+  'actions',
+  'catch-up',
+  'review-offer',
+  'timeline',
+])
+
+/** The first buttons, with room for one that must be among them. */
+const withLast = (row: readonly Button[], last: Button | undefined): Block[] =>
+  buttons([...row.slice(0, MOST_BUTTONS - (last ? 1 : 0)), last])
+
+/**
+ * @param call shows the whole reply to whoever presses the button for it
+ * @param change opens its numbers as a form
+ */
+export function brief(reply: Reply, call: Call, toButton: MakeButton, change?: Button): Reply {
+  const { type } = reply.answer
+  const [first, ...rest] = reply.blocks
+  if ((reply.private && type !== 'cannot') || WHOLE.has(type)) return reply
+  if (first?.kind !== 'text' || formOf(reply) || hasFile(reply)) return reply
+  const kept = rest.filter(({ kind }) => KEPT[type]?.includes(kind)).slice(0, 1)
+  const rows = rest.flatMap((block) => (block.kind === 'buttons' && !block.menu ? [block.buttons] : []))
+  const menus = rest.filter((block) => block.kind === 'buttons' && block.menu)
+  const isCard = type === 'concept'
+  const label = type !== 'topic' && rest.some(({ kind }) => kind === 'formula') ? 'Show the working' : 'More'
+  const hasMore = rest.some((block) => block.kind !== 'buttons' && !kept.includes(block))
+  const whole = isCard || !hasMore ? undefined : toButton(label, { act: 'call', call: reply.again ?? call })
+  // A card's first button is its next page; a second row has what else may have been meant.
+  const others: readonly Button[] =
+    isCard && rows.length > 1 ? [...(rows[0]?.slice(0, 1) ?? []), ...(rows.at(-1) ?? [])] : (rows[0] ?? [])
+  return {
+    ...reply,
+    blocks: [first, ...kept, ...withLast([...(whole ? [whole] : []), ...others], change), ...menus],
+  }
+}
+
+/** A calculation outside a conversation: the answer and the one block after it. The working stays behind its button here too. */
+export function withoutWorking(reply: Reply, call: Call, toButton: MakeButton, change?: Button): Reply {
+  const working = reply.blocks.findIndex(({ kind }) => kind === 'formula' || kind === 'chart')
+  if (working < 0) return reply
+  const others = buttonsOf(reply)
+  const whole = toButton('Show the working', { act: 'call', call: reply.again ?? call })
+  return {
+    ...reply,
+    blocks: [
+      ...reply.blocks.slice(0, Math.min(working, 2)),
+      ...buttons([whole, ...others.slice(0, change ? 1 : MOST_BUTTONS), change]),
+    ],
+  }
+}
+
+/** A question back in a conversation: one line where everybody sees it, and the likely answers to press. */
+export function questionBack(reply: Reply, direct: boolean, fill?: Button): Reply {
+  const { private: _, ...open } = reply
+  const [first] = reply.blocks
+  const asked = (reply.answer as { readonly message?: string }).message
+  if (first?.kind !== 'text' || asked === undefined) return open
+  const likely = buttonsOf(reply)
+  const { code } = reply.answer as { readonly code?: string }
+  const isConfirm = code === 'confirm'
+  const how = direct
+    ? ''
+    : isConfirm
+      ? ' Press Yes, or mention me with a yes.'
+      : ` ${likely.length > 1 ? 'Pick one' : 'Press the button'}, or mention me with the answer.`
+  const choices = likely.filter((each) => each !== fill)
+  const row = withLast(choices, fill)
+  // Any of several services or incidents may be the one that is meant, so none is left out.
+  const others = code === 'which' ? choices.slice(MOST_BUTTONS - (fill ? 1 : 0)).slice(0, MOST_IN_MENU) : []
+  return { ...open, blocks: [text(`${asked}${how}`), ...row, ...menu('Another one', others)] }
+}

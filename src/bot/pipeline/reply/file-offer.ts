@@ -1,0 +1,58 @@
+// Offers Read with the model under the reply to an uploaded document, or a table with unknown columns.
+// The file waits in the store, and goes nowhere without that press.
+
+import { randomBytes } from 'node:crypto'
+import { encodePress } from '../../../declarations/buttons.ts'
+import { sloCall } from '../../../declarations/call.ts'
+import type { Asker, TextFile } from '../../../declarations/context.ts'
+import { isForImport, isUnknownTable } from '../../../english/slo/import.ts'
+import { fileOffer, READ_WITH_MODEL, tableOffer } from '../../../replies/file-offer.ts'
+import { STORE_TIMEOUT_MS, type StoreBreaker } from '../../../store/lazy-store.ts'
+import { isPostmortem } from '../../../values/review/document.ts'
+import { placeOf } from '../../../values/slo-names.ts'
+import { readableFiles } from '../read/files.ts'
+import type { Input } from '../read/input.ts'
+import type { Answered } from '../run/turn.ts'
+
+/** In characters. A shorter file tells no story, and a longer one doesn't fit a request. */
+const DOCUMENT = { least: 200, most: 50_000 }
+
+const isDocument = (file: TextFile): boolean =>
+  file.text.length <= DOCUMENT.most &&
+  (isPostmortem(file) ||
+    (/\.(?:md|markdown|txt)$/i.test(file.name) && file.text.length >= DOCUMENT.least && !isForImport(file, '')))
+
+/** The same answer if the input has no such file, or if the store can't hold it. */
+export async function offeringModel(
+  answered: Answered,
+  sent: Input,
+  asker: Asker,
+  storeBreaker: StoreBreaker,
+): Promise<Answered> {
+  const [file, ...others] = readableFiles(sent)
+  const { outcome, event } = answered
+  const mayWrite = asker.conversation !== undefined && !asker.readOnly
+  if (!file || others.length > 0) return answered
+  const isTable = event.form?.startsWith('import') === true && isUnknownTable(file.text)
+  if (!isTable && !(mayWrite && event.form !== 'catch-up' && isDocument(file))) return answered
+  const id = randomBytes(9).toString('base64url')
+  const upload = {
+    workspace: asker.workspace,
+    place: isTable ? placeOf(asker) : asker.place,
+    id,
+    at: asker.now.epochMilliseconds,
+    text: file.text,
+  }
+  try {
+    await storeBreaker(STORE_TIMEOUT_MS, ({ imports }) => imports.hold(upload))
+  } catch {
+    return answered
+  }
+  const call = isTable ? sloCall('read-table', { file: id }) : sloCall('read-file', { upload: id })
+  const token = encodePress({ act: 'call', call })
+  const offer = (isTable ? tableOffer : fileOffer)(token === undefined ? undefined : { label: READ_WITH_MODEL, token })
+  return {
+    ...answered,
+    outcome: { ...outcome, reply: { ...outcome.reply, blocks: [...outcome.reply.blocks, ...offer] } },
+  }
+}

@@ -1,0 +1,100 @@
+// Makes one reply of the replies to one message.
+
+import { type Call, homeCall, printJson } from '../../../declarations/call.ts'
+import { drop } from '../../../declarations/question.ts'
+import { type Button, buttons, buttonsOf, isRow, type Reply, text } from '../../../declarations/reply.ts'
+import { listText } from '../../../format/text.ts'
+import { NOT_PERSONAL } from '../../delivery/delivery.ts'
+import type { Made } from '../run/answering.ts'
+import { type Answered, withNote } from '../run/turn.ts'
+import { saidOnce } from './repeats.ts'
+import type { ButtonMaker } from './stored-calls.ts'
+
+const isForDraft = ({ request, event }: Answered): boolean => request?.call.form === 'write' && !event.code
+
+/** A draft can't be had again, so its buttons stay under it. One that only becomes private beside another reply gets Share. */
+function draftButtons(answered: Answered, isPublic: boolean, maker: ButtonMaker): readonly (Button | undefined)[] {
+  if (!isForDraft(answered)) return []
+  const { outcome, again } = answered
+  const needsShare = again && !isPublic && outcome.to === 'place'
+  return [needsShare ? maker.button('Share', { act: 'share', call: again }) : undefined, ...buttonsOf(outcome.reply)]
+}
+
+const asksBack = ({ event, awaits }: Answered): boolean => event.code !== undefined || awaits !== undefined
+
+/** The replies to the calls of one message as one, with the buttons of the last one and of each draft, and one Undo for all. */
+export async function joined({ shown: all, isCut }: Made, maker: ButtonMaker): Promise<Answered> {
+  const last = all.at(-1) as Answered
+  if (all.length === 1 && !isCut) return last
+  const replies = all.map(({ outcome }) => outcome.reply)
+  const undos = all.flatMap(({ changes }): Call | [] => changes?.undo ?? [])
+  const undo = undos[1] ? homeCall('undo-all', { calls: printJson(undos) }) : undos[0]
+  const isPersonal = replies.some((reply) => reply.private && !NOT_PERSONAL.has(reply.answer.type))
+  const isPublic = !isPersonal && all.some(({ outcome }) => outcome.to === 'place')
+  const isOpen = asksBack(last)
+  // The model's answer may stand under a reply that offers something, and that offer needs its buttons.
+  const asking = ('words' in last.outcome.reply.answer && all.findLast(asksBack)) || last
+  const rows = isForDraft(asking) ? [] : asking.outcome.reply.blocks.filter(isRow)
+  const theirs = rows.flatMap((each) => (each.menu ? [] : each.buttons))
+  const row = [
+    undo && maker.button('Undo', { act: 'call', call: undo }),
+    ...theirs.filter(({ label }) => label !== 'Undo'),
+  ]
+  const blocks = [
+    ...saidOnce(all, (each) => buttons(draftButtons(each, isPublic, maker).filter(Boolean).slice(0, 3))),
+    ...(isCut ? [text("I haven't done the rest of your message, so tell me that again afterwards.")] : []),
+    ...buttons(row.filter(Boolean).slice(0, asksBack(asking) ? 4 : 3)),
+    ...rows.filter(({ menu }) => menu),
+  ]
+  // A script wants the draft or the figures, and not the line that was kept after them.
+  const main =
+    replies.findLast((each) => 'draft' in each.answer || 'words' in each.answer) ??
+    replies.findLast((each) => each.answer.type !== 'review-lines')
+  const { answer } = (isOpen ? undefined : main) ?? last.outcome.reply
+  const reply = await maker.keep({ ...(!isPublic && { private: true }), blocks, answer })
+  return {
+    ...Object.assign({}, ...all.map(drop)),
+    outcome: { to: isPublic ? 'place' : 'asker', act: 'post', reply },
+    changes: Object.assign({}, ...all.map(({ changes }) => changes), { undo }),
+    writes: all.some(({ writes }) => writes),
+    hasAnswers: all.length > 1,
+    changed: changedByAll(all, undo),
+  }
+}
+
+function changedByAll(all: readonly Answered[], undo: Call | undefined): Answered['changed'] {
+  const each = all.flatMap(({ changed }) => changed ?? [])
+  const what = [...new Set(each.map((one) => one.what))]
+  const [first] = each
+  if (!first) return undefined
+  // Something else that was written, such as an SLO, doesn't show on the card.
+  const isMajor = all.some(({ writes, changed }) => changed?.isMajor ?? writes)
+  return { by: first.by, what: what.length > 2 ? `${what[0]}, and more` : listText(what), isMajor, undo }
+}
+
+const isNamed = ({ answer }: Reply): boolean => 'matched' in answer && answer.matched !== 'search'
+
+/** A paste and the question that came with it, as one reply. The paste stands alone if the words were no question about it. */
+export function together(paste: Answered, asked: Answered): Answered {
+  const [own, other] = [paste.outcome.reply, asked.outcome.reply]
+  if (other.answer.type === 'quiet' || (asked.event.command === 'concept' && !isNamed(other))) return paste
+  if (other.private && 'draft' in other.answer)
+    return withNote(paste, 'Ask for the draft in a message of its own, because only you should see it.')
+  // What couldn't be done is said too, or "log this" would look done.
+  if (other.private) return 'message' in other.answer ? withNote(paste, String(other.answer.message)) : paste
+  const theirs = buttonsOf(other)
+  const row = asked.writes || asked.awaits ? theirs : [...theirs.slice(0, 1), ...buttonsOf(own)]
+  const once = row.filter(({ label }, at) => row.findIndex((each) => each.label === label) === at)
+  const blocks = [
+    ...other.blocks.filter((each) => !isRow(each)),
+    ...own.blocks.slice(0, 1),
+    ...buttons(once.slice(0, 3)),
+  ]
+  return {
+    ...asked,
+    outcome: { ...asked.outcome, reply: { ...other, blocks } },
+    changes: { ...paste.changes, ...asked.changes },
+    changed: asked.changed ?? paste.changed,
+    card: (!asked.card?.again && asked.card) || paste.card,
+  }
+}

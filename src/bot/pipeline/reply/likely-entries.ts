@@ -1,0 +1,30 @@
+// Adds the library's likeliest entries to a reply that took a message for a sum or an outage, since symptoms have numbers and times too.
+
+import type { Context } from '../../../declarations/context.ts'
+import type { Message } from '../../../declarations/message.ts'
+import { buttons, isRow, type Reply, withLine } from '../../../declarations/reply.ts'
+import { LONGEST, likelyEntries } from '../../../english/concepts.ts'
+import { opens } from '../../../replies/calls.ts'
+import { MOST_BUTTONS } from './brief.ts'
+
+/** A message that is this likely a sum gets no entries. */
+const SURE_SUM = 0.97
+
+/** The reply keeps its own buttons, and the entries take what room is left. */
+export function withLikelyEntries(reply: Reply, message: Message | undefined, context: Context): Reply {
+  const { library, thread } = context
+  const row = reply.blocks.filter(isRow).find(({ menu }) => !menu)
+  const kept = row?.buttons ?? []
+  // An offer isn't held to three buttons.
+  const room = Math.max(MOST_BUTTONS - kept.length, reply.answer.type === 'review-offer' ? 1 : 0)
+  const isInReview = thread.subject !== undefined || reply.thread?.subject?.review !== undefined
+  if (!message || thread.question || isInReview || room === 0) return reply
+  const { own, speech, targets } = message
+  if (own.length > LONGEST || targets.length > 0 || speech.numbers > SURE_SUM) return reply
+  const entries = likelyEntries(own, speech.term, library).slice(0, room)
+  if (entries.length === 0) return reply
+  const these = entries.length > 1 ? 'these entries' : 'this entry'
+  const { blocks } = withLine(reply, `If you're after an explanation, ${these} may help.`)
+  const more = buttons([...kept, ...opens(entries, context)])
+  return { ...reply, blocks: row ? blocks.flatMap((block) => (block === row ? more : block)) : [...blocks, ...more] }
+}

@@ -1,0 +1,63 @@
+// Writes an example command in the platform's notation: "/budget 99.9 30d 47m" or "/budget left target:99.9 window:30d outages:47m".
+
+import { LRUCache } from 'lru-cache'
+import { type Call, HOME } from '../../../declarations/call.ts'
+import {
+  type Commands,
+  findCommand,
+  findForm,
+  hasSubcommands,
+  overflowForms,
+  VALUES,
+} from '../../../declarations/command.ts'
+import type { Notation } from '../../../declarations/context.ts'
+import { menuName, readLine, UNREAD } from '../../../typed/command-line.ts'
+import { ANY_TIME } from '../../../values/time.ts'
+
+/** Lines of ours come again and again, in help above all. */
+const REMEMBERED = 300
+
+/** A function that writes a line of ours in the notation that is wanted. Text that is no command stays as it is. */
+export function createNotation(commands: Commands, prefix: string): (line: string, notation?: Notation) => string {
+  const known = new LRUCache<string, string>({ max: REMEMBERED })
+  const plain = (line: string): string =>
+    line.replace(/^\/([a-z0-9-]+)/, (whole, name: string) =>
+      findCommand(commands, name) ? `/${menuName(name, prefix)}` : whole,
+    )
+  function named(line: string): string {
+    try {
+      const read = line.startsWith('/') ? readLine(line, commands, '')?.call : undefined
+      const owner = read && findCommand(commands, read.command)
+      const call = read?.form === UNREAD ? owner?.reads?.(read.raw.text ?? '', [], ANY_TIME) : read
+      return (call && namedLine(call, line, commands, prefix)) ?? plain(line)
+    } catch {
+      return plain(line)
+    }
+  }
+  return (line, notation = 'plain') => {
+    if (notation === 'plain') return plain(line)
+    const written = known.get(line) ?? named(line)
+    known.set(line, written)
+    return written
+  }
+}
+
+/** Undefined if no menu has the form, so that nobody can send it as a command. */
+function namedLine({ command: name, form: formName, raw }: Call, line: string, commands: Commands, prefix: string) {
+  const command = findCommand(commands, name)
+  const form = findForm(commands, { command: name, form: formName })
+  if (!command || !form) return undefined
+  const isUnderHome = overflowForms(command).some(([each]) => each === formName)
+  if (form.hidden && !isUnderHome) return undefined
+  const begin = `/${menuName(isUnderHome ? HOME : name, prefix)}`
+  if (command.picks !== undefined) {
+    const values = line.replace(/^\S+\s*\S*\s*/, '')
+    return `${begin} ${command.picks}:${formName}${values === '' ? '' : ` ${VALUES}:${values}`}`
+  }
+  const options = Object.entries(form.options).flatMap(([option, { none }]) => {
+    const value = raw[option] ?? none
+    // "until 2027-01-07" is the text of the option "until".
+    return value === undefined ? [] : `${option}:${value.replace(new RegExp(`^${option} | ${option}$`), '')}`
+  })
+  return [begin, ...(hasSubcommands(command) ? [formName] : []), ...options].join(' ')
+}

@@ -1,0 +1,78 @@
+// **Fill it in** and **Change the numbers**: a form with the values of a call, generated from the declaration of its options.
+
+import { badButton } from '../../../declarations/buttons.ts'
+import type { Call } from '../../../declarations/call.ts'
+import { type Commands, findForm, isCalculation } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import type { Option } from '../../../declarations/option.ts'
+import { hasExample, type Refusal } from '../../../declarations/refusal.ts'
+import type { Button, Field, Reply } from '../../../declarations/reply.ts'
+import { capitalized } from '../../../format/text.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { unpinned } from '../../../values/unpinned.ts'
+import type { MakeButton } from '../../delivery/delivery.ts'
+import type { ButtonMaker } from './stored-calls.ts'
+
+/** The smallest limit of any platform. */
+const MOST_FIELDS = 5
+const LONGEST_VALUE = 3000
+
+/** Refusals that a form can settle. */
+const ABOUT_VALUES =
+  /^(?:which|missing|confirm|mixed|not-understood|unplaced-number|left-over|no-unit|no-total|bad-when|bad-share)$/
+
+/** The options to show, in the order of the declaration. Those that are needed or have a value are never crowded out by empty ones. */
+function fieldsOf(call: Call, commands: Commands): readonly string[] {
+  const { options = {}, fields } = findForm(commands, call) ?? {}
+  if (fields || !isCalculation(commands, call)) return fields ?? []
+  const names = Object.keys(options)
+  const rank = (name: string): number => (options[name]?.needed ? 0 : call.raw[name] ? 1 : 2)
+  const shown = names.toSorted((a, b) => rank(a) - rank(b)).slice(0, MOST_FIELDS)
+  return names.filter((name) => shown.includes(name))
+}
+
+export const changeButton = (call: Call, commands: Commands, toButton: MakeButton): Button | undefined =>
+  fieldsOf(call, commands).length > 0 ? toButton('Change the numbers', { act: 'edit', call }) : undefined
+
+export function fillButton(refusal: Refusal, call: Call, commands: Commands, toButton: MakeButton): Button | undefined {
+  // Whatever is wrong with the values of a calculation, its form can put it right. The meanings of a time need all the buttons.
+  const isSettled =
+    ABOUT_VALUES.test(refusal.code) ||
+    (isCalculation(commands, call) && hasExample(refusal) && !['ambiguous-time', 'which-outage'].includes(refusal.code))
+  return isSettled && fieldsOf(call, commands).length > 0 ? toButton('Fill it in', { act: 'edit', call }) : undefined
+}
+
+export async function numbersForm(call: Call, context: Context, { token }: ButtonMaker): Promise<Reply> {
+  const form = findForm(context.commands, call)
+  const names = fieldsOf(call, context.commands)
+  if (!form || names.length === 0) throw badButton()
+  const clock = await clockOf(context)
+  const fields = names.map((name): Field => {
+    const { about, needed } = form.options[name] as Option<unknown>
+    const value = unpinned(call.raw[name] ?? '', clock)
+    return {
+      name,
+      label: capitalized(name.replaceAll('-', ' ')),
+      placeholder: about,
+      ...(value && value.length <= LONGEST_VALUE && { value }),
+      ...((value.length > 80 || value.includes('\n')) && { long: true }),
+      ...(!needed && { optional: true }),
+    }
+  })
+  const raw = Object.fromEntries(Object.entries(call.raw).filter(([name]) => !names.includes(name)))
+  const submit = token({ act: context.asker.conversation ? 'answer' : 'call', call: { ...call, raw } })
+  return {
+    private: true,
+    blocks: [
+      {
+        kind: 'form',
+        title: 'Your numbers',
+        about: `${form.about}.`,
+        fields,
+        submit,
+        open: token({ act: 'edit', call }),
+      },
+    ],
+    answer: { type: 'numbers-form' },
+  }
+}

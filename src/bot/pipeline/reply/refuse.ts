@@ -1,0 +1,180 @@
+// Turns what couldn't be done into a reply: a question back for a refusal, and a reference for a bug.
+
+import { createHash } from 'node:crypto'
+import type { Event } from '../../../declarations/adapter.ts'
+import type { Call } from '../../../declarations/call.ts'
+import { type Commands, findCommand, findForm, isCalculation } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { pinSome } from '../../../declarations/form.ts'
+import { hasExample, ITS_LINE, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
+import { type Button, buttons as buttonRow, code, isRow, type Reply, text } from '../../../declarations/reply.ts'
+import type { Thread } from '../../../declarations/thread.ts'
+import { readTyped } from '../../../english/readers/typed-line.ts'
+import { periodName } from '../../../format/period-name.ts'
+import { UNREAD, writeLine } from '../../../typed/command-line.ts'
+import { ANY_TIME } from '../../../values/time.ts'
+import { type MakeButton, privately } from '../../delivery/delivery.ts'
+import { awaitedBy } from '../../thread/pending.ts'
+import type { Input, Request } from '../read/input.ts'
+import { cleanCall, logged } from '../run/dispatch.ts'
+import { withNoteWarning } from '../run/note-warning.ts'
+import type { Answered, Turn } from '../run/turn.ts'
+import { questionBack } from './brief.ts'
+import { withLikelyEntries } from './likely-entries.ts'
+import { fillButton } from './numbers-form.ts'
+
+/** Options that have another name in `asks`. */
+const ASKS: Readonly<Record<string, string>> = { system: 'parts', list: 'outages' }
+
+/** How many of the likely values are offered to press. */
+const LIKELY_SHOWN = 4
+/** Longer input isn't repeated as the line to try: it would bury the question. In characters. */
+const LONGEST_REPEATED = 300
+
+/** The line of a call with all that it needs: where a value is missing still, a likely one stands in. */
+function wholeLine(call: Call, commands: Commands): string | undefined {
+  const raw: Record<string, string> = { ...call.raw }
+  const form = findForm(commands, call)
+  for (const [name, { kind, needed }] of Object.entries(form?.options ?? {})) {
+    const [likely] = kind.likely ?? []
+    if (!needed || raw[name] !== undefined) continue
+    if (likely === undefined) return undefined
+    raw[name] = likely
+  }
+  return (form?.lacks?.(raw) ?? []).length > 0 ? undefined : writeLine({ ...call, raw }, commands)
+}
+
+const exampleCall = (line: string, commands: Commands): Call | undefined =>
+  unlessRefused(() => {
+    const call = readTyped(line, ANY_TIME, { commands, prefix: '' })?.call
+    if (call?.form !== UNREAD) return call
+    return findCommand(commands, call.command)?.reads?.(call.raw.text ?? '', [], ANY_TIME)
+  })
+
+/** An example of the whole form may leave out the option at fault, and then says nothing about how to fix it. */
+function missesOption({ option, example }: Refusal, call: Call | undefined, commands: Commands): boolean {
+  if (option === undefined || !call?.raw[option]) return false
+  const shown = exampleCall(example, commands)
+  return shown?.form === call.form && shown.raw[option] === undefined
+}
+
+/** A value that works for the option at fault: the likeliest, or else one from the example of its kind. */
+function workingValue(refusal: Refusal, call: Call | undefined, commands: Commands): string | undefined {
+  const { option = '', likely, code } = refusal
+  if (likely[0] !== undefined) return likely[0]
+  if (code === 'bad-target' && option === 'target') return '99.9'
+  const kind = call && missesOption(refusal, call, commands) && findForm(commands, call)?.options[option]?.kind
+  return kind ? exampleCall(kind.example, commands)?.raw[option] : undefined
+}
+
+/** What is wrong, a line that works (the person's own, if it can be fixed), and the likely values as buttons. */
+async function refused(
+  refusal: Refusal,
+  call: Call | undefined,
+  context: Context,
+  toButton: MakeButton,
+  fill: Button | undefined,
+): Promise<Reply> {
+  const { option, likely, choices, code: reason, message } = refusal
+  const first = workingValue(refusal, call, context.commands)
+  const offered: (Button | undefined)[] = []
+  let line: string | undefined
+  if (call && option !== undefined) {
+    const options = findForm(context.commands, call)?.options ?? {}
+    if (first !== undefined && Object.values(call.raw).join('').length <= LONGEST_REPEATED)
+      line = wholeLine({ ...call, raw: { ...call.raw, [option]: first } }, context.commands)
+    for (const value of likely.slice(0, LIKELY_SHOWN)) {
+      const raw = await pinSome(options, { ...call.raw, [option]: value }, context)
+      offered.push(toButton(periodName(value) ?? value, { act: 'call', call: cleanCall({ ...call, raw }) }))
+    }
+  }
+  if (call && refusal.example === ITS_LINE)
+    line ??= wholeLine(call, context.commands) ?? writeLine(call, context.commands)
+  const example = context.typed(line ?? refusal.example)
+  // Pasting such an example would change something else.
+  const isMisleading =
+    !line && call && findForm(context.commands, call)?.changes && missesOption(refusal, call, context.commands)
+  const isHelpful = hasExample(refusal) && !isMisleading
+  return {
+    private: true,
+    blocks: [
+      text(message, ...(isHelpful ? ['\nTry ', code(example)] : [])),
+      ...buttonRow([...offered, ...choices.map(({ label, call }) => toButton(label, { act: 'call', call })), fill]),
+    ],
+    answer: {
+      type: 'refusal',
+      code: reason,
+      message,
+      example,
+      ...(option !== undefined && likely.length + choices.length > 0 && { asks: [ASKS[option] ?? option] }),
+    } as Reply['answer'],
+  }
+}
+
+/** The reply to what couldn't be done. The thread keeps what was understood, for the answer to go on from. */
+export async function refuse(
+  error: unknown,
+  request: Request | undefined,
+  changes: Thread,
+  turn: Turn,
+): Promise<Answered> {
+  const { input, context, buttons } = turn
+  const { commands, asker } = context
+  const read =
+    request && 'call' in request && !(request.ask && request.call.form === 'unsure') ? request.call : undefined
+  if (!(error instanceof Refusal)) return bug(error, input, logged(commands, read))
+  const { code, option, message, understood } = error
+  const call = understood?.call ?? read
+  const talks = ('say' in input && asker.conversation !== undefined) || (request?.act === 'answer' && 'press' in input)
+  const toButton: MakeButton = (label, press) =>
+    buttons.button(
+      label,
+      (talks || request?.act === 'answer') && press.act === 'call' ? { ...press, act: 'answer' } : press,
+    )
+  const fill = call && fillButton(error, cleanCall(call), commands, buttons.button)
+  const whole = await refused(error, call && cleanCall(call), context, toButton, fill)
+  const asksBack = talks && whole.blocks.some(isRow)
+  const short = await withNoteWarning(asksBack ? questionBack(whole, asker.direct, fill) : whole, error.choices, turn)
+  const calculates = call !== undefined && isCalculation(commands, call)
+  const isOutage = code === 'confirm' && call?.command === 'slo' && ['log', 'once'].includes(call.form)
+  const said = (calculates || isOutage) && request && 'message' in request ? request.message : undefined
+  const reply = await buttons.keep(withLikelyEntries(short, said, context))
+  const { question, calculation } = changes
+  return {
+    outcome: asksBack
+      ? { to: 'place', act: 'post', reply }
+      : {
+          ...privately(input, reply),
+          ...('fill' in input && option !== undefined && { wrong: { field: option, message } }),
+        },
+    event: { ...logged(commands, call), outcome: reply.answer.type, code },
+    changes: {
+      ...changes,
+      ...(question && { question: { ...question, open: code } }),
+      ...(calculation && { calculation: { ...calculation, option } }),
+    },
+    awaits: asker.conversation && awaitedBy(error, call, context),
+    calculates,
+  }
+}
+
+/** A fault of ours: the reply has a reference under which the log tells of it. */
+export const bug = (error: unknown, input: Input, names: Pick<Event, 'command' | 'form'> = {}): Answered => ({
+  outcome: privately(input, failed(error)),
+  event: { ...names, outcome: 'bug', reference: referenceOf(error), error: error as Error },
+})
+
+export function failed(error: unknown): Reply {
+  const reference = referenceOf(error)
+  return {
+    private: true,
+    blocks: [text('Something broke on my side. Reference: ', code(reference))],
+    answer: { type: 'bug', reference } as Reply['answer'],
+  }
+}
+
+/** The same fault has the same reference, so that reports of it meet. */
+export function referenceOf(error: unknown): string {
+  const trace = error instanceof Error ? (error.stack ?? error.message) : String(error)
+  return createHash('sha256').update(trace).digest('hex').slice(0, 8)
+}

@@ -1,0 +1,115 @@
+// Decides when the language model answers in its own words though nobody made that call, and which replies its answer takes the place of.
+
+import { type Call, callsIn, isSeveral, sloCall } from '../../../declarations/call.ts'
+import { type Candidate, findForm } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { isReview } from '../../../declarations/thread.ts'
+import { writerOf } from '../../../replies/model-words.ts'
+import { NOT_PERSONAL } from '../../delivery/delivery.ts'
+import type { Answered } from './turn.ts'
+
+/** Replies that only say that Nines doesn't know, or that give a term's general signs and cures. */
+const NO_ANSWER = /^(?:slo (?:cannot|prevent)|nines (?:quiet|unable|unsure|no-(?:cause|money|forecast|team|systems)))$/
+/** Refusals that nothing in the thread can settle. */
+const FINAL = /^(?:confirm|not-yours|not-here|not-now|over-limit|edited)$/
+
+const nameOf = ({ request }: Answered): string => `${request?.call.command} ${request?.call.form}`
+const isAsk = (answered: Answered): boolean => nameOf(answered) === 'slo ask'
+const hasWords = ({ outcome }: Answered): boolean => 'words' in outcome.reply.answer
+const isRefused = ({ event }: Answered): boolean => event.code !== undefined
+
+/** Whether its reply is only a figure or a fact, which the model has seen and uses as far as it answers the question. */
+function onlyReads({ request, outcome: { reply }, awaits, event }: Answered, { commands }: Context): boolean {
+  const form = request && findForm(commands, request.call)
+  const isPersonal = reply.private && !NOT_PERSONAL.has(reply.answer.type)
+  const offersChange = awaits !== undefined && event.code === undefined
+  return form !== undefined && !form.changes && !form.waits && !isPersonal && !offersChange && event.outcome !== 'bug'
+}
+
+/** The search for similar incidents goes by words, and its "Yes" is wrong for "was this the first time?". */
+const answersWholly = (answered: Answered): boolean =>
+  !NO_ANSWER.test(nameOf(answered)) && nameOf(answered) !== 'slo similar' && !answered.request?.unread?.length
+
+async function hasOverheard({ asker, overhears }: Context): Promise<boolean> {
+  return asker.repliedTo !== undefined || (overhears && ((await asker.recent?.())?.messages.length ?? 0) > 0)
+}
+
+/** One call that answers wholly is the answer. A question back isn't, if the thread may hold what's missing. */
+async function needsWords(made: readonly Answered[], undone: readonly Candidate[], context: Context): Promise<boolean> {
+  const last = made.at(-1) as Answered
+  const { message, translation } = last.request ?? {}
+  if (!message || !translation || !writerOf(context) || FINAL.test(last.event.code ?? '')) return false
+  if (isRefused(last)) {
+    const isAsked = undone.some(({ call }) => call.form === 'ask') || (message.asks && isReview(context.thread))
+    return (isAsked && onlyReads(last, context)) || hasOverheard(context)
+  }
+  const reads = made.filter((each) => onlyReads(each, context))
+  const isOfTeam = isReview(context.thread) || reads.some(({ event }) => event.command === 'slo')
+  return message.asks && isOfTeam && (reads.length > 1 || !reads.every(answersWholly))
+}
+
+function proposedBy({ awaits }: Answered): readonly Call[] {
+  if (awaits?.kind !== 'confirm') return []
+  return isSeveral(awaits.call) ? callsIn(awaits.call.raw.calls ?? '') : [awaits.call]
+}
+
+/** The model may choose another of these than the translation did, to record the same. */
+const OUTAGE_FORMS = ['log', 'tell', 'edit', 'end']
+
+/** Whether a call changes or drafts something that no proposed call stands in for. */
+function isLeftOut(call: Call, proposed: readonly Call[], { commands }: Context): boolean {
+  const { changes, waits } = findForm(commands, call) ?? {}
+  const isAlike = ({ form }: Call): boolean =>
+    form === call.form || [form, call.form].every((each) => OUTAGE_FORMS.includes(each))
+  return call.form !== 'ask' && (changes === true || waits === true) && !proposed.some(isAlike)
+}
+
+export interface Made {
+  /** The replies to show. */
+  readonly shown: readonly Answered[]
+  /** Some of the message's calls weren't made, because one before them asked back. */
+  readonly isCut: boolean
+}
+
+/**
+ * @param made the message's calls so far, up to one that asked back
+ * @param context has the thread as they have left it
+ */
+export async function withWords(
+  made: readonly Answered[],
+  context: Context,
+  make: (candidate: Candidate) => Promise<Answered>,
+): Promise<Made> {
+  const { message, translation } = made.at(-1)?.request ?? {}
+  const undone = translation?.candidates.slice(made.length) ?? []
+  const wanted = undone.find(({ call }) => call.form === 'ask') ?? { call: sloCall('ask', { question: message?.text }) }
+  const asked = made.find(isAsk) ?? ((await needsWords(made, undone, context)) ? await make(wanted) : undefined)
+  if (!asked || !hasWords(asked)) return { shown: made, isCut: undone.length > 0 }
+
+  const proposed = proposedBy(asked)
+  const others = made.filter((each) => each !== asked)
+  const isReplaced = (each: Answered): boolean => onlyReads(each, context) || (isRefused(each) && proposed.length > 0)
+  const {
+    read = [],
+    done = [],
+    open = [],
+    dropped = [],
+  } = Object.groupBy(others, (each) => {
+    if (isReplaced(each)) return isRefused(each) ? 'dropped' : 'read'
+    return isRefused(each) ? 'open' : 'done'
+  })
+  // A script still gets the figures of the call that the words rest on, and a follow-up still has its what-if.
+  const figures = read.findLast((each) => !NO_ANSWER.test(nameOf(each))) ?? done.at(-1)
+  const { reply } = asked.outcome
+  const answer = {
+    ...(figures?.outcome.reply.answer ?? reply.answer),
+    words: (reply.answer as { words?: string }).words,
+  }
+  const answered: Answered = {
+    ...asked,
+    outcome: { ...asked.outcome, reply: { ...reply, answer } },
+    changes: Object.assign({}, ...read.map(({ changes }) => changes), asked.changes),
+  }
+  const notMade = [...dropped.flatMap(({ request }) => request ?? []), ...undone]
+  return { shown: [...done, answered, ...open], isCut: notMade.some(({ call }) => isLeftOut(call, proposed, context)) }
+}

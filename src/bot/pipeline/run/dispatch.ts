@@ -1,0 +1,98 @@
+// Runs a call: finds its form, pins what depends on when and by whom it is read, runs it within a time limit.
+
+import type { Event } from '../../../declarations/adapter.ts'
+import type { Call } from '../../../declarations/call.ts'
+import { type Candidate, type Commands, type Form, findForm } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { pinRaw, readArgs } from '../../../declarations/form.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import type { Reply } from '../../../declarations/reply.ts'
+import { clean } from '../../../format/text.ts'
+import { TimeoutError, within } from '../../../runtime/timeout.ts'
+import type { Attempt } from '../../../store/attempt.ts'
+import { truthfully } from './writes.ts'
+
+/** What looks things up ends before the platforms hang up after three seconds, so that there is time left to say that it was in vain. */
+const PATIENCE_MS = 2500
+const FILE_PATIENCE_MS = 60_000
+
+/** A call that writes or asks Prometheus is acknowledged first and answered later. Few enough may wait that the others always find room. */
+export const SLOW = { moreMs: 27_000, atOnce: 100 }
+let slowCalls = 0
+
+/** For each write that waits for a slow database, the function that ends its wait. */
+const waitingWrites = new Set<(error: Error) => void>()
+
+/** Before the process stops, so that everybody still hears whether their change was stored. */
+export function stopWaitingForWrites(): void {
+  for (const reject of waitingWrites) reject(new TimeoutError('the process is stopping'))
+}
+
+/** Posts in the asker's channel without waiting for it. */
+type Post = (reply: Reply) => void
+
+function inTime(form: Form, call: Call, context: Context, tell: Post): Promise<Reply> {
+  const { prometheus, asker } = context
+  let isSlow = false
+  const watched: Context['prometheus'] =
+    prometheus &&
+    ((workspace) => {
+      isSlow = true
+      return prometheus(workspace)
+    })
+  async function wait(answered: Promise<Reply>, attempt: Attempt): Promise<Reply> {
+    try {
+      return await within(form.readsFiles ? FILE_PATIENCE_MS : PATIENCE_MS, answered)
+    } catch (error) {
+      // A change may still go through, so its asker has to hear how it ends.
+      const isWriting = attempt.isChange || attempt.commits > 0
+      if (!(error instanceof TimeoutError) || !(isSlow || isWriting)) throw error
+      if (slowCalls >= SLOW.atOnce && !isWriting)
+        throw new Refusal('no-data', 'Too many questions are waiting for Prometheus. Ask again in a minute.', '/slo')
+      const stopped = Promise.withResolvers<never>()
+      if (isWriting) waitingWrites.add(stopped.reject)
+      slowCalls++
+      return within(SLOW.moreMs, Promise.race([answered, stopped.promise])).finally(() => {
+        slowCalls--
+        waitingWrites.delete(stopped.reject)
+      })
+    }
+  }
+  const run = (): Promise<Reply> => form.call(call.raw, { ...context, prometheus: watched })
+  return truthfully({ call, asker, isChange: form.changes === true, run, wait, tell })
+}
+
+/**
+ * Throws a Refusal, or a TimeoutError where what it looks up takes too long.
+ * @param tell says how a write ended, if that wasn't known in time for its reply
+ */
+export async function dispatch(call: Call, context: Context, tell: Post = () => {}): Promise<Reply> {
+  const form = findForm(context.commands, call)
+  if (!form) throw new Refusal('unknown-command', "I don't have that command any more. Ask again in your own words.")
+  return form.timeless || form.waits ? form.call(call.raw, context) : inTime(form, call, context, tell)
+}
+
+/** The call as it means the same at any time, or why it can't be read. A write is checked before anybody is asked to confirm it. */
+export async function pinnedIfAsked({ call, ask }: Candidate, context: Context): Promise<Call | Refusal> {
+  if (ask && ask.code !== 'confirm') return call
+  const [form, cleaned] = [findForm(context.commands, call), cleanCall(call)]
+  if (!form) return cleaned
+  try {
+    const raw = await pinRaw(form.options, cleaned.raw, context, form.example)
+    if (ask) readArgs(form.options, raw, context, form.example)
+    return { ...call, raw }
+  } catch (error) {
+    if (error instanceof Refusal) return error
+    throw error
+  }
+}
+
+/** For the log: names of ours alone, since a button may carry any other. */
+export const logged = (commands: Commands, call?: Pick<Call, 'command' | 'form'>): Pick<Event, 'command' | 'form'> =>
+  call && findForm(commands, call) ? { command: call.command, form: call.form } : {}
+
+/** The call with its texts made safe to work with; what is blank is as if it were not given. */
+export function cleanCall(call: Call): Call {
+  const raw = Object.entries(call.raw).map(([name, value]) => [clean(name).trim(), clean(value).trim()] as const)
+  return { ...call, raw: Object.fromEntries(raw.filter(([, value]) => value !== '')) }
+}

@@ -1,0 +1,23 @@
+// Says who else will read an incident's note, in the question before it's stored. Unlike a review's lines, a note goes with its SLO.
+
+import { type Choice, callsIn, isSeveral } from '../../../declarations/call.ts'
+import { type Reply, withLine } from '../../../declarations/reply.ts'
+import { findName, otherReaders, placeOf, readableBy } from '../../../values/slo-names.ts'
+import type { Turn } from './turn.ts'
+
+export async function withNoteWarning(question: Reply, choices: readonly Choice[], turn: Turn): Promise<Reply> {
+  const calls = choices.flatMap(({ call }) => (isSeveral(call) ? callsIn(call.raw.calls ?? '') : call))
+  const withNotes = calls.filter(({ command, raw }) => command === 'slo' && raw.note)
+  if (withNotes.length === 0) return question
+  const { asker, thread } = turn.context
+  const rows = await turn.lookups.read(({ slos }) => slos.list(asker.workspace, placeOf(asker)))
+  const slos = readableBy(asker, rows ?? [])
+  const ofChannel = slos.filter(({ place }) => place === placeOf(asker))
+  const meant = withNotes.flatMap(({ raw }) => {
+    const name = raw.name ?? thread.subject?.slo
+    if (name !== undefined) return findName(name, slos) ?? []
+    return ofChannel.length > 0 ? ofChannel : slos
+  })
+  const readers = otherReaders(meant, asker)
+  return readers ? withLine(question, `${readers} will be able to read the note.`) : question
+}

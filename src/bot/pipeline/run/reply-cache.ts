@@ -1,0 +1,75 @@
+// Caches the replies to calls that are the same whoever makes them and whenever, such as the library's cards.
+
+import { LRUCache } from 'lru-cache'
+import { type Candidate, type Commands, findForm, isCalculation } from '../../../declarations/command.ts'
+import type { Asker, Services } from '../../../declarations/context.ts'
+import type { Model } from '../../../declarations/model.ts'
+import { unlessRefused } from '../../../declarations/refusal.ts'
+import { readLine } from '../../../typed/command-line.ts'
+import { openValuesIn } from '../../../typed/whole-values.ts'
+import type { Input } from '../read/input.ts'
+import { type Answered, runCall } from './turn.ts'
+
+/** Room for each card of the library on both platforms. Longer calls are stories, told once. */
+const LIMITS = { replies: 2000, longestKey: 300 }
+
+export interface ReplyCache {
+  /** `runCall`, unless its reply is known. */
+  readonly run: typeof runCall
+  /** The known reply to a command outside a thread, which needs no further reading. Not for a workspace with terms of its own. */
+  find(input: Input, asker: Asker, model: Model | undefined): Answered | undefined
+}
+
+/** The call, and all else that decides where its reply goes, how much of it is shown, and whether it offers the model. */
+function keyOf(
+  { call, unread = [], carried, claims }: Candidate,
+  isWords: boolean,
+  input: Input,
+  asker: Asker,
+  model: Model | undefined,
+): string {
+  const { direct, notation, canWhisper, conversation, readOnly } = asker
+  const door = 'press' in input ? input.on : 'say' in input
+  const where = [door, direct, notation, canWhisper, !conversation, readOnly, model?.mayWrite]
+  return JSON.stringify([call, unread, carried, claims, isWords, where])
+}
+
+/** It's emptied when the library is exchanged. */
+export function createReplyCache(library: () => Services['library'], commands: Commands, prefix: string): ReplyCache {
+  const cache = new LRUCache<string, Answered>({ max: LIMITS.replies })
+  let cachedOf = library()
+  function get(key: string): Answered | undefined {
+    if (cachedOf !== library()) cache.clear()
+    cachedOf = library()
+    return cache.get(key)
+  }
+  return {
+    find(input, asker, model) {
+      if (asker.conversation || input.files) return undefined
+      const isPlain = 'command' in input && input.command.length <= LIMITS.longestKey && !openValuesIn(input.command)[0]
+      const read = 'call' in input ? input : isPlain && unlessRefused(() => readLine(input.command, commands, prefix))
+      // The words of a typed calculation may still change its call.
+      if (!read || isCalculation(commands, read.call)) return undefined
+      return get(keyOf(read, false, input, asker, model))
+    },
+
+    async run(request, turn) {
+      const { input, context, buttons } = turn
+      // All workspaces share the cache, so one with terms of its own stays out of it.
+      // So does a thread with a term, because an answer may follow up on it.
+      if (
+        request.act !== 'call' ||
+        !findForm(commands, request.call)?.timeless ||
+        context.library.teamTerms.length > 0 ||
+        context.thread.term
+      )
+        return runCall(request, turn)
+      const current = library()
+      const key = keyOf(request, request.message !== undefined, input, context.asker, context.model)
+      const answered = get(key) ?? (await runCall(request, turn))
+      // A call that's too long for its button is stored for one workspace.
+      if (!buttons.hasLong() && key.length <= LIMITS.longestKey && current === library()) cache.set(key, answered)
+      return answered
+    },
+  }
+}

@@ -1,0 +1,260 @@
+// One turn of the bot: runs the call that was read, shortens its reply for the place, and says what the thread keeps of it.
+
+import type { Event } from '../../../declarations/adapter.ts'
+import { type Call, withArguments } from '../../../declarations/call.ts'
+import { findForm, isCalculation } from '../../../declarations/command.ts'
+import type { Asker, Context } from '../../../declarations/context.ts'
+import { nameOf } from '../../../declarations/people.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import {
+  buttons as buttonRow,
+  buttonsOf,
+  type Card,
+  code,
+  isRow,
+  person,
+  type Reply,
+  text,
+  withLine,
+} from '../../../declarations/reply.ts'
+import { isReview, type OpenQuestion, type Thread } from '../../../declarations/thread.ts'
+import { TimeoutError } from '../../../runtime/timeout.ts'
+import { isStoreDown } from '../../../store/errors.ts'
+import { writeLine } from '../../../typed/command-line.ts'
+import { placeOf } from '../../../values/slo-names.ts'
+import { aloud, deliver, noted, type Outcome, privately, withAlso } from '../../delivery/delivery.ts'
+import { pendingFor } from '../../thread/pending.ts'
+import type { Progress } from '../../thread/progress.ts'
+import type { Input, Request } from '../read/input.ts'
+import type { Lookups } from '../read/lookups.ts'
+import { brief, withoutWorking } from '../reply/brief.ts'
+import { withLikelyEntries } from '../reply/likely-entries.ts'
+import { changeButton, numbersForm } from '../reply/numbers-form.ts'
+import type { ButtonMaker } from '../reply/stored-calls.ts'
+import { dispatch, logged } from './dispatch.ts'
+
+/** Posts in another channel without waiting for it. */
+export type Tell = (workspace: string, place: string, reply: Reply) => void
+
+export interface Turn {
+  readonly input: Input
+  readonly context: Context
+  readonly buttons: ButtonMaker
+  readonly lookups: Lookups
+  readonly tell: Tell | undefined
+  /** Missing where nothing is saved, as for a card. */
+  readonly progress?: Progress | undefined
+}
+
+/** What became of an input, and the line of the log that tells of it. */
+export interface Answered {
+  readonly outcome: Outcome
+  readonly event: Event
+  /** The reply before it was shortened. */
+  readonly whole?: Reply | undefined
+  /** The parts of the thread that change. */
+  readonly changes?: Thread | undefined
+  readonly awaits?: OpenQuestion | undefined
+  readonly rest?: string | undefined
+  /** What was read, if it makes a call. */
+  readonly request?: CallRequest | undefined
+  /** The call as it was pressed or confirmed, if that stands for several. */
+  readonly pressed?: Call | undefined
+  /** It's a calculation, or it wrote something. */
+  readonly calculates?: boolean
+  readonly writes?: boolean
+  readonly card?: Card | undefined
+  readonly changed?: Reply['changed']
+  readonly copyTo?: readonly string[] | undefined
+  /** Its reply also answers earlier calls of the same message. */
+  readonly hasAnswers?: boolean
+  /** The call that shows the same reply again, if that's not its own. */
+  readonly again?: Call | undefined
+}
+
+export type CallRequest = Extract<Request, { call: Call }>
+
+export function takeBack(sharer: string, asker: Asker): Answered {
+  if (sharer !== asker.person) throw new Refusal('not-yours', 'Only the person who shared this can take it back.')
+  const reply: Reply = { blocks: [], answer: { type: 'retracted' } }
+  return { outcome: { to: 'place', act: 'retract', reply }, event: { outcome: 'retract' } }
+}
+
+export async function openNumbers(call: Call, { input, context, buttons }: Turn): Promise<Answered> {
+  const reply = await buttons.keep(await numbersForm(call, context, buttons))
+  return { outcome: privately(input, reply), event: { ...logged(context.commands, call), outcome: reply.answer.type } }
+}
+
+/** A calculator that was opened by a button shows what to type for other numbers. Pinned dates ("2026-11@UTC") aren't for typing. */
+function withCommandLine(reply: Reply, call: Call, { typed, commands }: Context): Reply {
+  if (call.command !== 'calc' || Object.keys(call.raw).length === 0) return reply
+  const line = typed(writeLine(call, commands))
+  return /@|\dT\d/.test(line) ? reply : withLine(reply, 'Try your own numbers: ', code(line))
+}
+
+/** As much of a reply as its place has room for. */
+function shortened(reply: Reply, { act, call, message }: CallRequest, calculates: boolean, turn: Turn): Reply {
+  const { input, context, buttons } = turn
+  if ('without' in reply.answer) {
+    const sure = withArguments(call, { unsure: '', alone: '' })
+    const row = [...buttonsOf(reply), buttons.button('Other times', { act: 'edit', call: sure })]
+    return { ...reply, blocks: [...reply.blocks.filter((block) => !isRow(block)), ...buttonRow(row)] }
+  }
+  const isRead = message !== undefined || act === 'answer'
+  const hasNumbers = isRead && calculates && !findForm(context.commands, call)?.changes
+  const change = hasNumbers ? changeButton(call, context.commands, buttons.button) : undefined
+  if (reply.answer.type === 'review-offer') return withLikelyEntries(reply, message, context)
+  if (act === 'answer' || (context.asker.conversation && (message || (calculates && 'say' in input))))
+    return brief(reply, call, buttons.button, change)
+  if (!calculates) return reply
+  return 'press' in input && act === 'call'
+    ? withCommandLine(reply, call, context)
+    : withoutWorking(reply, call, buttons.button, change)
+}
+
+/** A calculation doesn't know that its outage is only imagined, but its thread does. */
+function asWhatIf(reply: Reply, { call, message }: CallRequest, { scenario, subject }: Thread): Reply {
+  if (!message || !scenario || !subject?.review || call.command !== 'budget' || reply.answer.type !== 'error-budget')
+    return reply
+  const [first, ...rest] = reply.blocks
+  const blocks = first?.kind === 'text' ? [text('As a what-if: ', ...first.text), ...rest] : reply.blocks
+  return { ...reply, blocks, answer: { ...reply.answer, hypothetical: true } as Reply['answer'] }
+}
+
+function unlessBug(error: unknown): undefined {
+  if (!(error instanceof Refusal || error instanceof TimeoutError || isStoreDown(error))) throw error
+}
+
+/** The call has been made by now, so a store that fails mustn't hide its reply. */
+async function afterChange(reply: Reply, { call, next }: CallRequest, { context }: Turn): Promise<Reply> {
+  const hasSubject = context.asker.conversation && (reply.thread?.subject ?? next?.subject)
+  if (!hasSubject && !findForm(context.commands, call)?.changes) return reply
+  const after = { ...context, thread: { ...context.thread, ...reply.thread } }
+  let whole = reply
+  for (const command of context.commands) whole = (await command.afterChange?.(whole, after).catch(unlessBug)) ?? whole
+  return whole
+}
+
+/** Says who else sees a change to an incident, if that's anybody who can't read this place. */
+function seenOutside(reply: Reply, asker: Asker): string | undefined {
+  const isGuest = reply.notices?.some(({ place }) => place !== placeOf(asker))
+  if (!changesLedger(reply) || !(isGuest || asker.isPrivateThread)) return undefined
+  const who = asker.isPrivateThread ? 'People outside this thread' : 'Other channels'
+  return `${who} can see the incident's times, share, severity, lead and note. The review's lines stay in here.`
+}
+
+/** Whether it has logged, changed or imported an incident. */
+const changesLedger = ({ answer, thread, notices = [] }: Reply): boolean =>
+  answer.type === 'incident' || notices.length > 0 || thread?.undo?.raw.incidents !== undefined
+
+/** Tells the channel of a shared SLO of a change from elsewhere. The reply itself may quote lines, so it's never passed on. */
+async function tellOwners({ notices = [], answer }: Reply, { context: { asker }, buttons, tell }: Turn): Promise<void> {
+  for (const { place, blocks } of notices.filter((notice) => notice.place !== placeOf(asker))) {
+    const who = person(await nameOf(asker))
+    const bare = { blocks, answer: { type: answer.type } }
+    const reply = asker.isPrivateThread
+      ? { ...bare, blocks: [text(who, " changed this channel's incidents from a private thread.")] }
+      : withLine(bare, 'Changed by ', who, ' in another channel.')
+    tell?.(asker.workspace, place, await buttons.keep(reply))
+  }
+}
+
+/** Whether a reply is only there to offer a change. */
+const asksToWrite = ({ answer, awaits }: Reply, { commands }: Context): boolean =>
+  answer.type === 'review-offer' && (awaits?.kind !== 'confirm' || findForm(commands, awaits.call)?.changes === true)
+
+/** Throws what keeps the call from being made. */
+export async function runCall(request: CallRequest, turn: Turn): Promise<Answered> {
+  const { input, context, buttons } = turn
+  const { asker } = context
+  const { act, call } = request
+  const form = findForm(context.commands, call)
+  const made = await dispatch(call, context, (notice) => turn.tell?.(asker.workspace, asker.place, notice))
+  const answered = asWhatIf(await afterChange(made, request, turn), request, context.thread)
+  if (asker.readOnly && asksToWrite(answered, context)) throw new Refusal('not-yours', asker.readOnly)
+  const calculates = isCalculation(context.commands, call) || answered.answer.type === 'error-budget'
+  const cut = shortened(answered, request, calculates, turn)
+  const short = answered.caveat ? withLine(cut, answered.caveat) : cut
+  const outside = form?.changes && seenOutside(answered, asker)
+  const shown = outside ? withLine(short, outside) : short
+  const whole = withAlso(noted(shown, request), request, buttons.button)
+  const isAloud = asker.canWhisper === false && !asker.direct
+  const reply = isAloud && !form?.changes ? aloud(whole, call, buttons.button) : whole
+  const named = act === 'share' ? { ...asker, name: await nameOf(asker) } : asker
+  const delivered = deliver(input, act, call, reply, named, buttons.button)
+  const stored = await buttons.keep(delivered.reply)
+  await tellOwners(answered, turn)
+  return {
+    outcome: { ...delivered, reply: stored },
+    event: { ...logged(context.commands, call), outcome: reply.answer.type },
+    whole: answered,
+    changes: answered.thread,
+    awaits: whole.awaits,
+    rest: answered.rest,
+    card: answered.card,
+    changed: answered.changed,
+    copyTo: answered.notices?.map(({ place }) => place),
+    again: answered.again,
+    calculates,
+    writes: form?.changes === true,
+  }
+}
+
+export const withNote = ({ outcome, ...answered }: Answered, note: string): Answered => ({
+  ...answered,
+  outcome: { ...outcome, reply: withLine(outcome.reply, note) },
+})
+
+const UNREAD = ['unsure', 'unable', 'remark', 'cannot']
+const HINT =
+  'In a review I can always read a pasted timeline, and a line with a label such as “cause:”, “fix:”, “lesson:” or “action:”. The buttons on the card do the rest.'
+
+/** Without a language model, the first message in a review that can't be read is told what can. */
+export function withHint(answered: Answered, thread: Thread): Answered {
+  const { request, changes } = answered
+  const isUnread = request?.message !== undefined && UNREAD.includes(request.call.form)
+  if (!isUnread || !isReview(thread) || thread.isHinted) return answered
+  return { ...withNote(answered, HINT), changes: { ...changes, isHinted: true } }
+}
+
+/** A follow-up may look like a whole question, so the reply says that its thread couldn't be read. */
+export const withoutThread = (answered: Answered): Answered =>
+  answered.event.code === 'not-now'
+    ? answered
+    : withNote(answered, "I couldn't load this thread, so I only used your last message.")
+
+/** A review that isn't logged is only found through its thread, so a new one is lost if the thread couldn't be saved. */
+export function unsaved(answered: Answered, before: Thread, { subject }: Thread): Answered {
+  if (!answered.writes || !subject?.told[0] || subject.review === before.subject?.review) return answered
+  return withNote(answered, "I couldn't save that just now, so it may be lost. Tell me again in a minute.")
+}
+
+/** What the thread keeps of a turn. */
+export function keptOf(
+  { outcome, changes = {}, awaits, calculates, writes }: Answered,
+  input: Input,
+  asker: Asker,
+  before: Thread,
+): Thread {
+  const { type } = outcome.reply.answer
+  // "Show the working" under an old answer must not take the thread back there.
+  const isAside = ('press' in input || 'fill' in input) && outcome.to === 'asker' && !asker.direct && !writes
+  if (type === 'numbers-form') return {}
+  if (isAside && before.question) {
+    const { question, about, scenario, ...others } = changes
+    return calculates ? {} : others
+  }
+  // Somebody else's remark leaves the open question open. A write may have overtaken it.
+  const isSettled =
+    writes ||
+    before.pending?.waitsFor === asker.person ||
+    (changes.question !== undefined && before.question?.open === 'which')
+  return {
+    ...(isSettled && { pending: undefined }),
+    ...(writes && { offered: undefined }),
+    undo: undefined,
+    ...(type !== 'quiet' && { answered: type }),
+    ...changes,
+    ...(awaits && { pending: pendingFor(awaits, asker) }),
+  }
+}

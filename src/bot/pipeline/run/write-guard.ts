@@ -1,0 +1,25 @@
+// The check that every write from plain words passes, whichever reader proposed it. It knows calls and their effects, and no English.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Call } from '../../../declarations/call.ts'
+import { type Candidate, type Effect, findCommand, findForm } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { confirmation } from '../../../declarations/refusal.ts'
+
+/** A misreading of this size would go into a postmortem, so it's worth a question. */
+function isDrastic({ removes, before, after }: Effect): boolean {
+  if (!before || !after) return removes === true
+  return before.day !== after.day || after.length >= 2 * before.length || 2 * after.length <= before.length
+}
+
+/** Whether the call is the yes to a question that showed it to this person. */
+const isConfirmed = (call: Call, { thread: { pending }, asker }: Context): boolean =>
+  pending?.kind === 'confirm' && pending.waitsFor === asker.person && isDeepStrictEqual(pending.call, call)
+
+/** Throws a Refusal that asks first. A button, a form and a typed command say exactly what they want, so they don't come here. */
+export async function guardWrite({ call, isCommand }: Candidate, context: Context): Promise<void> {
+  if (isCommand || isConfirmed(call, context)) return
+  await findCommand(context.commands, call.command)?.checkSentence?.(call, context)
+  const effect = await findForm(context.commands, call)?.effect?.(call.raw, context)
+  if (effect && isDrastic(effect)) throw confirmation(effect.question, effect.call, effect.others)
+}

@@ -1,0 +1,94 @@
+// What a calculation leaves in its thread, whether it was said, typed, pressed or translated.
+
+import { isDeepStrictEqual } from 'node:util'
+import { type Candidate, isCalculation } from '../../declarations/command.ts'
+import type { Context } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
+import type { Question } from '../../declarations/question.ts'
+import { isOnLedger, type Thread } from '../../declarations/thread.ts'
+import { questionOf } from '../../english/numbers/recall.ts'
+import { knownIn } from '../../english/numbers/thread.ts'
+import { awaiting } from '../../english/numbers/untold.ts'
+import { withoutText } from '../../english/readers/recalculate.ts'
+import { triesTarget } from '../../english/thread/question.ts'
+
+/** Outages that were told become the subject, and imagined ones the scenario. */
+function withSubject(question: Question, thread: Thread, message: Message | undefined): Thread {
+  const { subject, scenario } = thread
+  const { outages = [], target, window } = knownIn(question)
+  if (
+    question.isSaved ||
+    question.unsure ||
+    isOnLedger(subject) ||
+    (outages.length === 0 && subject?.told[0] && !question.facts.outages)
+  )
+    return {}
+  // In a review another target is a what-if too. Elsewhere it simply replaces the old one.
+  const isOtherSlo =
+    subject?.review !== undefined &&
+    subject.target !== undefined &&
+    (target !== subject.target || window !== subject.window)
+  if (isOtherSlo && message && triesTarget(message)) return { scenario: { outages } }
+  const isChanged = !isDeepStrictEqual(outages, subject?.told ?? [])
+  // A button or a typed line only calculates. What changes a review's record says so, and has an Undo.
+  if (subject?.review !== undefined && subject.told[0] && !message && (isChanged || target === undefined))
+    return { scenario: isChanged && target !== undefined ? { outages } : undefined }
+  const isImagined =
+    isChanged &&
+    message !== undefined &&
+    (message.mood === 'hypothetical'
+      ? subject?.told[0] !== undefined
+      : scenario !== undefined && (message.asks || isDeepStrictEqual(outages, scenario.outages)))
+  return {
+    subject: {
+      ...subject,
+      slo: undefined,
+      incidents: [],
+      target,
+      window,
+      told: isImagined ? (subject?.told ?? []) : outages,
+    },
+    scenario: isImagined ? { outages } : undefined,
+  }
+}
+
+/** A button holds its times in UTC, so the yes to an outage brings back the zone that they were told in. */
+function withProposedZone({ call, ask, next = {} }: Candidate, thread: Thread, message: Message | undefined): Thread {
+  const { proposedZone: zone, pending, subject = { incidents: [], told: [] } } = thread
+  const offered = pending?.kind === 'choose' ? pending.choices : pending ? [pending] : []
+  const isYes = !ask && (!message || 'pending' in next) && offered.some((each) => each.call.form === call.form)
+  if (!zone || !isYes || subject.incidents.length > 0) return {}
+  return { subject: { ...subject, zone: subject.zone ?? zone }, proposedZone: undefined }
+}
+
+/**
+ * The parts of a thread that a candidate changes. A typed line or a button is read back into its question, so that follow-ups work on
+ * those too.
+ */
+export function changesOf(candidate: Candidate, context: Context, message?: Message): Thread {
+  const { call, ask } = candidate
+  const { thread, asker, commands } = context
+  const next = { ...withProposedZone(candidate, thread, message), ...candidate.next }
+  const told = next.question
+  const called =
+    !ask && (!told || told.facts.parts?.[1]) ? questionOf(call, { now: asker.now, zone: 'UTC' }) : undefined
+  // Only the call has the names of a system's parts.
+  const question = told
+    ? { ...told, facts: { ...told.facts, ...called?.facts } }
+    : called && awaiting(called, '', thread.question)
+  // Times that can't be placed are asked about, and replace nothing until they're answered.
+  if (thread.question && question?.facts.outages?.some(({ written, from }) => written && from === undefined)) return {}
+  if (question)
+    return {
+      ...withSubject(question, thread, message),
+      ...(!question.isSaved && { about: undefined }),
+      calculation: undefined,
+      ...next,
+      question,
+    }
+  if (ask || !isCalculation(commands, call)) return next
+  const own = withoutText(call, context)
+  const old = thread.calculation?.call.form === call.form ? thread.calculation.call.raw : undefined
+  const [option, other] = Object.keys(own?.raw ?? {}).filter((name) => old && old[name] !== own?.raw[name])
+  return { ...next, calculation: own && { call: own, option: other ? undefined : option } }
+}

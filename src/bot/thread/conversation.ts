@@ -1,0 +1,124 @@
+// Loads the thread of a message and saves what changed. Without the store, a message is read by itself.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Asker } from '../../declarations/context.ts'
+import { drop } from '../../declarations/question.ts'
+import type { Subject, Thread } from '../../declarations/thread.ts'
+import { within } from '../../runtime/timeout.ts'
+import { STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
+import type { Store } from '../../store/store.ts'
+import type { ThreadKey } from '../../store/threads.ts'
+import { isUnsaved, readUnlogged, saveTold, withTold } from '../../values/review/unlogged.ts'
+import type { Lookups } from '../pipeline/read/lookups.ts'
+import { parseThread, printThread } from './row.ts'
+
+export const keyOf = (
+  { workspace, place, channel = place }: Pick<Asker, 'workspace' | 'place' | 'channel'>,
+  thread: string,
+): ThreadKey => ({
+  workspace,
+  place: channel,
+  thread,
+})
+
+/** Undefined for a damaged row too, so that the next message writes over it. */
+function parsed(row: string | undefined, asker: Asker): Thread | undefined {
+  try {
+    return row === undefined ? undefined : parseThread(row, asker)
+  } catch {
+    return undefined
+  }
+}
+
+/** Empty outside a conversation, and for a damaged row. Never rejects. */
+export async function loadThread({ read }: Lookups, asker: Asker): Promise<Thread> {
+  const { conversation, now } = asker
+  if (!conversation) return {}
+  const key = keyOf(asker, conversation.before ?? conversation.id)
+  const found = await read(async (store) => {
+    const thread = parsed(await store.threads.find(key, now.epochMilliseconds), asker)
+    const subject = thread?.subject
+    if (subject?.review === undefined) return thread
+    const rows = await readUnlogged(store, { ...key, review: subject.review }, subject, now)
+    return { ...thread, subject: withTold(subject, rows) }
+  })
+  return found ?? {}
+}
+
+/** A new review is only found through its thread, so its reply waits until the database has stored that or given up itself. */
+const NEW_REVIEW_MS = 12_000
+
+const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
+
+/** Each field as this turn left it if it changed it, and else as it's stored by now. */
+function merged<T extends object>(before: T, own: T, stored: T): T {
+  const names = Object.keys({ ...before, ...own }) as (keyof T)[]
+  const changed = names.filter((name) => !isDeepStrictEqual(before[name], own[name]))
+  return { ...stored, ...Object.fromEntries(changed.map((name) => [name, own[name]])) }
+}
+
+/** Two people may change a review's terms at once: one its service, and the other its target. */
+function mergedSubject(before?: Subject, own?: Subject, stored?: Subject): Subject | undefined {
+  // The first correction gives a review its key, which is the same for both.
+  const isSameReview = own?.review && stored?.review === own.review && (before?.review ?? own.review) === own.review
+  const subject = isSameReview && before ? merged(before, own, stored) : own
+  // A review's outages are rows. Only a mere calculation keeps its own.
+  return subject?.review === undefined ? subject : { ...subject, told: [], saved: undefined, toldOfOthers: undefined }
+}
+
+/** A slow reply and a later message may each have asked something. A typed yes could then mean either, so it takes a press. */
+function withoutRivalQuestions(before: Thread, changes: Thread, latest: Thread): Thread {
+  const areBothAsked = [changes, latest].every(({ pending }) => pending && !isSame(pending, before.pending))
+  return areBothAsked ? { pending: undefined, buttons: undefined, privateButtons: undefined } : {}
+}
+
+/**
+ * Writes only the parts that changed, over what is stored by now, since somebody else may have been answered meanwhile.
+ * @param isLate the turn may have taken minutes, so a part that was changed meanwhile stays as it is
+ */
+export async function saveThread(
+  store: () => Promise<Store>,
+  asker: Asker,
+  before: Thread,
+  changes: Thread,
+  isLate = false,
+): Promise<void> {
+  const { conversation, now } = asker
+  if (!conversation) return
+  const changed = Object.entries(changes).filter(([part, value]) => !isSame(value, before[part as keyof Thread]))
+  const { answered, ...known } = drop({ ...before, ...changes })
+  if (Object.keys(before).length + Object.keys(known).length === 0) return
+  // Each link of a reply chain passes the thread on, even one that changes nothing.
+  if (changed.length === 0 && !conversation.before) return
+  const key = keyOf(asker, conversation.id)
+  // Not through the circuit breaker: a thread that misses its new incident would send the next line to another one.
+  const saved = store().then(async (opened) => {
+    const { threads } = opened
+    const { subject: mine } = known
+    if (mine?.review !== undefined && isUnsaved(mine))
+      await saveTold(opened, { ...key, review: mine.review }, mine, now)
+    for (;;) {
+      const row = await threads.find(key, now.epochMilliseconds)
+      const latest = parsed(row, asker) ?? before
+      const own = changed.filter(
+        ([part]) => !isLate || isSame(latest[part as keyof Thread], before[part as keyof Thread]),
+      )
+      const settled = isLate && withoutRivalQuestions(before, changes, latest)
+      const next: Thread = { ...latest, ...Object.fromEntries(own), ...settled }
+      const subject = mergedSubject(before.subject, next.subject, latest.subject)
+      if (await threads.swap(key, row, printThread({ ...next, subject }), now.epochMilliseconds)) return
+    }
+  })
+  const isNewReview = known.subject?.review !== undefined && known.subject.review !== before.subject?.review
+  await within(isNewReview ? NEW_REVIEW_MS : STORE_TIMEOUT_MS, saved)
+}
+
+/** In a chain of replies each message has its own copy of the thread. A review stays one, so what goes on with it joins its conversation. */
+export async function joiningReview(asker: Asker, before: Thread, changes: Thread): Promise<Asker> {
+  const { before: id, join } = asker.conversation ?? {}
+  const review = before.subject?.review
+  if (!join || id === undefined || review === undefined || { ...before, ...changes }.subject?.review !== review)
+    return asker
+  await join()
+  return { ...asker, conversation: { id } }
+}

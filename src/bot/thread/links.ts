@@ -1,0 +1,49 @@
+// Links an answer to the conversation that it came from, so that a thread started on the answer goes on from there.
+
+import { LRUCache } from 'lru-cache'
+import type { Asker } from '../../declarations/context.ts'
+import { createStoreBreaker } from '../../store/lazy-store.ts'
+import type { Store } from '../../store/store.ts'
+import type { ThreadKey } from '../../store/threads.ts'
+import { keyOf as threadKey } from './conversation.ts'
+
+type Where = Pick<Asker, 'workspace' | 'place' | 'channel' | 'now'>
+
+/** Neither method rejects. Without its link, a thread starts afresh. */
+export interface ThreadLinks {
+  link(where: Where, message: string, conversation: string): Promise<void>
+  /** The id of the conversation that a message belongs to: its own, unless it's linked. */
+  resolve(where: Where, message: string): Promise<string>
+}
+
+const TIMEOUT_MS = 400
+/** A link stays once it's made. But another replica may join a thread without one to a review. */
+const UNLINKED_MS = 2000
+
+export function createThreadLinks(store: (() => Promise<Store>) | undefined): ThreadLinks {
+  const cache = new LRUCache<string, string>({ max: 5000, ttl: 3_600_000, allowStale: true, noDeleteOnStaleGet: true })
+  const stored = store && createStoreBreaker(store, () => {})
+  // Links are stored as threads, so they expire and are deleted with them.
+  const keyOf = (where: Where, message: string): ThreadKey => threadKey(where, `link/${message}`)
+
+  return {
+    async link(where, message, conversation) {
+      const key = keyOf(where, message)
+      cache.set(JSON.stringify(key), conversation)
+      const at = where.now.epochMilliseconds
+      await stored?.(TIMEOUT_MS, ({ threads }) => threads.keep(key, conversation, at)).catch(() => {})
+    },
+
+    async resolve(where, message) {
+      const key = keyOf(where, message)
+      const id = JSON.stringify(key)
+      if (!cache.has(id))
+        await stored?.(TIMEOUT_MS, async ({ threads }) => {
+          const linked = await threads.find(key, where.now.epochMilliseconds)
+          // Its message may have been linked in the meantime.
+          if (!cache.has(id)) cache.set(id, linked ?? message, linked ? {} : { ttl: UNLINKED_MS })
+        }).catch(() => {})
+      return cache.get(id) ?? message
+    },
+  }
+}

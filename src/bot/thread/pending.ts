@@ -1,0 +1,95 @@
+// What a thread waits for after a question back, whichever reader made the call.
+
+import { type Call, defined } from '../../declarations/call.ts'
+import { findForm, isCalculation } from '../../declarations/command.ts'
+import type { Asker, Context } from '../../declarations/context.ts'
+import type { Question } from '../../declarations/question.ts'
+import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
+import type { OpenQuestion, Pending } from '../../declarations/thread.ts'
+import type { Join } from '../../english/numbers/joins.ts'
+import { systemText } from '../../english/numbers/system.ts'
+import { LENGTHS } from '../../english/readers/ask-back.ts'
+import { withoutText } from '../../english/readers/recalculate.ts'
+
+export const WAIT_MS = 10 * 60_000
+
+export const pendingFor = (awaited: OpenQuestion, { person, now, readOnly }: Asker): Pending => ({
+  ...awaited,
+  ...(readOnly !== undefined && { isReadOnly: true }),
+  waitsFor: person,
+  waitsUntil: now.epochMilliseconds + WAIT_MS,
+})
+
+export function unreadableOptions(call: Call, context: Context): string[] {
+  const options = findForm(context.commands, call)?.options ?? {}
+  return Object.keys(call.raw).filter(
+    (name) => unlessRefused(() => options[name]?.kind.read(call.raw[name] ?? '', context)) === undefined,
+  )
+}
+
+/** What a refusal waits for. A value that can't be read could be anybody's words, so it's never kept. */
+export function awaitedBy(
+  { option, choices, understood }: Refusal,
+  call: Call | undefined,
+  context: Context,
+): OpenQuestion | undefined {
+  const { commands } = context
+  // The values of a calculation are read by its follow-ups.
+  if (
+    call &&
+    option !== undefined &&
+    choices.every((each) => option in each.call.raw) &&
+    findForm(commands, call)?.options[option]?.kind.answer &&
+    !isCalculation(commands, call)
+  ) {
+    const bad = unreadableOptions(call, context)
+    if (bad.some((name) => name !== option)) return undefined
+    return {
+      kind: 'value',
+      option,
+      call: bad.length > 0 ? { ...call, raw: defined({ ...call.raw, [option]: '' }) } : call,
+    }
+  }
+  const kept = choices.flatMap((each) => {
+    const own = !isCalculation(commands, each.call)
+      ? unreadableOptions(each.call, context).length === 0 && each.call
+      : understood?.question
+        ? each.call
+        : withoutText(each.call, context)
+    return own ? { label: isCalculation(commands, own) ? '' : each.label, call: own } : []
+  })
+  if (!kept[0] || kept.length < choices.length) return undefined
+  return kept[1] ? { kind: 'choose', choices: kept } : { kind: 'confirm', call: kept[0].call }
+}
+
+/**
+ * Throws a Refusal for a value that a typed command may leave out, and this question may not.
+ * @param inThread an answer can follow, so example tiers needn't stand in for those of the contract
+ */
+export function askAwaited({ awaits, facts }: Question, { command, form, raw }: Call, inThread: boolean): void {
+  const count = facts.parts?.[1] ? facts.parts.length : (facts.copies ?? 0)
+  if (form === 'compose' && count > 1 && !facts.need && !facts.joined) {
+    const all = count === 2 ? 'both' : `all ${count}`
+    const as = (joined: Join): Call => ({ command, form, raw: { system: systemText({ ...facts, joined }) ?? '' } })
+    throw new Refusal('missing', `Do you need ${all}, or is one enough?`, `/availability ${raw.system}`).offering([
+      { label: `I need ${all}`, call: as('all') },
+      { label: 'One is enough', call: as('any') },
+    ])
+  }
+  if (awaits === 'outages' && command === 'budget' && raw.target !== undefined)
+    throw new Refusal(
+      'missing',
+      'How long was it down?',
+      '/budget 99.9 30d 12m; 5m',
+      facts.outages ? LENGTHS.map((each) => `${raw.outages}; ${each}`) : LENGTHS,
+      'outages',
+    )
+  if (inThread && form === 'sla-credit' && raw.tiers === undefined && (raw.downtime ?? raw.availability) !== undefined)
+    throw new Refusal(
+      'missing',
+      'Which credits does the contract give?',
+      '/calc sla-credit 99.9:10 99:25 down 50m',
+      ['10% below 99.9, 25% below 99', '10% below 99.99, 30% below 99'],
+      'tiers',
+    )
+}

@@ -1,0 +1,108 @@
+// Saves what an input has done to its thread: at its end, and before a call that may take minutes, so that the thread can go on meanwhile.
+
+import type { Asker, Context } from '../../declarations/context.ts'
+import { messagesKey } from '../../declarations/kept-messages.ts'
+import type { Result } from '../../declarations/model.ts'
+import type { Thread } from '../../declarations/thread.ts'
+import { clean, cut, hasForeignText, LONGEST_PASTE } from '../../format/text.ts'
+import { unnamedReply } from '../../replies/plain-text.ts'
+import { within } from '../../runtime/timeout.ts'
+import { STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
+import type { Store } from '../../store/store.ts'
+import { NOT_PERSONAL, type Outcome } from '../delivery/delivery.ts'
+import type { Input, Meaning } from '../pipeline/read/input.ts'
+import { joiningReview, saveThread } from './conversation.ts'
+
+export interface Progress {
+  /** The input's words, if it's a message. */
+  readonly message: string | undefined
+  /** What it asks for, once that has been read. */
+  meaning?: Meaning | undefined
+  /** The calls that were made so far. */
+  readonly results: Result[]
+  /** The asker in the conversation that the thread was saved under, which may be that of a review. */
+  readonly keeper: Asker
+  /** Saves the thread as it is by now, and lets its next messages pass. */
+  beforeWaiting(thread: Thread): Promise<void>
+  /** Saves the rest. False if the store failed. */
+  finish(changes: Thread, outcome: Outcome): Promise<boolean>
+}
+
+/** The model's words are taken as they were before people's names went in, and a reply that only its asker saw isn't kept. */
+function publicReply({ to, reply }: Outcome, results: readonly Result[]): string {
+  if (to !== 'place') return ''
+  const words = results.flatMap((result) => (!result.reply.private && result.reply.remembered) || [])
+  const changes = results.filter((result) => result.reply.changed).map((result) => unnamedReply(result.reply))
+  return cut(words.length > 0 ? [...changes, ...words].join('\n') : unnamedReply(reply), LONGEST_PASTE)
+}
+
+const startsOver = ({ call, reply }: Result): boolean => call.form === 'start-over' && reply.answer.type !== 'refusal'
+
+/** @param context has the thread as it was loaded */
+export function createProgress(
+  input: Input,
+  context: Context,
+  letPass: () => void,
+  onStoreProblem: (error: Error) => void,
+): Progress {
+  const { asker, model, store } = context
+  const key = messagesKey(context)
+  const { messageId: id } = asker
+  const message = 'say' in input ? clean(input.say).trim() : undefined
+  const results: Result[] = []
+  let [keeper, saved, hasWaited] = [asker, context.thread, false]
+
+  async function save(changes: Thread): Promise<void> {
+    const isChain = model?.keepsMessages && asker.conversation?.before !== undefined
+    const all = isChain ? { ...changes, firstConversation: key?.thread } : changes
+    keeper = await joiningReview(keeper, saved, all)
+    await saveThread(store, keeper, saved, all, hasWaited)
+    saved = { ...saved, ...all }
+  }
+
+  const useMessages = (use: (messages: Store['messages']) => Promise<void>): Promise<void> =>
+    within(
+      STORE_TIMEOUT_MS,
+      store().then(({ messages }) => use(messages)),
+    ).catch(onStoreProblem)
+
+  async function keepMessage(reply: string): Promise<void> {
+    if (!key || !id || !model?.keepsMessages || (!message && !reply)) return
+    const text = cut(message ?? '', LONGEST_PASTE)
+    const isForeign = asker.readOnly !== undefined || asker.isOutsider || 'isPasted' in input || hasForeignText(text)
+    const words = { text, isTrusted: isForeign ? 0 : 1 } as const
+    const { workspace, room } = key
+    // A message that was deleted or forgotten meanwhile must stay that way.
+    const isKept = 'edited' in input || (hasWaited && message !== undefined)
+    await useMessages((messages) =>
+      isKept
+        ? messages.edit({ workspace, room, id }, { ...(!hasWaited && words), ...(reply && { reply }) })
+        : messages.keep({ ...key, ...words, id, person: asker.person, reply, at: asker.now.epochMilliseconds }),
+    )
+  }
+
+  return {
+    message,
+    results,
+    get keeper() {
+      return keeper
+    },
+    async beforeWaiting(thread) {
+      if (hasWaited) return
+      await Promise.all([thread !== saved && save(thread).catch(onStoreProblem), keepMessage('')])
+      hasWaited = true
+      letPass()
+    },
+    async finish(changes, outcome) {
+      const { reply } = outcome
+      const isSaved = await save(changes).then(() => true, onStoreProblem)
+      if (key && results.some(startsOver)) await useMessages((messages) => messages.remove(key))
+      // Such as "delete my data", which mustn't be the first thing that is kept again.
+      const isPersonal = reply.private && !NOT_PERSONAL.has(reply.answer.type)
+      const isEdit = 'edited' in input
+      const keepsOldReply = isEdit && reply.answer.type === 'refusal'
+      if (isEdit || !isPersonal) await keepMessage(keepsOldReply ? '' : publicReply(outcome, results))
+      return isSaved === true
+    },
+  }
+}
