@@ -54,7 +54,8 @@ const message = z
   })
   .partial()
 
-export type LineKey = keyof z.infer<typeof message>
+type Line = z.infer<typeof message>
+export type LineKey = keyof Line
 
 /** A line has exactly one of these. */
 const KINDS = ['say', 'call', 'press', 'explain', 'fill', 'overhear', 'tick'] as const
@@ -83,7 +84,7 @@ export type JsonLine =
 
 const failure = (code: string, message: string): JsonLine => ({ error: { code, message } })
 
-/** The places that a line has called `direct`, by workspace and person. Every place is direct by default, which doesn't make it anybody's own. */
+/** The places that a line has marked `direct`, by workspace and person. The default doesn't count, or every place would be one. */
 const directPlaces = new Set<string>()
 
 /** Text that is not a JSON object is read as what somebody says. */
@@ -103,41 +104,47 @@ export function readJsonLine(line: string, now: Temporal.Instant, commands: Comm
     )
     return failure('bad-line', problems.join('; '))
   }
-  const {
-    say,
-    call,
-    args,
-    press,
-    explain,
-    fill,
-    overhear,
-    files,
-    tick,
-    now: at,
-    zone: theirs,
-    thread,
-    ...who
-  } = parsed.data
-  const given = KINDS.filter((kind) => parsed.data[kind] !== undefined)
+  const mismatch = findMismatch(parsed.data)
+  if (mismatch) return failure('bad-line', mismatch)
+  const at = parsed.data.now ?? now
+  return parsed.data.tick ? { tick: at } : readRequest(parsed.data, createAsker(parsed.data, at), commands)
+}
+
+/** Why the keys of a line don't go together, if they don't. */
+function findMismatch(line: Line): string | undefined {
+  const { say, call, args, files, overhear, thread } = line
+  const given = KINDS.filter((kind) => line[kind] !== undefined)
   if (given.length !== 1)
-    return failure(
-      'bad-line',
-      `A line needs exactly one of ${KINDS.join(', ')}. This one has ${given.join(' and ') || 'none'}`,
-    )
-  if (files && (say ?? call) === undefined) return failure('bad-line', '"files" only goes with "say" or "call"')
-  if (args && call === undefined) return failure('bad-line', '"args" only goes with "call"')
-  if (overhear !== undefined && !thread) return failure('bad-line', '"overhear" needs a "thread"')
-  const sent = files && { files: files.map((file) => decodeFile(file.name, Buffer.from(file.text))) }
-  if (tick) return { tick: at ?? now }
-  const asker: Asker = {
-    ...operator(at ?? now),
-    ...(who as Partial<Asker>),
-    isDirect: async (place) => directPlaces.has(directKey(place)),
-    ...(theirs !== undefined && { zone: async () => theirs }),
+    return `A line needs exactly one of ${KINDS.join(', ')}. This one has ${given.join(' and ') || 'none'}`
+  if (files && (say ?? call) === undefined) return '"files" only goes with "say" or "call"'
+  if (args && call === undefined) return '"args" only goes with "call"'
+  if (overhear !== undefined && !thread) return '"overhear" needs a "thread"'
+  return undefined
+}
+
+/** The operator, with whatever the line says differently. A place that it marks `direct` is remembered for later lines. */
+function createAsker(line: Line, now: Temporal.Instant): Asker {
+  const usual = operator(now)
+  const { workspace = usual.workspace, person = usual.person, place = usual.place, thread, zone } = line
+  const directKey = (id: string): string => JSON.stringify([workspace, person, id])
+  if (line.direct) directPlaces.add(directKey(place))
+  return {
+    ...usual,
+    workspace,
+    person,
+    place,
+    name: line.name ?? usual.name,
+    direct: line.direct ?? usual.direct,
+    manager: line.manager ?? usual.manager,
+    isDirect: async (id) => directPlaces.has(directKey(id)),
+    ...(zone !== undefined && { zone: async () => zone }),
     ...(thread !== undefined && { thread, conversation: { id: thread } }),
   }
-  const directKey = (place: string): string => JSON.stringify([asker.workspace, asker.person, place])
-  if (who.direct) directPlaces.add(directKey(asker.place))
+}
+
+function readRequest(line: Line, asker: Asker, commands: Commands): JsonLine {
+  const { say, call, args, press, explain, fill, overhear, files } = line
+  const sent = files && { files: files.map((file) => decodeFile(file.name, Buffer.from(file.text))) }
   if (overhear !== undefined) {
     const overheard = { author: mention(asker.person), text: mentioning(overhear), at: asker.now.epochMilliseconds }
     return { overheard, asker, echo: { overhear } }

@@ -2,17 +2,23 @@
 
 import {
   ApplicationIntegrationType,
+  type AutocompleteInteraction,
+  type ButtonInteraction,
   type Channel,
   ChannelType,
+  type ChatInputCommandInteraction,
   ComponentType,
   type Interaction,
   InteractionContextType,
   type Message,
+  type MessageContextMenuCommandInteraction,
   type MessageCreateOptions,
   MessageFlags,
   MessageType,
+  type ModalSubmitInteraction,
   PermissionFlagsBits,
   RESTJSONErrorCodes,
+  type StringSelectMenuInteraction,
 } from 'discord.js'
 import type { Bot } from '../../src/bot/bot.ts'
 import { CLAIMED_MS } from '../../src/bot/delivery/deduplicate.ts'
@@ -48,69 +54,102 @@ const threadOf = (channel: Channel | null) =>
     ? { parentId: channel.parentId ?? undefined, isPrivateThread: channel.type === ChannelType.PrivateThread }
     : {}
 
+/** What it takes to answer an interaction of any kind. */
+interface Answering {
+  readonly asker: Asker
+  readonly bot: Bot
+  readonly prefix: string
+  readonly conversations: Conversations
+}
+
 export async function answerInteraction(
   interaction: Interaction,
   bot: Bot,
   prefix: string,
   conversations: Conversations,
 ): Promise<void> {
-  const asker = askerOf(interaction)
-  if (interaction.isAutocomplete()) {
-    const options = interaction.options.data as readonly CommandOption[]
-    const focused = readFocused(options)
-    const call = readCall(interaction.commandName, options, bot.commands, prefix)
-    const found = focused ? bot.suggest(call, focused.name, focused.typed, asker) : []
-    const stored = focused ? await bot.suggestStored(call, focused.name, focused.typed, asker) : []
-    await interaction.respond(choices([...stored, ...found]))
-  } else if (interaction.isChatInputCommand()) {
-    const options = interaction.options.data as readonly CommandOption[]
-    const input = readCommand(interaction.commandName, options, bot.commands, prefix)
-    const sender = asker.channel === undefined ? asker : await conversations.ofCommand(asker)
-    await respond(interaction, sender, input, bot.answer(input, sender))
-  } else if (interaction.isMessageContextMenuCommand()) {
-    const item = MESSAGE_MENU.find(({ name }) => name === interaction.commandName)
-    if (!item) return
-    const target = interaction.targetMessage
-    const sender = await conversations.ofCommand(asker, item.inThread ? target.id : undefined)
-    const { createdTimestamp: sent, url: link } = target
-    const input = item.input({
-      text: readTarget(target),
-      whole: readWhole(target),
-      sent,
-      author: authorOf(target),
-      link,
-    })
-    await respond(interaction, sender, input, bot.answer(input, sender))
-  } else if (interaction.isButton() || interaction.isStringSelectMenu()) {
-    const on = interaction.message.flags.has(MessageFlags.Ephemeral) ? 'private' : 'public'
-    const press = interaction.isButton() ? interaction.customId : (interaction.values[0] ?? '')
-    const reopened = reopenForm(asker, press)
-    const sender =
-      (reopened && askerOfForm(asker, press)) ?? (await conversations.ofPress(asker, interaction.message, press))
-    const input = { press, on } as const
-    // Unlike a command, a press that is deferred shows nothing.
-    const showWorking = () => showTyping(interaction.channel)
-    const answered = Promise.resolve(reopened ?? bot.answer(input, { ...sender, showWorking }))
-    const shared = await respond(interaction, sender, input, answered)
-    if (shared) await conversations.posted(sender, shared)
-  } else if (interaction.isModalSubmit()) {
-    const fields = [...interaction.fields.fields.values()]
-    const values = Object.fromEntries(
-      fields.flatMap((field) => (field.type === ComponentType.FileUpload ? [] : [[field.customId, fieldText(field)]])),
-    )
-    const uploads = fields.flatMap((field) => ('attachments' in field ? [...field.attachments.values()] : []))
-    const input = { fill: interaction.customId, values }
-    const { message, id } = interaction
-    // A message that everybody sees says which conversation it's in. What we remember may be of a form opened on another device.
-    const isOnPublic = message !== null && !message.flags.has(MessageFlags.Ephemeral)
-    const sender =
-      (isOnPublic ? undefined : askerOfForm(asker, input.fill)) ??
-      (await (message ? conversations.ofPress(asker, message, input.fill) : conversations.ofCommand(asker)))
-    const answered = withFiles(input, uploads, interaction.client).then(async (whole) =>
-      withWayBack(sender, id, input, await bot.answer(whole, sender)),
-    )
-    await respond(interaction, sender, input, answered)
-  }
+  const answering = { asker: askerOf(interaction), bot, prefix, conversations }
+  if (interaction.isAutocomplete()) await autocomplete(interaction, answering)
+  else if (interaction.isChatInputCommand()) await answerCommand(interaction, answering)
+  else if (interaction.isMessageContextMenuCommand()) await answerMessageMenu(interaction, answering)
+  else if (interaction.isButton() || interaction.isStringSelectMenu()) await answerPress(interaction, answering)
+  else if (interaction.isModalSubmit()) await answerForm(interaction, answering)
+}
+
+async function autocomplete(interaction: AutocompleteInteraction, { asker, bot, prefix }: Answering): Promise<void> {
+  const options = interaction.options.data as readonly CommandOption[]
+  const focused = readFocused(options)
+  const call = readCall(interaction.commandName, options, bot.commands, prefix)
+  const found = focused ? bot.suggest(call, focused.name, focused.typed, asker) : []
+  const stored = focused ? await bot.suggestStored(call, focused.name, focused.typed, asker) : []
+  await interaction.respond(choices([...stored, ...found]))
+}
+
+async function answerCommand(interaction: ChatInputCommandInteraction, answering: Answering): Promise<void> {
+  const { asker, bot, prefix, conversations } = answering
+  const options = interaction.options.data as readonly CommandOption[]
+  const input = readCommand(interaction.commandName, options, bot.commands, prefix)
+  const sender = asker.channel === undefined ? asker : await conversations.ofCommand(asker)
+  await respond(interaction, sender, input, bot.answer(input, sender))
+}
+
+async function answerMessageMenu(
+  interaction: MessageContextMenuCommandInteraction,
+  answering: Answering,
+): Promise<void> {
+  const { asker, bot, conversations } = answering
+  const item = MESSAGE_MENU.find(({ name }) => name === interaction.commandName)
+  if (!item) return
+  const target = interaction.targetMessage
+  const sender = await conversations.ofCommand(asker, item.inThread ? target.id : undefined)
+  const input = item.input({
+    text: readTarget(target),
+    whole: readWhole(target),
+    sent: target.createdTimestamp,
+    author: authorOf(target),
+    link: target.url,
+  })
+  await respond(interaction, sender, input, bot.answer(input, sender))
+}
+
+async function answerPress(
+  interaction: ButtonInteraction | StringSelectMenuInteraction,
+  answering: Answering,
+): Promise<void> {
+  const { asker, bot, conversations } = answering
+  const on = interaction.message.flags.has(MessageFlags.Ephemeral) ? 'private' : 'public'
+  const press = interaction.isButton() ? interaction.customId : (interaction.values[0] ?? '')
+  const reopened = reopenForm(asker, press)
+  const sender =
+    (reopened && askerOfForm(asker, press)) ?? (await conversations.ofPress(asker, interaction.message, press))
+  const input = { press, on } as const
+  // Unlike a command, a press that is deferred shows nothing.
+  const showWorking = () => showTyping(interaction.channel)
+  const answered = Promise.resolve(reopened ?? bot.answer(input, { ...sender, showWorking }))
+  const shared = await respond(interaction, sender, input, answered)
+  if (shared) await conversations.posted(sender, shared)
+}
+
+async function answerForm(
+  interaction: ModalSubmitInteraction,
+  { asker, bot, conversations }: Answering,
+): Promise<void> {
+  const fields = [...interaction.fields.fields.values()]
+  const values = Object.fromEntries(
+    fields.flatMap((field) => (field.type === ComponentType.FileUpload ? [] : [[field.customId, fieldText(field)]])),
+  )
+  const uploads = fields.flatMap((field) => ('attachments' in field ? [...field.attachments.values()] : []))
+  const input = { fill: interaction.customId, values }
+  const { message, id } = interaction
+  // A public message says which conversation it's in. That beats what we remember, which may be of a form opened on another device.
+  const isOnPublic = message !== null && !message.flags.has(MessageFlags.Ephemeral)
+  const sender =
+    (isOnPublic ? undefined : askerOfForm(asker, input.fill)) ??
+    (await (message ? conversations.ofPress(asker, message, input.fill) : conversations.ofCommand(asker)))
+  const answered = withFiles(input, uploads, interaction.client).then(async (whole) =>
+    withWayBack(sender, id, input, await bot.answer(whole, sender)),
+  )
+  await respond(interaction, sender, input, answered)
 }
 
 function askerOf(interaction: Interaction): Asker {

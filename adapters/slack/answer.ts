@@ -17,7 +17,7 @@ import type { Channels, Delivery } from './channels.ts'
 import { failureOf } from './errors.ts'
 import { uploadFiles } from './files.ts'
 import { FORM_VIEW, renderForm } from './forms.ts'
-import { openedIn, readAction, readShortcut, readSubmission, type Source } from './interactions.ts'
+import { type ButtonPress, openedIn, readAction, readShortcut, readSubmission, type Source } from './interactions.ts'
 import { isPerson, linkTo } from './profiles.ts'
 import { readAppAuthor, readCommand, readDeletion, readMessage, type Sender, type SlackFile } from './receive.ts'
 import { render, renderModal, type SlackMessage } from './render.ts'
@@ -118,6 +118,37 @@ interface Opener {
 const RESPONSE_URL_MS = 30 * 60_000
 const openerKey = ({ place, person }: Sender, submit: string): string => `${place} ${person} ${submit}`
 
+/** Sends the outcome of a button on a message, and amends that message. */
+async function answerOnMessage(
+  origin: Origin,
+  { pressed }: ButtonPress,
+  outcome: Outcome,
+  { sent, amendment }: Placed,
+): Promise<void> {
+  if (sent) await respondWithFiles(origin, sent)
+  const isAmended = amendment && pressed && (await amend(origin, pressed, amendment))
+  if (amendment && !isAmended && !sent) await respondAs(origin, { ...outcome, to: 'asker' })
+}
+
+/** Shows the outcome of a button on a modal or the home tab in a modal. If that doesn't open, it goes to the person as a message. */
+async function answerInModal(
+  { client, asker }: Origin,
+  press: ButtonPress,
+  outcome: Outcome,
+  { sent }: Placed,
+): Promise<void> {
+  const { on, view, trail, trigger, source } = press
+  const form = formOf(outcome.reply)
+  const { reply, isPosted } = await uploadFiles(client, asker, outcome.to, outcome.reply)
+  const shown = openedIn(asker, form ? renderForm(form) : renderModal(reply, 'Nines', trail), source)
+  if (on === 'modal' && !form) await retried(() => client.views.update({ view_id: view ?? '', view: shown }))
+  else
+    await client.views[on === 'modal' ? 'push' : 'open']({ trigger_id: trigger, view: shown }).catch(() =>
+      postReply(client, asker.person, reply),
+    )
+  if (on === 'modal' && sent?.to === 'place' && !isPosted) await postToPlace(client, asker, sent.reply)
+}
+
 /** Listens to everything but commands. */
 export function addListeners(app: App, { answer, forgetMessages, locate, respond, claims, links }: Listening): void {
   const handleMessage = createMessageHandler(claims)
@@ -173,7 +204,8 @@ export function addListeners(app: App, { answer, forgetMessages, locate, respond
 
   app.action(BUTTON_ID, async ({ body, ack, client, context }) => {
     await ack()
-    const { input, asker: sender, on, view, trail, trigger, source, pressed, ...message } = readAction(body, now())
+    const press = readAction(body, now())
+    const { input, asker: sender, on, trigger, source, pressed, url, thread } = press
     const located = await locate({ client, body, context }, sender)
     // A card in the channel may be the first message of its review's thread.
     const isRoot = source && !sender.conversation && (await links.resolve(located, source.ts)) !== source.ts
@@ -182,28 +214,17 @@ export function addListeners(app: App, { answer, forgetMessages, locate, respond
     const started = isShare(input.press) && !asker.conversation ? { id: randomUUID() } : undefined
     const onShared = started && ((shared: string) => links.link(asker, shared, started.id))
     const outcome = await answer(client, input, { ...asker, ...(started && { conversation: started }) })
-    const origin = { client, respond, asker, ...message, onShared }
+    const origin = { client, respond, asker, url, thread, onShared }
     const form = formOf(outcome.reply)
-    const { sent, amendment } =
+    const placement =
       input.on === 'private' || on !== 'message'
         ? placed(outcome, { on: 'private', token: input.press })
         : placedOn(outcome, asker, source, input.press)
-    if (on === 'message' && form) {
+    if (on !== 'message') await answerInModal(origin, press, outcome, placement)
+    else if (!form) await answerOnMessage(origin, press, outcome, placement)
+    else {
       if (pressed && !source) openers.set(openerKey(asker, form.submit), { origin, pressed, token: input.press })
       await openForm(client, trigger, asker, form, source).catch(() => respondAs(origin, outcome))
-    } else if (on === 'message') {
-      if (sent) await respondWithFiles(origin, sent)
-      const isAmended = amendment && pressed && (await amend(origin, pressed, amendment))
-      if (amendment && !isAmended && !sent) await respondAs(origin, { ...outcome, to: 'asker' })
-    } else {
-      const { reply, isPosted } = await uploadFiles(client, asker, outcome.to, outcome.reply)
-      const shown = openedIn(asker, form ? renderForm(form) : renderModal(reply, 'Nines', trail), source)
-      if (on === 'modal' && !form) await retried(() => client.views.update({ view_id: view ?? '', view: shown }))
-      else
-        await client.views[on === 'modal' ? 'push' : 'open']({ trigger_id: trigger, view: shown }).catch(() =>
-          postReply(client, asker.person, reply),
-        )
-      if (on === 'modal' && sent?.to === 'place' && !isPosted) await postToPlace(client, asker, sent.reply)
     }
     await outcome.updateCards?.()
   })

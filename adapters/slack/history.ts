@@ -148,35 +148,54 @@ function startOfLastPage(page: readonly SlackMessage[], first: SlackMessage | un
   return first?.reply_count ? Math.min(byEnd, from + (first.reply_count - count) * msEach) : byEnd
 }
 
+/** As much of a thread as Slack gives at once, from `oldest` on. Every page has the thread's first message too. */
+async function fetchPage({ client }: Reader, channel: string, thread: string, oldest: string | undefined) {
+  const page = await client.conversations.replies({
+    channel,
+    ts: thread,
+    limit: LARGEST_PAGE,
+    ...(oldest && { oldest }),
+  })
+  return {
+    messages: (page.messages ?? []) as readonly SlackMessage[],
+    hasMore: page.has_more === true || Boolean(page.response_metadata?.next_cursor),
+  }
+}
+
+/** Where to read on after a full page of replies: right behind it, or further on. The middle of a thread is only skipped once. */
+function nextStart(page: readonly SlackMessage[], first: SlackMessage | undefined, now: number, skippedTo: number) {
+  const last = page.at(-1)?.ts
+  const guess = skippedTo > 0 ? 0 : startOfLastPage(page, first, now)
+  return guess > msOf(last ?? '0') + 1 ? { oldest: tsOf(guess), skippedTo: guess } : { oldest: last, skippedTo }
+}
+
 /** Slack only pages forwards. So this reads the last minutes, then from the start, and skips the middle of a long thread. */
 async function* readEnd(reader: Reader, { place: channel, now }: Sender, thread: string): AsyncGenerator<Recent> {
   const decode = createDecoder(reader, (ts) => messageUrl(undefined, channel, ts, thread))
+  const isReply = ({ ts }: SlackMessage): boolean => ts !== thread
   const found = new Map<string, SlackMessage>()
   const lastMinutes = now.epochMilliseconds - LAST_MINUTES_MS
   let isFromStart = lastMinutes <= msOf(thread)
-  let oldest = isFromStart ? undefined : tsOf(lastMinutes)
-  let skippedTo = 0
+  let next = { oldest: isFromStart ? undefined : tsOf(lastMinutes), skippedTo: 0 }
   for (let requests = 0; requests < MOST_REQUESTS; requests++) {
-    const request = { channel, ts: thread, limit: LARGEST_PAGE, ...(oldest && { oldest }) }
-    const page = await reader.client.conversations.replies(request)
-    const all = (page.messages ?? []) as readonly SlackMessage[]
-    for (const message of all) found.set(message.ts, message)
+    const { oldest, skippedTo } = next
+    const page = await fetchPage(reader, channel, thread, oldest)
+    for (const message of page.messages) found.set(message.ts, message)
     const first = found.get(thread)
-    const hasMore = page.has_more === true || Boolean(page.response_metadata?.next_cursor)
-    const replies = [...found.values()].filter(({ ts }) => ts !== thread).sort((a, b) => Number(a.ts) - Number(b.ts))
+    const replies = [...found.values()].filter(isReply).sort((a, b) => Number(a.ts) - Number(b.ts))
     const afterGap = replies.filter(({ ts }) => msOf(ts) >= skippedTo)
     const talk = await decode(afterGap.length > 0 ? afterGap : replies)
-    const hasAll = !hasMore && skippedTo === 0 && (isFromStart || replies.length === first?.reply_count)
+    const hasAll = !page.hasMore && skippedTo === 0 && (isFromStart || replies.length === first?.reply_count)
     const messages = [...(await decode(first ? [first] : [])), ...talk.slice(-MOST_RECENT)]
     yield hasAll && talk.length <= MOST_RECENT ? { messages } : { messages, missing: 'part' }
 
-    if (hasMore) {
-      const full = all.filter(({ ts }) => ts !== thread)
-      const next = skippedTo > 0 ? 0 : startOfLastPage(full, first, now.epochMilliseconds)
-      oldest = full.at(-1)?.ts
-      if (next > msOf(oldest ?? '0') + 1) [oldest, skippedTo] = [tsOf(next), next]
-    } else if (hasAll || isFromStart || skippedTo > 0 || talk.length >= MOST_RECENT) return
-    else [oldest, isFromStart] = [undefined, true]
+    if (page.hasMore) next = nextStart(page.messages.filter(isReply), first, now.epochMilliseconds, skippedTo)
+    else if (hasAll || isFromStart || skippedTo > 0 || talk.length >= MOST_RECENT) return
+    else {
+      // The last minutes had too few messages, so the thread is read from its start.
+      next = { oldest: undefined, skippedTo }
+      isFromStart = true
+    }
   }
 }
 

@@ -111,7 +111,7 @@ interface Used extends Received {
   readonly thread: string | undefined
 }
 
-interface ButtonPress extends Used {
+export interface ButtonPress extends Used {
   readonly input: Extract<Input, { readonly press: string }>
   readonly on: 'message' | 'modal' | 'home'
   readonly view: string | undefined
