@@ -76,7 +76,7 @@ const FRONT = {
   elsewhere: z.strictObject({ title, names, words: names }),
 }
 
-/** A reader gives undefined if nothing can be shown of a file. `report` hears of all that is left out. */
+/** Makes the reader of one kind of file. It reports whatever it leaves out, and returns undefined if nothing can be shown. */
 const reader =
   <S extends z.ZodType, E>(
     schema: S,
@@ -114,7 +114,7 @@ export const readTeamFile = {
   elsewhere: reader(FRONT.elsewhere, ELSEWHERE_SECTIONS, toElsewhere),
 }
 
-/** A key that can't be read is reported and done without, unless nothing can be shown without it. */
+/** Reports and drops each key that can't be read, and tries again. Undefined if the entry can't do without one of them. */
 function readFront<S extends z.ZodType>(schema: S, page: MarkdownFile, report: Report): z.output<S> | undefined {
   const { data, lineOf } = page.front
   const [first] = page.sections
@@ -123,21 +123,26 @@ function readFront<S extends z.ZodType>(schema: S, page: MarkdownFile, report: R
   for (;;) {
     const result = schema.safeParse(given, SAY_MISSING)
     if (result.success) return result.data
-    const wrong = new Set<PropertyKey>()
-    for (const issue of result.error.issues) {
-      const isUnknown = issue.code === 'unrecognized_keys' && issue.path.length === 0
-      const keys = isUnknown ? issue.keys : [issue.path[0] ?? '']
-      for (const key of keys) {
-        if (wrong.has(key)) continue
-        wrong.add(key)
-        const problem = isUnknown ? "isn't a key I know" : issue.message
-        if (key in given) report(lineOf([key]), `"${isUnknown ? String(key) : issue.path.join('.')}" ${problem}`)
-        else report(1, `the ${String(key)} is missing. Start the file with ---, "${String(key)}: ..." and ---`)
-      }
+    const problems = problemsByKey(result.error.issues)
+    for (const [key, problem] of problems) {
+      if (key in given) report(lineOf([key]), problem)
+      else report(1, `the ${key} is missing. Start the file with ---, "${key}: ..." and ---`)
     }
-    if (![...wrong].every((key) => key in given)) return undefined
-    for (const key of wrong) delete given[String(key)]
+    if (![...problems.keys()].every((key) => key in given)) return undefined
+    for (const key of problems.keys()) delete given[key]
   }
+}
+
+/** The first problem with each key of the front matter, in words. */
+function problemsByKey(issues: readonly z.core.$ZodIssue[]): Map<string, string> {
+  const problems = new Map<string, string>()
+  const add = (key: string, problem: string) => problems.has(key) || problems.set(key, problem)
+  for (const issue of issues) {
+    if (issue.code === 'unrecognized_keys' && issue.path.length === 0)
+      for (const key of issue.keys) add(key, `"${key}" isn't a key I know`)
+    else add(String(issue.path[0] ?? ''), `"${issue.path.join('.')}" ${issue.message}`)
+  }
+  return problems
 }
 
 /** All sections by name, whatever the form of their text. Text before the first one is the first section, unless that is there too. */
@@ -189,7 +194,7 @@ function readNodes(nodes: readonly RootContent[], { name, rule: { shape } }: Sec
   return { items: fitting.slice(0, MOST_PHRASES), links, ...drawn }
 }
 
-/** Arithmetic that doesn't come out is shown to nobody. */
+/** Leaves the section out if its arithmetic is wrong. */
 function checkedNumber(read: Read, report: Report): Read {
   const wrong = read.items
     .flat()

@@ -44,38 +44,65 @@ const edgesByTime = (chunks: readonly Chunk[], side: 'ended' | 'began'): Map<Ms,
   Map.groupBy(chunks.flatMap(({ edges }) => unpackEdges(edges?.[side])).sort(byValue), ({ at }) => at)
 const byValue = (a: Edge, b: Edge): number => a.value - b.value
 
-/** @param mostAtFirst the largest first value that a series can have counted in the step with this index. Larger ones are older. */
+/** The series that began in a step, and those that ended in it or the next. Both lists have the smallest values first. */
+interface Turnover {
+  readonly began: readonly Edge[]
+  readonly ended: readonly Edge[]
+}
+
+/**
+ * Adds to a step's increase what the series that began in it had already counted at their first sample.
+ *
+ * @param lastValues the last value of each series that has ended before
+ * @param mostAtFirst the largest first value that a new series can have counted in this step. Larger ones are older.
+ */
+function withFirstSamples(
+  increase: number,
+  { began, ended }: Turnover,
+  lastValues: ReadonlyMap<number, number>,
+  mostAtFirst: () => number,
+): Pick<Count, 'value' | 'resumed'> {
+  let [value, resumed] = [increase, 0]
+  // A deploy can replace thousands of series in one step, so both lists are walked once, in the order of their values.
+  let below = 0
+  for (const edge of began) {
+    while ((ended[below]?.value ?? Number.NaN) <= edge.value) below++
+    const last = lastValues.get(edge.series)
+    if (last !== undefined && edge.value >= last) resumed += edge.value - last
+    else if (last !== undefined) value += edge.value
+    else if (edge.value <= mostAtFirst()) {
+      const nearest = [ended[below - 1], ended[below - 2]]
+      const renamed = nearest.find((old) => old && old.series !== edge.series && continues(edge, old))
+      value += edge.value - (renamed?.value ?? 0)
+    }
+  }
+  return { value: value + resumed, resumed }
+}
+
+/** @param mostAtFirst as in `withFirstSamples`, for the step with this index */
 function countsOf(chunks: readonly Chunk[], mostAtFirst: (step: number) => number): Count[] {
   const lastValues = new Map<number, number>()
   const counts: Count[] = []
   for (const [nth, chunk] of chunks.entries()) {
-    const [ended, began] = [edgesByTime(chunks.slice(nth, nth + 2), 'ended'), edgesByTime([chunk], 'began')]
+    const [endedAt, beganAt] = [edgesByTime(chunks.slice(nth, nth + 2), 'ended'), edgesByTime([chunk], 'began')]
     // A series may have come back unseen.
     if (!chunk.edges) lastValues.clear()
-    chunk.values.forEach((rose, index) => {
+    chunk.values.forEach((increase, index) => {
       const from = chunk.from + index * STEP_MS
       const to = Math.min(from + STEP_MS, chunk.to)
-      let [value, resumed] = [began.has(to) ? rose || 0 : rose, 0]
-      for (const edge of ended.get(to) ?? []) lastValues.set(edge.series, edge.value)
-      // A deploy can replace thousands of series in one step, so both lists are walked once, in the order of their values.
-      const olds = [to, to + STEP_MS].flatMap((at) => ended.get(at) ?? []).sort(byValue)
-      let below = 0
-      for (const edge of began.get(to) ?? []) {
-        const last = lastValues.get(edge.series)
-        while ((olds[below]?.value ?? Number.NaN) <= edge.value) below++
-        const renamed = () =>
-          [olds[below - 1], olds[below - 2]].find((old) => old && old.series !== edge.series && continues(edge, old))
-        if (last !== undefined && edge.value >= last) resumed += edge.value - last
-        else if (last !== undefined) value += edge.value
-        else if (edge.value <= mostAtFirst(counts.length)) value += edge.value - (renamed()?.value ?? 0)
-      }
-      counts.push({ from, to, value: value + resumed, resumed })
+      for (const edge of endedAt.get(to) ?? []) lastValues.set(edge.series, edge.value)
+      const began = beganAt.get(to)
+      if (began) {
+        const ended = [to, to + STEP_MS].flatMap((at) => endedAt.get(at) ?? []).sort(byValue)
+        const count = withFirstSamples(increase || 0, { began, ended }, lastValues, () => mostAtFirst(counts.length))
+        counts.push({ from, to, ...count })
+      } else counts.push({ from, to, value: increase, resumed: 0 })
     })
   }
   return counts
 }
 
-function counterSteps({ kind, selector }: Indicator, own: readonly Chunk[], all: readonly Chunk[]): Step[] {
+function counterSteps({ kind, selector }: Indicator, selected: readonly Chunk[], all: readonly Chunk[]): Step[] {
   const rose = all.flatMap(({ values }) => Array.from(values))
   const busiest = rose.reduce((most, value) => (value > most ? value : most), 0)
   const mostAtFirst = (step: number): number => {
@@ -84,7 +111,7 @@ function counterSteps({ kind, selector }: Indicator, own: readonly Chunk[], all:
     // Where the data begins, the counters have been running for an unknown time.
     return before < 0 ? 0 : 2 * busiest * (step - before)
   }
-  const parts = countsOf(own, mostAtFirst)
+  const parts = countsOf(selected, mostAtFirst)
   const needsPart = isBucket(selector)
   const steps: Step[] = []
   countsOf(all, mostAtFirst).forEach(({ from, to, value: total, resumed }, index) => {
@@ -118,18 +145,18 @@ export async function readSteps(
 ): Promise<readonly Step[]> {
   const now = askedAt - SCRAPE_TIMEOUT_MS
   const { kind, selector, total } = indicator
-  const [own, all]: [Chunk[], Chunk[]] = [[], []]
+  const [selected, all]: [Chunk[], Chunk[]] = [[], []]
   // One span after the other, so that a failing server gets no more requests, and other SLOs get their turn.
   for (const each of spansOf(span, now).toReversed()) {
     const read = async (into: Chunk[], method: Method, what: string) =>
       into.unshift(await chunks.get(method, what, each, now))
-    if (total === undefined) await read(own, 'average', selector)
+    if (total === undefined) await read(selected, 'average', selector)
     else
       await Promise.all([
-        read(own, 'differences', selector),
+        read(selected, 'differences', selector),
         read(all, kind === 'good' ? 'differences' : 'increase', total),
       ])
   }
-  const steps = total === undefined ? gaugeSteps(indicator, own) : counterSteps(indicator, own, all)
+  const steps = total === undefined ? gaugeSteps(indicator, selected) : counterSteps(indicator, selected, all)
   return steps.filter((step) => overlapOf(step, span) > 0)
 }

@@ -10,7 +10,7 @@ import { localOf } from '../values/time.ts'
 import type { Window } from '../values/window.ts'
 import { zoneName } from './window.ts'
 
-interface OutageTotal {
+export interface OutageTotal {
   /** Seconds, weighted by impact. */
   readonly down: Ratio
   /** As they count, those on a clock first. */

@@ -3,7 +3,7 @@
 
 import { z } from 'zod'
 import { optional } from '../../declarations/option.ts'
-import { bold, text } from '../../declarations/reply.ts'
+import { type Block, bold, text } from '../../declarations/reply.ts'
 import { aboutShare, countText, numberText, plural, shareText } from '../../format/numbers.ts'
 import {
   add,
@@ -121,28 +121,11 @@ export const amdahl = calculator({
     const limit = speedLimit(p)
     const faster = workers === undefined ? undefined : speedUp(p, workers)
     const enough = wanted && workersFor(p, wanted)
-    const ceiling = limit ? `You'll never get past ${numberText(limit)} times.` : "There's no upper limit."
     const powers = Array.from({ length: 11 }, (_, i) => 2 ** i)
     const [s, ps] = [shareText(complement(p)), shareText(p)]
-    const given = `if ${ps} of the work is parallel.`
-    const times = wanted && `${numberText(wanted)} times`
-    const needs = enough ? `need ${plural(enough, 'worker')}` : undefined
     return {
       blocks: [
-        faster
-          ? text(
-              bold(`${numberText(faster)} times as fast`),
-              ` with ${plural(workers ?? 1, 'worker')} ${given} ${ceiling}`,
-              times && (needs ? ` For ${times} you ${needs}.` : ` No number of workers gets you to ${times}.`),
-            )
-          : needs
-            ? text(bold(`You ${needs}`), ` to go ${times} as fast ${given} ${ceiling}`)
-            : times
-              ? text(
-                  bold('No number of workers'),
-                  ` makes it ${times} as fast, because ${s} of the work is serial. ${ceiling}`,
-                )
-              : text(bold(limit ? `Never more than ${numberText(limit)} times as fast` : 'No limit'), ` ${given}`),
+        answerText(p, workers, wanted),
         sentences(
           faster && `Each worker is ${aboutShare(div(faster, ratio(workers ?? 1)))} efficient.`,
           limit &&
@@ -155,7 +138,7 @@ export const amdahl = calculator({
           unit: 'times',
           labels: powers.map(countText),
           series: [{ name: `${ps} parallel`, values: powers.map((n) => toNumber(speedUp(p, n))) }],
-          alt: `The speed-up with 1,024 workers is ${numberText(speedUp(p, 1024))}. ${ceiling}`,
+          alt: `The speed-up with 1,024 workers is ${numberText(speedUp(p, 1024))}. ${limitSentence(limit)}`,
         }),
       ],
       formula: [
@@ -171,3 +154,29 @@ export const amdahl = calculator({
     }
   },
 })
+
+const limitSentence = (limit: Ratio | null): string =>
+  limit ? `You'll never get past ${numberText(limit)} times.` : "There's no upper limit."
+
+/** Leads with the speed-up of the given workers, or else the workers for the wanted speed-up, or else the limit. */
+function answerText(parallel: Ratio, workers: number | undefined, wanted: Ratio | undefined): Block {
+  const limit = speedLimit(parallel)
+  const ceiling = limitSentence(limit)
+  const given = `if ${shareText(parallel)} of the work is parallel.`
+  const times = wanted && `${numberText(wanted)} times`
+  const enough = wanted && workersFor(parallel, wanted)
+  const needs = enough ? `need ${plural(enough, 'worker')}` : undefined
+  if (workers !== undefined)
+    return text(
+      bold(`${numberText(speedUp(parallel, workers))} times as fast`),
+      ` with ${plural(workers, 'worker')} ${given} ${ceiling}`,
+      times && (needs ? ` For ${times} you ${needs}.` : ` No number of workers gets you to ${times}.`),
+    )
+  if (needs) return text(bold(`You ${needs}`), ` to go ${times} as fast ${given} ${ceiling}`)
+  if (times)
+    return text(
+      bold('No number of workers'),
+      ` makes it ${times} as fast, because ${shareText(complement(parallel))} of the work is serial. ${ceiling}`,
+    )
+  return text(bold(limit ? `Never more than ${numberText(limit)} times as fast` : 'No limit'), ` ${given}`)
+}

@@ -25,7 +25,7 @@ const OFTEN: readonly (readonly [RegExp, string])[] = [
   [/(?<![\p{L}\d-])(?:weekly|every week|each week|once a week)(?![\p{L}])/iu, '7d'],
 ]
 
-const LARGEST = ['the interval', 'the backup itself', 'copying it']
+const PART_NAMES = ['the interval', 'the backup itself', 'copying it']
 
 export const dataLoss = calculator({
   name: 'data-loss',
@@ -111,45 +111,29 @@ export const dataLoss = calculator({
   run({ interval, rpo, taking, lag }) {
     if (!interval && !rpo)
       throw askFor('interval', 'How often do you back up? Or tell me your RPO.', ['24h', '6h', '1h'])
-    const rest = present([taking, lag])
-    const worst = interval && add(interval, sum(rest))
+    const delays = present([taking, lag])
+    const worst = interval && add(interval, sum(delays))
     const spare = rpo && worst && sub(rpo, worst)
-    const room = rpo && sub(rpo, sum(rest))
+    const room = rpo && sub(rpo, sum(delays))
     const longest = room && sign(room) >= 0 ? room : undefined
     const top = present([interval, taking, lag]).reduce(most, ZERO)
-    const largest = LARGEST[[interval, taking, lag].findIndex((each) => each && equal(each, top))]
-    const counted = present([
-      interval && `${spanText(interval)} between backups`,
-      taking && `${spanText(taking)} for the backup itself`,
-      lag && `${spanText(lag)} to copy it`,
-    ])
-    const given = counted.length === 0 ? '.' : `, with ${listText(counted)}.`
-    const names = `${taking ? ' + taking' : ''}${lag ? ' + lag' : ''}`
-    const terms = present([interval ?? rpo, ...rest]).map(durationText)
-    const result = worst ?? longest
-    const equals = result && rest.length > 0 ? ` = ${durationText(result)}` : ''
+    const largest = PART_NAMES[[interval, taking, lag].findIndex((each) => each && equal(each, top))]
+    const parts = { interval, taking, lag }
     const objective = `RPO of ${spanText(rpo ?? ZERO)}`
     return {
       blocks: [
         worst
           ? text(
               bold(`You can lose up to ${spanText(worst)} of writes`),
-              given,
-              spare &&
-                (sign(spare) >= 0
-                  ? `\nThat meets your ${objective} with ${spanText(spare)} to spare.`
-                  : `\nThat misses your ${objective} by ${spanText(neg(spare))}. ${cure(longest)} to meet it.`),
+              partsText(parts),
+              spare && verdict(objective, spare, longest),
             )
-          : text(bold(cure(longest)), ` to meet an ${objective}${given}`),
+          : text(bold(cure(longest)), ` to meet an ${objective}${partsText(parts)}`),
       ],
-      formula: [
-        worst
-          ? `worst = interval${names} = ${terms.join(' + ')}${equals}`
-          : `interval = RPO${names.replaceAll('+', '−')} = ${terms.join(' − ')}${equals}`,
-      ],
+      formula: [formula(parts, rpo, worst ?? longest)],
       assumes: [
         'a backup has the data from when it started, and only counts once it is copied',
-        interval && rest.length > 0 && top.n > 0n && `the largest part is ${largest}`,
+        interval && delays.length > 0 && top.n > 0n && `the largest part is ${largest}`,
         !taking && 'a backup takes no time',
         !lag && 'copying a backup takes no time',
         'every backup can be restored, and each failed one would add an interval',
@@ -165,6 +149,33 @@ export const dataLoss = calculator({
     }
   },
 })
+
+/** The three times that add up to the loss, as far as they were given. */
+type Parts = Readonly<Record<'interval' | 'taking' | 'lag', Ratio | undefined>>
+
+/** Ends the first sentence with the times that were counted. */
+function partsText({ interval, taking, lag }: Parts): string {
+  const counted = present([
+    interval && `${spanText(interval)} between backups`,
+    taking && `${spanText(taking)} for the backup itself`,
+    lag && `${spanText(lag)} to copy it`,
+  ])
+  return counted.length === 0 ? '.' : `, with ${listText(counted)}.`
+}
+
+const verdict = (objective: string, spare: Ratio, longest: Ratio | undefined): string =>
+  sign(spare) >= 0
+    ? `\nThat meets your ${objective} with ${spanText(spare)} to spare.`
+    : `\nThat misses your ${objective} by ${spanText(neg(spare))}. ${cure(longest)} to meet it.`
+
+/** Adds the delays to the interval. Without an interval, it takes them off the RPO. */
+function formula({ interval, taking, lag }: Parts, rpo: Ratio | undefined, result: Ratio | undefined): string {
+  const [start, operator] = interval ? ['worst = interval', ' + '] : ['interval = RPO', ' − ']
+  const names = present([start, taking && 'taking', lag && 'lag'])
+  const terms = present([interval ?? rpo, taking, lag]).map(durationText)
+  const equals = result && terms.length > 1 ? ` = ${durationText(result)}` : ''
+  return `${names.join(operator)} = ${terms.join(operator)}${equals}`
+}
 
 /** @param longest the longest interval that meets the objective, if any does */
 function cure(longest: Ratio | undefined): string {

@@ -4,9 +4,9 @@
 import { z } from 'zod'
 import { type Kind, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
-import { bold, text } from '../../declarations/reply.ts'
+import { bold, present, text } from '../../declarations/reply.ts'
 import { aboutShare, aboutText, durationText, numberText } from '../../format/numbers.ts'
-import { floor, fromNumber, mul, ratio, toNumber } from '../../math/rational.ts'
+import { floor, fromNumber, mul, type Ratio, ratio, toNumber } from '../../math/rational.ts'
 import { askFor, outOfRange, refusal } from '../../replies/calculation.ts'
 import { duration, rate, real, whole } from '../../values/amount.ts'
 import { named } from '../../values/choice.ts'
@@ -41,7 +41,7 @@ interface Format {
   readonly name: string
   readonly written: string
   readonly bits: number
-  /** The rest of it is the millisecond: only those of the same one can meet. */
+  /** The other bits are a timestamp, so only ids from the same millisecond can collide. */
   readonly clock?: true
 }
 
@@ -130,17 +130,7 @@ export const ids = calculator({
   run({ format, bits: given, rate: perSecond, time, count }) {
     if (given && format)
       throw refusal('too-many', `${format.name} has ${format.bits} random bits. Leave one of the two out.`)
-    if (count && perSecond) throw refusal('too-many', 'Give me either a count, or a rate and a time.')
-    if (perSecond && !time)
-      throw new Refusal(
-        'missing',
-        'For how long do you create ids at that rate?',
-        AT_A_RATE,
-        ['1 year', '10 years'],
-        'time',
-      )
-    if (time && !perSecond)
-      throw new Refusal('missing', 'How many ids do you create a second?', AT_A_RATE, ['100/s', '1000/s'], 'rate')
+    const n = countIds(count, perSecond, time)
     const bits = given ?? format?.bits
     if (bits === undefined)
       throw askFor('format', 'What kind of id is it, or how many random bits does it have?', [
@@ -149,7 +139,6 @@ export const ids = calculator({
         'ulid',
         'nanoid',
       ])
-    const n = count ?? (perSecond && time && mul(perSecond, time))
     if (n && !isWithin(n, '0', '1e60')) throw outOfRange('The number of identifiers must be from 0 to 10^60.')
     const space = 2 ** bits
     const made = n && Math.floor(toNumber(n))
@@ -157,14 +146,16 @@ export const ids = calculator({
     const [oneInAMillion, half] = [idsFor(1e-6, space), idsFor(0.5, space)]
     const what = format?.name ?? `${bits} random bits`
     const counted = n && numberText(ratio(floor(n)))
+    const details = present([
+      what,
+      perSecond && time && `${numberText(perSecond)}/s for ${aboutText(time)}`,
+      format?.clock && 'if all are from the same millisecond',
+    ])
     return {
       blocks: [
         chance === undefined
           ? text(bold(`It takes about ${rough(half)} ids`), ` (${what}) for a 50% chance of a collision.`)
-          : text(
-              bold(chanceText(chance)),
-              ` among ${counted} ids (${what}${perSecond && time ? `, ${numberText(perSecond)}/s for ${aboutText(time)}` : ''}${format?.clock ? ', if all are from the same millisecond' : ''}).`,
-            ),
+          : text(bold(chanceText(chance)), ` among ${counted} ids (${details.join(', ')}).`),
         text(
           `The chance reaches 1 in a million at about ${rough(Math.floor(oneInAMillion))} ids, and 1 in a thousand at ${rough(Math.floor(idsFor(1e-3, space)))}.`,
         ),
@@ -184,6 +175,22 @@ export const ids = calculator({
     }
   },
 })
+
+/** The count, or the rate times the time. Refuses a mix of both ways, and a rate or a time by itself. */
+function countIds(count: Ratio | undefined, perSecond: Ratio | undefined, time: Ratio | undefined): Ratio | undefined {
+  if (count && perSecond) throw refusal('too-many', 'Give me either a count, or a rate and a time.')
+  if (perSecond && !time)
+    throw new Refusal(
+      'missing',
+      'For how long do you create ids at that rate?',
+      AT_A_RATE,
+      ['1 year', '10 years'],
+      'time',
+    )
+  if (time && !perSecond)
+    throw new Refusal('missing', 'How many ids do you create a second?', AT_A_RATE, ['100/s', '1000/s'], 'rate')
+  return perSecond && time ? mul(perSecond, time) : count
+}
 
 function chanceText(chance: number): string {
   if (chance > 0.995) return 'A collision is practically certain'

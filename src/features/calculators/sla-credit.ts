@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { optional, otherwise } from '../../declarations/option.ts'
-import { bold, text } from '../../declarations/reply.ts'
+import { bold, type Span, text } from '../../declarations/reply.ts'
 import {
   aboutText,
   achievedText,
@@ -12,8 +12,8 @@ import {
   spanText,
   targetText,
 } from '../../format/numbers.ts'
-import { credit as creditOf, steppedCredit } from '../../math/error-budget.ts'
-import { compare, complement, div, equal, mul, ONE, ratio, sub, sum, ZERO } from '../../math/rational.ts'
+import { credit as creditOf, steppedCredit, type Tier } from '../../math/error-budget.ts'
+import { compare, complement, div, equal, mul, ONE, type Ratio, ratio, sub, sum } from '../../math/rational.ts'
 import { table } from '../../replies/blocks.ts'
 import { askFor, outOfRange, refusal } from '../../replies/calculation.ts'
 import { countedText, monthOf, totalDowntime } from '../../replies/outage-total.ts'
@@ -25,16 +25,16 @@ import { targetKind } from '../../values/target.ts'
 import type { Window } from '../../values/window.ts'
 import { calculator } from './calculator.ts'
 import { sensible } from './checks.ts'
-import { billingPeriod, creditSteps, money, tiers } from './options/sla.ts'
+import { billingPeriod, type CreditSteps, creditSteps, money, tiers } from './options/sla.ts'
 
-/** What a sentence about it says. */
+/** Words that show that a sentence is about a credit. */
 const SUBJECT =
   /\d\s?% back\b|\b(?:credits?|payouts?|refund\w*|money back|(?:pays?|gets?|got|money) back|under (?:the|our|their) sla|reimburs\w*|compensat\w*|owes?|(?:sla|slas|contract|agreement|provider|vendor)\b[^.?!]*\b(?:pays?|gives?|grants?))\b/i
 
 const CLAIMED = 'the credit is claimed, and none of the downtime was planned maintenance'
 const LONGEST_MONTH = ratio(32 * 86_400)
 
-/** A month of so many days is the one in which it was down, whenever that was. */
+/** A month that is only given as a length ends with the last outage, whenever that was. */
 const billed = (month: Window, downtime: readonly ParsedOutage[]): Window =>
   month.kind === 'calendar' ? month : { ...month, ends: Math.max(0, ...downtime.map(({ to }) => to ?? 0)) }
 
@@ -96,100 +96,140 @@ export const slaCredit = calculator({
       throw refusal('too-many', 'The downtime and the availability say the same thing. Leave one out.', 'downtime')
     if (!downtime && !availability)
       throw askFor('downtime', 'How long was it down that month?', ['50m', '4h', '8h', '2d'])
-    const calendar = month.kind === 'calendar' ? month : undefined
-    const lasted = downtime && totalDowntime(downtime, billed(month, downtime), context.asker.now).down
-    const outside = sub(sum((downtime ?? []).map(({ seconds, impact }) => mul(seconds, impact))), lasted ?? ZERO)
-    if (outside.n > 0n && lasted?.n === 0n) {
-      const likely = downtime?.slice(0, 1).map((each) => monthOf(each, calendar?.zone ?? 'UTC'))
-      throw refusal(
-        'out-of-range',
-        `None of that downtime is in ${calendar?.name ?? 'that time'}. Which month is billed?`,
-        'month',
-        likely,
-      )
-    }
-    sensible({ bill, availability: availability?.ratio, downtime: lasted })
-    const down = lasted ?? mul(complement(availability?.ratio ?? ONE), month.seconds)
-    const length = spanText(month.seconds)
-    if (compare(down, month.seconds) > 0) throw outOfRange(`${aboutText(down)} of downtime doesn't fit in ${length}.`)
+    const counted = downtime && countDowntime(downtime, month, context.asker.now)
+    sensible({ bill, availability: availability?.ratio, downtime: counted?.down })
+    const down = counted?.down ?? mul(complement(availability?.ratio ?? ONE), month.seconds)
+    if (compare(down, month.seconds) > 0)
+      throw outOfRange(`${aboutText(down)} of downtime doesn't fit in ${spanText(month.seconds)}.`)
     if (per && name === undefined)
       throw refusal('mixed', 'Does the credit grow with the downtime, or does it go by tiers? Leave one out.')
     const reached = complement(div(down, month.seconds))
-    const steps = per && { ...per, ...steppedCredit({ ...per, down }) }
-    const credit = steps?.full ?? creditOf({ tiers: list, availability: reached })
-    const back = bill && mul(bill, credit)
-    const worth = `The credit is ${shareText(credit)} of the bill${back ? ` (${countText(back)} of ${countText(bill)})` : ''}`
-    const lead = bold(credit.n === 0n ? 'No credit' : worth)
-    const leftOut = outside.n > 0n && ` I left out ${spanText(outside)} outside that period or overlapping.`
-    const figures = {
-      availability: reached,
-      windowSeconds: month.seconds,
-      downSeconds: down,
-      creditRatio: credit,
-      credit: back,
-    }
-    if (steps) {
-      const [each, step, cap] = [shareText(steps.credit), spanText(steps.step), shareText(steps.cap ?? ONE)]
-      return {
-        blocks: [
-          text(
-            lead,
-            ` for ${spanText(down)} down, at ${each} for each full ${step}${steps.cap ? `, up to ${cap}` : ''}.`,
-            compare(steps.begun, credit) > 0 &&
-              ` It's ${shareText(steps.begun)} if your contract counts a started ${step} too.`,
-            leftOut,
-          ),
-        ],
-        formula: [`min(⌊${durationText(down)} / ${step}⌋ × ${each}, ${cap}) = ${shareText(credit)}`],
-        assumes: [
-          'credits start with the first minute, so if some downtime is free, give me only the rest',
-          'you never get more than the whole bill back',
-          `the billing period is ${windowName(month)}`,
-          CLAIMED,
-        ],
-        sources: ['aws-sla'],
-        answer: { ...figures, tiers: [] },
-      }
-    }
-    const limits = list.map((tier) => ({ ...tier, downSeconds: mul(complement(tier.below), month.seconds) }))
-    const missed = limits.findLast(({ below }) => compare(reached, below) < 0)
-    const top = missed ?? limits[0]
-    const edge = limits.find(({ below }) => equal(below, reached))
-    const shown = top ? achievedText(reached, top.below) : shareText(reached)
-    const span = calendar ? `${calendar.name} (${length})` : length
-    return {
-      blocks: [
-        text(
-          lead,
-          `: ${lasted ? `${spanText(down)} down in ${windowName(month)} is ${shown}, which` : shown} ${missed ? 'is' : "isn't"} below ${top ? `the ${targetText(top.below)} tier` : 'any tier'}.`,
-          name && '\nI used example tiers, so check your contract.',
-          downtime &&
-            countedText(downtime, { overlapped: false, clipped: false }, calendar?.zone ?? (await context.zones.get())),
-          leftOut,
-          edge && missed && ` Exactly ${targetText(edge.below)} doesn't trigger the next tier.`,
-        ),
-        table({
-          caption: 'Tiers of the agreement',
-          head: ['Below', 'Down for more than', 'Credit', 'Reached'],
-          rows: limits.map((tier) => [
-            targetText(tier.below),
-            durationText(tier.downSeconds),
-            shareText(tier.credit),
-            compare(reached, tier.below) < 0 ? 'yes' : 'no',
-          ]),
-        }),
-      ],
-      formula: [`availability = 1 − ${durationText(down)} / ${length} = ${shown}`],
-      assumes: [
-        compare(month.seconds, LONGEST_MONTH) > 0
-          ? `the billing period is ${span}, so use the tiers for a quarter`
-          : `the billing month is ${span}`,
-        name && `the tiers are my “${name}” example`,
-        'only the lowest tier you fall below pays',
-        CLAIMED,
-      ],
-      sources: ['aws-sla'],
-      answer: { ...figures, tiers: limits },
-    }
+    const claim = { month, bill, down, reached, leftOut: counted?.leftOut ?? '' }
+    if (per) return creditBySteps(claim, per)
+    const zone = month.kind === 'calendar' ? month.zone : undefined
+    const outagesText =
+      downtime && countedText(downtime, { overlapped: false, clipped: false }, zone ?? (await context.zones.get()))
+    return creditByTiers(claim, list, name, outagesText)
   },
 })
+
+/** The downtime in the billing period, and a sentence on what was left out. Refuses outages that are all outside it. */
+function countDowntime(outages: readonly ParsedOutage[], month: Window, now: Temporal.Instant) {
+  const { down } = totalDowntime(outages, billed(month, outages), now)
+  const outside = sub(sum(outages.map(({ seconds, impact }) => mul(seconds, impact))), down)
+  if (outside.n <= 0n) return { down, leftOut: '' }
+  if (down.n !== 0n) return { down, leftOut: ` I left out ${spanText(outside)} outside that period or overlapping.` }
+  const { name, zone } = month.kind === 'calendar' ? month : { name: 'that time', zone: 'UTC' }
+  const likely = outages.slice(0, 1).map((each) => monthOf(each, zone))
+  throw refusal('out-of-range', `None of that downtime is in ${name}. Which month is billed?`, 'month', likely)
+}
+
+/** The billing period that a credit is claimed for. */
+interface Claim {
+  readonly month: Window
+  readonly bill: Ratio | undefined
+  readonly down: Ratio
+  /** The availability. */
+  readonly reached: Ratio
+  /** A sentence on downtime that wasn't counted, or nothing. */
+  readonly leftOut: string
+}
+
+function headline({ bill }: Claim, credit: Ratio): Span {
+  if (credit.n === 0n) return bold('No credit')
+  const inMoney = bill ? ` (${countText(mul(bill, credit))} of ${countText(bill)})` : ''
+  return bold(`The credit is ${shareText(credit)} of the bill${inMoney}`)
+}
+
+const figures = ({ month, bill, down, reached }: Claim, credit: Ratio) => ({
+  availability: reached,
+  windowSeconds: month.seconds,
+  downSeconds: down,
+  creditRatio: credit,
+  credit: bill && mul(bill, credit),
+})
+
+/** The reply for a credit that grows with the downtime: "5% per 30m". */
+function creditBySteps(claim: Claim, steps: CreditSteps) {
+  const { month, down, leftOut } = claim
+  const { full, begun } = steppedCredit({ ...steps, down })
+  const [each, step, cap] = [shareText(steps.credit), spanText(steps.step), shareText(steps.cap ?? ONE)]
+  return {
+    blocks: [
+      text(
+        headline(claim, full),
+        ` for ${spanText(down)} down, at ${each} for each full ${step}${steps.cap ? `, up to ${cap}` : ''}.`,
+        compare(begun, full) > 0 && ` It's ${shareText(begun)} if your contract counts a started ${step} too.`,
+        leftOut,
+      ),
+    ],
+    formula: [`min(⌊${durationText(down)} / ${step}⌋ × ${each}, ${cap}) = ${shareText(full)}`],
+    assumes: [
+      'credits start with the first minute, so if some downtime is free, give me only the rest',
+      'you never get more than the whole bill back',
+      `the billing period is ${windowName(month)}`,
+      CLAIMED,
+    ],
+    sources: ['aws-sla'] as const,
+    answer: { ...figures(claim, full), tiers: [] },
+  }
+}
+
+/**
+ * The reply for a credit by tiers.
+ *
+ * @param example the name of the tiers, if they're one of our examples
+ * @param outagesText how the outages were counted. Undefined if the availability was given instead.
+ */
+function creditByTiers(
+  claim: Claim,
+  tiers: readonly Tier[],
+  example: string | undefined,
+  outagesText: string | undefined,
+) {
+  const { month, down, reached, leftOut } = claim
+  const credit = creditOf({ tiers, availability: reached })
+  const limits = tiers.map((tier) => ({ ...tier, downSeconds: mul(complement(tier.below), month.seconds) }))
+  const missed = limits.findLast(({ below }) => compare(reached, below) < 0)
+  const deciding = missed ?? limits[0]
+  const edge = limits.find(({ below }) => equal(below, reached))
+  const shown = deciding ? achievedText(reached, deciding.below) : shareText(reached)
+  const subject =
+    outagesText === undefined ? shown : `${spanText(down)} down in ${windowName(month)} is ${shown}, which`
+  const tierName = deciding ? `the ${targetText(deciding.below)} tier` : 'any tier'
+  const length = spanText(month.seconds)
+  const period = month.kind === 'calendar' ? `${month.name} (${length})` : length
+  return {
+    blocks: [
+      text(
+        headline(claim, credit),
+        `: ${subject} ${missed ? 'is' : "isn't"} below ${tierName}.`,
+        example && '\nI used example tiers, so check your contract.',
+        outagesText,
+        leftOut,
+        edge && missed && ` Exactly ${targetText(edge.below)} doesn't trigger the next tier.`,
+      ),
+      table({
+        caption: 'Tiers of the agreement',
+        head: ['Below', 'Down for more than', 'Credit', 'Reached'],
+        rows: limits.map((tier) => [
+          targetText(tier.below),
+          durationText(tier.downSeconds),
+          shareText(tier.credit),
+          compare(reached, tier.below) < 0 ? 'yes' : 'no',
+        ]),
+      }),
+    ],
+    formula: [`availability = 1 − ${durationText(down)} / ${length} = ${shown}`],
+    assumes: [
+      compare(month.seconds, LONGEST_MONTH) > 0
+        ? `the billing period is ${period}, so use the tiers for a quarter`
+        : `the billing month is ${period}`,
+      example && `the tiers are my “${example}” example`,
+      'only the lowest tier you fall below pays',
+      CLAIMED,
+    ],
+    sources: ['aws-sla'] as const,
+    answer: { ...figures(claim, credit), tiers: limits },
+  }
+}

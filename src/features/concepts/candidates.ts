@@ -77,59 +77,102 @@ function completed({ text }: TermQuestion, { title }: Entry, library: Library): 
   return names.flatMap(({ from, to, entry }) => (to - from > 1 ? entry : []))
 }
 
-export function candidatesFor({ question, terms = [], told }: Inquiry, library: Library): Candidate[] {
-  const { text, subject, aspect, refersBack, isSymptom } = question
-  const hits = subject.length > 0 ? library.search.hits(text).entries : []
-  const matches: ReadonlyMap<Entry, number> = library.answers().entriesFor(subject.length > 0 ? text : '')
-  const entriesOf = (key: string): Entry[] =>
-    key
-      .replace(/^\w+:/, '')
-      .split(' ')
-      .flatMap((id) => library.entry(id) ?? [])
-  const searched = hits.map(({ key, share }) => ({ entries: entriesOf(key), share }))
-  const { name, word } = terms.length > 0 ? { name: terms, word: [] } : namedIn(question, library)
-  const isShortEnough = subject.length <= MOST_IN_FOLLOW_UP || name.every((each) => told?.entries.includes(each))
-  const thread = terms.length === 0 && !isSymptom && isShortEnough ? (told?.entries ?? []) : []
+/** The entries that a query points to without a search. */
+interface Leads {
+  readonly name: readonly Entry[]
+  readonly word: readonly Entry[]
+  /** Those of `name` and `word` together. */
+  readonly named: readonly Entry[]
+  /** The thread's entries, if the query may be a follow-up on them. */
+  readonly thread: readonly Entry[]
+}
 
-  const found = new Map<string, Candidate>()
-  function add(entries: readonly Entry[], by: Candidate['by']): void {
+function findLeads({ question, terms = [], told }: Inquiry, library: Library): Leads {
+  const shown = told?.entries ?? []
+  const { name, word } = terms.length > 0 ? { name: terms, word: [] } : namedIn(question, library)
+  const isShortEnough = question.subject.length <= MOST_IN_FOLLOW_UP || name.every((each) => shown.includes(each))
+  const mayFollowUp = terms.length === 0 && !question.isSymptom && isShortEnough
+  return { name, word, named: [...new Set([...name, ...word])], thread: mayFollowUp ? shown : [] }
+}
+
+/** A candidate before its evidence is added. */
+type Proposal = Pick<Candidate, 'entries' | 'by'>
+
+const oneByOne = (entries: readonly Entry[], by: Candidate['by']): Proposal[] =>
+  entries.map((entry) => ({ entries: [entry], by }))
+
+/** The pairs that the query may want compared. */
+function proposePairs({ question, terms = [], told }: Inquiry, { name, named }: Leads, library: Library): Proposal[] {
+  const { text, subject, aspect, isSymptom } = question
+  const pairs: Proposal[] = []
+  const looked = terms.length === 0 && subject.length > 0 ? library.look(text) : undefined
+  if (looked?.type === 'pair' && looked.pair.every((each) => named.includes(each)))
+    pairs.push({ entries: looked.pair, by: 'name' })
+
+  const compares = aspect === 'difference' || aspect === 'when' || aspect === 'choice'
+  const pair = name.length === 2 ? name : named
+  const isComparable = compares || (!isSymptom && library.comparison(pair[0]?.id ?? '', pair[1]?.id ?? ''))
+  if (pair.length === 2 && isComparable) pairs.push({ entries: pair, by: 'name' })
+
+  // "How is that different from RPO?" takes one side from the thread, and "what's the difference?" both.
+  const earlier = aspect === 'difference' && named.length === 0 ? library.entry(told?.before ?? '') : undefined
+  const sides = [...new Set([...(told?.entries ?? []), ...named, ...(earlier ? [earlier] : [])])]
+  if (terms.length === 0 && sides.length === 2 && (named.length === 0 || compares))
+    pairs.push({ entries: sides, by: 'thread' })
+  return pairs
+}
+
+/** What the query may be about. If two proposals have the same entries, the first one counts. */
+function propose(inquiry: Inquiry, leads: Leads, searched: readonly Proposal[], library: Library): Proposal[] {
+  const { question, terms = [] } = inquiry
+  const { name, word, named, thread } = leads
+  if (terms.length === 2) return [{ entries: terms, by: 'name' }]
+  const completions = thread.flatMap((each) => completed(question, each, library))
+  const family = question.subject.length > 0 ? library.answers().familyOf([...thread, ...name]) : []
+  const staysInThread =
+    thread.length > 0 && named.length === 0 && (question.refersBack || question.subject.length === 1)
+  return [
+    ...oneByOne(thread, 'thread'),
+    ...oneByOne(name, 'name'),
+    ...oneByOne(word, 'word'),
+    ...oneByOne(completions, 'thread'),
+    ...proposePairs(inquiry, leads, library),
+    ...oneByOne(family, 'kin'),
+    ...(terms.length > 0 || staysInThread ? [] : searched),
+  ]
+}
+
+/** The entry or the two entries behind a key of the search index. */
+const entriesOfHit = (key: string, library: Library): Entry[] =>
+  key
+    .replace(/^\w+:/, '')
+    .split(' ')
+    .flatMap((id) => library.entry(id) ?? [])
+
+export function candidatesFor(inquiry: Inquiry, library: Library): Candidate[] {
+  const { text, subject } = inquiry.question
+  const found = subject.length > 0 ? library.search.hits(text).entries : []
+  const hits = found.map(({ key, share }) => ({ entries: entriesOfHit(key, library), by: 'search' as const, share }))
+  const matches: ReadonlyMap<Entry, number> = library.answers().entriesFor(subject.length > 0 ? text : '')
+  const searched = [...hits.slice(0, MOST_HITS), ...oneByOne([...matches.keys()], 'search')]
+  const leads = findLeads(inquiry, library)
+
+  const candidates = new Map<string, Candidate>()
+  for (const { entries, by } of propose(inquiry, leads, searched, library)) {
     const key = entries
       .map(({ id }) => id)
       .sort()
       .join()
-    if (found.has(key) || entries.length === 0) return
-    const shares = searched.filter((hit) => hit.entries.every((each) => entries.includes(each)))
-    const share = shares.reduce((sum, hit) => sum + hit.share, 0)
-    found.set(key, {
+    if (candidates.has(key) || entries.length === 0) continue
+    const itsHits = hits.filter((hit) => hit.entries.every((each) => entries.includes(each)))
+    candidates.set(key, {
       entries,
       by,
-      share,
+      share: itsHits.reduce((sum, hit) => sum + hit.share, 0),
       match: Math.max(...entries.map((each) => matches.get(each) ?? 0)),
-      leavesThread: thread.length > 0 && by !== 'thread',
-      hasRival: name.some((each) => !entries.includes(each)),
+      leavesThread: leads.thread.length > 0 && by !== 'thread',
+      hasRival: leads.name.some((each) => !entries.includes(each)),
     })
   }
-  if (terms.length === 2) add(terms, 'name')
-  if (terms.length === 2) return [...found.values()]
-  for (const entry of thread) add([entry], 'thread')
-  for (const entry of name) add([entry], 'name')
-  for (const entry of word) add([entry], 'word')
-  for (const entry of thread.flatMap((each) => completed(question, each, library))) add([entry], 'thread')
-  const named = [...new Set([...name, ...word])]
-  const looked = terms.length === 0 && subject.length > 0 ? library.look(text) : undefined
-  if (looked?.type === 'pair' && looked.pair.every((each) => named.includes(each))) add(looked.pair, 'name')
-  const compares = aspect === 'difference' || aspect === 'when' || aspect === 'choice'
-  const pair = name.length === 2 ? name : named
-  const isComparable = compares || (!isSymptom && library.comparison(pair[0]?.id ?? '', pair[1]?.id ?? ''))
-  if (pair.length === 2 && isComparable) add(pair, 'name')
-  // "How is that different from RPO?" takes one side from the thread, and "what's the difference?" both.
-  const earlier = aspect === 'difference' && named.length === 0 ? library.entry(told?.before ?? '') : undefined
-  const sides = [...new Set([...(told?.entries ?? []), ...named, ...(earlier ? [earlier] : [])])]
-  if (terms.length === 0 && sides.length === 2 && (named.length === 0 || compares)) add(sides, 'thread')
-  if (subject.length > 0) for (const entry of library.answers().familyOf([...thread, ...name])) add([entry], 'kin')
-  if (terms.length > 0 || (thread.length > 0 && (refersBack || subject.length === 1) && named.length === 0))
-    return [...found.values()]
-  for (const { entries } of searched.slice(0, MOST_HITS)) add(entries, 'search')
-  for (const entry of matches.keys()) add([entry], 'search')
-  return [...found.values()]
+  return [...candidates.values()]
 }

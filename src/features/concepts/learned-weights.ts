@@ -8,7 +8,7 @@
 import { createRandom, hash } from '../../math/random.ts'
 import { type Token, tokens } from '../../values/scan/words.ts'
 
-/** A line that is said of an entry. */
+/** A line of training text about an entry. */
 export interface Lesson {
   /** The number of the entry. */
   readonly key: number
@@ -40,14 +40,14 @@ const STEP_SHRINKS = 0.2
 const MARGIN = 4
 /** What a pair counts beside a word. */
 const PAIR = 0.8
-/** What so many entries say tells none of them from another, and would cost most of the time. */
+/** A feature of more entries than this is dropped. It doesn't tell them apart, and would take most of the training time. */
 const MOST_KEYS = 200
 /** An entry of few lines counts for more in each of them, up to so many times. */
 const MOST_BALANCE = 5
 /** Far above any real score. It keeps e^score finite. */
 const MOST_SCORE = 600
 
-/** Which number it is tells nothing, that there is one does; longer ones are often the code of an error. */
+/** All short numbers count as the same word. Longer ones stay apart, because they're often error codes. */
 const SHORT_NUMBER = /^\d{1,2}$/
 const STOP_WORD = hash('!')
 
@@ -65,22 +65,22 @@ function features(line: readonly Token[]): readonly number[] {
   let meaningful: number | undefined
   for (const { stem, stop } of line) {
     const word = stem.length <= 2 && SHORT_NUMBER.test(stem) ? '#' : stem
-    const own = hash(word, stop ? STOP_WORD : undefined)
-    out.add(own & ~1)
-    if (previous !== undefined) out.add(pair(previous, own))
-    previous = own
+    const hashed = hash(word, stop ? STOP_WORD : undefined)
+    out.add(hashed & ~1)
+    if (previous !== undefined) out.add(pair(previous, hashed))
+    previous = hashed
     if (stop) continue
-    if (meaningful !== undefined) out.add(pair(meaningful, own))
-    meaningful = own
+    if (meaningful !== undefined) out.add(pair(meaningful, hashed))
+    meaningful = hashed
   }
   return [...out]
 }
 
 /** Learns from the lines of all entries; `count` is how many entries there are. A first start waits for this, hence the plain loops. */
 export function learn(lessons: readonly Lesson[], count: number, tokenize = tokens): SearchWeights {
-  const said = lessons.map(({ line }) => features(tokenize(line)))
-  const { find, ...table } = tabulate(lessons, said)
-  const lines = said.map((list) => row(list, table.rarity, find))
+  const featuresByLine = lessons.map(({ line }) => features(tokenize(line)))
+  const { find, ...table } = tabulate(lessons, featuresByLine)
+  const lines = featuresByLine.map((list) => row(list, table.rarity, find))
   const weights = new Float64Array(table.keys.length)
   const correct = createCorrector(table.starts, table.keys, weights, count)
   const balance = balanced(lessons, count)
@@ -99,26 +99,26 @@ export function learn(lessons: readonly Lesson[], count: number, tokenize = toke
 }
 
 /** Numbers the features, and lists the entries that say each. */
-function tabulate(lessons: readonly Lesson[], said: readonly (readonly number[])[]) {
-  const all = new Int32Array(said.reduce((sum, { length }) => sum + length, 0))
+function tabulate(lessons: readonly Lesson[], featuresByLine: readonly (readonly number[])[]) {
+  const all = new Int32Array(featuresByLine.reduce((sum, { length }) => sum + length, 0))
   let filled = 0
-  for (const list of said) for (const feature of list) all[filled++] = feature
+  for (const list of featuresByLine) for (const feature of list) all[filled++] = feature
   all.sort()
-  const held = new Map<number, { readonly keys: number[]; readonly lines: number; number: number | undefined }>()
+  const byFeature = new Map<number, { readonly keys: number[]; readonly lines: number; number: number | undefined }>()
   for (let from = 0, to = 0; from < all.length; from = to) {
     const feature = all[from] ?? 0
     while (all[to] === feature) to++
     // Most pairs occur once, and would only learn their line by heart.
-    if (to - from > 1 || !isPair(feature)) held.set(feature, { keys: [], lines: to - from, number: undefined })
+    if (to - from > 1 || !isPair(feature)) byFeature.set(feature, { keys: [], lines: to - from, number: undefined })
   }
   lessons.forEach(({ key }, at) => {
-    for (const feature of said[at] ?? []) {
-      const keys = held.get(feature)?.keys
+    for (const feature of featuresByLine[at] ?? []) {
+      const keys = byFeature.get(feature)?.keys
       if (keys && keys.length <= MOST_KEYS && keys.lastIndexOf(key) < 0) keys.push(key)
     }
   })
   const [kept, rarity, starts, keys]: [number[], number[], number[], number[]] = [[], [], [0], []]
-  for (const [feature, known] of held) {
+  for (const [feature, known] of byFeature) {
     if (known.keys.length > MOST_KEYS) continue
     known.number = kept.push(feature) - 1
     rarity.push((isPair(feature) ? PAIR : 1) * Math.log(1 + lessons.length / (1 + known.lines)))
@@ -129,11 +129,11 @@ function tabulate(lessons: readonly Lesson[], said: readonly (readonly number[])
     rarity: new Float32Array(rarity),
     starts: new Int32Array(starts),
     keys: new Int32Array(keys),
-    find: (feature: number) => held.get(feature)?.number,
+    find: (feature: number) => byFeature.get(feature)?.number,
   }
 }
 
-/** What a line of each entry counts, so that one with few lines is heard beside one with many. */
+/** The weight of a line for each entry, so that entries with many lines don't drown out those with few. */
 function balanced(lessons: readonly Lesson[], count: number): Float64Array {
   const totals = new Float64Array(count)
   for (const { key, weight } of lessons) totals[key] = (totals[key] ?? 0) + weight
@@ -142,12 +142,14 @@ function balanced(lessons: readonly Lesson[], count: number): Float64Array {
 }
 
 /**
- * One step down the gradient of one line's loss: the weights of what was said move towards its entry and away from the rest. The
- * arrays are in a closure so that V8 can compile the loops against them as constants.
+ * Makes the function that takes one step of gradient descent for a line: the weights of its features move towards its entry and away
+ * from the rest. The arrays are in a closure so that V8 can compile the loops against them as constants.
  */
 function createCorrector(starts: Int32Array, keys: Int32Array, weights: Float64Array, count: number) {
   const scores = new Float64Array(count)
+  // These loops stay in one function, because as three they made training a quarter slower.
   return ({ numbers, values }: FeatureVector, key: number, step: number, weight: number): void => {
+    // Score each entry.
     scores.fill(0)
     scores[key] = -MARGIN
     for (let each = 0; each < numbers.length; each++) {
@@ -159,6 +161,7 @@ function createCorrector(starts: Int32Array, keys: Int32Array, weights: Float64A
         scores[other] = (scores[other] ?? 0) + (weights[at] ?? 0) * value
       }
     }
+    // Turn the scores into odds. Divided by their sum, they're the softmax.
     let all = 0
     for (let other = 0; other < count; other++) {
       const score = scores[other] ?? 0
@@ -166,6 +169,7 @@ function createCorrector(starts: Int32Array, keys: Int32Array, weights: Float64A
       scores[other] = odds
       all += odds
     }
+    // Move the weights against the gradient, which is the softmax less 1 for the right entry.
     scores[key] = (scores[key] ?? 0) - all
     for (let each = 0; each < numbers.length; each++) {
       const number = numbers[each] ?? 0
@@ -202,7 +206,7 @@ function row(
   return { numbers, values }
 }
 
-/** The number of a feature, by halves: a hundred thousand in a map would take longer to fill than an answer takes. */
+/** Finds a feature's number by binary search. Filling a map with a hundred thousand would take longer than an answer does. */
 function finder(sorted: Int32Array): (feature: number) => number | undefined {
   return (feature) => {
     let low = 0

@@ -72,10 +72,18 @@ export function createPostUpdater(given: Posting) {
     })
   }
 
-  /** Unlike an edit, a post that may stand already is not tried again. */
+  /** Unlike an edit, a new post isn't retried if it may have arrived. */
   async function postAnew({ workspace, place, key }: Post, reply: Reply): Promise<Edited> {
     const posted = await poster.post(workspace, place, reply, `${key}/answer`)
     return posted.outcome === 'unknown' ? { outcome: 'refused', reason: posted.reason } : posted
+  }
+
+  /** When to try a reveal again. Undefined if it worked, was refused, or has been failing for too long. */
+  async function retryTime(post: Post, edited: Edited, now: Ms): Promise<Ms | undefined> {
+    if (edited.outcome !== 'later' && edited.outcome !== 'unknown') return undefined
+    const dueAt = revealTime(post, await schedules.get(post.workspace, post.place))
+    const wait = edited.outcome === 'later' ? edited.seconds * 1000 : RETRY_MS
+    return now - dueAt <= REVEAL_WITHIN_MS ? now + wait : undefined
   }
 
   async function reveal(post: Post, now: Ms): Promise<unknown> {
@@ -92,11 +100,8 @@ export function createPostUpdater(given: Posting) {
     }
     const shown = await answersTo(post)
     const edited = await show(shown)
-    if (edited.outcome === 'later' || edited.outcome === 'unknown') {
-      const since = revealTime(post, await schedules.get(post.workspace, post.place))
-      if (now - since <= REVEAL_WITHIN_MS)
-        return release(post, { revealAt: now + (edited.outcome === 'later' ? edited.seconds * 1000 : RETRY_MS) })
-    }
+    const revealAt = await retryTime(post, edited, now)
+    if (revealAt !== undefined) return release(post, { revealAt })
     const reason = edited.outcome === 'posted' ? null : `not revealed: ${'reason' in edited ? edited.reason : 'busy'}`
     const ref = edited.outcome === 'posted' ? edited.reference : post.ref
     if (reason !== null) log('warn', `a post was ${reason}`)
