@@ -4,6 +4,7 @@
 
 import { z } from 'zod'
 import { aboutBalance, aboutShare, aboutText, countText, plural } from '../../format/numbers.ts'
+import { capitalized } from '../../format/text.ts'
 import {
   abs,
   ceil,
@@ -37,27 +38,40 @@ function decimalText(seconds: Ratio, budget: Ratio): string {
 export const isEstimated = ({ traffic, incidents }: SloPeriod): boolean =>
   traffic !== undefined && incidents.some(({ failed, planned }) => !failed && !planned)
 
-/** Some of a budget, without its sign: "12 minutes", "1,200 events", or "28% of the budget" if Prometheus counts requests. */
-export function amountText(status: SloStatus, seconds: Ratio, precision: Precision = 'chat'): string {
+const isShareOfBudget = (status: SloStatus): boolean =>
+  !status.traffic && countsRequests(status) && sign(status.budget) > 0
+
+/** Some of a budget, without its sign, for a sentence that names the budget itself: "12 minutes", "1,200 events", "28%". */
+export function bareAmountText(status: SloStatus, seconds: Ratio, precision: Precision = 'chat'): string {
   if (status.traffic) return plural(round(mul(abs(seconds), status.traffic)), 'event')
-  if (countsRequests(status) && sign(status.budget) > 0)
-    return `${aboutShare(div(abs(seconds), status.budget))} of the budget`
+  if (isShareOfBudget(status)) return aboutShare(div(abs(seconds), status.budget))
   return precision === 'document' ? decimalText(seconds, status.budget) : aboutText(seconds)
+}
+
+/** Some of a budget, without its sign: "12 minutes", "1,200 events", or "28% of the budget" if Prometheus counts requests. */
+export const amountText = (status: SloStatus, seconds: Ratio, precision: Precision = 'chat'): string =>
+  `${bareAmountText(status, seconds, precision)}${isShareOfBudget(status) ? ' of the budget' : ''}`
+
+/** How much is left, or by how much the budget is overspent: "12 minutes", "about 1,200 events", "31% of the budget". */
+export function gapText(status: Spending | SloStatus, precision: Precision = 'chat'): string {
+  const { spent, budget, left, met } = status
+  if (!('slo' in status)) return aboutBalance(spent, budget).gap
+  if (status.traffic) {
+    // Even a fraction of an event too many is over budget.
+    const events = plural((met ? floor : ceil)(mul(abs(left), status.traffic)), 'event')
+    return isEstimated(status) ? `about ${events}` : events
+  }
+  if (!countsRequests(status))
+    return precision === 'chat' ? aboutBalance(spent, budget).gap : amountText(status, left, precision)
+  return met ? amountText(status, left, precision) : bareAmountText(status, left, precision)
 }
 
 /** "12 minutes left", "31% of the budget left", "Over budget by 4 minutes" */
 export function leftText(status: Spending | Standing, precision: Precision = 'chat'): string {
   if ('problem' in status) return 'Budget unknown'
-  const { spent, budget, left, met } = status
-  if ('slo' in status && status.traffic) {
-    // A part of an event too many is over budget.
-    const events = plural((met ? floor : ceil)(mul(abs(left), status.traffic)), 'event')
-    if (isEstimated(status)) return met ? `About ${events} left` : `Over budget by about ${events}`
-    return met ? `${events} left` : `Over budget by ${events}`
-  }
-  const isRoundTime = !('slo' in status) || (precision === 'chat' && !countsRequests(status))
-  const gap = isRoundTime ? aboutBalance(spent, budget).gap : amountText(status, left, precision)
-  return met ? `${gap} left` : `Over budget by ${gap.replace(' of the budget', '')}`
+  const gap = gapText(status, precision)
+  if (!status.met) return `Over budget by ${gap}`
+  return `${'slo' in status && isEstimated(status) ? capitalized(gap) : gap} left`
 }
 
 /** "60 of 43 minutes". Empty if Prometheus counts requests, because then the share says it all. */

@@ -10,9 +10,11 @@ import type { Incident } from '../../store/slos.ts'
 import { readOutages } from '../../values/outage/options.ts'
 import { printOutages } from '../../values/outage/print.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { incidentText } from './incident.ts'
+import { gapText } from './amounts.ts'
+import { incidentWords } from './incident.ts'
+import { prepositionFor } from './incident-time.ts'
 import { lengthOf, type SloStatus, targetOf } from './ledger.ts'
-import { leftText, secondsOf, statusLine, statusReply } from './status.ts'
+import { secondsOf, statusLine, statusReply } from './status.ts'
 
 export interface Condition {
   /** Without the guess, and with it. */
@@ -28,11 +30,11 @@ export interface Condition {
 
 function guessText({ guessed, isInstead, status }: Condition, isImagined: boolean): string {
   const listed = guessed.map((each) => {
-    const [length = '', day = '', ...more] = incidentText(each, status.clock).split(', ')
-    if (each.endsAt === null) return [length, day, ...more].filter(Boolean).join(', ')
+    const { length, start, details } = incidentWords(each, status.clock)
     // A length that is only imagined has no day, and neither has one of several days.
     const isUndated = !each.clocked && (isImagined || lengthOf(each, 0) > DAY_MS)
-    return [isUndated ? length : `${length} ${/^\d/.test(day) ? 'on ' : ''}${day}`, ...more].join(', ')
+    if (isUndated || each.endsAt === null) return [length, ...details].join(', ')
+    return [`${length} ${prepositionFor(each.startsAt, status.clock)}${start}`, ...details].join(', ')
   })
   const isRunning = guessed.some(({ endsAt }) => endsAt === null)
   const lead = isRunning ? "it's been" : guessed.length > 1 ? 'outages of' : 'an outage of'
@@ -40,11 +42,10 @@ function guessText({ guessed, isInstead, status }: Condition, isImagined: boolea
 }
 
 function outcomeText({ known, status }: Condition, wantsUptime: boolean): string {
-  const left = leftText(status)
   const uptime = wantsUptime ? `, at ${achievedText(status.availability, targetOf(status.target))}` : ''
   if (sign(sub(status.spent, known.spent)) === 0)
     return status.measured ? 'Prometheus has counted it already' : 'that spends nothing more in this window'
-  return `${status.met ? `that leaves ${left.toLowerCase().replace(/ left$/, '')}` : `you're ${left.replace('Over', 'over')}`}${uptime}`
+  return `${status.met ? 'that leaves' : "you're over budget by"} ${gapText(status)}${uptime}`
 }
 
 /** @param raw the arguments of `slo would` */

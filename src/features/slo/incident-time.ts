@@ -144,8 +144,14 @@ export function dayText(at: Ms, clock: Clock): string {
   return near ?? `${dateText(at, clock.zone)}${day.year === today.year ? '' : ` ${day.year}`}`
 }
 
+const isNamedDay = (at: Ms, clock: Clock): boolean =>
+  Math.abs(todayOf(clock).until(localOf(at, clock.zone).toPlainDate()).days) <= 1
+
+/** "on " if the day is written as a date, and nothing before "yesterday", "today" or "tomorrow". */
+export const prepositionFor = (at: Ms, clock: Clock): string => (isNamedDay(at, clock) ? '' : 'on ')
+
 /** "tomorrow", "on 3 Nov" */
-export const onDayText = (at: Ms, clock: Clock): string => dayText(at, clock).replace(/^\d/, 'on $&')
+export const onDayText = (at: Ms, clock: Clock): string => `${prepositionFor(at, clock)}${dayText(at, clock)}`
 
 /** "yesterday 14:02". The zone is named if it may not be the reader's. */
 export const timeText = (at: Ms, clock: Clock): string =>

@@ -101,14 +101,24 @@ export const isFullOutage = (incident: Incident): boolean => phasesOf(incident).
 /** "171,400 failed events" */
 export const failedEventsText = (failed: string): string => plural(Number(failed), 'failed event')
 
-/** "47 minutes, yesterday 14:02, 30% of users" */
-export function incidentText(incident: Incident, clock: Clock): string {
+/** The pieces of `incidentText`. `length` is "down since 14:02" for an incident that is running, and `start` is then empty. */
+export function incidentWords(incident: Incident, clock: Clock): { length: string; start: string; details: string[] } {
   const { startsAt, endsAt, clocked, phases, planned, failed } = incident
   const start = (clocked ? timeText : dayText)(startsAt, clock)
   const inPhases = phases ? ` in ${phases.length} phases` : ''
-  const time =
-    endsAt === null ? `down since ${start}${inPhases}` : `${tookText(lengthOf(incident, endsAt))}${inPhases}, ${start}`
-  return `${time}${isFullOutage(incident) ? '' : `, ${extentText(incident)}`}${failed ? `, ${failedEventsText(failed)}` : ''}${planned ? ', planned' : ''}`
+  const details = [
+    isFullOutage(incident) ? '' : extentText(incident),
+    failed ? failedEventsText(failed) : '',
+    planned ? 'planned' : '',
+  ].filter(Boolean)
+  if (endsAt === null) return { length: `down since ${start}${inPhases}`, start: '', details }
+  return { length: `${tookText(lengthOf(incident, endsAt))}${inPhases}`, start, details }
+}
+
+/** "47 minutes, yesterday 14:02, 30% of users" */
+export function incidentText(incident: Incident, clock: Clock): string {
+  const { length, start, details } = incidentWords(incident, clock)
+  return [length, start, ...details].filter(Boolean).join(', ')
 }
 
 /** The same with its number and its note. `name` is for lists of several SLOs. */
