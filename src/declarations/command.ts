@@ -53,9 +53,12 @@ export interface Form<O extends Options = Options> {
   readonly timeless?: true
   /** The call that plain words mean instead, if there's a better one than a command or a button gets. */
   inWords?(raw: Raw, context: Context): Call | undefined
-  /** What the call would do, for the question before it's made. Changes nothing, and throws the Refusal that the call would. */
-  preview?(raw: Raw, context: Context): Promise<string>
-  /** What a write would change or remove, for the guard. Changes nothing. */
+  /** It sets when something is posted, which is easy to change again. So the answer to a question back may stand in for a yes. */
+  readonly schedules?: true
+  /**
+   * What a write would do, and the question before it's made. Changes nothing, and may throw the Refusal that the call would. Without
+   * it, the question shows the command line.
+   */
   effect?(raw: Raw, context: Context): Promise<Effect | undefined>
   call(raw: Raw, context: Context): Promise<Reply>
 }
@@ -100,8 +103,10 @@ export interface Candidate {
 export interface Effect {
   /** Asks for a yes, with what would change. */
   readonly question: string
-  /** The same write, whenever it's confirmed: it names what "the last one" means now. */
-  readonly call: Call
+  /** The question may leave out some of the values, so it isn't enough for a call that a language model made up. */
+  readonly isSummary?: true
+  /** The call to confirm, if the given one could mean something else by then: it names what "the last one" means now. */
+  readonly call?: Call
   /** Other readings, which are offered beside the yes. */
   readonly others?: readonly Choice[]
   readonly removes?: true

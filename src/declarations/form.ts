@@ -82,11 +82,13 @@ export async function pinSome(options: Options, raw: Raw, context: Context): Pro
   return pinned
 }
 
+/** The effect of a write that is told as a statement, such as "That pauses the quiz." */
+export const goAhead = (statement: string): Effect => ({ question: `${statement} Should I go ahead?` })
+
 /** A form as it's written: its functions get the arguments parsed. */
-interface Declared<O extends Options> extends Omit<Form, 'preview' | 'effect' | 'call'> {
+interface Declared<O extends Options> extends Omit<Form, 'effect' | 'call'> {
   readonly options: O
-  preview?(args: Args<O>, context: Context, raw: Raw): Promise<string>
-  effect?(args: Args<O>, context: Context, raw: Raw): Promise<Effect | undefined>
+  effect?(args: Args<O>, context: Context, raw: Raw): Effect | undefined | Promise<Effect | undefined>
   run(args: Args<O>, context: Context, raw: Raw): Reply | Promise<Reply>
 }
 
@@ -94,14 +96,13 @@ interface Declared<O extends Options> extends Omit<Form, 'preview' | 'effect' | 
  * A function of the form that makes calls needs its return type written out. A call's type comes from the forms, so the compiler would
  * otherwise go round in a circle, and report that the form "implicitly has type 'any'".
  */
-export function form<const O extends Options>({ run, preview, effect, ...declared }: Declared<O>): Form<O> {
+export function form<const O extends Options>({ run, effect, ...declared }: Declared<O>): Form<O> {
   const withArgs =
     <T>(use: (args: Args<O>, context: Context, raw: Raw) => T | Promise<T>) =>
     async (raw: Raw, context: Context): Promise<T> =>
       use(readArgs(declared.options, raw, context, declared.example), context, raw)
   return {
     ...declared,
-    ...(preview && { preview: withArgs(preview) }),
     ...(effect && { effect: withArgs(effect) }),
     call: withArgs(run),
   }

@@ -1,6 +1,6 @@
 // Words the question before a write: all that it would do, and the clauses of the message that it leaves out.
 
-import { type Call, type Choice, type Raw, sloCall, withArguments } from '../declarations/call.ts'
+import { type Call, type Choice, sloCall, withArguments } from '../declarations/call.ts'
 import { type Candidate, type Form, findForm } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import { pinRaw, pinSome } from '../declarations/form.ts'
@@ -10,11 +10,9 @@ import type { Place } from '../declarations/values.ts'
 import { hasOutage } from '../features/review/record/review.ts'
 import { sharedWords } from '../features/review/views/events.ts'
 import { withStore } from '../features/slo/command-context.ts'
-import { incidentText } from '../features/slo/incident.ts'
-import { readIncidents } from '../features/slo/log-incident.ts'
-import { offer as offerSlo } from '../features/slo/set.ts'
+import { outagesText } from '../features/slo/log-incident.ts'
 import { listText } from '../format/text.ts'
-import { plainReply } from '../replies/plain-text.ts'
+import { valuesText } from '../replies/values-text.ts'
 import type { SloRow } from '../store/schema.ts'
 import { writeLine } from '../typed/command-line.ts'
 import { clockOf } from '../values/asker-zone.ts'
@@ -28,38 +26,6 @@ import { stampsIn } from '../values/timeline/stamps.ts'
 import { valuesIn, withoutDenied } from '../values/values.ts'
 import { LINK } from './analyse.ts'
 import { asking } from './readers/ask-back.ts'
-
-type Wording = (raw: Raw, scene: Scene) => string | undefined | Promise<string | undefined>
-
-const valuesText = ({ name, incident, nth, line, ...values }: Raw): string =>
-  listText(
-    Object.entries(values).map(([option, value]) => `the ${option} to ${quoted(value.replace(/^at /, ''), 200)}`),
-  )
-
-function outageText({ when = '', phases, note, ...values }: Raw, { clock }: Scene): string {
-  const incidents = readIncidents(phases ?? when, phases !== undefined, values, clock).map(
-    (each) => (!each.clocked && each.told[0]?.written) || incidentText(each, clock),
-  )
-  return `${incidents.join('; ')}${values.severity ? `, ${values.severity}` : ''}${note ? `, with the note ${quoted(note, 200)}` : ''}`
-}
-
-async function sloText({ shared, ...raw }: Raw, { context }: Scene): Promise<string> {
-  const [question] = plainReply(await offerSlo.call(raw, context)).split('\n')
-  return `${question}${shared ? ` Other channels ${shared === 'no' ? "won't" : 'will'} see it.` : ''}`
-}
-
-/** For the forms that have no `effect` or `preview` to say it. */
-const WORDINGS: Readonly<Record<string, Wording>> = {
-  set: sloText,
-  tell: (raw, scene) =>
-    raw.when && !hasOutage(scene.thread.subject)
-      ? `Should I start a review${raw.service ? ` for ${raw.service}` : ''}: ${outageText(raw, scene)}?`
-      : undefined,
-  end: ({ name, when }) => `Should I end the incident${name ? ` on ${name}` : ''} ${when ? `(${when})` : 'now'}?`,
-  edit: (raw) => `Should I ${raw.move ? `move the incident to ${raw.move}` : `set ${valuesText(raw)}`}?`,
-  policy: ({ text = '' }) => `Should I save ${quoted(text, 500)} as your policy?`,
-  note: ({ text = '' }) => `Should I add this to the review: ${quoted(text, 300)}?`,
-}
 
 /** The clauses that say something and aren't used, as a sentence. */
 export function leftOutText({ text }: Message, isUsed: (clause: Place) => boolean): string {
@@ -108,7 +74,7 @@ async function offerLog(call: Call, scene: Scene): Promise<{ question: string; c
     !stampsIn(when)[0] &&
     (await withStore(context, (store) => store.slos.lastLogged(context.asker.workspace, placeOf(context.asker), keys)))
   const on = (each: SloRow): Call => sloCall('once', { ...raw, name: each.name, after: String(last ? last.number : 0) })
-  const outage = outageText(call.raw, scene)
+  const outage = outagesText(call.raw, clock)
   if (slo) {
     // The words for "it's over" are easy to miss.
     const [{ running, ...sofar } = { seconds: 0 }] = readOutages(when, clock)
@@ -130,12 +96,10 @@ async function offerOf(call: Call, scene: Scene): Promise<{ question: string; ch
   const { context } = scene
   const form = findForm(context.commands, call) as Form
   const raw = await pinRaw(form.options, call.raw, context, form.example)
-  const [effect, preview] = [await form.effect?.(raw, context), await form.preview?.(raw, context)]
+  const effect = await form.effect?.(raw, context)
   const about = form.about.replace(/^./, (first) => first.toLowerCase())
   const question =
     effect?.question ??
-    (preview && `${preview} Should I go ahead?`) ??
-    (call.command === 'slo' ? await WORDINGS[call.form]?.(call.raw, scene) : undefined) ??
     (form.hidden
       ? `Should I ${about}${Object.keys(raw)[0] ? `, and set ${valuesText(call.raw)}` : ''}?`
       : `Should I run ${context.typed(writeLine(call, context.commands))}? ${form.about}.`)

@@ -7,7 +7,7 @@ import { z } from 'zod'
 import type { LogProblem, Posted, Poster } from '../declarations/adapter.ts'
 import type { Form } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
-import { form } from '../declarations/form.ts'
+import { form, goAhead } from '../declarations/form.ts'
 import { type Kind, type Option, optional } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { code, type Reply, text } from '../declarations/reply.ts'
@@ -65,13 +65,16 @@ export function weeklyForm(post: WeeklyPost): Form<{ when: Option<string | undef
       when: optional(words, 'A day, a time and a zone, such as "mon 09:00 Europe/Berlin", "pause", "resume" or "off"'),
     },
     example,
-    async preview({ when }, context) {
+    schedules: true,
+    async effect({ when }, context) {
       const change = when === undefined ? undefined : await readChange(post, when, context)
       if (typeof change !== 'object')
-        return `That ${change ? VERBS[change] : 'shows'} the weekly post on ${post.subject}.`
+        return goAhead(`That ${change ? VERBS[change] : 'shows'} the weekly post on ${post.subject}.`)
       const next: Occurrence[] = []
       while (next.length < 3) next.push(nextOccurrence(weekly(change), next.at(-1)?.at ?? context.asker.now))
-      return `That posts ${post.subject} here every week at ${change.time} in ${change.zone}.${nextDatesText(next)}`
+      return goAhead(
+        `That posts ${post.subject} here every week at ${change.time} in ${change.zone}.${nextDatesText(next)}`,
+      )
     },
     async run({ when }, context) {
       const { workspace, channel, place, person, now } = context.asker

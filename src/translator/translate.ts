@@ -64,10 +64,9 @@ async function askFirst(
     readArgs(form.options, raw, context)
     // The outage that it changes may come from an earlier call of the same message.
     const effect = await form.effect?.(raw, context).catch((error: unknown) => {
-      if (!(error instanceof Refusal && lead)) throw error
+      if (!(error instanceof Refusal && lead) || form.schedules) throw error
     })
-    const preview = await form.preview?.(raw, context)
-    const question = effect?.question ?? (preview ? `${preview} Should I go ahead?` : `Should I run ${lineOf(call)}?`)
+    const question = effect && !effect.isSummary ? effect.question : `Should I run ${lineOf(call)}?`
     const exact = effect?.call ?? call
     return { candidate: { call: exact, ask: confirmation(`${lead} ${question}`.trim(), exact) } }
   } catch (error) {
@@ -91,7 +90,7 @@ async function agreedTo(proposal: Proposal, form: Form | undefined, reading: Rea
   const effect = await form?.effect?.(raw, scene.context).catch((error: unknown) => {
     if (!(error instanceof Refusal)) throw error
   })
-  const spellings = [proposal.raw, raw, effect?.call.raw ?? raw].map(defined)
+  const spellings = [proposal.raw, raw, effect?.call?.raw ?? raw].map(defined)
   return awaited.find((call) => spellings.some((each) => isDeepStrictEqual(each, defined(call.raw))))
 }
 
@@ -106,8 +105,7 @@ async function checked(proposal: Proposal, form: Form | undefined, reading: Read
   if (fault && (isGuarded || Object.keys(faults).some((name) => !Object.hasOwn(form.options, name)))) return { fault }
   const open = withArguments(call, Object.fromEntries(Object.keys(faults).map((name) => [name, UNSAID])))
   if (!isGuarded && doubts.length === 0) return { fault, candidate: { call: open, readings } }
-  // A schedule may lack a value too, since it's easy to change.
-  const mayLackValue = !isGuarded || form.preview !== undefined
+  const mayLackValue = !isGuarded || form.schedules === true
   const asked = await askFirst(open, form, doubts.join(' '), mayLackValue, reading.scene.context)
   const candidate = asked.candidate && { ...asked.candidate, readings, isDoubted: doubts.length > 0 }
   return { fault: fault || (asked.fault ?? ''), ...(candidate && { candidate }) }

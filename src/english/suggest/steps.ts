@@ -86,7 +86,7 @@ async function ofRequest(part: Part, setting: Setting): Promise<Step | undefined
     what === 'between' && to
       ? `The time from ${from} to ${to}`
       : (usual?.label ?? `${kind === 'term' ? 'Look up ' : ''}${quoted(text, 60)}`)
-  return { label, said: effect?.question ?? label, call: made, others: [] }
+  return { label, said: effect && !effect.isSummary ? effect.question : label, call: made, others: [] }
 }
 
 /** A cause or a fix that is told again may be meant to replace the one that the review has. */

@@ -3,7 +3,7 @@
 import type { Raw } from '../../declarations/call.ts'
 import type { Form } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
+import { form, goAhead } from '../../declarations/form.ts'
 import { type Args, needed, type Options, optional } from '../../declarations/option.ts'
 import { namesOf } from '../../declarations/people.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -66,12 +66,13 @@ function changing<const O extends Options>(
   return form({
     ...declared,
     changes: true,
-    async preview(args, context, raw) {
+    schedules: true,
+    async effect(args, context, raw) {
       const { asker } = context
       const { wanted, said } = await planned(args, context, raw)
       if (!wanted) throw new Refusal('no-schedule', NO_SCHEDULE, EXAMPLE)
       const next = await withQuiz(context, ({ store }) => nextDates(store, asker, wanted, asker.now))
-      return `${said}${nextDatesText(next)}`
+      return goAhead(`${said}${nextDatesText(next)}`)
     },
     async run(args, context, raw) {
       const { asker } = context
@@ -251,13 +252,14 @@ const nothingToSkip = (day: Temporal.PlainDate | undefined): string =>
 const skipping = {
   changes: true,
   example: '/quiz skip',
-  preview: ({ day }: { readonly day?: Temporal.PlainDate }, context: Context) =>
+  schedules: true,
+  effect: ({ day }: { readonly day?: Temporal.PlainDate }, context: Context) =>
     withOwnSchedule(context, async (old, store) => {
       const { asker } = context
       const post = old && (await findPost(store, asker, old, day))
       if (!post) throw new Refusal('nothing-to-skip', old ? nothingToSkip(day) : NO_SCHEDULE, '/quiz show')
       const next = (await nextDates(store, asker, old, asker.now, 4)).filter((each) => each.date !== post.date)
-      return `That skips only ${dateText(post.date)}.${nextDatesText(next.slice(0, 3))}`
+      return goAhead(`That skips only ${dateText(post.date)}.${nextDatesText(next.slice(0, 3))}`)
     }),
   run: ({ day }: { readonly day?: Temporal.PlainDate }, context: Context) =>
     withOwnSchedule(context, async (old, store) => {

@@ -1,8 +1,9 @@
 // Reads the incidents that a call wants to log or to add to a review.
 
+import type { Raw } from '../../declarations/call.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
-import { unlessRefused } from '../../declarations/refusal.ts'
+import { quoted, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import type { Details } from '../../store/schema.ts'
 import { detailsOf } from '../../store/schema.ts'
@@ -12,6 +13,7 @@ import { readPhases } from '../../values/outage/phases.ts'
 import { badWhen } from '../../values/outage/report.ts'
 import { localOf } from '../../values/time.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
+import { incidentText } from './incident.ts'
 import { checkTime, incidentOf, incidentsOfOutages, type ToldIncident } from './incident-time.ts'
 import { withPhases } from './phases.ts'
 
@@ -64,4 +66,13 @@ export function readIncidents(
   if (details.failed && incidents.length > 1)
     throw badWhen('A count of failed events belongs to one incident. Tell me each outage with its own count.')
   return incidents
+}
+
+/** The outages of a call in words, with their severity and note, for the question before they're saved. */
+export function outagesText({ when = '', phases, note, ...values }: Raw, clock: Clock): string {
+  const incidents = readIncidents(phases ?? when, phases !== undefined, values, clock).map(
+    (each) => (!each.clocked && each.told[0]?.written) || incidentText(each, clock),
+  )
+  const severity = values.severity ? `, ${values.severity}` : ''
+  return `${incidents.join('; ')}${severity}${note ? `, with the note ${quoted(note, 200)}` : ''}`
 }

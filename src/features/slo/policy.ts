@@ -5,7 +5,7 @@ import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { form } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
-import { Refusal } from '../../declarations/refusal.ts'
+import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { buttons, type Reply, text } from '../../declarations/reply.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { placeKey, withStore } from './command-context.ts'
@@ -32,6 +32,8 @@ export const policy = form({
   changes: true,
   options: { text: optional(note, 'Your policy; "default" brings back the example') },
   example: '/slo policy No deploys on Fridays while a budget is gone.',
+  effect: ({ text: given }) =>
+    given === undefined ? undefined : { question: `Should I save ${quoted(given, LONGEST)} as your policy?` },
   async run({ text: given }, context) {
     return given === undefined ? shown(await policyText(context)) : save(given, context)
   },

@@ -182,6 +182,19 @@ export function unitText({ traffic, indicator }: SloRow, before: SloRow | undefi
   return ` It has ${trafficText(traffic)}, ${unit}.`
 }
 
+/** The terms that a call would save, and the question whether to save them. */
+async function proposedTerms(given: string, goal: Target, over: string | undefined, context: Context, raw: Raw) {
+  const name = readName(given)
+  refuseBusinessHours(name, raw)
+  const saved = (await slosOf(context)).find(
+    ({ key, place }) => key === keyOf(name) && place === placeOf(context.asker),
+  )
+  const window = over === undefined ? (saved?.window ?? '30d') : readWindow(over)
+  const terms = { name, target: percentOf(goal), window }
+  const replaced = saved ? ` That replaces ${promiseText(saved)}.` : ''
+  return { terms, question: `Should I remember that ${name} is ${promiseText(terms)}?${replaced}` }
+}
+
 export const set = form({
   about: 'Save an SLO for this channel',
   changes: true,
@@ -194,6 +207,11 @@ export const set = form({
     traffic: optional(usualTraffic, 'To count events: 2M a day'),
   },
   example: SET_EXAMPLE,
+  async effect({ name, target: goal, window, shared, traffic }, context, raw): Promise<Effect> {
+    const { question } = await proposedTerms(name, goal, window, context, raw)
+    const sharing = shared === undefined ? '' : ` Other channels ${shared ? 'will' : "won't"} see it.`
+    return { question: question + sharing, ...((traffic !== undefined || shared === OPEN) && { isSummary: true }) }
+  },
   async run({ name: given, target: goal, window: over, shared, traffic }, context, raw): Promise<Reply> {
     const name = readName(given)
     refuseBusinessHours(name, raw)
@@ -263,28 +281,12 @@ export const offer = form({
     window: optional(overKind, 'Its window'),
   },
   async run({ name: given, target: goal, window: over }, context, raw): Promise<Reply> {
-    const name = readName(given)
-    refuseBusinessHours(name, raw)
+    const { terms, question } = await proposedTerms(given, goal, over, context, raw)
     const { now, zone } = await clockOf(context)
-    const saved = (await slosOf(context)).find(
-      ({ key, place }) => key === keyOf(name) && place === placeOf(context.asker),
-    )
-    const told = {
-      name,
-      target: percentOf(goal),
-      window: over === undefined ? (saved?.window ?? '30d') : readWindow(over),
-      zone,
-      shared: 0 as const,
-    }
-    const label = `Save ${name}: ${over === 'month' ? `${told.target}% a month` : promiseText(told)}`
+    const label = `Save ${terms.name}: ${over === 'month' ? `${terms.target}% a month` : promiseText(terms)}`
     return {
-      blocks: [
-        text(
-          `Should I remember that ${name} is ${promiseText(told)}?${saved ? ` That replaces ${promiseText(saved)}.` : ''}`,
-        ),
-        ...buttons([context.button(label, sloCall('set', raw))]),
-      ],
-      answer: answerOf(told, 'asked', now),
+      blocks: [text(question), ...buttons([context.button(label, sloCall('set', raw))])],
+      answer: answerOf({ ...terms, zone, shared: 0 }, 'asked', now),
       awaits: { kind: 'confirm', call: sloCall('set', raw) },
       // Until it's saved, the thread calculates with it.
       thread: {
@@ -292,7 +294,7 @@ export const offer = form({
         question: {
           wanted: 'budget',
           facts: {
-            ...topicOf(told, sloCall('offer')).question?.facts,
+            ...topicOf(terms, sloCall('offer')).question?.facts,
             ...(context.thread.subject?.told[0] && { outages: context.thread.subject.told }),
           },
         },

@@ -20,6 +20,8 @@ const isConfirmed = (call: Call, { thread: { pending }, asker }: Context): boole
 export async function guardWrite({ call, isCommand }: Candidate, context: Context): Promise<void> {
   if (isCommand || isConfirmed(call, context)) return
   await findCommand(context.commands, call.command)?.checkSentence?.(call, context)
-  const effect = await findForm(context.commands, call)?.effect?.(call.raw, context)
-  if (effect && isDrastic(effect)) throw confirmation(effect.question, effect.call, effect.others)
+  const form = findForm(context.commands, call)
+  if (form?.stakes === 'adds' || form?.schedules) return
+  const effect = await form?.effect?.(call.raw, context)
+  if (effect && isDrastic(effect)) throw confirmation(effect.question, effect.call ?? call, effect.others)
 }

@@ -9,6 +9,7 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
+import { valuesText } from '../../../replies/values-text.ts'
 import { readChange } from '../../../values/outage/options.ts'
 import { findName, keyOf } from '../../../values/slo-names.ts'
 import { ownSlo, sloMeant, slosOf } from '../../slo/command-context.ts'
@@ -202,10 +203,11 @@ export const editIncident: Form<typeof OPTIONS> = form({
   fields: ['incident', 'when', 'share', 'planned', 'note'],
   example: '/slo edit last 57m',
   async effect(args, context, raw): Promise<Effect | undefined> {
-    if (args.move !== undefined) return undefined
+    if (args.move !== undefined) return { question: `Should I move the incident to ${args.move}?`, isSummary: true }
     const plan = await planEdit(args, context, raw)
     const effect = effectOf(plan.review, plan.edits, plan.call)
-    return effect && { ...effect, others: oneTimeOnly(plan) }
+    if (!effect) return { question: `Should I set ${valuesText(raw)}?`, isSummary: true }
+    return { ...effect, others: oneTimeOnly(plan) }
   },
   async run(args, context, raw): Promise<Reply> {
     if (args.move !== undefined) {

@@ -111,6 +111,9 @@ export const end = form({
     when: optional(when, 'When it was back, such as 14:49; now by default'),
   },
   example: '/slo end checkout 14:49',
+  effect: ({ name, when: time }) => ({
+    question: `Should I end the incident${name ? ` on ${name}` : ''} ${time ? `(${time})` : 'now'}?`,
+  }),
   async run({ name, when: words = 'now' }, context, raw): Promise<Reply> {
     const call = sloCall('end', raw)
     const review = await runningReview(name, context)

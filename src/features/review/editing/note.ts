@@ -90,6 +90,7 @@ export const noteForm = form({
     ...WHICH,
   },
   example: NOTE_EXAMPLE,
+  effect: ({ text }) => ({ question: `Should I add this to the review: ${quoted(text, 300)}?`, isSummary: true }),
   async run({ text, kind, time, owner: who, due: day, ticket, ...which }, context, raw): Promise<Reply> {
     const action = drop({
       owner: who || undefined,

@@ -23,7 +23,7 @@ import { namesDay, valuesIn } from '../../../values/values.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
 import { placeKey, sloMeant, slosOf, withStore } from '../../slo/command-context.ts'
 import { outageOf } from '../../slo/incident-time.ts'
-import { isAlike, readIncidents } from '../../slo/log-incident.ts'
+import { isAlike, outagesText, readIncidents } from '../../slo/log-incident.ts'
 import { sloName, when, window as windowKind } from '../../slo/options.ts'
 import { phasesOf } from '../../slo/phases.ts'
 import { percentOf } from '../../slo/set.ts'
@@ -55,6 +55,11 @@ export const tell = form({
     target: optional(targetKind('target'), 'The target, if no SLO is saved'),
     window: optional(windowKind, "That target's window"),
     ...optionsOf(INCIDENT_FIELDS),
+  },
+  async effect({ service }, context, raw): Promise<Effect | undefined> {
+    if (!raw.when || hasOutage(context.thread.subject)) return undefined
+    const outages = outagesText(raw, await clockOf(context))
+    return { question: `Should I start a review${service ? ` for ${service}` : ''}: ${outages}?`, isSummary: true }
   },
   async run(args, context, raw): Promise<Reply> {
     const { when: words, phases, share } = args
