@@ -9,13 +9,15 @@ import type { Clock, Scanned } from '../declarations/values.ts'
 import { distance } from '../format/distance.ts'
 import { withoutMentions } from '../format/mentions.ts'
 import { dueDayIn } from '../values/due-day.ts'
+import { placeValues } from '../values/outage/place.ts'
+import type { Purpose } from '../values/review/excerpt.ts'
 import { scanFully } from '../values/scan/respell.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { blanked, isShare, isTimed, valuesIn, withoutDenied } from '../values/values.ts'
 import { type Figure, figuresIn, figuresSaid, isImplied, isKnownAs, isSaidAs, zoneNamesIn } from './numbers.ts'
 import { resolveOffsets, resolveRests, withOffsetsApart } from './offsets.ts'
 import { isFarDay, mayMean, quoteIn, readingText } from './quotes.ts'
-import { findExactly, ownWordsFor, stemsIn } from './words.ts'
+import { copyFrom, findExactly, stemsIn } from './words.ts'
 
 /** A call as the model wrote it. */
 export interface Proposal extends Call {
@@ -109,12 +111,12 @@ const isOurs = (figure: Figure, option: string, sources: Sources): boolean =>
   isSaid(figure, sources) || isKnown(figure, sources) || isImplied(figure, option, sources.clocks)
 
 /** A time in front makes a line one of the timeline. It may stand anywhere in the message. */
-function textFromMessage(value: string, others: string, sources: Sources): string | undefined {
+function textFromMessage(value: string, purpose: Purpose, sources: Sources): string | undefined {
   const { message } = sources
   const [stamp] = stampsIn(value)
-  if (stamp?.from !== 0 || message.includes(value)) return ownWordsFor(value, message, others)
+  if (stamp?.from !== 0 || message.includes(value)) return copyFrom(message, value, purpose)
   const time = value.slice(0, stamp.to).trim()
-  const text = ownWordsFor(value.slice(stamp.to).replace(/^[\s:–-]+/, ''), message, `${others} ${time}`)
+  const text = copyFrom(message, value.slice(stamp.to).replace(/^[\s:–-]+/, ''), purpose)
   if (!text || !figuresIn(time, sources.clock).every((each) => isOurs(each, '', sources))) return undefined
   return text.includes(time) ? text : `${time} ${text}`
 }
@@ -142,13 +144,15 @@ function hasOtherNumber(text: string, line: string, message: string): boolean {
 
 /** Pieces that didn't stand together keep a sign between them, so that they don't read as one clause. */
 const joinedClauses = (pieces: readonly string[]): string =>
-  [...new Set(pieces)].reduce((all, piece) => `${all}${/[.!?]$/.test(all) ? '' : ';'} ${piece}`)
+  [...new Set(pieces)]
+    .filter((piece) => !pieces.some((other) => other !== piece && findExactly(piece, other)))
+    .reduce((all, piece) => `${all}${/[.!?]$/.test(all) ? '' : ';'} ${piece}`)
 
 /** A text in the words of the latest earlier message that has it, letter for letter if any does. */
-function textFromEarlier(part: string, others: string, { messages }: Sources): string | undefined {
+function textFromEarlier(part: string, purpose: Purpose, { messages }: Sources): string | undefined {
   const exact = messages.findLast((message) => findExactly(part, message))
   for (const message of exact ? [exact] : messages.toReversed()) {
-    const text = ownWordsFor(part, message, others)
+    const text = copyFrom(message, part, purpose)
     if (text) return text
   }
   return undefined
@@ -162,13 +166,14 @@ function checkText(name: string, { raw, said }: Proposal, sources: Sources): Che
   const changed = sources.lines.get(raw.line?.toLowerCase() ?? '')
   if (changed && hasOtherNumber(value, changed, sources.message)) return { value }
   const others = Object.keys(raw).flatMap((other) => (other === name ? [] : [raw[other], said[other]]))
+  const purpose = { kind: raw.kind ?? raw.line?.toLowerCase().split(' ')[0], otherValues: others.join(' ') }
   const kept = [changed ?? [], sources.offered].flat()
   const parts = value.split('\n').flatMap((part) => part.trim() || [])
   const isStored = (part: string): boolean => !sources.message.includes(part) && changed?.includes(part) === true
   const cut = (part: string): string | undefined =>
     // A stored line's own words come first, or a message that repeats some of them would replace them.
-    (isStored(part) ? undefined : textFromMessage(part, others.join(' '), sources)) ??
-    kept.map((text) => ownWordsFor(part, text, '')).find(Boolean)
+    (isStored(part) ? undefined : textFromMessage(part, purpose, sources)) ??
+    kept.map((text) => copyFrom(text, part, purpose)).find(Boolean)
   const cutAll = (part: string): string | undefined => {
     const isWhole = [sources.message, ...kept].some((text) => text.includes(part))
     const clauses = (isWhole ? [part] : part.split(' | ')).map(cut)
@@ -177,7 +182,7 @@ function checkText(name: string, { raw, said }: Proposal, sources: Sources): Che
   const pieces = sources.message.includes(value) ? [cut(value)] : parts.map(cutAll)
   if (pieces.every(Boolean)) return { value: pieces.join('\n') }
   const recalled = parts.map((part) =>
-    part.split(' | ').map((piece) => cut(piece) ?? textFromEarlier(piece, others.join(' '), sources)),
+    part.split(' | ').map((piece) => cut(piece) ?? textFromEarlier(piece, purpose, sources)),
   )
   if (recalled.flat().every(Boolean)) {
     const text = recalled.map((clauses) => joinedClauses(clauses as string[])).join('\n')
@@ -234,6 +239,21 @@ function checkFigures(name: string, { raw, said }: Proposal, form: Form, sources
   return { value, reading: reading.filter(Boolean).join(' ') }
 }
 
+/** The options whose percentages are the share that failed. */
+const SHARE_OPTIONS = ['share', 'phase', 'phases', 'when', 'another']
+
+/** A percentage that the value counts as failed, although the message only gives it as the share that worked. */
+function successRateIn(value: string, message: string): string | undefined {
+  const failing = placeValues(resolveRests(value).value, true).filter(({ role }) => role === 'hit')
+  const inMessage = failing.length > 0 ? placeValues(message, false).filter((each) => isShare(each.value)) : []
+  const isMistaken = (share: Scanned): boolean => {
+    const mentions = inMessage.filter((each) => each.value.value === share.value)
+    const isRest = inMessage.some((each) => Math.abs(each.value.value + share.value - 1) < 1e-9)
+    return share.value < 1 && !isRest && mentions.length > 0 && mentions.every(({ role }) => role === 'spared')
+  }
+  return failing.find((each) => isMistaken(each.value))?.value.text
+}
+
 function checkValue(name: string, proposal: Proposal, form: Form, sources: Sources): Checked {
   const value = proposal.raw[name] ?? ''
   const option = Object.hasOwn(form.options, name) ? form.options[name] : undefined
@@ -244,6 +264,9 @@ function checkValue(name: string, proposal: Proposal, form: Form, sources: Sourc
   const words = foreignWordsIn(withOffsetsApart(value), option, form).filter((each) => !isKnownWord(each, sources))
   const word = words.find((each) => !sources.inMessages.words.has(each))
   if (word) return { fault: `${name} has "${word}", which isn't in the message or the state` }
+  const success = successRateIn(value, sources.message)
+  if (success && SHARE_OPTIONS.includes(name))
+    return { fault: `${name} has ${success}, which is the share that worked. Write 100%-${success}` }
   const checked = checkFigures(name, proposal, form, sources)
   if ('fault' in checked) return checked
   const rests = resolveRests(checked.value)

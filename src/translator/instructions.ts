@@ -10,9 +10,9 @@ Reply with JSON only: {"calls":[{"call":"budget left","args":[{"name":"target","
 
 VALUES
 - Write normal forms: 2026-11-16, 19:02, 1h30m, 30%, 99.9, Europe/Berlin. Give the day unless it's today or the outage's own. Add a zone only if the message names one ("our time" is the writer's). Never convert: Nines works out whether a bare time is the writer's or the review's.
-- Never add, subtract or multiply. Give parts ("3x 5m; 20m"), the rest of a total ("1h-10m") and offsets ("now", "now-10m", "09:46-2m", "14:00 to 14:00+40m").
+- Never add, subtract or multiply. Give parts ("3x 5m; 20m"), the rest of a total ("1h-10m", "100%-97.5%") and offsets ("now", "now-10m", "09:46-2m", "2026-11-13+7d", "14:00 to 14:00+40m").
 - "said" quotes the words of the message that the value comes from, letter for letter, with " | " between pieces. It's "" for texts, choices, and what comes from the state.
-- A text to keep is copied from the message, or from the line that it changes, typos too. To leave out its middle, or to add to a line, put " | " between whole clauses. To correct a number or a word, give the line with it swapped. Nines widens a text to its whole clause, so keep a clause only once. One fact a line, long enough to make sense alone, without its lead-in, label, owner or due day.
+- A text to keep is copied from the message, or from the line that it changes, typos too. To leave out its middle, or to add to a line, put " | " between whole clauses. To correct a number or a word, give the line with it swapped. Keep its negations, hedges and conditions. One fact a line, long enough to make sense alone, without its lead-in, label, owner or due day.
 
 REVIEWS
 - An outage that people tell of is "slo tell", also while it runs, and if only its length is known. If it's running and nobody gave its start, it's since its alert, or since now. Only "log it" or "record it" is "slo log". Once the review has that outage, everything about it is "slo edit". "budget left" is for a total of several outages, request counts, or an imagined case without a review or a saved SLO. With one, that's "slo what-if", also for downtime that lies ahead.

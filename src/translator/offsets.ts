@@ -1,15 +1,18 @@
-// Works out the times that a model writes as "now", "now-10m" or "09:46+1h30m", so that it never has to add.
+// Works out the sums that a model writes, such as "now-10m", "2026-11-13+7d" or "100%-97.5%", so that it never has to add.
 
 import type { Clock } from '../declarations/values.ts'
 import { spanText } from '../format/numbers.ts'
 import { ratio } from '../math/rational.ts'
 import { timeOfDayText } from '../values/clock-time.ts'
 import { isoDay } from '../values/day.ts'
+import { exact } from '../values/scan/numbers.ts'
 import { dateTimeText, lengthText } from '../values/time.ts'
 
 const OFFSET = /(?:\bnow|\b(?:(\d{4}-\d\d-\d\d) )?([01]?\d|2[0-3]):([0-5]\d))([+-])((?:\d{1,4}[dhm]){1,3})\b/g
 const REST = /(?<![\w:.+-])((?:\d{1,4}[dhm]){1,3})-((?:\d{1,4}[dhm]){1,3})(?![\w+-])/g
-const MINUTES: Readonly<Record<string, number>> = { d: 1440, h: 60, m: 1 }
+const DAY_OFFSET = /\b(\d{4}-\d\d-\d\d)([+-])(\d{1,3}[dw])\b/g
+const SHARE_REST = /(?<![\w.])100%-(\d{1,2}(?:\.\d{1,6})?)%/g
+const MINUTES: Readonly<Record<string, number>> = { w: 10_080, d: 1440, h: 60, m: 1 }
 
 const minutesIn = (length: string): number =>
   [...length.matchAll(/(\d+)(\D)/g)].reduce(
@@ -27,17 +30,31 @@ export function resolveRests(value: string): { value: string; sums: string[] } {
     sums.push(`${total} without ${part} is ${rest}.`)
     return rest
   })
-  return { value: resolved, sums }
+  const withShares = resolved.replace(SHARE_REST, (_, worked: string) => {
+    const failed = `${exact(100 - Number(worked))}%`
+    sums.push(`${worked}% worked, so ${failed} failed.`)
+    return failed
+  })
+  return { value: withShares, sums }
 }
 
 /** The value with each offset as a time and a length of their own, which the guards can check. */
 export const withOffsetsApart = (value: string): string =>
   value
     .replace(REST, '$1; $2')
+    .replace(SHARE_REST, '$1%')
+    .replace(DAY_OFFSET, '$1; $3;')
     .replace(
       OFFSET,
       (whole, _day, _hour, _minute, sign, length) => `${whole.slice(0, whole.lastIndexOf(sign))}; ${length};`,
     )
+
+/** The reply shows the day that this comes to, so it needs no sentence. */
+const withDaysAdded = (value: string): string =>
+  value.replace(DAY_OFFSET, (whole, day: string, sign: string, length: string) => {
+    const days = ((sign === '-' ? -1 : 1) * minutesIn(length)) / 1440
+    return isoDay(day)?.add({ days }).toString() ?? whole
+  })
 
 /** The times that a value's offsets come to, and a sentence on how for each. What isn't a real day stays as it is, for its option to refuse. */
 export function resolveOffsets(
@@ -46,23 +63,26 @@ export function resolveOffsets(
 ): { value: string; times: string[]; sums: string[] } {
   const times: string[] = []
   const sums: string[] = []
-  const resolved = value.replace(OFFSET, (whole, day?: string, hour?: string, minute = '', sign = '', length = '') => {
-    const by = (sign === '-' ? -1 : 1) * minutesIn(length)
-    const span = spanText(ratio(60 * minutesIn(length)))
-    if (hour === undefined) {
-      const at = dateTimeText(now.epochMilliseconds + by * 60_000, zone)
-      times.push(at.slice(11))
-      sums.push(`${at.slice(11)} is ${span} ${by < 0 ? 'ago' : 'from now'}.`)
-      return `${at} ${zone}`
-    }
-    const minutes = Number(hour) * 60 + Number(minute) + by
-    const days = Math.floor(minutes / 1440)
-    const time = timeOfDayText(minutes - days * 1440)
-    const date = day === undefined ? undefined : isoDay(day)?.add({ days })
-    if (day !== undefined && !date) return whole
-    times.push(time)
-    sums.push(`${time} is ${span} ${by < 0 ? 'before' : 'after'} ${hour}:${minute}.`)
-    return date ? `${date} ${time}` : time
-  })
+  const resolved = withDaysAdded(value).replace(
+    OFFSET,
+    (whole, day?: string, hour?: string, minute = '', sign = '', length = '') => {
+      const by = (sign === '-' ? -1 : 1) * minutesIn(length)
+      const span = spanText(ratio(60 * minutesIn(length)))
+      if (hour === undefined) {
+        const at = dateTimeText(now.epochMilliseconds + by * 60_000, zone)
+        times.push(at.slice(11))
+        sums.push(`${at.slice(11)} is ${span} ${by < 0 ? 'ago' : 'from now'}.`)
+        return `${at} ${zone}`
+      }
+      const minutes = Number(hour) * 60 + Number(minute) + by
+      const days = Math.floor(minutes / 1440)
+      const time = timeOfDayText(minutes - days * 1440)
+      const date = day === undefined ? undefined : isoDay(day)?.add({ days })
+      if (day !== undefined && !date) return whole
+      times.push(time)
+      sums.push(`${time} is ${span} ${by < 0 ? 'before' : 'after'} ${hour}:${minute}.`)
+      return date ? `${date} ${time}` : time
+    },
+  )
   return { value: resolved, times, sums }
 }

@@ -121,6 +121,21 @@ function withoutDue(text: string, clock: Clock): Pick<Action, 'text' | 'due'> {
   return label || /^(?:tomorrow|next|this|eo)/i.test(words) || hasOwner(text) ? { text, due } : none
 }
 
+/** "Next Wednesday" can be this many days after the day on which it was written. */
+const FURTHEST_WEEKDAY = 14
+
+/** The text of an action without the words that gave it this due day. Any other day in it stays. */
+export function withoutDueDay(text: string, due: string, { zone }: Clock): string {
+  // Nobody knows any more when the text was written, so each day that could give this due day is tried.
+  for (let days = 0; days <= FURTHEST_WEEKDAY; days++) {
+    const now = Temporal.PlainDate.from(due).subtract({ days }).toZonedDateTime(zone).toInstant()
+    if (withoutDue(text, { zone, now }).due !== due) continue
+    const words = text.slice(0, lastDayIn(text, { zone, now })?.from).replace(GAP, '').split(' ')
+    return (['till', 'til'].includes(words.at(-1) ?? '') ? words.slice(0, -1) : words).join(' ') || text
+  }
+  return text
+}
+
 function actionOf(whole: string, speaker: string, clock: Clock): Action {
   const dated = withoutDue(whole, clock)
   const last = AT_THE_END.exec(dated.text) ?? (dated.due ? NAMED_LAST.exec(dated.text) : null)

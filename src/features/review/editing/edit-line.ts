@@ -10,7 +10,7 @@ import type { Reply } from '../../../declarations/reply.ts'
 import { MENTION } from '../../../format/mentions.ts'
 import { audienceOf } from '../../../store/audience.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
-import { owner } from '../../../values/actions.ts'
+import { owner, withoutDueDay } from '../../../values/actions.ts'
 import { dueDay, dueDayIn } from '../../../values/due-day.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
 import { kindOfLabel, LINE_KINDS, type LineKind } from '../../../values/review/kinds.ts'
@@ -96,6 +96,12 @@ function movedText({ text, happenedAt }: ReviewLine, at: Ms, review: Review): st
     : text
 }
 
+/** "Add fencing till Wednesday" mustn't go on saying that once its due day has moved. */
+function withoutOldDay({ text, due }: ReviewLine, newDue: string | null, { clock }: Review): LineChange {
+  const shorter = due && due !== newDue ? withoutDueDay(text, due, clock) : text
+  return shorter === text ? {} : { text: shorter }
+}
+
 /** The edits of one line. None of them touches the incident. */
 export function lineEdits(
   line: ReviewLine,
@@ -128,6 +134,7 @@ export function lineEdits(
     ]
   const set: LineChange = {
     ...action,
+    ...(action.due !== undefined && withoutOldDay(line, action.due, review)),
     ...(state && { done: state === 'done' ? 1 : 0 }),
     ...(at !== null && at !== line.happenedAt && { happenedAt: at, text: movedText(line, at, review) }),
     ...(first !== line.text && { text: first }),

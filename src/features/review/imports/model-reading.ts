@@ -10,6 +10,7 @@ import { cut } from '../../../format/text.ts'
 import type { Ms, Phase } from '../../../store/schema.ts'
 import { dueDayIn } from '../../../values/due-day.ts'
 import { fractionOf } from '../../../values/outage/share.ts'
+import { excerpt } from '../../../values/review/excerpt.ts'
 import { LINE_KINDS } from '../../../values/review/kinds.ts'
 import { readSeverity } from '../../../values/review/severity.ts'
 import { scan } from '../../../values/scan/scan.ts'
@@ -83,16 +84,10 @@ function requestOf(items: readonly Item[], { incidents, clock: { zone, now } }: 
   ].join('\n')
 }
 
-const CLAUSE_END = /[.,;:!?)](?=\s)|\s[-–—]\s|[|\n]/g
-
-/** The whole clauses of a text that hold a part, so that "it wasn't DNS" can't become "DNS". All of it, if the part isn't there. */
-function clausesAround(part: string, text: string): string {
+/** The part of an item that the model picked, or all of the item if it doesn't have that part. */
+function partOf(text: string, part: string, kind: string): string {
   const from = part === '' ? -1 : text.replace(/\s/g, ' ').toLowerCase().indexOf(part.toLowerCase())
-  if (from < 0) return text
-  const ends = [...text.matchAll(CLAUSE_END)].map(({ 0: mark, index }) => ({ from: index, to: index + mark.length }))
-  const start = ends.findLast(({ to }) => to <= from)?.to ?? 0
-  const end = ends.find(({ to }) => to >= from + part.length)
-  return text.slice(start, end && (/[)?]/.test(text[end.from] ?? '') ? end.to : end.from)).trim() || text
+  return (from >= 0 && excerpt(text, { from, to: from + part.length }, { kind })) || text
 }
 
 /** What the model's values are read against. */
@@ -145,7 +140,7 @@ function readLine(line: Reading['lines'][number], source: Source): Proposal[] {
   const item = source.items[line.item - 1]
   const kind = LINE_KINDS.find((each) => each === line.kind)
   if (!item?.text || !kind) return []
-  const quote = proposalOf({ ...item, text: clausesAround(line.part.trim(), item.text) }, kind, zone)
+  const quote = proposalOf({ ...item, text: partOf(item.text, line.part.trim(), kind) }, kind, zone)
   if (kind === 'action') {
     const due = dueDayIn(line.due, { zone, now: Temporal.Instant.fromEpochMilliseconds(item.at) })
     const ticket = hasWhole(source, line.ticket) ? line.ticket : null
