@@ -48,8 +48,9 @@ function beforeDatedPhase(parts: readonly string[], clock: Clock, near: number |
 /**
  * The outages that are the phases. One without a day follows the one before it, and a zone that only one names holds for all.
  * @param near the incident's start, if it has one already
+ * @param usualStart where the first phase begins if it only has a length
  */
-export function readPhases(text: string, given: Clock, near?: number): readonly Outage[] {
+export function readPhases(text: string, given: Clock, near?: number, usualStart?: number): readonly Outage[] {
   const parts = text.split(/[;\n]/).filter((part) => part.trim() !== '')
   if (parts.length === 0) throw needsTimes(text)
   if (parts.length > MOST_OUTAGES) throw badWhen(`I can only read ${MOST_OUTAGES} phases at once.`)
@@ -60,7 +61,7 @@ export function readPhases(text: string, given: Clock, near?: number): readonly 
   for (const part of parts) {
     const { from: start = 0, seconds = 0 } = phases.at(-1) ?? {}
     const end = phases.length > 0 ? start + seconds * 1000 : undefined
-    const nearest = readPhase(part, clock, end ?? firstNear, end)
+    const nearest = readPhase(part, clock, end ?? firstNear, end ?? usualStart)
     const isDayEarly = (nearest.from ?? 0) < start && !valuesIn(part).some(namesDay)
     const phase = isDayEarly ? readPhase(part, clock, (nearest.from ?? 0) + DAY_MS, end) : nearest
     phases.push(end === undefined ? phase : { ...phase, continues: true })

@@ -114,13 +114,15 @@ export function phaseIndex(given: string, incident: Incident): number {
   )
 }
 
-function whichPhase(incident: Incident, mayBeAll: boolean, { zone }: Clock, call: Call): Refusal {
+function whichPhase(incident: Incident, isOfLength: boolean, { zone }: Clock, call: Call): Refusal {
+  // A correction of the whole length would drop phases that really happened, so only a what-if offers it.
+  const allLabel = isOfLength ? call.form === 'what-if' && 'The whole outage' : 'All of them'
   const choice = (label: string, phase: string): Choice => ({ label, call: withArguments(call, { phase }) })
   return new Refusal('which-phase', 'Which phase do you mean?', '/slo edit phase=2 share=50%').offering([
     ...phasesOf(incident)
       .map((phase, at) => choice(phaseText(phase, incident.startsAt, zone), String(at + 1)))
       .slice(-4),
-    ...(mayBeAll ? [choice('All of them', ALL)] : []),
+    ...(allLabel ? [choice(allLabel, ALL)] : []),
   ])
 }
 
@@ -132,9 +134,15 @@ function changePhase(id: number, index: number, old: Phase, next: Phase): Edit {
 }
 
 /** Phases from an option's text. `share` is that of those that name none. */
-function phasesIn(text: string, share: string | undefined, near: Ms | undefined, clock: Clock): readonly Phase[] {
+function phasesIn(
+  text: string,
+  share: string | undefined,
+  near: Ms | undefined,
+  clock: Clock,
+  usualStart?: Ms,
+): readonly Phase[] {
   const usual = share === undefined ? {} : readImpact(share, clock)
-  return readPhases(text, clock, near).map((outage) => incidentOf({ ...usual, ...outage }, clock))
+  return readPhases(text, clock, near, usualStart).map((outage) => incidentOf({ ...usual, ...outage }, clock))
 }
 
 /** Makes a question back about this option, so that its answer takes that option's place. */
@@ -160,7 +168,8 @@ export function phaseEdits(values: NewValues, incident: ReviewedIncident, clock:
   const whole = list ?? stretch
   if (whole !== undefined && [start, end, length, when, which].some((each) => each && each !== whole))
     throw badWhen('Tell me either its phases, or a new start, end or length.')
-  if (list) return [{ op: 'set-phases', id, phases: phasesIn(list, share, clocked ? startsAt : undefined, clock) }]
+  const knownStart = clocked ? startsAt : undefined
+  if (list) return [{ op: 'set-phases', id, phases: phasesIn(list, share, knownStart, clock, knownStart) }]
   if (stretch) return addedPhases(stretch, values, incident, clock)
   if ([when, start, end, length, share].some(Boolean)) return correctedPhases(which, values, incident, clock, call)
   if (which === undefined) return []
@@ -193,14 +202,32 @@ function correctedPhases(
   const index = which === undefined || which === ALL ? undefined : phaseIndex(which, incident)
   const old = index === undefined ? incident : (phases[index] as Incident)
   const change = changeOf(values, old, clock)
-  const needsPhase = change.seconds !== undefined || (change.percent !== undefined && which !== ALL)
-  if (old.phases && needsPhase) throw whichPhase(incident, change.seconds === undefined, clock, call)
+  const { seconds, ...besidesLength } = change
+  if (old.phases && which !== ALL && (seconds ?? change.percent) !== undefined)
+    throw whichPhase(incident, seconds !== undefined, clock, call)
+  if (old.phases && seconds !== undefined) {
+    if (besidesLength.end !== undefined) throw badWhen('Tell me either its length or its end.')
+    return [
+      { op: 'set-phases', id, phases: phasesLasting(phasesOf(changed(old, besidesLength, clock)), seconds * 1000) },
+    ]
+  }
   refuseContradiction(values, old, clock, call)
   const corrected = phasesOf(changed(old, change, clock)).map(barePhase)
   const next = meansRunning(values.end ?? '') ? reopened(corrected) : corrected
   if (index !== undefined) return withNeighbours(id, phases, index, next[0] as Phase)
   if (next.length !== phases.length) return [{ op: 'set-phases', id, phases: next }]
   return phases.map((phase, at) => changePhase(id, at, phase, next[at] as Phase))
+}
+
+/** The phases as they went, until they add up to this length. If they're too short for that, the last one goes on. */
+function phasesLasting(phases: readonly Phase[], length: Ms): Phase[] {
+  let left = Math.round(length)
+  return phases.flatMap((phase, at) => {
+    const isLast = at === phases.length - 1 || phase.endsAt === null
+    const part = isLast ? left : Math.min(left, (phase.endsAt ?? 0) - phase.startsAt)
+    left -= part
+    return part > 0 ? { ...barePhase(phase), endsAt: phase.startsAt + part } : []
+  })
 }
 
 function reopened(phases: readonly Phase[]): Phase[] {

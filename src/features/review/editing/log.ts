@@ -136,8 +136,7 @@ export const logOnce: typeof once = {
   ...once,
   async call(raw, context) {
     const { after, joins, ...values } = raw
-    await askForSlo(values, context)
-    return once.call(raw, context)
+    return (await logOnFirstSlo(values, context)) ?? once.call(raw, context)
   },
 }
 
@@ -153,12 +152,18 @@ function firstSlo(values: Raw, { thread }: Context): { readonly call: Call; read
   return { call, ...(percent && { promise: promiseText({ target: String(percent), window: held ?? '30d' }) }) }
 }
 
-/** Throws the question back if the thread has an outage, and the channel no SLO to log it on. */
-async function askForSlo(given: Raw, context: Context): Promise<void> {
-  const values = defined({ name: context.thread.subject?.service ?? context.thread.service, ...given })
-  if (!context.thread.subject?.told[0] || (await hasSlo(context))) return
+/**
+ * If the thread has an outage and no SLO to log it on, saves the SLO that the thread has stated and logs the outage. Throws a Refusal
+ * that asks for what the thread hasn't stated.
+ */
+async function logOnFirstSlo(given: Raw, context: Context): Promise<Reply | undefined> {
+  const { subject, service } = context.thread
+  const values = defined({ name: subject?.service ?? service, ...given })
+  if (!subject?.told[0] || (await hasSlo(context))) return undefined
   const { call, promise } = firstSlo(values, context)
-  const why = `I log incidents under an SLO, and none is saved ${context.thread.subject.service ? 'for it' : 'here'}.`
+  const isStated = promise && call.raw.window && values.name && values.name === subject.service
+  if (isStated) return logFirst.call(call.raw, context)
+  const why = `I log incidents under an SLO, and none is saved ${subject.service ? 'for it' : 'here'}.`
   if (values.name && promise)
     throw confirmation(`${why} Should I save ${values.name} as ${promise}, and log this?`, call)
   const [question, likely, option] = values.name
@@ -184,8 +189,7 @@ export const logOutage: typeof log = {
     const values = review
       ? defined({ name: subject.slo ?? subject.service, ...raw, when: printOutages(review.subject.told) })
       : raw
-    await askForSlo(values, context)
-    return log.call(values, context)
+    return (await logOnFirstSlo(values, context)) ?? log.call(values, context)
   },
 }
 

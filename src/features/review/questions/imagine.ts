@@ -1,6 +1,6 @@
 // The options of a what-if, and the incidents and outages that they describe.
 
-import type { Call } from '../../../declarations/call.ts'
+import type { Call, Raw } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Args } from '../../../declarations/option.ts'
 import { optional } from '../../../declarations/option.ts'
@@ -94,6 +94,7 @@ function comingEnd(given: string, { startsAt }: Incident, clock: Clock): string 
 export const OPTIONS = {
   ...NEW_VALUES,
   detected: optional(freeText, 'When it might have been noticed, or "start"'),
+  phase: optional(when, 'One to change or repeat, or "all" for the whole length'),
   failed: optional(failedCount, 'Count of failed events'),
   step: optional(freeText, 'A step to move, by its time or words. Later ones move along'),
   at: optional(freeText, "That step's new time"),
@@ -108,6 +109,12 @@ export const OPTIONS = {
 }
 
 export type Imagined = Args<typeof OPTIONS>
+
+const INCIDENT_OPTIONS = [...Object.keys(NEW_VALUES), 'step', 'at', 'times']
+
+/** Whether a what-if is about an incident, and doesn't only add an outage or try other terms. */
+export const changesIncident = (raw: Raw): boolean =>
+  INCIDENT_OPTIONS.some((name) => name in raw) || ((raw.on ?? raw.failed) !== undefined && !raw.another)
 
 export type Found = Awaited<ReturnType<typeof findOutage>>
 

@@ -23,7 +23,6 @@ import { known } from '../../slo/standing.ts'
 import { leftText, secondsOf } from '../../slo/status.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { budgetToday } from '../cost.ts'
-import { NEW_VALUES } from '../editing/incident-edits.ts'
 import { applyEdits } from '../record/edits.ts'
 import { findOutage, whichOutage } from '../record/find.ts'
 import { reviewOf } from '../record/load.ts'
@@ -37,6 +36,7 @@ import { minutesText } from '../views/wording.ts'
 import {
   type Changed,
   changedReview,
+  changesIncident,
   datedIncidents,
   type Found,
   furtherOutages,
@@ -45,9 +45,8 @@ import {
   repeatsOf,
 } from './imagine.ts'
 import { noTarget } from './measure-budget.ts'
+import { askIfPhaseIsReal, withRepeatedPhase } from './repeat-phase.ts'
 import { savedSloWhatIf, savingText } from './what-if-budget.ts'
-
-const OF_INCIDENT = [...Object.keys(NEW_VALUES), 'step', 'at', 'times']
 
 /** The review, and its incident if the what-if is about one. */
 async function findSubject(args: Imagined, isOfIncident: boolean, context: Context): Promise<Found> {
@@ -212,16 +211,18 @@ export const whatIf = form({
   hidden: 'askable',
   fields: ['length', 'share', 'another', 'target', 'period'],
   options: OPTIONS,
-  async run(args, context, raw): Promise<Reply> {
-    const { times, on, another, failed } = args
-    const isOfIncident = OF_INCIDENT.some((name) => name in raw) || ((on ?? failed) !== undefined && !another)
-    const whole = await findSubject(args, isOfIncident, context)
+  async run(given, context, raw): Promise<Reply> {
+    const isOfIncident = changesIncident(raw)
+    const whole = await findSubject(given, isOfIncident, context)
     const asked = sloCall('what-if', raw)
     if (isOfIncident && !whole.incident) throw whichOutage(whole.review, asked)
     const found = withOneService(whole, asked)
     const { slo, clock } = found.review
+    const args = withRepeatedPhase(given, found, asked)
+    const { times, on, another, failed } = args
     checkFailed(failed, slo, asked)
     const changed = await changedReview(args, found, asked, context)
+    askIfPhaseIsReal(args, found.incident, changed.next, asked)
     const dated = datedIncidents(args, changed.next, clock)
     // Prometheus has no data for that day, so there it's charged to today's budget.
     const isAhead = dated.some(({ startsAt }) => startsAt > clock.now.epochMilliseconds) && !slo?.indicator

@@ -1,5 +1,5 @@
-// Keeps a sentence from changing an old incident that it doesn't name. A typed command means the last one, but a sentence in a thread
-// without a review may well be about an outage that nobody has told of yet.
+// Keeps a sentence from changing an old incident that it doesn't name, or from imagining it otherwise. A typed command means the last
+// one, but a sentence in a thread without a review may well be about an outage that nobody has told of yet.
 
 import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -8,6 +8,7 @@ import { GOING_ON_MS } from '../../../store/review-cards.ts'
 import { readPostmortem } from '../../../values/review/document.ts'
 import { findTimeline } from '../../../values/timeline/timeline.ts'
 import { withStore } from '../../slo/command-context.ts'
+import { changesIncident } from '../questions/imagine.ts'
 import { findOutage, findReview, hasOwnReview, whichIncident } from './find.ts'
 import { loggedOf, type Review } from './review.ts'
 
@@ -16,6 +17,7 @@ async function defaultReview(call: Call, context: Context): Promise<Review | und
   const { form, raw } = call
   const { name, text = '', service, target } = raw
   if (form === 'edit' && (service ?? target) === undefined) return (await findOutage({ name }, context)).review
+  if (form === 'what-if' && changesIncident(raw)) return (await findOutage({ name }, context)).review
   const isLine = form === 'line' || (form === 'note' && !findTimeline(text) && !readPostmortem(text)?.timeline)
   return isLine ? findReview({ name }, context, call) : undefined
 }

@@ -1,0 +1,169 @@
+// What people say in a review reaches its record as they meant it, whichever way the model writes the call.
+
+import { afterAll, describe, expect, test } from 'vitest'
+import { openChat } from '../support/chat.ts'
+import { calls, openModelBot, serveModel } from '../support/model.ts'
+
+const model = await serveModel()
+const { bot } = await openModelBot(model.env)
+afterAll(model.close)
+
+interface Line {
+  readonly kind: string
+  readonly text: string
+  readonly due?: string
+}
+
+/** A channel with a model, after these typed commands. */
+async function channel(commands?: string) {
+  const chat = openChat({}, bot)
+  if (commands) await chat.say(commands)
+  const record = async () => (await chat.send({ command: '/slo review' })).answer
+  return {
+    ...chat,
+    /** Each reply of the model is a list of calls. */
+    tell(message: string, ...replies: string[]) {
+      model.says(...replies.map(calls))
+      return chat.say(message)
+    },
+    record,
+    lines: async (kind: string) => ((await record()).lines as Line[]).filter((line) => line.kind === kind),
+  }
+}
+
+/** 20 minutes for everybody, and 20 at 40% after a gap: 28 minutes of the budget. */
+const RELAPSE = '/slo set api 99.9 30d || /slo log api phases="14:00-14:20; 14:30-14:50 40%" || /slo review 1'
+const minutesSpent = ({ answer }: { answer: Record<string, unknown> }): number => Number(answer.spentSeconds) / 60
+
+describe('a message with several times', () => {
+  const CALLS =
+    'slo tell phases="14:02-14:22; 14:30-14:40 50%" name=api; slo note kind=cause text="a bad deploy emptied the pool"'
+
+  test.each([
+    'Down from 14:02, back at 14:22, and from 14:30 half of users failed until 14:40. Cause: a bad deploy emptied the pool.',
+    '14:02 down, 14:22 back, 14:30 down again for half of users, 14:40 back. a bad deploy emptied the pool',
+  ])('counts its shares, its relapse and its cause: %j', async (message) => {
+    const chat = await channel('/slo set api 99.9 30d')
+
+    expect(minutesSpent(await chat.tell(message, CALLS))).toBe(25)
+    expect(await chat.lines('cause')).toMatchObject([{ text: 'a bad deploy emptied the pool' }])
+    expect(model.requests).toHaveLength(1)
+  })
+})
+
+describe("an action's due day", () => {
+  test.each([
+    ['add fencing till next wednesday', 'add fencing'],
+    ['freeze deploys until Monday', 'freeze deploys'],
+    ['move the backup to Sunday, by Monday', 'move the backup to Sunday'],
+  ])('leaves its text when it moves: %s', async (typed, text) => {
+    const chat = await channel(`${RELAPSE} || /slo note action: ${typed}`)
+    await chat.tell('that slips to 11 Dec', 'slo line line="action 1" due=2026-12-11<11 Dec>')
+
+    expect(await chat.lines('action')).toMatchObject([{ text, due: '2026-12-11' }])
+  })
+
+  test.each([
+    ['push it a week', '2026-11-27+7d<a week>', '2026-12-04'],
+    ['give it two more weeks', '2026-11-27+2w<two more weeks>', '2026-12-11'],
+    ['pull it in by 2 days', '2026-11-27-2d<2 days>', '2026-11-25'],
+  ])('moves by an offset: %s', async (message, offset, due) => {
+    const chat = await channel(`${RELAPSE} || /slo note action: add fencing by 27 Nov`)
+    await chat.tell(message, `slo line line="action 1" due=${offset}`)
+
+    expect(await chat.lines('action')).toMatchObject([{ due }])
+    expect(model.requests).toHaveLength(1)
+  })
+
+  test('waits for a Yes if nobody gave the offset', async () => {
+    const chat = await channel(`${RELAPSE} || /slo note action: add fencing by 27 Nov`)
+
+    expect((await chat.tell('push it', 'slo line line="action 1" due=2026-11-27+9d')).labels).toContain('Yes')
+    expect(await chat.lines('action')).toMatchObject([{ due: '2026-11-27' }])
+  })
+})
+
+describe('a success rate', () => {
+  const MESSAGE = 'rough patch from 14:00 to 14:40, our success rate was 97.5%'
+
+  test.each(['when=14:00-14:40 share=100%-97.5%', 'phases="14:00-14:40 100%-97.5%"', 'when=14:00-14:40 share=2.5%'])(
+    'gives the share that failed: %s',
+    async (values) => {
+      const chat = await channel('/slo set api 99.9 30d')
+
+      expect(minutesSpent(await chat.tell(MESSAGE, `slo tell name=api ${values}`))).toBe(1)
+      expect(model.requests).toHaveLength(1)
+    },
+  )
+
+  test('is never counted as the share that failed', async () => {
+    const chat = await channel('/slo set api 99.9 30d')
+    const [wrong = '', right = ''] = ['97.5%', '100%-97.5%'].map(
+      (it) => `slo tell name=api when=14:00-14:40 share=${it}`,
+    )
+
+    expect(minutesSpent(await chat.tell(MESSAGE, wrong, right))).toBe(1)
+    expect((await chat.tell(`^${MESSAGE}`, wrong)).answer.type).toBe('refusal')
+  })
+})
+
+describe('a what-if', () => {
+  test.each([
+    ['phase=2 times=2', 36],
+    ['phase=2 times=3', 44],
+    ['phase=2 times=2 share=100%', 48],
+    ['phase=14:30-14:50 times=2', 36],
+    ['another="14:30-14:50 40%"', 36],
+  ])('repeats one phase: %s', async (values, minutes) => {
+    const chat = await channel(RELAPSE)
+
+    expect(minutesSpent(await chat.tell('and with the second wave 2 or 3 times?', `slo what-if ${values}`))).toBe(
+      minutes,
+    )
+    expect(await chat.spent('api')).toBe(28)
+  })
+
+  test("doesn't give the real budget for a phase as it really went", async () => {
+    const chat = await channel(RELAPSE)
+    const asked = await chat.tell('and with the second wave again?', 'slo what-if phase="14:30-14:50 40%"')
+
+    expect(minutesSpent(await chat.press(asked.tokenOf('Once more')))).toBe(36)
+  })
+
+  test.each([
+    ['45 seconds', 'phases=45s', 0.75],
+    ['45 seconds', 'phase=all length=45s', 0.75],
+    ['30 minutes', 'phase=all length=30m', 24],
+    ['30 minutes at 10%', 'phase=all length=30m share=10%', 3],
+    ['an hour', 'phase=all length=1h', 36],
+  ])('replaces all phases by %s: %s', async (length, values, minutes) => {
+    const chat = await channel(RELAPSE)
+
+    expect(minutesSpent(await chat.tell(`suppose we had eaten ${length}?`, `slo what-if ${values}`))).toBe(minutes)
+    expect(model.requests).toHaveLength(1)
+  })
+
+  test('offers the whole outage for a length without a phase', async () => {
+    const chat = await channel(RELAPSE)
+    const asked = await chat.say('/slo what-if length=45s')
+
+    expect(minutesSpent(await chat.press(asked.tokenOf('The whole outage')))).toBe(0.75)
+  })
+})
+
+describe('"log it"', () => {
+  const STORY = 'web fell over from 14:00 to 14:20, and we promise 99.9 over 28 days'
+  const TELL = 'slo tell when=14:00-14:20 service=web target=99.9 window=28d'
+
+  test('saves the SLO that the thread has stated, and one Undo takes both back', async () => {
+    const chat = await channel()
+    await chat.tell(STORY, TELL)
+    const reply = await chat.tell('ok, sev2, log it', 'slo log severity=SEV2')
+
+    expect(reply.text).toContain('99.9% over 28 days')
+    expect(await chat.spent('web')).toBe(20)
+    await chat.press(reply.tokenOf('Undo'))
+    expect((await chat.send({ command: '/slo web' })).answer.type).toBe('refusal')
+    expect(await chat.record()).toMatchObject({ incidents: [{ seconds: 1200 }] })
+  })
+})
