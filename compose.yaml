@@ -1,4 +1,4 @@
-# Two replicas that share a PostgreSQL: POSTGRES_PASSWORD goes into .env, the variables of the platforms into nines.env. See docs/containers.md.
+# Two replicas that share a PostgreSQL: POSTGRES_PASSWORD goes into .env, the variables of the platforms into nines.env. See docs/reference/hosting.md.
 services:
   database:
     image: postgres:18

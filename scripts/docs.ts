@@ -36,14 +36,17 @@ const VARIABLES = [
 export async function derivedPages(): Promise<ReadonlyMap<string, string>> {
   return new Map([
     ['docs/thread.svg', threadPicture(await playThread())],
-    ['docs/commands.md', commandsPage(commands)],
-    ['docs/sentences.md', sentencesPage()],
-    ['docs/calls.md', callsPage(commands)],
-    ['docs/settings.md', settingsPage(VARIABLES)],
+    ['docs/reference/commands.md', commandsPage(commands)],
+    ['docs/reference/sentences.md', sentencesPage()],
+    ['docs/reference/calls.md', callsPage(commands)],
+    ['docs/reference/settings.md', settingsPage(VARIABLES)],
     ['.env.example', envExample(VARIABLES)],
-    ['docs/answers.md', answersPage(commands)],
-    ['docs/calculators.md', calculatorsPage(commands)],
-    ['docs/licences.md', licencesPage(JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8')).packages)],
+    ['docs/reference/answers.md', answersPage(commands)],
+    ['docs/reference/calculators.md', calculatorsPage(commands)],
+    [
+      'docs/reference/licences.md',
+      licencesPage(JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8')).packages),
+    ],
   ])
 }
 

@@ -12,7 +12,7 @@ import { readLine } from '../src/typed/command-line.ts'
 
 const cell = (text: string): string => text.replaceAll('|', '\\|')
 
-/** `docs/commands.md`: all commands and their forms, with a line for each that works. */
+/** `docs/reference/commands.md`: all commands and their forms, with a line for each that works. */
 export function commandsPage(commands: Commands): string {
   const notation = createNotation(commands, '')
   const shown = (line: string | undefined): string => (line === undefined ? '' : `\`${cell(line)}\``)
@@ -70,7 +70,7 @@ function formRows(command: Command, commands: Commands): Row[] {
   })
 }
 
-/** `docs/calculators.md`: every form of the commands that have many, with its options and a line that works. */
+/** `docs/reference/calculators.md`: every form of the commands that have many, with its options and a line that works. */
 export function calculatorsPage(commands: Commands): string {
   const rows = commands
     .filter(({ picks }) => picks !== undefined)
@@ -94,7 +94,7 @@ export function calculatorsPage(commands: Commands): string {
   ].join('\n')
 }
 
-/** `docs/calls.md`: every call that may be asked for, with its options. */
+/** `docs/reference/calls.md`: every call that may be asked for, with its options. */
 export function callsPage(commands: Commands): string {
   const rowsOf = (command: Command): string[] =>
     Object.entries(command.forms)
@@ -121,7 +121,7 @@ export function callsPage(commands: Commands): string {
   ].join('\n')
 }
 
-/** `docs/settings.md`: the variables of the environment. */
+/** `docs/reference/settings.md`: the variables of the environment. */
 export function settingsPage(parts: readonly Variables[]): string {
   const rows = parts.flatMap((variables) =>
     Object.entries(variables).map(
@@ -167,7 +167,7 @@ const SHARED: z.ZodType[] = [
   z.strictObject({ type: z.literal('bug'), reference: z.string() }),
 ]
 
-/** `docs/answers.md`: the machine-readable half of every reply. */
+/** `docs/reference/answers.md`: the machine-readable half of every reply. */
 const LINE_KEYS: Readonly<Record<LineKey, string>> = {
   say: 'A command or plain words.',
   call: 'A command and a form, such as `budget left`. [These calls](calls.md) can be asked for.',
@@ -175,7 +175,7 @@ const LINE_KEYS: Readonly<Record<LineKey, string>> = {
   fill: "`{token, values}`: a form's `submit`, and its fields by name.",
   explain: 'A text whose terms are to be explained.',
   overhear:
-    "What somebody says in a `thread` to the others, not to Nines. The line that comes back has no reply. It's only kept in memory, and [only read](catch-up.md#turning-it-on) if `NINES_READ_THREADS` allows that.",
+    "What somebody says in a `thread` to the others, not to Nines. The line that comes back has no reply. It's only kept in memory, and [only read](../install.md#let-it-read-threads) if `NINES_READ_THREADS` allows that.",
   tick: "`true` sends the posts that are due, and returns them as `posts` and `edits`. A review's card comes in those too, beside any reply.",
   args: 'The values of a `call` by name, such as `{"target": "99.9"}`.',
   files: 'Up to ten of `{name, text}`, beside `say` or `call`.',
@@ -249,7 +249,7 @@ interface Locked {
   readonly optional?: boolean
 }
 
-/** `docs/licences.md`: what is installed with `npm ci --omit=dev`, with the licence each package names. */
+/** `docs/reference/licences.md`: what is installed with `npm ci --omit=dev`, with the licence each package names. */
 export function licencesPage(packages: Readonly<Record<string, Locked>>): string {
   const rows = Object.entries(packages)
     .filter(([path, { dev }]) => path !== '' && !dev)
@@ -286,13 +286,13 @@ export function sentencesPage(): string {
   return [
     '# Sentences',
     '',
-    'Without a [language model](model.md), Nines acts at once on a pasted timeline, a labelled line such as "cause: …", and the plain forms below. Any other sentence changes nothing until you press a button.',
+    'Without a [language model](../model.md), Nines acts at once on a pasted timeline, a labelled line such as "cause: …", and the plain forms below. Any other sentence changes nothing until you press a button.',
     '',
     '- **A change waits for Yes.** The question says all that it would do, and names any clause that it leaves out. You can correct a proposed outage before you agree: "no, that was yesterday".',
     '- **An outage is a condition.** In a channel with a saved SLO, the answer starts with what\'s logged, and goes on with "If you mean an outage of 30 minutes today, that leaves 13 minutes". **Count it** keeps the outage in the thread, **Log it** logs it, and **Other times** opens a form. A direct follow-up builds on the condition and repeats it. Nothing else counts it.',
     "- **Every budget counts what's logged**, also with another target or period. **Only my numbers** leaves that out. A sum that can't include it, such as one of request counts, says so.",
     '',
-    'Without a saved SLO, a thread [just calculates](threads.md). This page is generated by `npm run docs`.',
+    'Without a saved SLO, a thread [just calculates](../budgets.md#do-a-quick-sum). This page is generated by `npm run docs`.',
     '',
     '## Plain forms',
     '',

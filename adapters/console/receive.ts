@@ -154,7 +154,7 @@ function readRequest(line: Line, asker: Asker, commands: Commands): JsonLine {
     const [command = '', form = findCommand(commands, command)?.usual ?? ''] = call.split(' ')
     const found = findForm(commands, { command, form })
     if (!found || !isAskable(found))
-      return failure('unknown-call', `There's no call "${call}". docs/calls.md lists them all`)
+      return failure('unknown-call', `There's no call "${call}". docs/reference/calls.md lists them all`)
     return { input: { call: { command, form, raw: mentioningAll(args) }, ...sent }, asker, echo: { call, args } }
   }
   if (press !== undefined) return { input: { press, on: 'public' }, asker, echo: { press } }

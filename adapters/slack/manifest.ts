@@ -10,7 +10,7 @@ export const REDIRECT_PATH = '/slack/oauth_redirect'
 
 /** The app works without these, with code blocks and pasted text in place of files. */
 export const FILE_SCOPES: readonly string[] = ['files:read', 'files:write']
-/** What each is for stands in docs/install-slack.md. */
+/** docs/install.md says what each is for. */
 const SCOPES: readonly string[] = [
   'commands',
   'chat:write',

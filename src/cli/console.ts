@@ -109,8 +109,7 @@ export async function promptAlone(config: Config): Promise<number> {
   const read = await prompt(config, { ticks: true })
   if (read === 0 && !process.stdin.isTTY)
     throw new ConfigError([
-      "There are no Slack or Discord credentials, and there's no terminal for the console. " +
-        'See docs/install-slack.md or docs/install-discord.md',
+      "There are no Slack or Discord credentials, and there's no terminal for the console. See docs/install.md",
     ])
   return 0
 }

@@ -94,7 +94,7 @@ function badVariable(problem: string): Finding {
   return wrong(
     'Configuration',
     name === '' ? says : `${name} ${says}`,
-    'Fix the variable. They are all listed in docs/settings.md',
+    'Fix the variable. They are all listed in docs/reference/settings.md',
   )
 }
 

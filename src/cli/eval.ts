@@ -144,9 +144,7 @@ function report(model: readonly Result[], own: readonly Result[]): string {
           `\nA typical request took ${input} tokens, and its reply ${output}. The server said that ${cached} came from its cache.`,
         ]
       : []),
-    ...(reasons
-      ? [`\nThe built-in reader stood in for the model on some: ${reasons}. docs/model.md explains these.`]
-      : []),
+    ...(reasons ? [`\nThe built-in reader stood in for the model on some: ${reasons}. See docs/model.md.`] : []),
     `\n${verdict(model, own)}\n`,
   ].join('\n')
 }

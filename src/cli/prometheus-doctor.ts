@@ -5,7 +5,7 @@ import { createClient, LIMITS, NoData } from '../prometheus/client.ts'
 import type { PrometheusConfig } from '../prometheus/config.ts'
 
 const CREDENTIALS = 'Check PROMETHEUS_TOKEN, or PROMETHEUS_USERNAME and PROMETHEUS_PASSWORD, and PROMETHEUS_TENANT'
-const ADDRESS = 'Check the server and PROMETHEUS_URL. docs/prometheus.md has the paths of hosted servers'
+const ADDRESS = 'Check the server and PROMETHEUS_URL. docs/operating.md has the paths of hosted servers'
 
 /** @param isShared whether the bot can be in several workspaces */
 export async function checkPrometheus(config: PrometheusConfig, isShared: boolean): Promise<readonly Finding[]> {

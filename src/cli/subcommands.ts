@@ -97,7 +97,7 @@ const subcommands: Readonly<Record<string, Subcommand>> = {
     async run(_, read) {
       const { core, discord } = read()
       if (!discord)
-        throw new ConfigError(['DISCORD_TOKEN and DISCORD_APPLICATION_ID: set both first. See docs/install-discord.md'])
+        throw new ConfigError(['DISCORD_TOKEN and DISCORD_APPLICATION_ID: set both first. See docs/install.md'])
       const { uploadCommands } = await import('../../adapters/discord/manifest.ts')
       process.stdout.write(`${await uploadCommands(discord, commands, core.prefix)}\n`)
       return 0

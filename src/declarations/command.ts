@@ -1,5 +1,5 @@
 // The one declaration of a command, from which everything else is derived: the typed line, named options, autocomplete,
-// help, the manifest, `docs/commands.md`, `docs/answers.md` and the index of sentences.
+// help, the manifest, the reference pages and the index of sentences.
 
 import type { z } from 'zod'
 import type { Call, Choice, Raw } from './call.ts'

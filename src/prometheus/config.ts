@@ -19,7 +19,7 @@ const headerValue = z
 export const prometheusConfig = part(
   {
     PROMETHEUS_URL: {
-      about: 'Your [Prometheus](prometheus.md), up to where `/api/v1` begins',
+      about: 'Your [Prometheus](../operating.md#connect-prometheus), up to where `/api/v1` begins',
       read: z
         .url({ protocol: /^https?$/, error: 'must be a URL such as http://prometheus:9090' })
         .regex(/^[^@]*$/, "can't hold a password. Use PROMETHEUS_USERNAME and PROMETHEUS_PASSWORD")
@@ -32,7 +32,8 @@ export const prometheusConfig = part(
     PROMETHEUS_PASSWORD: { about: 'Its password for basic auth', read: z.string().optional() },
     PROMETHEUS_TENANT: { about: 'Its tenant, sent as `X-Scope-OrgID`', read: headerValue },
     PROMETHEUS_WORKSPACES: {
-      about: 'Ids of the workspaces and servers that [may query it](prometheus.md#who-can-query), with commas',
+      about:
+        'Ids of the workspaces and servers that [may query it](../operating.md#say-which-workspaces-you-trust), with commas',
       read: workspaceList,
     },
   },

@@ -1,4 +1,4 @@
-// What measures an SLO, and the PromQL that reads it. docs/decisions/0025-counters-in-steps.md says why these queries.
+// What measures an SLO, and the PromQL that reads it. docs/decisions/reviews-and-figures.md explains the queries.
 
 import type { Ms } from '../store/schema.ts'
 

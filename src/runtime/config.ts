@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { distance } from '../format/distance.ts'
 import { CACHES } from './paths.ts'
 
-/** A variable of the environment: how it is read, and what docs/settings.md says of it. */
+/** A variable of the environment: how it is read, and what docs/reference/settings.md says of it. */
 interface Variable<T = unknown> {
   readonly about: string
   readonly read: z.ZodType<T>
@@ -140,7 +140,7 @@ export const coreConfig = part(
     },
     NINES_READ_THREADS: {
       about:
-        '`1` lets people ask Nines to [catch up on a thread](catch-up.md). With `questions`, the language model also sees the thread when it answers',
+        '`1` lets people ask Nines to [catch up on a thread](../install.md#let-it-read-threads). With `questions`, the language model also sees the thread when it answers',
       read: z.enum(['0', '1', 'questions'], 'must be 0, 1 or questions').default('0'),
       fallback: '0',
     },

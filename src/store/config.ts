@@ -48,7 +48,7 @@ export const storeConfig = part(
     },
     DATA_DIR: {
       about:
-        'The folder for the SQLite file, created if needed. The installed `nines` command defaults to [a folder in your home](operating.md#install-it-as-a-command)',
+        'The folder for the SQLite file, created if needed. The installed `nines` command defaults to [a folder in your home](hosting.md#as-a-command)',
       read: z.string().default(DATA),
       fallback: 'data',
     },

@@ -50,7 +50,7 @@ export const HALF_RESTORED = {
       where to_regclass(name) is not null and since > (select version from nines_schema)`
   },
   says: 'has tables that are newer than its schema, probably from before a backup was restored over it',
-  fix: 'Stop the bot and restore the backup into an empty database, as in docs/backups.md',
+  fix: 'Stop the bot and restore the backup into an empty database, as in docs/operating.md',
 }
 
 /**

@@ -34,7 +34,7 @@ export const ANSWER_TIMEOUTS = 3
 export const modelConfig = part(
   {
     NINES_MODEL: {
-      about: 'A [language model](model.md): `anthropic/NAME`, `openai/NAME`, or its name at NINES_MODEL_URL',
+      about: 'A [language model](../model.md): `anthropic/NAME`, `openai/NAME`, or its name at NINES_MODEL_URL',
       read: z.string().optional(),
     },
     NINES_MODEL_URL: {
@@ -60,7 +60,7 @@ export const modelConfig = part(
     },
     NINES_MODEL_REASONING: {
       about:
-        "How much it [reasons](model.md#reasoning): `none`, `minimal`, `low`, `medium`, `high`, or the server's `default`",
+        "How much it [reasons](../model.md#choose-what-it-may-do): `none`, `minimal`, `low`, `medium`, `high`, or the server's `default`",
       read: z.enum(REASONING, `must be one of ${REASONING.join(', ')}`).optional(),
     },
     NINES_MODEL_WRITING: {
@@ -69,7 +69,8 @@ export const modelConfig = part(
       fallback: '1',
     },
     NINES_MODEL_MEMORY: {
-      about: "`0` [keeps no messages](privacy.md#the-conversation) for it, so it doesn't see a thread's earlier ones",
+      about:
+        "`0` [keeps no messages](../privacy.md#messages-that-are-kept) for it, so it doesn't see a thread's earlier ones",
       read: z.stringbool('must be 1 or 0').default(true),
       fallback: '1',
     },
@@ -83,7 +84,8 @@ export const modelConfig = part(
       fallback: '2000',
     },
     NINES_MODEL_WORKSPACES: {
-      about: 'Ids of the workspaces and servers that [may use it](model.md#who-can-use-it), with commas',
+      about:
+        'Ids of the workspaces and servers that [may use it](../operating.md#say-which-workspaces-you-trust), with commas',
       read: workspaceList,
     },
   },

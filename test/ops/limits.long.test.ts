@@ -1,4 +1,4 @@
-// Tries the limits of docs/limits.md in a process with a heap of 256 MB: what's just inside works, and what's past is refused by name.
+// Tries the limits of docs/reference/limits.md in a heap of 256 MB: what's just inside works, and what's past is refused by name.
 
 import { execFile } from 'node:child_process'
 import { once } from 'node:events'

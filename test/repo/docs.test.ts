@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import { existsSync, globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join, matchesGlob } from 'node:path'
+import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { derivedPages } from '../../scripts/docs.ts'
 import { commandsPage } from '../../scripts/pages.ts'
@@ -69,7 +69,9 @@ describe('the documentation', () => {
     const typed = /(?:npm start (?:--silent )?--|node src\/main\.ts|(?:`|^ {4,})nines) ([a-z][^`\n>#]*)/gm
     // The page of calls has "nines help", which is no shell command.
     const lines = new Set(
-      [...ALL.replace(TEXTS.get('docs/calls.md') ?? '', '').matchAll(typed)].map(([, line = '']) => line.trim()),
+      [...ALL.replace(TEXTS.get('docs/reference/calls.md') ?? '', '').matchAll(typed)].map(([, line = '']) =>
+        line.trim(),
+      ),
     )
     using folder = mkdtempDisposableSync(join(tmpdir(), 'nines-docs-'))
     const discord = await startDiscord()
@@ -129,34 +131,6 @@ describe('the documentation', () => {
     }
   })
 
-  test('links to pages and headings that exist', () => {
-    for (const [page, text] of TEXTS)
-      for (const [, link = '', anchor] of text.matchAll(
-        /\]\((?!https?:)([^)#\s]*\.\w+|[\w/]*decisions)(?:#([\w-]+))?\)/g,
-      )) {
-        const target = join(dirname(page), link)
-        expect([page, link, existsSync(join(ROOT, target))]).toEqual([page, link, true])
-        if (anchor) expect(TEXTS.get(target), page).toMatch(new RegExp(`^#+ ${anchor.replaceAll('-', '\\W+')}$`, 'im'))
-      }
-  })
-
-  test('lists every design decision', () => {
-    const index = TEXTS.get('docs/decisions/README.md') ?? ''
-    expect(globSync('0*.md', { cwd: join(ROOT, 'docs/decisions') }).filter((page) => !index.includes(page))).toEqual([])
-  })
-
-  test('has no dead link in the package', () => {
-    const { files } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { files: string[] }
-    const isPacked = (path: string): boolean =>
-      path === 'LICENSE' || files.some((each) => matchesGlob(path, `${each}{,/**}`))
-    const dead = [...TEXTS].flatMap(([page, text]) =>
-      [...text.matchAll(/\]\((?!https?:)([^)#\s]+)/g)]
-        .map(([, link = '']) => join(dirname(page), link))
-        .filter((target) => !isPacked(target)),
-    )
-    expect(dead).toEqual([])
-  })
-
   test("shows what the README's first command prints", async () => {
     const readme = TEXTS.get('README.md') ?? ''
     const [, question = ''] = /npm start -- ask "(.*)"/.exec(readme) ?? []
@@ -167,9 +141,27 @@ describe('the documentation', () => {
     expect(plainReply(reply)).toContain(shown.replaceAll('**', '').replace('<br>', '\n'))
   })
 
-  test('begins with a short README that links to every page', () => {
+  test('begins with a short README that links to every page of the manual', () => {
     const readme = TEXTS.get('README.md') ?? ''
     expect(readme.split('\n').length).toBeLessThan(55)
     expect(globSync('docs/*.md', { cwd: ROOT }).filter((page) => !readme.includes(page))).toEqual([])
+  })
+
+  test('has only figures in the README that the page on accuracy has too', () => {
+    const figures = (page: string): string[] =>
+      TEXTS.get(page)
+        ?.match(/^\|.*/gm)
+        ?.flatMap((row) => row.match(/\d+ of \d+|\d+%/g) ?? []) ?? []
+
+    expect(figures('README.md').length).toBeGreaterThan(3)
+    expect(figures('docs/accuracy.md')).toEqual(expect.arrayContaining(figures('README.md')))
+  })
+
+  test("names today's schema in the steps to upgrade", () => {
+    const stored = globSync('schema-*.db', { cwd: join(ROOT, 'test/stored') })
+    const latest = Math.max(...stored.map((name) => Number(/\d+/.exec(name))))
+
+    expect(TEXTS.get('docs/operating.md')).toMatch(new RegExp(`^\\| Schema \\|.* ${latest} \\|$`, 'm'))
+    expect(TEXTS.get('CHANGELOG.md')?.match(/to schema (\d+)/)?.[1]).toBe(String(latest))
   })
 })

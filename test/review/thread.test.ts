@@ -11,17 +11,17 @@ const CHANNEL =
   '/slo set checkout 99.9 30d || /slo log checkout 2026-08-20 10:00-10:18 split brain after a failover || ^thanks'
 
 test('the replies in docs/reviews.md are true', async () => {
-  const rows = [
-    ...readFileSync(join(import.meta.dirname, '../../docs/reviews.md'), 'utf8').matchAll(
-      /^\| ([^|]+) \| ([^|]+) \|$/gm,
-    ),
-  ].slice(1)
+  const page = readFileSync(join(import.meta.dirname, '../../docs/reviews.md'), 'utf8')
+  const table = page.split('\n\n').find((block) => block.startsWith('| You say | What you get |')) ?? ''
+  const rows = [...table.matchAll(/^\| ([^|]+) \| ([^|]+) \|$/gm)].slice(1)
   const chat = openChat()
   await chat.say(CHANNEL)
 
   expect(rows.length).toBeGreaterThan(8)
-  for (const [, said = '', reply = ''] of rows)
-    expect((await chat.say(said.replaceAll('<br>', '\n'))).text).toContain(reply)
+  for (const [, said = '', result = ''] of rows) {
+    const [, quoted = 'a quote in each row'] = /"(.+)"/.exec(result) ?? []
+    expect((await chat.say(said.replaceAll('<br>', '\n'))).text).toContain(quoted)
+  }
 })
 
 const detour = fc.constantFrom(

@@ -1,4 +1,4 @@
-// The promises of docs/privacy.md about what is stored and for how long, checked against every row of both engines.
+// The promises of docs/privacy.md and docs/reference/stored-data.md, checked against every row of both engines.
 
 import { readFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'

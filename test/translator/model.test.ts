@@ -91,7 +91,7 @@ describe('a request', () => {
     await chat.say('how many retries and replicas for the quorum capacity of the daily quiz?')
 
     expect(model.requests[0]?.[1]).toMatch(/older lines are left out.*lesson 30: 30 (?:the primary .{50,60}){4}/s)
-    // Of such text, the tokenizer of docs/model.md makes a token of 3.3 characters or more.
+    // Of such text, SmolLM2's tokenizer makes a token of 3.3 characters or more.
     expect(model.requests[0]?.join('').length).toBeLessThan(6500 * 3.3)
   })
 

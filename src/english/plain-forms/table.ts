@@ -1,4 +1,4 @@
-// All plain forms. `npm run docs` lists them in docs/sentences.md, and a test says each of their examples.
+// All plain forms. `npm run docs` lists them in docs/reference/sentences.md, and a test says each of their examples.
 
 import type { Intent } from '../intent.ts'
 import { CHANNEL_FORMS } from './channel.ts'

@@ -61,7 +61,7 @@ describe.each([
   })
 
   test('asks for no scope without a reason that people can read', () => {
-    const docs = readFileSync(join(import.meta.dirname, '../../../docs/install-slack.md'), 'utf8')
+    const docs = readFileSync(join(import.meta.dirname, '../../../docs/install.md'), 'utf8')
     const explained = docs
       .split('\n')
       .flatMap((line) => (/^\| `/.test(line) ? ((line.split('|')[1] ?? '').match(/[\w:]+/g) ?? []) : []))
