@@ -44,7 +44,7 @@ import { loadThread } from './thread/conversation.ts'
 import { answerInReview } from './thread/join-review.ts'
 import { createThreadOrder } from './thread/order.ts'
 import { createProgress, type Progress } from './thread/progress.ts'
-import { waitingAfter } from './thread/waiting.ts'
+import { withWaiting } from './thread/waiting.ts'
 
 export interface Bot extends Autocomplete {
   readonly commands: Commands
@@ -162,12 +162,15 @@ export function createBot(options: BotOptions): Bot {
     const { input, context, buttons, lookups, progress } = turn
     const parts = { prefix, replies, onStoreProblem }
     const first = await exchange(turn, parts, isAfterPaste)
-    if (!lookups.model && !first.request?.translation) return first
+    const isAlone = !lookups.model && !first.request?.translation && !first.awaits && !context.thread.waiting
+    if (isAlone) return first
     const made = await withOtherCalls(first, context, (request, after) =>
       exchange(turnOf(input, context.asker, after, lookups, progress), parts, isAfterPaste, request),
     )
     const answered = withReadings(await joined(made, buttons), made.shown)
-    return { ...answered, changes: { ...answered.changes, ...lastCalls(made.all, context) } }
+    const asked = made.shown.flatMap(({ awaits }) => awaits ?? [])
+    const changes = { ...answered.changes, ...lastCalls(made.all, context) }
+    return { ...answered, asked, answered: made.answered, changes }
   }
 
   async function answerInThread(input: Input, asker: Asker, model?: Model, letPass = () => {}): Promise<Answered> {
@@ -189,15 +192,17 @@ export function createBot(options: BotOptions): Bot {
     }
     if (isBlind && 'say' in input) return withoutThread(answered)
     if (!model) answered = withHint(answered, thread)
+    const listed = withWaiting(answered, turn)
+    answered = listed.answered
     const kept = {
       ...keptOf(answered, turn.input, asker, thread),
-      ...waitingAfter(answered, context),
+      waiting: listed.waiting,
       ...buttonsAfter(answered, context),
     }
     const isSaved = !lookups.failure && (await progress.finish(kept, answered.outcome))
     if (!isSaved) answered = unsaved(answered, thread, kept)
     const meaning = progress.meaning && meaningAfter(progress.meaning, answered.outcome.reply)
-    const outcome = await withPlacing(answered, input, asker, thread, kept)
+    const outcome = await withPlacing(answered, input, asker, kept)
     answered = { ...answered, outcome: meaning ? { ...outcome, meaning } : outcome }
     return cards ? { ...answered, outcome: await cards.follow(answered, input, progress.keeper) } : answered
   }

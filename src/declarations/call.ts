@@ -90,9 +90,12 @@ export function parsedAs<T>(schema: z.ZodType<T>, json: string): T | undefined {
 /** The calls of a button that makes several. Empty if they can't be read. */
 export const callsIn = (json: string): readonly Call[] => parsedAs(z.array(callSchema), json) ?? []
 
+/** The calls that a call stands for, which is mostly just itself. */
+export const partsOf = (call: Call): readonly Call[] => (isSeveral(call) ? callsIn(call.raw.calls ?? '') : [call])
+
 /** One call that makes all of these. */
 export function allOf(calls: readonly Call[]): Call {
-  const all = calls.flatMap((call) => (isSeveral(call) ? callsIn(call.raw.calls ?? '') : call))
+  const all = calls.flatMap(partsOf)
   return all[1] || !all[0] ? homeCall('several', { calls: printJson(all) }) : all[0]
 }
 

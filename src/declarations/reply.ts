@@ -4,7 +4,8 @@
 // people is data all the way: there is no markup in a span that could turn into a mention or into formatting.
 
 import type { Call } from './call.ts'
-import type { OpenQuestion, Thread } from './thread.ts'
+import type { QuestionBack } from './question-back.ts'
+import type { Thread } from './thread.ts'
 
 /** A piece of running text. `time` is an instant in epoch milliseconds; `person` is shown by name, and only a reminder `pings` their id. */
 interface Spans {
@@ -145,7 +146,7 @@ export interface Reply<A extends Answer = Answer> {
       }
     | undefined
   /** It asks something, which the asker's next message may answer. */
-  readonly awaits?: OpenQuestion
+  readonly awaits?: QuestionBack
   /** Words that came with a paste. They're answered as the next message, under this reply's first block. */
   readonly rest?: string
   readonly again?: Call

@@ -1,11 +1,12 @@
 // What a thread remembers between messages. Each part changes on its own, so a detour leaves the others alone.
 //
-// It holds numbers, names and ids, never what somebody typed. The exceptions are a write that waits for an answer, which keeps its note,
-// and the values in the last reply's buttons.
+// It holds numbers, names and ids, never what somebody typed. The exceptions are an open question back, which keeps the words of its
+// write and of the calls that it holds up, and the values in the last reply's buttons.
 
-import type { Call, Choice } from './call.ts'
+import type { Call } from './call.ts'
 import type { Change, Outage } from './outage.ts'
 import type { Question } from './question.ts'
+import type { Waiting } from './question-back.ts'
 
 /** What the thread is reviewing. */
 export interface Subject {
@@ -46,7 +47,7 @@ export interface Scenario {
   readonly period?: string | undefined
   /** Takes the place of the subject's told outages. */
   readonly outages?: readonly Outage[] | undefined
-  /** Those outages were guessed from a sentence, and wait for a press. */
+  /** Those outages were only guessed from a sentence, so no later answer may count them. */
   readonly isGuess?: true | undefined
   /** A logged incident, and how it's imagined. */
   readonly incident?: number | undefined
@@ -61,37 +62,6 @@ export interface Scenario {
 export interface Calculation {
   readonly call: Call
   readonly option?: string | undefined
-  /** A value that could belong to two options, until somebody says which. */
-  readonly value?: string
-}
-
-/** What a question back waits for. */
-export type OpenQuestion = (
-  | { readonly kind: 'confirm'; readonly call: Call }
-  | { readonly kind: 'choose'; readonly choices: readonly Choice[] }
-  | { readonly kind: 'value'; readonly call: Call; readonly option: string }
-) & {
-  /** The language model proposed it with an answer, so it may hold words that were only overheard. */
-  readonly isOfModel?: true
-}
-
-export type Pending = OpenQuestion & {
-  /** Who was asked. The store blanks this field by name when that person's data is deleted. */
-  readonly waitsFor: string
-  /** In epoch milliseconds. */
-  readonly waitsUntil: number
-  /** They may not write here, so the model only sees the question with their own messages. */
-  readonly isReadOnly?: true
-}
-
-/** An offer to change a review that nobody has pressed yet. It has none of the offer's words. */
-export interface Waiting {
-  /** What its first button does. */
-  readonly calls: readonly { readonly form: string; readonly kind?: string; readonly options: readonly string[] }[]
-  /** Hashes of what any of its buttons does, by which a later write is known to settle it. */
-  readonly keys: readonly number[]
-  /** The time, length or share that it's about. */
-  readonly value?: string
 }
 
 /** A feature may add a part of its own with `declare module`. In an update, `undefined` clears a part. */
@@ -108,7 +78,8 @@ export interface Thread {
         readonly before?: string | undefined
       }
     | undefined
-  readonly pending?: Pending | undefined
+  /** The questions back that nobody has answered, the oldest first. */
+  readonly waiting?: readonly Waiting[] | undefined
   /** The last question about numbers, which a follow-up changes. */
   readonly question?: Question | undefined
   readonly calculation?: Calculation | undefined
@@ -117,11 +88,6 @@ export interface Thread {
 
   /** What its service was called. Only threads from before `subject.service` have it. */
   readonly service?: string | undefined
-  /** A value whose fields were offered, until the review changes: "45%". */
-  readonly offered?: string | undefined
-  /** The zone that the times of a proposed outage were told in. It becomes the subject's with the yes. */
-  readonly proposedZone?: string | undefined
-  readonly waiting?: readonly Waiting[] | undefined
   /** Takes back the write of the last exchange. Any other answer clears it. */
   readonly undo?: Call | undefined
   /** It has been told what I can read without a language model. */

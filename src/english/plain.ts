@@ -3,6 +3,7 @@
 import { type Candidate, findForm } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
+import { openQuestion } from '../declarations/question-back.ts'
 import { isReview } from '../declarations/thread.ts'
 import { readPostmortem } from '../values/review/document.ts'
 import { ACTIONS } from './actions.ts'
@@ -31,7 +32,7 @@ export async function isPlain(message: Message, scene: Scene): Promise<boolean> 
   if (text === '' || (isName && !mayBeDiagnosis(text, scene))) return true
   if (readPostmortem(text)?.timeline) return true
   // A value would be taken out of a longer answer, and the rest lost.
-  const mayAnswer = scene.thread.pending?.kind !== 'value' || isOneClause(text)
+  const mayAnswer = openQuestion(scene.context)?.kind !== 'value' || isOneClause(text)
   for (const { propose } of [...(mayAnswer ? [ANSWER] : []), IMPORT, ACTIONS])
     if (await orQuestionBack(() => propose(message, scene))) return true
   return isOneClause(text) && isLabelled(message, scene)

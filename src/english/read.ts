@@ -5,7 +5,7 @@ import { type Call, withArguments } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
-import { isOnLedger, isReview, type Thread } from '../declarations/thread.ts'
+import { isOnLedger, isReview } from '../declarations/thread.ts'
 import { hasOutage } from '../features/review/record/review.ts'
 import { printOutages } from '../values/outage/print.ts'
 import { isWrite } from './is-write.ts'
@@ -46,11 +46,11 @@ function withoutKeeping(read: Candidate, { thread, slos }: Scene): Candidate {
 /** What becomes of a reading that wasn't plain. */
 async function asProposal(read: Candidate, message: Message, scene: Scene): Promise<Candidate> {
   const { call, ask, next: { subject, ...others } = {} } = read
-  const next = (): Thread => ({ ...others, proposedZone: message.report.outages[0]?.zone })
+  const proposal = () => ({ next: others, askedAbout: { zone: message.report.outages[0]?.zone } })
   if (call.form === 'would' && isGuessedOutage(call, scene))
-    return ask ? read : { ...read, call: withArguments(call, { unsure: 'yes' }), next: next() }
+    return ask ? read : { ...read, call: withArguments(call, { unsure: 'yes' }), ...proposal() }
   if (ask || !isWrite(call, scene.context)) return withoutKeeping(read, scene)
-  return (await orQuestionBack(async () => ({ ...(await offerWrite(read, message, scene)), next: next() }))) ?? read
+  return (await orQuestionBack(async () => ({ ...(await offerWrite(read, message, scene)), ...proposal() }))) ?? read
 }
 
 /** @param isPasted the words came with a paste, so they get no suggestions */

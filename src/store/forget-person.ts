@@ -160,7 +160,24 @@ async function removeId(db: Db, workspace: string, person: string): Promise<void
     .set({ key: sql<string>`'now-' || id`, ref: sql<string>`replace(ref, key, id)` })
     .where('key', 'like', `now-%-${person}`)
     .execute()
-  await replace(db, workspace, ['threads', 'question'], `"waitsFor":${JSON.stringify(person)}`, '"waitsFor":""')
+  await removeFromThreads(db, workspace, person)
+}
+
+/** A question that they were asked loses their id, and the rest of their message that it holds up. */
+async function removeFromThreads(db: Db, workspace: string, person: string): Promise<void> {
+  const field = `"waitsFor":${JSON.stringify(person)}`
+  const threads = table(db, 'threads')
+  const holding = threads
+    .select({ workspace })
+    .where(contains('question', field))
+    .where(contains('question', '"heldUp":'))
+  for (const { place, thread, question } of await holding.execute()) {
+    const without = JSON.parse(question, (_, part) =>
+      part?.waitsFor === person ? { ...part, heldUp: undefined } : part,
+    )
+    await threads.update({ workspace, place, thread }, { question: JSON.stringify(without) })
+  }
+  await replace(db, workspace, ['threads', 'question'], field, '"waitsFor":""')
 }
 
 async function removeMentions(db: Db, workspace: string, them: string): Promise<void> {

@@ -3,11 +3,11 @@
 // It's only what the asker may read in this channel. The calls that come of it write without a press, so it never has what was overheard
 // or pasted, the words of people who may not write, or Nines' own replies, which may repeat any of those.
 
-import { type Call, callsIn, isSeveral } from '../declarations/call.ts'
+import { type Call, partsOf } from '../declarations/call.ts'
 import { findForm, isCalculation } from '../declarations/command.ts'
-import type { Asker, Context, Scene } from '../declarations/context.ts'
+import type { Context, Scene } from '../declarations/context.ts'
+import { answersTo, isExpired, type OpenQuestion, openQuestion } from '../declarations/question-back.ts'
 import { unlessRefused } from '../declarations/refusal.ts'
-import type { Pending } from '../declarations/thread.ts'
 import type { Clock } from '../declarations/values.ts'
 import { incidentsOf, reviewOf } from '../features/review/record/load.ts'
 import { NO_SUBJECT, type Review } from '../features/review/record/review.ts'
@@ -46,32 +46,36 @@ export function clockLines([review, writer]: State['clocks']): string[] {
     : [now, `The times below are in the review's zone, where it's ${timeIn(review)}`]
 }
 
-const unpacked = (call: Call): readonly Call[] => (isSeveral(call) ? callsIn(call.raw.calls ?? '') : [call])
-
-function visibleQuestion(pending: Pending | undefined, { now, person }: Asker): Pending | undefined {
-  if (!pending || pending.waitsUntil < now.epochMilliseconds) return undefined
-  return pending.isReadOnly && pending.waitsFor !== person ? undefined : pending
+function visibleQuestion(context: Context): OpenQuestion | undefined {
+  const { now, person } = context.asker
+  const question = openQuestion(context)
+  if (!question || isExpired(question, now)) return undefined
+  return question.isReadOnly && question.waitsFor !== person ? undefined : question
 }
 
-function offeredCalls(pending: Pending | undefined): readonly Call[] {
-  if (!pending || pending.isOfModel) return []
-  return (pending.kind === 'choose' ? pending.choices : [pending]).flatMap(({ call }) => unpacked(call))
+const offeredCalls = (question: OpenQuestion | undefined): readonly Call[] =>
+  !question || question.isOfModel ? [] : answersTo(question).flatMap(partsOf)
+
+/** Only their names, since they may come from words that were overheard. */
+function heldUpLines({ heldUp = [] }: Partial<OpenQuestion> = {}): string[] {
+  const names = heldUp.map(({ call: { command, form, raw } }) => [command, form, raw.kind].join(' ').trim())
+  return names.length > 0 ? [`After the answer Nines goes on by itself, so don't repeat: ${names.join('; ')}`] : []
 }
 
-function questionLines(pending: Pending | undefined, clock: Clock): string[] {
-  if (!pending) return []
+function questionLines(question: OpenQuestion | undefined, clock: Clock): string[] {
+  if (!question) return []
   const shown = (call: Call): string =>
-    unpacked(call)
+    partsOf(call)
       .map(({ raw, ...rest }) => {
         const readable = Object.entries(raw).map(([name, value]) => [name, unpinned(value, clock)])
         return callText({ ...rest, raw: Object.fromEntries(readable) })
       })
       .join('; ')
-  const asked = `Open question, not done yet: Nines asked ${mention(pending.waitsFor)}`
-  if (pending.isOfModel) return [`${asked} for a yes to changes that you can't see. To amend them, give "slo ask".`]
-  if (pending.kind === 'confirm') return [`${asked} for a yes to`, shown(pending.call)]
-  if (pending.kind === 'value') return [`${asked} for the "${pending.option}" of`, shown(pending.call)]
-  return [`${asked} to choose from`, ...pending.choices.map(({ label, call }) => `${label || '-'}: ${shown(call)}`)]
+  const asked = `Open question, not done yet: Nines asked ${mention(question.waitsFor)}`
+  if (question.isOfModel) return [`${asked} for a yes to changes that you can't see. To amend them, give "slo ask".`]
+  if (question.kind === 'confirm') return [`${asked} for a yes to`, shown(question.call)]
+  if (question.kind === 'value') return [`${asked} for the "${question.option}" of`, shown(question.call)]
+  return [`${asked} to choose from`, ...question.choices.map(({ label, call }) => `${label || '-'}: ${shown(call)}`)]
 }
 
 /** "Give Travis's action to Mo" is about a person whom the model only knows by number. Only names that somebody typed are sent. */
@@ -134,7 +138,7 @@ export async function stateOf(
   const [review, zone] = await Promise.all([reviewOf(thread.subject ?? NO_SUBJECT, context), context.zones.get()])
   const writer: Clock = zone ? { now: scene.clock.now, zone } : { ...scene.clock, isAssumed: true }
   const clocks = [review.clock, writer] as const
-  const pending = visibleQuestion(thread.pending, context.asker)
+  const question = visibleQuestion(context)
   const term = thread.term?.ids.flatMap((id) => context.library.entry(id)?.title ?? []) ?? []
   const asked = `Message from ${mention(context.asker.person)}:\n${message}`
   let room = most - sizeOf([asked, ...clockLines(clocks)])
@@ -148,7 +152,7 @@ export async function stateOf(
   const exchange = [
     ...take(term.length > 0 ? [`Last term: ${term.join(' vs ')}`] : []),
     ...take(titled('Last calls:', thread.calls ?? [])),
-    ...take(questionLines(pending, review.clock), ROOM.question),
+    ...take([...questionLines(question, review.clock), ...heldUpLines(question)], ROOM.question),
   ]
   const channel = take(await channelLines(message, review, scene))
   const people = take(await peopleLines([message, ...head, ...linesWithin(review, room)].join('\n'), context))
@@ -168,10 +172,10 @@ export async function stateOf(
       exchange,
       messages: trusted.slice(trusted.length - latest.length).map(({ text }) => text),
       lines: new Map(review.lines.map((line) => [lineName(line), line.text])),
-      offered: offeredCalls(pending).flatMap((call) =>
+      offered: offeredCalls(question).flatMap((call) =>
         Object.entries(call.raw).flatMap(([name, value]) => (isProse(call, name) ? value : [])),
       ),
-      awaited: pending?.kind === 'confirm' && pending.waitsFor === context.asker.person ? offeredCalls(pending) : [],
+      awaited: question?.kind === 'confirm' && question.waitsFor === context.asker.person ? offeredCalls(question) : [],
       clocks,
     },
   }

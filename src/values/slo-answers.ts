@@ -2,6 +2,7 @@
 
 import type { Message } from '../declarations/message.ts'
 import type { Kind } from '../declarations/option.ts'
+import { openQuestion } from '../declarations/question-back.ts'
 import type { Thread } from '../declarations/thread.ts'
 import { printImpact, printOutages } from './outage/print.ts'
 import { foreignWords } from './outage/vocabulary.ts'
@@ -12,13 +13,14 @@ type Answer = NonNullable<Kind<string>['answer']>
 const NO_ANSWER =
   /\b(?:never ?mind|nvm|dunno|idk|skip|pass|unknown|unsure|complicated|whatever|none|nothing|tbd|brb|afk|lol|sec|huh|stop)\W*$/i
 
-export const nameAnswer: Answer = ({ text, masked, names }, _, { thread: { pending } }) => {
+export const nameAnswer: Answer = ({ text, masked, names }, _, { context }) => {
   if (names[0])
     return /^(?:\W*\b(?:on|for|the|it'?s|it was|that was|i meant?|sorry|oh|please|one|theservice)\b)+\W*$/i.test(masked)
       ? names[0]
       : undefined
+  const asked = openQuestion(context)
   const isNew =
-    pending?.kind === 'value' && ['set', 'log-first'].includes(pending.call.form) && foreignWords(masked).length > 0
+    asked?.kind === 'value' && ['set', 'log-first'].includes(asked.call.form) && foreignWords(masked).length > 0
   return isNew && !NO_ANSWER.test(text)
     ? /^(?:(?:we (?:just )?)?call it |it'?s (?:called )?|(?:the )?service is )?(?:the )?([\p{L}\d_.-]+?)(?: service)?[.!]?$/iu.exec(
         text,

@@ -149,7 +149,7 @@ test("a question back that the model's proposal doesn't settle isn't dropped in 
   const proposal = wrote('Here.', { also: 'slo note kind=action text="cap the retry spool"' })
   model.says((turns) => (isTask(turns) ? proposal : calls('slo edit end=?')))
 
-  expect((await chat.say('fix the end, and keep what he said')).text).toContain("I haven't done the rest")
+  expect((await chat.say('fix the end, and keep what he said')).text).toContain("I've left out a new end.")
 })
 
 test("an offer keeps its buttons above the model's answer", async () => {

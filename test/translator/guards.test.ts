@@ -479,7 +479,7 @@ describe('several calls', () => {
         'slo line line="action 1" to=drop; slo line line="action 2" to=drop; slo note kind=cause text="the pool was too small"; slo measure what=cost',
       ),
     )
-    expect(reply.text).toMatch(/probe.*fence.*the rest of your message/s)
+    expect(reply.text).toMatch(/probe.*fence.*Then I'll go on with your question/s)
     expect(await chat.record()).toMatch(/pool was too small.*probe.*fence/is)
 
     expect((await chat.press(reply.tokenOf('Yes'))).text).toContain('It took')
@@ -492,14 +492,14 @@ describe('several calls', () => {
 
     expect(reply.answer.type).toBe('refusal')
     expect(reply.text).toMatch(/^Kept as the cause: the pool was too small/)
-    expect(reply.text).not.toContain("I haven't done the rest")
+    expect(reply.text).not.toMatch(/go on with|left out/)
   })
 
   test('stop at a question for a value that the others need, and say so', async () => {
     const chat = await review()
     const reply = await chat.ask(TWO, calls('slo log when=?; slo note kind=cause text="the pool was too small"'))
 
-    expect(reply.text).toContain("I haven't done the rest")
+    expect(reply.text).toContain("Then I'll go on with the cause.")
     expect(await chat.record()).not.toContain('pool')
   })
 

@@ -2,13 +2,14 @@
 //
 // Only chats go through this. The console and JSON lines get every reply whole.
 
-import type { Call } from '../../declarations/call.ts'
 import type { Asker } from '../../declarations/context.ts'
 import { isDirectMessage, nameOf } from '../../declarations/people.ts'
+import type { OpenQuestion } from '../../declarations/question-back.ts'
 import { type Block, buttonsOf, hasFile, isRow, type Look, person, type Reply, text } from '../../declarations/reply.ts'
-import type { OpenQuestion, Pending, Thread } from '../../declarations/thread.ts'
+import type { Thread } from '../../declarations/thread.ts'
 import type { Input } from '../pipeline/read/input.ts'
 import type { Answered } from '../pipeline/run/turn.ts'
+import { isAnswerTo, isNo } from '../thread/answered-question.ts'
 import type { Outcome } from './delivery.ts'
 
 /** What becomes of the message that a button stands on: its text stays, spent buttons go, and `blocks` are added. */
@@ -26,24 +27,11 @@ export interface Placed {
 /** These answers only offer something. */
 const OFFERS: ReadonlySet<string> = new Set(['review-offer', 'catch-up', 'slo-import'])
 
-const keyOf = (pending: Pending | undefined): string | undefined =>
-  pending && `${pending.waitsFor} ${pending.waitsUntil}`
+const questionId = (question: OpenQuestion | undefined): string | undefined =>
+  question && `${question.waitsFor} ${question.waitsUntil}`
 
-function isAnswerTo(question: OpenQuestion, call: Call): boolean {
-  const offered = question.kind === 'choose' ? question.choices.map((each) => each.call) : [question.call]
-  const isMade = ({ form, raw }: Call): boolean =>
-    form === call.form && Object.entries(raw).every(([name, value]) => call.raw[name] === value)
-  return call.form === 'dropped' || offered.some(isMade)
-}
-
-/** A turn's outcome with what a chat has to know to place it. `before` and `kept` are its thread and what changes there. */
-export async function withPlacing(
-  answered: Answered,
-  input: Input,
-  asker: Asker,
-  before: Thread,
-  kept: Thread,
-): Promise<Outcome> {
+/** A turn's outcome with what a chat has to know to place it. `kept` is what changes in its thread. */
+export async function withPlacing(answered: Answered, input: Input, asker: Asker, kept: Thread): Promise<Outcome> {
   const { outcome, event, writes, awaits } = answered
   const call = answered.pressed ?? answered.request?.call
   const isOffer =
@@ -55,10 +43,10 @@ export async function withPlacing(
   const isQuestion = asks && !answered.hasAnswers
   const isPressed = 'press' in input || 'fill' in input
   const isSigned = writes && isPressed && !isQuestion && outcome.to === 'place' && !(await isDirectMessage(asker))
-  const answers = before.pending && call && isAnswerTo(before.pending, call) ? keyOf(before.pending) : undefined
+  const answers = questionId(answered.answered?.find((question) => call && (isNo(call) || isAnswerTo(question, call))))
   const placing = {
     ...(isQuestion && { isQuestion }),
-    ...(asks && { asks: keyOf(kept.pending) }),
+    ...(asks && { asks: questionId(kept.waiting?.at(-1)?.question) }),
     ...(answers && { answers }),
     ...(isSigned && { by: await nameOf(asker) }),
     ...(writes && { writes, isUndo: call?.form.startsWith('undo') ?? false }),

@@ -5,6 +5,7 @@ import { type Candidate, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Question } from '../../declarations/question.ts'
+import { answersTo, openQuestions } from '../../declarations/question-back.ts'
 import { isOnLedger, type Thread } from '../../declarations/thread.ts'
 import { questionOf } from '../../english/numbers/recall.ts'
 import { knownIn } from '../../english/numbers/thread.ts'
@@ -53,12 +54,11 @@ function withSubject(question: Question, thread: Thread, message: Message | unde
 }
 
 /** A button holds its times in UTC, so the yes to an outage brings back the zone that they were told in. */
-function withProposedZone({ call, ask, next = {} }: Candidate, thread: Thread, message: Message | undefined): Thread {
-  const { proposedZone: zone, pending, subject = { incidents: [], told: [] } } = thread
-  const offered = pending?.kind === 'choose' ? pending.choices : pending ? [pending] : []
-  const isYes = !ask && (!message || 'pending' in next) && offered.some((each) => each.call.form === call.form)
-  if (!zone || !isYes || subject.incidents.length > 0) return {}
-  return { subject: { ...subject, zone: subject.zone ?? zone }, proposedZone: undefined }
+function withProposedZone({ call, ask, isAnswer }: Candidate, context: Context, message: Message | undefined): Thread {
+  const { subject = { incidents: [], told: [] } } = context.thread
+  if (ask || (message && !isAnswer) || subject.incidents.length > 0) return {}
+  const { zone } = openQuestions(context).find((each) => answersTo(each).some(({ form }) => form === call.form)) ?? {}
+  return zone ? { subject: { ...subject, zone: subject.zone ?? zone } } : {}
 }
 
 /**
@@ -68,7 +68,7 @@ function withProposedZone({ call, ask, next = {} }: Candidate, thread: Thread, m
 export function changesOf(candidate: Candidate, context: Context, message?: Message): Thread {
   const { call, ask } = candidate
   const { thread, asker, commands } = context
-  const next = { ...withProposedZone(candidate, thread, message), ...candidate.next }
+  const next = { ...withProposedZone(candidate, context, message), ...candidate.next }
   const told = next.question
   const called =
     !ask && (!told || told.facts.parts?.[1]) ? questionOf(call, { now: asker.now, zone: 'UTC' }) : undefined

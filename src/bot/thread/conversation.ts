@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Asker } from '../../declarations/context.ts'
 import { drop } from '../../declarations/question.ts'
+import type { Waiting } from '../../declarations/question-back.ts'
 import type { Subject, Thread } from '../../declarations/thread.ts'
 import { within } from '../../runtime/timeout.ts'
 import { STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
@@ -11,6 +12,7 @@ import type { ThreadKey } from '../../store/threads.ts'
 import { isUnsaved, readUnlogged, saveTold, withTold } from '../../values/review/unlogged.ts'
 import type { Lookups } from '../pipeline/read/lookups.ts'
 import { parseThread, printThread } from './row.ts'
+import { closed, mergedWaiting } from './waiting.ts'
 
 export const keyOf = (
   { workspace, place, channel = place }: Pick<Asker, 'workspace' | 'place' | 'channel'>,
@@ -67,9 +69,14 @@ function mergedSubject(before?: Subject, own?: Subject, stored?: Subject): Subje
 }
 
 /** A slow reply and a later message may each have asked something. A typed yes could then mean either, so it takes a press. */
-function withoutRivalQuestions(before: Thread, changes: Thread, latest: Thread): Thread {
-  const areBothAsked = [changes, latest].every(({ pending }) => pending && !isSame(pending, before.pending))
-  return areBothAsked ? { pending: undefined, buttons: undefined, privateButtons: undefined } : {}
+function withoutRivalQuestions(before: Thread, changes: Thread, latest: Thread, all: Thread['waiting'] = []): Thread {
+  const isNew = (entry: Waiting): boolean => !!entry.question && !before.waiting?.some((each) => isSame(each, entry))
+  if (![changes, latest].every(({ waiting }) => waiting?.some(isNew))) return {}
+  // The calls that a question holds up still go on after its press.
+  const waiting = all.flatMap((entry) =>
+    entry.question?.heldUp ? { ...entry, question: { ...entry.question, waitsUntil: 0 } } : closed(entry),
+  )
+  return { waiting, buttons: undefined, privateButtons: undefined }
 }
 
 /**
@@ -103,8 +110,9 @@ export async function saveThread(
       const own = changed.filter(
         ([part]) => !isLate || isSame(latest[part as keyof Thread], before[part as keyof Thread]),
       )
-      const settled = isLate && withoutRivalQuestions(before, changes, latest)
-      const next: Thread = { ...latest, ...Object.fromEntries(own), ...settled }
+      const waiting = mergedWaiting(before, { ...before, ...changes }, latest)
+      const settled = isLate && withoutRivalQuestions(before, changes, latest, waiting)
+      const next: Thread = { ...latest, ...Object.fromEntries(own), waiting, ...settled }
       const subject = mergedSubject(before.subject, next.subject, latest.subject)
       if (await threads.swap(key, row, printThread({ ...next, subject }), now.epochMilliseconds)) return
     }

@@ -1,42 +1,161 @@
-// Keeps track of the writes that a review's thread was offered and nobody has pressed, so that its card and postmortem can say so.
+// Updates a thread's list of what's waiting after each turn.
+//
+// A typed yes must never confirm something that its writer has stopped thinking about. So a question only stays open while it's the last
+// thing that they were asked, while it stands behind a newer question, or while each reply reminds them of it.
 
-import { crc32 } from 'node:zlib'
-import { type Call, callsIn, HOME, isSeveral } from '../../declarations/call.ts'
-import { findForm } from '../../declarations/command.ts'
+import { isDeepStrictEqual } from 'node:util'
+import { type Call, partsOf } from '../../declarations/call.ts'
+import { findForm, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { drop } from '../../declarations/question.ts'
-import type { Thread, Waiting } from '../../declarations/thread.ts'
-import type { Answered } from '../pipeline/run/turn.ts'
+import {
+  answersTo,
+  isExpired,
+  type OpenQuestion,
+  openQuestion,
+  type QuestionBack,
+  type Waiting,
+} from '../../declarations/question-back.ts'
+import type { Thread } from '../../declarations/thread.ts'
+import { outline } from '../../features/review/record/waiting.ts'
+import { leftOutText, reminderText } from '../pipeline/reply/waiting-text.ts'
+import { type Answered, isAside, type Turn, withLastLine } from '../pipeline/run/turn.ts'
+import {
+  isAboutAnother,
+  isInterrupted,
+  isNo,
+  offeredWrites,
+  questionKeys,
+  replacingKeys,
+  writeKeys,
+} from './answered-question.ts'
+
+/** How long somebody can confirm a write by typing. */
+export const WAIT_MS = 10 * 60_000
 
 const MOST_WAITING = 10
 
-const partsOf = (call: Call): readonly Call[] => (isSeveral(call) ? callsIn(call.raw.calls ?? '') : [call])
-
-/** Calls share a key if one makes the other needless: they keep the same words, or set the same field. */
-function keysOf({ form, raw: { text, line, incident, name, nth, after, ...values } }: Call): number[] {
-  const subjects = text && !line ? [text] : Object.keys(values).map((option) => `${line} ${option}`)
-  return (subjects.length > 0 ? subjects : [form]).map((each) => crc32(each))
+/** What a turn did, as far as the list cares. */
+interface Effects {
+  readonly context: Context
+  /** The questions that it dealt with, and the entries for those that it asked. */
+  readonly answered: readonly OpenQuestion[]
+  readonly asked: readonly Waiting[]
+  readonly written: readonly Call[]
+  /** The thread's parts that changed. */
+  readonly changes: Thread
+  /** Nothing came of it, because it was small talk or the store failed. */
+  readonly isIdle: boolean
 }
 
-/** The thread's list after a turn. A write settles the offers that it answers, and a no settles the last one. */
-export function waitingAfter({ request, awaits, writes, changes }: Answered, { thread, commands }: Context): Thread {
-  const { waiting: before = [], subject } = thread
-  if (!subject?.review || (changes && 'waiting' in changes)) return {}
-  const made = [request?.call ?? [], request?.translation?.candidates.map(({ call }) => call) ?? []].flat()
-  const settled = writes ? made.flatMap(partsOf).flatMap(keysOf) : []
-  const isDeclined = request?.call.command === HOME && request.call.form === 'dropped'
-  const offered =
-    awaits?.kind === 'choose' ? awaits.choices.map(({ call }) => call) : awaits?.kind === 'confirm' ? [awaits.call] : []
-  const likeliest = offered
-    .slice(0, 1)
-    .flatMap(partsOf)
-    .filter((call) => findForm(commands, call)?.changes)
-  const keys = likeliest.length > 0 ? offered.flatMap(partsOf).flatMap(keysOf) : []
-  const calls = likeliest.map(({ form, raw }) => drop({ form, kind: raw.kind, options: Object.keys(raw) }))
-  const added: Waiting[] = calls.length > 0 ? [drop({ calls, keys, value: changes?.offered })] : []
-  const kept = (isDeclined ? before.slice(0, -1) : before).filter(
-    (each) => !each.keys.some((key) => settled.includes(key) || keys.includes(key)),
+function entryFor(asked: QuestionBack, { asker, thread, commands }: Context): Waiting {
+  const question: OpenQuestion = {
+    ...asked,
+    ...(asker.readOnly !== undefined && { isReadOnly: true }),
+    waitsFor: asker.person,
+    waitsUntil: asker.now.epochMilliseconds + WAIT_MS,
+  }
+  // A question for a value has nothing to press, so the card doesn't list it.
+  const listed = thread.subject?.review && asked.kind !== 'value' ? offeredWrites(asked, commands) : []
+  const value = listed.length > 0 ? asked.value : undefined
+  return drop({ question, calls: listed.map(outline), keys: questionKeys(asked, commands), value })
+}
+
+/** Whether a write or a newer question has made an entry needless. */
+function isSettled(entry: Waiting, { context, answered, asked, written }: Effects): boolean {
+  const { question, keys } = entry
+  if (question && answered.includes(question)) return true
+  if (question?.heldUp) return false
+  // A bare value is one that an earlier paste left out. Any change to the review may have dealt with it.
+  if (!question && keys.length === 0) return written.length > 0 && !!context.thread.waiting?.includes(entry)
+  const writes = written.filter((call) => !question || !isAboutAnother(question, call))
+  const newer = question ? [] : asked.flatMap((each) => each.question ?? [])
+  const newKeys = [...writes.flatMap(writeKeys), ...newer.flatMap((each) => replacingKeys(each, context.commands))]
+  return keys.some((key) => newKeys.includes(key))
+}
+
+/** A question that holds up other calls stays open through anything, until its time is up or the thread turns to another review. */
+function stillHoldsUp(question: OpenQuestion, { context: { asker, thread }, changes, isIdle }: Effects): boolean {
+  const review = thread.subject?.review
+  if (review !== undefined && 'subject' in changes && changes.subject?.review !== review) return false
+  return question.waitsFor !== asker.person || isIdle || !isExpired(question, asker.now)
+}
+
+/** Whether a typed message can still answer an entry's question after this turn. */
+function staysOpen(question: OpenQuestion, { keys }: Waiting, effects: Effects): boolean {
+  const { context, answered, asked, written, changes } = effects
+  const { asker, commands } = context
+  if (question.heldUp) return stillHoldsUp(question, effects)
+  const mayBeOvertaken = written.length > 0 && answered.length === 0
+  if (mayBeOvertaken) return false
+  const isExpiredNow = isExpired(question, asker.now)
+  const offersWrite = keys.length > 0
+  if (question.waitsFor === asker.person) return offersWrite && !isExpiredNow && asked.length + answered.length > 0
+  // Somebody else's message leaves it open, unless that has replaced the numbers that it's about.
+  const isAboutNumbers = answersTo(question).every((call) => isCalculation(commands, call))
+  const hasNewNumbers = changes.question !== undefined || changes.calculation !== undefined
+  return !(isAboutNumbers && hasNewNumbers) && !(isExpiredNow && asked.length > 0)
+}
+
+/** An entry without its question. Nothing is left of one that no review lists. */
+export const closed = ({ question, ...entry }: Waiting): Waiting[] => (entry.calls.length > 0 ? [entry] : [])
+
+function effectsOf(answered: Answered, turn: Turn): Effects {
+  const { context, progress, input } = turn
+  const { asker, thread, commands } = context
+  const written = (progress?.results ?? []).flatMap(({ call, reply }) =>
+    findForm(commands, call)?.changes && reply.answer.type !== 'refusal' ? partsOf(call) : [],
   )
-  const waiting = [...kept, ...added].slice(-MOST_WAITING)
-  return { waiting: waiting.length > 0 ? waiting : undefined }
+  const isHidden = isAside(answered, input, asker, thread)
+  const entries = (answered.asked ?? []).map((question) => entryFor(question, context))
+  return {
+    context,
+    answered: answered.answered ?? [],
+    asked: isHidden ? entries.flatMap(closed) : entries,
+    written,
+    changes: answered.changes ?? {},
+    isIdle: answered.outcome.reply.answer.type === 'quiet' || isInterrupted(answered),
+  }
+}
+
+/** The thread's list after a turn, and the turn's reply with a line on what was dropped or is still open. */
+export function withWaiting(answered: Answered, turn: Turn): { answered: Answered; waiting: Thread['waiting'] } {
+  const { context, input } = turn
+  const { asker, thread, commands } = context
+  const { waiting: before = [] } = { ...thread, ...answered.changes }
+  if (before.length === 0 && !answered.asked?.length) return { answered, waiting: undefined }
+
+  const effects = effectsOf(answered, turn)
+  const leavesOpen = isAside(answered, input, asker, thread)
+  // A pressed No doesn't say what it's for. If no question is open any more, that's the last offer.
+  const declinesLast = isNo(answered.request?.call) && effects.answered.length === 0 && !before.at(-1)?.question
+  const unsettled = (declinesLast ? before.slice(0, -1) : before).filter((entry) => !isSettled(entry, effects))
+  const earlier = unsettled.flatMap((entry) =>
+    !entry.question || leavesOpen || staysOpen(entry.question, entry, effects) ? entry : closed(entry),
+  )
+  const waiting = [...earlier, ...effects.asked].slice(-MOST_WAITING)
+
+  const dropped = unsettled.filter((entry) => !waiting.includes(entry)).flatMap((entry) => entry.question?.heldUp ?? [])
+  const open = openQuestion({ asker, thread: { waiting } })
+  const reminds = open?.waitsFor === asker.person && effects.asked.length === 0 && !leavesOpen && !effects.isIdle
+  const lines = [
+    dropped.length > 0 && `My earlier question is still unanswered. ${leftOutText(dropped, commands)}`,
+    reminds && reminderText(open, commands),
+  ]
+  return { answered: withLastLine(answered, ...lines), waiting: waiting.length > 0 ? waiting : undefined }
+}
+
+/** A turn's changes to the list, made to the list as it's stored by now, since somebody else may have been asked meanwhile. */
+export function mergedWaiting(before: Thread, after: Thread, stored: Thread): Thread['waiting'] {
+  const has = ({ waiting = [] }: Thread, entry: Waiting): boolean =>
+    waiting.some((each) => isDeepStrictEqual(each, entry))
+  const lists = ({ waiting = [] }: Thread, entry: Waiting): boolean => has({ waiting: waiting.flatMap(closed) }, entry)
+  const kept = (stored.waiting ?? []).filter((entry) => has(after, entry) || !has(before, entry))
+  // An entry that this turn has only closed mustn't come back if the other turn has settled it.
+  const isSettledMeanwhile = (entry: Waiting): boolean => lists(before, entry) && !lists(stored, entry)
+  const added = (after.waiting ?? []).filter(
+    (entry) => !has(before, entry) && !has(stored, entry) && !isSettledMeanwhile(entry),
+  )
+  const waiting = [...kept, ...added]
+  return waiting.length > 0 ? waiting : undefined
 }

@@ -7,6 +7,7 @@ import { type Candidate, type Form, findForm } from '../../declarations/command.
 import type { Context, Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Kind } from '../../declarations/option.ts'
+import { answersTo, openQuestions } from '../../declarations/question-back.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import type { Calculation } from '../../declarations/thread.ts'
 import { capitalized } from '../../format/text.ts'
@@ -89,11 +90,12 @@ async function recalculate({ text: message, agrees }: Message, scene: Scene): Pr
   const { call } = calculation
   const [denial = '', old] = OLD_VALUE.exec(message) ?? []
   // "The load" says whose the value was that I asked about.
-  const isReply = calculation.value !== undefined && numbersIn(message).length === 0
+  const askedValue = openQuestions(context).find((each) =>
+    answersTo(each).every(({ form }) => form === call.form),
+  )?.value
+  const isReply = askedValue !== undefined && numbersIn(message).length === 0
   // Without the comma, "r=1 w=5" has a week in it.
-  const text = isReply
-    ? `${message} ${calculation.value}`
-    : message.replace(denial, ' ').replace(/ (?=[a-z]+ ?=)/gi, ', ')
+  const text = isReply ? `${message} ${askedValue}` : message.replace(denial, ' ').replace(/ (?=[a-z]+ ?=)/gi, ', ')
   const { changes, left, isNamed } = changesIn(text, form, calculation, context, old)
   if (changes.length === 0 || (isReply && !isNamed && !agrees)) return undefined
   // "What is a UUID?" names a value too.
@@ -132,7 +134,8 @@ async function recalculate({ text: message, agrees }: Message, scene: Scene): Pr
   if (!only || other || foreign.length > (isNamed ? 2 : 0))
     return {
       ...asking(offer(choices, example)),
-      next: { calculation: { call, ...(sign === 0 && { value: numbersIn(text).join(', ') }) } },
+      next: { calculation: { call } },
+      ...(sign === 0 && { askedAbout: { value: numbersIn(text).join(', ') } }),
     }
   return { call: only.call, unread: [], carried: only.carried }
 }

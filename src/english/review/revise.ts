@@ -1,10 +1,11 @@
 // Corrections ("it ended at 14:55", "my bad, 57 minutes") and what-ifs. Any other value is offered, in `fallback.ts`.
 
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { Context, Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Change, Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
+import { openQuestion } from '../../declarations/question-back.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { isOnLedger, isReview, type Thread } from '../../declarations/thread.ts'
 import { timedLine } from '../../features/review/editing/timed-line.ts'
@@ -125,15 +126,16 @@ export async function correction(message: Message, scene: Scene): Promise<Call |
 }
 
 /** The incident that waits for a Yes. */
-function offeredLog({ pending }: Thread): Call | undefined {
-  const first = pending?.kind === 'choose' ? pending.choices.find(({ label }) => label === 'Yes') : pending
-  return pending?.kind !== 'value' && first?.call.form === 'once' ? first.call : undefined
+function offeredLog(context: Context): Call | undefined {
+  const asked = openQuestion(context)
+  const first = asked?.kind === 'choose' ? asked.choices.find(({ label }) => label === 'Yes') : asked
+  return asked?.kind !== 'value' && first?.call.form === 'once' ? first.call : undefined
 }
 
 /** The outages of an offer to log them, or of the last answer's condition. */
-function proposedOutages({ thread, clock }: Scene): readonly Outage[] | undefined {
+function proposedOutages({ thread, clock, context }: Scene): readonly Outage[] | undefined {
   const { scenario } = thread
-  const offered = offeredLog(thread)
+  const offered = offeredLog(context)
   if (offered) return unlessRefused(() => readOutages(offered.raw.when ?? '', clock))
   return scenario?.isGuess && isAfterWhatIf(thread) ? scenario.outages : undefined
 }
@@ -145,7 +147,7 @@ export const AMEND: Intent = {
   leaves: '/slo set api 99.9 || down 12 minutes || no, it was 15',
   propose(message, scene) {
     const { scenario, about } = scene.thread
-    const offered = offeredLog(scene.thread)
+    const offered = offeredLog(scene.context)
     const { masked } = message
     const proposed = mayAskToWrite(message) && !ORDERS_LOG.test(masked) && proposedOutages(scene)
     const last = proposed && !pointerIn(masked).incident && proposed.at(-1)

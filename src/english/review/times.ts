@@ -4,6 +4,7 @@ import { calcCall, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
+import { openQuestion } from '../../declarations/question-back.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { reviewOf } from '../../features/review/record/load.ts'
 import { linesOf } from '../../features/review/record/review.ts'
@@ -32,7 +33,7 @@ function edgesIn({ own }: Message, asked: string | undefined): Record<string, st
 
 export async function pickTimes(
   message: Message,
-  { thread: { subject, pending }, context }: Scene,
+  { thread: { subject }, context }: Scene,
   isPlain = false,
 ): Promise<Candidate | undefined> {
   const { own, asks, mood, values } = message
@@ -45,12 +46,13 @@ export async function pickTimes(
   if (WHICH_LINES.test(own)) return { call }
 
   // The choices of an open question carry what was picked so far.
+  const question = openQuestion(context)
   const { raw = {} } =
-    (pending?.kind === 'choose' && pending.choices[0]?.call.form === 'times' && pending.choices[0].call) || {}
+    (question?.kind === 'choose' && question.choices[0]?.call.form === 'times' && question.choices[0].call) || {}
   const asked = raw.asked
   const { [asked ?? '']: _time, asked: _asked, request, ...picked } = raw
   // The request may be a write, so it's only made for the person who was asked.
-  const carried = { ...picked, ...(request && pending?.waitsFor === context.asker.person && { request }) }
+  const carried = { ...picked, ...(request && question?.waitsFor === context.asker.person && { request }) }
   const picking = (more: Record<string, string>) => ({ call: { ...call, raw: { ...call.raw, ...carried, ...more } } })
   const last = /\blast (?:line|one)\W*$/i.test(own) && eventsOf(review).at(-1)
   if (isPlain && asked && last) return picking({ [asked]: String(last.at) })

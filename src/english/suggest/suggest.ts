@@ -6,6 +6,7 @@ import { type Call, isSeveral, sloCall, withArguments } from '../../declarations
 import type { Candidate } from '../../declarations/command.ts'
 import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
+import { openQuestion } from '../../declarations/question-back.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { parseQuestion } from '../../features/concepts/question.ts'
 import { REQUESTS } from '../../features/review/offers/cannot.ts'
@@ -152,8 +153,8 @@ export async function withSuggestion(read: Decision, message: Message, scene: Sc
   const [zone] =
     call.form === 'zone' && isReview(scene.thread) ? otherZones(message.own, await threadReview(scene.context)) : []
   if (zone) return { ...read, also: { ...zone, question: "That doesn't change this review's times." } }
-  const { pending } = scene.thread
-  const isOpen = pending?.kind === 'choose' && pending.choices.some((each) => isSeveral(each.call))
+  const asked = openQuestion(scene.context)
+  const isOpen = asked?.kind === 'choose' && asked.choices.some((each) => isSeveral(each.call))
   if (isOpen && steps[0]?.name !== ANSWER.name && words(message.text)[0] === 'yes' && words(message.text).length < 7)
     return { steps, call: sloCall('cannot', { what: 'part' }) }
   const isStory = steps[0]?.name === PASTE.name

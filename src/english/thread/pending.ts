@@ -3,11 +3,12 @@
 // Anybody may answer a question about numbers. A write can only be confirmed by the person who was asked, within ten minutes.
 
 import { type Call, type Choice, homeCall, isSeveral } from '../../declarations/call.ts'
-import { findForm } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import { type Candidate, findForm } from '../../declarations/command.ts'
+import type { Asker, Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
+import { isExpired, type OpenQuestion, openQuestion } from '../../declarations/question-back.ts'
 import { confirmation, Refusal } from '../../declarations/refusal.ts'
-import type { Pending } from '../../declarations/thread.ts'
+import type { Thread } from '../../declarations/thread.ts'
 import { words } from '../../values/scan/words.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
@@ -32,16 +33,50 @@ function chosen({ text, asks, agrees, values }: Message, choices: readonly Choic
   return agrees ? choices[0] : undefined
 }
 
-function answered(pending: Pending, message: Message, scene: Scene): Call | undefined {
-  if (pending.kind === 'confirm')
-    return message.agrees || (pending.call.form === 'once' && /^(?:just )?log it\W*$/i.test(message.text))
-      ? pending.call
+function answered(asked: OpenQuestion, message: Message, scene: Scene): Call | undefined {
+  if (asked.kind === 'confirm')
+    return message.agrees || (asked.call.form === 'once' && /^(?:just )?log it\W*$/i.test(message.text))
+      ? asked.call
       : undefined
-  if (pending.kind === 'choose') return chosen(message, pending.choices)?.call
-  const { call, option } = pending
+  if (asked.kind === 'choose') return chosen(message, asked.choices)?.call
+  const { call, option } = asked
   const { kind } = findForm(scene.context.commands, call)?.options[option] ?? {}
   const value = kind?.answer?.(message, call.raw[option] ?? '', scene)
   return value === undefined ? undefined : { ...call, raw: { ...call.raw, [option]: value } }
+}
+
+/** A no to a reading takes the thread back to what it knew, and says what that is. */
+function declined({ question }: Thread): Candidate {
+  const known = question && withoutGuess(question)
+  const again = known && known !== question && !known.isSaved ? formOf(known)?.call : undefined
+  return { call: again ?? homeCall('dropped'), ...(known !== question && { next: { question: known } }) }
+}
+
+/** A yes to a reading makes it what the thread knows. */
+function accepted(call: Call, { agrees }: Message, { question }: Thread): Candidate {
+  const { unsure, open, ...settled } = question ?? { wanted: 'other', facts: {} }
+  const isSettled = open === 'which' && agrees && !settled.isSaved
+  return { call, isAnswer: true, ...(isSettled && { next: { question: settled } }) }
+}
+
+/** What becomes of an answer that would write, but comes too late or from somebody else. Undefined if it may have been no answer at all. */
+function notAllowed(
+  asked: OpenQuestion,
+  { raw: { name } }: Call,
+  { agrees }: Message,
+  asker: Asker,
+): Candidate | undefined {
+  const isLate = isExpired(asked, asker.now)
+  // Anybody may know the service's name, and gets a button for it.
+  if (!isLate && name && asked.kind === 'value' && asked.call.form === 'log-first' && asked.option === 'name') {
+    const ask = new Refusal('missing', `Should I call the service ${name}, and log this?`, '/slo', [name], 'name')
+    return { call: asked.call, ask }
+  }
+  // The id is empty once that person's data has been deleted.
+  const mayBeTheirs = asked.waitsFor === asker.person || asked.waitsFor === ''
+  if (!agrees && !(isLate && mayBeTheirs)) return undefined
+  const why = isLate ? 'That question has expired' : 'I asked somebody else'
+  throw new Refusal('not-yours', `${why}, so I've changed nothing. Use its buttons, or tell me again.`, '/nines help')
 }
 
 export const ANSWER: Intent = {
@@ -50,43 +85,16 @@ export const ANSWER: Intent = {
   catches: 'our SLO for checkout is 99.9 || sure',
   leaves: 'our SLO for checkout is 99.9 || no || sure',
   propose(message, scene) {
-    const { pending, question } = scene.thread
     const { asker, commands } = scene.context
-    if (!pending) return undefined
-    const isAsked = pending.waitsFor === asker.person
-    const call = answered(pending, message, scene)
-    if (!call) {
-      if (message.agrees !== false || !isAsked) return undefined
-      // A no to a reading takes the thread back to what it knew, and says what that is.
-      const known = question && withoutGuess(question)
-      const again = known && known !== question && !known.isSaved ? formOf(known)?.call : undefined
-      return { call: again ?? homeCall('dropped'), ...(known !== question && { next: { question: known } }) }
-    }
-    const isLate = asker.now.epochMilliseconds > pending.waitsUntil
-    if (findForm(commands, call)?.changes && (!isAsked || isLate)) {
-      // Anybody may know the service's name, and gets a button for it.
-      const { name } = call.raw
-      if (
-        !isLate &&
-        name &&
-        pending.kind === 'value' &&
-        pending.call.form === 'log-first' &&
-        pending.option === 'name'
-      ) {
-        const ask = new Refusal('missing', `Should I call the service ${name}, and log this?`, '/slo', [name], 'name')
-        return { call: pending.call, ask }
-      }
-      if (!message.agrees && !(isLate && (isAsked || pending.waitsFor === ''))) return undefined
-      const why = isLate ? 'That question has expired' : 'I asked somebody else'
-      throw new Refusal(
-        'not-yours',
-        `${why}, so I've changed nothing. Use its buttons, or tell me again.`,
-        '/nines help',
-      )
-    }
-    const { unsure, open, ...settled } = question ?? { wanted: 'other', facts: {} }
-    const isSettled = open === 'which' && message.agrees && !settled.isSaved
-    return { call, next: { pending: undefined, ...(isSettled && { question: settled }) } }
+    const asked = openQuestion(scene.context)
+    if (!asked) return undefined
+    const isTheirs = asked.waitsFor === asker.person
+    const call = answered(asked, message, scene)
+    if (!call) return message.agrees === false && isTheirs ? declined(scene.thread) : undefined
+    const mayWrite = isTheirs && !isExpired(asked, asker.now)
+    return findForm(commands, call)?.changes && !mayWrite
+      ? notAllowed(asked, call, message, asker)
+      : accepted(call, message, scene.thread)
   },
 }
 

@@ -6,6 +6,7 @@ import { type Candidate, findForm } from '../../../declarations/command.ts'
 import type { Context, Scene } from '../../../declarations/context.ts'
 import type { Message } from '../../../declarations/message.ts'
 import type { Translation } from '../../../declarations/model.ts'
+import { openQuestion } from '../../../declarations/question-back.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -79,6 +80,8 @@ export type Request =
         readonly message?: Message
         /** It's one of several calls: those that the language model made of the message, or those of one button. */
         readonly translation?: Translation
+        /** It comes from an earlier message, and has waited for the answer to a question back. */
+        readonly wasHeld?: true
       })
 
 /** The asker's zone may have to be fetched, so that's only done for a text with a time or a day in it, or one that may repeat an outage's. */
@@ -93,7 +96,7 @@ const clockFor = async (text: string, context: Context): Promise<Clock> =>
 async function sceneOf(text: string, context: Context, { read }: Lookups): Promise<Scene> {
   const { thread, asker, library } = context
   // A question about a term doesn't wait for the store.
-  const isTerm = !thread.about && !thread.pending && library.asksMeaning(text)
+  const isTerm = !thread.about && !openQuestion(context) && library.asksMeaning(text)
   const rows = isTerm ? [] : ((await read(({ slos }) => slos.list(asker.workspace, placeOf(asker)))) ?? [])
   return { context, thread, slos: readableBy(asker, rows), clock: await clockFor(text, context) }
 }

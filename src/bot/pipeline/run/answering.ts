@@ -1,6 +1,6 @@
 // Decides when the language model answers in its own words though nobody made that call, and which replies its answer takes the place of.
 
-import { type Call, callsIn, isSeveral, sloCall } from '../../../declarations/call.ts'
+import { type Call, partsOf, sloCall } from '../../../declarations/call.ts'
 import { type Candidate, findForm } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { isReview } from '../../../declarations/thread.ts'
@@ -48,10 +48,7 @@ async function needsWords(made: readonly Answered[], undone: readonly Candidate[
   return message.asks && isOfTeam && (reads.length > 1 || !reads.every(answersWholly))
 }
 
-function proposedBy({ awaits }: Answered): readonly Call[] {
-  if (awaits?.kind !== 'confirm') return []
-  return isSeveral(awaits.call) ? callsIn(awaits.call.raw.calls ?? '') : [awaits.call]
-}
+const proposedBy = ({ awaits }: Answered): readonly Call[] => (awaits?.kind === 'confirm' ? partsOf(awaits.call) : [])
 
 /** The model may choose another of these than the translation did, to record the same. */
 const OUTAGE_FORMS = ['log', 'tell', 'edit', 'end']
@@ -67,24 +64,25 @@ function isLeftOut(call: Call, proposed: readonly Call[], { commands }: Context)
 export interface Made {
   /** The replies to show. */
   readonly shown: readonly Answered[]
-  /** Some of the message's calls weren't made, because one before them asked back. */
-  readonly isCut: boolean
+  readonly isCut?: boolean
 }
 
 /**
- * @param made the message's calls so far, up to one that asked back
+ * Returns the replies to show, and the calls that neither they nor the model's answer have dealt with.
+ * @param made the replies to the message's calls so far, with a question back last
+ * @param undone its calls that weren't made
  * @param context has the thread as they have left it
  */
 export async function withWords(
   made: readonly Answered[],
+  undone: readonly Candidate[],
   context: Context,
   make: (candidate: Candidate) => Promise<Answered>,
-): Promise<Made> {
-  const { message, translation } = made.at(-1)?.request ?? {}
-  const undone = translation?.candidates.slice(made.length) ?? []
+): Promise<{ readonly shown: readonly Answered[]; readonly notMade: readonly Candidate[] }> {
+  const { message } = made.at(-1)?.request ?? {}
   const wanted = undone.find(({ call }) => call.form === 'ask') ?? { call: sloCall('ask', { question: message?.text }) }
   const asked = made.find(isAsk) ?? ((await needsWords(made, undone, context)) ? await make(wanted) : undefined)
-  if (!asked || !hasWords(asked)) return { shown: made, isCut: undone.length > 0 }
+  if (!asked || !hasWords(asked)) return { shown: made, notMade: undone }
 
   const proposed = proposedBy(asked)
   const others = made.filter((each) => each !== asked)
@@ -111,5 +109,8 @@ export async function withWords(
     changes: Object.assign({}, ...read.map(({ changes }) => changes), asked.changes),
   }
   const notMade = [...dropped.flatMap(({ request }) => request ?? []), ...undone]
-  return { shown: [...done, answered, ...open], isCut: notMade.some(({ call }) => isLeftOut(call, proposed, context)) }
+  return {
+    shown: [...done, answered, ...open],
+    notMade: notMade.filter(({ call }) => isLeftOut(call, proposed, context)),
+  }
 }

@@ -7,8 +7,8 @@ import { Refusal, storeIsDown } from '../../../declarations/refusal.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { TimeoutError } from '../../../runtime/timeout.ts'
 import { isStoreDown, lastingProblem } from '../../../store/errors.ts'
+import { askAwaited, withDetails } from '../../thread/ask-back.ts'
 import { changesOf } from '../../thread/changes.ts'
-import { askAwaited } from '../../thread/pending.ts'
 import { meaningOf, readEdited } from '../read/edits.ts'
 import { checkFiles } from '../read/files.ts'
 import { checkLength, type Request, readInput } from '../read/input.ts'
@@ -87,14 +87,15 @@ export async function exchange(
             ask.understood,
           )
         : ask
-    if (writes && message) await guardWrite({ ...request, call: pinned }, context)
+    if (writes && (message || request.wasHeld)) await guardWrite({ ...request, call: pinned }, context)
     const question = act === 'answer' && 'press' in input ? changes.question : request.next?.question
     if (question) askAwaited(question, call, asker.conversation !== undefined)
     const after = asker.conversation ? { ...context, thread: { ...thread, ...changes } } : context
     if (findForm(commands, pinned)?.waits) await turn.progress?.beforeWaiting(after.thread)
     const answered = await replies.run({ ...request, call: pinned, next: changes }, { ...turn, context: after })
     turn.progress?.results.push({ call: pinned, reply: answered.whole ?? answered.outcome.reply })
-    return { ...answered, request, ...(!given && { pressed }), changes: { ...changes, ...answered.changes } }
+    const awaits = withDetails(answered.awaits, request)
+    return { ...answered, awaits, request, ...(!given && { pressed }), changes: { ...changes, ...answered.changes } }
   } catch (thrown) {
     const isDown = isStoreDown(thrown) || thrown instanceof TimeoutError
     if (isDown) onStoreProblem(thrown as Error)
@@ -102,6 +103,6 @@ export async function exchange(
     const refused = await refuse(afterEarlierChanges(error, turn), request, changes, turn)
     const read = request?.act === 'take-back' ? undefined : request
     if (read) turn.progress?.results.push({ call: read.call, reply: refused.outcome.reply })
-    return { ...refused, request: read }
+    return { ...refused, awaits: read && withDetails(refused.awaits, read), request: read }
   }
 }

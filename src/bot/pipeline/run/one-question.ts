@@ -1,13 +1,13 @@
-// Orders the calls of a translated message so that one Yes settles all that has to be confirmed, and no question holds up the rest.
+// Orders the calls of a translated message so that one Yes settles all that has to be confirmed.
 
-import { allOf, type Call, defined } from '../../../declarations/call.ts'
+import { allOf, defined } from '../../../declarations/call.ts'
 import { type Candidate, findForm } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { pinSome, UNSAID } from '../../../declarations/form.ts'
 import { confirmation, Refusal } from '../../../declarations/refusal.ts'
+import { heldUpText } from '../reply/waiting-text.ts'
+import { dependsOn } from './held-calls.ts'
 import { guardWrite } from './write-guard.ts'
-
-const isOneOf = ({ command, form }: Call, ...forms: string[]): boolean => command === 'slo' && forms.includes(form)
 
 /** The candidate as it means the same at any time, with the question that the write guard would ask. */
 async function previewed(candidate: Candidate, context: Context): Promise<Candidate> {
@@ -15,7 +15,7 @@ async function previewed(candidate: Candidate, context: Context): Promise<Candid
   const call = { ...candidate.call, raw: defined(await pinSome(form?.options ?? {}, candidate.call.raw, context)) }
   try {
     // That the model repeats the open question doesn't make it a yes.
-    const unasked = { ...context, thread: { ...context.thread, pending: undefined } }
+    const unasked = { ...context, thread: { ...context.thread, waiting: undefined } }
     if (!candidate.ask && form?.changes) await guardWrite({ ...candidate, call }, unasked)
     return { ...candidate, call }
   } catch (error) {
@@ -28,40 +28,35 @@ async function previewed(candidate: Candidate, context: Context): Promise<Candid
 const lacksValue = ({ call, ask }: Candidate): boolean =>
   ask ? ask.code !== 'confirm' : Object.values(call.raw).some((value) => value.startsWith(UNSAID))
 
-/** The calls that lack a value, and those that need them. A question for a value ends the reply, so these go last. */
-function heldUp(given: readonly Candidate[], { commands }: Context): readonly Candidate[] {
-  const changes = (call: Call): boolean => findForm(commands, call)?.changes === true
-  const needs = (later: Call, open: Call): boolean => {
-    if (later.command !== open.command || !changes(open)) return false
-    if (isOneOf(open, 'note', 'line')) return !changes(later) || isOneOf(later, 'line')
-    return !(isOneOf(open, 'edit', 'end') && isOneOf(later, 'note', 'line'))
-  }
-  const held: Candidate[] = []
-  for (const each of given) if (lacksValue(each) || held.some(({ call }) => needs(each.call, call))) held.push(each)
-  return held
+/** The calls that can't be made yet, and all that depend on them. */
+function withDependents(
+  all: readonly Candidate[],
+  isStuck: (each: Candidate) => boolean,
+  context: Context,
+): Candidate[] {
+  const stuck: Candidate[] = []
+  for (const each of all)
+    if (isStuck(each) || stuck.some(({ call }) => dependsOn(each.call, call, context))) stuck.push(each)
+  return stuck
 }
 
+/** First the calls that need nothing, then one Yes for all that need it, and then those that lack a value. */
 export async function withOneQuestion(given: readonly Candidate[], context: Context): Promise<readonly Candidate[]> {
-  const later = heldUp(given, context)
-  const ready = given.filter((each) => !later.includes(each))
-  const candidates = await Promise.all(ready.map((each) => previewed(each, context)))
-  const questions = candidates.filter(({ ask }) => ask?.code === 'confirm')
-  const [first] = questions
-  if (!first) return [...ready, ...later]
-  // A line belongs to the outage that the message tells of, so it has to wait for that.
-  const linesWait = questions.some(({ call }) => isOneOf(call, 'log', 'tell'))
-  const stageOf = ({ call, ask }: Candidate, at: number): 'now' | 'yes' => {
-    if (ask) return 'yes'
-    const isIndependent = call.command === 'concept' || (isOneOf(call, 'note', 'line') && !linesWait)
-    return isIndependent || at < candidates.indexOf(first) ? 'now' : 'yes'
-  }
-  const { now = [], yes = [] } = Object.groupBy(candidates, stageOf)
-  if (yes.length === 1) return [...now, first, ...later]
-  const call = allOf(yes.map((each) => each.call))
+  const later = withDependents(given, lacksValue, context)
+  const complete = given.filter((each) => !later.includes(each))
+  const candidates = await Promise.all(complete.map((each) => previewed(each, context)))
+  const questions = candidates.filter(({ ask }) => ask !== undefined)
+  if (questions.length === 0) return [...complete, ...later]
+  const afterYes = withDependents(candidates, (each) => questions.includes(each), context)
+  const now = candidates.filter((each) => !afterYes.includes(each))
+  if (afterYes.length === 1) return [...now, ...afterYes, ...later]
+  // The Yes carries these calls itself, so that it also works where there's no thread to hold them.
+  const call = allOf(afterYes.map((each) => each.call))
+  const rest = afterYes.filter((each) => !questions.includes(each))
   const sentences = [
     ...new Set(questions.map(({ ask }) => ask?.message)),
-    ...(yes.length > questions.length ? ["Then I'll do the rest of your message."] : []),
+    ...(rest.length > 0 ? [heldUpText(rest, context.commands)] : []),
   ]
-  const readings = yes.flatMap((each) => each.readings ?? [])
+  const readings = afterYes.flatMap((each) => each.readings ?? [])
   return [...now, { call, ask: confirmation(sentences.join('\n'), call), readings }, ...later]
 }

@@ -1,14 +1,21 @@
-// Makes the calls of a translated message one after the other, and repairs a refused one.
+// Makes the calls of one input in order: those of a translated message, of a button with several, and those that waited for this answer.
+//
+// A call that asks back or is refused only holds up the calls that depend on it. A reply asks one question, so a second one waits too.
 
-import { callsIn, isSeveral } from '../../../declarations/call.ts'
-import type { Candidate } from '../../../declarations/command.ts'
+import { type Call, callsIn, isSeveral } from '../../../declarations/call.ts'
+import { findForm } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { drop } from '../../../declarations/question.ts'
+import type { OpenQuestion } from '../../../declarations/question-back.ts'
 import { hasExample } from '../../../declarations/refusal.ts'
+import { buttonsOf } from '../../../declarations/reply.ts'
 import type { Thread } from '../../../declarations/thread.ts'
+import { isInterrupted, isNo, questionAnsweredBy } from '../../thread/answered-question.ts'
 import type { Request } from '../read/input.ts'
-import { type Made, withWords } from './answering.ts'
-import { type Answered, type CallRequest, withNote } from './turn.ts'
+import { heldUpText, leftOutText } from '../reply/waiting-text.ts'
+import { withWords } from './answering.ts'
+import { declined, dependsOn, hold, type Queued, released } from './held-calls.ts'
+import { type Answered, type CallRequest, withLastLine, withNote } from './turn.ts'
 
 /** These are questions for the asker, which the model can't answer either. */
 const FOR_THE_ASKER = /^(?:missing|which.*|ambiguous-time|no-incident|.*zone.*|not-known)$/
@@ -30,33 +37,140 @@ export function unpacked(request: CallRequest): CallRequest {
 const isRepairable = ({ event: { code }, request }: Answered): boolean =>
   code !== undefined && !request?.ask && !FOR_THE_ASKER.test(code) && hasExample({ code })
 
-/** Goes on after a translated message's first call, until one asks back. The model may repair one that a form refuses, and add its words. */
-export async function withOtherCalls(
-  first: Answered,
-  context: Context,
-  make: Make,
-): Promise<Made & { all: Answered[] }> {
-  const { request } = first
-  if (!request?.translation) return { all: [first], shown: [first], isCut: false }
-  const { message, scene, translation } = request
-  const all: Answered[] = []
-  let { thread } = context
-  let { repair } = translation
-  const run = (candidate: Candidate): Promise<Answered> =>
-    make(drop({ act: request.act, ...candidate, message, scene, translation }) as Request, thread)
-  for (const [at, candidate] of [request, ...translation.candidates.slice(1)].entries()) {
-    let made = at === 0 ? first : await run(candidate)
-    if (repair && isRepairable(made)) {
-      const { call } = translation.candidates[at] ?? candidate
-      const repaired = await repair(call, (made.outcome.reply.answer as { message?: string }).message ?? '')
-      repair = undefined
-      if (repaired) made = await run(repaired)
-    }
-    all.push(made)
-    if (made.event.code) break
-    thread = { ...thread, ...made.changes }
+const isRefused = ({ event }: Answered): boolean => event.code !== undefined
+
+const isQuestion = (made: Answered): boolean =>
+  made.awaits !== undefined || (isRefused(made) && buttonsOf(made.outcome.reply).length > 0)
+
+/** Why a call isn't made now, the weightiest reason first: it needs a call that failed, it needs the answer, or it would ask too. */
+const REASONS = ['failure', 'answer', 'turn'] as const
+type Reason = (typeof REASONS)[number]
+
+/** The state of one input's calls. */
+interface Run {
+  /** Has the thread as the calls so far have left it. */
+  context: Context
+  readonly queue: Queued[]
+  readonly made: Answered[]
+  /** The one call that asks back. */
+  question?: Answered
+  readonly notMade: Map<Queued, Reason>
+  /** The calls that aren't done, and what that means for any that depends on them. */
+  readonly obstacles: { readonly call: Call; readonly reason: Reason }[]
+  /** The thread's open questions that were dealt with. */
+  readonly answered: OpenQuestion[]
+}
+
+function reasonToWait({ call, ask }: Queued, { made, obstacles, question, context }: Run): Reason | undefined {
+  if (made.some(isInterrupted)) return 'failure'
+  const reasons = obstacles.filter((each) => dependsOn(call, each.call, context)).map(({ reason }) => reason)
+  return REASONS.find((reason) => reasons.includes(reason)) ?? (ask && question ? 'turn' : undefined)
+}
+
+function putOff(candidate: Queued, reason: Reason, run: Run): void {
+  run.notMade.set(candidate, reason)
+  run.obstacles.push({ call: candidate.call, reason })
+}
+
+/** If a call deals with an open question, the calls that this has held up join the queue. */
+function resumeAfter(made: Answered, run: Run): void {
+  const question = questionAnsweredBy(made, run.context)
+  if (!question) return
+  run.answered.push(question)
+  if (isNo(made.request?.call)) {
+    const { queue, leftOut } = declined(question)
+    run.queue.push(...queue)
+    for (const each of leftOut) run.notMade.set(each, 'failure')
+    return
   }
-  return { all, ...(await withWords(all, { ...context, thread }, run)) }
+  const others = run.queue.filter(({ wasHeld }) => !wasHeld).map(({ call }) => call)
+  run.queue.push(...released(question, others))
+  // What takes long comes last, because the thread's next messages don't wait for it.
+  const takesLong = ({ call }: Queued): number => Number(findForm(run.context.commands, call)?.waits ?? false)
+  run.queue.sort((a, b) => takesLong(a) - takesLong(b))
+}
+
+function record(made: Answered, run: Run): void {
+  resumeAfter(made, run)
+  run.made.push(made)
+  const asks = isQuestion(made) && !run.question
+  if (asks) run.question = made
+  if (made.request && (asks || isRefused(made)))
+    run.obstacles.push({ call: made.request.call, reason: asks ? 'answer' : 'failure' })
+  const thread = { ...run.context.thread, ...(!isRefused(made) && made.changes) }
+  const waiting = thread.waiting?.filter(({ question }) => !question || !run.answered.includes(question))
+  run.context = { ...run.context, thread: { ...thread, ...(waiting && { waiting }) } }
+}
+
+/** The refusals and then the question go last, above their buttons. Their changes to the thread give way to those of later calls. */
+function inOrderShown({ made, question }: Run): Answered[] {
+  const rank = (each: Answered): number => (each === question ? 2 : Number(isRefused(each)))
+  const withoutOutdated = (each: Answered): Answered => {
+    const overtaking = made.slice(made.indexOf(each) + 1).filter((later) => rank(later) < rank(each))
+    const outdated = overtaking.flatMap(({ changes = {} }) => Object.keys(changes)).filter((part) => part !== 'undo')
+    const changes = Object.entries(each.changes ?? {}).filter(([part]) => !outdated.includes(part))
+    return outdated.length > 0 ? { ...each, changes: Object.fromEntries(changes) } : each
+  }
+  return made.toSorted((a, b) => rank(a) - rank(b)).map(withoutOutdated)
+}
+
+/** Keeps the waiting calls with the question, if it can be answered in this thread. The reply names them, and any that are left out. */
+async function withCallsNotMade(shown: readonly Answered[], notMade: readonly Queued[], run: Run): Promise<Answered[]> {
+  const { context } = run
+  const { asker, commands } = context
+  const awaits = run.question?.awaits
+  const asking = awaits && asker.conversation && !asker.readOnly && shown.find((each) => each.awaits === awaits)
+  const reasonOf = (each: Queued): Reason => run.notMade.get(each) ?? 'failure'
+  const waiting = asking ? notMade.filter((each) => reasonOf(each) !== 'failure') : []
+  const leftOut = notMade.filter((each) => !waiting.includes(each))
+  const heldUp = await Promise.all(waiting.map((each) => hold(each, reasonOf(each) === 'answer', context)))
+  const lines = [heldUp[0] && heldUpText(heldUp, commands), leftOut[0] && leftOutText(leftOut, commands)]
+  return shown.map((each) => {
+    const holding = each === asking && awaits && heldUp[0] ? { ...each, awaits: { ...awaits, heldUp } } : each
+    return each === (asking || shown.at(-1)) ? withLastLine(holding, ...lines) : holding
+  })
+}
+
+interface AllMade {
+  /** Every call that was made, and the replies to show. A question back is the last of those. */
+  readonly all: readonly Answered[]
+  readonly shown: readonly Answered[]
+  /** The thread's open questions that the calls have dealt with. */
+  readonly answered: readonly OpenQuestion[]
+}
+
+/** Goes on after an input's first call. The model may repair one call that a form refuses, and add its words. */
+export async function withOtherCalls(first: Answered, context: Context, make: Make): Promise<AllMade> {
+  const { request } = first
+  if (!request) return { all: [first], shown: [first], answered: [] }
+  const { act, message, scene, translation } = request
+  const [firstCandidate = request, ...queue] = translation?.candidates ?? []
+  const run: Run = { context, queue, made: [], notMade: new Map(), obstacles: [], answered: [] }
+  let repair = translation?.repair
+
+  // A held call is answered in the thread, where its message was. The words of the answer say nothing about it.
+  const makeCall = (candidate: Queued): Promise<Answered> => {
+    const source = candidate.wasHeld ? { act: 'answer' } : { act, message, scene, translation }
+    return make(drop({ ...candidate, ...source }) as Request, run.context.thread)
+  }
+  async function repaired(made: Answered, { call, wasHeld }: Queued): Promise<Answered> {
+    if (!repair || wasHeld || !isRepairable(made)) return made
+    const better = await repair(call, (made.outcome.reply.answer as { message?: string }).message ?? '')
+    repair = undefined
+    return better ? makeCall(better) : made
+  }
+
+  record(await repaired(first, firstCandidate), run)
+  for (let next = queue.shift(); next; next = queue.shift()) {
+    const reason = reasonToWait(next, run)
+    const made = reason ? undefined : await repaired(await makeCall(next), next)
+    // A question that has changed nothing, and wasn't paid for, can just as well be asked later.
+    const canWait = made && !made.writes && !findForm(context.commands, next.call)?.waits
+    if (!made || (run.question && isQuestion(made) && canWait)) putOff(next, reason ?? 'turn', run)
+    else record(made, run)
+  }
+  const { shown, notMade } = await withWords(inOrderShown(run), [...run.notMade.keys()], run.context, makeCall)
+  return { all: run.made, shown: await withCallsNotMade(shown, notMade, run), answered: run.answered }
 }
 
 /** Says how the model read the words that our own parsers can't. */

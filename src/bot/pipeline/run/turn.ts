@@ -5,6 +5,7 @@ import { type Call, withArguments } from '../../../declarations/call.ts'
 import { findForm, isCalculation } from '../../../declarations/command.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { nameOf } from '../../../declarations/people.ts'
+import type { OpenQuestion, QuestionBack } from '../../../declarations/question-back.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import {
   buttons as buttonRow,
@@ -12,18 +13,19 @@ import {
   type Card,
   code,
   isRow,
+  type Maybe,
   person,
+  present,
   type Reply,
   text,
   withLine,
 } from '../../../declarations/reply.ts'
-import { isReview, type OpenQuestion, type Thread } from '../../../declarations/thread.ts'
+import { isReview, type Thread } from '../../../declarations/thread.ts'
 import { TimeoutError } from '../../../runtime/timeout.ts'
 import { isStoreDown } from '../../../store/errors.ts'
 import { writeLine } from '../../../typed/command-line.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { aloud, deliver, noted, type Outcome, privately, withAlso } from '../../delivery/delivery.ts'
-import { pendingFor } from '../../thread/pending.ts'
 import type { Progress } from '../../thread/progress.ts'
 import type { Input, Request } from '../read/input.ts'
 import type { Lookups } from '../read/lookups.ts'
@@ -54,7 +56,10 @@ export interface Answered {
   readonly whole?: Reply | undefined
   /** The parts of the thread that change. */
   readonly changes?: Thread | undefined
-  readonly awaits?: OpenQuestion | undefined
+  readonly awaits?: QuestionBack | undefined
+  /** Of a whole input: the questions that its calls asked, and the thread's open ones that they dealt with. */
+  readonly asked?: readonly QuestionBack[]
+  readonly answered?: readonly OpenQuestion[]
   readonly rest?: string | undefined
   /** What was read, if it makes a call. */
   readonly request?: CallRequest | undefined
@@ -205,6 +210,19 @@ export const withNote = ({ outcome, ...answered }: Answered, note: string): Answ
   outcome: { ...outcome, reply: withLine(outcome.reply, note) },
 })
 
+/** Adds sentences as the last line above a reply's buttons. */
+export function withLastLine(answered: Answered, ...sentences: readonly Maybe<string>[]): Answered {
+  const line = present(sentences).join(' ')
+  if (line === '') return answered
+  const { outcome } = answered
+  const { blocks } = outcome.reply
+  const at = blocks.findLastIndex((block) => !isRow(block)) + 1
+  return {
+    ...answered,
+    outcome: { ...outcome, reply: { ...outcome.reply, blocks: blocks.toSpliced(at, 0, text(line)) } },
+  }
+}
+
 const UNREAD = ['unsure', 'unable', 'remark', 'cannot']
 const HINT =
   'In a review I can always read a pasted timeline, and a line with a label such as “cause:”, “fix:”, “lesson:” or “action:”. The buttons on the card do the rest.'
@@ -229,32 +247,20 @@ export function unsaved(answered: Answered, before: Thread, { subject }: Thread)
   return withNote(answered, "I couldn't save that just now, so it may be lost. Tell me again in a minute.")
 }
 
-/** What the thread keeps of a turn. */
-export function keptOf(
-  { outcome, changes = {}, awaits, calculates, writes }: Answered,
-  input: Input,
-  asker: Asker,
-  before: Thread,
-): Thread {
+/** Whether a turn is a private look at something, such as "Show the working" under an old answer, which mustn't take the thread back there. */
+export function isAside({ outcome, writes }: Answered, input: Input, asker: Asker, before: Thread): boolean {
+  if (outcome.reply.answer.type === 'numbers-form') return true
+  const isPressed = 'press' in input || 'fill' in input
+  return isPressed && outcome.to === 'asker' && !asker.direct && !writes && before.question !== undefined
+}
+
+/** What the thread keeps of a turn, besides what's waiting. */
+export function keptOf(answered: Answered, input: Input, asker: Asker, before: Thread): Thread {
+  const { outcome, changes = {}, calculates } = answered
   const { type } = outcome.reply.answer
-  // "Show the working" under an old answer must not take the thread back there.
-  const isAside = ('press' in input || 'fill' in input) && outcome.to === 'asker' && !asker.direct && !writes
-  if (type === 'numbers-form') return {}
-  if (isAside && before.question) {
+  if (isAside(answered, input, asker, before)) {
     const { question, about, scenario, ...others } = changes
     return calculates ? {} : others
   }
-  // Somebody else's remark leaves the open question open. A write may have overtaken it.
-  const isSettled =
-    writes ||
-    before.pending?.waitsFor === asker.person ||
-    (changes.question !== undefined && before.question?.open === 'which')
-  return {
-    ...(isSettled && { pending: undefined }),
-    ...(writes && { offered: undefined }),
-    undo: undefined,
-    ...(type !== 'quiet' && { answered: type }),
-    ...changes,
-    ...(awaits && { pending: pendingFor(awaits, asker) }),
-  }
+  return { undo: undefined, ...(type !== 'quiet' && { answered: type }), ...changes }
 }

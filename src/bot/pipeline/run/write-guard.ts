@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../../declarations/call.ts'
 import { type Candidate, type Effect, findCommand, findForm } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
+import { openQuestion } from '../../../declarations/question-back.ts'
 import { confirmation } from '../../../declarations/refusal.ts'
 
 /** A misreading of this size would go into a postmortem, so it's worth a question. */
@@ -13,8 +14,10 @@ function isDrastic({ removes, before, after }: Effect): boolean {
 }
 
 /** Whether the call is the yes to a question that showed it to this person. */
-const isConfirmed = (call: Call, { thread: { pending }, asker }: Context): boolean =>
-  pending?.kind === 'confirm' && pending.waitsFor === asker.person && isDeepStrictEqual(pending.call, call)
+function isConfirmed(call: Call, context: Context): boolean {
+  const asked = openQuestion(context)
+  return asked?.kind === 'confirm' && asked.waitsFor === context.asker.person && isDeepStrictEqual(asked.call, call)
+}
 
 /** Throws a Refusal that asks first. A button, a form and a typed command say exactly what they want, so they don't come here. */
 export async function guardWrite({ call, isCommand }: Candidate, context: Context): Promise<void> {

@@ -14,6 +14,7 @@ import { expiryText, withChanged } from '../editing/reply.ts'
 import { askForLine } from '../offers/pick-times.ts'
 import type { saveEdits } from '../record/save.ts'
 import { undoCall } from '../record/undo.ts'
+import { withUncounted } from '../record/waiting.ts'
 import { timesCall, timesReply } from '../views/times.ts'
 import { fromToText, zoneLabel } from '../views/wording.ts'
 import { summaryOf } from './paste-check.ts'
@@ -123,5 +124,9 @@ export function pasteReply(paste: Paste, plan: Plan, kept: Kept, context: Contex
     isRelapse ? context.button("It's one incident", sloCall('join')) : part?.button,
     undo && context.button('Undo', undo),
   ])
-  return withChanged({ ...reply, thread: { ...reply.thread, undo, offered: part?.share } }, saved, context)
+  return withChanged(
+    { ...reply, thread: { ...reply.thread, undo, ...withUncounted(part?.share, context.thread) } },
+    saved,
+    context,
+  )
 }

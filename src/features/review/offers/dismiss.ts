@@ -10,11 +10,5 @@ export const dismiss = form({
   changes: true,
   options: {},
   run: (_, context): Reply =>
-    linesReply(
-      "OK, I'll leave that out and stop mentioning it.",
-      'none',
-      [],
-      { waiting: undefined, offered: undefined },
-      context,
-    ),
+    linesReply("OK, I'll leave that out and stop mentioning it.", 'none', [], { waiting: undefined }, context),
 })

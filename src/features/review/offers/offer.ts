@@ -75,9 +75,9 @@ export const offerLine = form({
     const reply = offerReply({ question, likely: choices, others: more }, review, context, edit)
     return {
       ...reply,
+      ...(value && isField && reply.awaits && { awaits: { ...reply.awaits, value } }),
       thread: {
         ...reply.thread,
-        ...(value && isField && { offered: value }),
         // The value that comes next is imagined too, and must not change the record.
         ...(hint === 'what-if' && { scenario: { change: {} } }),
       },

@@ -25,6 +25,7 @@ import { freeText, NOTE_EXAMPLE, oneOf } from '../record/options.ts'
 import { linesOf, nearest, type Review } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
 import { threadOf } from '../record/thread.ts'
+import { withUncounted } from '../record/waiting.ts'
 import { eventsOf, lineAt } from '../views/events.ts'
 import { type Picked as PickedTimes, timesCall, timesOf, timesReply } from '../views/times.ts'
 
@@ -228,5 +229,9 @@ async function countPicked(
     part?.remark,
   ]
   const reply = timesReply(timed, { remarks: remarks.filter(Boolean).join(' '), request }, context, [part?.button])
-  return withChanged({ ...reply, thread: { ...reply.thread, offered: part?.share } }, saved, context)
+  return withChanged(
+    { ...reply, thread: { ...reply.thread, ...withUncounted(part?.share, context.thread) } },
+    saved,
+    context,
+  )
 }

@@ -202,7 +202,6 @@ function followUp(supposed: Supposed, whole: Found, reply: Reply, context: Conte
     // The subject stays what it was, whichever incident was imagined.
     subject: threadAfter(whole.review, context).subject ?? context.thread.subject,
     scenario: { ...reply.thread?.scenario, ...scenario },
-    offered: undefined,
   }
 }
 

@@ -3,6 +3,7 @@
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
+import { openQuestions } from '../../../declarations/question-back.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { cut } from '../../../format/text.ts'
@@ -95,7 +96,7 @@ export async function findReview({ incident, name }: Which, context: Context, ca
   const recent = (await incidentsOf(slos, now - RECENT_DAYS * DAY_MS, now + 1, context)).toReversed()
   const mayBeNew = call.form === 'note' && asker.conversation !== undefined
   // A thread that has just been asked about an outage of its own doesn't mean an earlier one.
-  if (mayBeNew && thread.pending && thread.pending.kind !== 'choose') return reviewOf(subject, context)
+  if (mayBeNew && openQuestions(context).some(({ kind }) => kind !== 'choose')) return reviewOf(subject, context)
   if (recent.length > 1) throw whichIncident(recent, call, clock, mayBeNew)
   if (recent[0]) return reviewOf({ slo: recent[0].slo.name, incidents: [recent[0].incident.number], told: [] }, context)
   if (mayBeNew) return reviewOf(subject, context)

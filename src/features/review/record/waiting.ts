@@ -1,33 +1,63 @@
 // Says what a review was offered and nobody has pressed. None of that is in the record, so no figure or text has it.
 
+import type { Call } from '../../../declarations/call.ts'
+import { drop } from '../../../declarations/question.ts'
+import type { CallOutline, Waiting } from '../../../declarations/question-back.ts'
 import { quoted } from '../../../declarations/refusal.ts'
-import type { Thread, Waiting } from '../../../declarations/thread.ts'
+import type { Thread } from '../../../declarations/thread.ts'
 import { listText } from '../../../format/text.ts'
 import { KINDS, LINE_KINDS } from '../../../values/review/kinds.ts'
 
 const SPENDING = ['when', 'start', 'end', 'length', 'share', 'phase', 'phases']
 
-function callText({ form, kind, options }: Waiting['calls'][number]): string {
+const CHANGES: Readonly<Record<string, string>> = {
+  end: 'its end',
+  tell: 'an outage',
+  log: 'an outage',
+  once: 'an outage',
+  remove: 'a removal',
+  set: 'an SLO',
+  daily: "the quiz's schedule",
+}
+
+export const outline = ({ form, raw }: Call): CallOutline => drop({ form, kind: raw.kind, options: Object.keys(raw) })
+
+/** What a write would change, without anybody's words: "the cause", "a new share". */
+export function changeText({ form, kind, options }: CallOutline): string {
   const line = LINE_KINDS.find((each) => each === kind)
   const field = options.find((option) => !['incident', 'name', 'nth'].includes(option))
   if (form === 'note') return line ? KINDS[line].said : 'a line'
-  if (form === 'end') return 'its end'
   if (form === 'edit' && field) return `a new ${{ when: 'time', detected: 'detection' }[field] ?? field}`
-  return ['tell', 'log', 'once'].includes(form) ? 'an outage' : form === 'remove' ? 'a removal' : 'a change'
+  return CHANGES[form] ?? 'a change'
 }
 
+/** The writes that a question holds up. */
+const heldWrites = ({ question }: Waiting): CallOutline[] =>
+  (question?.heldUp ?? [])
+    .filter(({ writes, call }) => writes && call.command === 'slo')
+    .map(({ call }) => outline(call))
+
 /** ["“14:55”", "the cause"] */
-export const waitingIn = ({ waiting = [], offered }: Thread): readonly string[] => [
-  ...new Set([
-    ...waiting.flatMap(({ value, calls }) => (value ? quoted(value) : calls.map(callText))),
-    ...(offered ? [quoted(offered)] : []),
-  ]),
+export const waitingIn = ({ waiting = [] }: Thread): readonly string[] => [
+  ...new Set(
+    waiting.flatMap((entry) => [
+      ...(entry.value ? [quoted(entry.value)] : entry.calls.map(changeText)),
+      ...heldWrites(entry).map(changeText),
+    ]),
+  ),
 ]
+
+/** Lists a value that a timeline mentions and that wasn't counted, in place of an earlier one. */
+export function withUncounted(value: string | undefined, { waiting = [] }: Thread): Thread {
+  const others = waiting.filter(({ question, keys }) => question || keys.length > 0)
+  return { waiting: value ? [...others, { calls: [], keys: [], value }] : others }
+}
 
 /** For under a figure. Empty unless something waits that would change it. */
 export function unconfirmedText({ waiting = [] }: Thread): string {
-  const spends = ({ form, options }: Waiting['calls'][number]): boolean =>
+  const spends = ({ form, options }: CallOutline): boolean =>
     form === 'end' || (form === 'edit' && options.some((option) => SPENDING.includes(option)))
-  const own = new Set(waiting.flatMap(({ calls }) => calls.filter(spends).map(callText)))
-  return own.size > 0 ? `That's without ${listText([...own])}, which nobody has confirmed.` : ''
+  const changes = waiting.flatMap((entry) => [...entry.calls, ...heldWrites(entry)])
+  const names = new Set(changes.filter(spends).map(changeText))
+  return names.size > 0 ? `That's without ${listText([...names])}, which nobody has confirmed.` : ''
 }

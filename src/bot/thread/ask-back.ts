@@ -1,24 +1,15 @@
-// What a thread waits for after a question back, whichever reader made the call.
+// Turns a refusal into the question back that its thread keeps, whichever reader made the call.
 
 import { type Call, defined } from '../../declarations/call.ts'
-import { findForm, isCalculation } from '../../declarations/command.ts'
-import type { Asker, Context } from '../../declarations/context.ts'
+import { type Candidate, findForm, isCalculation } from '../../declarations/command.ts'
+import type { Context } from '../../declarations/context.ts'
 import type { Question } from '../../declarations/question.ts'
+import type { QuestionBack } from '../../declarations/question-back.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
-import type { OpenQuestion, Pending } from '../../declarations/thread.ts'
 import type { Join } from '../../english/numbers/joins.ts'
 import { systemText } from '../../english/numbers/system.ts'
 import { LENGTHS } from '../../english/readers/ask-back.ts'
 import { withoutText } from '../../english/readers/recalculate.ts'
-
-export const WAIT_MS = 10 * 60_000
-
-export const pendingFor = (awaited: OpenQuestion, { person, now, readOnly }: Asker): Pending => ({
-  ...awaited,
-  ...(readOnly !== undefined && { isReadOnly: true }),
-  waitsFor: person,
-  waitsUntil: now.epochMilliseconds + WAIT_MS,
-})
 
 export function unreadableOptions(call: Call, context: Context): string[] {
   const options = findForm(context.commands, call)?.options ?? {}
@@ -29,17 +20,20 @@ export function unreadableOptions(call: Call, context: Context): string[] {
 
 /** What a refusal waits for. A value that can't be read could be anybody's words, so it's never kept. */
 export function awaitedBy(
-  { option, choices, understood }: Refusal,
+  { option, code, likely, choices, understood }: Refusal,
   call: Call | undefined,
   context: Context,
-): OpenQuestion | undefined {
+): QuestionBack | undefined {
   const { commands } = context
+  const form = call && findForm(commands, call)
+  // Even if the built-in reader can't read a write's missing value, a button, a form or the language model can give it.
+  const lacksValue = form?.changes && choices.length === 0 && (code === 'missing' || likely.length > 0)
   // The values of a calculation are read by its follow-ups.
   if (
     call &&
     option !== undefined &&
     choices.every((each) => option in each.call.raw) &&
-    findForm(commands, call)?.options[option]?.kind.answer &&
+    (form?.options[option]?.kind.answer || lacksValue) &&
     !isCalculation(commands, call)
   ) {
     const bad = unreadableOptions(call, context)
@@ -60,6 +54,12 @@ export function awaitedBy(
   })
   if (!kept[0] || kept.length < choices.length) return undefined
   return kept[1] ? { kind: 'choose', choices: kept } : { kind: 'confirm', call: kept[0].call }
+}
+
+/** Adds what the reader knows of a question. One about a value is kept even if it has no choices, since words can say whose value it is. */
+export function withDetails(question: QuestionBack | undefined, { askedAbout }: Candidate): QuestionBack | undefined {
+  if (question) return { ...question, ...askedAbout }
+  return askedAbout?.value === undefined ? undefined : { kind: 'choose', choices: [], ...askedAbout }
 }
 
 /**

@@ -1,0 +1,41 @@
+// The sentences that name the calls which a question holds up, or which were left out. They quote nobody, so any reply may have them.
+
+import type { Call } from '../../../declarations/call.ts'
+import { type Commands, findForm } from '../../../declarations/command.ts'
+import type { QuestionBack } from '../../../declarations/question-back.ts'
+import { changeText, outline } from '../../../features/review/record/waiting.ts'
+import { listText } from '../../../format/text.ts'
+import { offeredWrites } from '../../thread/answered-question.ts'
+
+type Calls = readonly { readonly call: Call }[]
+
+/** What to call the forms that only read, if it isn't "your question". */
+const DOCUMENTS: Readonly<Record<string, string>> = {
+  postmortem: 'the postmortem',
+  write: 'the draft',
+  report: 'the report',
+  export: 'the export',
+}
+
+/** "the cause, an action and 2 more" */
+function callsText(calls: Calls, commands: Commands): string {
+  const names = new Set(
+    calls.map(({ call }) =>
+      findForm(commands, call)?.changes ? changeText(outline(call)) : (DOCUMENTS[call.form] ?? 'your question'),
+    ),
+  )
+  return listText([...names, ...(calls.length > names.size ? [`${calls.length - names.size} more`] : [])])
+}
+
+export const heldUpText = (calls: Calls, commands: Commands): string =>
+  `Then I'll go on with ${callsText(calls, commands)}.`
+
+export const leftOutText = (calls: Calls, commands: Commands): string => `I've left out ${callsText(calls, commands)}.`
+
+/** It's worded as a question, because a yes will answer it. */
+export function reminderText(question: QuestionBack, commands: Commands): string {
+  const writes = offeredWrites(question, commands).map((call) => ({ call }))
+  const about = question.kind === 'value' ? `the ${question.option}` : writes[0] && callsText(writes, commands)
+  const holdsUp = question.heldUp ? ` It holds up ${callsText(question.heldUp, commands)}.` : ''
+  return `What about my earlier question${about ? ` on ${about}` : ''}?${holdsUp}`
+}

@@ -1,0 +1,83 @@
+// Says which calls of a message depend on an earlier one, and keeps them with its question back until that's answered.
+
+import { isDeepStrictEqual } from 'node:util'
+import { type Call, defined, isSeveral, partsOf } from '../../../declarations/call.ts'
+import { type Candidate, findForm } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { pinSome } from '../../../declarations/form.ts'
+import { drop } from '../../../declarations/question.ts'
+import type { HeldCall, QuestionBack } from '../../../declarations/question-back.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import { isReview, type Thread } from '../../../declarations/thread.ts'
+import { writeKeys } from '../../thread/answered-question.ts'
+
+/** A call that's still to be made. It `wasHeld` if it comes from an earlier message. */
+export type Queued = Candidate & { readonly wasHeld?: true }
+
+const isOneOf = ({ command, form }: Call, ...forms: string[]): boolean => command === 'slo' && forms.includes(form)
+
+/** Whether a call decides which review the thread's later calls go to. */
+function picksReview(call: Call, thread: Thread): boolean {
+  const { when, phases, incident } = call.raw
+  if (isOneOf(call, 'log', 'once', 'log-first', 'tell')) return (when ?? phases) !== undefined || !isReview(thread)
+  if (isOneOf(call, 'start-over', 'start-review', 'review')) return true
+  const isOtherIncident = incident !== undefined && !thread.subject?.incidents.includes(Number(incident))
+  return isOtherIncident && call.command === 'slo' && !isOneOf(call, 'remove', 'line', 'ask')
+}
+
+/** Whether `later` could come out differently if it were made before `earlier`. */
+export function dependsOn(later: Call, earlier: Call, context: Context): boolean {
+  if (isSeveral(earlier)) return partsOf(earlier).some((part) => dependsOn(later, part, context))
+  if (isSeveral(later)) return partsOf(later).some((part) => dependsOn(part, earlier, context))
+  const writes = (call: Call): boolean => findForm(context.commands, call)?.changes === true
+  const standsApart = [later, earlier].some(({ command }) => command === 'concept' || command === 'quiz')
+  if (standsApart && later.command !== earlier.command) return false
+  if (picksReview(earlier, context.thread)) return true
+  if (!writes(earlier)) return false
+  // A review's lines and its figures don't affect each other, but an answer or a draft needs both.
+  if (isOneOf(earlier, 'note', 'line')) return !writes(later) || isOneOf(later, 'line')
+  return !isOneOf(later, 'note', 'line')
+}
+
+/** A call as the thread keeps it. Its values are pinned, so that "now" and "me" mean the same when somebody answers later. */
+export async function hold(candidate: Queued, needsAnswer: boolean, context: Context): Promise<HeldCall> {
+  const { ask, isCommand, readings, unread } = candidate
+  const form = findForm(context.commands, candidate.call)
+  const pinned = { ...candidate.call, raw: defined(await pinSome(form?.options ?? {}, candidate.call.raw, context)) }
+  const call = (!isCommand && !ask && form?.inWords?.(pinned.raw, context)) || pinned
+  const question = ask && drop({ ...ask, message: ask.message, name: undefined, understood: undefined })
+  return drop({ call, writes: form?.changes === true, needsAnswer, ask: question, isCommand, readings, unread })
+}
+
+function queued({ call, ask, isCommand, readings, unread }: HeldCall): Queued {
+  const question =
+    ask && new Refusal(ask.code, ask.message, ask.example, ask.likely, ask.option).offering(ask.choices, { call })
+  return drop({ call, ask: question, isCommand, readings, unread, wasHeld: true as const })
+}
+
+/**
+ * The calls that go on once a question is answered.
+ * @param given the calls of the answer itself. A language model may repeat or correct a held call there.
+ */
+export function released({ heldUp = [] }: QuestionBack, given: readonly Call[]): Queued[] {
+  const isReplaced = ({ call, writes }: HeldCall): boolean =>
+    given.some((other) => {
+      if (other.form !== call.form) return false
+      if (!writes) return isDeepStrictEqual(other.raw, call.raw)
+      const keys = writeKeys(other)
+      return !isOneOf(call, 'log', 'once', 'tell', 'set') && writeKeys(call).every((key) => keys.includes(key))
+    })
+  return heldUp.filter((each) => !isReplaced(each)).map(queued)
+}
+
+/** After a no: the calls that only waited for their turn, and those that go with the question. */
+export function declined(question: QuestionBack): { queue: Queued[]; leftOut: Queued[] } {
+  const { heldUp = [] } = question
+  // A Yes may have stood for the rest of its message too.
+  const isPacked = question.kind === 'confirm' && isSeveral(question.call) && !question.isOfModel
+  const packed = isPacked ? partsOf(question.call).map((call) => ({ call })) : []
+  return {
+    queue: heldUp.filter(({ needsAnswer }) => !needsAnswer).map(queued),
+    leftOut: [...packed, ...heldUp.filter(({ needsAnswer }) => needsAnswer).map(queued)],
+  }
+}

@@ -1,0 +1,87 @@
+// Works out which of a thread's open questions a call answers, whether it was typed, pressed, filled in or translated.
+
+import { crc32 } from 'node:zlib'
+import { type Call, HOME, partsOf, withArguments } from '../../declarations/call.ts'
+import { type Commands, findForm } from '../../declarations/command.ts'
+import type { Context } from '../../declarations/context.ts'
+import { answersTo, type OpenQuestion, openQuestions, type QuestionBack } from '../../declarations/question-back.ts'
+import type { Answered } from '../pipeline/run/turn.ts'
+
+/** After these refusals no other call of the message would fare better, and no question counts as answered. */
+const INTERRUPTIONS = ['not-now', 'unsettled', 'not-yours', 'over-limit', 'edited', 'unchanged']
+
+export const isInterrupted = ({ event }: Answered): boolean =>
+  event.outcome === 'bug' || INTERRUPTIONS.includes(event.code ?? '')
+
+export const isNo = (call: Call | undefined): boolean => call?.command === HOME && call.form === 'dropped'
+
+/** Writes share a key if one makes the other needless, because they keep the same words or set the same field. Threads store these. */
+export function writeKeys({ form, raw: { text, line, incident, name, nth, after, ...values } }: Call): number[] {
+  const subjects = text && !line ? [text] : Object.keys(values).map((option) => `${line} ${option}`)
+  return (subjects.length > 0 ? subjects : [form]).map((each) => crc32(each))
+}
+
+/** What the likeliest answer to a question would write. */
+export const offeredWrites = (question: QuestionBack, commands: Commands): Call[] =>
+  answersTo(question)
+    .slice(0, 1)
+    .flatMap(partsOf)
+    .filter((call) => findForm(commands, call)?.changes)
+
+/** The keys of all answers to a question. Empty unless the likeliest one writes. */
+export function questionKeys(question: QuestionBack, commands: Commands): number[] {
+  if (offeredWrites(question, commands).length === 0) return []
+  if (question.kind !== 'value') return answersTo(question).flatMap(partsOf).flatMap(writeKeys)
+  // A start or an end may also be given as a part of `when`.
+  const isEdge = ['start', 'end'].includes(question.option)
+  const { call, option } = question
+  return writeKeys({ ...call, raw: { ...call.raw, [option]: '?', ...(isEdge && { when: '?' }) } })
+}
+
+/** The keys by which a new question replaces an earlier one. Its less likely answers say too little about what it's for. */
+export const replacingKeys = (question: QuestionBack, commands: Commands): number[] =>
+  question.kind === 'choose' ? offeredWrites(question, commands).flatMap(writeKeys) : questionKeys(question, commands)
+
+/** Whether the call is one that the question offers. It may have more options, such as the value that was asked for. */
+export function isAnswerTo(question: QuestionBack, call: Call): boolean {
+  const asked = question.kind === 'value' ? { [question.option]: '' } : {}
+  const [made = call] = partsOf(call)
+  return answersTo(question).some((answer) => {
+    const { form, raw } = withArguments(partsOf(answer)[0] ?? answer, asked)
+    return form === made.form && Object.entries(raw).every(([name, value]) => made.raw[name] === value)
+  })
+}
+
+/** Keys don't say which incident or SLO is meant. An outage under another name is mostly a correction, though. */
+export function isAboutAnother(question: QuestionBack, { raw }: Call): boolean {
+  const offered = answersTo(question).flatMap(partsOf)
+  const differs = (option: string): boolean =>
+    raw[option] !== undefined && offered.every((each) => ![undefined, raw[option]].includes(each.raw[option]))
+  return differs('incident') || (differs('name') && raw.when === undefined)
+}
+
+/**
+ * The open question that a call deals with. The call may answer it, decline it, write the same thing in another way, or lead to a new
+ * question about the same thing.
+ * @param context has the thread as it was before the call
+ */
+export function questionAnsweredBy(made: Answered, context: Context): OpenQuestion | undefined {
+  const { request, awaits, writes } = made
+  const { asker, commands } = context
+  if (!request || isInterrupted(made)) return undefined
+  const isOwn = ({ waitsFor }: OpenQuestion): boolean => waitsFor === asker.person
+  // A question to one person leaves the questions to others as they are.
+  const onlyOwn = asker.readOnly !== undefined || request.ask !== undefined
+  const open = openQuestions(context).filter((question) => isOwn(question) || !onlyOwn)
+  if (isNo(request.call)) return open[0]
+
+  const writtenKeys = writes ? writeKeys(request.call) : []
+  const askedKeys = awaits ? replacingKeys(awaits, commands) : []
+  const [subject = request.call] = awaits && !writes ? offeredWrites(awaits, commands) : []
+  const isAboutTheSame = (question: OpenQuestion): boolean =>
+    !isAboutAnother(question, subject) &&
+    questionKeys(question, commands).some(
+      (key) => writtenKeys.includes(key) || (isOwn(question) && askedKeys.includes(key)),
+    )
+  return open.find((question) => isAnswerTo(question, request.call)) ?? open.find(isAboutTheSame)
+}

@@ -1,0 +1,106 @@
+// A question back, and the list of what waits in a thread.
+//
+// A form asks by throwing a Refusal, or by returning a reply that `awaits` an answer. Either way it ends as a QuestionBack in that list.
+
+import type { Call, Choice } from './call.ts'
+import type { Refusal } from './refusal.ts'
+
+/** What a message said that its buttons can't carry, but that its answer needs. */
+export interface AskedAbout {
+  /** The time, length, share or number whose meaning is in question: "14:55". */
+  readonly value?: string | undefined
+  /** The zone that a proposed outage's times were given in. It becomes the review's zone with the yes. */
+  readonly zone?: string | undefined
+}
+
+declare module './command.ts' {
+  interface Candidate {
+    /** For the question back, if the call leads to one. */
+    readonly askedAbout?: AskedAbout
+    /** It's the typed answer to the thread's open question. */
+    readonly isAnswer?: true
+  }
+}
+
+/** It asks for a yes, for one of several calls, or for the value of one option. */
+export type QuestionBack = (
+  | { readonly kind: 'confirm'; readonly call: Call }
+  | { readonly kind: 'choose'; readonly choices: readonly Choice[] }
+  | { readonly kind: 'value'; readonly call: Call; readonly option: string }
+) &
+  AskedAbout & {
+    /** The language model proposed it with an answer, so it may hold words that were only overheard. */
+    readonly isOfModel?: true
+    /** The later calls of the same message, which are made once it's answered. The store deletes this field by name with the asker's data. */
+    readonly heldUp?: readonly HeldCall[] | undefined
+  }
+
+/** A call that waits behind a question back. */
+export interface HeldCall {
+  readonly call: Call
+  readonly writes: boolean
+  /** It depends on the answer, so a no drops it. Otherwise it has a question of its own, and only waits for its turn. */
+  readonly needsAnswer: boolean
+  /** These are the fields of its Candidate, as JSON. */
+  readonly ask?: Pick<Refusal, 'code' | 'message' | 'example' | 'likely' | 'option' | 'choices'> | undefined
+  readonly isCommand?: true | undefined
+  readonly readings?: readonly string[] | undefined
+  readonly unread?: readonly string[] | undefined
+}
+
+/** A question back that a typed message can still answer. */
+export type OpenQuestion = QuestionBack & {
+  /** Who was asked. The store blanks this field by name when that person's data is deleted. */
+  readonly waitsFor: string
+  /** Until then they can confirm a write by typing. In epoch milliseconds. */
+  readonly waitsUntil: number
+  /** They may not write here, so the model only sees the question with their own messages. */
+  readonly isReadOnly?: true
+}
+
+/** A call without anybody's words. */
+export interface CallOutline {
+  readonly form: string
+  readonly kind?: string
+  readonly options: readonly string[]
+}
+
+/**
+ * Something that nobody has answered. Once the thread has moved on, `question` goes, and all words with it. The buttons still work, and
+ * the other fields stay so that the review can say what it hasn't counted.
+ */
+export interface Waiting {
+  readonly question?: OpenQuestion | undefined
+  /** What its first button would change in the review. */
+  readonly calls: readonly CallOutline[]
+  /** Hashes of what any of its buttons would write. A later write with one of them settles it. */
+  readonly keys: readonly number[]
+  /** The time, length or share that the review hasn't counted. */
+  readonly value?: string | undefined
+}
+
+/** The calls that answer a question, the likeliest first. */
+export const answersTo = (question: QuestionBack): readonly Call[] =>
+  question.kind === 'choose' ? question.choices.map(({ call }) => call) : [question.call]
+
+export const isExpired = ({ waitsUntil }: OpenQuestion, now: Temporal.Instant): boolean =>
+  now.epochMilliseconds > waitsUntil
+
+/** As much of a Context as decides which question a message answers. */
+interface InThread {
+  readonly thread: { readonly waiting?: readonly Waiting[] | undefined }
+  readonly asker: { readonly person: string; readonly now: Temporal.Instant }
+}
+
+/** The thread's open questions in the order in which the asker may mean them: their own fresh ones first, and then the newest. */
+export function openQuestions({ thread: { waiting = [] }, asker }: InThread): OpenQuestion[] {
+  const isTheirs = (question: OpenQuestion): number =>
+    Number(question.waitsFor === asker.person && !isExpired(question, asker.now))
+  return waiting
+    .flatMap(({ question }) => question ?? [])
+    .reverse()
+    .sort((a, b) => isTheirs(b) - isTheirs(a))
+}
+
+/** The question that a typed answer is for. */
+export const openQuestion = (context: InThread): OpenQuestion | undefined => openQuestions(context)[0]
