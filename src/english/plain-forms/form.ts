@@ -4,6 +4,7 @@ import type { Call } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
+import { cachePerObject } from '../../runtime/recent.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import { type Filled, matchWhole } from './template.ts'
 
@@ -24,6 +25,8 @@ type Reading = Candidate | Call | undefined
 export const SAVED = '/slo set checkout 99.9'
 export const LOGGED = `${SAVED} || /slo log checkout 14:02-14:49`
 
+const asOneTemplate = cachePerObject((templates: readonly string[]) => templates.join('|'))
+
 /** Of the forms that match the whole message, the first one that has a reading. */
 export async function readPlainForm(
   forms: readonly PlainForm[],
@@ -32,7 +35,7 @@ export async function readPlainForm(
 ): Promise<Candidate | undefined> {
   if (message.text.length > LONGEST_SENTENCE) return undefined
   for (const { templates, read } of forms) {
-    const filled = matchWhole(templates.join('|'), message, scene)
+    const filled = matchWhole(asOneTemplate(templates), message, scene)
     const reading = filled && (await read(filled, message, scene))
     if (reading) return 'call' in reading ? reading : { call: reading }
   }

@@ -35,38 +35,61 @@ function parsePart(token: string, tokens: string[]): Part {
   throw new Error(`A template names ${token}, which doesn't exist.`)
 }
 
-const parsed = new Map<string, Part>()
+const parse = (template: string): Part => ({ anyOf: parseChoices([...(template.match(TOKEN) ?? [])]) })
 
-function parse(template: string): Part {
-  const part = parsed.get(template) ?? { anyOf: parseChoices([...(template.match(TOKEN) ?? [])]) }
-  parsed.set(template, part)
-  return part
+/** A part, and the steps that follow it. Alternatives share what comes after them, so matching copies nothing. */
+type Step =
+  | { readonly word: string; readonly next: Step | undefined }
+  | { readonly slot: SlotName; readonly next: Step | undefined }
+  | { readonly anyOf: readonly (Step | undefined)[] }
+
+function link(parts: readonly Part[], after: Step | undefined): Step | undefined {
+  return parts.reduceRight<Step | undefined>(
+    (next, part) => ('anyOf' in part ? { anyOf: part.anyOf.map((choice) => link(choice, next)) } : { ...part, next }),
+    after,
+  )
+}
+
+const firstSteps = new Map<string, Step | undefined>()
+
+function firstStep(template: string): Step | undefined {
+  if (!firstSteps.has(template))
+    firstSteps.set(template, link(['<opening>', template, '[<closing>]'].map(parse), undefined))
+  return firstSteps.get(template)
 }
 
 const isLetter = (char = ''): boolean => /[\p{L}\d]/u.test(char)
+
+/** Most words already differ in their first letter, which is much cheaper to compare. */
+function hasWordAt(text: string, at: number, word: string): boolean {
+  if (text[at]?.toLowerCase() !== word[0]) return false
+  const to = at + word.length
+  return text.slice(at, to).toLowerCase() === word && !(isLetter(text[to - 1]) && isLetter(text[to]))
+}
 
 /** Undefined unless the template accounts for every word. "Checkout is back?" only matches one that has the question mark. */
 export function matchWhole(template: string, message: Message, scene: Scene): Filled | undefined {
   const { text } = message
   const end = /^(?:can|could) you /i.test(text) ? /^[\s.!?]*$/ : /^[\s.!]*$/
 
-  function match([part, ...rest]: readonly Part[], from: number, filled: Filled): Filled | undefined {
-    if (!part) return end.test(text.slice(from)) ? filled : undefined
+  function match(step: Step | undefined, from: number, filled: Filled): Filled | undefined {
+    if (!step) return end.test(text.slice(from)) ? filled : undefined
     let at = from
     while (text[at] === ' ') at++
-    if ('word' in part) {
-      const to = at + part.word.length
-      const isWord = text.slice(at, to).toLowerCase() === part.word && !(isLetter(text[to - 1]) && isLetter(text[to]))
-      return isWord ? match(rest, to, filled) : undefined
-    }
-    const tries =
-      'anyOf' in part
-        ? part.anyOf.values().map((choice) => match([...choice, ...rest], at, filled))
-        : SLOTS[part.slot]
-            .ends(at, message, scene)
-            .values()
-            .map((to) => match(rest, to, { ...filled, [part.slot]: text.slice(at, to) }))
-    return tries.find(Boolean)
+    if ('word' in step)
+      return hasWordAt(text, at, step.word) ? match(step.next, at + step.word.length, filled) : undefined
+    if ('anyOf' in step) return firstResult(step.anyOf, (choice) => match(choice, at, filled))
+    return firstResult(SLOTS[step.slot].ends(at, message, scene), (to) =>
+      match(step.next, to, { ...filled, [step.slot]: text.slice(at, to) }),
+    )
   }
-  return match([parse('<opening>'), parse(template), parse('[<closing>]')], 0, {})
+  return match(firstStep(template), 0, {})
+}
+
+function firstResult<T>(options: readonly T[], attempt: (option: T) => Filled | undefined): Filled | undefined {
+  for (const option of options) {
+    const filled = attempt(option)
+    if (filled) return filled
+  }
+  return undefined
 }
