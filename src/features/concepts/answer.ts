@@ -91,7 +91,7 @@ export function findAnswer(inquiry: Inquiry, library: Library): TermAnswer {
   const nearest = suggestEntries(question.text, all, library)
   // The weights were fitted to our own entries, and a team's term has only its one sentence.
   const isTeams = ({ by, passage }: Ranked) => by === 'name' && passage.entries.every(({ id }) => library.teamTerm(id))
-  const sure = ranked.map((each) => (isTeams(each) ? { ...each, score: TEAM_SCORE } : each)).filter(isSure)
+  const sure = ranked.map((each) => (isTeams(each) ? each.withScore(TEAM_SCORE) : each)).filter(isSure)
   const [best, ...rest] = sure[0]?.evidence.symptom ? byLikelyCause(sure) : sure
   const [one, other] = inquiry.terms || !question.asks ? [] : widerSubject(question.text, best, library)
   if (one?.type === 'topic' && !other) return { ...none, nearest, topic: one }
@@ -99,7 +99,7 @@ export function findAnswer(inquiry: Inquiry, library: Library): TermAnswer {
     ({ passage: { section, entries } }) =>
       section === 'difference' && entries.every((each) => each === one || each === other),
   )
-  if (compared) return { ...none, nearest, best: { ...compared, score: Math.max(compared.score, LEAST.told) } }
+  if (compared) return { ...none, nearest, best: compared.withScore(Math.max(compared.score, LEAST.told)) }
   if (!best) return { ...none, nearest }
 
   const second = rest.find((each) => addsTo(best, each))?.passage

@@ -11,17 +11,40 @@ import { passageEvidence } from './passage-evidence.ts'
 import { describeQuery, type Query } from './query.ts'
 import { type Evidence, WEIGHTS } from './weights.ts'
 
-export interface Ranked {
+const NO_EVIDENCE = Object.fromEntries(Object.keys(WEIGHTS).map((name) => [name, 0])) as Evidence
+
+/** A class, because V8 is slow to make an object literal that has a getter, and a query ranks hundreds of passages. */
+export class Ranked {
   readonly passage: Passage
   readonly by: Candidate['by']
   readonly score: number
-  /** Made when it's asked for, because most passages lose by their score alone. */
-  readonly evidence: Evidence
   /** The query says nothing beyond the entry's name and an aspect. */
   readonly isBare: boolean
-}
+  readonly #groups: readonly Partial<Evidence>[]
+  #evidence: Evidence | undefined
 
-const NO_EVIDENCE = Object.fromEntries(Object.keys(WEIGHTS).map((name) => [name, 0])) as Evidence
+  constructor(
+    { passage, by, isBare }: Pick<Ranked, 'passage' | 'by' | 'isBare'>,
+    score: number,
+    groups: readonly Partial<Evidence>[],
+  ) {
+    this.passage = passage
+    this.by = by
+    this.score = score
+    this.isBare = isBare
+    this.#groups = groups
+  }
+
+  /** Made when it's asked for, because most passages lose by their score alone. */
+  get evidence(): Evidence {
+    this.#evidence ??= Object.assign({ ...NO_EVIDENCE }, ...this.#groups) as Evidence
+    return this.#evidence
+  }
+
+  withScore(score: number): Ranked {
+    return new Ranked(this, score, this.#groups)
+  }
+}
 
 function weighted(evidence: Partial<Evidence>): number {
   let sum = 0
@@ -36,16 +59,9 @@ function rankCandidate(query: Query, candidate: Candidate): Ranked[] {
   return match.passages.flatMap((passage): Ranked | [] => {
     const groups = passageEvidence(query, match, passage)
     if (!groups) return []
-    return {
-      passage,
-      by: candidate.by,
-      // Of two that fit as well, the earlier one wins.
-      score: groups.reduce((sum, group) => sum + weighted(group), entryScore) - passage.place / 100,
-      isBare: match.beyondName.length === 0,
-      get evidence() {
-        return Object.assign({}, NO_EVIDENCE, ofEntry, ...groups)
-      },
-    }
+    // Of two that fit as well, the earlier one wins.
+    const score = groups.reduce((sum, group) => sum + weighted(group), entryScore) - passage.place / 100
+    return new Ranked({ passage, by: candidate.by, isBare: match.beyondName.length === 0 }, score, [ofEntry, ...groups])
   })
 }
 
