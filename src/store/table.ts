@@ -1,14 +1,7 @@
 // The plain queries on one table. Each takes a row or a filter with a workspace, so none of them can reach another workspace.
 
-import type {
-  ExpressionBuilder,
-  Kysely,
-  RawBuilder,
-  SelectQueryBuilder,
-  UpdateQueryBuilder,
-  UpdateResult,
-} from 'kysely'
-import { sql } from 'kysely'
+import type { Kysely, RawBuilder, SelectQueryBuilder, UpdateQueryBuilder, UpdateResult } from 'kysely'
+import { expressionBuilder, sql } from 'kysely'
 import type { Db, Tables } from './schema.ts'
 
 type TableName = Exclude<keyof Tables, 'ninesSchema'>
@@ -21,8 +14,11 @@ type Values<T extends TableName> = { readonly [C in keyof Tables[T]]: Tables[T][
 /** Kysely can't check columns while the table is a type parameter, so the signatures below do that. */
 type AnyTables = Record<string, Record<string, unknown>>
 
+/** Kysely would make a new one, with all of its methods, for each callback that asks for it. */
+const eb = expressionBuilder<AnyTables, string>()
+
 // Not `eb.and(filter)`, which drops a condition whose value is undefined.
-const matching = (filter: object) => (eb: ExpressionBuilder<AnyTables, string>) =>
+const matching = (filter: object) =>
   eb.and(Object.entries(filter).map(([column, value]) => eb(column, value === null ? 'is' : '=', value)))
 
 /** @param rest the columns of its primary key behind the workspace. Only `put` and `revise` need them. */
