@@ -179,6 +179,11 @@ const byId = <E extends Entry>(entries: readonly E[]): ReadonlyMap<string, E> =>
     ...entries.map((entry) => [entry.id, entry] as const),
   ])
 
+/** Every keystroke in a menu looks through those of all entries. */
+const lowerCaseNames = cachePerObject(({ title, id, aliases }: Entry) =>
+  [title, id, ...aliases].map((name) => name.toLowerCase()),
+)
+
 function complete(
   typed: string,
   count: number,
@@ -188,8 +193,7 @@ function complete(
   const all: readonly Entry[] = [...content.concepts, ...content.topics]
   const text = typed.trim().toLowerCase()
   if (text === '') return content.topics.slice(0, count)
-  const named = (entry: Entry): string[] => [entry.title, entry.id, ...entry.aliases].map((name) => name.toLowerCase())
-  const some = (fits: (name: string) => boolean): Entry[] => all.filter((entry) => named(entry).some(fits))
+  const some = (fits: (name: string) => boolean): Entry[] => all.filter((entry) => lowerCaseNames(entry).some(fits))
   // The shortest title is closest to what was typed: Quorum before Quorum loss.
   const begin = all
     .filter(({ title }) => title.toLowerCase().startsWith(text))
