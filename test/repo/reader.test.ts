@@ -50,13 +50,14 @@ function textOf(node: Node | undefined): string {
 }
 
 /** Regex literals, String.raw templates and the texts given to RegExp. */
-function patternsIn(tree: unknown): string[] {
-  if (tree === null || typeof tree !== 'object') return []
+function patternsIn(tree: unknown, found: string[] = []): string[] {
+  if (tree === null || typeof tree !== 'object') return found
   const node: Node = tree
-  if (node.regex) return [node.regex.pattern]
-  const inside = Object.values(node).flatMap(patternsIn)
-  if (node.tag?.property?.name === 'raw') return [textOf(node.quasi), ...inside]
-  return node.callee?.name === 'RegExp' ? [textOf(node.arguments?.[0]), ...inside] : inside
+  if (node.regex) found.push(node.regex.pattern)
+  else if (node.tag?.property?.name === 'raw') found.push(textOf(node.quasi))
+  else if (node.callee?.name === 'RegExp') found.push(textOf(node.arguments?.[0]))
+  for (const inside of Object.values(node)) patternsIn(inside, found)
+  return found
 }
 
 /** Whether three letters in a row are left without escapes, character classes and group names. */

@@ -195,9 +195,14 @@ export async function rowsIn(config: StoreConfig): Promise<Record<string, Record
       ? "select name from sqlite_schema where type = 'table' and name not like 'sqlite_%'"
       : 'select table_name as name from information_schema.tables where table_schema = current_schema()'
   const tables = (await direct(config, named)).map(({ name }) => String(name)).filter((name) => name !== 'nines_schema')
-  const counted = tables.map(async (table) => {
-    const rows = await direct(config, `select workspace, count(*) as rows from ${table} group by workspace`)
-    return [table, Object.fromEntries(rows.map(({ workspace, rows: count }) => [workspace, Number(count)]))] as const
-  })
-  return Object.fromEntries(await Promise.all(counted))
+  // One statement, because each costs a new connection.
+  const counts = tables.map(
+    (table) => `select '${table}' as name, workspace, count(*) as rows from ${table} group by workspace`,
+  )
+  const found = tables.length > 0 ? await direct(config, counts.join(' union all ')) : []
+  const byWorkspace = (table: string) =>
+    Object.fromEntries(
+      found.filter(({ name }) => name === table).map(({ workspace, rows }) => [workspace, Number(rows)]),
+    )
+  return Object.fromEntries(tables.map((table) => [table, byWorkspace(table)]))
 }
