@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { type Raw, sloCall } from '../../declarations/call.ts'
 import type { Effect } from '../../declarations/command.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
+import { form, readArgs } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Block, type Button, bold, buttons, type Reply, text } from '../../declarations/reply.ts'
@@ -182,17 +182,28 @@ export function unitText({ traffic, indicator }: SloRow, before: SloRow | undefi
   return ` It has ${trafficText(traffic)}, ${unit}.`
 }
 
+const savedHere = async (name: string, context: Context): Promise<SloRow | undefined> =>
+  (await slosOf(context)).find(({ key, place }) => key === keyOf(name) && place === placeOf(context.asker))
+
 /** The terms that a call would save, and the question whether to save them. */
 async function proposedTerms(given: string, goal: Target, over: string | undefined, context: Context, raw: Raw) {
   const name = readName(given)
   refuseBusinessHours(name, raw)
-  const saved = (await slosOf(context)).find(
-    ({ key, place }) => key === keyOf(name) && place === placeOf(context.asker),
-  )
+  const saved = await savedHere(name, context)
   const window = over === undefined ? (saved?.window ?? '30d') : readWindow(over)
   const terms = { name, target: percentOf(goal), window }
   const replaced = saved ? ` That replaces ${promiseText(saved)}.` : ''
   return { terms, question: `Should I remember that ${name} is ${promiseText(terms)}?${replaced}` }
+}
+
+const changesMoreThanTarget = ({ window, shared, traffic }: Raw): boolean => Boolean(window || shared || traffic)
+
+const TARGET = needed(target, 'Its target, such as 99.9', "What's your SLO?")
+
+/** The target of the saved SLO, for a call that only changes something else. Throws a Refusal that asks for one otherwise. */
+async function savedTarget(name: string, context: Context, raw: Raw): Promise<Target> {
+  const saved = changesMoreThanTarget(raw) ? await savedHere(name, context) : undefined
+  return readArgs({ target: TARGET }, saved ? { target: `${saved.target}%` } : {}, context, SET_EXAMPLE).target
 }
 
 export const set = form({
@@ -201,18 +212,26 @@ export const set = form({
   stakes: 'corrects',
   options: {
     name: needed(sloName, 'What the SLO is for, such as checkout', "What's the SLO for?"),
-    target: needed(target, 'Its target, such as 99.9', "What's your SLO?"),
+    target: optional(target, 'Its target, such as 99.9. A saved SLO keeps its own by default'),
     window: optional(overKind, 'Such as 30d, or "calendar month"; 30 days by default'),
     shared: { ...optional(sharing, 'Let other channels read it, or log on it too'), needsPress: true },
     traffic: optional(usualTraffic, 'To count events: 2M a day'),
   },
   example: SET_EXAMPLE,
+  lacks: (raw) => (raw.target || changesMoreThanTarget(raw) ? [] : ['target']),
   async effect({ name, target: goal, window, shared, traffic }, context, raw): Promise<Effect> {
-    const { question } = await proposedTerms(name, goal, window, context, raw)
+    const { question } = await proposedTerms(
+      name,
+      goal ?? (await savedTarget(name, context, raw)),
+      window,
+      context,
+      raw,
+    )
     const sharing = shared === undefined ? '' : ` Other channels ${shared ? 'will' : "won't"} see it.`
     return { question: question + sharing, ...((traffic !== undefined || shared === OPEN) && { isSummary: true }) }
   },
-  async run({ name: given, target: goal, window: over, shared, traffic }, context, raw): Promise<Reply> {
+  async run({ name: given, target: newTarget, window: over, shared, traffic }, context, raw): Promise<Reply> {
+    const goal = newTarget ?? (await savedTarget(given, context, raw))
     const name = readName(given)
     refuseBusinessHours(name, raw)
     if (percentOf(goal) === '100')
