@@ -204,3 +204,28 @@ test('the check of a table takes time in step with its rows', async () => {
 
   expect(large / small).toBeLessThan(16)
 })
+
+describe('a column of shares with an unknown name', () => {
+  const table = (first: string, second: string) =>
+    `service,start,minutes,blast radius\napi,2026-11-12 15:00,40,${first}\napi,2026-11-13 15:00,20,${second}`
+
+  test.each([
+    ['1/4', '1/2'],
+    ['1 of 4', '50%'],
+    ['25%', 'all'],
+    ['1/4', ''],
+  ])('is asked about, and then counts (%s, %s)', async (first, second) => {
+    const { reply, press } = await upload(table(first, second))
+
+    expect(reply.text).toContain('Is “blast radius” the share of users who were affected?')
+    expect((await press("That's right")).text).toMatch(/40 minutes, 12 Nov 15:00 UTC, 25%/)
+  })
+
+  test('is asked about if some of its cells say that nobody knows', async () => {
+    expect((await upload(table('25%', 'n/a'))).reply.text).toContain('Is “blast radius” the share')
+  })
+
+  test('is no such column if it holds words', async () => {
+    expect((await upload(table('all', 'one region'))).reply.text).toContain("I didn't use “blast radius”")
+  })
+})

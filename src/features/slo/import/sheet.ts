@@ -23,12 +23,12 @@ export interface Sheet extends Table {
 }
 
 /** What people and programs write for "no value". The date is Go's zero time. */
-const EMPTY = /^(?:|[-–—?]|n\/?a|null|none|nan|tbd|ongoing|open|0001-01-01T.*)$/i
+export const NO_VALUE = /^(?:|[-–—?]|n\/?a|null|none|nan|tbd|ongoing|open|0001-01-01T.*)$/i
 
 /** Empty if the cell has no value. */
 export function textIn({ cells }: Row, { index, role }: Column): string {
   const text = clean(cells[index] ?? '').trim()
-  return role !== 'note' && role !== 'slo' && EMPTY.test(text) ? '' : text
+  return role !== 'note' && role !== 'slo' && NO_VALUE.test(text) ? '' : text
 }
 
 export function openSheet(table: Table, answers: Answers): Sheet {

@@ -3,7 +3,9 @@
 import type { SloRow } from '../../../store/schema.ts'
 import { findMentions } from '../../../values/mentions.ts'
 import { keyOf } from '../../../values/slo-names.ts'
+import { readShare } from './cells.ts'
 import type { Column, Role } from './columns.ts'
+import { NO_VALUE } from './sheet.ts'
 import { DOWN, filledCells, mostlyHas, NO, UP, YES } from './states.ts'
 import type { Table } from './table.ts'
 
@@ -16,6 +18,12 @@ export const PRODUCTION = /^(?:prod|production|prd|live)\b/i
 const OTHER_PERCENTAGE = /uptime|availab|success|budget|target|slo|sla/i
 const isOtherPercentage = ({ name }: Column): boolean =>
   OTHER_PERCENTAGE.test(name) || findMentions(`${name.replaceAll('_', ' ')} 50%`).at(-1)?.role === 'aside'
+
+/** Whether these cells are shares such as "25%", "1/4" or "1 of 4". Some may say "all", or that nobody knows. */
+const holdsShares = (cells: readonly string[]): boolean =>
+  cells.every((cell) => NO_VALUE.test(cell) || /^[\d.,]+ ?%$/.test(cell) || readShare(cell) !== undefined) &&
+  cells.some((cell) => /\d/.test(cell) && !NO_VALUE.test(cell))
+
 const FLAGS: readonly (Role | undefined)[] = ['up', 'down', 'excluded']
 
 /** The "api" of "api_affected". */
@@ -50,7 +58,7 @@ export function withUnnamed(given: Table, slos: readonly SloRow[]): Table {
     if (column.role && column.role !== 'length') return undefined
     // "Resolve time" is either.
     if (column.role === 'length') return all(/\b20\d\d\b.*\d:\d\d/) ? 'end' : undefined
-    if (all(/^[\d.,]+ ?%$/)) return isOtherPercentage(column) ? undefined : 'share'
+    if (holdsShares(cells)) return isOtherPercentage(column) ? undefined : 'share'
     const isKind = all(/^\p{L}[\p{L} -]{0,19}$/u) && cells.some((cell) => /^(?:planned|maintenance)$/i.test(cell))
     const isState = cells.some((cell) => /^up$/i.test(cell)) && mostlyHas(table, column, UP, DOWN)
     return isKind || isState || cells.some((cell) => /^prod(?:uction)?$/i.test(cell)) ? 'kind' : undefined
