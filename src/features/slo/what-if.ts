@@ -1,15 +1,17 @@
 // What would be left with outages that aren't logged, with another target, or if an incident had gone differently. It changes nothing.
 
-import { sloCall } from '../../declarations/call.ts'
+import { type Call, type Raw, sloCall } from '../../declarations/call.ts'
+import type { Context } from '../../declarations/context.ts'
 import { form } from '../../declarations/form.ts'
-import { type Kind, optional } from '../../declarations/option.ts'
-import type { Outage } from '../../declarations/outage.ts'
+import { type Args, type Kind, optional } from '../../declarations/option.ts'
+import type { Change, Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
-import { isOnLedger } from '../../declarations/thread.ts'
+import { isOnLedger, type Thread } from '../../declarations/thread.ts'
+import type { Clock } from '../../declarations/values.ts'
 import { achievedText } from '../../format/numbers.ts'
-import { detailsOf, type Ms } from '../../store/schema.ts'
+import { detailsOf, type Ms, type SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { readChange, readOutages } from '../../values/outage/options.ts'
 import { printOutages } from '../../values/outage/print.ts'
@@ -19,10 +21,10 @@ import { placeOf } from '../../values/slo-names.ts'
 import { target as targetKind } from '../../values/target.ts'
 import { clockForTimes } from './ask-zone.ts'
 import { slipText, sloMeant } from './command-context.ts'
-import { conditionalReply } from './condition.ts'
+import { type Condition, conditionalReply } from './condition.ts'
 import { incidentText, topicOf } from './incident.ts'
-import { changed, incidentOf, incidentsOfOutages } from './incident-time.ts'
-import { lengthOf, targetOf } from './ledger.ts'
+import { changed, incidentOf, incidentsOfOutages, type ToldIncident } from './incident-time.ts'
+import { lengthOf, type SloStatus, targetOf } from './ledger.ts'
 import { isAlike } from './log-incident.ts'
 import { withIncidents } from './measured.ts'
 import { incidentNumber, note, period as periodKind, sloName, when, wholeWhen, yesOrNo } from './options.ts'
@@ -31,9 +33,9 @@ import { recoveryText } from './recovery.ts'
 import { statusIn, verdictOf, withVerdict } from './remaining.ts'
 import { percentOf } from './set.ts'
 import { statusLine, statusReply } from './status.ts'
-import { liesAhead, supposedStatus, supposedText, withScaledCount } from './suppose.ts'
+import { liesAhead, type Supposition, supposedStatus, supposedText, withScaledCount } from './suppose.ts'
 
-/** "yes" asks for the length, and the answer takes its place. */
+/** The value "yes" makes the form ask how long the outage was, and the answer then replaces it. */
 const anotherOutage: Kind<string> = {
   ...when,
   answer: outageAnswer,
@@ -49,169 +51,207 @@ function withToldCount<T extends Incident>(outage: T, facts: readonly Incident[]
   return isImagined ? withScaledCount(fact, counted, now) : counted
 }
 
+const OPTIONS = {
+  name: optional(sloName, 'Which SLO'),
+  outages: optional(wholeWhen, "Outages that aren't logged"),
+  target: optional(targetKind, 'Another target'),
+  period: optional(periodKind, 'Another window'),
+  incident: optional(incidentNumber, 'A logged incident that is imagined differently'),
+  as: optional(when, 'Its imagined values'),
+  instead: optional(when, 'The same as outages, which count in place of `as`'),
+  apart: optional(yesOrNo, 'Whether the outages are known to be other ones than those logged'),
+  deploy: optional(yesOrNo, 'Whether the question is about a deploy'),
+  freeze: optional(yesOrNo, 'Whether it asks the other way round, about a freeze'),
+  recovery: optional(yesOrNo, 'Whether the question is when the budget comes back'),
+  uptime: optional(yesOrNo, 'Whether the question is about the availability'),
+  imagined: optional(yesOrNo, 'Whether the outages are a what-if'),
+  unsure: optional(yesOrNo, 'Whether the outages are only a guess, which is stated as a condition'),
+  alone: optional(note, 'The calculation without what is logged, as JSON'),
+  again: optional(anotherOutage, 'Whether there was another outage, whose length is still to be told'),
+}
+
+/** A what-if with all its options read. */
+interface WhatIf {
+  readonly args: Args<typeof OPTIONS>
+  readonly raw: Raw
+  readonly slo: SloRow
+  readonly clock: Clock
+  /** With the logged incidents alone. */
+  readonly real: SloStatus
+  /** The unlogged outages that the thread knew before this call. */
+  readonly remembered: readonly ToldIncident[]
+  /** The outages of this call, and those of them that aren't logged already. */
+  readonly given: readonly ToldIncident[]
+  readonly extra: readonly ToldIncident[]
+}
+
+const findLoggedTwin = (outage: Incident, { real, clock }: Pick<WhatIf, 'real' | 'clock'>): Incident | undefined =>
+  real.incidents.find((each) => isAlike(each, outage, clock.zone))
+
+/** Throws a Refusal that asks first if one of the outages may be a logged incident. */
+async function readWhatIf(args: WhatIf['args'], context: Context, raw: Raw): Promise<WhatIf> {
+  const { name, outages, period, as = '', apart, again } = args
+  const slo = await sloMeant(name, context)
+  const real = await statusIn(slo, period, context)
+  const texts = [outages, again].filter(Boolean).join(';')
+  const clock = await clockForTimes(`${texts} ${as}`, sloCall('would', raw), context)
+  const { subject } = context.thread
+  const remembered = incidentsOfOutages((subject?.slo ?? slo.name) === slo.name ? (subject?.told ?? []) : [], clock)
+  const given = incidentsOfOutages(texts ? readOutages(texts, clock) : [], clock).map((each) =>
+    withToldCount(each, remembered, raw.imagined !== undefined, clock.now.epochMilliseconds),
+  )
+  // With the same times and share it's certainly the logged incident. With only the same length, the asker has to say so.
+  const isLogged = (outage: Incident): boolean => {
+    const twin = findLoggedTwin(outage, { real, clock })
+    return (
+      twin !== undefined && (apart === 'no' || Boolean(outage.clocked && twin.clocked && twin.share === outage.share))
+    )
+  }
+  const extra = given.filter((each) => !isLogged(each))
+  const twin = apart === undefined && extra.map((each) => findLoggedTwin(each, { real, clock })).find(Boolean)
+  if (!twin) return { args, raw, slo, clock, real, remembered, given, extra }
+  const question = `Is that the same incident as #${twin.number} (${incidentText(twin, clock)})?`
+  throw new Refusal('which', question, '/slo', [], 'incident').offering([
+    { label: 'Yes, the same', call: sloCall('would', { ...raw, apart: 'no' }) },
+    { label: 'No, another one', call: sloCall('would', { ...raw, apart: 'yes' }) },
+  ])
+}
+
+/** The logged incident that is imagined differently, and what counts in its place. Undefined if the call names none in this window. */
+function imagineIncident({ args, raw, real, clock }: WhatIf, change: Change): Supposition['changed'] {
+  const phases = raw.instead && readOutages(raw.instead, clock).map((each) => incidentOf(each, clock))
+  const original = real.incidents.find(({ number }) => String(number) === args.incident)
+  if (!original) return undefined
+  if (change.factor === 0) return { number: original.number, instead: undefined }
+  const imagined = phases ? withPhases(original, phases) : changed(original, change, clock)
+  if (imagined.endsAt !== null && imagined.endsAt < imagined.startsAt) throw badWhen('That would end before it starts.')
+  return { number: original.number, instead: withScaledCount(original, imagined, clock.now.epochMilliseconds) }
+}
+
+function suppose(whatIf: WhatIf, change: Change, { subject }: Thread): Supposition {
+  const { args, raw, slo, real, extra, clock } = whatIf
+  return {
+    real,
+    changed: imagineIncident(whatIf, change),
+    happened: raw.imagined
+      ? incidentsOfOutages(subject?.slo === slo.name ? subject.told : [], clock)
+      : extra.filter((each) => !liesAhead(each, clock.now.epochMilliseconds)),
+    extra,
+    isImagined: raw.imagined !== undefined,
+    target: args.target ? percentOf(args.target) : real.target,
+  }
+}
+
+/** The outages that aren't logged. A call has only their times and shares, so their other details come from the thread. */
+function unloggedOutages({ extra }: WhatIf, { subject }: Thread): Outage[] {
+  const findInThread = ({ from, seconds }: Outage): Outage | undefined =>
+    subject?.told.find((each) => each.from === from && (from !== undefined || each.seconds === seconds))
+  return extra.flatMap((each) => each.told).map((outage) => ({ ...detailsOf(findInThread(outage) ?? {}), ...outage }))
+}
+
+/** Whether the call's outage at this index is the one that the thread already had there. */
+function isRememberedAt({ given, remembered }: WhatIf, index: number): boolean {
+  const [outage, before] = [given[index], remembered[index]]
+  return (
+    outage !== undefined && before !== undefined && haveSamePhases(outage, before) && outage.planned === before.planned
+  )
+}
+
+/** Answers the rest of the question, on recovery or a deploy, for the case that a guessed outage is right. */
+function ifSoText({ args: { recovery, deploy }, raw }: WhatIf, status: SloStatus): string {
+  if (recovery === 'yes') return recoveryText(status, deploy === 'yes')
+  if (deploy !== 'yes') return ''
+  return `${raw.freeze ? 'Should you freeze' : 'Can you deploy'} then? ${verdictOf([status], raw.freeze === 'yes')}`
+}
+
+/** Undefined unless the call has outages that were only guessed from a sentence. */
+function findCondition(whatIf: WhatIf, status: SloStatus, log: Call | undefined): Condition | undefined {
+  const { raw, real, remembered, given, extra } = whatIf
+  const guessed = given.filter((each, index) => extra.includes(each) && !isRememberedAt(whatIf, index))
+  if (!raw.unsure || guessed.length === 0) return undefined
+  const certain = [...real.incidents, ...remembered.filter((each) => !(each.clocked && findLoggedTwin(each, whatIf)))]
+  const known = withIncidents({ ...real, incidents: certain }, certain, status.target, true)
+  const isInstead = remembered.some((_, index) => !isRememberedAt(whatIf, index))
+  return { known, status, guessed, isInstead, ifSo: ifSoText(whatIf, status), log }
+}
+
+/** The lines that answer the question, and say what was supposed. */
+async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloStatus, context: Context) {
+  const { args, raw, slo, clock } = whatIf
+  const { name, incident, recovery, deploy } = args
+  const missing = incident && !supposition.changed && `#${incident} isn't in this window.`
+  const assumed = [supposedText(supposition, clock), missing].filter(Boolean).join(' ')
+  const numbers = [
+    recovery === 'yes' ? `${recoveryText(status, deploy === 'yes')}\n` : '',
+    raw.uptime ? `${achievedText(status.availability, targetOf(status.target))} ${status.period.text}. ` : '',
+    ...statusLine(status),
+    slipText(name, slo),
+    assumed && `\n${assumed}`,
+  ]
+  return deploy === 'yes' && !recovery ? withVerdict([status], numbers, context, raw.freeze === 'yes') : numbers
+}
+
+/** Outages that really happened become the thread's subject. Whatever was only supposed becomes its scenario, for a follow-up. */
+function threadChanges(whatIf: WhatIf, change: Change, unlogged: readonly Outage[], { subject }: Thread): Thread {
+  const { args, raw, slo, given, extra } = whatIf
+  const { period, incident, as, outages, again } = args
+  // An outage of another SLO than the one under review doesn't join the review.
+  const isFact = !raw.imagined && (!isOnLedger(subject) || subject?.slo === slo.name)
+  const scenario = drop({
+    target: raw.target,
+    period,
+    outages: !isFact && (raw.imagined ?? (outages || again)) ? unlogged : undefined,
+    incident: incident ? Number(incident) : undefined,
+    instead: raw.instead,
+    change: incident || (as && raw.imagined) ? change : undefined,
+  })
+  const supposed = Object.keys(scenario).length > 0 ? { scenario } : {}
+  if (!isFact) return supposed
+  const logged = given.flatMap((each) => (extra.includes(each) ? [] : (findLoggedTwin(each, whatIf)?.number ?? [])))
+  const incidents = [...new Set([...(subject?.incidents ?? []), ...logged])]
+  // If somebody logs an outage that resembles a logged one, the thread has to ask again whether it's the same.
+  const isApart = extra.some((each) => findLoggedTwin(each, whatIf))
+  return { ...supposed, subject: { ...subject, slo: slo.name, incidents, told: unlogged, isApart } }
+}
+
 export const would = form({
   about: "What's left with an outage that isn't logged yet, or with another target",
   hidden: 'plumbing',
   fields: ['name', 'outages', 'target', 'period'],
-  options: {
-    name: optional(sloName, 'Which SLO'),
-    outages: optional(wholeWhen, "Outages that aren't logged"),
-    target: optional(targetKind, 'Another target'),
-    period: optional(periodKind, 'Another window'),
-    incident: optional(incidentNumber, 'A logged incident that is imagined differently'),
-    as: optional(when, 'Its imagined values'),
-    instead: optional(when, 'The same as outages, which count in place of `as`'),
-    apart: optional(yesOrNo, 'Whether the outages are known to be other ones than those logged'),
-    deploy: optional(yesOrNo, 'Whether the question is about a deploy'),
-    freeze: optional(yesOrNo, 'Whether it asks the other way round, about a freeze'),
-    recovery: optional(yesOrNo, 'Whether the question is when the budget comes back'),
-    uptime: optional(yesOrNo, 'Whether the question is about the availability'),
-    imagined: optional(yesOrNo, 'Whether the outages are a what-if'),
-    unsure: optional(yesOrNo, 'Whether the outages are only a guess, which is stated as a condition'),
-    alone: optional(note, 'The calculation without what is logged, as JSON'),
-    again: optional(anotherOutage, 'Whether there was another outage, whose length is still to be told'),
-  },
-  async run(
-    { name, outages, target: goal, period, incident, as = '', apart, deploy, recovery, again },
-    context,
-    raw,
-  ): Promise<Reply> {
-    if (again === 'yes') throw new Refusal('missing', 'How long was it this time?', 'another 10 minutes', [], 'again')
-    const slo = await sloMeant(name, context)
-    const real = await statusIn(slo, period, context)
-    const texts = [outages, again].filter(Boolean).join(';')
-    const clock = await clockForTimes(`${texts} ${as}`, sloCall('would', raw), context)
-    const now = clock.now.epochMilliseconds
-    const said = texts ? readOutages(texts, clock) : []
-    const { subject } = context.thread
-    const facts = incidentsOfOutages((subject?.slo ?? slo.name) === slo.name ? (subject?.told ?? []) : [], clock)
-    const told = incidentsOfOutages(said, clock).map((each) =>
-      withToldCount(each, facts, raw.imagined !== undefined, now),
-    )
-    const change = readChange(as, clock)
-    const twinOf = (outage: Incident) => real.incidents.find((each) => isAlike(each, outage, clock.zone))
-    // With the same times it's certainly the logged one; with only the same length it may be.
-    const extra = told.filter(
-      (each) =>
-        !(each.clocked && twinOf(each)?.clocked && twinOf(each)?.share === each.share) &&
-        !(apart === 'no' && twinOf(each)),
-    )
-    const twin = apart === undefined ? extra.map(twinOf).find(Boolean) : undefined
-    if (twin)
-      throw new Refusal(
-        'which',
-        `Is that the same incident as #${twin.number} (${incidentText(twin, clock)})?`,
-        '/slo',
-        [],
-        'incident',
-      ).offering([
-        { label: 'Yes, the same', call: sloCall('would', { ...raw, apart: 'no' }) },
-        { label: 'No, another one', call: sloCall('would', { ...raw, apart: 'yes' }) },
-      ])
-    const instead = raw.instead && readOutages(raw.instead, clock).map((each) => incidentOf(each, clock))
-    const original = real.incidents.find(({ number }) => String(number) === incident)
-    const imagine = (each: Incident): Incident => (instead ? withPhases(each, instead) : changed(each, change, clock))
-    const imagined = original && change.factor !== 0 ? withScaledCount(original, imagine(original), now) : undefined
-    if (imagined && imagined.endsAt !== null && imagined.endsAt < imagined.startsAt)
-      throw badWhen('That would end before it starts.')
-    const logged = real.incidents.flatMap((each) => (each === original ? (imagined ?? []) : each))
-    const target = goal ? percentOf(goal) : real.target
-    const happened = raw.imagined
-      ? incidentsOfOutages(subject?.slo === slo.name ? subject.told : [], clock)
-      : extra.filter((each) => !liesAhead(each, now))
-    const supposition = {
-      real,
-      happened,
-      extra,
-      isImagined: raw.imagined !== undefined,
-      changed: original && { number: original.number, instead: imagined },
-      target,
-    }
+  options: OPTIONS,
+  async run(args, context, raw): Promise<Reply> {
+    if (args.again === 'yes')
+      throw new Refusal('missing', 'How long was it this time?', 'another 10 minutes', [], 'again')
+    const whatIf = await readWhatIf(args, context, raw)
+    const { slo, real, extra, clock } = whatIf
+    const change = readChange(args.as ?? '', clock)
+    const supposition = suppose(whatIf, change, context.thread)
+    const { target, changed: imagined } = supposition
     const status = supposedStatus(supposition)
-    const missing = incident && !original && `#${incident} isn't in this window.`
-    const assumed = [supposedText(supposition, clock), missing].filter(Boolean).join(' ')
-    const numbers = [
-      recovery === 'yes' ? `${recoveryText(status, deploy === 'yes')}\n` : '',
-      raw.uptime ? `${achievedText(status.availability, targetOf(status.target))} ${status.period.text}. ` : '',
-      ...statusLine(status),
-      slipText(name, slo),
-      assumed && `\n${assumed}`,
-    ]
-    // A call has only the times and shares of what the thread was told.
-    const withDetails = (outage: Outage): Outage => ({
-      ...detailsOf(
-        subject?.told.find(
-          ({ from, seconds }) => from === outage.from && (from !== undefined || seconds === outage.seconds),
-        ) ?? {},
-      ),
-      ...outage,
-    })
-    const unlogged = extra.flatMap((each) => each.told).map(withDetails)
+
+    const logged = real.incidents.flatMap((each) =>
+      each.number === imagined?.number ? (imagined.instead ?? []) : each,
+    )
+    const unlogged = unloggedOutages(whatIf, context.thread)
+    const mayLog = unlogged.length > 0 && !raw.imagined && slo.place === placeOf(context.asker)
     const after = String(logged.reduce((most, { number }) => Math.max(most, number), 0))
-    const logging =
-      unlogged.length > 0 && !raw.imagined && slo.place === placeOf(context.asker)
-        ? sloCall('once', { name: slo.name, after, when: printOutages(unlogged) })
-        : undefined
-    const topic = topicOf(
-      { ...slo, target },
-      sloCall('would', { name: slo.name, period }),
-      extra.at(-1) ?? imagined ?? logged.at(-1),
-    )
-    const isFactAt = (at: number): boolean => {
-      const [own, fact] = [told[at], facts[at]]
-      return !!own && !!fact && haveSamePhases(own, fact) && own.planned === fact.planned
+    const log = mayLog ? sloCall('once', { name: slo.name, after, when: printOutages(unlogged) }) : undefined
+    const last = extra.at(-1) ?? imagined?.instead ?? logged.at(-1)
+    const topic = topicOf({ ...slo, target }, sloCall('would', { name: slo.name, period: args.period }), last)
+
+    const condition = findCondition(whatIf, status, log)
+    if (condition) {
+      const isGuess = !raw.imagined || undefined
+      const scenario = drop({ target: raw.target, period: args.period, outages: unlogged, isGuess })
+      return { ...conditionalReply(condition, raw, context), thread: { ...topic, scenario } }
     }
-    const guessed = told.filter((each, at) => extra.includes(each) && !isFactAt(at))
-    if (raw.unsure && guessed.length > 0) {
-      const all = [...real.incidents, ...facts.filter((each) => !(each.clocked && twinOf(each)))]
-      const known = withIncidents({ ...real, incidents: all }, all, target, true)
-      const verdict =
-        deploy === 'yes'
-          ? `${raw.freeze ? 'Should you freeze' : 'Can you deploy'} then? ${verdictOf([status], raw.freeze === 'yes')}`
-          : ''
-      const ifSo = recovery === 'yes' ? recoveryText(status, deploy === 'yes') : verdict
-      const isInstead = facts.some((_, at) => !isFactAt(at))
-      const scenario = drop({ target: raw.target, period, outages: unlogged, isGuess: !raw.imagined || undefined })
-      return {
-        ...conditionalReply({ known, status, guessed, isInstead, ifSo, log: logging }, raw, context),
-        thread: { ...topic, scenario },
-      }
-    }
-    const log = logging && context.button(extra.length > 1 ? 'Log them' : 'Log it', logging)
-    const reply = statusReply(
-      status,
-      context,
-      deploy === 'yes' && !recovery ? await withVerdict([status], numbers, context, raw.freeze === 'yes') : numbers,
-      log,
-    )
-    // An outage of another SLO than the one under review is background.
-    const isFact = !raw.imagined && (!isOnLedger(subject) || subject?.slo === slo.name)
-    const same = told.flatMap((each) => (extra.includes(each) ? [] : (twinOf(each)?.number ?? [])))
-    const scenario = drop({
-      target: raw.target,
-      period,
-      outages: isFact || !(raw.imagined ?? texts) ? undefined : unlogged,
-      incident: incident ? Number(incident) : undefined,
-      instead: raw.instead,
-      change: incident || (as && raw.imagined) ? change : undefined,
-    })
+    const logButton = log && context.button(extra.length > 1 ? 'Log them' : 'Log it', log)
+    const reply = statusReply(status, context, await leadLines(whatIf, supposition, status, context), logButton)
+    const isHypothetical = raw.imagined || args.incident || target !== real.target
     return {
       ...reply,
-      answer: { ...reply.answer, ...((raw.imagined || incident || target !== real.target) && { hypothetical: true }) },
-      thread: {
-        ...topic,
-        ...(Object.keys(scenario).length > 0 && { scenario }),
-        // If somebody logs it later, the thread has to ask again whether it's the same.
-        ...(isFact && {
-          subject: {
-            ...subject,
-            slo: slo.name,
-            incidents: [...new Set([...(subject?.incidents ?? []), ...same])],
-            told: unlogged,
-            isApart: extra.some(twinOf),
-          },
-        }),
-      },
+      answer: { ...reply.answer, ...(isHypothetical && { hypothetical: true }) },
+      thread: { ...topic, ...threadChanges(whatIf, change, unlogged, context.thread) },
     }
   },
 })

@@ -2,9 +2,10 @@
 
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
 import { form } from '../../../declarations/form.ts'
-import { optional } from '../../../declarations/option.ts'
-import { bold, buttons, list, present, type Reply, spans, text } from '../../../declarations/reply.ts'
+import { type Args, optional } from '../../../declarations/option.ts'
+import { type Block, bold, buttons, list, present, type Reply, spans, text } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { countText, plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
@@ -32,7 +33,7 @@ import {
   trendAnswer,
   trendOf,
 } from './figures.ts'
-import { FILTERS, filterText, hiddenText, passes, unjudgedText } from './filter.ts'
+import { FILTERS, type Filter, filterText, hiddenText, passes, unjudgedText } from './filter.ts'
 import { countedOnce, loadHistory, type PastIncident, textsOf } from './load.ts'
 import { periodBefore, soFarText } from './periods.ts'
 
@@ -57,7 +58,7 @@ export const incidentsAnswer = figuresAnswer.extend({
 type Outage = readonly [PastIncident, ...PastIncident[]]
 
 const MOST_SHOWN = 20
-/** So many of those that a filter picked are named in the answer itself. */
+/** If a filter picks at most this many incidents, the answer describes each of them. */
 const MOST_NAMED = 3
 const MOST_NUMBERED = 10
 const COUNTS = ['No incidents', 'One incident', 'Two incidents', 'Three incidents']
@@ -86,7 +87,7 @@ export function pastLine(incident: PastIncident, clock: Clock, name: string | un
   return `${line}${incident.severity ? ` (${incident.severity})` : ''}${said && ` – ${said}`}`
 }
 
-/** The same for an outage of several services. Each has times of its own, and the cause is said once. */
+/** Like `pastLine`, for an outage of several services. It gives each service's times, and the cause only once. */
 export function outageLine([first, ...others]: Outage, clock: Clock): string {
   const rest = others.map((each) => incidentLine({ ...each, note: '' }, clock, each.owner.name))
   return `${pastLine(first, clock, first.owner.name)}. The same outage was ${rest.join('; ')}`
@@ -118,128 +119,200 @@ const ACRONYMS = new Map<string, Time>([
 ])
 const figure = oneOf('figure', TIMES, (given) => ACRONYMS.get(given.toLowerCase()))
 
+const OPTIONS = {
+  name: optional(sloName, 'Which SLO'),
+  period: optional(periodKind, 'Such as October, 90d or all'),
+  ...FILTERS,
+  compare: optional(yesOrNo, 'Whether to set it beside the period before'),
+  figure: optional(figure, 'The time that comes first: to detect (MTTD) or to repair (MTTR)'),
+}
+
+/** The incidents that a call asks for, with their figures. */
+interface Listing {
+  readonly slos: readonly SloRow[]
+  /** The SLO, if there's just one. */
+  readonly only: SloRow | undefined
+  readonly clock: Clock
+  /** The period as the `period` option takes it. */
+  readonly periodName: string
+  readonly filter: Filter
+  /** The filter in words. Empty if there's none. */
+  readonly filtered: string
+  /** The time that was asked about, which then comes first. */
+  readonly mainTime: Time | undefined
+  /** Those that pass the filter, planned work too. */
+  readonly rows: readonly PastIncident[]
+  /** The unplanned incidents that began in the period, whether or not they pass the filter. */
+  readonly among: readonly PastIncident[]
+  readonly figures: Figures
+  /** Of the period before, if a comparison was asked for. */
+  readonly before: Figures | undefined
+}
+
+async function loadListing(args: Args<typeof OPTIONS>, context: Context): Promise<Listing> {
+  const { name, period: asked, compare, figure: mainTime, ...filter } = args
+  const slos = await slosMeant(name, context)
+  const first = slos[0] as SloRow
+  const clock = await clockOf(context)
+  const now = clock.now.epochMilliseconds
+  const window = slos.every((slo) => slo.window === first.window) ? first.window : '30d'
+  // A missing review is still owed after its incident has left the SLO's window, so that filter looks at all time.
+  const periodName = asked ?? (filter.missing && compare !== 'yes' ? 'all' : windowOf({ window }))
+  const zone = isCalendar(window) && !/day|night/i.test(periodName) ? first.zone : clock.zone
+  const period = await readPeriod(periodName, context, zone)
+  const earlier = compare === 'yes' ? periodBefore(period, zone) : undefined
+  const passing = (incidents: readonly PastIncident[]) => incidents.filter((each) => passes(each, filter))
+  const all = await loadHistory(slos, period, context)
+  const rows = passing(all)
+  return {
+    slos,
+    only: slos.length === 1 ? first : undefined,
+    clock,
+    periodName,
+    filter,
+    filtered: filterText(filter),
+    mainTime,
+    rows,
+    among: countedOnce(all.filter(({ startsAt, planned }) => startsAt >= period.from && !planned)),
+    figures: figuresOf(rows, period, now),
+    before: earlier && figuresOf(passing(await loadHistory(slos, earlier, context)), earlier, now),
+  }
+}
+
+const listedLine = (incident: PastIncident, { clock, only }: Listing): string =>
+  pastLine(incident, clock, only ? undefined : incident.owner.name)
+
+/** "Three incidents logged for api in November 2026" */
+function headline({ figures: { began, period }, before, filtered, only, clock }: Listing): string {
+  const when = before ? soFarText(period, clock.now.epochMilliseconds) : period.text
+  return `${incidentsText(began.length)} ${filtered || 'logged'}${only ? ` for ${only.name}` : ''} ${when}`
+}
+
+/** ", against 4 (2 hours down) in October 2026" */
+const againstText = ({ began, downtime, period }: Figures): string =>
+  `, against ${began.length > 0 ? countText(began.length) : 'none'}${downtime > 0 ? ` (${tookText(downtime)} down)` : ''} ${period.text}`
+
+/** The rest of the headline's sentence, such as ", 47 minutes down in total." */
+function totalsText({ figures: { downtime }, before, filtered, among, rows }: Listing): string {
+  const planned = rows.filter((each) => each.planned).length
+  return present([
+    filtered && `, of ${countText(among.length)} logged`,
+    downtime > 0 && `, ${tookText(downtime)} down in total`,
+    planned > 0 && `, not counting ${planned} planned`,
+    before && againstText(before),
+    '.',
+  ]).join('')
+}
+
+const areAllNamed = ({ filtered, rows }: Listing): boolean => filtered !== '' && rows.length <= MOST_NAMED
+
+/** The incidents that the answer itself names: those that a filter picked, or else the worst and the latest. */
+function namedLines(listing: Listing): string[] {
+  const { filtered, rows, figures, before, mainTime, clock } = listing
+  if (areAllNamed(listing)) return rows.map((each) => listedLine(each, listing))
+  if (filtered) return [numbersText(rows)]
+  const { began, impacts } = figures
+  const [worst, latest] = [worstIncidents(impacts, clock.now.epochMilliseconds)[0], began.at(-1)]
+  if (before || mainTime || !worst || !latest) return []
+  const withOtherServices = (first: PastIncident): string => {
+    const others = impacts.filter((each) => each !== first && each.outage && each.outage === first.outage)
+    return others[0] ? outageLine([first, ...others], clock) : listedLine(first, listing)
+  }
+  if (began.length === 1) return [`It was ${withOtherServices(latest)}`]
+  const isLatestWorst = (latest.outage ?? latest) === (worst.outage ?? worst)
+  return present([
+    `The worst was ${withOtherServices(worst)}`,
+    !isLatestWorst && `The latest was ${withOtherServices(latest)}`,
+  ])
+}
+
+function summaryBlock(listing: Listing, named: readonly string[], typedName: string | undefined): Block {
+  const { slos, figures, before, filter, mainTime, among } = listing
+  const remarks = present([
+    slipText(typedName, slos[0] as SloRow).trim(),
+    slos.some(({ indicator }) => indicator) && "That's only what was logged.",
+    outagesText(figures),
+    ...unjudgedText(among, filter),
+    mainTime === 'detect' && !filter.about && !filter.missing && hiddenText(among),
+  ])
+  const count = figures.began.length
+  const isWorthSaying = (time: Time): boolean =>
+    before ? Boolean(figures[time] ?? before[time]) : Boolean(figures[time]) && count > 1 && !filter.missing
+  const sayTime = (time: Time): string =>
+    before ? comparedText(time, figures, before, time === mainTime) : timeText(time, figures)
+  const otherTimes = TIMES.filter((time) => time !== mainTime && isWorthSaying(time)).map(sayTime)
+  const hasIncidents = count + (before?.began.length ?? 0) > 0
+  return text(
+    ...(mainTime && hasIncidents ? [bold(sayTime(mainTime)), `\n${headline(listing)}`] : [bold(headline(listing))]),
+    totalsText(listing),
+    remarks.map((each) => ` ${each}`).join(''),
+    otherTimes.map((each) => `${before ? '\n' : ' '}${each}`).join(''),
+    named.map((each) => `\n${each}`).join(''),
+  )
+}
+
+/** The latest incidents as a list. There's none if the summary has already named the only one, or all that a filter picked. */
+function listBlocks(listing: Listing, named: readonly string[]): Block[] {
+  const { rows, figures } = listing
+  const alreadyShown = named.length > 0 ? Math.min(figures.began.length, 1) : 0
+  if (areAllNamed(listing) || rows.length <= alreadyShown) return []
+  const earlier = rows.length > MOST_SHOWN ? [`${countText(rows.length - MOST_SHOWN)} earlier`] : []
+  const items = [...earlier, ...rows.slice(-MOST_SHOWN).map((each) => listedLine(each, listing))]
+  return [list(items.map((each) => spans(each)))]
+}
+
+function listingAnswer(listing: Listing): z.infer<typeof incidentsAnswer> {
+  const { slos, only, clock, filter, filtered, among, rows, figures, before } = listing
+  const { period } = figures
+  const windows = new Map(slos.map((slo) => [slo, periodAt(slo, clock.now)]))
+  return {
+    type: 'incident-list',
+    ...(only && { name: only.name }),
+    ...figureFields(figures),
+    ...(filtered && {
+      filter: {
+        ...(filter.severity && { severity: [...filter.severity] }),
+        ...(filter.about && { about: filter.about.text }),
+        ...(filter.missing && { missing: filter.missing }),
+        ...(filter.lead && { lead: filter.lead }),
+        among: among.length,
+      },
+    }),
+    ...(before && {
+      before: figureFields(before),
+      trend: { repair: trendOf(figures.repair, before.repair), detect: trendOf(figures.detect, before.detect) },
+    }),
+    incidents: rows
+      .slice(-MOST_LISTED)
+      .map((each) =>
+        listedOf(each, each.owner, period, windows.get(each.owner) ?? period, clock.now.epochMilliseconds),
+      ),
+  }
+}
+
 export const incidents = form({
   about: 'How many incidents, the times to detect and repair, and the worst',
-  options: {
-    name: optional(sloName, 'Which SLO'),
-    period: optional(periodKind, 'Such as October, 90d or all'),
-    ...FILTERS,
-    compare: optional(yesOrNo, 'Whether to set it beside the period before'),
-    figure: optional(figure, 'The time that comes first: to detect (MTTD) or to repair (MTTR)'),
-  },
+  options: OPTIONS,
   example: '/slo incidents this month',
-  async run({ name, period: asked, compare, figure: main, ...filter }, context, raw): Promise<Reply> {
-    const slos = await slosMeant(name, context)
-    const first = slos[0] as SloRow
-    const only = slos.length === 1 ? first : undefined
-    const clock = await clockOf(context)
-    const now = clock.now.epochMilliseconds
-    const window = slos.every((slo) => slo.window === first.window) ? first.window : '30d'
-    // A review that's still owed doesn't leave the window.
-    const over = asked ?? (filter.missing && compare !== 'yes' ? 'all' : windowOf({ window }))
-    const zone = isCalendar(window) && !/day|night/i.test(over) ? first.zone : clock.zone
-    const period = await readPeriod(over, context, zone)
-    const earlier = compare === 'yes' ? periodBefore(period, zone) : undefined
-    const all = await loadHistory(slos, period, context)
-    const allBefore = earlier && (await loadHistory(slos, earlier, context))
-    const rows = all.filter((each) => passes(each, filter))
-    const figures = figuresOf(rows, period, now)
-    const before = earlier && figuresOf(allBefore?.filter((each) => passes(each, filter)) ?? [], earlier, now)
-    const { began, downtime } = figures
-    const among = countedOnce(all.filter(({ startsAt, planned }) => startsAt >= period.from && !planned))
-    const filtered = filterText(filter)
-    const line = (each: PastIncident): string => pastLine(each, clock, only ? undefined : each.owner.name)
-    const wholeLine = (first: PastIncident): string => {
-      const others = figures.impacts.filter((each) => each !== first && each.outage && each.outage === first.outage)
-      return others[0] ? outageLine([first, ...others], clock) : line(first)
-    }
+  async run(args, context, raw): Promise<Reply> {
+    const listing = await loadListing(args, context)
+    const { slos, only, periodName } = listing
+    const named = namedLines(listing)
     const connected = slos.find(({ indicator }) => indicator)
-    const planned = rows.filter((each) => each.planned).length
-
-    const counted = `${incidentsText(began.length)}${filtered ? ` ${filtered}` : ' logged'}${only ? ` for ${only.name}` : ''} ${before ? soFarText(period, now) : period.text}`
-    const afterCount = [
-      filtered && `, of ${countText(among.length)} logged`,
-      downtime > 0 && `, ${tookText(downtime)} down in total`,
-      planned > 0 && `, not counting ${planned} planned`,
-      before &&
-        `, against ${before.began.length > 0 ? countText(before.began.length) : 'none'}${before.downtime > 0 ? ` (${tookText(before.downtime)} down)` : ''} ${before.period.text}`,
-      '.',
-    ]
-    const remarks = present([
-      slipText(name, first).trim(),
-      connected && "That's only what was logged.",
-      outagesText(figures),
-      ...unjudgedText(among, filter),
-      main === 'detect' && !filter.about && !filter.missing && hiddenText(among),
-    ])
-    const isWorthSaying = (time: Time): boolean =>
-      before ? Boolean(figures[time] ?? before[time]) : Boolean(figures[time]) && began.length > 1 && !filter.missing
-    const sayTime = (time: Time): string =>
-      before ? comparedText(time, figures, before, time === main) : timeText(time, figures)
-    const times = TIMES.filter((time) => time !== main && isWorthSaying(time)).map(sayTime)
-    const [worst, latest] = [worstIncidents(figures.impacts, now)[0], began.at(-1)]
-    const isNamed = filtered !== '' && rows.length <= MOST_NAMED
-    const named = isNamed
-      ? rows.map(line)
-      : filtered
-        ? [numbersText(rows)]
-        : before || main
-          ? []
-          : present([
-              worst && began.length > 1 && `The worst was ${wholeLine(worst)}`,
-              latest &&
-                (began.length === 1 || (latest.outage ?? latest) !== (worst?.outage ?? worst)) &&
-                `${began.length === 1 ? 'It' : 'The latest'} was ${wholeLine(latest)}`,
-            ])
-    const leading = main && began.length + (before?.began.length ?? 0) > 0 ? sayTime(main) : undefined
-    const summary = text(
-      ...(leading ? [bold(leading), `\n${counted}`] : [bold(counted)]),
-      present(afterCount).join(''),
-      remarks.map((each) => ` ${each}`).join(''),
-      times.map((each) => `${before ? '\n' : ' '}${each}`).join(''),
-      named.map((each) => `\n${each}`).join(''),
-    )
-
-    const windows = new Map(slos.map((slo) => [slo, periodAt(slo, clock.now)]))
-    const answer: z.infer<typeof incidentsAnswer> = {
-      type: 'incident-list',
-      ...(only && { name: only.name }),
-      ...figureFields(figures),
-      ...(filtered && {
-        filter: {
-          ...(filter.severity && { severity: [...filter.severity] }),
-          ...(filter.about && { about: filter.about.text }),
-          ...(filter.missing && { missing: filter.missing }),
-          ...(filter.lead && { lead: filter.lead }),
-          among: among.length,
-        },
-      }),
-      ...(before && {
-        before: figureFields(before),
-        trend: { repair: trendOf(figures.repair, before.repair), detect: trendOf(figures.detect, before.detect) },
-      }),
-      incidents: rows
-        .slice(-MOST_LISTED)
-        .map((each) => listedOf(each, each.owner, period, windows.get(each.owner) ?? period, now)),
-    }
-    const hasMore = rows.length > (isNamed ? MOST_NAMED : named.length > 0 ? Math.min(began.length, 1) : 0)
-    const items = [
-      ...(rows.length > MOST_SHOWN ? [`${countText(rows.length - MOST_SHOWN)} earlier`] : []),
-      ...rows.slice(-MOST_SHOWN).map(line),
-    ]
     const same = { ...raw, name: only?.name }
     return {
       blocks: [
-        summary,
-        ...(hasMore ? [list(items.map((each) => spans(each)))] : []),
+        summaryBlock(listing, named, args.name),
+        ...listBlocks(listing, named),
         ...buttons([
-          connected && context.button('What Prometheus saw', sloCall('burns', { name: connected.name, period: over })),
+          connected &&
+            context.button('What Prometheus saw', sloCall('burns', { name: connected.name, period: periodName })),
           ...Object.entries(PERIODS)
-            .filter(([, each]) => each !== over)
+            .filter(([, each]) => each !== periodName)
             .map(([label, each]) => context.button(label, sloCall('incidents', { ...same, period: each }))),
         ]),
       ],
-      answer,
+      answer: listingAnswer(listing),
       thread: topicOf(only, sloCall('incidents', same)),
     }
   },

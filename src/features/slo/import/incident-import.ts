@@ -65,7 +65,7 @@ export async function planIncidents(file: string, answers: Answers, context: Con
     noun: 'incident',
     read: incidents.length,
     fresh: fresh.length,
-    isCertain: reading.isOwn && !answers.columns,
+    isCertain: reading.isNinesCsv && !answers.columns,
     preview: previewOf(reading, fresh, slos, clock),
     store: () =>
       untilWritten(async () => {

@@ -11,25 +11,28 @@ import { badFile, Doubt } from './problems.ts'
 import type { Cell, Sheet } from './sheet.ts'
 import { DOWN, NO, UP, YES } from './states.ts'
 import type { Row } from './table.ts'
-import { subjectOf } from './unnamed.ts'
+import { serviceName } from './unnamed.ts'
 
-/** Answers that can't be the key of an SLO, which has no capitals. */
+/** Special answers to "which SLO?". They're in capitals, so they can't be mistaken for an SLO's key. */
 const [ABOVE, LEAVE_OUT] = ['ABOVE', 'NONE']
 
-/** The finder gives the SLOs of a row, or the reason why it has none. It takes the rows in their order. */
+/** The SLOs of a row, or the reason why it's left out. */
+type SlosOrReason = readonly SloRow[] | string
+
+/** Call the finder on the rows in their order, because a row may take its service from the one above. It throws a Doubt or a Refusal. */
 export function createSloFinder(
   sheet: Sheet,
   slos: readonly SloRow[],
-  isOwn: boolean,
-): (row: Row, note: string) => readonly SloRow[] | string {
+  isNinesCsv: boolean,
+): (row: Row, note: string) => SlosOrReason {
   const mentioned = (text: string): readonly SloRow[] => [
     ...new Set(mentionsIn(text, slos).flatMap(({ from, to }) => findName(text.slice(from, to), slos) ?? [])),
   ]
   const named = (name: string): readonly SloRow[] => {
     const slo = findName(unguarded(name), slos)
-    return slo ? [slo] : isOwn ? [] : mentioned(name.slice(0, 200))
+    return slo ? [slo] : isNinesCsv ? [] : mentioned(name.slice(0, 200))
   }
-  /** Jira repeats a column for each further value. */
+  /** The cells of the best service column. Jira repeats that column for each further value. */
   const cellsOf = (row: Row): readonly Cell[] =>
     sheet.cells(row, 'slo').filter(({ column }, _, [best]) => column.name === best?.column.name)
   const names = new Set(sheet.rows.flatMap((row) => cellsOf(row).map(({ text }) => text)))
@@ -44,12 +47,12 @@ export function createSloFinder(
       ...more,
     })
 
-  // Among other services, an empty cell may be a merged one.
+  // A row without a service only counts against the one SLO if the table has no other services. Otherwise its cell may be a merged one.
   const isOnly = slos.length === 1 && [...services.values()].every((found) => found.length > 0 || !isAnyKnown)
   let above: readonly Cell[] = []
 
-  // If only some titles name the one SLO, the others may be about it too, or be other monitors.
-  const titles = isOnly && names.size === 0 && !isOwn ? sheet.rows.map((row) => sheet.cells(row, 'note')[0]) : []
+  // Without a service column, the titles may name the service. If only some name the SLO, the rest may be other monitors.
+  const titles = isOnly && names.size === 0 && !isNinesCsv ? sheet.rows.map((row) => sheet.cells(row, 'note')[0]) : []
   // An uptime monitor's export has the monitor's name, and a cause such as "Status 502".
   const isOfMonitors =
     titles.some((cell) => cell?.column.words === 'name') &&
@@ -78,42 +81,51 @@ export function createSloFinder(
     return found
   }
 
-  return (row, note) => {
-    if (flags.length > 0) {
-      const odd = sheet.cells(row, 'hit').find(({ text }) => ![YES, NO, UP, DOWN].some((words) => words.test(text)))
-      if (odd) throw badFile(`I need a yes or a no under ${quoted(odd.column.name)}, not ${quoted(odd.text)}.`)
-      const hit = sheet.cells(row, 'hit').filter(({ text }) => YES.test(text) || DOWN.test(text))
-      const found = hit.flatMap(({ column }) => named(subjectOf(column)))
-      return found.length > 0 ? found : `not marked under ${flagNames}`
-    }
-    const cells = cellsOf(row).length === 0 && sheet.answers.name === ABOVE ? above : cellsOf(row)
-    above = cells
-    const [cell] = cells
-    if (!cell && note && (isMixed || isOfMonitors) && mentioned(note).length === 0 && chosen.length === 0) {
-      if (sheet.answers.name === LEAVE_OUT || (isMixed && isOfMonitors)) return `no SLO called ${quoted(note)}`
-      throw ask(`${row.where} is about ${quoted(note)}, which may be another service.`, {
-        [LEAVE_OUT]: 'Leave them out',
-      })
-    }
-    if (!cell) {
-      const found = [isOnly ? slos : mentioned(note), chosen].find((each) => each.length > 0)
-      if (!found && sheet.answers.name === LEAVE_OUT) return 'no service'
-      if (!found)
-        throw ask(`${row.where} names no service.`, {
-          ...(isAnyKnown && { [ABOVE]: 'The service above' }),
-          ...((isAnyKnown || slos.length > 1) && { [LEAVE_OUT]: 'Leave them out' }),
-        })
-      sheet.assumptions.add(
-        `Rows without a service count against ${isOnly || found === chosen ? found[0]?.name : 'the SLOs that their notes name'}.`,
-      )
-      return found
-    }
+  /** For a table with a yes-or-no column for each service. */
+  function byFlags(row: Row): SlosOrReason {
+    const cells = sheet.cells(row, 'hit')
+    const odd = cells.find(({ text }) => ![YES, NO, UP, DOWN].some((words) => words.test(text)))
+    if (odd) throw badFile(`I need a yes or a no under ${quoted(odd.column.name)}, not ${quoted(odd.text)}.`)
+    const hit = cells.filter(({ text }) => YES.test(text) || DOWN.test(text))
+    const found = hit.flatMap(({ column }) => named(serviceName(column)))
+    return found.length > 0 ? found : `not marked under ${flagNames}`
+  }
+
+  function byServiceCells(first: Cell, cells: readonly Cell[]): SlosOrReason {
     const found = new Set(cells.flatMap(slosIn))
     if (found.size > 0) return [...found]
-    const unknown = `There's no SLO called ${quoted(cell.text)} here.`
-    if (isOwn) throw badFile(`${unknown} Save it first.`)
+    const unknown = `There's no SLO called ${quoted(first.text)} here.`
+    if (isNinesCsv) throw badFile(`${unknown} Save it first.`)
     if (!isAnyKnown) throw ask(unknown)
-    return `no SLO called ${quoted(cell.text)}`
+    return `no SLO called ${quoted(first.text)}`
+  }
+
+  /** For a row without a service: the only SLO, those that its note names, or the one that the asker chose. */
+  function byDefault(row: Row, note: string): SlosOrReason {
+    const found = [isOnly ? slos : mentioned(note), chosen].find((each) => each.length > 0)
+    if (!found && sheet.answers.name === LEAVE_OUT) return 'no service'
+    if (!found)
+      throw ask(`${row.where} names no service.`, {
+        ...(isAnyKnown && { [ABOVE]: 'The service above' }),
+        ...((isAnyKnown || slos.length > 1) && { [LEAVE_OUT]: 'Leave them out' }),
+      })
+    sheet.assumptions.add(
+      `Rows without a service count against ${isOnly || found === chosen ? found[0]?.name : 'the SLOs that their notes name'}.`,
+    )
+    return found
+  }
+
+  const mayBeOtherService = (note: string): boolean =>
+    note !== '' && (isMixed || isOfMonitors) && mentioned(note).length === 0 && chosen.length === 0
+
+  return (row, note) => {
+    if (flags.length > 0) return byFlags(row)
+    const cells = cellsOf(row).length === 0 && sheet.answers.name === ABOVE ? above : cellsOf(row)
+    above = cells
+    if (cells[0]) return byServiceCells(cells[0], cells)
+    if (!mayBeOtherService(note)) return byDefault(row, note)
+    if (sheet.answers.name === LEAVE_OUT || (isMixed && isOfMonitors)) return `no SLO called ${quoted(note)}`
+    throw ask(`${row.where} is about ${quoted(note)}, which may be another service.`, { [LEAVE_OUT]: 'Leave them out' })
   }
 }
 

@@ -15,7 +15,7 @@ import { badFile, Doubt } from './problems.ts'
 import { type Sheet, textIn } from './sheet.ts'
 import type { Row } from './table.ts'
 
-type Times = Pick<IncidentRow, 'startsAt' | 'endsAt' | 'clocked'> & Pick<Findings, 'detectedAt'>
+export type Times = Pick<IncidentRow, 'startsAt' | 'endsAt' | 'clocked'> & Pick<Findings, 'detectedAt'>
 
 const DETECTED = /detect|alerted|paged/i
 
@@ -57,7 +57,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
       .find(Boolean) ?? zoneNameIn(sheet.title)
   const [tableYear, otherYear] = new Set(sheet.title.match(/(?<![\w./-])20\d\d(?![\w/-]|\.\d)/g))
 
-  /** A day without a year has that of its row or of the title. Otherwise it's the latest such day, as in chat. */
+  /** Adds the year to a day that has none, from the row's year column or the table's title. Otherwise it's the latest such day, as in chat. */
   function withYear(day: string | undefined, row: Row): string | undefined {
     if (day === undefined || /\d{4}|[/-]\p{L}+[/-]\d\d$/u.test(day)) return day
     const [own] = sheet.cells(row, 'year')
@@ -117,9 +117,12 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     return { from, to: instant(end, from) }
   }
 
-  /** @param between how far apart the row's start and end are, if it has both */
   const hasPhases = (row: Row): boolean => sheet.cells(row, 'phases').some((each) => /\d:\d\d/.test(each.text))
 
+  /**
+   * The length from the row's duration column, if that's to be used.
+   * @param between how far apart the row's start and end are, if it has both
+   */
   function lengthOf(row: Row, between: Ms | undefined): Ms | undefined {
     const [cell, second] = sheet.cells(row, 'length')
     // The length of an incident with phases leaves out the gaps between them.
@@ -157,7 +160,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     return chosen[1]
   }
 
-  /** Undefined unless a column of its own has a time after the start. */
+  /** When the incident was detected. Undefined unless a separate column, such as "Detected", has a time after the start. */
   function detectionOf(row: Row, start: Moment, from: Ms): Ms | undefined {
     const [cell] = sheet.cells(row, 'start').filter(({ column }, rank) => rank > 0 && DETECTED.test(column.name))
     if (!cell) return undefined
@@ -176,11 +179,31 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   const bestFilled = (role: Role) => withRole(columns, role).find((column) => rows.some((row) => textIn(row, column)))
   const usual = { start: bestFilled('start'), end: bestFilled('end') }
 
-  /** A ticket is opened after an outage begins and closed long after it ends, so whoever imports has to know. */
+  /** Tells the asker if a lesser column stands in for an empty start or end. A ticket's own times, say, are later than the outage's. */
   function noteStandIn(row: Row, role: 'start' | 'end'): void {
     const [own, best] = [sheet.cells(row, role)[0]?.column, usual[role]]
     if (own && best && own !== best)
       sheet.assumptions.add(`If ${quoted(best.name)} is empty, I took ${quoted(own.name)} as the ${role}.`)
+  }
+
+  /** Throws a Refusal for a year or a length that can't be right, and a Doubt for a very long one that only the times or only the duration give. */
+  function checkPlausible(row: Row, from: Ms, length: Ms, isUnconfirmed: boolean): void {
+    if (from < Date.UTC(2000, 0) || length > 3660 * DAY_MS) throw badFile("Its year or its duration can't be right.")
+    if (length > LONGEST_LIKELY_MS && isUnconfirmed && !hasPhases(row) && !answers.long)
+      throw new Doubt(
+        'long',
+        `${row.where} lasts ${tookText(length)}. Is that right? If not, fix it and send me the file again.`,
+        { yes: "That's right" },
+      )
+  }
+
+  /** The start in epoch milliseconds, and the time from there to the end if both have a time of day. */
+  function readSpan(row: Row, start: Moment, end: Moment | undefined): { from: Ms; between?: Ms } {
+    if (!isTimed(start)) return { from: onDay(readDay((start as Moment).day ?? '', clock), 0, clock).startsAt }
+    const { from, to } = rangeOf(row, start, end)
+    if (to === undefined) return { from }
+    if (to < from) throw badFile('It ends before it begins.')
+    return { from, between: to - from }
   }
 
   return (row) => {
@@ -189,23 +212,12 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     if (!start || (start.at ?? start.day) === undefined) throw badFile('It has no start date.')
     const end = start.until ?? momentOf(row, endRole)
     const clocked = isTimed(start) && !sheet.cells(row, 'start')[0]?.text.endsWith(' day')
-    const { from, to } = isTimed(start)
-      ? rangeOf(row, start, end)
-      : { from: onDay(readDay((start as Moment).day ?? '', clock), 0, clock).startsAt, to: undefined }
-    if (to !== undefined && to < from) throw badFile('It ends before it begins.')
-    const between = to === undefined ? undefined : to - from
-    const told = lengthOf(row, between)
-    const length = told ?? between
+    const { from, between } = readSpan(row, start, end)
+    const duration = lengthOf(row, between)
+    const length = duration ?? between
     if (length === undefined && (end || !clocked))
       throw badFile('It needs a duration, or a time of day for its start and its end.')
-    if (from < Date.UTC(2000, 0) || (length ?? 0) > 3660 * DAY_MS)
-      throw badFile("Its year or its duration can't be right.")
-    if (length !== undefined && length > LONGEST_LIKELY_MS && told !== between && !hasPhases(row) && !answers.long)
-      throw new Doubt(
-        'long',
-        `${row.where} lasts ${tookText(length)}. Is that right? If not, fix it and send me the file again.`,
-        { yes: "That's right" },
-      )
+    checkPlausible(row, from, length ?? 0, duration !== between)
     const detectedAt = clocked ? detectionOf(row, start, from) : undefined
     return {
       startsAt: from,

@@ -1,4 +1,4 @@
-// Finds what the header doesn't name. No list has every name of a column, but its cells can show that they hold services or shares.
+// Gives a role to columns whose names aren't known, if their cells show that they hold services, shares or states.
 
 import type { SloRow } from '../../../store/schema.ts'
 import { findMentions } from '../../../values/mentions.ts'
@@ -9,12 +9,12 @@ import { NO_VALUE } from './sheet.ts'
 import { DOWN, filledCells, mostlyHas, NO, UP, YES } from './states.ts'
 import type { Table } from './table.ts'
 
-/** A column that got its role here loses against any that has it by name. */
+/** The rank of a column that got its role from its cells. A column that has the same role by its name wins. */
 export const BY_CELLS = 1000
 
 export const PLANNED = /^(?:planned|scheduled|(?:under.)?maintenance)\b/i
 export const PRODUCTION = /^(?:prod|production|prd|live)\b/i
-/** These are percentages too, but not of users. */
+/** Columns with these names hold percentages too, but not the share of users who were affected. */
 const OTHER_PERCENTAGE = /uptime|availab|success|budget|target|slo|sla/i
 const isOtherPercentage = ({ name }: Column): boolean =>
   OTHER_PERCENTAGE.test(name) || findMentions(`${name.replaceAll('_', ' ')} 50%`).at(-1)?.role === 'aside'
@@ -24,10 +24,20 @@ const holdsShares = (cells: readonly string[]): boolean =>
   cells.every((cell) => NO_VALUE.test(cell) || /^[\d.,]+ ?%$/.test(cell) || readShare(cell) !== undefined) &&
   cells.some((cell) => /\d/.test(cell) && !NO_VALUE.test(cell))
 
+const allMatch = (cells: readonly string[], shape: RegExp): boolean =>
+  cells.length > 0 && cells.every((cell) => shape.test(cell))
+
+/** Whether the cells tell outages from planned work, down from up, or production from other environments. */
+function holdsKinds(cells: readonly string[], table: Table, column: Column): boolean {
+  const someMatch = (words: RegExp): boolean => cells.some((cell) => words.test(cell))
+  if (allMatch(cells, /^\p{L}[\p{L} -]{0,19}$/u) && someMatch(/^(?:planned|maintenance)$/i)) return true
+  return (someMatch(/^up$/i) && mostlyHas(table, column, UP, DOWN)) || someMatch(/^prod(?:uction)?$/i)
+}
+
 const FLAGS: readonly (Role | undefined)[] = ['up', 'down', 'excluded']
 
 /** The "api" of "api_affected". */
-export const subjectOf = ({ name }: Column): string => name.replace(/[ _](?:affected|impacted|down)$/i, '')
+export const serviceName = ({ name }: Column): string => name.replace(/[ _](?:affected|impacted|down)$/i, '')
 
 export function withUnnamed(given: Table, slos: readonly SloRow[]): Table {
   const keys = new Set(slos.map(({ key }) => key))
@@ -35,7 +45,7 @@ export function withUnnamed(given: Table, slos: readonly SloRow[]): Table {
   const isNamed = given.columns.some(({ role }) => role === 'slo')
   const headed = !isNamed && given.rows.some(({ heading }) => isSlo(heading)) ? withHeadings(given) : given
   const cellsOf = (column: Column): string[] => [...new Set(filledCells(headed, column))]
-  // "Outage" and "Success" may as well hold a text or a count.
+  // A column called "Outage" or "Success" may hold a text or a count, so it only keeps its role if its cells say yes or no.
   const isFlag = (column: Column): boolean => mostlyHas(headed, column, YES, NO)
   const table = {
     ...headed,
@@ -47,33 +57,30 @@ export function withUnnamed(given: Table, slos: readonly SloRow[]): Table {
     ? undefined
     : table.columns.find((each) => (!each.role || each.words === 'name') && cellsOf(each).some(isSlo))
 
-  function roleOf(column: Column): Role | undefined {
+  function roleByCells(column: Column): Role | undefined {
     if (column === services) return 'slo'
     const cells = cellsOf(column)
-    const all = (shape: RegExp): boolean => cells.length > 0 && cells.every((cell) => shape.test(cell))
     const state = /^(?:up|down)$/.exec(column.name.toLowerCase())?.[0] as Role | undefined
     if (state && isFlag(column)) return state
-    if (!isNamed && isSlo(subjectOf(column)) && (cells.length === 0 || mostlyHas(table, column, YES, NO, UP, DOWN)))
-      return 'hit'
-    if (column.role && column.role !== 'length') return undefined
-    // "Resolve time" is either.
-    if (column.role === 'length') return all(/\b20\d\d\b.*\d:\d\d/) ? 'end' : undefined
+    const isNamedAfterSlo = !isNamed && isSlo(serviceName(column))
+    if (isNamedAfterSlo && (cells.length === 0 || mostlyHas(table, column, YES, NO, UP, DOWN))) return 'hit'
+    // "Resolve time" may be a duration, or the time when it ended.
+    if (column.role === 'length') return allMatch(cells, /\b20\d\d\b.*\d:\d\d/) ? 'end' : undefined
+    if (column.role) return undefined
     if (holdsShares(cells)) return isOtherPercentage(column) ? undefined : 'share'
-    const isKind = all(/^\p{L}[\p{L} -]{0,19}$/u) && cells.some((cell) => /^(?:planned|maintenance)$/i.test(cell))
-    const isState = cells.some((cell) => /^up$/i.test(cell)) && mostlyHas(table, column, UP, DOWN)
-    return isKind || isState || cells.some((cell) => /^prod(?:uction)?$/i.test(cell)) ? 'kind' : undefined
+    return holdsKinds(cells, table, column) ? 'kind' : undefined
   }
 
   return {
     ...table,
     columns: table.columns.map((column) => {
-      const role = roleOf(column)
+      const role = roleByCells(column)
       return role ? { ...column, role, rank: BY_CELLS } : column
     }),
   }
 }
 
-/** The headings between the rows, as one more column. */
+/** Adds a column that has, for each row, the subheading above it. */
 function withHeadings(table: Table): Table {
   const index = table.columns.length
   return {
