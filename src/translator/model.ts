@@ -33,11 +33,11 @@ export interface ModelOptions {
 }
 
 const BREAKER = { failures: 3, pauseMs: 60_000 }
-/** Half of what the bot works on at once, so commands always find room. */
+/** So many inputs may wait for the model. It's half of what the bot works on at once, so commands always find room. */
 const MOST_WAITING = 100
 /** In tokens. A request has to leave at least so many for its reply. */
 const LEAST_REPLY = 300
-/** One request may be at fault for these, so they don't pause the model for everybody. */
+/** These errors may be the fault of a single request, so they don't pause the model for everybody. */
 const BAD_REQUEST = /^HTTP (?:400|413|422)$/
 
 function pickRequest({
@@ -117,19 +117,31 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
   const fits = ({ instructions = '', turns }: ModelRequest<unknown>): boolean =>
     catalogueOf(commands).tokens + sizeOf([instructions, ...turns]) + LEAST_REPLY <= config.contextTokens
 
+  /** Makes one request, reports how it went, and counts the failures in a row. */
+  async function send<T>(request: ModelRequest<T>, timeout: AbortSignal) {
+    const began = now()
+    const done = await client(request, AbortSignal.any([timeout, ...(options.giveUp ? [options.giveUp] : [])]))
+    const { outcome } = done
+    const detail = 'tokens' in done ? { tokens: done.tokens } : { reason: done.reason }
+    onEvent({ outcome: 'model', code: outcome, ms: now() - began, ...detail })
+    if ('tokens' in done) failures = 0
+    else if (!BAD_REQUEST.test(done.reason)) [failures, failedAt] = [failures + 1, now()]
+    if (outcome !== 'answered') onExplain(`${outcome}: ${detail.reason ?? "the reply doesn't fit the schema"}`)
+    return done
+  }
+
   return async (asker, work) => {
     if (!isListed(config.workspaces, asker.workspace)) return work(undefined)
     const people = createPseudonyms(asker.person)
     let isAdmitted = false
     let deadline: AbortSignal | undefined
     let fallback: string | undefined
-    /** Unlike a fallback, it doesn't hold for the input's other requests. */
+    /** One request didn't fit the context. Unlike `fallback`, that doesn't stop the input's other requests. */
     let wasTooLong = false
     let stopWorking: (() => void) | undefined
 
     async function ask<T>(request: ModelRequest<T>): Promise<T | undefined> {
-      const { limits } = request
-      if (!limits && !fits(request)) {
+      if (!request.limits && !fits(request)) {
         wasTooLong = true
         return undefined
       }
@@ -138,21 +150,17 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       fallback ??= await obstacleFor(asker)
       if (fallback) return undefined
       stopWorking ??= asker.showWorking?.()
-      if (!limits) deadline ??= AbortSignal.timeout(config.timeoutMs)
-      const shared = limits ? request.signal : deadline
-      const own = shared ?? AbortSignal.timeout(Math.max(config.timeoutMs, limits?.timeoutMs ?? 0))
-      const signal = AbortSignal.any([own, ...(options.giveUp ? [options.giveUp] : [])])
-      const began = now()
-      const done = await client({ ...request, turns: request.turns.map(people.hide) }, signal)
-      const { outcome } = done
-      const detail = 'tokens' in done ? { tokens: done.tokens } : { reason: done.reason }
-      onEvent({ outcome: 'model', code: outcome, ms: now() - began, ...detail })
-      if ('tokens' in done) failures = 0
-      else if (!BAD_REQUEST.test(done.reason)) [failures, failedAt] = [failures + 1, now()]
-      if (outcome === 'answered') return people.restore(done.value)
-      onExplain(`${outcome}: ${detail.reason ?? "the reply doesn't fit the schema"}`)
-      fallback = outcome
+      const done = await send({ ...request, turns: request.turns.map(people.hide) }, timeoutFor(request))
+      if (done.outcome === 'answered') return people.restore(done.value)
+      fallback = done.outcome
       return undefined
+    }
+
+    /** The requests that read one message share a deadline. A request with `limits` has its own. */
+    function timeoutFor({ limits, signal }: ModelRequest<unknown>): AbortSignal {
+      if (limits) return signal ?? AbortSignal.timeout(Math.max(config.timeoutMs, limits.timeoutMs))
+      deadline ??= AbortSignal.timeout(config.timeoutMs)
+      return deadline
     }
 
     const model: Model = {

@@ -22,17 +22,17 @@ import {
   unusedBy,
 } from './guards.ts'
 import { pickLines, pickPassages } from './picks.ts'
-import { CALLS, type Catalogue, catalogueOf, described } from './prompt.ts'
+import { CALLS, type Calls, type Catalogue, catalogueOf, described } from './prompt.ts'
 import { nameOf, proposalsIn } from './proposals.ts'
 import { REPLY_TOKENS, sizeOf } from './size.ts'
 import { callText, stateOf } from './state.ts'
 import { stemsIn } from './words.ts'
 
-/** Only so many may be other than lines of a review. */
+/** The most calls in one reply. Only `others` of them may be something else than a line of a review. */
 const MOST_CALLS = { all: 24, others: 6 }
 /** Tokens that a first request leaves free, so that a repair can follow it. */
 const REPAIR_TOKENS = 300
-/** Its values are only searched for. */
+/** The values of this call are only used to search the library, so they need no guard. */
 const TERM = 'concept answer'
 const ASK = 'slo ask'
 const LINE_CALLS = ['slo note', 'slo line']
@@ -44,7 +44,7 @@ interface Reading {
   readonly isPasted: boolean
 }
 
-/** A candidate, or what's wrong with the call. If that can be asked about, both. */
+/** A call that can be made, or what's wrong with it. It has both if the fault can become a question back. */
 interface Checked {
   readonly candidate?: Candidate
   readonly fault?: string
@@ -94,7 +94,7 @@ async function agreedTo(proposal: Proposal, form: Form | undefined, reading: Rea
   return awaited.find((call) => spellings.some((each) => isDeepStrictEqual(each, defined(call.raw))))
 }
 
-async function checked(proposal: Proposal, form: Form | undefined, reading: Reading): Promise<Checked> {
+async function checkCall(proposal: Proposal, form: Form | undefined, reading: Reading): Promise<Checked> {
   const agreed = await agreedTo(proposal, form, reading)
   if (agreed) return { candidate: { call: agreed, isCommand: true } }
   if (!form) return { fault: "there's no such call" }
@@ -142,7 +142,7 @@ function isPartOfWish(proposal: Proposal, all: readonly Proposal[], forms: Catal
   return forms.get(nameOf(proposal))?.changes === true && quotes.length > 0 && quotes.every(isWished)
 }
 
-/** The model's question may be a part of the message or its own words, so the call gets the message. Its terms only search. */
+/** The call gets the whole message as its question, because the model may have shortened or reworded it. Its terms are only searched for. */
 function askCall(ask: Call, terms: readonly Call[], { sources, model }: Reading): Call {
   const { incident, name, lines, term } = ask.raw
   const searches = [term, ...terms.map(({ raw }) => Object.values(raw).join(' '))].filter(Boolean)
@@ -156,72 +156,111 @@ function askCall(ask: Call, terms: readonly Call[], { sources, model }: Reading)
   })
 }
 
-/**
- * @param turns the conversation with the model so far. More than one means that this is the repair.
- * @param isWanted which of the reply's calls to make
- */
-async function read(
+/** One reply of the model, and what led to it. */
+interface Round {
+  /** The conversation with the model so far. More than one turn means that this reply is the repair. */
+  readonly turns: readonly string[]
+  readonly reply: Calls
+}
+
+/** The turns of a request to repair a call. Undefined if the message has had its repair, or there's no room for one. */
+function repairTurns(
+  { turns, reply }: Round,
+  call: Call,
+  fault: string,
+  instruction: string,
+  { model, scene }: Reading,
+): readonly string[] | undefined {
+  const { forms, tokens } = catalogueOf(scene.context.commands)
+  const [name, form] = [nameOf(call), forms.get(nameOf(call))]
+  const refusal = `Nines refused ${name}: ${fault}`
+  const before = [...turns, JSON.stringify(reply)]
+  const withDescription = [refusal, form ? described(name, form) : [], instruction].flat()
+  const request = [withDescription, [refusal, instruction]].find(
+    (lines) => tokens + sizeOf([...before, ...lines]) <= model.contextTokens - REPLY_TOKENS,
+  )
+  if (turns.length > 1 || !request) return undefined
+  model.explain(`repair: ${name}: ${fault}`)
+  return [...before, request.join('\n')]
+}
+
+/** The proposals as candidates, or the turns of a repair if one is at fault. Undefined if the guards stop the whole reply. */
+async function checkAll(
+  proposals: readonly Proposal[],
+  round: Round,
+  reading: Reading,
+  isAnswered: boolean,
+): Promise<{ readonly passed: Candidate[] } | { readonly repair: readonly string[] } | undefined> {
+  const { model, scene } = reading
+  const { forms } = catalogueOf(scene.context.commands)
+  const passed: Candidate[] = []
+  for (const proposal of proposals) {
+    const form = forms.get(nameOf(proposal))
+    const { fault, candidate } = await checkCall(proposal, form, reading)
+    // The model can make such a call itself while it answers, so it's not worth a repair or a question.
+    const isLookup = isAnswered && !form?.changes && !form?.waits
+    if (isLookup && (fault || candidate?.ask)) continue
+    const repair = fault && repairTurns(round, proposal, fault, 'Give all calls again.', reading)
+    if (repair) return { repair }
+    if (!candidate) return stopped(`${nameOf(proposal)}: ${fault}`, model)
+    const step = fault ? `asks back (${fault})` : candidate.ask ? 'needs a press' : 'passed'
+    model.explain(`${step}: ${callText(candidate.call)}`)
+    passed.push(candidate)
+  }
+  return { passed }
+}
+
+/** Asks the model for a call in place of one that its form refused. */
+async function repairCall(call: Call, refusal: string, round: Round, reading: Reading): Promise<Candidate | undefined> {
+  const turns = repairTurns(round, call, refusal, 'Give only that call again.', reading)
+  const earlier = proposalsIn(round.reply)
+  // The message's other calls have been made or will be, so only the refused one may come back.
+  const isNew = (proposal: Proposal): boolean => !earlier.some((old) => isDeepStrictEqual(old.raw, proposal.raw))
+  const isReplacement = (proposal: Proposal): boolean =>
+    earlier.length === 1 || (nameOf(proposal) === nameOf(call) && isNew(proposal))
+  const candidates = (turns && (await requestCalls(turns, reading, isReplacement)))?.candidates ?? []
+  return candidates.length === 1 ? candidates[0] : undefined
+}
+
+function areTooMany(proposals: readonly Proposal[]): boolean {
+  const besidesLines = proposals.filter((call) => !LINE_CALLS.includes(nameOf(call)))
+  return proposals.length > MOST_CALLS.all || besidesLines.length > MOST_CALLS.others
+}
+
+/** @param isWanted which of the reply's calls to make */
+async function requestCalls(
   turns: readonly string[],
   reading: Reading,
   isWanted: (proposal: Proposal) => boolean = () => true,
 ): Promise<Translation | undefined> {
   const { model, scene, sources } = reading
-  const { forms, tokens } = catalogueOf(scene.context.commands)
+  const { forms } = catalogueOf(scene.context.commands)
   const reply = await model.ask({ turns, schema: CALLS })
   if (!reply) return undefined
+  const round = { turns, reply }
   const all = proposalsIn(reply)
   for (const line of all.length > 0 ? all.map(callText) : ['no calls']) model.explain(`proposed: ${line}`)
-  const isTooMany = all.filter((call) => !LINE_CALLS.includes(nameOf(call))).length > MOST_CALLS.others
-  if (isTooMany || all.length > MOST_CALLS.all) return stopped('too many calls', model)
-
-  /** The turns of a repair, if it's the first and fits into a request. */
-  function repairTurns(call: Call, fault: string, wish: string): readonly string[] | undefined {
-    const [name, form] = [nameOf(call), forms.get(nameOf(call))]
-    const again = [`Nines refused ${name}: ${fault}`, form ? described(name, form) : [], wish].flat()
-    const before = [...turns, JSON.stringify(reply)]
-    const fitting = [again, again.toSpliced(1, again.length - 2)].find(
-      (lines) => tokens + sizeOf([...before, ...lines]) <= model.contextTokens - REPLY_TOKENS,
-    )
-    if (turns.length > 1 || !fitting) return undefined
-    model.explain(`repair: ${name}: ${fault}`)
-    return [...before, fitting.join('\n')]
-  }
+  if (areTooMany(all)) return stopped('too many calls', model)
 
   const wanted = all.filter((each) => isWanted(each) && !isPartOfWish(each, all, forms))
   const terms = wanted.filter((each) => nameOf(each) === TERM)
   const ask = wanted.find((each) => nameOf(each) === ASK)
   const others = wanted.filter((each) => ![TERM, ASK].includes(nameOf(each)))
   const isAnswered = ask !== undefined && model.mayWrite
-  const passed: Candidate[] = []
-  for (const proposal of others) {
-    const form = forms.get(nameOf(proposal))
-    const { fault, candidate } = await checked(proposal, form, reading)
-    // The model can make such a call itself while it answers, so it's not worth a repair or a question.
-    if (isAnswered && !form?.changes && !form?.waits && (fault || candidate?.ask)) continue
-    const again = fault && repairTurns(proposal, fault, 'Give all calls again.')
-    if (again) return read(again, reading)
-    if (!candidate) return stopped(`${nameOf(proposal)}: ${fault}`, model)
-    const step = fault ? `asks back (${fault})` : candidate.ask ? 'needs a press' : 'passed'
-    model.explain(`${step}: ${callText(candidate.call)}`)
-    passed.push(candidate)
-  }
+  const checked = await checkAll(others, round, reading, isAnswered)
+  if (!checked) return undefined
+  if ('repair' in checked) return requestCalls(checked.repair, reading)
+
   const needsPassages = terms.length > 0 && !isAnswered
   const passages = needsPassages ? await pickPassages(sources.message, terms, scene, model) : undefined
   if (needsPassages && !passages) return undefined
-  const last = [passages, ask && askCall(ask, terms, reading)].flatMap((call) => (call ? { call } : []))
+  const answers = [passages, ask && askCall(ask, terms, reading)].flatMap((call) => (call ? { call } : []))
+  const candidates = [...withNumbers(checked.passed, others, reading, isAnswered), ...answers]
   // What takes long comes last, because the thread's next messages don't wait for it.
   const waits = ({ call }: Candidate): number => Number(forms.get(nameOf(call))?.waits ?? false)
   return {
-    candidates: [...withNumbers(passed, others, reading, isAnswered), ...last].sort((a, b) => waits(a) - waits(b)),
-    async repair(call, refusal) {
-      const again = repairTurns(call, refusal, 'Give only that call again.')
-      // The message's other calls have been made or will be, so only the refused one may come back.
-      const isNew = (proposal: Proposal): boolean => !all.some((old) => isDeepStrictEqual(old.raw, proposal.raw))
-      const isInItsPlace = (proposal: Proposal): boolean =>
-        all.length === 1 || (nameOf(proposal) === nameOf(call) && isNew(proposal))
-      const candidates = (again && (await read(again, reading, isInItsPlace)))?.candidates ?? []
-      return candidates.length === 1 ? candidates[0] : undefined
-    },
+    candidates: candidates.sort((a, b) => waits(a) - waits(b)),
+    repair: (call, refusal) => repairCall(call, refusal, round, reading),
   }
 }
 
@@ -247,5 +286,5 @@ export async function translate(
   const room = model.contextTokens - REPLY_TOKENS - tokens - REPAIR_TOKENS
   const { text, state } = await stateOf(message, scene, describe(message), room)
   const sources = sourcesOf(message, state, mention(scene.context.asker.person))
-  return read([text], { model, scene, sources, isPasted: isPasted || hasForeignText(message) })
+  return requestCalls([text], { model, scene, sources, isPasted: isPasted || hasForeignText(message) })
 }

@@ -96,50 +96,59 @@ async function creditReply(tiers: string | undefined, review: Review, context: C
   return { ...worst, blocks: [text(...lines), ...worst.blocks.slice(1)] }
 }
 
-export async function byCalculator(
-  what: What,
-  { limit, tiers, percent, period }: Asked,
+/** Whether the outage was over within a limit. */
+function withinReply(limit: string | undefined, review: Review): Reply {
+  const [only, other] = review.incidents
+  // A relapse means that it hadn't recovered, so the gap counts too.
+  const total = only?.phases && !other ? timeToRecover(only, review.clock.now.epochMilliseconds) : totalOf(review)
+  const longest = limitOf(limit, review)
+  const met = total <= longest
+  const lasted = isRunning(review) ? 'has lasted' : total > totalOf(review) ? 'was over after' : 'lasted'
+  const comparison = met ? 'within' : `${minutesText(total - longest)} over`
+  const reason = `. It ${lasted} ${minutesText(total)}, ${comparison} the limit of ${minutesText(longest)}.`
+  return {
+    blocks: [text(bold(met ? (isRunning(review) ? 'So far' : 'Yes') : 'No'), reason)],
+    answer: { type: 'review-measure', what: 'within', met, seconds: total / 1000 } as Answer,
+  }
+}
+
+/** What's left of the budget, whether that allows a deploy, or when it comes back. */
+async function budgetReply(
+  what: 'left' | 'deploy' | 'recovery',
+  { percent, period }: Asked,
   review: Review,
   context: Context,
 ): Promise<Reply> {
-  const { slo, subject } = review
-  if (what === 'credit') return creditReply(tiers, review, context)
-  if (what === 'within') {
-    const [only, other] = review.incidents
-    // A relapse means that it hadn't recovered, so the gap counts too.
-    const total = only?.phases && !other ? timeToRecover(only, review.clock.now.epochMilliseconds) : totalOf(review)
-    const longest = limitOf(limit, review)
-    const met = total <= longest
-    const lasted = isRunning(review) ? 'has lasted' : total > totalOf(review) ? 'was over after' : 'lasted'
-    const said = `. It ${lasted} ${minutesText(total)}, ${met ? 'within' : `${minutesText(total - longest)} over`} the limit of ${minutesText(longest)}.`
-    return {
-      blocks: [text(bold(met ? (isRunning(review) ? 'So far' : 'Yes') : 'No'), said)],
-      answer: { type: 'review-measure', what, met, seconds: total / 1000 } as Answer,
-    }
-  }
-  const target = percent ?? slo?.target ?? subject.target?.toString()
-  if (target === undefined) throw noTarget()
-  if (what === 'paged') return pagedReply(target, review, context)
-  if (what !== 'fits') {
-    const call = budgetLeftCall(review, subject.told, {
-      target: percent,
-      period,
-      ...(what !== 'left' && { [what]: 'yes' }),
-    })
-    const reply = await answerOf(call as Call, context)
-    const [first, ...rest] = reply.blocks
-    if (first?.kind !== 'text') return reply
-    // Only a saved SLO's answer has a verdict of its own.
-    const verdict = 'met' in reply.answer && reply.answer.met ? "Yes, there's budget for it. " : 'Better not. '
-    const outlook = isRunning(review) && runsOutText(await budgetToday(review, context, { target: percent, period }))
-    return { ...reply, blocks: [text(what === 'deploy' && !slo && verdict, ...first.text, outlook), ...rest] }
-  }
+  const terms = { target: percent, period }
+  const call = budgetLeftCall(review, review.subject.told, { ...terms, ...(what !== 'left' && { [what]: 'yes' }) })
+  const reply = await answerOf(call as Call, context)
+  const [first, ...rest] = reply.blocks
+  if (first?.kind !== 'text') return reply
+  // Only a saved SLO's answer has a verdict of its own.
+  const needsVerdict = what === 'deploy' && !review.slo
+  const verdict = 'met' in reply.answer && reply.answer.met ? "Yes, there's budget for it. " : 'Better not. '
+  const outlook = isRunning(review) && runsOutText(await budgetToday(review, context, terms))
+  return { ...reply, blocks: [text(needsVerdict && verdict, ...first.text, outlook), ...rest] }
+}
+
+/** How many more outages of a given length the budget allows. */
+async function fitsReply({ limit, percent, period }: Asked, review: Review, context: Context): Promise<Reply> {
   const each = limitOf(limit, review)
   const status = known((await budgetToday(review, context, { target: percent, period })) as Standing)
   const count = Math.max(0, Math.floor((toNumber(status.left) * 1000) / each))
-  const said = `${count === 0 ? 'No more outages' : plural(count, 'more outage')} of ${minutesText(each)} ${count === 1 ? 'fits' : 'fit'}`
+  const outages = count === 0 ? 'No more outages' : plural(count, 'more outage')
+  const lead = `${outages} of ${minutesText(each)} ${count === 1 ? 'fits' : 'fit'}`
   return {
-    blocks: [text(bold(said), `. ${leftText(status)} (${termsText(status)}).`)],
-    answer: { type: 'review-measure', what, budget: secondsOf(status) } as Answer,
+    blocks: [text(bold(lead), `. ${leftText(status)} (${termsText(status)}).`)],
+    answer: { type: 'review-measure', what: 'fits', budget: secondsOf(status) } as Answer,
   }
+}
+
+export async function byCalculator(what: What, asked: Asked, review: Review, context: Context): Promise<Reply> {
+  if (what === 'credit') return creditReply(asked.tiers, review, context)
+  if (what === 'within') return withinReply(asked.limit, review)
+  const target = asked.percent ?? review.slo?.target ?? review.subject.target?.toString()
+  if (target === undefined) throw noTarget()
+  if (what === 'paged') return pagedReply(target, review, context)
+  return what === 'fits' ? fitsReply(asked, review, context) : budgetReply(what, asked, review, context)
 }

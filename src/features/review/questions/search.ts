@@ -2,10 +2,13 @@
 
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
 import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
-import { bold, buttons, present, type Reply, text } from '../../../declarations/reply.ts'
+import { type Block, bold, buttons, present, type Reply, text } from '../../../declarations/reply.ts'
+import type { Clock } from '../../../declarations/values.ts'
 import { listText } from '../../../format/text.ts'
+import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readPeriod } from '../../../values/period.ts'
 import { slosOf } from '../../slo/command-context.ts'
@@ -13,7 +16,7 @@ import { fieldsOf, incidentFields } from '../../slo/incident.ts'
 import { period, yesOrNo } from '../../slo/options.ts'
 import { incidentsOf, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
-import { byService, incidentKeys, linesOf, loggedOf } from '../record/review.ts'
+import { byService, incidentKeys, linesOf, loggedOf, type Review } from '../record/review.ts'
 import { causeOf, findSimilar, searchWords, similarText } from './similar.ts'
 
 export const searchAnswer = z.strictObject({
@@ -22,6 +25,53 @@ export const searchAnswer = z.strictObject({
     incidentFields.extend({ matched: z.string(), close: z.boolean(), openActions: z.array(z.string()) }),
   ),
 })
+
+type Match = Awaited<ReturnType<typeof findSimilar>>[number]
+
+/** What to search for if the review has no cause yet. */
+function symptomsOf(review: Review, { library, thread }: Context): string {
+  const term = library.concept(thread.term?.ids[0] ?? '')
+  const lines = linesOf(review, 'note', 'impact', 'timeline').filter(
+    ({ kind, role }) => kind !== 'timeline' || role === 'start' || role === 'cause',
+  )
+  return [...(term?.kind === 'failure' ? [term.title] : []), ...lines.map((line) => line.text)].join('. ')
+}
+
+/** "On 3 Nov", but "yesterday". */
+const withOn = (sentence: string): string => sentence.replace(/^\d/, 'on $&')
+
+function foundBlocks(first: Match, others: readonly Match[], clock: Clock, context: Context): Block[] {
+  const summaryButton = ({ slo, incident }: Match) =>
+    context.button(
+      `Summary of #${incident.number}`,
+      sloCall('review', { part: 'summary', name: slo.name, incident: String(incident.number) }),
+    )
+  return [
+    text(
+      bold(first.isClose ? 'Yes' : 'Possibly'),
+      `${first.isClose ? ',' : '. The closest was'} ${withOn(similarText(first, clock))}`,
+      ...others.map((each) => `\nAlso ${withOn(similarText(each, clock))}`),
+    ),
+    ...buttons([first, ...others].map(summaryButton)),
+  ]
+}
+
+/** With nothing to search for, the incident before this one is the best answer. */
+async function previousIncidentText(
+  review: Review,
+  slos: readonly SloRow[],
+  clock: Clock,
+  context: Context,
+): Promise<string> {
+  const [incident] = review.incidents
+  const affected = incident ? byService(review).flatMap(({ slo }) => slo ?? []) : present([review.slo])
+  const until = incident?.startsAt ?? clock.now.epochMilliseconds
+  const last = (await incidentsOf(affected[0] ? affected : slos, 0, until, context)).at(-1)
+  if (!last)
+    return `No earlier incident is logged${affected[0] ? ` on ${listText(affected.map(({ name }) => name))}` : ''}.`
+  const previous = withOn(similarText({ ...last, text: last.incident.note, open: [] }, clock))
+  return `I've found nothing similar, but I don't know the cause yet. Tell me with “cause: …”. The incident before was ${previous}`
+}
 
 export const searchForm = form({
   about: 'Has this happened before? Searches notes, causes and timelines',
@@ -35,24 +85,14 @@ export const searchForm = form({
     const review = await threadReview(context)
     const [slos, clock] = await Promise.all([slosOf(context), clockOf(context)])
     const hasWords = searchWords(asked, slos).length > 0
-    const term = context.library.concept(context.thread.term?.ids[0] ?? '')
-    const cause =
-      causeOf(review) ||
-      [
-        ...(term?.kind === 'failure' ? [term.title] : []),
-        ...linesOf(review, 'note', 'impact', 'timeline')
-          .filter(({ kind, role }) => kind !== 'timeline' || role === 'start' || role === 'cause')
-          .map((line) => line.text),
-      ].join('. ')
     const span = within === undefined ? undefined : await readPeriod(within, context, clock.zone)
     const search = (query: string) => findSimilar(query, slos, incidentKeys(review), context, span)
     const byWords = await search(asked)
-    const byCause = !byWords[0]?.isClose && (!hasWords || isLikeThis === 'yes') ? await search(cause) : []
+    const triesCause = !byWords[0]?.isClose && (!hasWords || isLikeThis === 'yes')
+    const byCause = triesCause ? await search(causeOf(review) || symptomsOf(review, context)) : []
     const found = (byWords.length === 0 || byCause[0]?.isClose ? byCause : byWords).toSorted((a, b) =>
       a.isClose ? b.incident.startsAt - a.incident.startsAt : 0,
     )
-    const on = (said: string): string => said.replace(/^\d/, 'on $&')
-    const [first, ...others] = found
     const answer: z.infer<typeof searchAnswer> = {
       type: 'similar-incidents',
       incidents: found.map(({ slo, incident, text: matched, isClose, open }) => ({
@@ -62,47 +102,15 @@ export const searchForm = form({
         openActions: open.map((line) => line.text),
       })),
     }
-    if (first)
-      return {
-        blocks: [
-          text(
-            bold(first.isClose ? 'Yes' : 'Possibly'),
-            `${first.isClose ? ',' : '. The closest was'} ${on(similarText(first, clock))}`,
-            ...others.map((each) => `\nAlso ${on(similarText(each, clock))}`),
-          ),
-          ...buttons(
-            found.map(({ slo, incident }) =>
-              context.button(
-                `Summary of #${incident.number}`,
-                sloCall('review', { part: 'summary', name: slo.name, incident: String(incident.number) }),
-              ),
-            ),
-          ),
-        ],
-        answer,
-      }
-    if (hasWords || causeOf(review) !== '' || slos.length === 0)
-      return {
-        blocks: [
-          text(
-            bold(`Nothing similar is logged${span ? ` ${span.text}` : ''}`),
-            loggedOf(review).length > 0 ? ', apart from this incident,' : '',
-            slos.length > 0 ? ' in the notes, causes and timelines that this channel can read.' : ' in this channel.',
-          ),
-        ],
-        answer,
-      }
-    const hit = review.incidents[0] ? byService(review).flatMap(({ slo }) => slo ?? []) : present([review.slo])
-    const before = await incidentsOf(
-      hit[0] ? hit : slos,
-      0,
-      review.incidents[0]?.startsAt ?? clock.now.epochMilliseconds,
-      context,
+    const [first, ...others] = found
+    if (first) return { blocks: foundBlocks(first, others, clock, context), answer }
+    const lacksQuery = !hasWords && causeOf(review) === '' && slos.length > 0
+    if (lacksQuery) return { blocks: [text(await previousIncidentText(review, slos, clock, context))], answer }
+    const nothing = text(
+      bold(`Nothing similar is logged${span ? ` ${span.text}` : ''}`),
+      loggedOf(review).length > 0 ? ', apart from this incident,' : '',
+      slos.length > 0 ? ' in the notes, causes and timelines that this channel can read.' : ' in this channel.',
     )
-    const last = before.at(-1)
-    const said = last
-      ? `I've found nothing similar, but I don't know the cause yet. Tell me with “cause: …”. The incident before was ${on(similarText({ ...last, text: last.incident.note, open: [] }, clock))}`
-      : `No earlier incident is logged${hit[0] ? ` on ${listText(hit.map(({ name }) => name))}` : ''}.`
-    return { blocks: [text(said)], answer }
+    return { blocks: [nothing], answer }
   },
 })
