@@ -213,17 +213,33 @@ export function isAboutDays(line: string): boolean {
   return !hasOutage && (kinds.includes('date') || spanIn(line) !== undefined || LEAVES_OUT.test(line))
 }
 
-/** The same check for a model's calls. Of several, each answers only a part of the message, so they pass. */
+/** Whether another call of the same message may be what a part was for, such as the due day of an action. */
+function isUsedByOther(part: Part, { raw }: Call): boolean {
+  const hasSuchValue = (value: string): boolean =>
+    findMentions(value).some(({ kind }) => kind === part.kind || (kind === 'date' && part.kind === 'period'))
+  const hasItsOption = [...(HOLDERS[part.kind] ?? []), ...(part.kind === 'date' ? ['due', 'incident'] : [])]
+  return (
+    hasItsOption.some((option) => raw[option] !== undefined) ||
+    Object.values(raw).some((value) => squeezed(value).includes(squeezed(part.text)) || hasSuchValue(value))
+  )
+}
+
+/** The same check for a model's calls. Of several, each answers only a part of the message, so what another one uses isn't left over. */
 export function withTranslationChecked(
   candidates: readonly Candidate[],
   message: Message,
   scene: Scene,
 ): readonly Candidate[] {
-  const [only, other] = candidates
-  const isChecked = only?.call.command === 'slo' && !only.ask && !only.isDoubted && !other && scene.slos.length > 0
-  return isChecked && message.text.length <= LONGEST_SENTENCE
-    ? [checkQuestion(only, message, scene, isUsedByModel)]
-    : candidates
+  if (scene.slos.length === 0 || message.text.length > LONGEST_SENTENCE) return candidates
+  return candidates.map((candidate) => {
+    const { call, ask, isDoubted } = candidate
+    const others = candidates.filter((each) => each !== candidate)
+    const isLedgerQuestion = [...OF_LEDGER, 'deploy', 'freeze'].includes(call.form)
+    if (call.command !== 'slo' || ask || isDoubted || (others.length > 0 && !isLedgerQuestion)) return candidate
+    const isInAnyCall: typeof isUsedByModel = (part, ...rest) =>
+      isUsedByModel(part, ...rest) || others.some((other) => isUsedByOther(part, other.call))
+    return checkQuestion(candidate, message, scene, isInAnyCall)
+  })
 }
 
 /** The same candidate if nothing that matters is left over. */

@@ -26,6 +26,7 @@ import { CALLS, type Calls, type Catalogue, catalogueOf, described } from './pro
 import { nameOf, proposalsIn } from './proposals.ts'
 import { REPLY_TOKENS, sizeOf } from './size.ts'
 import { callText, stateOf } from './state.ts'
+import { hasShare, withTimelineKept } from './timeline.ts'
 import { stemsIn } from './words.ts'
 
 /** The most calls in one reply. Only `others` of them may be something else than a line of a review. */
@@ -35,6 +36,8 @@ const REPAIR_TOKENS = 300
 /** The values of this call are only used to search the library, so they need no guard. */
 const TERM = 'concept answer'
 const ASK = 'slo ask'
+/** The model would answer a longer timeline with more calls than a reply may have. */
+const MOST_READ_LINES = 15
 const LINE_CALLS = ['slo note', 'slo line']
 
 interface Reading {
@@ -269,6 +272,22 @@ function stopped(reason: string, model: Model): undefined {
   model.overrule('guards')
 }
 
+/** In tokens, what a request has left for the message and the state. */
+const roomFor = ({ context }: Scene, model: Model): number =>
+  model.contextTokens - REPLY_TOKENS - catalogueOf(context.commands).tokens - REPAIR_TOKENS
+
+async function readMessage(
+  message: string,
+  scene: Scene,
+  isPasted: boolean,
+  model: Model,
+): Promise<Translation | undefined> {
+  const { describe } = catalogueOf(scene.context.commands)
+  const { text, state } = await stateOf(message, scene, describe(message), roomFor(scene, model))
+  const sources = sourcesOf(message, state, mention(scene.context.asker.person))
+  return requestCalls([text], { model, scene, sources, isPasted: isPasted || hasForeignText(message) })
+}
+
 /** Undefined if the built-in reader has to answer. Throws if the store fails. */
 export async function translate(
   message: string,
@@ -278,13 +297,12 @@ export async function translate(
 ): Promise<Translation | undefined> {
   const layout = findTimeline(message)
   // Prose is read like any other message, since it may also give shares, relapses and causes.
-  if (layout && !layout.isProse) {
-    const call = await pickLines(message, layout, model, scene.context)
-    return call && { candidates: [{ call }] }
-  }
-  const { describe, tokens } = catalogueOf(scene.context.commands)
-  const room = model.contextTokens - REPLY_TOKENS - tokens - REPAIR_TOKENS
-  const { text, state } = await stateOf(message, scene, describe(message), room)
-  const sources = sourcesOf(message, state, mention(scene.context.asker.person))
-  return requestCalls([text], { model, scene, sources, isPasted: isPasted || hasForeignText(message) })
+  if (!layout || layout.isProse) return readMessage(message, scene, isPasted, model)
+  // Picking lines only gives a start and an end, so a short timeline that has shares is read like a message too.
+  const isShort = layout.entries.length <= MOST_READ_LINES && sizeOf([message]) <= roomFor(scene, model) / 2
+  const read = isShort && hasShare(message) ? await readMessage(message, scene, isPasted, model) : undefined
+  const withLines = read && withTimelineKept(read, message, layout)
+  if (withLines) return withLines
+  const call = await pickLines(message, layout, model, scene.context)
+  return call && { candidates: [{ call }] }
 }

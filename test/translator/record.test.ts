@@ -41,6 +41,8 @@ describe('a message with several times', () => {
 
   test.each([
     'Down from 14:02, back at 14:22, and from 14:30 half of users failed until 14:40. Cause: a bad deploy emptied the pool.',
+    'It went down at 14:02.\nWe were back at 14:22.\nAt 14:30 half of users failed.\nOver at 14:40.\nCause: a bad deploy emptied the pool',
+    '14:02 down, a bad deploy emptied the pool\n14:22 back\n14:30 half of users fail again\n14:40 recovered',
     '14:02 down, 14:22 back, 14:30 down again for half of users, 14:40 back. a bad deploy emptied the pool',
   ])('counts its shares, its relapse and its cause: %j', async (message) => {
     const chat = await channel('/slo set api 99.9 30d')
@@ -49,6 +51,34 @@ describe('a message with several times', () => {
     expect(await chat.lines('cause')).toMatchObject([{ text: 'a bad deploy emptied the pool' }])
     expect(model.requests).toHaveLength(1)
   })
+})
+
+test('a pasted timeline with shares keeps each of its lines once', async () => {
+  const chat = await channel('/slo set api 99.9 30d')
+  const reply = await chat.tell(
+    '14:02 all requests fail\n14:10 paged\n14:22 down to 50% of requests\n14:32 recovered\nhow much is left?',
+    'slo tell phases="14:02-14:22; 14:22-14:32 50%" name=api; slo note kind=timeline text=paged time=14:10',
+  )
+  console.log(reply.text)
+
+  expect(reply.text).not.toMatch(/full outage|ignored/)
+  expect(await chat.lines('timeline')).toHaveLength(4)
+  expect(await chat.record()).toMatchObject({ incidents: [{ seconds: 1800 }] })
+})
+
+test('each of several calls is checked for a day that it has left out', async () => {
+  const chat = await channel(RELAPSE)
+  const asked = await chat.tell(
+    "the pool was too small. what's left on api without the 14 Nov outage?",
+    'slo note kind=cause text="the pool was too small"; slo show name=api',
+  )
+  const answered = await chat.tell(
+    "we add a probe by 27 Nov. what's left on api?",
+    'slo note kind=action text="add a probe" due=2026-11-27<27 Nov>; slo show name=api',
+  )
+
+  expect(asked.text).toContain("I can't tell how “14 Nov” fits in")
+  expect(answered.text).not.toContain("I can't tell")
 })
 
 describe("an action's due day", () => {

@@ -19,7 +19,7 @@ import { withStore } from '../../slo/command-context.ts'
 import { clockText, isoText } from '../../slo/incident-time.ts'
 import { freeText, oneOf } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
-import { FOR_MODEL, readWithModel, sizeForModel } from './model-reading.ts'
+import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
 import { MOST_TICKS, newIn, type Offer, offerAnswerOf, previewBlocks, reviewHere } from './preview.ts'
 import { byRules, itemsOf } from './proposals.ts'
 import { heldForModel, modelFailed } from './read-file.ts'
@@ -65,10 +65,11 @@ interface Reading extends Pick<Offer, 'facts' | 'proposals'> {
 /** If the model fails, the rules pick. It gets old messages too while there's room, because a new one may take one of them back. */
 async function read({ messages, since }: Stretch, review: Review, model: Model | undefined): Promise<Reading> {
   const size = (message: ThreadMessage): number => sizeForModel(itemsOf(message))
+  const room = model ? roomForItems(model) : FOR_MODEL.request
   const fresh = messages.filter((message) => changedAt(message) > since)
-  const [fitting = [], [unread] = []] = grouped(fresh, FOR_MODEL.request, size)
+  const [fitting = [], [unread] = []] = grouped(fresh, room, size)
   const upToThere = messages.slice(0, messages.indexOf(fitting.at(-1) as ThreadMessage) + 1)
-  const [latest = []] = grouped(upToThere.toReversed(), FOR_MODEL.request, size)
+  const [latest = []] = grouped(upToThere.toReversed(), room, size)
   const items = upToThere.filter((message) => latest.includes(message) || fitting.includes(message)).flatMap(itemsOf)
   const picked = model && items.length > 0 ? await readWithModel(items, review, model) : undefined
   if (picked) return { ...picked, by: 'model', unread }

@@ -24,7 +24,21 @@ import { type Item, type Proposal, proposalOf, saidAt } from './proposals.ts'
 
 /** In characters: what the model reads of one item, and of all. */
 export const FOR_MODEL = { item: 900, request: 60_000 }
-const LIMITS = { timeoutMs: 180_000, outputTokens: 8000 }
+const TIMEOUT_MS = 180_000
+/** The reply takes this share of the context, up to so many tokens. */
+const REPLY = { share: 0.3, tokens: 8000 }
+const INSTRUCTION_TOKENS = 800
+/** Chat with many times in it takes more tokens than prose does. */
+const CHARACTERS_A_TOKEN = 2.6
+/** Takes the place of the translator's instructions, which would fill most of a small context. */
+const SYSTEM = 'You read what people wrote about an incident for Nines, a bot for incident reviews. Do what TASK says.'
+
+const replyTokens = ({ contextTokens }: Model): number =>
+  Math.min(REPLY.tokens, Math.floor(contextTokens * REPLY.share))
+
+/** How many characters of items fit into one request. Some servers would cut a longer one in silence. */
+export const roomForItems = (model: Model): number =>
+  Math.min(FOR_MODEL.request, (model.contextTokens - replyTokens(model) - INSTRUCTION_TOKENS) * CHARACTERS_A_TOKEN)
 
 const READING = z.object({
   lines: z.array(
@@ -196,7 +210,8 @@ export async function readWithModel(
   model: Model,
 ): Promise<{ readonly proposals: readonly Proposal[]; readonly facts: readonly Fact[] } | undefined> {
   const turns = [requestOf(items, review)]
-  const reading = await model.ask({ instructions: INSTRUCTIONS, turns, schema: READING, limits: LIMITS })
+  const limits = { timeoutMs: TIMEOUT_MS, outputTokens: replyTokens(model) }
+  const reading = await model.ask({ system: SYSTEM, instructions: INSTRUCTIONS, turns, schema: READING, limits })
   if (!reading) return undefined
   const source: Source = { items, words: items.map(({ text }) => text.toLowerCase()).join('\n'), review }
   // A quote that is a cause or a fix keeps its time, so it needn't stand in the timeline too.

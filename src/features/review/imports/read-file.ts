@@ -23,7 +23,7 @@ import { shareOf } from '../../slo/phases.ts'
 import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import type { Fact } from './facts.ts'
-import { FOR_MODEL, readWithModel, sizeForModel } from './model-reading.ts'
+import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
 import { newIn, offerAnswerOf, previewBlocks, reviewHere } from './preview.ts'
 import type { Item } from './proposals.ts'
 import { leftOverText } from './readings.ts'
@@ -113,6 +113,10 @@ export const readFile = form({
     const items = itemsIn(held, context.asker.now.epochMilliseconds)
     if (sizeForModel(items) > FOR_MODEL.request)
       throw cannot('That file is too long for the model. Upload its main part.')
+    if (sizeForModel(items) > roomForItems(model))
+      throw cannot(
+        "That file doesn't fit the model's context. Upload its main part, or ask whoever runs me to raise NINES_MODEL_CONTEXT.",
+      )
     const reading = await readWithModel(items, review, model)
     if (!reading) throw modelFailed()
     const offer = newIn(review, reading)
