@@ -33,7 +33,7 @@ export interface State {
   readonly exchange: readonly string[]
   /** The thread's earlier messages. Whatever a change takes from them waits for a yes. */
   readonly messages: readonly string[]
-  /** The texts of the review's lines by their names, such as "action 2". */
+  /** The texts of the review's lines by their names, such as "action 2", or "#3 action 1" for another incident's. */
   readonly lines: ReadonlyMap<string, string>
   /** The texts that the open question would keep. */
   readonly offered: readonly string[]
@@ -163,10 +163,11 @@ function checkText(name: string, { raw, said }: Proposal, sources: Sources): Che
   const value = raw[name] ?? ''
   // Alternatives for a text mustn't all be kept, so the question is an open one.
   if (value.startsWith(`${UNSAID} `) && !sources.message.includes(value)) return { value: UNSAID }
-  const changed = sources.lines.get(raw.line?.toLowerCase() ?? '')
+  const line = raw.line?.toLowerCase() ?? ''
+  const changed = sources.lines.get(`#${raw.incident?.replace('#', '')} ${line}`) ?? sources.lines.get(line)
   if (changed && hasOtherNumber(value, changed, sources.message)) return { value }
   const others = Object.keys(raw).flatMap((other) => (other === name ? [] : [raw[other], said[other]]))
-  const purpose = { kind: raw.kind ?? raw.line?.toLowerCase().split(' ')[0], otherValues: others.join(' ') }
+  const purpose = { kind: raw.kind ?? line.split(' ')[0], otherValues: others.join(' ') }
   const kept = [changed ?? [], sources.offered].flat()
   const parts = value.split('\n').flatMap((part) => part.trim() || [])
   const isStored = (part: string): boolean => !sources.message.includes(part) && changed?.includes(part) === true

@@ -27,22 +27,25 @@ export async function loadOtherActions(
   slos: readonly SloRow[],
   context: Context,
 ): Promise<OtherAction[]> {
-  if (slos.length === 0) return []
   const { asker } = context
   const inReview = incidentKeys(review)
   const isElsewhere = ({ incidentPlace, incident }: ReviewLine): boolean =>
     !inReview.some(({ place, number }) => place === incidentPlace && number === incident)
-  const open = await withStore(context, ({ reviews }) => reviews.openActions({ ...audienceOf(asker), slos }))
   const words = new Set(terms(message))
-  const ranked = open.filter(isElsewhere).map((action) => {
-    const shared = terms(`${action.text} ${action.owner ?? ''}`).filter((word) => words.has(word)).length
-    return { action, rank: 2 * shared + Number(action.owner === mention(asker.person)) }
-  })
-  return ranked
+  const rank = ({ text, owner }: ReviewLine): number =>
+    2 * terms(`${text} ${owner ?? ''}`).filter((word) => words.has(word)).length +
+    Number(owner === mention(asker.person))
+  const found: { slo: SloRow; action: ReviewLine; rank: number }[] = []
+  // One query for each SLO, because a line doesn't say which SLO its incident is on.
+  for (const slo of slos) {
+    const open = await withStore(context, ({ reviews }) => reviews.openActions({ ...audienceOf(asker), slos: [slo] }))
+    found.push(...open.filter(isElsewhere).map((action) => ({ slo, action, rank: rank(action) })))
+  }
+  return found
     .sort((a, b) => b.rank - a.rank || b.action.id - a.action.id)
-    .map(({ action }) => ({
+    .map(({ slo, action }) => ({
       name: `#${action.incident} ${lineName(action)}`,
       text: action.text,
-      printed: `#${action.incident} ${lineText({ ...action, text: shortened(action.text, LONGEST_ACTION) }, review)}`,
+      printed: `${slo.name} #${action.incident} ${lineText({ ...action, text: shortened(action.text, LONGEST_ACTION) }, review)}`,
     }))
 }

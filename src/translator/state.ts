@@ -21,6 +21,7 @@ import { DAY_MS, dateTimeText, localOf } from '../values/time.ts'
 import { unpinned } from '../values/unpinned.ts'
 import { forAllReaders, keptMessages } from './conversation.ts'
 import { foreignWordsIn, type State } from './guards.ts'
+import { loadOtherActions } from './other-actions.ts'
 import { headOf, incidentText, lineName, linesWithin } from './record-text.ts'
 import { fitting, sizeOf } from './size.ts'
 import { findExactly } from './words.ts'
@@ -31,6 +32,9 @@ const MOST = { note: 60, call: 200, slos: 8, incidents: 5 }
 const ROOM = { head: 500, question: 400, others: 200, messages: 1000 }
 const RECENT_MS = 120 * DAY_MS
 const NAMES_TIMEOUT_MS = 1000
+/** The open actions of other incidents get this share of the room, up to so many tokens. */
+const ACTIONS_ROOM = { share: 0.15, most: 600 }
+const OTHER_ACTIONS = 'Open actions of other incidents. To change one, give "slo line" its name and incident too:'
 const EARLIER = 'Earlier messages to Nines:'
 
 export const titled = (title: string, lines: readonly string[]): string[] => (lines.length > 0 ? [title, ...lines] : [])
@@ -102,9 +106,11 @@ function limitLines({ asker, overhears, model }: Context): string[] {
     : []
 }
 
-async function channelLines(message: string, review: Review, scene: Scene) {
+/** The channel's SLOs and recent incidents, and the open actions that aren't this review's. */
+async function loadChannel(message: string, review: Review, scene: Scene) {
   const { context, thread, clock } = scene
-  const slos = readableBy((await forAllReaders(context)).asker, scene.slos)
+  const readers = await forAllReaders(context)
+  const slos = readableBy(readers.asker, scene.slos)
   const now = clock.now.epochMilliseconds
   const named = slos.filter(({ key }) => message.toLowerCase().includes(key) || key === thread.subject?.slo)
   const shown = [...new Set([...named, ...usualSlos(slos, placeOf(context.asker)), ...slos])].slice(0, MOST.slos)
@@ -117,10 +123,11 @@ async function channelLines(message: string, review: Review, scene: Scene) {
         .filter(Boolean)
         .join(', '),
     )
-  return [
+  const lines = [
     `Saved SLOs: ${shown.map((slo) => `${slo.name} ${promiseText(slo)}${slo.traffic ? `, traffic ${slo.traffic}` : ''}`).join('; ') || 'none'}`,
     ...titled('Incidents outside this thread:', fitting(others, ROOM.others)),
   ]
+  return { lines, actions: await loadOtherActions(message, review, shown, readers) }
 }
 
 /**
@@ -154,7 +161,13 @@ export async function stateOf(
     ...take(titled('Last calls:', thread.calls ?? [])),
     ...take([...questionLines(question, review.clock), ...heldUpLines(question)], ROOM.question),
   ]
-  const channel = take(await channelLines(message, review, scene))
+  const { lines: channelLines, actions } = await loadChannel(message, review, scene)
+  const actionsRoom = Math.min(ACTIONS_ROOM.most, most * ACTIONS_ROOM.share)
+  const actionLines = fitting(
+    actions.map(({ printed }) => printed),
+    actionsRoom,
+  )
+  const channel = take([...channelLines, ...titled(OTHER_ACTIONS, actionLines)])
   const people = take(await peopleLines([message, ...head, ...linesWithin(review, room)].join('\n'), context))
   const calls = take([...titled('Calls that may fit:', found), ...limitLines(context)])
   const record = [...channel, ...head, ...take(linesWithin(review, room))]
@@ -171,7 +184,10 @@ export async function stateOf(
       record,
       exchange,
       messages: trusted.slice(trusted.length - latest.length).map(({ text }) => text),
-      lines: new Map(review.lines.map((line) => [lineName(line), line.text])),
+      lines: new Map([
+        ...review.lines.map((line) => [lineName(line), line.text] as const),
+        ...actions.map(({ name, text }) => [name, text] as const),
+      ]),
       offered: offeredCalls(question).flatMap((call) =>
         Object.entries(call.raw).flatMap(([name, value]) => (isProse(call, name) ? value : [])),
       ),

@@ -1,7 +1,8 @@
 // What people say in a review reaches its record as they meant it, whichever way the model writes the call.
 
 import { afterAll, describe, expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { sizeOf } from '../../src/translator/size.ts'
+import { FRIDAY, openChat } from '../support/chat.ts'
 import { calls, openModelBot, serveModel } from '../support/model.ts'
 
 const model = await serveModel()
@@ -179,6 +180,68 @@ describe('a what-if', () => {
 
     expect(minutesSpent(await chat.press(asked.tokenOf('The whole outage')))).toBe(0.75)
   })
+})
+
+describe('an incident of two weeks ago', () => {
+  const OLD = `${RELAPSE} || /slo note action: add fencing to the primary by 27 Nov || /slo note action: rotate the keys`
+  const LATER = { now: FRIDAY.now.add({ hours: 14 * 24 }), conversation: { id: 'later' } }
+
+  test('is asked about before a what-if in a new thread takes it', async () => {
+    const chat = await channel(OLD)
+    model.says(calls('slo what-if length="10m shorter"'))
+    const asked = await chat.say('suppose it had been 10 minutes shorter?', LATER)
+
+    expect(asked.answer).toMatchObject({ code: 'which' })
+    expect(minutesSpent(await chat.press(asked.tokenOf(asked.labels[0] ?? ''), LATER))).toBe(24)
+  })
+
+  test.each([
+    ['/slo what-if length="10m shorter"', '', 24],
+    ['suppose #1 had been 10 minutes shorter?', 'slo what-if incident=1 length="10m shorter"', 24],
+    ['suppose we lose 10 more minutes?', 'slo what-if another=10m', 38],
+  ])("isn't asked about for: %s", async (message, call, minutes) => {
+    const chat = await channel(OLD)
+    model.says(calls(call))
+
+    expect(minutesSpent(await chat.say(message, LATER))).toBe(minutes)
+  })
+
+  test('shows the model its open actions, which another review can then change', async () => {
+    const chat = await channel(OLD)
+    await chat.say('/slo log api 10:00-10:05 || /slo review 2 || /slo note action: add a probe', LATER)
+    model.says(calls('slo line name=api incident=1 line="action 1" text="add fencing" due=2026-11-27+2w<two weeks>'))
+    await chat.say('push the old fencing one two weeks, and it is for all nodes so trim it', LATER)
+
+    expect(model.requests[0]?.[1]).toMatch(/api #1 action 1 \(due 2026-11-27\): add fencing.*\napi #1 action 2: rotate/)
+    expect(await chat.lines('action')).toMatchObject([{ due: '2026-12-11' }, { text: 'rotate the keys' }])
+    expect((await chat.say('/slo review', LATER)).answer.lines).toMatchObject([{ text: 'add a probe' }])
+  })
+
+  test("doesn't show its actions to the model in another channel", async () => {
+    const chat = await channel(OLD)
+    model.says(calls(''))
+    await chat.say('hmm, about that fencing thing', { ...LATER, place: 'C2' })
+
+    expect(model.requests[0]?.[1]).not.toContain('primary')
+  })
+})
+
+test('catching up sends no more than the context holds, and goes on from there', async () => {
+  const chat = await channel()
+  const rows = Array.from(
+    { length: 200 },
+    (_, at) =>
+      `[${10 + Math.floor(at / 60)}:${String(at % 60).padStart(2, '0')}] Mia: ${'the queue is still growing '.repeat(4)}`,
+  )
+  model.says(JSON.stringify({ lines: [], phases: [], fields: [] }))
+  const reply = await chat.send({
+    say: 'catch up',
+    files: [{ name: 'chat.txt', text: rows.join('\n'), isPasted: true }],
+  })
+
+  expect(sizeOf(model.requests[0] ?? [])).toBeGreaterThan(3000)
+  expect(sizeOf(model.requests[0] ?? [])).toBeLessThan(8192 - 2000)
+  expect(reply.text).toContain("I'll go on from there")
 })
 
 describe('"log it"', () => {

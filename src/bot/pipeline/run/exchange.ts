@@ -87,7 +87,7 @@ export async function exchange(
             ask.understood,
           )
         : ask
-    if (writes && (message || request.wasHeld)) await guardWrite({ ...request, call: pinned }, context)
+    if (message || request.wasHeld) await guardWrite({ ...request, call: pinned }, context)
     const question = act === 'answer' && 'press' in input ? changes.question : request.next?.question
     if (question) askAwaited(question, call, asker.conversation !== undefined)
     const after = asker.conversation ? { ...context, thread: { ...thread, ...changes } } : context

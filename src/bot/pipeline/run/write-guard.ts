@@ -1,4 +1,5 @@
 // The check that every write from plain words passes, whichever reader proposed it. It knows calls and their effects, and no English.
+// A call that only reads passes its command's own check, since a what-if can land on the wrong incident too.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../../declarations/call.ts'
@@ -24,7 +25,7 @@ export async function guardWrite({ call, isCommand }: Candidate, context: Contex
   if (isCommand || isConfirmed(call, context)) return
   await findCommand(context.commands, call.command)?.checkSentence?.(call, context)
   const form = findForm(context.commands, call)
-  if (form?.stakes === 'adds' || form?.schedules) return
-  const effect = await form?.effect?.(call.raw, context)
+  if (!form?.changes || form.stakes === 'adds' || form.schedules) return
+  const effect = await form.effect?.(call.raw, context)
   if (effect && isDrastic(effect)) throw confirmation(effect.question, effect.call ?? call, effect.others)
 }

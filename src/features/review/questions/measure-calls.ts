@@ -126,7 +126,7 @@ async function budgetReply(
   if (first?.kind !== 'text') return reply
   // Only a saved SLO's answer has a verdict of its own.
   const needsVerdict = what === 'deploy' && !review.slo
-  const verdict = 'met' in reply.answer && reply.answer.met ? "Yes, there's budget for it. " : 'Better not. '
+  const verdict = 'met' in reply.answer && reply.answer.met ? "Yes, there's budget for it. " : 'No, hold releases. '
   const outlook = isRunning(review) && runsOutText(await budgetToday(review, context, terms))
   return { ...reply, blocks: [text(needsVerdict && verdict, ...first.text, outlook), ...rest] }
 }
