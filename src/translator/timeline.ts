@@ -3,13 +3,13 @@
 import { sloCall } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import type { Translation } from '../declarations/model.ts'
-import { findMentions, isStatedShare } from '../values/mentions.ts'
+import { findMentions, percentHit } from '../values/mentions.ts'
 import { linesToKeep } from '../values/review/labels.ts'
 import type { Layout } from '../values/timeline/layout.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 
-/** Whether a text says what share of users or requests was hit. */
-export const hasShare = (text: string): boolean => findMentions(text).some(isStatedShare)
+/** Whether a text may say that only a part of the users or requests was hit. */
+export const hasShare = (text: string): boolean => findMentions(text).some((each) => (percentHit(each) ?? 100) < 100)
 
 const givesOutage = ({ call: { command, form, raw }, ask }: Candidate): boolean =>
   command === 'slo' && ['tell', 'log', 'edit'].includes(form) && (raw.phases ?? raw.when) !== undefined && !ask

@@ -86,7 +86,7 @@ const reading = (
     fields: Object.entries(fields).map(([name, value]) => ({ name, value })),
   })
 
-const { bot: reader } = await openModelBot(model.env)
+const { bot: reader } = await openModelBot({ ...model.env, NINES_MODEL_CONTEXT: '32000' })
 
 test('with a model, one preview has the times, phases, owners and days, and nothing counts before the press', async () => {
   const chat = openChat({}, reader)

@@ -48,9 +48,11 @@ describe('a message with several times', () => {
   ])('counts its shares, its relapse and its cause: %j', async (message) => {
     const chat = await channel('/slo set api 99.9 30d')
 
-    expect(minutesSpent(await chat.tell(message, CALLS))).toBe(25)
-    expect(await chat.lines('cause')).toMatchObject([{ text: 'a bad deploy emptied the pool' }])
+    await chat.tell(message, CALLS)
     expect(model.requests).toHaveLength(1)
+    expect(await chat.lines('cause')).toMatchObject([{ text: 'a bad deploy emptied the pool' }])
+    await chat.say('/slo log')
+    expect(await chat.spent('api')).toBe(25)
   })
 })
 
@@ -60,7 +62,6 @@ test('a pasted timeline with shares keeps each of its lines once', async () => {
     '14:02 all requests fail\n14:10 paged\n14:22 down to 50% of requests\n14:32 recovered\nhow much is left?',
     'slo tell phases="14:02-14:22; 14:22-14:32 50%" name=api; slo note kind=timeline text=paged time=14:10',
   )
-  console.log(reply.text)
 
   expect(reply.text).not.toMatch(/full outage|ignored/)
   expect(await chat.lines('timeline')).toHaveLength(4)
@@ -69,10 +70,9 @@ test('a pasted timeline with shares keeps each of its lines once', async () => {
 
 test('each of several calls is checked for a day that it has left out', async () => {
   const chat = await channel(RELAPSE)
-  const asked = await chat.tell(
-    "the pool was too small. what's left on api without the 14 Nov outage?",
-    'slo note kind=cause text="the pool was too small"; slo show name=api',
-  )
+  // The model would get to answer in place of the question back, so its second request fails.
+  model.says(calls('slo note kind=cause text="the pool was too small"; slo show name=api'), 400)
+  const asked = await chat.say("the pool was too small. what's left on api without the 14 Nov outage?")
   const answered = await chat.tell(
     "we add a probe by 27 Nov. what's left on api?",
     'slo note kind=action text="add a probe" due=2026-11-27<27 Nov>; slo show name=api',
