@@ -10,42 +10,54 @@ import { tellsCase } from './thread.ts'
 const FAILED_AFTER =
   /^ (?:\p{L}+ ){0,2}(?:failed|failing|errored|errors?|lost|dropped|rejected|broken|timed out)(?!\p{L})/iu
 
-/** Failed and all requests; the good ones make one of them out of the other. */
+/** How many requests failed, how many there were, and how many come a second. */
 export function countsOf(said: Said): Pick<Facts, 'failed' | 'total' | 'rate'> {
   const rate = perSecond(said, 'rate')
-  const failures = said.of('failed')
-  if (failures.some(({ kind }, at) => (kind === 'length' && at > 0) || kind === 'rate')) {
-    // "9 errors a second of 3000 requests a second": what they are of one another is all that counts.
+  const areFailuresPerTime = said.of('failed').some(({ kind }, at) => (kind === 'length' && at > 0) || kind === 'rate')
+  if (areFailuresPerTime) {
+    // In "9 errors a second of 3000 requests a second", only the ratio matters.
     const bad = perSecond(said, 'failed')
     if (bad === undefined || rate === undefined || bad > rate) return impossible('failures per time alone')
     return { failed: Math.round((bad / rate) * 1e9), total: 1e9 }
   }
-  const good = said.one('good', countOf)
-  // "1,100 errors on Monday and 700 on Tuesday"
-  const [first, second, third] = failures
-  const perDay = second && said.of('when').length === failures.length && said.of('total').length === 1
-  // "1,500 errors and 800 timeouts"
-  const isListed = second && !third && /^ ?[\w ]{0,16}(?:and|plus|\+) $/.test(said.text.slice(first?.to, second.from))
-  const failed =
-    perDay || isListed ? failures.reduce((sum, each) => sum + countOf(each), 0) : said.one('failed', countOf)
-  const total =
-    said.one('total', countOf) ?? (good !== undefined && failed === undefined ? said.known.total : undefined)
-  if (good !== undefined && failed !== undefined && total !== undefined && good + failed !== total)
-    return impossible('counts that do not add up')
-  if (good !== undefined && total === undefined && failed === undefined) return impossible('good ones alone')
-  // "1500 requests failed" says nothing of how many there were.
-  const [of] = said.of('total')
-  if ((failed ?? good) === undefined && of && !said.has('bad') && FAILED_AFTER.test(said.text.slice(of.to)))
-    return impossible('a total that failed')
-  const all = total ?? (good !== undefined && failed !== undefined ? good + failed : undefined)
-  const bad = failed ?? (good !== undefined && total !== undefined ? total - good : undefined)
-  if (all !== undefined && bad !== undefined && (bad > all || bad < 0)) return impossible('more failed than there were')
+  const { failed, total } = failedAndTotal(said)
+  if (total !== undefined && failed !== undefined && (failed > total || failed < 0))
+    return impossible('more failed than there were')
   // "10 requests an hour, one failed" is one of that hour's ten.
   const [count, per] = said.of('rate')
   const isShort = count && per && per.value <= 3600 && /^(?:burn|page)$/.test(said.wanted)
-  if (isShort && all === undefined && bad !== undefined && bad <= count.value)
-    return { failed: bad, total: count.value }
-  return drop({ failed: bad, total: all, rate })
+  if (isShort && total === undefined && failed !== undefined && failed <= count.value)
+    return { failed, total: count.value }
+  return drop({ failed, total, rate })
+}
+
+/** If one of the two is missing, it's worked out from the count of good requests. */
+function failedAndTotal(said: Said): { failed: number | undefined; total: number | undefined } {
+  const good = said.one('good', countOf)
+  const failed = failedCount(said)
+  const total = said.one('total', countOf)
+  if (good === undefined) {
+    // "1500 requests failed" says nothing of how many there were.
+    const [all] = said.of('total')
+    if (failed === undefined && all && !said.has('bad') && FAILED_AFTER.test(said.text.slice(all.to)))
+      impossible('a total that failed')
+    return { failed, total }
+  }
+  if (failed === undefined) {
+    const all = total ?? said.known.total ?? impossible('good ones alone')
+    return { failed: all - good, total: all }
+  }
+  if (total !== undefined && good + failed !== total) impossible('counts that do not add up')
+  return { failed, total: good + failed }
+}
+
+/** Several counts are added up in "1,100 errors on Monday and 700 on Tuesday", and in "1,500 errors and 800 timeouts". */
+function failedCount(said: Said): number | undefined {
+  const failures = said.of('failed')
+  const [first, second, third] = failures
+  const isPerDay = second && said.of('when').length === failures.length && said.of('total').length === 1
+  const isListed = second && !third && /^ ?[\w ]{0,16}(?:and|plus|\+) $/.test(said.text.slice(first?.to, second.from))
+  return isPerDay || isListed ? failures.reduce((sum, each) => sum + countOf(each), 0) : said.one('failed', countOf)
 }
 
 /** "1,200 requests" and "a day", or "40 rps". */
@@ -109,7 +121,7 @@ export function beforeOf(said: Said): Pick<Facts, 'used' | 'unspent' | 'left'> {
     return impossible('no part of a budget')
   if (lengths.length > 0 && distinct.length > 0) return impossible('two parts of the budget')
   const [share] = distinct
-  // It is said back as it was said.
+  // If they said what's left, the answer repeats it that way.
   if (share !== undefined && used.length === 0) return { unspent: Number((100 - share).toFixed(9)) }
   return drop({ used: share, left: lengths[0]?.value })
 }

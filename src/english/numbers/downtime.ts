@@ -77,12 +77,12 @@ const ENDS = new RegExp(
 /** "No, until 00:25", "it began at 14:05": the outage before, with one end moved. */
 function moved(said: Said, time: Scanned): Outage | undefined {
   const last = said.known.outages?.at(-1)
-  const own = `${said.before(time)} ${said.after(time)}`
-  const words = STARTS.test(own) || ENDS.test(own) ? own : said.text
+  const around = `${said.before(time)} ${said.after(time)}`
+  const words = STARTS.test(around) || ENDS.test(around) ? around : said.text
   const [starts, ends] = [STARTS.test(words), ENDS.test(words)]
   if (last?.from === undefined || starts === ends || said.wanted === 'add') return undefined
   const next = unlessRefused(() => applyChange(last, starts ? { start: time.text } : { end: time.text }, said.clock))
-  // Moved by half a day, it was rather "3:40" for 15:40.
+  // If that moves it by half a day, "3:40" probably stood for 15:40.
   return next && next.seconds > 0 && Math.abs(next.seconds - last.seconds) < 8 * 3600 ? next : undefined
 }
 
@@ -102,26 +102,39 @@ function timesOf(said: Said): Scanned[] {
   const all = said.parts.filter(
     ({ role, quantity }) => role === 'outage' || (role === 'used' && quantity.kind === 'length'),
   )
-  return all.map(({ quantity: one }): Scanned => {
-    const [before, after] = [said.before(one), said.after(one)]
-    if (/^(?:a |one )?quarter$/i.test(one.text)) impossible('rather a share than three months')
-    const isGap = /^ (?:later|ago|afterwards)\b/i.test(after) && !/\b(?:for|another|plus|of|down|lost) $/i.test(before)
-    if (said.wanted === 'add' && isGap) impossible('a gap')
-    if (/^(?:one|second)$/i.test(one.text) || (said.known.outages && one.text === 'a second')) impossible('a pronoun')
-    if (WAS_UP.test(before) && one.kind === 'length' && !/^ down/.test(after)) impossible('uptime as an outage')
-    if (/\b(?:between|leaves(?: us)?) $/i.test(before) && one.kind !== 'range' && one.kind !== 'time')
-      impossible('a bound or a rest as an outage')
-    if (/\bmt[tb]f\W*$/i.test(before)) impossible('the time between failures as an outage')
-    if (/^(?:last|past) hour$/i.test(one.text)) return { ...one, kind: 'length', value: 3600 }
-    if (one.kind === 'range' || one.kind === 'time' || (one.kind === 'length' && one.value > 0)) return one
-    if (one.kind !== 'number' || !(one.value > 0)) impossible('no length of an outage')
-    const last = said.parts.findLast(({ quantity }) => quantity.to <= one.from)?.quantity
-    const isDay = last?.kind === 'day' && /\d$/.test(last.text) && said.text.slice(last.to, one.from) === ' and '
-    if (isDay && !/^ (?:on|more)/.test(after)) impossible('another day')
-    if (COUNTED.test(after)) impossible('a count')
-    const unit = unitOf(said, one) ?? impossible('a length without a unit')
-    return { ...one, kind: 'length', value: exact(one.value * unit) }
+  return all.map(({ quantity }): Scanned => {
+    checkIsDowntime(said, quantity)
+    const { kind, value, text } = quantity
+    if (/^(?:last|past) hour$/i.test(text)) return { ...quantity, kind: 'length', value: 3600 }
+    if (kind === 'range' || kind === 'time' || (kind === 'length' && value > 0)) return quantity
+    return bareNumberAsLength(said, quantity)
   })
+}
+
+/** Rules the reading out if the words around the quantity say that it's something else than downtime. */
+function checkIsDowntime(said: Said, quantity: Scanned): void {
+  const { kind, text } = quantity
+  const [before, after] = [said.before(quantity), said.after(quantity)]
+  if (/^(?:a |one )?quarter$/i.test(text)) impossible('rather a share than three months')
+  const isGap = /^ (?:later|ago|afterwards)\b/i.test(after) && !/\b(?:for|another|plus|of|down|lost) $/i.test(before)
+  if (said.wanted === 'add' && isGap) impossible('a gap')
+  if (/^(?:one|second)$/i.test(text) || (said.known.outages && text === 'a second')) impossible('a pronoun')
+  if (WAS_UP.test(before) && kind === 'length' && !/^ down/.test(after)) impossible('uptime as an outage')
+  if (/\b(?:between|leaves(?: us)?) $/i.test(before) && kind !== 'range' && kind !== 'time')
+    impossible('a bound or a rest as an outage')
+  if (/\bmt[tb]f\W*$/i.test(before)) impossible('the time between failures as an outage')
+}
+
+function bareNumberAsLength(said: Said, number: Scanned): Scanned {
+  if (number.kind !== 'number' || !(number.value > 0)) impossible('no length of an outage')
+  const after = said.after(number)
+  const last = said.parts.findLast(({ quantity }) => quantity.to <= number.from)?.quantity
+  // In "on March 3 and 4", the 4 is a day.
+  const isDay = last?.kind === 'day' && /\d$/.test(last.text) && said.text.slice(last.to, number.from) === ' and '
+  if (isDay && !/^ (?:on|more)/.test(after)) impossible('another day')
+  if (COUNTED.test(after)) impossible('a count')
+  const unit = unitOf(said, number) ?? impossible('a length without a unit')
+  return { ...number, kind: 'length', value: exact(number.value * unit) }
 }
 
 /** "96.4% of calls were fine for two hours": what was reached during the outage, not over the window. */

@@ -67,7 +67,20 @@ export function oneByOne(facts: Facts, text: string): Facts {
 export const outagesInWindow = ({ outages, window }: Facts, clock: Clock): Facts['outages'] =>
   outages?.filter(({ day, from }) => from || !day || !window || isInWindow(day, window, clock))
 
-/** The question that a thread comes to with this reading; undefined if the two don't go together. */
+/** One reading of a message, beside the question before it. */
+interface Turn {
+  readonly before: Question
+  /** What the thread knows. */
+  readonly known: Facts
+  readonly message: Sentence
+  readonly text: string
+  /** What the reading wants, its facts, and the quantities that it gives no role. */
+  readonly wanted: Wanted
+  readonly facts: Facts
+  readonly leftOver: readonly Scanned[]
+}
+
+/** The question that a thread comes to with this reading. Undefined if the two don't go together. */
 export function continued(
   before: Question,
   reading: Question,
@@ -75,110 +88,157 @@ export function continued(
   roles: readonly Role[],
 ): (Question & Formed) | undefined {
   const { text } = message
+  const { wanted } = reading
   // "An outage like this" isn't the length that was asked about before.
-  const likeThis = reading.wanted === 'afford' && knownIn(before).outages
+  const likeThis = wanted === 'afford' && knownIn(before).outages
   const known = without(oneByOne(knownIn(before), text), likeThis ? ['mttr'] : [])
-  const { outages = [] } = known
   // "Would a full outage have paged us?" has a share without a number.
-  const isFull =
-    reading.wanted === 'page' && !tellsCase(reading.facts) && /\b(?:full|total|complete) outage\b/i.test(text)
+  const isFull = wanted === 'page' && !tellsCase(reading.facts) && /\b(?:full|total|complete) outage\b/i.test(text)
   const facts: Facts = isFull && tellsCase(known) ? { ...reading.facts, errors: 100 } : reading.facts
-  const changes = MORE.has(reading.wanted)
-  const [only, other] = facts.outages ?? []
-  const restated = (told: Facts, asked = before) => continued(asked, { ...reading, facts: told }, message, roles)
-  // "99.5?" asks nothing new, and "10 more minutes" takes nothing away.
-  if (!changes && !/[a-z]/i.test(text) && reading.wanted !== before.wanted) return undefined
-  if (reading.wanted === 'remove' && ON_TOP.test(text)) return undefined
-  // "It crashed 4 times", then "6 minutes each".
-  if (before.awaits && known.repeats && only && !other && !only.times && !IN_TOTAL.test(text)) {
-    const all = EACH.test(text) ? repeated(only, known.repeats) : only
-    return restated({ ...facts, outages: [all] }, { ...before, aside: without(before.aside ?? {}, ['repeats']) })
-  }
-  if (changes && !/remove|again|undo/.test(reading.wanted) && factsIn(facts).length === 0) return undefined
-  // "A fifth of the users", then "no, a quarter": that is no window.
-  if (facts.window === '90d' && outages.at(-1)?.percent && /(?<!over |per |for |in |\d%? )\ba quarter\b/i.test(text))
-    return undefined
-  // After "how many 5 minute outages fit?", another length is that of each.
-  const isEach = before.facts.mttr && before.wanted === 'afford' && reading.wanted === 'follow'
-  if (isEach && only && !other && !/\bdown\b|already|so far/i.test(text))
-    return restated({ ...without(facts, ['outages']), mttr: weighed([only]) })
-  // "Does two hours of that page?" after a success rate.
-  if (known.attained !== undefined && facts.outages && (changes ? before : reading).wanted === 'page') {
-    const failing = { ...without(known, ['attained']), errors: exact(100 - known.attained) }
-    return restated(reading.facts, { ...before, facts: failing, aside: {} })
-  }
   const leftOver = message.quantities.filter((_, at) => roles[at] === 'none')
-  // A question about paging that lacks its length doesn't leave one over.
-  const isOver = leftOver.some(({ kind }) => kind === 'length')
-  if (reading.wanted === 'page' && isOver && !facts.outages && !known.outages && !/window|\dx/i.test(text))
-    return undefined
-  const differs = ({ kind, value }: Scanned): boolean =>
-    kind === 'times' ? value > 1 : /percent|part/.test(kind) && value !== 1 / 3
-  if (reading.wanted === 'again' && leftOver.some(differs)) return undefined
+  const turn = { before, known, message, text, wanted, facts, leftOver }
+  if (MISREADINGS.some((applies) => applies(turn))) return undefined
+  const meant = restated(turn)
+  if (meant) return continued(meant.before, { ...reading, facts: meant.facts }, message, roles)
+  const which = pointedAt(known.outages ?? [], message, roles)
+  const merged = mergedFacts(turn, which)
+  return merged && nextQuestion(turn, merged, which)
+}
+
+const scalesOutage = ({ kind, value }: Scanned): boolean =>
+  kind === 'times' ? value > 1 : /percent|part/.test(kind) && value !== 1 / 3
+
+/** Each of these rules a reading out. */
+const MISREADINGS: readonly ((turn: Turn) => unknown)[] = [
+  // "99.5?" doesn't ask a new kind of question.
+  ({ wanted, before, text }) => !MORE.has(wanted) && !/[a-z]/i.test(text) && wanted !== before.wanted,
+  // "10 more minutes" takes nothing away.
+  ({ wanted, text }) => wanted === 'remove' && ON_TOP.test(text),
+  // Most changes need a value.
+  ({ wanted, facts }) => MORE.has(wanted) && !/remove|again|undo/.test(wanted) && factsIn(facts).length === 0,
+  // After "a fifth of the users", "no, a quarter" isn't a window.
+  ({ facts, known, text }) =>
+    facts.window === '90d' &&
+    known.outages?.at(-1)?.percent &&
+    /(?<!over |per |for |in |\d%? )\ba quarter\b/i.test(text),
+  // A question about paging needs a length, so it can't leave the only one unused.
+  ({ wanted, leftOver, facts, known, text }) =>
+    wanted === 'page' &&
+    leftOver.some(({ kind }) => kind === 'length') &&
+    !facts.outages &&
+    !known.outages &&
+    !/window|\dx/i.test(text),
+  // With a factor or a share, it isn't the same outage once more.
+  ({ wanted, leftOver }) => wanted === 'again' && leftOver.some(scalesOutage),
   // The same outage once more would page the same way, so something else was meant.
-  if (reading.wanted === 'again' && before.wanted === 'page') return undefined
+  ({ wanted, before }) => wanted === 'again' && before.wanted === 'page',
   // "Is there room for another hour?" asks about that hour, and doesn't spend it as well.
-  if (reading.wanted === 'afford' && facts.outages && !facts.mttr && !/\bhow many\b/i.test(text)) return undefined
-  const which = pointedAt(outages, message, roles)
-  const how = changeOf(before, { wanted: reading.wanted, facts }, text)
+  ({ wanted, facts, text }) => wanted === 'afford' && facts.outages && !facts.mttr && !/\bhow many\b/i.test(text),
+]
+
+/** The question and the new facts in other terms, if the thread gives the message's length a meaning of its own. */
+function restated({ before, known, wanted, facts, text }: Turn): { before: Question; facts: Facts } | undefined {
+  const [first, second] = facts.outages ?? []
+  const only = second ? undefined : first
+  // "It crashed 4 times", then "6 minutes each".
+  if (before.awaits && known.repeats && only && !only.times && !IN_TOTAL.test(text)) {
+    const all = EACH.test(text) ? repeated(only, known.repeats) : only
+    return {
+      before: { ...before, aside: without(before.aside ?? {}, ['repeats']) },
+      facts: { ...facts, outages: [all] },
+    }
+  }
+  // After "how many 5 minute outages fit?", another length is that of each.
+  const isEach = before.facts.mttr && before.wanted === 'afford' && wanted === 'follow'
+  if (isEach && only && !/\bdown\b|already|so far/i.test(text))
+    return { before, facts: { ...without(facts, ['outages']), mttr: weighed([only]) } }
+  // After a success rate, "does two hours of that page?" is about the share that failed.
+  const asksPage = (MORE.has(wanted) ? before.wanted : wanted) === 'page'
+  if (known.attained === undefined || !facts.outages || !asksPage) return undefined
+  const failing = { ...without(known, ['attained']), errors: exact(100 - known.attained) }
+  return { before: { ...before, facts: failing, aside: {} }, facts }
+}
+
+/**
+ * All that the thread knows after the message. Undefined if the new facts don't fit the old ones.
+ * @param which the index of the outage that the message points at
+ */
+function mergedFacts(turn: Turn, which: number | undefined): Facts | undefined {
+  const { before, known, facts, text } = turn
+  const { outages = [] } = known
+  const how = changeOf(before, turn, text)
   // A part that is added mustn't take the place of the one before it.
   if (how !== 'add' && facts.parts && known.parts && /\badd\b/i.test(text)) return undefined
   const isSum = how === 'sum' || (!/add|longer|shorter/.test(how) && IN_TOTAL.test(text))
-  const from = isSum && facts.outages && (outages[1] || outages[0]?.times) ? without(known, ['outages']) : known
-  const merged = how === 'undo' ? undone(before, facts) : merge(from, how, facts, which)
-  if (!merged || (facts.errors && outages.length > 2 && /\bboth\b/i.test(text))) return undefined
+  const replacesAll = isSum && facts.outages && (outages[1] || outages[0]?.times)
+  const kept = replacesAll ? without(known, ['outages']) : known
+  const merged = how === 'undo' ? undone(before, facts) : merge(kept, how, facts, which)
   const { errors: percent } = facts
-  const whole =
-    percent !== undefined && merged.outages && ALL_OF_THEM.test(text)
-      ? { ...merged, outages: merged.outages.map((each) => ({ ...each, percent })) }
-      : merged
-  const wanted = changes ? before.wanted : reading.wanted
-  const inWindow = facts.window || before.aside?.outages ? outagesInWindow(whole, message) : whole.outages
+  if (!merged || (percent && outages.length > 2 && /\bboth\b/i.test(text))) return undefined
+  return percent !== undefined && merged.outages && ALL_OF_THEM.test(text)
+    ? { ...merged, outages: merged.outages.map((each) => ({ ...each, percent })) }
+    : merged
+}
+
+/** Finds the call for the merged facts, and sets aside those that it doesn't use. */
+function nextQuestion(turn: Turn, merged: Facts, which: number | undefined): (Question & Formed) | undefined {
+  const { before, known, facts, message, text } = turn
+  const isChange = MORE.has(turn.wanted)
+  const wanted = isChange ? before.wanted : turn.wanted
+  const inWindow = facts.window || before.aside?.outages ? outagesInWindow(merged, message) : merged.outages
   // "Would that have paged us?" is about one outage.
-  const counted = wanted === 'page' ? whole.outages?.slice(which ?? -1).slice(0, 1) : inWindow
-  const asked = counted ? { ...whole, outages: counted } : whole
+  const counted = wanted === 'page' ? merged.outages?.slice(which ?? -1).slice(0, 1) : inWindow
+  const asked = counted ? { ...merged, outages: counted } : merged
   // What was said for another question may stay out of this one.
-  const carried = factsIn(wanted === before.wanted && changes ? without(known, factsIn(before.facts)) : known)
-  const unsaid = carried.filter((name) => facts[name] === undefined)
-  const formed = formOf({ wanted, facts: asked }, unsaid)
-  if (!formed || (changes && formed.spare.length > 0)) return undefined
+  const carried = factsIn(isChange ? without(known, factsIn(before.facts)) : known)
+  const optional = carried.filter((name) => facts[name] === undefined)
+  const formed = formOf({ wanted, facts: asked }, optional)
+  if (!formed || (isChange && formed.spare.length > 0)) return undefined
   const used = without(asked, formed.unneeded)
-  const isStillAbout =
+  const needsWhatHappened =
     ['budget', 'afford', 'recover'].includes(wanted) ||
     (wanted === 'allowed' && /\b(?:that|left|more|still)\b/i.test(text))
-  if (isStillAbout && tellsCase(whole) && !tellsCase(used) && !whole.parts) return undefined
-  const same = factsIn(used).filter((name) => name !== 'outages' || counted?.length === whole.outages?.length)
-  return { ...formed, wanted, facts: used, aside: without(whole, same) }
+  if (needsWhatHappened && tellsCase(merged) && !tellsCase(used) && !merged.parts) return undefined
+  const usedInFull = factsIn(used).filter((name) => name !== 'outages' || counted?.length === merged.outages?.length)
+  return { ...formed, wanted, facts: used, aside: without(merged, usedInFull) }
 }
 
 /** What a message does to the facts, which may differ from what it asks: "another 10 minutes, are we over now?" adds. */
-function changeOf(before: Question, { wanted, facts }: Question, text: string): Wanted {
-  const known = knownIn(before)
+function changeOf(before: Question, reading: Question, text: string): Wanted {
+  const { wanted, facts } = reading
   if (MORE.has(wanted) && !/follow|add|correct/.test(wanted)) return wanted
-  const isOnTop = ON_TOP.test(text)
   const addsToo = wanted === 'add' && /\b(?:too|also|as well)\b/i.test(text)
-  if (ANEW.test(text) && !isOnTop && !addsToo && tellsCase(facts)) return MORE.has(wanted) ? before.wanted : wanted
-  if (facts.tiers && known.tiers && /\b(?:also|second|too)\b/i.test(text) && wanted === 'follow') return 'add'
+  const startsOver = ANEW.test(text) && !ON_TOP.test(text) && !addsToo && tellsCase(facts)
+  if (startsOver) return MORE.has(wanted) ? before.wanted : wanted
+  if (addsToThread(before, reading, text)) return 'add'
+  return !MORE.has(wanted) && completesThread(before, reading, text) ? 'follow' : wanted
+}
+
+/** Whether the new facts come on top of the thread's. */
+function addsToThread(before: Question, { wanted, facts }: Question, text: string): boolean {
+  const known = knownIn(before)
+  if (facts.tiers && known.tiers && /\b(?:also|second|too)\b/i.test(text) && wanted === 'follow') return true
   // "We've already spent 25 minutes" doesn't say how long the errors last.
   const isSpent =
     /\b(?:spent|used|burn(?:ed|t)|outage|downtime)\b/i.test(text) && !/\b(?:going|running|been)\b/i.test(text)
-  if (/burn|runout/.test(before.wanted) && known.errors && !known.outages && facts.outages && isSpent) return 'add'
+  if (/burn|runout/.test(before.wanted) && known.errors && !known.outages && facts.outages && isSpent) return true
   const isRate = facts.errors && /burn|runout/.test(wanted)
-  if (wanted !== 'correct' && isOnTop && facts.target === undefined && !isRate) return 'add'
-  if (before.awaits === 'outages' && known.outages && facts.outages) return 'add'
-  if (MORE.has(wanted)) return wanted
+  if (wanted !== 'correct' && ON_TOP.test(text) && facts.target === undefined && !isRate) return true
+  return before.awaits === 'outages' && known.outages !== undefined && facts.outages !== undefined
+}
+
+/** Whether a question of its own only fills in what the thread knows, and doesn't describe another case. */
+function completesThread(before: Question, { wanted, facts }: Question, text: string): boolean {
+  const known = knownIn(before)
   // After a question about paging, "and 2 minutes?" keeps the share that failed.
-  const tellsOutage = /\b(?:down|outage)\b/i.test(text)
-  const isOfPaging =
+  const mentionsOutage = /\b(?:down|outage)\b/i.test(text)
+  const isAboutPaging =
     before.wanted === 'page'
       ? wanted === 'page' || (facts.outages && !facts.target)
       : wanted === 'page' && !facts.target
-  if (isOfPaging && !tellsOutage) return 'follow'
+  if ((isAboutPaging && !mentionsOutage) || !tellsCase(known)) return true
+  if (facts.target !== undefined) return false
   // A share beside an outage weighs it, and a length beside a share says for how long.
-  const completes =
-    facts.target === undefined &&
-    (known.outages
-      ? facts.errors !== undefined && wanted !== 'burn' && wanted !== 'runout'
-      : known.errors && facts.outages && (wanted === 'page' || !tellsOutage))
-  return completes || !tellsCase(known) ? 'follow' : wanted
+  if (known.outages) return facts.errors !== undefined && wanted !== 'burn' && wanted !== 'runout'
+  return Boolean(known.errors && facts.outages) && (wanted === 'page' || !mentionsOutage)
 }

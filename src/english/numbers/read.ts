@@ -123,6 +123,61 @@ function checkPercentages(said: Said): void {
   if (said.of('attained').some((each) => said.side(each) === 'bad')) impossible('a success rate that failed')
 }
 
+/** Rules out an outage that is only a figure to check, and a count that can't be matched with the outages. */
+function checkOutages(said: Said, outages: readonly Outage[], repeats: number | undefined): void {
+  const { text, wanted, known } = said
+  // "Is 43 minutes right for 99.9?" doesn't report an outage.
+  const isChecked = said.introduces('outage', EQUALS) && CHECKS.test(text) && !TROUBLE.test(text)
+  if (outages[0] && wanted === 'budget' && !known.target && isChecked) impossible('a figure to check as an outage')
+  if (outages[1] && repeats !== undefined && repeats !== 1 && repeats !== outages.length)
+    impossible('repeats of which outage')
+  const countsOutages = (each: Scanned): boolean =>
+    each.value > 1 && (each.kind === 'times' || /^ (?:\w+ )?(?:outages|incidents|ones|blips)\b/i.test(said.after(each)))
+  const lacksCount = outages.length === 1 && repeats === undefined && wanted !== 'correct' && EACH.test(text)
+  if (lacksCount && said.of('none').some(countsOutages)) impossible('each of how many')
+}
+
+/** The only outage with the share that failed, if the success rate was measured during it and not over the window. */
+function weightedBySuccessRate(said: Said, [only, other]: readonly Outage[], attained = 100): Outage | undefined {
+  if (!only || other || only.percent !== undefined || attained >= 100 || !isBesideOutage(said)) return undefined
+  const wentWell = /availab|uptime|succe|\bsli|\bonly|\bup\b|\bserv|\bto \d/i.test(said.text)
+  if (attained < 97 && !wentWell && !said.of('attained').some((each) => said.side(each)))
+    impossible('nothing says that this share went well')
+  return { ...only, percent: exact(100 - attained) }
+}
+
+/** Planned work inside the outage shortens it, so its clock times no longer hold. */
+function withoutPlanned(
+  outages: readonly Outage[],
+  { inside, seconds }: ReturnType<typeof excludedOf>,
+): readonly Outage[] {
+  const [first] = outages
+  return inside && first
+    ? [drop({ ...first, from: undefined, written: undefined, seconds: first.seconds - seconds })]
+    : outages
+}
+
+/** "Twice, 15 minutes each" is one outage of half an hour, and "six hours in 4 outages" is one of six hours. */
+function multiplied({ text, wanted }: Said, outages: readonly Outage[], times = 1): Facts['outages'] {
+  const [first, second] = outages
+  if (!first) return undefined
+  const isTotal = TOTAL.test(text) || (wanted === 'mend' && !EACH.test(text))
+  if (second || isTotal || times === 1) return outages
+  return [drop({ percent: first.percent, seconds: exact(first.seconds * times), times })]
+}
+
+/** Whether how often it happened is a fact of its own, and isn't in the outages already. */
+function keepsRepeats(said: Said, outages: readonly Outage[], repeats: number | undefined): boolean {
+  if (outages[1] && repeats === outages.length) return false
+  return said.wanted === 'mend' || (outages.length === 0 && (said.wanted !== 'budget' || said.has('mttr')))
+}
+
+/** "How fast do we burn if everything fails?" has an error rate of 100% without a number. */
+function asksRateOfFullOutage(said: Said): boolean {
+  const asksRate = said.wanted === 'burn' || (said.wanted === 'runout' && !said.has('burn'))
+  return asksRate && ALL_FAIL.test(said.text)
+}
+
 function assemble(said: Said): Facts {
   const { text, wanted, known } = said
   checkPercentages(said)
@@ -134,45 +189,21 @@ function assemble(said: Said): Facts {
   const excluded = excludedOf(said, outages)
   const system = said.has('part') || said.has('copies') || said.has('need') ? systemOf(said) : {}
   const [first, second] = outages
-  const only = second ? undefined : first
   const attained = said.one('attained', percentOf)
-  // "Is 43 minutes right for 99.9?" tells of no outage.
-  const isChecked = said.introduces('outage', EQUALS) && CHECKS.test(text) && !TROUBLE.test(text)
-  if (first && wanted === 'budget' && !known.target && isChecked) impossible('a figure to check as an outage')
-  if (second && repeats !== undefined && repeats !== 1 && repeats !== outages.length)
-    impossible('repeats of which outage')
-  const isCountOfThem = (each: Scanned): boolean =>
-    each.value > 1 && (each.kind === 'times' || /^ (?:\w+ )?(?:outages|incidents|ones|blips)\b/i.test(said.after(each)))
-  if (only && repeats === undefined && wanted !== 'correct' && EACH.test(text) && said.of('none').some(isCountOfThem))
-    impossible('each of how many')
-  // "Twice, 15 minutes each" is one outage of half an hour; "six hours in 4 outages" is one of six hours.
-  const inAll = TOTAL.test(text) || (wanted === 'mend' && !EACH.test(text))
-  const times = only && !inAll ? (repeats ?? 1) : 1
-  const isCounted = wanted === 'mend' || (!first && (wanted !== 'budget' || said.has('mttr')))
-  const beside = only && only.percent === undefined && attained !== undefined && attained < 100 && isBesideOutage(said)
-  const wentWell = /availab|uptime|succe|\bsli|\bonly|\bup\b|\bserv|\bto \d/i.test(text)
-  if (beside && attained < 97 && !wentWell && !said.of('attained').some((each) => said.side(each)))
-    impossible('nothing says that this share went well')
-  const all = beside
-    ? [{ ...only, percent: exact(100 - attained) }]
-    : excluded.inside && first
-      ? [drop({ ...first, from: undefined, written: undefined, seconds: first.seconds - excluded.seconds })]
-      : outages
-  const asksRate = wanted === 'burn' || (wanted === 'runout' && !said.has('burn'))
-  const allFail = asksRate && !first && attained === undefined && counts.failed === undefined && ALL_FAIL.test(text)
+  checkOutages(said, outages, repeats)
+  const weighted = weightedBySuccessRate(said, outages, attained)
+  const allFail = !first && attained === undefined && counts.failed === undefined && asksRateOfFullOutage(said)
   return drop({
     target: said.one('target', (each) => promisedBy(said, each)),
-    attained: beside ? undefined : attained,
+    attained: weighted ? undefined : attained,
     errors: loose ?? (allFail ? 100 : undefined),
-    outages:
-      all[0] &&
-      (times === 1 ? all : [drop({ percent: all[0].percent, seconds: exact(all[0].seconds * times), times })]),
+    outages: multiplied(said, weighted ? [weighted] : withoutPlanned(outages, excluded), repeats),
     excluded: excluded.seconds > 0 && !excluded.inside ? excluded.seconds : undefined,
     deducted: excluded.inside && !first ? excluded.seconds : undefined,
     unitless,
     window,
     ...counts,
-    repeats: isCounted && !(second && repeats === outages.length) ? repeats : undefined,
+    repeats: keepsRepeats(said, outages, repeats) ? repeats : undefined,
     gone: wanted === 'burn' || wanted === 'runout' ? goneOf(said) : undefined,
     ...(wanted === 'burn' && first && !said.has('burn') && ALL_OF_IT.test(text) && { used: 100 }),
     ...beforeOf(said),

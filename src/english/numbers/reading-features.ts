@@ -1,7 +1,7 @@
 // What the judge looks at in a whole reading: how likely its labels are, how plausible its facts, and how it fits its thread.
 
 import { isDeepStrictEqual } from 'node:util'
-import { factsIn, type Question, WANTED, type Wanted } from '../../declarations/question.ts'
+import { type Fact, factsIn, type Question, WANTED, type Wanted } from '../../declarations/question.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
 import type { Models } from '../models/label.ts'
 import { MORE } from '../models/labels.ts'
@@ -93,55 +93,83 @@ function looksOf(
   ]
 }
 
-/** How a reading changes what its thread knows. */
-function fitOf(reading: Reading, before: Question, { text, quantities }: Sentence): number[] {
-  const { wanted, told, labelling, missing, call } = reading
-  const [known, now] = [knownIn(before), knownIn(reading)]
+/** How a reading fits its thread. The weights depend on the order of these features. */
+function fitOf(reading: Reading, before: Question, message: Sentence): number[] {
+  const { text, quantities } = message
+  const { labelling, call } = reading
   const awaited = awaitedIn(before)
-  const isSame = isDeepStrictEqual(known, now)
-  const goesOn = wanted === before.wanted
-  const tells = factsIn(told).length > 0
   const isBare =
     quantities.length > 0 && !/\p{L}{4}/u.test(quantities.reduce((rest, each) => rest.replace(each.text, ''), text))
-  const asks = text.includes('?')
-  const [had, has] = [known.outages?.length ?? 0, now.outages?.length ?? 0]
-  const isFar = (name: 'failed' | 'total'): boolean =>
-    Math.abs(Math.log10((now[name] ?? Number.NaN) / (known[name] ?? Number.NaN))) > 1.3
-  const ours = [
-    goesOn,
-    goesOn && tells,
-    goesOn && isSame,
-    goesOn && isSame && asks,
-    isSame && /\d/.test(text),
-    isSame && tells,
-    !goesOn && tells && !asks,
-    !goesOn && quantities.length > 0 && text.split(' ').length < 3 * quantities.length + 2,
-    awaited !== undefined && awaited in told,
-    awaited !== undefined && missing.length > 0,
-    awaited === undefined && missing.length > 0,
-    !told.target && factsIn(known).some((name) => !(name in now)),
-    factsIn(told).some((name) => !(name in known) && name !== 'window'),
-    has > had,
-    has < had && !told.target,
-    had > 0 && has === 0,
-    had > 0 && told.outages !== undefined && !told.target && !MORE.has(labelling.wanted),
-    known.target !== undefined && now.target !== known.target && (now.target ?? 100) < 99,
-    now.window !== known.window,
-    now.window !== known.window && !/\d/.test(text),
-    (told.attained ?? 100) < 90,
-    isFar('failed') || isFar('total'),
-    reading.spare.length > 0,
-    told.target !== undefined && tellsCase(told),
-    told.target !== undefined && tellsCase(told) && !MORE.has(labelling.wanted),
-    !tells && quantities.some(({ kind, text: own }) => /length|percent/.test(kind) && /\d/.test(own)),
-    awaited !== undefined && labelling.roles.includes('none'),
-    told.outages?.some(({ seconds }) => seconds >= 86_400) === true,
+  // Each of these speaks against a reading that makes no call.
+  const needsAnswer = [
+    isBare,
+    text.includes('?'),
+    /\b99[.,]\d/.test(text),
+    awaited !== undefined && quantities.length > 0,
+  ]
+  const changes = [
+    ...questionChanges(reading, before, message, awaited),
+    ...factChanges(reading, before, message, awaited),
   ]
   return [
-    ...[isBare, asks, /\b99[.,]\d/.test(text), awaited !== undefined && quantities.length > 0].map((each) =>
-      flag(!call && each),
-    ),
-    ...ours.map((each) => flag(call !== undefined && each)),
+    ...needsAnswer.map((each) => flag(!call && each)),
+    ...changes.map((each) => flag(call !== undefined && each)),
     ...WANTED.map((each) => flag(each === labelling.wanted)),
+  ]
+}
+
+/** Whether it goes on with the same question, and gives the value that was asked for. */
+function questionChanges(
+  reading: Reading,
+  before: Question,
+  { text, quantities }: Sentence,
+  awaited?: Fact,
+): boolean[] {
+  const { wanted, told: given, missing } = reading
+  const hasSameFacts = isDeepStrictEqual(knownIn(before), knownIn(reading))
+  const goesOn = wanted === before.wanted
+  const givesFacts = factsIn(given).length > 0
+  const asks = text.includes('?')
+  return [
+    goesOn,
+    goesOn && givesFacts,
+    goesOn && hasSameFacts,
+    goesOn && hasSameFacts && asks,
+    hasSameFacts && /\d/.test(text),
+    hasSameFacts && givesFacts,
+    !goesOn && givesFacts && !asks,
+    !goesOn && quantities.length > 0 && text.split(' ').length < 3 * quantities.length + 2,
+    awaited !== undefined && awaited in given,
+    awaited !== undefined && missing.length > 0,
+    awaited === undefined && missing.length > 0,
+  ]
+}
+
+/** Which facts it drops, adds or changes by a lot, and which numbers it leaves unused. */
+function factChanges(reading: Reading, before: Question, { text, quantities }: Sentence, awaited?: Fact): boolean[] {
+  const { told: given, labelling } = reading
+  const [known, next] = [knownIn(before), knownIn(reading)]
+  const [had, has] = [known.outages?.length ?? 0, next.outages?.length ?? 0]
+  const isFar = (name: 'failed' | 'total'): boolean =>
+    Math.abs(Math.log10((next[name] ?? Number.NaN) / (known[name] ?? Number.NaN))) > 1.3
+  const isWholeCase = given.target !== undefined && tellsCase(given)
+  return [
+    !given.target && factsIn(known).some((name) => !(name in next)),
+    factsIn(given).some((name) => !(name in known) && name !== 'window'),
+    has > had,
+    has < had && !given.target,
+    had > 0 && has === 0,
+    had > 0 && given.outages !== undefined && !given.target && !MORE.has(labelling.wanted),
+    known.target !== undefined && next.target !== known.target && (next.target ?? 100) < 99,
+    next.window !== known.window,
+    next.window !== known.window && !/\d/.test(text),
+    (given.attained ?? 100) < 90,
+    isFar('failed') || isFar('total'),
+    reading.spare.length > 0,
+    isWholeCase,
+    isWholeCase && !MORE.has(labelling.wanted),
+    factsIn(given).length === 0 && quantities.some((each) => /length|percent/.test(each.kind) && /\d/.test(each.text)),
+    awaited !== undefined && labelling.roles.includes('none'),
+    given.outages?.some(({ seconds }) => seconds >= 86_400) === true,
   ]
 }

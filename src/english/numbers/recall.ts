@@ -1,6 +1,6 @@
 // Reads a call back into the question that it answers, so that a conversation can go on from a typed command or a button as well.
 
-import type { Call } from '../../declarations/call.ts'
+import type { Call, Raw } from '../../declarations/call.ts'
 import type { Question, Wanted } from '../../declarations/question.ts'
 import type { Clock, Scanned } from '../../declarations/values.ts'
 import { scan } from '../../values/scan/scan.ts'
@@ -52,6 +52,19 @@ export function questionOf({ command, form, raw }: Call, clock: Clock): Question
   const wanted =
     WANTED[`${command}.${form}`] && (raw.each ? 'afford' : raw.show ? 'recover' : WANTED[`${command}.${form}`])
   if (wanted === undefined) return undefined
+  const options = labelledOptions(raw)
+  if (!options) return undefined
+  const facts = readFacts(options.text, wanted, options.parts, clock)
+  const { outages, ...others } = raw
+  // An outage such as "1:30" is asked about, and the answer goes on from the other options.
+  const rest = !facts && outages !== undefined ? questionOf({ command, form, raw: others }, clock) : undefined
+  if (rest) return { ...rest, awaits: 'outages' }
+  const window = raw.window ?? raw.month
+  return facts && { wanted, facts: { ...facts, ...(window !== undefined && CALENDAR.test(window) && { window }) } }
+}
+
+/** The options' values as one text, with a role for each number. Undefined if an option has no role. */
+function labelledOptions(raw: Raw): { text: string; parts: Part[] } | undefined {
   let text = ''
   const parts: Part[] = []
   for (const [name, value] of Object.entries(raw)) {
@@ -66,25 +79,22 @@ export function questionOf({ command, form, raw }: Call, clock: Clock): Question
       parts.push({ role: roles[at] as Role, quantity: { ...quantity, from: from + text.length, to: to + text.length } })
     text += `${value}; `
   }
-  const facts = readFacts(text, wanted, parts, clock)
-  const { outages, ...others } = raw
-  // "1:30" is asked about, and the answer goes on from the rest.
-  const rest = !facts && outages !== undefined ? questionOf({ command, form, raw: others }, clock) : undefined
-  if (rest) return { ...rest, awaits: 'outages' }
-  const window = raw.window ?? raw.month
-  return facts && { wanted, facts: { ...facts, ...(window !== undefined && CALENDAR.test(window) && { window }) } }
+  return { text, parts }
 }
 
 /** The role of each number that was found in an option's value. */
 function rolesOf(name: string, value: string, found: readonly Scanned[]): Role[] {
-  return found.map((each, at) => {
-    if (name === 'tiers')
-      return (isPercent(each) && each.value < 0.9) || value[each.from - 1] === ':' ? 'credit' : 'tier'
-    // "40% left" stands in the option for what was used before.
-    if (name !== 'outages') return name === 'used' && /left/.test(value) ? 'left' : (ROLES[name] as Role)
-    // "30% 47m; 12m" are outages with their shares, "8300 of 12M" counts of requests.
-    if (found[1] && found.every(isCount)) return at === 0 ? 'failed' : 'total'
-    if (found.length === 2 && at === 0 && isCount(each)) return 'repeats'
-    return isPercent(each) || (found[1] && isCount(each)) ? 'bad' : 'outage'
-  })
+  if (name === 'outages') return found.map(roleInOutages)
+  const isCredit = (each: Scanned): boolean => (isPercent(each) && each.value < 0.9) || value[each.from - 1] === ':'
+  if (name === 'tiers') return found.map((each) => (isCredit(each) ? 'credit' : 'tier'))
+  // The option for what was used before also takes "40% left".
+  const role = name === 'used' && /left/.test(value) ? 'left' : (ROLES[name] as Role)
+  return found.map(() => role)
+}
+
+/** "30% 47m; 12m" are outages with their shares, and "8300 of 12M" are counts of requests. */
+function roleInOutages(quantity: Scanned, at: number, all: readonly Scanned[]): Role {
+  if (all[1] && all.every(isCount)) return at === 0 ? 'failed' : 'total'
+  if (all.length === 2 && at === 0 && isCount(quantity)) return 'repeats'
+  return isPercent(quantity) || (all[1] && isCount(quantity)) ? 'bad' : 'outage'
 }

@@ -43,10 +43,10 @@ export function systemOf(said: Said): System {
   for (const each of named) {
     const next = said.parts.find(({ quantity }) => quantity.from > each.from && quantity.value > 0.5)?.quantity
     // The words after the last comma belong to the next part.
-    const own = said.text.slice(each.to, next?.from).replace(next ? /[.;?].*|,[^,)]*$/s : /[.;?].*/s, '')
+    const after = said.text.slice(each.to, next?.from).replace(next ? /[.;?].*|,[^,)]*$/s : /[.;?].*/s, '')
     const isResult = each === named.at(-1) && CHECKS.test(said.text) && COMES_TO.test(said.before(each))
     if (named[1] && (isResult || OF_THE_WHOLE.test(said.before(each)))) impossible('the whole as its own part')
-    if (named[1] && OPTIONAL.test(`${said.before(each)} ${own}`)) impossible('a part that is not needed')
+    if (named[1] && OPTIONAL.test(`${said.before(each)} ${after}`)) impossible('a part that is not needed')
   }
   const isCounted = said.of('copies').length + said.of('need').length > 0
   if (!isCounted && /\bpair of\b/i.test(said.text)) impossible('a pair without its count')
@@ -136,53 +136,79 @@ function severalParts(said: Said, named: readonly Scanned[]): System {
   const groups = groupsOf(said, named)
   const inner = withInnerChain(said, named, groups)
   if (inner) return inner
-  const { any, all, isStated } = joinsIn(text)
+  const joins = joinsIn(text)
+  const { any, all, isStated } = joins
   // "If any of A, B or C fails" lists parts that are all needed.
   const standsIn = named.map(
     ({ from }, at) =>
       at > 0 && !(all && isStated && /\bany of\b/i.test(text)) && STANDS_IN.test(text.slice(named[at - 1]?.to, from)),
   )
   if (groups.some(({ copies }) => copies !== undefined)) {
-    // "We depend on six services" needs all six, and "three replicas" any one.
-    const usual = usualJoin(text)
-    if (standsIn.includes(true) || !(any || all || usual)) impossible('copies that may all be needed')
-    const parts = groups.map((group, at): Group => {
-      const words = `${said.before(named[at] as Scanned)} ${text.slice(named[at]?.to, named[at + 1]?.from)}`
-      const own = joinsIn(words)
-      const needsAll = (own.isStated && !own.any) || (!any && usual === 'all')
-      if (group.copies && /\b(?:majority|quorum)\b/i.test(words)) impossible('a majority of one part')
-      return group.copies !== undefined && needsAll ? { need: group.copies, ...group } : group
-    })
-    if (said.parts.some(({ quantity }) => MAY_LOSE.test(said.before(quantity)))) impossible('spares of which part')
+    if (standsIn.includes(true) || !(any || all || usualJoin(text))) impossible('copies that may all be needed')
     // Groups of copies stand in a row, whatever is said of the copies.
-    return { parts, joined: 'all' }
+    return { parts: withNeededCopies(said, named, groups, any), joined: 'all' }
   }
   const parts = groups.map(({ percent }) => ({ percent }))
   const [need, other] = said.of('need').map(copiesOf)
-  if (need !== undefined)
-    return other === undefined && (need === 1 || need === named.length)
-      ? { parts, joined: need === 1 ? 'any' : 'all' }
-      : impossible('some of parts that differ')
-  if (standsIn.slice(1).every(Boolean)) return drop({ parts, joined: all && isStated ? undefined : 'any' })
-  if (standsIn.includes(true)) {
-    const chain: Group[] = []
-    for (const [at, { percent }] of parts.entries()) {
-      const main = standsIn[at] ? chain.pop() : undefined
-      chain.push(main ? { ...main, spares: [...(main.spares ?? []), percent] } : { percent })
-    }
-    return { parts: chain, joined: 'all' }
+  if (need !== undefined) {
+    if (other !== undefined || (need !== 1 && need !== named.length)) impossible('some of parts that differ')
+    return { parts, joined: need === 1 ? 'any' : 'all' }
   }
-  if (any && parts.length > 2 && (all || !ANY_OF_ALL.test(text))) impossible('some parts side by side')
-  // "If the cache dies we go to the db, so it doesn't count" speaks of a part that isn't among them.
-  const isMixed = any && (all || /(?:n['’]t|not) count/i.test(text))
-  if (any || isStated) return drop({ parts, joined: isMixed ? undefined : any ? 'any' : 'all' })
-  // A plain list is a chain, but "two ISPs, 99.5 and 99" hardly is.
+  if (standsIn.slice(1).every(Boolean)) return drop({ parts, joined: all && isStated ? undefined : 'any' })
+  if (standsIn.includes(true)) return { parts: chainWithSpares(parts, standsIn), joined: 'all' }
+  return drop({ parts, joined: joinOfList(said, named, joins) })
+}
+
+/**
+ * Says of each group whether all its copies are needed. "We depend on six services" needs all six, and "three replicas" any one.
+ * @param isAnyEnough the message says somewhere that one is enough
+ */
+function withNeededCopies(
+  said: Said,
+  named: readonly Scanned[],
+  groups: readonly Group[],
+  isAnyEnough: boolean,
+): Group[] {
+  const { text } = said
+  if (said.parts.some(({ quantity }) => MAY_LOSE.test(said.before(quantity)))) impossible('spares of which part')
+  const usuallyNeedsAll = !isAnyEnough && usualJoin(text) === 'all'
+  return groups.map((group, at): Group => {
+    const words = `${said.before(named[at] as Scanned)} ${text.slice(named[at]?.to, named[at + 1]?.from)}`
+    const { isStated, any } = joinsIn(words)
+    const needsAll = (isStated && !any) || usuallyNeedsAll
+    if (group.copies && /\b(?:majority|quorum)\b/i.test(words)) impossible('a majority of one part')
+    return group.copies !== undefined && needsAll ? { need: group.copies, ...group } : group
+  })
+}
+
+/** Makes each part that stands in for the one before it a spare of that one. */
+function chainWithSpares(parts: readonly Group[], standsIn: readonly boolean[]): Group[] {
+  const chain: Group[] = []
+  for (const [at, { percent }] of parts.entries()) {
+    const main = standsIn[at] ? chain.pop() : undefined
+    chain.push(main ? { ...main, spares: [...(main.spares ?? []), percent] } : { percent })
+  }
+  return chain
+}
+
+/** How a list of parts without copies or spares is joined. Undefined if that has to be asked. */
+function joinOfList(
+  said: Said,
+  named: readonly Scanned[],
+  { any, all, isStated }: ReturnType<typeof joinsIn>,
+): System['joined'] {
+  const { text } = said
+  if (any) {
+    if (named.length > 2 && (all || !ANY_OF_ALL.test(text))) impossible('some parts side by side')
+    // "If the cache dies we go to the db, so it doesn't count" speaks of a part that isn't among them.
+    return all || /(?:n['’]t|not) count/i.test(text) ? undefined : 'any'
+  }
+  if (isStated) return 'all'
+  // A plain list is a chain, but "two ISPs, 99.5 and 99" probably isn't.
   const areAlike =
     said.of('copies').length > 0 || /\b(?:two|2|three|3|both) (?:\w+ )?\w+s\b/i.test(text.slice(0, named[0]?.from))
-  const isOpen =
-    (CONDITION.test(text) && !/series|serial|chain|product|all of them/i.test(text)) ||
-    (!all && areAlike && usualJoin(text) !== 'all')
-  return drop({ parts, joined: isOpen ? undefined : 'all' })
+  const hasCondition = CONDITION.test(text) && !/series|serial|chain|product|all of them/i.test(text)
+  return hasCondition || (!all && areAlike && usualJoin(text) !== 'all') ? undefined : 'all'
 }
 
 /** "99.99% > 98% x3 need 2", as /availability reads it; undefined where copies are said to be needed and not at the same time. */

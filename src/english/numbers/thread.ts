@@ -116,35 +116,53 @@ function removed(before: Facts, now: Facts, which?: number): Facts | undefined {
   if ((now.outages?.length ?? 0) > 1 || (now.outages?.[0]?.percent && !outages[at]?.percent)) return undefined
   if (at >= 0) return { ...before, outages: outages.toSpliced(at, 1) }
   // "Take 10 minutes off" shortens the outage.
-  const own = which ?? (outages.length === 1 ? 0 : -1)
-  const outage = outages[own]
+  const shortened = which ?? (outages.length === 1 ? 0 : -1)
+  const outage = outages[shortened]
   if (seconds === undefined || !outage || outage.seconds < seconds) return undefined
-  return { ...before, outages: outages.with(own, lasting(outage, outage.seconds - seconds)) }
+  return { ...before, outages: outages.with(shortened, lasting(outage, outage.seconds - seconds)) }
 }
 
+/** Puts the new facts in the place of the old ones. A length, a count or a share corrects the outage that is pointed at. */
 function replaced(before: Facts, now: Facts, which?: number): Facts | undefined {
   const { outages = [] } = before
+  const [first, second] = now.outages ?? []
+  const isPlannedWork =
+    now.deducted !== undefined || (!first && outages.some(({ seconds }) => seconds === now.excluded))
+  if (isPlannedWork) return removed(before, now, which)
   const at = which ?? outages.length - 1
   const old = outages[at]
-  const changing = (outage: Outage, taken: Fact): Facts | undefined =>
-    replaced({ ...before, outages: outages.with(at, outage) }, without(now, [taken]), which)
-  const [only, ...more] = now.outages ?? []
-  if (now.deducted !== undefined || (!only && outages.some(({ seconds }) => seconds === now.excluded)))
-    return removed(before, now, which)
-  // "No, 57 minutes" says nothing new of how many were hit, how often, or on which day.
-  if (old && only && more.length === 0) {
-    const kept = drop({ percent: old.percent, day: now.window === undefined ? old.day : undefined })
-    return changing({ ...kept, ...(old.times && !only.times ? repeated(only, old.times) : only) }, 'outages')
-  }
-  if (old && !only && now.repeats !== undefined && before.repeats === undefined)
-    return changing(repeated(old, now.repeats), 'repeats')
-  if (old && !only && now.errors !== undefined)
-    return before.errors === undefined ? changing({ ...old, percent: now.errors }, 'errors') : { ...before, ...now }
+  const correction = old && correctedOutage(old, before, now)
+  if (correction)
+    return replaced({ ...before, outages: outages.with(at, correction.outage) }, without(now, [correction.uses]), which)
+  // The thread has an error rate beside its outage, so a new share replaces that.
+  if (old && !first && now.errors !== undefined) return { ...before, ...now }
   // "5% failed", then "for half an hour".
-  if (only && more.length === 0 && only.percent === undefined) {
-    if (before.errors !== undefined) return replaced(before, { ...now, outages: [{ ...only, percent: before.errors }] })
+  if (first && !second && first.percent === undefined) {
+    if (before.errors !== undefined)
+      return replaced(before, { ...now, outages: [{ ...first, percent: before.errors }] })
     if (before.burn !== undefined || before.failed !== undefined) return { ...before, ...now }
   }
+  return overwritten(before, now)
+}
+
+/** The outage with a new length, count or share, and the fact that this used up. */
+function correctedOutage(old: Outage, before: Facts, now: Facts): { outage: Outage; uses: Fact } | undefined {
+  const [first, second] = now.outages ?? []
+  if (second) return undefined
+  if (first) {
+    // "No, 57 minutes" says nothing new of how many were hit, how often, or on which day.
+    const kept = drop({ percent: old.percent, day: now.window === undefined ? old.day : undefined })
+    return { outage: { ...kept, ...(old.times && !first.times ? repeated(first, old.times) : first) }, uses: 'outages' }
+  }
+  if (now.repeats !== undefined && before.repeats === undefined)
+    return { outage: repeated(old, now.repeats), uses: 'repeats' }
+  if (now.errors !== undefined && before.errors === undefined)
+    return { outage: { ...old, percent: now.errors }, uses: 'errors' }
+  return undefined
+}
+
+/** The new facts over the old ones, without those that can't hold beside them. */
+function overwritten(before: Facts, now: Facts): Facts | undefined {
   if (now.burn !== undefined && before.burn !== undefined) return { ...before, ...now }
   // Which of several parts or tiers a new figure stands for isn't known.
   if (now.tiers?.length === 1 && before.tiers?.[1]) return undefined
