@@ -3,7 +3,7 @@
 import { sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Scene } from '../../declarations/context.ts'
-import type { Message, Report } from '../../declarations/message.ts'
+import type { Clause, Message, Report } from '../../declarations/message.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { timedLine } from '../../features/review/editing/timed-line.ts'
@@ -39,8 +39,8 @@ export const mayAskToWrite = ({ mood, text }: Message): boolean =>
 
 /** The SLO of a report. One that is only named in its note doesn't count. Throws a Refusal if it names two. */
 function sloReported({ clauses }: Message, { slos, thread }: Scene): string | undefined {
-  const own = clauses.filter(({ masked, values }) => foreignWords(masked).length === 0 || values.some(isTimed))
-  const names = own.flatMap((each) => each.names)
+  const reporting = clauses.filter(({ masked, values }) => foreignWords(masked).length === 0 || values.some(isTimed))
+  const names = reporting.flatMap((each) => each.names)
   if (new Set(names.map((each) => findName(each, slos))).size > 1)
     throw new Refusal('several', 'Tell me one SLO at a time, please.', '/slo log checkout 14:02-14:49')
   const stranger = clauses[0] && strangerIn(clauses[0].masked)
@@ -72,6 +72,19 @@ export function logTold(name: string | undefined, report: Report, scene: Scene):
   return { call: logCall(slo, { ...report, outages }, clock), next: inZoneOf(outages, thread) }
 }
 
+/**
+ * How likely the learned weights must find it that the message asks to log an incident.
+ * @param main the clause with the word for logging
+ * @param isOrder it says "log" or "record" outright, and not just "add" or "put"
+ */
+function leastChanceToLog(message: Message, main: Clause, isOrder: boolean, scene: Scene): number {
+  if (!isOrder) return main.names[0] && isPlainReport(main.masked) && message.mood === 'order' ? 0 : 0.7
+  const { subject } = scene.thread
+  const meansKnownOutage =
+    !hasTime(message.report.when) && (subject?.told[0] ?? subject?.hasOthers ?? outagesAside(scene))
+  return meansKnownOutage || message.names[0] || isPlainReport(main.masked) ? 0 : 0.2
+}
+
 export const LOG: Intent = {
   name: 'log an incident',
   stage: 'write',
@@ -83,18 +96,9 @@ export const LOG: Intent = {
     const main = mayAskToWrite(message) && clauses.find(({ masked }) => LOGS.test(masked))
     if (!main || /\b(?:don'?t|do not|never|later)\b|'ll\b/i.test(main.text)) return undefined
     const isOrder = clauses.some(({ masked }) => ORDERS_LOG.test(masked))
-    const isAtHand =
-      !hasTime(report.when) && (thread.subject?.told[0] ?? thread.subject?.hasOthers ?? outagesAside(scene))
-    const least = !isOrder
-      ? main.names[0] && isPlainReport(main.masked) && message.mood === 'order'
-        ? 0
-        : 0.7
-      : isAtHand || message.names[0] || isPlainReport(main.masked)
-        ? 0
-        : 0.2
     // "Add 10 minutes" goes on with a calculation.
-    if (chanceOf(message, 'log') < least || (!isOrder && (!slos[0] || (thread.question && !main.names[0]))))
-      return undefined
+    if (!isOrder && (!slos[0] || (thread.question && !main.names[0]))) return undefined
+    if (chanceOf(message, 'log') < leastChanceToLog(message, main, isOrder, scene)) return undefined
     const name = sloReported(message, scene)
     // In "Thanks. Please record this incident", the second sentence is the order, and no note.
     const note = report.note.includes(main.text.replace(/^\W+|\W+$/g, '')) ? '' : report.note
@@ -146,31 +150,63 @@ export const START_OR_END: Intent = {
   catches: '/slo set api 99.9 || ugh, api fell over 10 minutes ago',
   leaves: '/slo set api 99.9 || is api down?',
   async propose(message, scene) {
-    const { thread, slos, clock } = scene
+    const { thread, slos } = scene
     const { masked, names, report, asks } = message
-    const said = message.clauses.map((clause) => clause.masked.replace(/\broll\w* back/i, '')).join(' ')
-    const [isDown, isOver] = [STARTED.test(said), ENDED.test(said) && !NOT_OVER.test(said)]
-    if (!slos[0] || !(isDown || isOver) || !mayAskToWrite(message) || message.targets[0]) return undefined
-    const cued = message.clauses.filter((clause) => STARTED.test(clause.masked) || ENDED.test(clause.masked))
-    const isOurs = (names[0] ?? threadIncident(thread)) && cued.some((clause) => isPlainReport(clause.masked))
-    if (!isOurs && chanceOf(message, 'started', 'ended') < (names[0] ? 0.3 : 0.5)) return undefined
+    const state = reportedState(message)
+    if (!slos[0] || !(state.isDown || state.isOver) || !mayAskToWrite(message) || message.targets[0]) return undefined
+    if (!isAboutSavedSlo(message, scene)) return undefined
     const name = sloReported(message, scene)
-    const { start, end } = edgesIn(message)
-    const { seconds, day } = report.change
     if (await isRunning(names[0], scene)) {
-      const when = end ?? (seconds && !start ? report.when : undefined)
-      return isOver ? { call: sloCall('end', { name: names[0] ?? onlyThreadSlo(thread), when }) } : undefined
+      const { start, end } = edgesIn(message)
+      const when = end ?? (report.change.seconds && !start ? report.when : undefined)
+      return state.isOver ? { call: sloCall('end', { name: names[0] ?? onlyThreadSlo(thread), when }) } : undefined
     }
     const isCorrection = threadIncident(thread) !== undefined && (CORRECTS.test(masked) || !names[0])
     if (asks || isCorrection || message.period || (await isDuringReviewed(message, scene))) return undefined
-    const [outage] = report.outages
-    if (outage && !outage.running && start) return { call: logCall(name, report, clock) }
-    const isSoFar = !start && seconds && !day && /\bbeen\b/i.test(said)
-    const isNow = report.when === '' && names[0] && !NOT_OVER.test(said) && !/\b(?:was|had)\b/i.test(said)
-    const since = start ? [day, start].join(' ').trim() : isSoFar ? `${report.when} ago` : isNow ? 'now' : undefined
-    if (!isDown || !since || (isOver && since === 'now')) return undefined
-    if (!isOver && isOfThePast(message.text, `since ${since}`, clock)) return undefined
-    const when = isOver ? `from ${since} until ${end ?? 'now'}` : `since ${since}`
-    return { call: logCall(name, { ...report, outages: [], when, doubts: isOver ? report.doubts : [] }, clock) }
+    const incident = newIncident(message, state, scene)
+    return incident && { call: logCall(name, incident, scene.clock) }
   },
+}
+
+/** What the statements of a message say of a service. It may be both down and over: "down at 2, back at 3". */
+interface State {
+  readonly statements: string
+  readonly isDown: boolean
+  readonly isOver: boolean
+}
+
+function reportedState({ clauses }: Message): State {
+  // "Rolled back" doesn't say that the service is back.
+  const statements = clauses.map(({ masked }) => masked.replace(/\broll\w* back/i, '')).join(' ')
+  return { statements, isDown: STARTED.test(statements), isOver: ENDED.test(statements) && !NOT_OVER.test(statements) }
+}
+
+/** Whether what went down or came back is a saved SLO's service, by its plain words or else by the learned weights. */
+function isAboutSavedSlo(message: Message, { thread }: Scene): boolean {
+  const [name] = message.names
+  const cued = message.clauses.filter(({ masked }) => STARTED.test(masked) || ENDED.test(masked))
+  if ((name ?? threadIncident(thread)) && cued.some(({ masked }) => isPlainReport(masked))) return true
+  return chanceOf(message, 'started', 'ended') >= (name ? 0.3 : 0.5)
+}
+
+/** When an incident began whose message gives no clock time for that: "it's been down for 10 minutes", "api is down". */
+function impliedStart({ report, names }: Message, { statements }: State): string | undefined {
+  const { seconds, day } = report.change
+  if (seconds && !day && /\bbeen\b/i.test(statements)) return `${report.when} ago`
+  const isNow = report.when === '' && names[0] && !NOT_OVER.test(statements) && !/\b(?:was|had)\b/i.test(statements)
+  return isNow ? 'now' : undefined
+}
+
+/** The report to log if no incident is running. Undefined if the message doesn't say when it began. */
+function newIncident(message: Message, state: State, { clock }: Scene): Report | undefined {
+  const { report } = message
+  const { start, end } = edgesIn(message)
+  const [outage] = report.outages
+  if (outage && !outage.running && start) return report
+  const since = start ? [report.change.day, start].join(' ').trim() : impliedStart(message, state)
+  if (!state.isDown || !since) return undefined
+  if (state.isOver)
+    return since === 'now' ? undefined : { ...report, outages: [], when: `from ${since} until ${end ?? 'now'}` }
+  const when = `since ${since}`
+  return isOfThePast(message.text, when, clock) ? undefined : { ...report, outages: [], when, doubts: [] }
 }

@@ -50,49 +50,111 @@ export const SAVE: Intent = {
   stage: 'write',
   catches: 'our SLO for api is 99.9 over 30 days',
   leaves: 'should we set api to 99.95?',
-  propose: proposing(readPromise),
+  propose: proposing(readSlo),
 }
 
-function readPromise(message: Message, { thread: { about, question: before }, slos }: Scene): Call | undefined {
-  const said = message.clauses.map(({ text }) => text).join(' ')
-  const whole = withoutDenied(message.asks ? said : message.text).replace(/ +/g, ' ')
-  const { rest: text = whole, words: hours } = businessHoursIn(whole) ?? {}
-  const corrects = (about?.form === 'set' || about?.form === 'offer') && CORRECTS.test(text)
-  const saves = SAVES.test(text) && !/\b(?:don'?t|do not|never|i remember|should)\b/i.test(text)
-  const remembers = saves && /\b(?:rem[ea]m?ber|save)\b/i.test(text)
+/** What the words of a message ask for. */
+interface Request {
+  /** Without what is denied, questions and business hours. */
+  readonly text: string
+  readonly hours: string | undefined
+  /** It has a verb such as "set" or "raise". */
+  readonly saves: boolean
+  /** It says "remember" or "save", which leaves no doubt. */
+  readonly remembers: boolean
+  /** It corrects the SLO that was just set or offered. */
+  readonly corrects: boolean
+  readonly shares: boolean
+}
+
+/** The values of an SLO in a message. */
+interface Terms {
+  readonly target: Scanned | undefined
+  readonly window: Scanned | undefined
+  /** The words that may be its name, and the first of them that is a saved SLO's. */
+  readonly names: readonly string[]
+  readonly savedName: string | undefined
+  /** It gives nothing but a name, as in "save that as api", so the values are those of the last calculation. */
+  readonly isOnlyName: boolean
+}
+
+function readSlo(message: Message, scene: Scene): Call | undefined {
+  const request = parseRequest(message, scene)
+  const { text, saves, remembers, corrects } = request
   if ((message.asks && !remembers) || message.mood === 'hypothetical') return undefined
-  const [goal, second] = targetsIn(text)
-  const least = message.names[0] && (goal || saves) ? 0 : saves ? 0.15 : 0.5
-  if (!remembers && !corrects && chanceOf(message, 'save', 'told') < least) return undefined
-  if (second && remembers) throw new Refusal('several', 'Tell me one SLO at a time, please.', SET_EXAMPLE)
-  const found = scan(text).filter(
+  const [target, secondTarget] = targetsIn(text)
+  const isGuess = !remembers && !corrects
+  const namesSavedSlo = message.names[0] && (target || saves)
+  if (isGuess && !namesSavedSlo && chanceOf(message, 'save', 'told') < (saves ? 0.15 : 0.5)) return undefined
+  if (secondTarget && remembers) throw new Refusal('several', 'Tell me one SLO at a time, please.', SET_EXAMPLE)
+  const terms = parseTerms(request, target, scene)
+  if (!terms || !(target || takesEarlierTarget(request, terms))) return undefined
+  return isGuess && meansSomethingElse(request, terms, scene) ? undefined : saveCall(request, terms, scene)
+}
+
+function parseRequest(message: Message, { thread: { about } }: Scene): Request {
+  const statements = message.asks ? message.clauses.map(({ text }) => text).join(' ') : message.text
+  const whole = withoutDenied(statements).replace(/ +/g, ' ')
+  const { rest: text = whole, words: hours } = businessHoursIn(whole) ?? {}
+  const saves = SAVES.test(text) && !/\b(?:don'?t|do not|never|i remember|should)\b/i.test(text)
+  return {
+    text,
+    hours,
+    saves,
+    remembers: saves && /\b(?:rem[ea]m?ber|save)\b/i.test(text),
+    corrects: (about?.form === 'set' || about?.form === 'offer') && CORRECTS.test(text),
+    shares: /\bshared?\b/i.test(text),
+  }
+}
+
+/** Undefined if the text has a number that is neither the target nor the window. */
+function parseTerms({ text, shares }: Request, target: Scanned | undefined, { slos }: Scene): Terms | undefined {
+  // A number that touches a letter or a dash is part of a name.
+  const values = scan(text).filter(
     ({ kind, from, to }) => kind !== 'day' && !/[\p{L}_-]/u.test(`${text[from - 1] ?? ''}${text[to] ?? ''}`),
   )
-  const over =
-    found.find(({ kind, value }) => kind === 'length' && value >= 86_400) ?? found.find(({ kind }) => kind === 'period')
-  if (found.some((each) => each.from !== goal?.from && each !== over && /\d/.test(each.text))) return undefined
-  const names = namesIn(found.reduceRight((left, { from, to }) => `${left.slice(0, from)}|${left.slice(to)}`, text))
-  const known = names.find((each) => findName(each, slos))
-  const shares = /\bshared?\b/i.test(text)
-  const isTold = !goal && !over && !shares
-  if (!goal && !(isTold ? remembers && /\b(?:that|this|it)(?: slo)? (?:as|for)\b/i.test(text) : corrects || known))
-    return undefined
+  const window =
+    values.find(({ kind, value }) => kind === 'length' && value >= 86_400) ??
+    values.find(({ kind }) => kind === 'period')
+  if (values.some((each) => each.from !== target?.from && each !== window && /\d/.test(each.text))) return undefined
+  const names = namesIn(values.reduceRight((left, { from, to }) => `${left.slice(0, from)}|${left.slice(to)}`, text))
+  const savedName = names.find((each) => findName(each, slos))
+  return { target, window, names, savedName, isOnlyName: !target && !window && !shares }
+}
+
+/** Whether a message without a target says where to take it from: the last calculation, the last answer or a saved SLO. */
+function takesEarlierTarget({ text, remembers, corrects }: Request, { isOnlyName, savedName }: Terms): boolean {
+  if (isOnlyName) return remembers && /\b(?:that|this|it)(?: slo)? (?:as|for)\b/i.test(text)
+  return corrects || savedName !== undefined
+}
+
+/** It changes a calculation, names no SLO, or speaks of an alert or a measurement. */
+function meansSomethingElse({ text, saves }: Request, { names, savedName }: Terms, { thread, slos }: Scene): boolean {
+  const { about, question } = thread
   // In a calculation, "the contract says 99.5" and "make it 99.95" change its target.
   const isCalculating =
-    before !== undefined && !about && !known && (before.open !== undefined || !/ (?:for|of) \p{L}/iu.test(text))
+    question !== undefined && !about && !savedName && (question.open !== undefined || !/ (?:for|of) \p{L}/iu.test(text))
   const isNameless = !names[0] && !(saves && slos[0] && /\b(?:slo|target)\b/i.test(text))
-  const isOther = /\b(?:alerts?|alerting|table|rate|was|were|had|achieved|reached)\b/i.test(text)
-  if (!remembers && !corrects && (isCalculating || isNameless || isOther)) return undefined
-  const name = known ?? names[0] ?? about?.raw.name ?? (slos[1] ? undefined : slos[0]?.name)
+  return isCalculating || isNameless || /\b(?:alerts?|alerting|table|rate|was|were|had|achieved|reached)\b/i.test(text)
+}
+
+/** What the message leaves out comes from the last calculation, the saved SLO or the last answer. */
+function saveCall({ text, hours, saves, corrects, shares }: Request, terms: Terms, { thread, slos }: Scene): Call {
+  const { about, question } = thread
+  const name = terms.savedName ?? terms.names[0] ?? about?.raw.name ?? (slos[1] ? undefined : slos[0]?.name)
   const saved = name === undefined ? undefined : findName(name, slos)
-  const window = over ? windowText(over, text) : isTold ? before?.facts.window : corrects && about?.raw.window
+  const earlier = terms.isOnlyName
+    ? { target: question?.facts.target?.toString(), window: question?.facts.window }
+    : { target: saved?.target ?? about?.raw.target, window: corrects && about?.raw.window }
+  const window = terms.window ? windowText(terms.window, text) : earlier.window
   const raw = {
     name: saved?.name ?? name,
-    target: goal ? typedTarget(goal) : isTold ? before?.facts.target?.toString() : (saved?.target ?? about?.raw.target),
+    target: terms.target ? typedTarget(terms.target) : earlier.target,
     // The form asks about business hours.
     window: [window, hours].filter(Boolean).join(' '),
   }
-  // Where nothing is saved yet, the thread calculates with an SLO that was only told.
+  // If nothing is saved yet and nobody asks for it, the thread only calculates with this SLO.
   if (!slos[0] && !saves) return sloCall('offer', raw)
-  return sloCall('set', { ...raw, shared: shares ? (/\bnot shared/i.test(text) ? 'no' : 'yes') : undefined })
+  if (!shares) return sloCall('set', raw)
+  return sloCall('set', { ...raw, shared: /\bnot shared/i.test(text) ? 'no' : 'yes' })
 }

@@ -1,9 +1,10 @@
 // Lets /budget use the channel's SLO when no target is given: its target, its window, and what logged incidents have spent.
 
-import { budgetCall, homeCall, printJson, sloCall } from '../../declarations/call.ts'
+import { budgetCall, type Call, homeCall, printJson, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
+import type { Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isOnLedger, isReview } from '../../declarations/thread.ts'
@@ -46,8 +47,14 @@ const TYPED: Rule = {
   },
 }
 
+/** The name that a question uses, and its SLO if one is saved under it. */
+interface SavedSlo {
+  readonly name?: string
+  readonly slo?: SloRow
+}
+
 /** The saved SLO that a question is about, unless its thread has a target of its own. */
-function savedFor(message: Message, { thread, slos }: Scene): { name?: string; slo?: SloRow } | undefined {
+function savedFor(message: Message, { thread, slos }: Scene): SavedSlo | undefined {
   const isLong = message.text.length > LONGEST_SENTENCE
   if (slos.length === 0 || isLong || hasOwnTarget(message, thread)) return undefined
   const name =
@@ -94,49 +101,68 @@ const FROM_LEDGER: Rule = {
   after: ['guess'],
   catches: '/slo set api 99.9 || we were offline for three hours in April. what was our uptime?',
   leaves: '/slo set api 99.9 || what does 99.99 allow per month?',
-  async apply({ call, next, ask, unread = [] }, message, scene) {
+  async apply(candidate, message, scene) {
+    const { call, next, ask, unread = [] } = candidate
     const saved = isOurs(call) && savedFor(message, scene)
-    const { thread } = scene
-    const { own, names, targets, values, asks } = message
-    const { outages = [], target, window, ...others } = next?.question?.facts ?? {}
+    const { own, names, targets, asks } = message
+    const { outages, target, window, ...others } = next?.question?.facts ?? {}
     if (!saved || (!saved.slo && (targets[0] || standsAlone(message)))) return undefined
-    const told = toldOutages(saved.name, scene)
-    // "How many 5 minute outages fit?" divides what the ledger has left, unless something is told on top of it.
-    // The calculator only knows time, so a review answers for a budget in events too.
-    const isOfReview =
-      told[0] || (saved.slo?.traffic && thread.subject?.slo === saved.slo.name && isOnLedger(thread.subject))
-    if (!ask && call.raw.each && others.mttr && isOfReview)
+    // "How many 5 minute outages fit?" divides what the ledger has left, unless only the review can answer it.
+    if (!ask && call.raw.each && others.mttr && needsReview(saved, scene))
       return { call: sloCall('measure', { what: 'fits', length: lengthText(others.mttr) }) }
     // A reading to press would count only the outage that the thread remembers, and not the ledger.
-    if (ask && thread.question?.isSaved && call.form === 'left')
+    if (ask && scene.thread.question?.isSaved && call.form === 'left')
       throw new Refusal(
         'not-understood',
         "I can't tell what to work out. Which numbers should I use?",
         '/slo',
       ).offering([], { call: wouldCall(saved.name, {}, scene, { imagined: 'yes' }) })
-    const hasOthers = Object.keys(next?.question ? others : call.raw).length > 0
-    if (ask || hasOthers || !['left', 'observed', 'table'].includes(call.form)) return undefined
-    // The outage that the thread remembers is logged, or among those told.
-    const known = thread.question?.facts.outages ?? []
-    const fresh = outages.filter((each) => !known.some(({ seconds }) => seconds === each.seconds))
-    const isOurOwn = fresh[0] || names[0] || /\b(?:we|us|our|left|remain\w*)\b/i.test(own)
-    if (!isOurOwn && (targets[0] || call.form === 'table')) return undefined
-    const isOfBudget = OF_BUDGET.test(message.masked.replace(/minutes/i, '')) || targets[0] || message.period
-    if (
-      !isOfBudget &&
-      !(values[0] && (TROUBLE.test(own) || (ANOTHER.test(own) && message.mood !== 'hypothetical') || !thread.about))
-    )
-      return { call: homeCall(asks ? 'unsure' : 'quiet') }
-    const day = fresh[0] && (await dayInPastPeriod(message, scene))
-    const terms = { target: targets[0] && target?.toString(), period: message.period }
-    const raw = {
-      outages: printOutages([...told, ...fresh.map((each) => (day ? { ...each, day } : each))]),
-      imagined: fresh[0] && (day || message.mood === 'hypothetical') ? 'yes' : '',
-      uptime: call.form === 'observed' ? 'yes' : '',
-      alone: fresh[0] && (targets[0] || standsAlone(message)) ? printJson(call) : '',
-    }
-    return { call: wouldCall(saved.name, terms, scene, raw), unread }
+    const hasOtherValues = Object.keys(next?.question ? others : call.raw).length > 0
+    if (ask || hasOtherValues || !['left', 'observed', 'table'].includes(call.form)) return undefined
+    const isAboutUs = newOutages(candidate, scene)[0] || names[0] || /\b(?:we|us|our|left|remain\w*)\b/i.test(own)
+    if (!isAboutUs && (targets[0] || call.form === 'table')) return undefined
+    if (!mentionsBudgetOrOutage(message, scene)) return { call: homeCall(asks ? 'unsure' : 'quiet') }
+    return { call: await ledgerCall(saved.name, candidate, message, scene), unread }
   },
+}
+
+/** The calculator knows neither the thread's unlogged outages nor a budget in events, and a review knows both. */
+function needsReview({ name, slo }: SavedSlo, scene: Scene): boolean {
+  const { subject } = scene.thread
+  const countsEvents = Boolean(slo?.traffic) && subject?.slo === slo?.name && isOnLedger(subject)
+  return countsEvents || toldOutages(name, scene).length > 0
+}
+
+/** The outages of a reading without those that the thread remembers, which are logged or counted already. */
+function newOutages({ next }: Candidate, { thread }: Scene): Outage[] {
+  const known = thread.question?.facts.outages ?? []
+  return (next?.question?.facts.outages ?? []).filter((each) => !known.some(({ seconds }) => seconds === each.seconds))
+}
+
+/** After an answer from the ledger, a value only counts as an outage beside a word for trouble or for "another". */
+function mentionsBudgetOrOutage(message: Message, { thread }: Scene): boolean {
+  const { masked, own, targets, values, mood } = message
+  if (OF_BUDGET.test(masked.replace(/minutes/i, '')) || targets[0] || message.period) return true
+  return values.length > 0 && (TROUBLE.test(own) || (ANOTHER.test(own) && mood !== 'hypothetical') || !thread.about)
+}
+
+/** The same question as the calculator's, with the reading's new outages on top of the ledger. */
+async function ledgerCall(
+  name: string | undefined,
+  candidate: Candidate,
+  message: Message,
+  scene: Scene,
+): Promise<Call> {
+  const { call, next } = candidate
+  const { targets, period, mood } = message
+  const added = newOutages(candidate, scene)
+  const day = added[0] && (await dayInPastPeriod(message, scene))
+  return wouldCall(name, { target: targets[0] && next?.question?.facts.target?.toString(), period }, scene, {
+    outages: printOutages([...toldOutages(name, scene), ...added.map((each) => (day ? { ...each, day } : each))]),
+    imagined: added[0] && (day || mood === 'hypothetical') ? 'yes' : '',
+    uptime: call.form === 'observed' ? 'yes' : '',
+    alone: added[0] && (targets[0] || standsAlone(message)) ? printJson(call) : '',
+  })
 }
 
 const SAVED_TARGET: Rule = {

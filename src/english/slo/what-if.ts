@@ -6,6 +6,7 @@ import { type Call, type defined, type Raw, sloCall } from '../../declarations/c
 import type { Candidate } from '../../declarations/command.ts'
 import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
+import type { Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
 import { isOnLedger, isReview, type Scenario } from '../../declarations/thread.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
@@ -57,8 +58,14 @@ export function wouldCall(
   })
 }
 
-/** What a message that isn't for a calculator starts from. Undefined if it has nothing to do with a saved SLO. */
-function startOf(message: Message, scene: Scene): { name: string | undefined; scenario: Scenario } | undefined {
+/** The SLO that a message is about, and the what-if values that it keeps or sets. */
+interface Start {
+  readonly name: string | undefined
+  readonly scenario: Scenario
+}
+
+/** Undefined if the message is for a calculator, or has nothing to do with a saved SLO. */
+function startOf(message: Message, scene: Scene): Start | undefined {
   const { thread, slos } = scene
   const { text, targets, period } = message
   const isDetour = isOnLedger(thread.subject) && message.mood === 'hypothetical' && !thread.question?.facts.outages
@@ -101,42 +108,60 @@ export const TELL_OUTAGE: Intent = {
   catches: '/slo set api 99.9 || we lost 12 minutes, how bad is that?',
   leaves: '/slo set api 99.9 || pull the error logs from 08:30 to 08:40',
   propose(message, scene) {
-    const { thread } = scene
     const start = startOf(message, scene)
     if (!start) return undefined
-    const { name, scenario } = start
-    const { masked, names, report, mood } = message
-    const isPlan = PLANS.test(masked)
-    const isImagined = mood === 'hypothetical' || isPlan
-    const imagined = isImagined ? 'yes' : ''
-    if (!message.values.some(isTimed) && RECURRED.test(masked)) {
-      if (mood === 'hypothetical' && hasOutage(thread.subject))
-        return { call: sloCall('what-if', { times: /twice/i.test(masked) ? '3' : '2' }) }
-      if (thread.about) return { call: wouldCall(name, {}, scene, { again: 'yes', apart: 'yes', imagined }) }
-    }
-    if (report.outages.length === 0 || (mood === 'order' && !/^\W*add\b/i.test(masked))) return undefined
-    // A question that brings its own target is only about a saved SLO if it names it, or imagines it.
-    if (message.targets[0] && names.length === 0 && !(thread.about && isImagined)) return undefined
-    const isOurs =
-      names[0] || isPlan || OF_BUDGET.test(masked.replace(/minutes/i, '')) || (isImagined && !hasOutage(thread.subject))
-    const isOutage = isOurs || (isImagined && TROUBLE.test(masked))
-    const isShort = isPlain(message) && (thread.about !== undefined || TROUBLE.test(masked))
-    // These lengths lie ahead, or are a part of the budget.
-    if (!(isOutage || isShort) || /\b(?:in|me|us|wait) \d|\d ?\w+ left|\balready (?:used|spent)/i.test(masked))
-      return undefined
-    const apart = ANOTHER.test(masked) || isImagined ? 'yes' : ''
-    const goesOn = adds(message) && (isImagined || scenario.isGuess) && scenario.outages
-    const before = goesOn || (adds(message) || isImagined ? toldOutages(name, scene) : [])
+    const { report } = message
+    const repeat = repeatCall(start.name, message, scene)
+    if (repeat) return { call: repeat }
+    if (!givesOutage(message, scene)) return undefined
+    const isPlan = PLANS.test(message.masked)
     // What is planned for a day is charged to today's budget.
-    const own = isPlan ? report.outages.map(({ seconds, percent }) => drop({ seconds, percent })) : report.outages
-    // A new fact ends a what-if on a logged incident.
-    const { target, period } = scenario
-    const all = { ...(isImagined ? scenario : { target, period }), outages: [...before, ...own] }
-    const call = wouldCall(name, all, scene, { ...(isPlan ? { deploy: 'yes' } : deployOf(message)), imagined, apart })
+    const outages = isPlan ? report.outages.map(({ seconds, percent }) => drop({ seconds, percent })) : report.outages
+    const call = wouldCall(start.name, scenarioWith(outages, start, message, scene), scene, {
+      ...(isPlan ? { deploy: 'yes' } : deployOf(message)),
+      imagined: isImagined(message) ? 'yes' : '',
+      apart: ANOTHER.test(message.masked) || isImagined(message) ? 'yes' : '',
+    })
     if (report.problem) return { call, ask: report.problem.offering([], { call }) }
     if (report.doubts.length === 0 || isPlan) return { call, unread: report.aside }
-    return asking(unplacedIn(report.doubts, own, call))
+    return asking(unplacedIn(report.doubts, outages, call))
   },
+}
+
+/** A what-if, or planned work. */
+const isImagined = ({ mood, masked }: Message): boolean => mood === 'hypothetical' || PLANS.test(masked)
+
+/** For "it happened again" without a time or a length. */
+function repeatCall(name: string | undefined, message: Message, scene: Scene): Call | undefined {
+  const { masked, mood, values } = message
+  const { subject, about } = scene.thread
+  if (values.some(isTimed) || !RECURRED.test(masked)) return undefined
+  if (mood === 'hypothetical' && hasOutage(subject))
+    return sloCall('what-if', { times: /twice/i.test(masked) ? '3' : '2' })
+  return about && wouldCall(name, {}, scene, { again: 'yes', apart: 'yes', imagined: isImagined(message) ? 'yes' : '' })
+}
+
+/** Whether the lengths in the message are downtime of a saved SLO. */
+function givesOutage(message: Message, { thread }: Scene): boolean {
+  const { masked, names, report, mood } = message
+  if (report.outages.length === 0 || (mood === 'order' && !/^\W*add\b/i.test(masked))) return false
+  // A question that brings its own target is only about a saved SLO if it names it, or imagines it.
+  if (message.targets[0] && names.length === 0 && !(thread.about && isImagined(message))) return false
+  // These lengths lie ahead, or are a part of the budget.
+  if (/\b(?:in|me|us|wait) \d|\d ?\w+ left|\balready (?:used|spent)/i.test(masked)) return false
+  if (names[0] || PLANS.test(masked) || OF_BUDGET.test(masked.replace(/minutes/i, ''))) return true
+  if (isImagined(message) && (!hasOutage(thread.subject) || TROUBLE.test(masked))) return true
+  return isPlain(message) && (thread.about !== undefined || TROUBLE.test(masked))
+}
+
+/** The scenario with the message's outages, after the earlier ones that still count. */
+function scenarioWith(outages: readonly Outage[], { name, scenario }: Start, message: Message, scene: Scene): Scenario {
+  const [isWhatIf, isOnTop] = [isImagined(message), adds(message)]
+  const ofScenario = isOnTop && (isWhatIf || scenario.isGuess) && scenario.outages
+  const earlier = ofScenario || (isOnTop || isWhatIf ? toldOutages(name, scene) : [])
+  // A new fact ends a what-if on a logged incident.
+  const { target, period } = scenario
+  return { ...(isWhatIf ? scenario : { target, period }), outages: [...earlier, ...outages] }
 }
 
 export const OTHER_TARGET: Intent = {
@@ -148,15 +173,15 @@ export const OTHER_TARGET: Intent = {
     const start = startOf(message, scene)
     if (!start || !message.targets[0]) return undefined
     const { report, names, asks, text } = message
-    const isImagined = message.mood === 'hypothetical'
+    const isWhatIf = message.mood === 'hypothetical'
     const goesOn = scene.thread.about !== undefined || isOnLedger(scene.thread.subject)
     if (report.when !== '' || report.doubts[0] || report.aside[0] || report.change.percent !== undefined)
       return undefined
-    if (names.length === 0 && !goesOn && !(isImagined && /\bour\b/i.test(text))) return undefined
+    if (names.length === 0 && !goesOn && !(isWhatIf && /\bour\b/i.test(text))) return undefined
     // Under review, any other reader would leave out what the ledger has.
     const isReviewed =
       isOnLedger(scene.thread.subject) && report.outages.length === 0 && message.speech.term + message.speech.talk < 0.7
-    return isImagined || isReviewed || (isPlain(message) && (asks || goesOn))
+    return isWhatIf || isReviewed || (isPlain(message) && (asks || goesOn))
       ? { call: wouldCall(start.name, start.scenario, scene, deployOf(message)) }
       : undefined
   },

@@ -1,0 +1,42 @@
+// Plain words that show, schedule or stop the weekly post: "post a summary every monday at 9".
+
+import { type Call, sloCall } from '../../declarations/call.ts'
+import type { Scene } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
+import { optional } from '../../declarations/option.ts'
+import { zoneBeside } from '../../values/asker-zone.ts'
+import { limitIn } from '../../values/dates.ts'
+import { days, timeOfDay } from '../../values/schedule.ts'
+import { takeSpots } from '../../values/take-values.ts'
+import type { Intent } from '../intent.ts'
+import { chanceOf } from '../models/ledger.ts'
+import { proposing } from './subject.ts'
+
+const WEEKLY_VALUES = { days: optional(days, ''), time: optional(timeOfDay, ''), zone: optional(zoneBeside, '') }
+/** The schedule or the state that a sentence gives the weekly post. Without either, the call only shows it. */
+export function weeklyCall({ text }: Message): Call {
+  const state =
+    /\b(?:pause|resume)\b/i.exec(text)?.[0] ?? (/\b(?:stop|off|no more|cancel|disable)\b/i.test(text) && 'off')
+  const { raw, left } = takeSpots(WEEKLY_VALUES, text, 'sentence')
+  // What limits the schedule goes along, so that the option refuses it by name.
+  const parts = state
+    ? [state, limitIn(state.toLowerCase() === 'pause' ? text : left)]
+    : [raw.days, raw.time, raw.zone, limitIn(left)]
+  return sloCall('weekly', { when: state || raw.days ? parts.filter(Boolean).join(' ').replaceAll(';', ' ') : '' })
+}
+
+function readWeekly(message: Message, { slos }: Scene): Call | undefined {
+  const { text, asks } = message
+  if (slos.length === 0 || /\b(?:quiz|question|meeting)/i.test(text)) return undefined
+  if (chanceOf(message, 'weekly') < 0.5 || !/weekly|every|each|days\b|a week|monthly|fortnight/i.test(text))
+    return undefined
+  return asks || /\b(?:not|never|no reason)\b|n't\b/i.test(text) ? sloCall('weekly') : weeklyCall(message)
+}
+
+export const WEEKLY: Intent = {
+  name: 'the weekly post',
+  stage: 'write',
+  catches: '/slo set api 99.9 || post a summary every monday at 9',
+  leaves: '/slo set api 99.9 || post the quiz every monday at 9',
+  propose: proposing(readWeekly),
+}
