@@ -40,7 +40,9 @@ export const FOLLOW_UP: Intent = {
   },
 }
 
-function isAnswered({ own, speech, values }: Message, scene: Scene): boolean {
+/** Whether the library has a passage for the message that is sure enough to go before the ledger and the calculators. */
+function isAnswered(message: Message, scene: Scene): boolean {
+  const { own, speech } = message
   const question = parseQuestion(own)
   const isApplied = question.aspect === 'would-help' || question.aspect === 'is-this'
   if (!question.asks || (!isApplied && isOwnState(own))) return false
@@ -51,27 +53,40 @@ function isAnswered({ own, speech, values }: Message, scene: Scene): boolean {
   const told = followsTerm(scene) ? toldIn(scene.context) : undefined
   const { best } = findAnswer({ question, told }, scene.context.library)
   if (!best || best.score < SURE.other) return false
-  // "Is that an SLA breach?" and "would an alert have caught it?" can be worked out.
-  const isCalculated = best.passage.entries.some(
+  if (figures.some((figure) => !best.passage.question?.includes(figure))) return false
+  if (isApplied) return best.by === 'name' && !canBeCalculated(best) && best.passage.section !== 'definition'
+  return best.by === 'thread' || beatsCalculators(best, question.isSymptom, message, scene)
+}
+
+type BestPassage = NonNullable<ReturnType<typeof findAnswer>['best']>
+
+/** "Is that an SLA breach?" and "would an alert have caught it?" can be worked out. */
+const canBeCalculated = ({ passage }: BestPassage): boolean =>
+  passage.entries.some(
     (entry) =>
       entry.type === 'concept' &&
       (entry.topic === 'service-levels' || entry.kind === 'metric' || entry.id === 'alerting'),
   )
+
+/** The more a calculator could answer the message too, the better the passage has to match. */
+function beatsCalculators(
+  best: BestPassage,
+  isSymptom: boolean,
+  { own, speech, values }: Message,
+  scene: Scene,
+): boolean {
   const { echo, covered, generalAnswer, sameAspect } = best.evidence
   const isAsWritten = generalAnswer === true || (Number(echo) > 0.6 && Number(covered) > 0.6)
-  if (figures.some((figure) => !best.passage.question?.includes(figure))) return false
-  if (isApplied) return best.by === 'name' && !isCalculated && best.passage.section !== 'definition'
-  if (best.by === 'thread') return true
+  const isStrong = best.score >= SURE.calculated
   const [route] = routesIn(own, scene)
   const isRouted = route && route.probability > SURE.route && ['budget', 'calc', 'quiz'].includes(route.call.command)
   if (isRouted || ownSentence(own, scene)?.call.command === 'calc') {
-    const isSameQuestion = isAsWritten && sameAspect === true && best.score >= SURE.calculated && values.length === 0
+    const isSameQuestion = isAsWritten && sameAspect === true && isStrong && values.length === 0
     return (generalAnswer === true || isSameQuestion) && !ownSentence(own, scene)
   }
-  if (question.isSymptom || values.length > 0) return isAsWritten && best.score >= SURE.calculated
-  return (
-    !(isCalculated || scene.thread.question) || (best.score >= SURE.calculated && (isAsWritten || speech.numbers < 0.3))
-  )
+  if (isSymptom || values.length > 0) return isAsWritten && isStrong
+  if (!canBeCalculated(best) && !scene.thread.question) return true
+  return isStrong && (isAsWritten || speech.numbers < 0.3)
 }
 
 export const QUESTION: Intent = {

@@ -58,9 +58,15 @@ const LEAST_ASKED = 0.1
 const TWO_TARGETS =
   /^(?:\W*(?:what['’]?s|what|is|the|difference|between|compare)\b)*\W*(9\d(?:\.\d+)?)%? (?:vs\.?|versus|or|and) (9\d(?:\.\d+)?)\W*$/i
 
+/** The router's best call among the commands that aren't about budgets or availability. */
+const routedElsewhere = (text: string, scene: Scene): Candidate => routed(text, scene, isOurs)
+
+const hasManyWords = (text: string): boolean => text.split(' ').length >= 10
+const hasClockTime = (text: string): boolean => /\d:\d/.test(text)
+
+/** Decides between the readings of the learned weights and the call of the router, which goes by the forms' own sentences. */
 function likeliest(text: string, scene: Scene): Candidate {
-  const notOurs = (): Candidate => routed(text, scene, isOurs)
-  if (ASKS_NAME.test(text) && !CHECKS.test(text)) return notOurs()
+  if (ASKS_NAME.test(text) && !CHECKS.test(text)) return routedElsewhere(text, scene)
   const compared = TWO_TARGETS.exec(text)?.slice(1)
   if (compared) throw whichTarget(compared, availabilityCall('table'))
   if (EXPRESSION.test(text) || LENGTH_OF_LENGTH.test(text) || hasSlip(text)) return routed(text, scene)
@@ -71,43 +77,66 @@ function likeliest(text: string, scene: Scene): Candidate {
   // "Why does nobody aim at 100%?" has a number in it, and asks about a term.
   const isComplete = sure && !isBare(sure.facts) && sure.missing.length === 0
   const isBeyondDoubt = sure && sure.probability >= BEYOND_DOUBT && !ASKS_WHY.test(text)
-  if (readings[0] && !isComplete && !isBeyondDoubt && !DEPENDS.test(text) && isForLibrary(text)) return notOurs()
-  if (sure) {
-    const other = isBare(sure.facts) || DEPENDS.test(text) ? unlessRefused(() => routed(text, scene)) : undefined
-    // "Will we make 99.9 this month?" has a target and a window, and no arithmetic answers it.
-    if (other && (other.call.command === 'nines' || other.call.form === 'dependencies')) return other
-    const read = withNames(understood(sure), text, scene)
-    return !scene.thread.question && /\d/.test(text) ? { ...read, isCertain: true } : read
-  }
-  const [first, second] = offered
-  const isLong = text.split(' ').length >= 10
+  if (readings[0] && !isComplete && !isBeyondDoubt && !DEPENDS.test(text) && isForLibrary(text))
+    return routedElsewhere(text, scene)
+  if (sure) return fromSureReading(sure, text, scene)
+  const offTopicChance = readings.find(({ wanted }) => wanted === 'other')?.probability ?? 0
+  return offered[0] ? fromUnsureReadings(offered, offTopicChance, text, scene) : fromRouter(offTopicChance, text, scene)
+}
+
+function fromSureReading(sure: Answerable, text: string, scene: Scene): Candidate {
+  const other = isBare(sure.facts) || DEPENDS.test(text) ? unlessRefused(() => routed(text, scene)) : undefined
+  // "Will we make 99.9 this month?" has a target and a window, and no arithmetic answers it.
+  if (other && (other.call.command === 'nines' || other.call.form === 'dependencies')) return other
+  const read = withNames(understood(sure), text, scene)
+  return !scene.thread.question && /\d/.test(text) ? { ...read, isCertain: true } : read
+}
+
+/** For a message without a reading to offer. */
+function fromRouter(offTopicChance: number, text: string, scene: Scene): Candidate {
+  const other = routed(text, scene)
+  if (!isOurs(other.call) || asksBack(other.call, text, scene)) return other
+  if (offTopicChance >= LEAST_OFF_TOPIC || (isProse(text) && !hasClockTime(text))) return routedElsewhere(text, scene)
+  // It may be a calculation, but only the router could read it, so its guess is only offered.
+  throw offerLine(other.call, scene.context.commands)
+}
+
+/** Throws a Refusal that offers the readings, unless the router knows better or the likeliest has to ask back anyway. */
+function fromUnsureReadings(
+  offered: readonly Answerable[],
+  offTopicChance: number,
+  text: string,
+  scene: Scene,
+): Candidate {
+  const [first, second] = offered as readonly [Answerable, ...Answerable[]]
   // Many words, no target and no likely reading: that's a story with numbers in it.
-  if (first && first.probability < 0.4 && isLong && !/9\d[.,%]\S|nines|budget|\bsl[oa]\b/i.test(text)) return notOurs()
-  if (first) askWindow(first)
-  // Readings to press help more than "I don't know what 70 means".
-  const other = first ? unlessRefused(() => routed(text, scene)) : routed(text, scene)
+  const isStory = first.probability < 0.4 && hasManyWords(text) && !/9\d[.,%]\S|nines|budget|\bsl[oa]\b/i.test(text)
+  if (isStory) return routedElsewhere(text, scene)
+  askWindow(first)
+  // Readings to press help more than the router's "I don't know what 70 means".
+  const other = unlessRefused(() => routed(text, scene))
   if (!other) throw which(offered)
-  // Its question back would forget an outage that only this reader has found.
-  const isWhole =
-    other.call.form !== 'dependencies' &&
-    offered.some(({ missing, facts }) => (missing[0] ? facts.outages : !isBare(facts)))
-  if (isOurs(other.call) ? !isWhole && asksBack(other.call, text, scene) : other.call.command !== 'concept')
-    return other
-  const elsewhere = readings.find(({ wanted }) => wanted === 'other')?.probability ?? 0
-  if (!first) {
-    if (!isOurs(other.call)) return other
-    // Neither about something else for sure nor a question that could be read: the other reader's guess is only offered.
-    if (elsewhere >= LEAST_ELSEWHERE || (isProse(text) && !/\d:\d/.test(text))) return notOurs()
-    throw offerLine(other.call, scene.context.commands)
-  }
+  if (routerWins(other.call, offered, text, scene)) return other
   // Whichever was meant, the target comes first.
   const isClear = !second || isDeepStrictEqual(first.facts, second.facts) || first.probability > 2 * second.probability
   if (isClear && first.missing.includes('target') && unreadOf(first).length === 0) return understood(first)
   if (first.facts.unitless !== undefined || awaiting(first, text).awaits) return understood(first)
   // Many words around nothing but a target are a question about targets.
-  const isElsewhere = isProse(text) ? offered.every(({ facts }) => isBare(facts)) || elsewhere > 0.05 : elsewhere > 0.15
-  if (isLong && isBare(first.facts) && isElsewhere && !/\d:\d/.test(text)) return notOurs()
+  const isOffTopic = isProse(text)
+    ? offered.every(({ facts }) => isBare(facts)) || offTopicChance > 0.05
+    : offTopicChance > 0.15
+  if (hasManyWords(text) && isBare(first.facts) && isOffTopic && !hasClockTime(text))
+    return routedElsewhere(text, scene)
   throw which(offered)
+}
+
+/** Whether the router's call goes before the readings that could be offered. */
+function routerWins(call: Call, offered: readonly Answerable[], text: string, scene: Scene): boolean {
+  if (!isOurs(call)) return call.command !== 'concept'
+  // The router's question back would forget an outage that only the readings have found.
+  const readingsKnowMore =
+    call.form !== 'dependencies' && offered.some(({ missing, facts }) => (missing[0] ? facts.outages : !isBare(facts)))
+  return !readingsKnowMore && asksBack(call, text, scene)
 }
 
 /** Facts hold no names, so "cdn 99.95 > app 99.9" is taken from the other reader if it has found the same system. */
@@ -157,4 +186,5 @@ function isForLibrary(text: string): boolean {
 const isProse = (text: string): boolean => text.split(' ').length >= Math.max(12, 5 * scan(text).length)
 /** So likely a reading is answered even if the message sounds like a question about a term. */
 const BEYOND_DOUBT = 0.9
-const LEAST_ELSEWHERE = 0.5
+/** From this probability on, a message without a reading isn't taken for a calculation. */
+const LEAST_OFF_TOPIC = 0.5

@@ -25,46 +25,72 @@ const COUNTS_TIMES = /\b(?:first|second|third|fourth|\d+(?:st|nd|rd|th)) time\b/
 
 /** A message that goes on with the question before it, such as "and for 99.95?"; undefined if it stands by itself. */
 export function readFollowUp(text: string, clock: Clock, before: Question): Candidate | undefined {
-  // "The second time" counts what nobody has told.
-  if ((COUNTS_TIMES.test(text) && !/\d ?(?:m|h|s)|same|\bif\b|\bwas \d/i.test(text)) || ASKS_NAME.test(text))
-    return undefined
-  if (ASKS_WHY.test(text) && !/\d|\b(?:over|budget|left)\b/i.test(text)) return undefined
-  const { unsure, open, ...settled } = before
-  const previous = knownIn(before)
-  const isSame = (next: Question): boolean => isDeepStrictEqual(knownIn(next), previous)
-  const guessed = drop({
+  if (isNoFollowUp(text)) return undefined
+  // The saved SLO's own intents know better what "undo" means after a logged incident.
+  const relative = before.isSaved ? undefined : readRelativeChange(text, clock, before)
+  return relative ?? readAnnouncedOutage(text, before) ?? readByWeights(text, clock, before)
+}
+
+function isNoFollowUp(text: string): boolean {
+  // "The second time" counts outages that nobody has described.
+  const onlyCounts = COUNTS_TIMES.test(text) && !/\d ?(?:m|h|s)|same|\bif\b|\bwas \d/i.test(text)
+  const asksReason = ASKS_WHY.test(text) && !/\d|\b(?:over|budget|left)\b/i.test(text)
+  return onlyCounts || asksReason || ASKS_NAME.test(text)
+}
+
+const hasSameFacts = (one: Question, other: Question): boolean => isDeepStrictEqual(knownIn(one), knownIn(other))
+
+/** Marks the thread's facts as a guess until somebody picks a reading, and keeps the last sure ones for "undo that". */
+const asGuess = (before: Question): Partial<Question> =>
+  drop({
     unsure: true,
-    previous: (unsure && before.previous) || previous,
+    previous: (before.unsure && before.previous) || knownIn(before),
     isSaved: before.isSaved,
   } as const)
-  const answer = (reading: Answerable, question: Question): Candidate => ({
-    ...understood(reading),
-    next: { question: { ...question, previous: isSame(reading) ? (before.previous ?? previous) : previous } },
-    isCertain: true,
-  })
-  // The SLO's own reader knows better what "undo" means after a logged incident.
-  const changes = before.isSaved ? [] : changedBy(text, before, clock).flatMap((facts) => askedWith(before, facts))
-  if (changes[0] && (unsure || changes[1])) throw which(changes, guessed)
-  if (changes[0]) return answer(changes[0], understood(changes[0]).next.question)
-  if (!before.isSaved && isRelative(text)) throw notUnderstood(text, before)
-  const same =
-    previous.outages && ONE_MORE.test(text) && scan(text).every(({ kind }) => kind === 'day') && formOf(before)
-  if (same) return { call: same.call, next: { question: { ...settled, awaits: 'outages' } }, isCertain: true }
+
+/** Answers a reading, and keeps the facts from before the last change for "undo that". */
+function answer(reading: Answerable, question: Question, before: Question): Candidate {
+  const previous = (hasSameFacts(reading, before) && before.previous) || knownIn(before)
+  return { ...understood(reading), next: { question: { ...question, previous } }, isCertain: true }
+}
+
+/** A change that is given relative to what the thread knows, such as "twice as long". Throws a Refusal if it's unclear. */
+function readRelativeChange(text: string, clock: Clock, before: Question): Candidate | undefined {
+  const changes = changedBy(text, before, clock).flatMap((facts) => askedWith(before, facts))
+  const [change, other] = changes
+  if (change && (before.unsure || other)) throw which(changes, asGuess(before))
+  if (change) return answer(change, understood(change).next.question, before)
+  if (isRelative(text)) throw notUnderstood(text, before)
+  return undefined
+}
+
+/** "There was another outage" keeps the call, and waits for the length. */
+function readAnnouncedOutage(text: string, before: Question): Candidate | undefined {
+  const isAnnounced = knownIn(before).outages && ONE_MORE.test(text) && scan(text).every(({ kind }) => kind === 'day')
+  const formed = isAnnounced && formOf(before)
+  if (!formed) return undefined
+  const { unsure, open, ...settled } = before
+  return { call: formed.call, next: { question: { ...settled, awaits: 'outages' } }, isCertain: true }
+}
+
+/** The reading of the learned weights. Throws a Refusal that offers the likeliest ones if there's any doubt. */
+function readByWeights(text: string, clock: Clock, before: Question): Candidate | undefined {
   const readings = readQuestion(text, { ...clock, before })
   if (readings[0]?.wanted === 'adjust' && !before.isSaved) throw notUnderstood(text, before)
   const { sure, offered } = verdictOn(readings, before)
-  if (offered[0]) throw which(offered, unsure || !offered.every(isSame) ? guessed : {})
+  const changesNothing = (reading: Question): boolean => hasSameFacts(reading, before)
+  if (offered[0]) throw which(offered, before.unsure || !offered.every(changesNothing) ? asGuess(before) : {})
   if (!sure) return undefined
   // A what-if that changes nothing wasn't understood.
-  if (SUPPOSES.test(text) && !/\d/.test(text) && /budget|credit/.test(sure.wanted) && isSame(sure))
+  if (SUPPOSES.test(text) && !/\d/.test(text) && /budget|credit/.test(sure.wanted) && changesNothing(sure))
     throw notUnderstood(text, before)
   const rivals = before.isSaved ? undefined : rivalsOf(before, sure, { text, quantities: scan(text), ...clock })
-  // What rests on a guess is still a guess.
-  if (rivals || (unsure && (sure.change === 'remove' || carriedOver(before, sure, text).length > 0)))
-    throw which([sure, ...(rivals ?? []).flatMap((facts) => askedWith(sure, facts))], guessed)
+  const restsOnGuess = before.unsure && (sure.change === 'remove' || carriedOver(before, sure, text).length > 0)
+  if (rivals || restsOnGuess)
+    throw which([sure, ...(rivals ?? []).flatMap((facts) => askedWith(sure, facts))], asGuess(before))
   const { question } = understood(sure).next
   askHowLong(text, sure.call, question)
-  return answer(sure, awaiting(question, text, before))
+  return answer(sure, awaiting(question, text, before), before)
 }
 
 /** The same question with other facts, if a form answers it. */
@@ -77,18 +103,20 @@ function askedWith({ wanted, aside = {} }: Question, facts: Facts): Answerable[]
 
 /** A question that was read by itself gets the SLO of its thread, and leaves the thread all that it knew. */
 export function withThread(alone: Candidate, text: string, before: Question, clock: Clock): Candidate {
-  const own = alone.next?.question ?? questionOf(alone.call, clock)
-  if (!own || alone.isCertain) return alone
+  const question = alone.next?.question ?? questionOf(alone.call, clock)
+  if (!question || alone.isCertain) return alone
   const facts = knownIn(before)
-  if (factsIn(own.facts).length > 0) {
+  if (factsIn(question.facts).length > 0) {
     // It didn't fit its thread, and isn't whole without it. An answer would drop what the thread knows.
     const isPart =
-      formOf(own)?.missing.some((name) => name in facts) ||
-      (tellsCase(facts) && !facts.parts && saysNothingSpent(own.facts))
+      formOf(question)?.missing.some((name) => name in facts) ||
+      (tellsCase(facts) && !facts.parts && saysNothingSpent(question.facts))
     if (!isPart || before.isSaved) return alone
     throw notUnderstood(text, before)
   }
-  const [reading] = askedWith({ ...own, aside: facts }, facts)
+  const [reading] = askedWith({ ...question, aside: facts }, facts)
   if (reading && before.unsure) throw which([reading], { unsure: true })
-  return reading ? { ...alone, ...understood(reading) } : { ...alone, next: { question: { ...own, aside: facts } } }
+  return reading
+    ? { ...alone, ...understood(reading) }
+    : { ...alone, next: { question: { ...question, aside: facts } } }
 }

@@ -82,19 +82,65 @@ export const RECALCULATE: Intent = {
   propose: recalculate,
 }
 
-async function recalculate({ text: message, agrees }: Message, scene: Scene): Promise<Candidate | undefined> {
+/** What a message does to the calculator's call. */
+interface Edit {
+  /** The message with the value that was asked about, and without a value that it denies. */
+  readonly text: string
+  /** Each way to give its values to options. */
+  readonly changes: readonly Raw[]
+  /** The words that remain without the values. */
+  readonly left: string
+  /** It says which option each value is for. */
+  readonly isNamed: boolean
+  /** The words that belong neither to the calculator nor to a change. */
+  readonly unknownWords: readonly string[]
+  /** A word such as "lose" or "faster" says that its number isn't simply the new value. */
+  readonly isQualified: boolean
+  /** 1 for "two more", -1 for "two fewer", and 0 for a new value. */
+  readonly sign: number
+}
+
+async function recalculate(message: Message, scene: Scene): Promise<Candidate | undefined> {
   const { context } = scene
-  const { calculation, question } = scene.thread
+  const { calculation } = scene.thread
   const form = calculation && findForm(context.commands, calculation.call)
-  if (!form || message.length > LONGEST) return undefined
+  if (!form || message.text.length > LONGEST) return undefined
+  const { call } = calculation
+  const edit = parseEdit(message, form, calculation, context)
+  if (!edit || meansSomethingElse(edit, message.text, call, scene)) return undefined
+  const { text, sign, isNamed, unknownWords } = edit
+  const example = form.example ?? '/nines help'
+  const changes = newValues(edit, call, form)
+  const unclear = "I can't tell what that changes. Give me the new value with its name."
+  if (changes.length === 0) return { call, ask: new Refusal('not-understood', unclear, example) }
+  const choices = (await Promise.all(changes.map((change) => choicesFor(call, change, form, context)))).flat()
+  const [only, other] = choices
+  if (only && !other && unknownWords.length <= (isNamed ? 2 : 0))
+    return { call: only.call, unread: [], carried: only.carried }
+  return {
+    ...asking(offer(choices, example)),
+    next: { calculation: { call } },
+    ...(sign === 0 && { askedAbout: { value: numbersIn(text).join(', ') } }),
+  }
+}
+
+const withoutMoreOrLess = (text: string): string => text.replace(MORE, '').replace(LESS, '')
+
+/** Undefined if the message gives no option a value. */
+function parseEdit(
+  { text: message, agrees }: Message,
+  form: Form,
+  calculation: Calculation,
+  context: Context,
+): Edit | undefined {
   const { call } = calculation
   const [denial = '', old] = OLD_VALUE.exec(message) ?? []
-  // "The load" says whose the value was that I asked about.
+  // A reply such as "the load" says which option the value that was asked about is for.
   const askedValue = openQuestions(context).find((each) =>
     answersTo(each).every(({ form }) => form === call.form),
   )?.value
   const isReply = askedValue !== undefined && numbersIn(message).length === 0
-  // Without the comma, "r=1 w=5" has a week in it.
+  // Without a comma before the "w", "r=1 w=5" would have a week in it.
   const text = isReply ? `${message} ${askedValue}` : message.replace(denial, ' ').replace(/ (?=[a-z]+ ?=)/gi, ', ')
   const { changes, left, isNamed } = changesIn(text, form, calculation, context, old)
   if (changes.length === 0 || (isReply && !isNamed && !agrees)) return undefined
@@ -102,42 +148,38 @@ async function recalculate({ text: message, agrees }: Message, scene: Scene): Pr
   if (/^\W*(?:what(?:['’]?s| is| are| does)|why|explain)\b\D*$/i.test(message)) return undefined
 
   const kinds = changes.flatMap(Object.keys).flatMap((name) => form.options[name]?.kind ?? [])
-  const isOwn = (word: string): boolean => kinds.some((kind) => isCalled(kind, word))
+  const namesOption = (word: string): boolean => kinds.some((kind) => isCalled(kind, word))
   const asked = context.commands.find(({ name }) => name === call.command)?.asked[call.form] ?? []
   const known = terms([form.about, ...Object.values(form.options).map((each) => each.about), ...asked].join(' '))
   const isOfChange = (word: string): boolean => FILLER.has(word) || [MORE, LESS, BY].some((each) => each.test(word))
-  const foreign = words(left).filter(
-    (word) => !isOwn(word) && !isOfChange(word) && terms(word).some((each) => !known.includes(each)),
+  const unknownWords = words(left).filter(
+    (word) => !namesOption(word) && !isOfChange(word) && terms(word).some((each) => !known.includes(each)),
   )
   const isQualified =
-    BY.test(text.replace(MORE, '').replace(LESS, '')) || text.match(QUALIFIER)?.some((word) => !isOwn(word))
+    BY.test(withoutMoreOrLess(text)) || (text.match(QUALIFIER) ?? []).some((word) => !namesOption(word))
   const sign = Number(MORE.test(left)) - Number(LESS.test(left))
-  // "Another 10 minutes" rather goes on with the outage that the thread began with.
-  if (!isNamed && question && (sign !== 0 || isQualified || foreign.length > 0)) return undefined
-  if (!isNamed && !isFiller(left.replace(MORE, '').replace(LESS, '')) && speechOf(message).talk > TALK) return undefined
-  if (foreign.length > 0 || isQualified) {
-    const other =
-      verdictCall(message, scene.clock) ??
-      route(message, context.commands).find(({ probability }) => probability > 0.5)?.call
-    const isOther = other && other.form !== call.form && Object.keys(other.raw).length > (isNamed ? 1 : 0)
-    if (foreign.length > (isNamed ? 3 : 1) || (isOther && other.command !== 'concept')) return undefined
-  }
+  return { text, changes, left, isNamed, unknownWords, isQualified, sign }
+}
 
-  const example = form.example ?? '/nines help'
-  const wholes = isQualified
-    ? []
-    : changes.flatMap<Raw>((change) => (sign === 0 ? change : (shifted(call.raw, change, sign, form) ?? [])))
-  const unclear = "I can't tell what that changes. Give me the new value with its name."
-  if (wholes.length === 0) return { call, ask: new Refusal('not-understood', unclear, example) }
-  const choices = (await Promise.all(wholes.map((change) => choicesFor(call, change, form, context)))).flat()
-  const [only, other] = choices
-  if (!only || other || foreign.length > (isNamed ? 2 : 0))
-    return {
-      ...asking(offer(choices, example)),
-      next: { calculation: { call } },
-      ...(sign === 0 && { askedAbout: { value: numbersIn(text).join(', ') } }),
-    }
-  return { call: only.call, unread: [], carried: only.carried }
+/** Whether the message is more likely about the thread's outage, small talk, or a question for another calculator. */
+function meansSomethingElse(edit: Edit, message: string, call: Call, { thread, clock, context }: Scene): boolean {
+  const { left, isNamed, unknownWords, isQualified, sign } = edit
+  const hasOtherWords = unknownWords.length > 0 || isQualified
+  // "Another 10 minutes" more likely goes on with the outage that the thread began with.
+  if (!isNamed && thread.question && (sign !== 0 || hasOtherWords)) return true
+  if (!isNamed && !isFiller(withoutMoreOrLess(left)) && speechOf(message).talk > TALK) return true
+  if (!hasOtherWords) return false
+  const other =
+    verdictCall(message, clock) ?? route(message, context.commands).find(({ probability }) => probability > 0.5)?.call
+  if (unknownWords.length > (isNamed ? 3 : 1)) return true
+  if (!other || other.form === call.form || other.command === 'concept') return false
+  return Object.keys(other.raw).length > (isNamed ? 1 : 0)
+}
+
+/** Each change with its new values, a difference being added to the old one. Empty if they can't be worked out. */
+function newValues({ changes, isQualified, sign }: Edit, call: Call, form: Form): readonly Raw[] {
+  if (isQualified) return []
+  return sign === 0 ? changes : changes.flatMap<Raw>((change) => shifted(call.raw, change, sign, form) ?? [])
 }
 
 /** Whether the text has a word for this kind of value. Words such as "for" and "with" name nothing. */

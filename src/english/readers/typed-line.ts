@@ -43,80 +43,97 @@ function headOf(text: string, { commands, prefix }: Grammar) {
 /** Whether `readTyped` looks at the clock for this text. */
 export const usesClock = (text: string, grammar: Grammar): boolean => headOf(text, grammar).first?.calculates === true
 
+/** A typed calculation, with its shorthand spelled out. */
+interface Line {
+  readonly command: Commands[number]
+  /** All that stands after the command. */
+  readonly values: string
+  /** The form that its first word names. */
+  readonly named: string | undefined
+  readonly hasSlash: boolean
+  readonly isCalculator: boolean
+  readonly clock: Clock
+  readonly commands: Commands
+}
+
 /** The call of a typed line, or undefined if it's no command. Throws a Refusal if it can't be read, or can be read in two ways. */
 export function readTyped(text: string, clock: Clock, grammar: Grammar): Candidate | undefined {
   const { commands, prefix } = grammar
   const { start, slash, first } = headOf(text, grammar)
-  const read = (line: string): Candidate | undefined => readLine(line, commands, prefix)
   if (!first?.calculates || first.reads || text.length > LONGEST || text.startsWith(`${first.picks}:`, start.length))
-    return read(text)
+    return readLine(text, commands, prefix)
 
-  const told = slash && first.name === 'budget' && budgetOfLine(text.slice(start.length).trim(), clock)
-  if (told) return told
-  const { command, rest } = withOwnNames(first, spellOut(text.slice(start.length).trim()), commands)
-  const values = command.picks === undefined ? spellOut(rest, OUTAGE_RULES) : rest
-  const named = formNamed(command, values.split(/\s/, 1)[0] ?? '')
+  const afterCommand = text.slice(start.length).trim()
+  const budget = slash && first.name === 'budget' && budgetOfLine(afterCommand, clock)
+  if (budget) return budget
+  const { command, rest } = withOwnNames(first, spellOut(afterCommand), commands)
   const isCalculator = command.picks !== undefined
-  const inWords = `${isCalculator ? '' : command.name} ${values.replaceAll('=', ' ').replaceAll('@', ' at ')}`.trim()
-  const readings = (): readonly Answerable[] =>
-    (isCalculator ? named === undefined : hasWords(values)) && !FORMULA.test(values)
-      ? wholeReadings(inWords, clock)
-      : []
+  const values = isCalculator ? rest : spellOut(rest, OUTAGE_RULES)
+  const named = formNamed(command, values.split(/\s/, 1)[0] ?? '')
+  const line = { command, values, named, hasSlash: slash !== '', isCalculator, clock, commands }
+  refuseWhatNoFormAnswers(line)
 
+  let typed: Candidate | undefined
+  try {
+    typed = readLine(`${slash}${command.name} ${values}`, commands, prefix)
+  } catch (error) {
+    if (!(error instanceof Refusal) || !MISFITS.includes(error.code) || misnames(values, command, named)) throw error
+    return readRefusedLine(line, error)
+  }
+  return typed && checkAgainstWords(typed, line)
+}
+
+/** Throws a Refusal for a line whose numbers would fit a form, though it asks something else. */
+function refuseWhatNoFormAnswers({ command, values, named, hasSlash, isCalculator }: Line): void {
   if (command.name === 'availability' && named === undefined && TIME_UP.test(values))
     throw new Refusal('mixed', 'How long was it down, and in what period?', '/availability 43m in 30d')
-
-  if (slash && WHO_OR_WHY.test(values) && quantitiesIn(values).length === 1 && /9\d/.test(values))
+  if (!hasSlash) return
+  if (WHO_OR_WHY.test(values) && quantitiesIn(values).length === 1 && /9\d/.test(values))
     throw new Refusal(
       'not-understood',
       "I can work out numbers, but I can't tell you who or why.",
       '/budget 99.9 30d 47m',
     )
-
   const compared = isCalculator ? undefined : COMPARES.exec(values)?.slice(1).filter(Boolean)
-  if (slash && compared) throw whichTarget(compared, { command: command.name, form: command.usual, raw: {} })
+  if (compared) throw whichTarget(compared, { command: command.name, form: command.usual, raw: {} })
+}
 
-  const checked = (meant: Candidate): Candidate => {
-    const doubts = doubtsOf(meant.call, findForm(commands, meant.call)?.options ?? {}, values)
-    if (slash && doubts[0]) throw offer(doubts)
-    return meant
-  }
+/** What the sentence reader makes of the line. It isn't asked about a formula, bare values or a calculator that is named. */
+function sentenceReadings({ command, values, named, isCalculator, clock }: Line): readonly Answerable[] {
+  const mayBeSentence = isCalculator ? named === undefined : hasWords(values)
+  if (!mayBeSentence || FORMULA.test(values)) return []
+  const sentence = `${isCalculator ? '' : command.name} ${values.replaceAll('=', ' ').replaceAll('@', ' at ')}`
+  return wholeReadings(sentence.trim(), clock)
+}
 
-  let typed: Candidate | undefined
-  try {
-    typed = read(`${slash}${command.name} ${values}`)
-  } catch (error) {
-    if (!(error instanceof Refusal) || !MISFITS.includes(error.code) || misnames(values, command, named)) throw error
-    const { sure, offered } = verdictOn(readings())
-    const isNarrow = NARROW_FORMS.includes(named ?? '')
-    if (sure && isNarrow && named !== sure.call.form) throw which([sure])
-    if (sure) return checked(understood(sure))
-    throw offered[0] && (named === undefined || isNarrow) ? which(offered) : error
-  }
-  if (!typed) return undefined
+/** The candidate, unless its values may have been typed in another order. Then it throws a Refusal that offers the orders. */
+function withOrderChecked(candidate: Candidate, { values, hasSlash, commands }: Line): Candidate {
+  const doubts = doubtsOf(candidate.call, findForm(commands, candidate.call)?.options ?? {}, values)
+  if (hasSlash && doubts[0]) throw offer(doubts)
+  return candidate
+}
+
+/** Reads a line as a sentence after its form has refused it. Throws that refusal if this doesn't help either. */
+function readRefusedLine(line: Line, refusal: Refusal): Candidate {
+  const { named } = line
+  const { sure, offered } = verdictOn(sentenceReadings(line))
+  const isNarrow = NARROW_FORMS.includes(named ?? '')
+  if (sure && isNarrow && named !== sure.call.form) throw which([sure])
+  if (sure) return withOrderChecked(understood(sure), line)
+  throw offered[0] && (named === undefined || isNarrow) ? which(offered) : refusal
+}
+
+/** The call that the order of the values gave, unless the words beside them say something else. */
+function checkAgainstWords(typed: Candidate, line: Line): Candidate {
+  const { values, named, isCalculator, commands } = line
   const { call, unread = [] } = typed
   const form = findForm(commands, call)
   // Options that are all given by name say exactly what is meant.
   if (!form || Object.keys(call.raw).every((name) => compile(`\\b${name}[=:]`).test(values))) return typed
-
-  // "A 20 minute maintenance window that ran 5 minutes over": either length may be the one that counts.
-  const lengths = call.raw.outages?.split(';') ?? []
-  if (lengths[1] && !call.raw.excluded && plannedIn(values) === 'doubt') {
-    const message = 'How much of that counts against the budget?'
-    const likely = [...lengths.toReversed(), lengths.join(';')]
-    throw new Refusal('which', message, ITS_LINE, likely, 'outages').offering([], { call })
-  }
+  askWhichLengthCounts(call, values)
   const asksBack = missingOf(form, call.raw).length > 0 || NO_UNIT.test(call.raw.outages ?? '')
-  // The name of its form and of its window don't make a line a sentence.
-  const isPlain =
-    !isCalculator && !asksBack && !hasWords(values.replace(named ?? '', '').replace(call.raw.window ?? '', ''))
-  const system = named === undefined && call.form === 'dependencies' && EACH_AT.test(values) ? readings()[0] : undefined
-  if (system?.call.form === 'compose') return understood(system)
-  const { sure } = verdictOn(isPlain ? [] : readings())
-  if (sure && (named === undefined || named === sure.call.form || (asksBack && named === 'burn'))) {
-    const isSurer = sure.probability >= SURER && corrects(sure.call, typed, values)
-    if (isSurer || (asksBack && !isBare(sure.call.raw))) return checked(understood(sure))
-  }
+  const better = betterReading(typed, line, asksBack)
+  if (better) return better
   // "/calc gossip 7": the numbers fit some calculator, but the words aren't its own. One number fits nearly any.
   const hasSeveral = Math.max(quantitiesIn(values).length, Object.keys(call.raw).length) > 1
   const mostUnread = hasSeveral ? terms(withoutQuantities(values)).length / 2 : 0
@@ -124,7 +141,38 @@ export function readTyped(text: string, clock: Clock, grammar: Grammar): Candida
   // "/budget 30d 47m" has lost its target, and doesn't ask which burn rate takes 47 minutes.
   if (call.form === 'rate' && named === undefined && asksBack)
     return { call: { ...call, raw: { ...call.raw, rate: UNSAID } } }
-  return checked({ ...typed, call: withCounts(call, values) })
+  return withOrderChecked({ ...typed, call: withCounts(call, values) }, line)
+}
+
+/** Throws a Refusal for "a 20 minute maintenance window that ran 5 minutes over", where either length may be the one that counts. */
+function askWhichLengthCounts(call: Call, values: string): void {
+  const lengths = call.raw.outages?.split(';') ?? []
+  if (!lengths[1] || call.raw.excluded || plannedIn(values) !== 'doubt') return
+  const message = 'How much of that counts against the budget?'
+  const likely = [...lengths.toReversed(), lengths.join(';')]
+  throw new Refusal('which', message, ITS_LINE, likely, 'outages').offering([], { call })
+}
+
+/**
+ * The sentence reader's call, if it has found something that the typed one lacks.
+ * @param asksBack the typed call lacks a value or a unit
+ */
+function betterReading(typed: Candidate, line: Line, asksBack: boolean): Candidate | undefined {
+  const { values, named, isCalculator } = line
+  const { form, raw } = typed.call
+  if (named === undefined && form === 'dependencies' && EACH_AT.test(values)) {
+    const [system] = sentenceReadings(line)
+    if (system?.call.form === 'compose') return understood(system)
+  }
+  // The name of its form and of its window don't make a line a sentence.
+  const isOnlyValues =
+    !isCalculator && !asksBack && !hasWords(values.replace(named ?? '', '').replace(raw.window ?? '', ''))
+  if (isOnlyValues) return undefined
+  const { sure } = verdictOn(sentenceReadings(line))
+  const fitsNamedForm = named === undefined || named === sure?.call.form || (asksBack && named === 'burn')
+  if (!sure || !fitsNamedForm) return undefined
+  const isSurer = sure.probability >= SURER && corrects(sure.call, typed, values)
+  return isSurer || (asksBack && !isBare(sure.call.raw)) ? withOrderChecked(understood(sure), line) : undefined
 }
 
 /** Anything longer is a pasted list. */
@@ -171,7 +219,7 @@ const RELIABILITY = /availab|uptime|budget|\bslo\b|success|failed|nines/i
 
 /** Whether a reading has found something that the typed call lacks. */
 function corrects(meant: Call, { call, unread = [] }: Candidate, values: string): boolean {
-  // It knows no calculators, so to it "95% parallel 8 workers" is eight copies.
+  // The sentence reader doesn't know /calc, and would read "95% parallel 8 workers" as eight replicas.
   if (meant.command !== call.command && call.command === 'calc')
     return (unread.length > 0 && call.form === 'sla-credit') || !hasWords(values) || RELIABILITY.test(values)
   if (/\bwindow[=:]/.test(values) && meant.raw.window === undefined) return false

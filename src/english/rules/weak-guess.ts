@@ -25,11 +25,11 @@ export const QUIET: Candidate = { call: homeCall('quiet') }
 const MOST_IN_FRAGMENT = 3
 
 /** What each kind of speech adds to a passage's score. A remark has the same words as a symptom, so there its tone counts for more. */
-const LEAN: Record<'followUp' | 'asked' | 'told' | 'toldToAll', Partial<Likely>> = {
+const LEAN: Record<'followUp' | 'asked' | 'statedToUs' | 'statedToAll', Partial<Likely>> = {
   followUp: { term: 1, talk: 0, unknown: 0, numbers: 0, cause: 0, self: 0 },
   asked: { term: 1, talk: -1.5, unknown: -4, numbers: -2.5, cause: -1 },
-  told: { term: 3, talk: -10, unknown: -3.5, numbers: -4, cause: -4 },
-  toldToAll: { term: -2, talk: -12, unknown: -5, numbers: -8, cause: -5 },
+  statedToUs: { term: 3, talk: -10, unknown: -3.5, numbers: -4, cause: -4 },
+  statedToAll: { term: -2, talk: -12, unknown: -5, numbers: -8, cause: -5 },
 }
 /** The other kinds ask for what no library knows. */
 const UNKNOWABLE = -7
@@ -59,18 +59,28 @@ function isProductsTerm(text: string, library: Library): boolean {
   return library.answers().productsIn(first).length > 0 && library.isName(rest.join(' ').replace('?', ''))
 }
 
-/** In a channel or a thread about numbers, "rate limits are in place now" tells the team something, and doesn't ask what they are. */
-export function wantsCard(own: string, speech: Likely, context: Context, before: Question | undefined): boolean {
-  const { library, asker } = context
-  // "Who is on call?" holds a name, and asks for a person.
-  if (/^\W*whos?\b/i.test(own) && speech.term < 0.5) return false
-  if (library.isName(own)) return !DOING.test(own)
-  const mayBeSlip = before ? speech.talk < 0.5 : speech.talk < TALK.overNumbers || /^[^,]{5,}$/.test(own)
+/** Whether words that are one slip from a name were meant as that name. */
+function isMistypedName(text: string, speech: Likely, before: Question | undefined): boolean {
+  const mayBeSlip = before ? speech.talk < 0.5 : speech.talk < TALK.overNumbers || /^[^,]{5,}$/.test(text)
   // "It's back up" is one slip from "backups", but no name begins with its subject.
-  if (library.isNearName(own)) return mayBeSlip && !DOING.test(own) && !SUBJECTS.includes(words(own)[0] ?? '')
-  if (!before && !isReview(context.thread) && isProductsTerm(own, library)) return true
-  if (isOwnState(own)) return false
-  const question = parseQuestion(own)
+  return mayBeSlip && !DOING.test(text) && !SUBJECTS.includes(words(text)[0] ?? '')
+}
+
+/** In a channel or a thread about numbers, "rate limits are in place now" tells the team something, and doesn't ask what they are. */
+export function wantsCard(text: string, speech: Likely, context: Context, before: Question | undefined): boolean {
+  const { library } = context
+  // "Who is on call?" holds a name, and asks for a person.
+  if (/^\W*whos?\b/i.test(text) && speech.term < 0.5) return false
+  if (library.isName(text)) return !DOING.test(text)
+  if (library.isNearName(text)) return isMistypedName(text, speech, before)
+  if (!before && !isReview(context.thread) && isProductsTerm(text, library)) return true
+  return !isOwnState(text) && hasGoodPassage(text, speech, context, before)
+}
+
+/** Whether the library's best passage scores high enough, once the kind of speech is weighed in. */
+function hasGoodPassage(text: string, speech: Likely, context: Context, before: Question | undefined): boolean {
+  const { library, asker } = context
+  const question = parseQuestion(text)
   const { best, nearest, missing } = findAnswer({ question, told: toldIn(context) }, library)
   const isAsked = question.asks || (question.aspect !== undefined && !question.isSymptom)
   // Without a passage the library says so, and offers the nearest entries.
@@ -79,7 +89,9 @@ export function wantsCard(own: string, speech: Likely, context: Context, before:
   if (question.aspect === 'is-this' && best.passage.section === 'definition' && best.by !== 'search') return false
   if (!isAsked && best.evidence.remark) return false
   const isToUs = !before && (asker.direct || question.stems.length <= MOST_IN_FRAGMENT)
-  const lean = LEAN[isAsked ? (best.by === 'thread' ? 'followUp' : 'asked') : isToUs ? 'told' : 'toldToAll']
+  const leanIfAsked = best.by === 'thread' ? LEAN.followUp : LEAN.asked
+  const leanIfStated = isToUs ? LEAN.statedToUs : LEAN.statedToAll
+  const lean = isAsked ? leanIfAsked : leanIfStated
   const score = SPEECH.reduce((sum, kind) => sum + speech[kind] * (lean[kind] ?? UNKNOWABLE), best.score)
   // A name that the passage doesn't know may be a colleague's, and whoever names a failure without asking usually knows it.
   const isDoubtful =

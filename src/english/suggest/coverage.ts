@@ -98,24 +98,39 @@ function isForLibrary({ text }: Part, { thread: { term, answered }, message, con
   return findAnswer({ question }, library).best?.passage.entries.some(({ id }) => named.includes(id)) === true
 }
 
+/** Whether a calculation of the budget does what the part asks for. */
+function budgetAnswers(call: Call, part: Assigned, setting: Setting): boolean {
+  const { kind, text } = part
+  switch (kind) {
+    case 'whatif':
+      // Without a value, it only mentions the page: "what if we'd rolled back when we were paged?"
+      return !isOfOutage(part, setting) && (call.form !== 'paged' || valuesIn(text).length > 0)
+    case 'deploy':
+      return nameOf(call) === 'would'
+    case 'between':
+      // It would count the time between two steps as an outage.
+      return !stampsIn(text)[0] && call.form !== 'paged'
+    case 'share':
+      // A question is answered with the share that comes with it, but that doesn't change the review.
+      return !setting.message.asks || setting.review.incidents.length === 0
+    default:
+      return isListedFor(call, part)
+  }
+}
+
+const isListedFor = (call: Call, { kind }: Part): boolean => DOES[nameOf(call)]?.includes(kind) ?? false
+
+/** Whether the call does what this part of the message asks for. */
 export function answers(call: Call, part: Assigned, setting: Setting): boolean {
   const name = nameOf(call)
   const { kind, text } = part
   if (kind === 'prevent' && name === 'concept') return isForLibrary(part, setting)
   if (kind === 'prevent' && name === 'prevent') return call.raw.text !== undefined
   if (kind === 'term' && (isDescribed(part, setting) || (name !== 'concept' && setting.parts[1]))) return false
-  if (name === 'budget' || name === 'would') {
-    // Without a value, it only mentions the page: "what if we'd rolled back when we were paged?"
-    if (kind === 'whatif') return !isOfOutage(part, setting) && (call.form !== 'paged' || valuesIn(text).length > 0)
-    if (kind === 'deploy') return name === 'would'
-    // It would count the time between two steps as an outage.
-    if (kind === 'between') return !stampsIn(text)[0] && call.form !== 'paged'
-    // A question is answered with the share that comes with it, but that doesn't change the review.
-    if (kind === 'share') return !setting.message.asks || setting.review.incidents.length === 0
-  }
+  if (name === 'budget' || name === 'would') return budgetAnswers(call, part, setting)
   if (kind === 'whatif' && name === 'what-if') return !mayBeOfStep(call, part, setting)
   if (name === 'log' && kind === 'cause' && call.raw.note?.includes(text)) return true
-  return DOES[name]?.includes(kind) ?? false
+  return isListedFor(call, part)
 }
 
 /** A failure that is less likely than this is no name for what was described. */
