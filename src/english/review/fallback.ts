@@ -5,7 +5,7 @@ import { HOME, homeCall, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import { isOnLedger, isReview } from '../../declarations/thread.ts'
+import { isOnLedger, isReview, type Subject } from '../../declarations/thread.ts'
 import type { Scanned } from '../../declarations/values.ts'
 import { parseQuestion } from '../../features/concepts/question.ts'
 import { hasOutage, NO_SUBJECT } from '../../features/review/record/review.ts'
@@ -58,9 +58,8 @@ export const DOUBTFUL_VALUE: Rule = {
   catches: '/slo set api 99.9 || down 14:02-14:49 || standup ended at 15:00',
   leaves: '/slo set api 99.9 || down 14:02-14:49 || it ended at 15:00',
   async apply(candidate, message, scene) {
-    const { call, next, unread = [] } = candidate
+    const { call } = candidate
     const { masked, own, mood, targets } = message
-    const { thread } = scene
     const isUnread = isOpen(candidate, message, scene)
     const isOnlyValue = message.values.length === 1 && !message.asks
     const value = message.values.find(
@@ -68,25 +67,36 @@ export const DOUBTFUL_VALUE: Rule = {
     )
     const review = (value ?? targets[0]) && !isWrite(call, scene.context) && (await reviewFor(message, scene))
     if (!review || mood === 'hypothetical') return undefined
-    const { told, target, slo } = review.subject
-    if (!value || targets[0]) {
-      const isTheirs = /\b(?:their|his|her|its)\b/i.test(masked) && !isOnLedger(thread.subject)
-      return isTheirs && next?.question && next.question.facts.target !== target
-        ? { call: homeCall('quiet') }
-        : undefined
-    }
+    const { subject } = review
+    if (!value || targets[0])
+      return takesOthersTarget(candidate, message, subject, scene) ? { call: homeCall('quiet') } : undefined
     // A further outage of a saved SLO is stated as a condition.
-    const isFurther = call.form === 'would' && (call.raw.outages ?? '') !== printOutages(told)
+    const isFurther = call.form === 'would' && (call.raw.outages ?? '') !== printOutages(subject.told)
     if (isFurther && (message.asks || message.values.some(namesDay))) return undefined
-    // In "it was detected at 17:25, when we declared", nothing is asked.
-    const asks = own.includes('?') || (/\b(?:how|what)\b/i.test(own) && asksOutright(message))
-    const isGuessed = isOfNumbers(candidate) && !call.raw.imagined && (call.raw.name ?? slo) === slo
-    if (!isUnread && !isGuessed && value.kind !== 'number' && !unread.includes(value.text)) return undefined
-    const isOrder = mood === 'order' && !/\b(?:it|that)\b/i.test(masked) && !momentIn(masked).role
-    if (!CORRECTS.test(masked) && (asks || TALK.test(own) || isOrder))
-      return isGuessed && !asks ? { call: homeCall('quiet') } : undefined
-    return { call: sloCall('remark', { text: own, kind: hintOf(message) }) }
+    const isGuessed = isOfNumbers(candidate) && !call.raw.imagined && (call.raw.name ?? subject.slo) === subject.slo
+    const isInDoubt = isUnread || isGuessed || value.kind === 'number' || candidate.unread?.includes(value.text)
+    if (!isInDoubt) return undefined
+    if (CORRECTS.test(masked) || statesFact(message))
+      return { call: sloCall('remark', { text: own, kind: hintOf(message) }) }
+    return isGuessed && !isRealQuestion(message) ? { call: homeCall('quiet') } : undefined
   },
+}
+
+/** "Their SLO is 99.5" would change the review's target to somebody else's. */
+function takesOthersTarget({ next }: Candidate, { masked }: Message, { target }: Subject, { thread }: Scene): boolean {
+  const isTheirs = /\b(?:their|his|her|its)\b/i.test(masked) && !isOnLedger(thread.subject)
+  return isTheirs && next?.question !== undefined && next.question.facts.target !== target
+}
+
+/** In "it was detected at 17:25, when we declared", nothing is asked. */
+const isRealQuestion = (message: Message): boolean =>
+  message.own.includes('?') || (/\b(?:how|what)\b/i.test(message.own) && asksOutright(message))
+
+/** It's no question, no small talk, and no order about something else than the incident. */
+function statesFact(message: Message): boolean {
+  const { masked, own, mood } = message
+  const isOrder = mood === 'order' && !/\b(?:it|that)\b/i.test(masked) && !momentIn(masked).role
+  return !isRealQuestion(message) && !TALK.test(own) && !isOrder
 }
 
 export const OPENER: Rule = {

@@ -147,67 +147,73 @@ export const OF_THE_BUDGET: Intent = {
   catches: '/slo set api 99.9 || log 20 minutes || did we breach 99.95 this calendar month?',
   leaves: "/slo set api 99.9 || log 20 minutes || what's left?",
   propose(message, scene) {
-    const { own, mood, targets, values } = message
+    const { own, targets, values } = message
     const { thread } = scene
     if (!isReview(thread) || !hasOutage(thread.subject) || !isOfSubject(message, scene) || targets.length > 1)
       return undefined
     const target = targets[0] && typedTarget(targets[0])
+    const want = wantOf(message)
     const hasShare = values.some((each) => isShare(each) && each.from !== targets[0]?.from)
-    if (wantOf(message) === 'paged' && !hasShare && !/\bif\b|\b(?:alert|alarm) on\b/i.test(own))
+    if (want === 'paged' && !hasShare && !/\bif\b|\b(?:alert|alarm) on\b/i.test(own))
       return measureCall(message, scene, { what: 'paged', target })
-    if (
-      mood === 'hypothetical' &&
-      wantOf(message) !== 'again' &&
-      !/\b(?:if|assuming) (?:nothing|no more|there)\b/i.test(own)
-    )
-      return undefined
-    if (
-      values.some(
-        (each) => ((isShare(each) && !/weighted/i.test(own)) || each.kind === 'time') && each.from !== targets[0]?.from,
-      ) ||
-      /\b(?:(?<!I )need|zones?|high availability|cap|save|remember)\b/i.test(own)
-    )
-      return undefined
-    const what = BUDGET_MEASURES.find((each) => each === wantOf(message))
-    const isOwnTarget = !isOnLedger(thread.subject)
-    // Such a thread keeps a new target, and its budget already says what share was used.
-    if (isOwnTarget && targets[0] && !hasCue(own, 'breach') && what !== 'availability') return undefined
-    if (isOwnTarget && thread.subject && (what === 'cost' || what === 'used'))
+    const measure = BUDGET_MEASURES.find((each) => each === want)
+    if (!measure || asksMoreThanMeasure(message, measure, scene)) return undefined
+    // Without a saved SLO, the budget that is left already says what share was used.
+    if (!isOnLedger(thread.subject) && (measure === 'cost' || measure === 'used'))
       return thread.scenario || message.period ? undefined : measureCall(message, scene, { what: 'left' })
-    if (what === 'compare' && (thread.subject?.incidents.length ?? 0) + (thread.subject?.told.length ?? 0) < 2)
-      return undefined
-    if (!what || (/\bduring\b/i.test(own) && what === 'availability')) return undefined
-    // After a what-if, "what's that as availability?" is about the what-if.
-    const { scenario, subject, answered } = thread
-    if (
-      scenario &&
-      answered === 'error-budget' &&
-      /\b(?:that|then)\b(?! (?:month|quarter))/i.test(own.replace(/^\W*then\b/i, ''))
-    )
-      return isOnLedger(subject) && !targets[0]
-        ? { call: wouldCall(subject?.slo, scenario, scene, { uptime: 'yes' }) }
-        : undefined
-    const named = values
-      .find(({ kind, text }) => kind === 'period' && !/month|quarter|year|week/i.test(text.replace(/^month of/i, '')))
-      ?.text.replace(/^month of /i, '')
-    const day = values.find(
-      ({ kind, text, to }) =>
-        kind === 'day' &&
-        what === 'availability' &&
-        !/'s$/.test(text) &&
-        !/^'s|^ (?:outage|incident)/.test(message.text.slice(to)),
-    )
-    const calendar = /(?<!last )\bcalendar (month|quarter|year)\b/i.exec(own)?.[1]?.toLowerCase()
-    return measureCall(message, scene, {
-      what:
-        (what === 'breach' && /\b(?:avoid|escape|not|non|out of)\b|n't\b/i.test(own)) ||
-        (what === 'met' && /\b(?:not|non|out of)\b|n't\b/i.test(own))
-          ? 'verdict'
-          : what,
-      target,
-      period: named ?? calendar ?? message.period ?? day?.text,
-    })
+    if (refersToWhatIf(message, scene)) return whatIfAsAvailability(message, scene)
+    const what = isNegated(measure, own) ? 'verdict' : measure
+    return measureCall(message, scene, { what, target, period: periodAsked(message, measure) })
   },
+}
+
+type BudgetMeasure = (typeof BUDGET_MEASURES)[number]
+
+/** Whether the message has a condition, a value or a word that the measure would ignore. */
+function asksMoreThanMeasure(message: Message, measure: BudgetMeasure, { thread: { subject } }: Scene): boolean {
+  const { own, mood, targets, values } = message
+  const isWhatIf = mood === 'hypothetical' && !/\b(?:if|assuming) (?:nothing|no more|there)\b/i.test(own)
+  if (isWhatIf && measure !== 'again') return true
+  const hasOtherValue = values.some(
+    (each) => ((isShare(each) && !/weighted/i.test(own)) || each.kind === 'time') && each.from !== targets[0]?.from,
+  )
+  if (hasOtherValue || /\b(?:(?<!I )need|zones?|high availability|cap|save|remember)\b/i.test(own)) return true
+  // A thread without a saved SLO keeps a new target, which a measure wouldn't do.
+  if (!isOnLedger(subject) && targets[0] && !hasCue(own, 'breach') && measure !== 'availability') return true
+  if (measure === 'compare') return (subject?.incidents.length ?? 0) + (subject?.told.length ?? 0) < 2
+  return measure === 'availability' && /\bduring\b/i.test(own)
+}
+
+/** Right after a what-if, "what's that as availability?" is about the what-if. */
+const refersToWhatIf = ({ own }: Message, { thread: { scenario, answered } }: Scene): boolean =>
+  scenario !== undefined &&
+  answered === 'error-budget' &&
+  /\b(?:that|then)\b(?! (?:month|quarter))/i.test(own.replace(/^\W*then\b/i, ''))
+
+function whatIfAsAvailability({ targets }: Message, scene: Scene): Candidate | undefined {
+  const { subject, scenario = {} } = scene.thread
+  if (!isOnLedger(subject) || targets[0]) return undefined
+  return { call: wouldCall(subject?.slo, scenario, scene, { uptime: 'yes' }) }
+}
+
+/** A yes or no to "didn't we breach it?" could be taken either way. */
+const isNegated = (measure: BudgetMeasure, text: string): boolean =>
+  (measure === 'breach' && /\b(?:avoid|escape|not|non|out of)\b|n't\b/i.test(text)) ||
+  (measure === 'met' && /\b(?:not|non|out of)\b|n't\b/i.test(text))
+
+/** A month by its name, a calendar window, any other period, or the day of an availability, in that order. */
+function periodAsked(message: Message, measure: BudgetMeasure): string | undefined {
+  const { own, values } = message
+  const named = values
+    .find(({ kind, text }) => kind === 'period' && !/month|quarter|year|week/i.test(text.replace(/^month of/i, '')))
+    ?.text.replace(/^month of /i, '')
+  const calendar = /(?<!last )\bcalendar (month|quarter|year)\b/i.exec(own)?.[1]?.toLowerCase()
+  // In "Monday's outage", the day only says which incident is meant.
+  const day = values.find(
+    ({ kind, text, to }) =>
+      kind === 'day' && !/'s$/.test(text) && !/^'s|^ (?:outage|incident)/.test(message.text.slice(to)),
+  )
+  return named ?? calendar ?? message.period ?? (measure === 'availability' ? day?.text : undefined)
 }
 
 export const STANDING: Intent = {

@@ -1,6 +1,8 @@
 // Plain words that ask for a review or a part of it: the summary, the postmortem, open actions, or earlier incidents like it.
 
 import { sloCall } from '../../declarations/call.ts'
+import type { Scene } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { searchWords } from '../../features/review/questions/similar.ts'
 import { isPart } from '../../features/review/views/summary.ts'
@@ -19,49 +21,18 @@ export const SHOW: Intent = {
   catches: 'down 47m, slo 99.9 || summarize this for leadership',
   leaves: "down 47m, slo 99.9 || I'll write the postmortem",
   propose(message, scene) {
-    const { own, masked, mood, names } = message
-    const { thread, context } = scene
+    const { own } = message
+    const { thread } = scene
     const part = message.targets.length === 0 && wantOf(message)
-    if (!part || !(part === 'postmortem' || isPart(part))) return undefined
-    if (
-      /\b(?:log|down(?: for)?) (?:\S+ )?\d|\b(?:add|put|remove|drop)\b.*\b(?:timeline|action)/i.test(own) ||
-      (mood === 'hypothetical' && /\bif\b(?! you)/i.test(own) && part !== 'summary')
-    )
-      return undefined
-    // "Forgot one, 15 minutes" tells what was missing.
-    if (part === 'missing' && !message.asks && message.report.outages.length > 0) return undefined
-    // "Nobody owns action 2" doesn't ask for the list.
-    if (!message.asks && /\b(?:action|todo|item) #?\d|\b(?:change|don't|do not)\b/i.test(own)) return undefined
+    if (!part || !(part === 'postmortem' || isPart(part)) || onlyMentions(part, message)) return undefined
     const which = whichIn(message, scene)
-    if (part === 'summary') {
-      const isOfOthers = /\b(?:slos|budgets?|incidents|outages|month|quarter)\b/i.test(own) && !/\bboth\b/i.test(own)
-      const isOfTerm = /\b(?:summar\w+|tl;? ?dr|recap|overview|rundown)(?: of| on)? (.+)/i.exec(masked)?.[1]
-      if (isOfOthers || (isOfTerm && context.library.isName(isOfTerm) && !/incident|outage/i.test(isOfTerm)))
-        return undefined
-    }
-    const isClear =
-      which.incident !== undefined ||
-      /\b(?:th(?:is|e) (?:thread|incident|outage|review)|catch me up|open action|actions?(?: items)? (?:are |is )?(?:still )?open)/i.test(
-        own,
-      )
-    if (!knowsOutage(thread)) {
-      const isOrdered =
-        part === 'postmortem' &&
-        /post[ -]?mort|report|rca|write[ -]?up|\bpir\b/i.test(own) &&
-        (names.length > 0 || hasCue(own, 'write') || /\b(?:give|please)\b/i.test(own))
-      const isForCustomers = part === 'customers' && /\b(?:tell|draft|write)\b/i.test(own) && scene.slos.length > 0
-      if (
-        (!isClear && !isOrdered && !isForCustomers) ||
-        message.values.some(({ kind }) => !/^(?:day|period|number)$/.test(kind))
-      )
-        return undefined
-    } else if (
-      !isReview(thread) &&
-      !(isClear && part === 'actions') &&
-      !['summary', 'postmortem', 'customers', 'missing'].includes(part)
-    )
-      return undefined
-    // Whoever says this much about the cause is telling it.
+    if (part === 'summary' && summarizesSomethingElse(message, scene)) return undefined
+    const namesReview = which.incident !== undefined || NAMES_REVIEW.test(own)
+    const isAsked = knowsOutage(thread)
+      ? isReview(thread) || PARTS_OF_ANY_OUTAGE.includes(part) || (namesReview && part === 'actions')
+      : (namesReview || ordersDocument(part, message, scene)) && !hasOutageValue(message)
+    if (!isAsked) return undefined
+    // Whoever says this much about the cause is stating it, and not asking for it.
     if (/^(?:cause|lessons|notes)$/.test(part) && !own.includes('?') && keywords(own).length > 4)
       return { call: sloCall('remark', { text: own }) }
     if (part === 'postmortem') return { call: sloCall('postmortem', { ...which }) }
@@ -69,6 +40,44 @@ export const SHOW: Intent = {
     return { call: sloCall('review', { part, ...which, ...(isAll && { incident: 'all' }) }) }
   },
 }
+
+const NAMES_REVIEW =
+  /\b(?:th(?:is|e) (?:thread|incident|outage|review)|catch me up|open action|actions?(?: items)? (?:are |is )?(?:still )?open)/i
+/** These can be shown in a thread that has only calculated with an outage, and isn't a review yet. */
+const PARTS_OF_ANY_OUTAGE = ['summary', 'postmortem', 'customers', 'missing']
+
+/** Whether the message changes, supposes or states something about that part, instead of asking for it. */
+function onlyMentions(part: string, message: Message): boolean {
+  const { own, mood, asks } = message
+  if (/\b(?:log|down(?: for)?) (?:\S+ )?\d|\b(?:add|put|remove|drop)\b.*\b(?:timeline|action)/i.test(own)) return true
+  if (mood === 'hypothetical' && /\bif\b(?! you)/i.test(own) && part !== 'summary') return true
+  if (asks) return false
+  // "Forgot one, 15 minutes" says what was missing.
+  if (part === 'missing' && message.report.outages.length > 0) return true
+  // "Nobody owns action 2" doesn't ask for the list.
+  return /\b(?:action|todo|item) #?\d|\b(?:change|don't|do not)\b/i.test(own)
+}
+
+/** It asks for a summary of the ledger or of a term. */
+function summarizesSomethingElse({ own, masked }: Message, { context: { library } }: Scene): boolean {
+  if (/\b(?:slos|budgets?|incidents|outages|month|quarter)\b/i.test(own) && !/\bboth\b/i.test(own)) return true
+  const topic = /\b(?:summar\w+|tl;? ?dr|recap|overview|rundown)(?: of| on)? (.+)/i.exec(masked)?.[1]
+  return topic !== undefined && library.isName(topic) && !/incident|outage/i.test(topic)
+}
+
+/** It plainly asks for a postmortem or a note to customers, so the thread needn't have an outage. */
+function ordersDocument(part: string, { own, names }: Message, { slos }: Scene): boolean {
+  if (part === 'customers') return /\b(?:tell|draft|write)\b/i.test(own) && slos.length > 0
+  return (
+    part === 'postmortem' &&
+    /post[ -]?mort|report|rca|write[ -]?up|\bpir\b/i.test(own) &&
+    (names.length > 0 || hasCue(own, 'write') || /\b(?:give|please)\b/i.test(own))
+  )
+}
+
+/** A day, a period or a number may point at a logged incident. Any other value describes a new one. */
+const hasOutageValue = ({ values }: Message): boolean =>
+  values.some(({ kind }) => !/^(?:day|period|number)$/.test(kind))
 
 const STARTS =
   /\b(?:review(?:ing)?|revis\w+|analy[sz]\w+|examin\w+|retro\w*|wash-?up|debrief|(?:go|going|walk) (?:over|through)|look(?:ing)? at|talk about|discuss\w*|(?:bring|pull) (?:it |that )?up|(?:thread|this|post-?mortem) is (?:about|for)|switch to|open|load)\b/i
