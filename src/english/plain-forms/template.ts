@@ -4,6 +4,7 @@
 
 import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
+import { cachePerObject } from '../../runtime/recent.ts'
 import { PHRASES } from './phrases.ts'
 import { SLOTS, type SlotName } from './slots.ts'
 
@@ -67,6 +68,16 @@ function hasWordAt(text: string, at: number, word: string): boolean {
   return text.slice(at, to).toLowerCase() === word && !(isLetter(text[to - 1]) && isLetter(text[to]))
 }
 
+const knownEnds = cachePerObject((_: Message) => cachePerObject((_: Scene) => new Map<string, readonly number[]>()))
+
+/** Dozens of templates try the same slot at the same place of a message. */
+function slotEnds(slot: SlotName, at: number, message: Message, scene: Scene): readonly number[] {
+  const [known, key] = [knownEnds(message)(scene), `${slot} ${at}`]
+  const ends = known.get(key) ?? SLOTS[slot].ends(at, message, scene)
+  known.set(key, ends)
+  return ends
+}
+
 /** Undefined unless the template accounts for every word. "Checkout is back?" only matches one that has the question mark. */
 export function matchWhole(template: string, message: Message, scene: Scene): Filled | undefined {
   const { text } = message
@@ -79,7 +90,7 @@ export function matchWhole(template: string, message: Message, scene: Scene): Fi
     if ('word' in step)
       return hasWordAt(text, at, step.word) ? match(step.next, at + step.word.length, filled) : undefined
     if ('anyOf' in step) return firstResult(step.anyOf, (choice) => match(choice, at, filled))
-    return firstResult(SLOTS[step.slot].ends(at, message, scene), (to) =>
+    return firstResult(slotEnds(step.slot, at, message, scene), (to) =>
       match(step.next, to, { ...filled, [step.slot]: text.slice(at, to) }),
     )
   }
