@@ -103,17 +103,27 @@ export function findAnswer(inquiry: Inquiry, library: Library): TermAnswer {
   if (!best) return { ...none, nearest }
 
   const second = rest.find((each) => addsTo(best, each))?.passage
-  const said = [best.passage, second ?? []]
-    .flat()
-    .flatMap(({ question: written = '', text, entries }) => [
-      ...stemsOf(`${written} ${shown(text)}`),
-      ...nameStems(entries, question.stems),
-    ])
   // In a symptom, a product is only the setting.
-  const products = best.evidence.symptom ? [] : library.answers().productsIn(question.text)
-  const missing = products.find((name) => stemsOf(name).some((stem) => !said.includes(stem)))
+  const missing = best.evidence.symptom
+    ? undefined
+    : missingProduct(question, [best.passage, second ?? []].flat(), library)
   const runnerUp = best.evidence.symptom ? findRunnerUp(best, all) : undefined
   return { best, second, missing, nearest, runnerUp }
+}
+
+/** The first product in the question that the passages say nothing of. */
+function missingProduct(
+  { text, stems }: Inquiry['question'],
+  passages: readonly Passage[],
+  library: Library,
+): string | undefined {
+  const products = library.answers().productsIn(text)
+  if (products.length === 0) return undefined
+  const covered = passages.flatMap(({ question = '', text: answer, entries }) => [
+    ...stemsOf(`${question} ${shown(answer)}`),
+    ...nameStems(entries, stems),
+  ])
+  return products.find((name) => stemsOf(name).some((stem) => !covered.includes(stem)))
 }
 
 /**
@@ -168,7 +178,6 @@ export const namesNumber = (text: string, library: Library): boolean =>
   library.namesIn(text).some(({ entry }) => /^\d+ /.test(entry.title))
 
 function addsTo({ passage: first, score: most, isBare }: Ranked, { passage, score }: Ranked): boolean {
-  const keys = sentenceKeys(first.text)
   return (
     score >= most - CLOSE &&
     !(isBare && first.section !== 'written') &&
@@ -176,6 +185,6 @@ function addsTo({ passage: first, score: most, isBare }: Ranked, { passage, scor
     passage.entries[1] === first.entries[1] &&
     passage.section !== 'definition' &&
     wordCount(first.text) + wordCount(passage.text) <= MOST_WORDS &&
-    !sentenceKeys(passage.text).some((key) => keys.includes(key))
+    new Set(sentenceKeys(passage.text)).isDisjointFrom(new Set(sentenceKeys(first.text)))
   )
 }
