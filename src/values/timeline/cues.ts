@@ -46,39 +46,49 @@ interface Clause {
   readonly still: boolean
 }
 
-function endOf(clause: string, hasTrouble: boolean): number {
-  const { RECOVERED, WORKS, PARTLY } = words
-  if (words.STATED_END.test(clause) && !PARTLY.test(clause)) return END.stated
-  if (words.ACKNOWLEDGES.test(clause) && !RECOVERED.test(clause) && !words.AGAIN.test(clause)) return END.none
-  if (clause.endsWith('?') || words.NOT_YET.test(clause) || words.ELSEWHERE.test(clause)) return END.none
-  const isWell =
-    !words.NONE_WELL.test(clause) &&
-    !words.TROUBLE_IS_UP.test(clause) &&
-    (RECOVERED.test(clause) || (!hasTrouble && WORKS.test(clause) && !words.MESSENGER.test(clause)))
-  if (words.RETURNS.test(clause) && !/normal|baseline|zero/i.test(clause)) return END.none
+/** How strongly a clause says that the impact ends. */
+function endStrength(clause: string, hasTrouble: boolean): number {
+  if (words.STATED_END.test(clause) && !words.PARTLY.test(clause)) return END.stated
+  if (onlySoundsLikeEnd(clause)) return END.none
   if (words.ALERT_ENDS.test(clause)) return END.part
   if (words.CLOSED.test(clause) && !/recover|restor|normal/i.test(clause))
-    return PARTLY.test(clause) ? END.better : END.closed
-  if (isWell && PARTLY.test(clause)) return END.better
-  if (isWell && words.COMPONENT.test(clause) && !words.SERVICE.test(clause)) return END.part
-  if (isWell) return RECOVERED.test(clause) || words.AGAIN.test(clause) ? END.service : END.works
+    return words.PARTLY.test(clause) ? END.better : END.closed
+  if (isGoodNews(clause, hasTrouble)) return goodNewsStrength(clause)
   if (words.IMPROVES.test(clause)) return END.better
-  return words.REMEDY.test(clause) && !words.UNDER_WAY.test(clause) && !/\bfail(?:s|ed)$/i.test(clause)
-    ? END.fix
-    : END.none
+  const isFixed = words.REMEDY.test(clause) && !words.UNDER_WAY.test(clause) && !/\bfail(?:s|ed)$/i.test(clause)
+  return isFixed ? END.fix : END.none
+}
+
+/** It acknowledges an alert, asks, says "not yet", is about something else, or says that the trouble is back. */
+const onlySoundsLikeEnd = (clause: string): boolean =>
+  (words.ACKNOWLEDGES.test(clause) && !words.RECOVERED.test(clause) && !words.AGAIN.test(clause)) ||
+  clause.endsWith('?') ||
+  words.NOT_YET.test(clause) ||
+  words.ELSEWHERE.test(clause) ||
+  (words.RETURNS.test(clause) && !/normal|baseline|zero/i.test(clause))
+
+function isGoodNews(clause: string, hasTrouble: boolean): boolean {
+  if (words.NONE_WELL.test(clause) || words.TROUBLE_IS_UP.test(clause)) return false
+  return words.RECOVERED.test(clause) || (!hasTrouble && words.WORKS.test(clause) && !words.MESSENGER.test(clause))
+}
+
+function goodNewsStrength(clause: string): number {
+  if (words.PARTLY.test(clause)) return END.better
+  if (words.COMPONENT.test(clause) && !words.SERVICE.test(clause)) return END.part
+  return words.RECOVERED.test(clause) || words.AGAIN.test(clause) ? END.service : END.works
 }
 
 function readClause(text: string): Clause {
-  const said = text.replace(words.DENIED, ' ').trim()
+  const affirmed = text.replace(words.DENIED, ' ').trim()
   const { CHANGE, FAULT, SYMPTOM, STATED_START } = words
-  const level = [CHANGE, FAULT, SYMPTOM, STATED_START].findLastIndex((cue) => cue.test(said)) + 1
+  const level = [CHANGE, FAULT, SYMPTOM, STATED_START].findLastIndex((cue) => cue.test(affirmed)) + 1
   const isNoneWell =
     words.NONE_WELL.test(text) && (words.RECOVERED.test(text) || words.WORKS.test(text)) && !words.NOTICED.test(text)
-  const start = words.ELSEWHERE.test(said)
+  const start = words.ELSEWHERE.test(affirmed)
     ? Math.min(level, START.fault)
     : Math.max(level, isNoneWell ? START.symptom : START.none)
-  const isStill = start >= START.fault && words.STILL.test(said)
-  const end = isStill && !words.IMPROVES.test(text) ? END.none : endOf(text, start >= START.fault)
+  const isStill = start >= START.fault && words.STILL.test(affirmed)
+  const end = isStill && !words.IMPROVES.test(text) ? END.none : endStrength(text, start >= START.fault)
   return {
     text,
     start: end > END.fix ? START.none : start,
@@ -124,10 +134,10 @@ export function cuesOf(line: string): Cues {
       (strongest < END.works && clauses.some((each) => each.still)))
   const end = !still ? strongest : strongest > END.fix ? END.better : END.none
   const start = Math.max(START.none, ...rest.map((each) => each.start))
-  const said = text.replace(words.DENIED, ' ').replace(/status ?page/gi, ' ')
+  const affirmed = text.replace(words.DENIED, ' ').replace(/status ?page/gi, ' ')
   const isOver = end > END.better && start < START.symptom
   const has = (cue: RegExp): boolean =>
-    cue.test(said) || clauses.some((each) => said.includes(each.text) && cue.test(each.text))
+    cue.test(affirmed) || clauses.some((each) => affirmed.includes(each.text) && cue.test(each.text))
   const [noticed, responded, causeFound] = [words.NOTICED, words.RESPONDED, words.CAUSE_FOUND].map(has) as [
     boolean,
     boolean,
@@ -138,12 +148,12 @@ export function cuesOf(line: string): Cues {
   return {
     start,
     end,
-    onset: words.ONSET.test(said),
+    onset: words.ONSET.test(affirmed),
     noticed: !isOver && noticed,
     responded: !isOver && responded,
     causeFound,
     still,
-    relapse: end <= END.better && !words.AFTERMATH.test(said) && (start === START.stated || rest.some(comesBack)),
+    relapse: end <= END.better && !words.AFTERMATH.test(affirmed) && (start === START.stated || rest.some(comesBack)),
     closes: clauses.some((each) => each.end === END.closed),
     broken: clauses.filter((each) => each.start >= START.fault).flatMap(stemsOf),
     neutral: clauses.filter(isNeutral).flatMap(stemsOf),

@@ -66,23 +66,34 @@ function likeliestStart(lines: readonly Cued[]): readonly Cued[] {
   const upTo = lines.slice(0, aware ? awareAt : Math.max(1, lastEnd))
   const symptom = upTo.find(({ start }) => start === START.symptom)
   if (symptom) return [symptom]
-  // An early alert: a disk warns, and users get errors only later.
-  if (aware && aware.start < START.symptom) {
-    const felt = lines.find(({ start, end }, at) => at > awareAt && (start === START.symptom || end > END.better))
-    const isNew = felt?.start === START.symptom && felt.end === END.none && !felt.still && !felt.causeFound
-    if (
-      felt &&
-      isNew &&
-      (WARNING.test(aware.text) ? !isAware(felt) || felt.at - aware.at > SOON_MS : felt.onset && !isAware(felt))
-    )
-      return [felt]
-  }
+  const impact = aware && impactAfterEarlyAlert(aware, lines.slice(awareAt + 1))
+  if (impact) return [impact]
   // What was well before anybody knew is history, and so is a change that looked fine.
   const before = upTo.slice(upTo.findLastIndex(({ end, start }) => end >= END.works && start < START.fault) + 1)
-  if (!aware) {
-    const faults = before.filter(({ start }) => start === START.fault)
-    return faults.length > 0 ? faults.slice(0, 1) : before.length > 0 ? before : upTo
-  }
+  if (aware) return startBeforeDetection(aware, before, lines[0])
+  const fault = before.find(({ start }) => start === START.fault)
+  if (fault) return [fault]
+  return before.length > 0 ? before : upTo
+}
+
+/** The line at which users were hit, if the alert came before that: a disk warns, and users get errors only later. */
+function impactAfterEarlyAlert(alert: Cued, later: readonly Cued[]): Cued | undefined {
+  if (alert.start >= START.symptom) return undefined
+  const next = later.find(({ start, end }) => start === START.symptom || end > END.better)
+  const isNewSymptom = next?.start === START.symptom && next.end === END.none && !next.still && !next.causeFound
+  if (!next || !isNewSymptom) return undefined
+  const isOnset = WARNING.test(alert.text)
+    ? !isAware(next) || next.at - alert.at > SOON_MS
+    : next.onset && !isAware(next)
+  return isOnset ? next : undefined
+}
+
+/**
+ * The start, if no line before the detection says that users were hit.
+ * @param aware the first line at which somebody knew
+ * @param opening the first line of the timeline
+ */
+function startBeforeDetection(aware: Cued, before: readonly Cued[], opening: Cued | undefined): readonly Cued[] {
   const near = before.filter(({ at }) => aware.at - at < LONG_MS)
   const last = before.at(-1)
   const fault = near.find(({ start }) => start === START.fault) ?? (last?.start === START.fault ? last : undefined)
@@ -93,7 +104,7 @@ function likeliestStart(lines: readonly Cued[]): readonly Cued[] {
   const previous = near.at(-2)
   if (previous?.isUnknown && last.isUnknown && !aware.noticed) return [previous, last]
   // A change may be harmless for hours. Any other line that a timeline opens with is there because it's the trouble.
-  const isOpening = last === lines[0] && last.isUnknown
+  const isOpening = last === opening && last.isUnknown
   if (aware.at - last.at <= (isOpening ? 2 * SOON_MS : SOON_MS)) return [last]
   // Days after a deploy, nobody means the deploy.
   return aware.at - last.at > 8 * LONG_MS ? [aware] : [...before.slice(-2).toReversed(), aware]
@@ -143,35 +154,49 @@ function findLastStep(start: Cued, steps: readonly Cued[], closed: Cued | undefi
     ({ end, text }, at) => end === END.part && (REMEDY.test(text) || taken.slice(0, at).some(isWork)),
   )
   const step = well ?? taken.at(-1) ?? all.at(-1)
+  const implied = findImpliedRecovery(start, steps)
+  if (implied.length > 0 && (step || !closed)) return implied
 
-  // Once the work has begun, a line in unknown words may be the recovery. It is if it speaks again of what broke.
+  const work = step ?? steps.findLast(isWork)
+  const reach = well ? SOON_MS : LONG_MS
+  const later = steps.filter((line) => work && line.at > work.at && line.at - work.at < reach && mayBeStep(line))
+  const [settled, other] = later.filter((line) => SETTLED.test(line.text))
+  if (settled && !other) return [settled]
+  if (!step) return closed ? [closed] : []
+  if (step.end > END.better && later.length === 0) return [step]
+  if (closed) return stepOrClosing(settled ?? later[0] ?? step, closed)
+  const likely = [...new Set([settled, later[0], step])].filter((line) => line !== undefined)
+  return likely.length > 1 ? likely : withEarlierRival(step, steps)
+}
+
+/** Its words are unknown, and it doesn't say that something is still being done. */
+const mayBeStep = ({ isUnknown, text }: Cued): boolean => isUnknown && !UNDER_WAY.test(text)
+
+/** Once the work has begun, a line in unknown words may be the recovery. It is if it speaks again of what broke. */
+function findImpliedRecovery(start: Cued, steps: readonly Cued[]): readonly Cued[] {
   const begun = steps.find(isWork)?.at ?? steps.at(-1)?.at ?? 0
   const implied = steps.filter(
     (line) =>
       (line.end > END.none || line.at >= begun) && !UNDER_WAY.test(line.text) && !isAware(line) && answers(line, start),
   )
   const [first, last] = [implied[0], implied.at(-1)]
-  if (first && last && (step || !closed)) return last.at - first.at <= SOON_MS ? [last] : implied
-  const work = step ?? steps.findLast(isWork)
-  const unknown = steps.filter(({ isUnknown, text }) => isUnknown && !UNDER_WAY.test(text))
-  const later = unknown.filter(({ at }) => work && at > work.at && at - work.at < (well ? SOON_MS : LONG_MS))
-  const [echo, other] = later.filter((line) => SETTLED.test(line.text))
-  if (echo && !other) return [echo]
-  if (step && step.end > END.better && later.length === 0) return [step]
-  const likely = [...new Set([echo, later[0], step])].filter((line) => line !== undefined)
-  if (closed) {
-    // An incident is often closed well after users were fine, and "resolved" is said of the impact.
-    const patience = /\bclos/i.test(closed.text) ? SOON_MS / 3 : likely[0]?.end === END.fix ? LONG_MS : SOON_MS
-    return likely[0] && step && closed.at - likely[0].at > patience ? [likely[0], closed] : [closed]
-  }
-  if (!step || likely.length > 1) return step ? likely : []
-  // Nothing confirms that this fix was the one, so any earlier step that may have been is a rival.
+  return first && last && last.at - first.at <= SOON_MS ? [last] : implied
+}
+
+/** An incident is often closed well after users were fine, but "resolved" is about the impact. So the word decides how long a gap is a doubt. */
+function stepOrClosing(step: Cued, closed: Cued): readonly Cued[] {
+  const afterResolved = step.end === END.fix ? LONG_MS : SOON_MS
+  const longestGap = /\bclos/i.test(closed.text) ? SOON_MS / 3 : afterResolved
+  return closed.at - step.at > longestGap ? [step, closed] : [closed]
+}
+
+/** Nothing confirms that this fix was the one that worked, so a much earlier step may have been. */
+function withEarlierRival(fix: Cued, steps: readonly Cued[]): readonly Cued[] {
+  const isAfterWork = (line: Cued): boolean => steps.some((each) => each.at <= line.at && isWork(each))
   const rival = steps.findLast(
-    (line) =>
-      line.at < step.at &&
-      (line.end > END.none || (unknown.includes(line) && steps.some((each) => each.at <= line.at && isWork(each)))),
+    (line) => line.at < fix.at && (line.end > END.none || (mayBeStep(line) && isAfterWork(line))),
   )
-  return rival && step.at - rival.at > SOON_MS ? [rival, step] : [step]
+  return rival && fix.at - rival.at > SOON_MS ? [rival, fix] : [fix]
 }
 
 /** @param after the lines after the start */
@@ -240,9 +265,9 @@ export function doubtAboutEnd(start: Cued, end: Cued, after: readonly Cued[]): r
 
 /** "EU recovered" and "US recovered" each speak for a part. */
 function differInOneWord(a: Cued, b: Cued): boolean {
-  const [own = [], other = []] = [a, b].map(({ text }) => text.toLowerCase().match(/[\p{L}\d-]+/gu) ?? [])
-  const differing = own.filter((word, at) => word !== other[at])
-  return !b.closes && own.length > 1 && own.length === other.length && differing.length === 1
+  const [words = [], other = []] = [a, b].map(({ text }) => text.toLowerCase().match(/[\p{L}\d-]+/gu) ?? [])
+  const differing = words.filter((word, at) => word !== other[at])
+  return !b.closes && words.length > 1 && words.length === other.length && differing.length === 1
 }
 
 /** It says that the trouble, or the search for its cause, goes on. */
@@ -264,24 +289,31 @@ export function splitAtRelapses(lines: readonly Cued[]): (readonly Cued[])[] {
   const lastBack = lines.findLastIndex(({ end }) => end > END.better)
   const again = lines.findIndex((line, at) => {
     if (at === 0) return false
+    const recoversLater = at < lastBack
+    const hasEnd = recoversLater || line.until !== undefined
     // "10:00 to 10:20 site down" brings its own recovery.
     const isAfterRange = first.start >= START.symptom && line.at > (first.until ?? line.at)
-    if (isAfterRange && (line.relapse || isNewTrouble(line)) && (line.until !== undefined || at < lastBack)) return true
     // Nobody goes quiet for hours after a fix that didn't work. If the fix isn't clearly the end, that's asked about.
-    const last = lines[at - 1] as Cued
-    const isAfterPause = at > 1 && last.end === END.fix && line.at - last.at > LONG_MS
-    if (isAfterPause && at < lastBack && (line.relapse || isNewTrouble(line))) return true
-    if (back < 0 || at <= back) return false
-    const before = lines.slice(1, at)
-    const isOver = before.some(({ closes, end }) => closes || end === END.stated)
-    const isEnded = at < lastBack || line.until !== undefined
-    const isNew = isEnded && (isNewTrouble(line) || (tellsOfTrouble(line) && !line.still && (line.onset || isOver)))
-    if (!line.relapse && !isNew) return false
-    const [end, other] = findEnd(first, before)
-    // "Consul is healthy" and "Consul is down again" lie within one outage, because no line said that users were fine.
-    if (!end || other || end.end < END.closed || (end.end === END.part && COMPONENT.test(end.text))) return false
-    const isStated = end.end >= END.service && !FINDING.test(end.text) && speaksForService(end, [first, ...before])
-    return line.relapse || isOver || (line.onset && tellsOfTrouble(line)) || isStated
+    const previous = lines[at - 1] as Cued
+    const isAfterPause = at > 1 && previous.end === END.fix && line.at - previous.at > LONG_MS
+    const isAfterBreak = (isAfterRange && hasEnd) || (isAfterPause && recoversLater)
+    if (isAfterBreak && (line.relapse || isNewTrouble(line))) return true
+    return back >= 0 && at > back && breaksAfterRecovery(line, first, lines.slice(1, at), hasEnd)
   })
   return again > 0 ? [lines.slice(0, again), ...splitAtRelapses(lines.slice(again))] : [lines]
+}
+
+/**
+ * Whether a line starts a new outage, after the lines between `start` and it have clearly ended the one before.
+ * @param hasEnd the timeline says when the new outage would end
+ */
+function breaksAfterRecovery(line: Cued, start: Cued, between: readonly Cued[], hasEnd: boolean): boolean {
+  const wasOver = between.some(({ closes, end }) => closes || end === END.stated)
+  const isNew = hasEnd && (isNewTrouble(line) || (tellsOfTrouble(line) && !line.still && (line.onset || wasOver)))
+  if (!line.relapse && !isNew) return false
+  const [end, other] = findEnd(start, between)
+  // "Consul is healthy" and "Consul is down again" lie within one outage, because no line said that users were fine.
+  if (!end || other || end.end < END.closed || (end.end === END.part && COMPONENT.test(end.text))) return false
+  const wasBack = end.end >= END.service && !FINDING.test(end.text) && speaksForService(end, [start, ...between])
+  return line.relapse || wasOver || (line.onset && tellsOfTrouble(line)) || wasBack
 }

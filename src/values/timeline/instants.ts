@@ -50,8 +50,8 @@ interface Zone {
   readonly disambiguation: 'later' | 'compatible'
 }
 
-function zoneBy(name: string | undefined, own: string): Zone {
-  const zone = zoneFor(name, own)
+function zoneBy(name: string | undefined, askerZone: string): Zone {
+  const zone = zoneFor(name, askerZone)
   return { zone, disambiguation: seasonOf(name, zone) === 'winter' ? 'later' : 'compatible' }
 }
 
@@ -85,34 +85,61 @@ function isNewestFirst(entries: readonly Dated[]): boolean {
   return steps.reduce((sum, step) => sum + step, ends(entries.at(-1)) - ends(entries[0])) < 0
 }
 
+/** Under a heading with a date, a line's "Tuesday" is the one near that date, and not last Tuesday. */
+const isUnderDate = ({ stamp, heading }: Entry): boolean => /\d/.test(heading ?? '') && !/\d/.test(stamp.day ?? '')
+
+/** The words for an entry's day, from its own timestamp or from its heading. */
+function writtenDay(entry: Entry, hasYesterday: boolean): string | undefined {
+  const day = isUnderDate(entry) ? entry.heading : (entry.stamp.day ?? entry.heading)
+  // A chat's "Today" may have been copied before midnight.
+  return /^today$/i.test(day ?? '') && entry.isReport && !hasYesterday ? undefined : day
+}
+
+/** After "Tuesday last week", a bare "Wednesday" is in that week too. */
+function inSameWeek(
+  date: Temporal.PlainDate,
+  written: string,
+  previous: Temporal.PlainDate | undefined,
+): Temporal.PlainDate {
+  if (!previous || /[\d ]|^(?:to|y)/i.test(written)) return date
+  return date.subtract({ weeks: Math.max(0, Math.floor(previous.until(date).days / 7)) })
+}
+
+/** Gives each entry the date that it names, if any. Leaves out those with a time or a date that doesn't exist. */
+function withDates(entries: readonly Entry[], setting: Setting, readDate: ReturnType<typeof dateReader>): Dated[] {
+  const hasYesterday = entries.some(({ stamp, heading }) => /yesterday/i.test(`${heading} ${stamp.day}`))
+  // A whole paste may be about another incident than the one at hand.
+  const around = setting.near === undefined || entries[1] ? undefined : dateAt(setting.near, setting.zone)
+  let previous: Temporal.PlainDate | undefined
+
+  /** The date of a line's weekday, if there's a date to count from. */
+  function findWeekday(entry: Entry, headingDate: Temporal.PlainDate | undefined): Temporal.PlainDate | undefined {
+    const weekday = entry.stamp.day ?? ''
+    if (!isUnderDate(entry)) return around && weekdayNear(weekday, around, 3, setting)
+    // A heading's date is rarely before the first line's, and the lines go on from there.
+    if (previous) return weekdayNear(weekday, previous, 2, setting)
+    return headingDate && weekdayNear(weekday, headingDate, 5, setting)
+  }
+
+  return entries.flatMap((entry, index): Dated[] => {
+    const { stamp } = entry
+    const written = writtenDay(entry, hasYesterday)
+    const read = written === undefined ? undefined : readDate(written)[0]
+    const weekday = findWeekday(entry, read)
+    const date = weekday ?? (read && inSameWeek(read, written ?? '', previous))
+    previous = date ?? previous
+    if (Number.isNaN(startOf(stamp) + startOf(stamp.until ?? stamp)) || (written && !date)) return []
+    const usesItsDay = weekday !== undefined || written === stamp.day
+    return [{ ...entry, stamp: usesItsDay ? stamp : { ...stamp, day: undefined }, date, index }]
+  })
+}
+
 /** The lines in the order in which they happened. Those with a time or a date that doesn't exist are left out. */
 export function placeInTime({ entries }: Pick<Layout, 'entries'>, given: Setting): readonly TimedLine[] {
   const setting = { ...given, zone: zoneFor(given.zoneName, given.zone) }
   const zoneOf = ({ zoneName = given.zoneName }: Stamp): Zone => zoneBy(zoneName, given.zone)
   const readDate = dateReader(entries, setting)
-  const days = entries.map(({ stamp, heading }) => `${heading} ${stamp.day}`).join(' ')
-  // A whole paste may be about another incident than the one at hand.
-  const around = setting.near === undefined || entries[1] ? undefined : dateAt(setting.near, setting.zone)
-  let before: Temporal.PlainDate | undefined
-  const dated = entries.flatMap((entry, index): Dated[] => {
-    const { stamp, heading } = entry
-    // Under a date, "Tuesday" isn't last Tuesday.
-    const isUnderDate = /\d/.test(heading ?? '') && !/\d/.test(stamp.day ?? '')
-    const named = isUnderDate ? heading : (stamp.day ?? heading)
-    // A chat's "Today" may have been copied before midnight.
-    const written = /^today$/i.test(named ?? '') && entry.isReport && !/yesterday/i.test(days) ? undefined : named
-    const read = written === undefined ? undefined : readDate(written)[0]
-    // After "Tuesday last week", "Wednesday" is of that week too.
-    const weeks =
-      read && before && !/[\d ]|^(?:to|y)/i.test(written ?? '') ? Math.floor(before.until(read).days / 7) : 0
-    // A heading's date is rarely before the first line's, and the lines go on from there.
-    const [anchor, back] = isUnderDate ? [before ?? read, before ? 2 : 5] : [around, 3]
-    const near = anchor && weekdayNear(stamp.day ?? '', anchor, back, setting)
-    const date = near ?? read?.subtract({ weeks: Math.max(0, weeks) })
-    before = date ?? before
-    if (Number.isNaN(startOf(stamp) + startOf(stamp.until ?? stamp)) || (written && !date)) return []
-    return [{ ...entry, stamp: near || written === stamp.day ? stamp : { ...stamp, day: undefined }, date, index }]
-  })
+  const dated = withDates(entries, setting, readDate)
   const { listed = [], recalled = [] } = Object.groupBy(dated, (entry) => (entry.isRecalled ? 'recalled' : 'listed'))
   const ordered = isNewestFirst(listed) ? listed.toReversed() : listed
   const hasPm = !entries.some(({ stamp }) => /^(?:0|1[3-9]|2\d)[\d:]+$/.test(stamp.time))

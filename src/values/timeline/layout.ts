@@ -2,10 +2,24 @@
 //
 // Lists, tables, chat logs and status pages differ only in where the time stands: beside its text, above it or below it.
 
-import { WITHOUT_COLON } from '../clock-time.ts'
 import { cuesOf, END, START } from './cues.ts'
-import { withRelativeTimes } from './relative.ts'
+import {
+  AUTHOR,
+  headingOf,
+  isBare,
+  type Line,
+  PHASE,
+  POSTED,
+  readLines,
+  STATUS,
+  sentencesOf,
+  startsWithTime,
+  tidy,
+  withoutStamp,
+} from './lines.ts'
 import { dayIn, daysLaterIn, type Stamp, stampsIn, zoneNamesIn } from './stamps.ts'
+
+export { withoutStamp }
 
 export interface Entry {
   readonly stamp: Stamp
@@ -33,258 +47,169 @@ export interface Layout {
   readonly picks?: Readonly<Record<'start' | 'detected' | 'end', readonly number[]>>
 }
 
-interface Line {
-  readonly text: string
-  readonly stamps: readonly Stamp[]
-  readonly isIndented: boolean
-  /** It has no bullet and starts in lower case, as the rest of a sentence does. */
-  readonly goesOn?: boolean
-  readonly isHeading?: boolean
-  /** It's all in bold, ends in a colon or is a short paragraph without a full stop, as a heading without its marks does. */
-  readonly isCaption?: boolean
-}
-
-const BULLET = /^(?:[\s>#|•◦▪●·*–—-]|\+(?!\d)|\d{1,3}[.)] |:[a-z_]+: |\p{Extended_Pictographic}\ufe0f?)+/u
-const MARKUP = /```|<\/?(?:b|br|strong|em)\/?>/g
-const EMPHASIS = /(?<![\p{L}\d*_`])(\*\*|__|[*_`])(?=\S)(.{1,200}?)(?<=\S)\1(?![\p{L}\d*_`]|\.\w)/gu
-/** "14.02", "14h02" and "1402" are times only at the start of a line. */
-const LEADING_TIME = new RegExp(
-  String.raw`^(?:${WITHOUT_COLON}|(?:[01]\d|2[0-3])[0-5]\d)(?=Z?(?::?\s|\|)|[ap]m\b)(?! ?(?:%|req|min|sec|hours|ms\b))`,
-  'i',
-)
-
-/** Emphasis on a time, a name or a heading is layout. Anywhere else it's what somebody wrote, as in `rm *.tmp *.bak`. */
-function withoutLayout(whole: string, mark: string, inner: string, at: number, line: string): string {
-  const isFirst = !/[\p{L}\d]/u.test(line.slice(0, at).replace(/^\s*\d{1,3}[.)] /, ''))
-  const isName = inner.endsWith(':') || line[at + whole.length] === ':'
-  const isTime = LEADING_TIME.test(`${inner} `) || (stampsIn(inner).length > 0 && (isFirst || mark !== '`'))
-  return isTime || (mark !== '`' && (isFirst || isName)) ? inner : whole
-}
-
-/** @param isApart the rows above and below it are empty */
-function lineOf(pasted: string, isApart = false): Line {
-  const text = pasted
-    .replace(/[\u2010\u2011]/g, '-')
-    .replace(MARKUP, '')
-    .replace(EMPHASIS, withoutLayout)
-    .replace(BULLET, '')
-    .replace(LEADING_TIME, (time) => time.replace(/[.h]?(?=\d\d$)/i, ':'))
-    .trim()
-  return {
-    text,
-    stamps: stampsIn(text),
-    isIndented: /^\s/.test(pasted),
-    goesOn: /^\s*\p{Ll}/u.test(pasted),
-    isHeading: /^#{1,6} /.test(pasted),
-    isCaption:
-      (isApart && /^\p{Lu}.{0,78}[^.!?\s]\s*$/u.test(pasted)) ||
-      /^(?:(\*\*?|__?)\p{L}[^*_]{1,80}\1:?|\p{L}.{1,80}:)\s*$/u.test(pasted),
-  }
-}
-
-/** A clause of a sentence, without what joined it to the others. */
-const tidy = (text: string): string =>
-  text.replace(/^(?:[\s|:,;.)\]=>→·–—-]|and |but |then )+/, '').replace(/(?<![\s|:,;([=→–—-])[\s|:,;([=→–—-]+$/, '')
-
-/** The cells of a table's row. A bar in backticks or after a backslash is text. */
-const cellsOf = (row: string): string[] =>
-  (row.match(/(?:`[^`]*`|\\\||[^|\t])+/g) ?? []).map((cell) => cell.trim().replaceAll('\\|', '|')).filter(Boolean)
-
-/** What a text says besides its time, character for character. */
-export function withoutStamp(text: string, { from, to }: Pick<Stamp, 'from' | 'to'>): string {
-  const [before, after] = [text.slice(0, from), text.slice(to)]
-  if (/[|\t] *$/.test(before) || /^ *[|\t]/.test(after)) return cellsOf(`${before}|${after}`).join(' – ')
-  const rest = after.replace(/^[:,;.)\]-]*(?:[\s→·–—]|[:,;.)\]=>|-]+(?=\s|$))*/, '').trimEnd()
-  return [tidy(before), rest].filter(Boolean).join(/^[,.;] /.test(after) ? after.slice(0, 2) : ' ')
-}
-
-const startsWithTime = ({ text, stamps: [first] }: Line): boolean =>
-  first !== undefined && !/\p{L}/u.test(text.slice(0, first.from)) && !/^(?:at|on|by|from|between) [^\t|]*$/i.test(text)
-
-const sentencesOf = (text: string): string[] =>
-  text.split(/(?<=[.?!])(?<!\b(?:[ap]\.m|approx|e\.g)\.) +(?=\D|\d\d?:\d\d)/i)
-
-const REQUEST =
-  /\?$|^(?:(?:ok|so|and|now|please|pls),? )*(?:(?:log|record|book) (?:it|this|that|on|against)|how (?:long|much|many)|what(?:'s| did| was| is)|write|draft|summari[sz]e|calculate|work out|give me|tell me|(?:can|could) you)\b|^m?tt[adr]\b\D*$|\b(?:slo|target|budget)\b.*\b9\d|\b9\d(?:\.\d+)?%? (?:slo|over|monthly)/i
-
-/** The headings of a postmortem ask too, but not the bot. */
-const TEMPLATE =
-  /^(?:what (?:happened|went|could|can we)|how (?:did|are|do) we (?:respond|detect|fix|mak|prevent)|why did)/i
-
-/** Takes the requests out of the lines up to the first time and from the last one on. */
-function splitRequest(all: readonly Line[]): { readonly lines: Line[]; readonly request: string } {
-  const isTimed = ({ stamps }: Line): boolean => stamps.length > 0
-  const [first, last] = [all.findIndex(isTimed), all.findLastIndex(isTimed)]
-  const asked: string[] = []
-  const lines = all.flatMap((line, at) => {
-    if (at > first && at < last) return line
-    const sentences = sentencesOf(line.text)
-    const asks = (sentence: string): boolean => REQUEST.test(sentence) && !TEMPLATE.test(sentence)
-    // "About 20% of users were hit. What's left?" gives the question its share.
-    const isShare = (sentence: string): boolean => !isTimed(line) && sentence.includes('%') && sentences.some(asks)
-    const { request = [], rest = [] } = Object.groupBy(sentences, (sentence, nth) =>
-      (asks(sentence) || isShare(sentence)) && !(startsWithTime(line) && (nth === 0 || at < all.length - 1))
-        ? 'request'
-        : 'rest',
-    )
-    asked.push(...request)
-    return request.length === 0 ? line : rest.length === 0 ? [] : lineOf(rest.join(' '))
-  })
-  return { lines, request: asked.join(' ') }
-}
-
-const STATUS = /^(?:resolved|monitoring|identified|investigating|update|completed)\b/i
-const POSTED = /^(?:posted|updated)\b(?:.*\bago\b)?\W*$/i
-const NEXT_DAY = /^\W*(?:(?:the )?(?:next|following) (?:day|morning)|day [2-9]|\+1 ?d?\b)/i
-/** A heading between the lines, which belongs to none of them. */
-const PHASE =
-  /^(?:lead-?up|impact|detection|response|investigation|diagnosis|mitigation|recovery|resolution|aftermath|follow-?up|(?:incident|outage|phase|day) #?\d|(?:the )?(?:next|following) (?:day|morning))\W*$/i
-const AUTHOR = /^@?\p{L}[\p{L}\d._-]*(?: \p{Lu}[\p{L}.-]*){0,2}$/u
-
-/** Whether a line is just a time, perhaps with a status or with who wrote the message below it. */
-function isBare(line: Line, hasTextBelow: boolean): boolean {
-  const [stamp, second] = line.stamps
-  if (!stamp || second) return false
-  const rest = withoutStamp(line.text, stamp).replace(/ (?:added a comment|commented|wrote|APP|BOT)$/, '')
-  const isLabel = STATUS.test(rest) ? !rest.includes(' ') : AUTHOR.test(rest) && !startsWithTime(line)
-  return rest === '' || POSTED.test(rest) || (isLabel && hasTextBelow)
-}
-
-/** The day that a line stands for: the date of a heading, or any day that stands nearly alone. */
-function headingOf({ text, isHeading, isCaption }: Line): string | undefined {
-  const day = dayIn(text)
-  if (day === undefined) return undefined
-  const isAlone = (text.replace(day, '').match(/\p{L}+/gu) ?? []).length < 3
-  return isAlone || ((isHeading || isCaption) && /\d/.test(day)) ? day : undefined
-}
-
-const LIST_ITEM = /^\s*(?:[-*•◦▪●+]|\d{1,3}[.)]) /
-/** A row that opens something of its own: an item, a heading, a row of a table, a quote or a label. */
-const OPENS = /^\s*(?:[-*•◦▪●+] |\d{1,3}[.)] |[#|>`]|\*\*|\p{L}[\p{L} ]{0,24}: )/u
-/** No sentence ends on these. */
-const DANGLING = /(?:,|\b(?:the|an?|of|to|and|or|but|that|with|for|from|by|at|as|is|are|were|was|their|its|our))$/
-/** Editors wrap at 72 or 80 columns, and before a long word a little earlier. */
-const WRAPS_FROM = 60
-
-/** Whether an editor broke one line into these two rows. `opening` is the first row of that line. */
-function isWrapped(opening: string, above: string, row: string): boolean {
-  const isProse = /\p{L}/u.test(above) && !/^\s*[#|`]/.test(opening)
-  if (!isProse || !/[\p{L}\d]/u.test(row) || OPENS.test(row)) return false
-  const line = lineOf(row)
-  // In a list with bullets, a row without one belongs to the item above, even if it has a time.
-  const isInItem = LIST_ITEM.test(opening) && lineOf(opening).stamps.length > 0
-  if (startsWithTime(line)) return isInItem && DANGLING.test(above.trimEnd())
-  if (line.stamps.length > 0 && (isBare(line, true) || !(isInItem || /^\s*\p{Ll}/u.test(row)))) return false
-  if (REQUEST.test(line.text) || PHASE.test(line.text)) return false
-  if (DANGLING.test(above.trimEnd())) return isInItem || line.stamps.length === 0
-  if (headingOf(line) || /[.!?:]\s*$/.test(above)) return false
-  return (
-    isInItem ||
-    (line.stamps.length === 0 && above.length >= WRAPS_FROM && !AUTHOR.test(line.text.replace(/^\p{Ll}.*/u, '')))
-  )
-}
-
-function unwrapped(rows: readonly string[]): readonly string[] {
-  const lines: string[] = []
-  let opening = ''
-  for (const [at, row] of rows.entries()) {
-    if (isWrapped(opening, rows[at - 1] ?? '', row)) lines.push(`${lines.pop()?.trimEnd()} ${row.trim()}`)
-    else {
-      lines.push(row)
-      opening = row
-    }
-  }
-  return lines
-}
-
 export function readLayout(pasted: string): Layout {
-  const all = unwrapped(pasted.split(/\r\n?|\n/)).map((row, at, rows) =>
-    lineOf(row, rows[at - 1] === '' && rows[at + 1] === ''),
-  )
-  const { lines, request } = splitRequest(withRelativeTimes(all.filter(({ text }) => /[\p{L}\d]/u.test(text))))
+  const { lines, request } = readLines(pasted)
+  const shape = findShape(lines)
+  const { isList, isStacked, header } = shape
+  const { entries, beside } = collectEntries(lines, shape, dayIn([...header.toReversed(), request].join('\n')))
   const timed = lines.filter(({ stamps }) => stamps.length > 0)
-  const surely = lines.filter((line, at) => isBare(line, lines[at + 1]?.stamps.length === 0))
-  // Once it's a chat, a message may have a time in it too.
-  const isMessage = (line?: Line): boolean => line !== undefined && !isBare(line, true)
-  const bare = new Set(surely.length < 2 ? surely : lines.filter((line, at) => isBare(line, isMessage(lines[at + 1]))))
-  const isStacked = bare.size >= 2
-  const top = lines.findIndex((line) => (isStacked ? bare.has(line) : line.stamps.length > 0))
-  const header = lines.slice(0, Math.max(0, top)).map(({ text }) => text)
-  const hasTextAbove =
-    isStacked &&
-    header.length > 0 &&
-    (bare.has(lines.at(-1) as Line) ||
-      header.some((text, at) => STATUS.test(text) && (at < header.length - 1 || text.includes(' '))))
-  const isList = timed.filter(startsWithTime).length >= 2
-  const isListed = (line: Line): boolean => startsWithTime(line) || (isStacked && bare.has(line))
-  const [firstListed, lastListed] = [lines.findIndex(isListed), lines.findLastIndex(isListed)]
-
-  const entries: Entry[] = []
-  const beside: Entry[] = []
-  let heading = dayIn([...header.toReversed(), request].join('\n'))
-  let above: string[] = []
-  let isNextDay = false
-  // Copied chat may have the name on a line of its own, above the time.
-  const isName = (at: number): boolean => AUTHOR.test(lines[at]?.text ?? '') && bare.has(lines[at + 1] as Line)
-  const hasNamesAbove =
-    isStacked &&
-    !hasTextAbove &&
-    header.length > 0 &&
-    isName(header.length - 1) &&
-    !/timeline|utc/i.test(header.at(-1) ?? '')
-  for (const [at, line] of lines.entries()) {
-    const { text, stamps } = line
-    const [stamp] = stamps
-    const last = entries.at(-1)
-    const day = stamp ? undefined : headingOf(line)
-    const isStatus =
-      isStacked && STATUS.test(text) && (hasTextAbove || (!text.includes(' ') && bare.has(lines[at + 1] as Line)))
-    const isUnder =
-      isStacked || (isList && (line.isIndented || (!stamp && at < lastListed))) || (line.isIndented && !stamp)
-    if (day) heading = day
-    else if (!stamp && ((line.isHeading && at > top) || (isList && !line.isIndented && PHASE.test(text))))
-      isNextDay ||= NEXT_DAY.test(text)
-    else if (stamp && ((isStacked && bare.has(line)) || (startsWithTime(line) && isList))) {
-      const said = joined([...above, withoutStamp(text, stamp).replace(POSTED, '')])
-      entries.push({ stamp, heading, text: said, isNextDay: isNextDay || NEXT_DAY.test(said) })
-      above = []
-      isNextDay = false
-    } else if (isStatus || (hasNamesAbove && isName(at) && !bare.has(lines[at - 1] as Line))) above = [text]
-    else if (hasTextAbove) above.push(text)
-    else if (last && isUnder) last.text = !isStacked && line.goesOn ? `${last.text} ${text}` : joined([last.text, text])
-    else if (!bare.has(line) || !POSTED.test(withoutStamp(text, stamp as Stamp))) {
-      heading ??= dayIn(text)
-      const isBeside = (isList || isStacked) && (at < firstListed || at > lastListed)
-      ;(isBeside ? beside : entries).push(...inSentences(line).map((entry) => ({ ...entry, heading })))
-    }
-  }
   const isStatusPage = timed.every(({ text }) => STATUS.test(text))
   const isChat = hasAuthors(entries)
-  const recalled = [...beside, ...(isList || isStacked || isStatusPage ? entries.flatMap(timesInside) : [])].filter(
-    tellsOfEdge,
-  )
-  const remarks = lines.filter(({ text }) => /\btimes\b|time ?zone/i.test(text)).map(({ text }) => text)
+  const inside = isList || isStacked || isStatusPage ? entries.flatMap(timesInside) : []
+  const recalled = [...beside, ...inside].filter(tellsOfEdge)
+  const hasTimesInSentences = timed.length < 2 || (!isStatusPage && timed.some(({ stamps }) => stamps.length > 1))
   return {
     entries: [
       ...entries.map((entry) => ({ ...entry, isReport: isChat })),
       ...recalled.map((entry) => ({ ...entry, isRecalled: true })),
     ],
-    isProse:
-      !isStacked && !isList && (timed.length < 2 || (!isStatusPage && timed.some(({ stamps }) => stamps.length > 1))),
+    isProse: !isStacked && !isList && hasTimesInSentences,
     title: header.join('\n'),
-    zoneName: [
-      ...lines
-        .slice(0, Math.max(top, firstListed, 0))
-        .filter(({ stamps }) => stamps.length === 0)
-        .map(({ text }) => text)
-        .toReversed(),
-      ...remarks,
-      request,
-    ]
-      .map((line) => zoneNamesIn(line)[0])
-      .find(Boolean),
+    zoneName: findZoneName(lines, shape, request),
     request,
   }
+}
+
+/** Where the times stand in a paste as a whole. Numbers are indexes of lines, or -1. */
+interface Shape {
+  /** The lines that are just a time, perhaps with a status or an author. */
+  readonly bare: ReadonlySet<Line>
+  /** The times have lines of their own, as in a copied chat or on a status page. */
+  readonly isStacked: boolean
+  /** Several lines start with their time. */
+  readonly isList: boolean
+  /** It's stacked, and each text stands above its time. */
+  readonly hasTextAbove: boolean
+  /** It's stacked, with the author on a line above the time and the text below. */
+  readonly hasNamesAbove: boolean
+  /** The line of the first time, and the texts above it. */
+  readonly top: number
+  readonly header: readonly string[]
+  readonly firstListed: number
+  readonly lastListed: number
+}
+
+function findShape(lines: readonly Line[]): Shape {
+  const surelyBare = lines.filter((line, at) => isBare(line, lines[at + 1]?.stamps.length === 0))
+  // Once it's a chat, a message may have a time in it too.
+  const isMessage = (line?: Line): boolean => line !== undefined && !isBare(line, true)
+  const bare = new Set(
+    surelyBare.length < 2 ? surelyBare : lines.filter((line, at) => isBare(line, isMessage(lines[at + 1]))),
+  )
+  const isStacked = bare.size >= 2
+  const top = lines.findIndex((line) => (isStacked ? bare.has(line) : line.stamps.length > 0))
+  const header = lines.slice(0, Math.max(0, top)).map(({ text }) => text)
+  const isStackedBelowText = isStacked && header.length > 0
+  const opensWithStatus = header.some((text, at) => STATUS.test(text) && (at < header.length - 1 || text.includes(' ')))
+  const hasTextAbove = isStackedBelowText && (bare.has(lines.at(-1) as Line) || opensWithStatus)
+  const aboveTop = header.at(-1) ?? ''
+  const isListed = (line: Line): boolean => startsWithTime(line) || (isStacked && bare.has(line))
+  return {
+    bare,
+    isStacked,
+    isList: lines.filter(startsWithTime).length >= 2,
+    hasTextAbove,
+    hasNamesAbove: isStackedBelowText && !hasTextAbove && AUTHOR.test(aboveTop) && !/timeline|utc/i.test(aboveTop),
+    top,
+    header,
+    firstListed: lines.findIndex(isListed),
+    lastListed: lines.findLastIndex(isListed),
+  }
+}
+
+/** Whether a line is a heading between the entries, such as "Mitigation". */
+const isSubheading = (line: Line, at: number, { top, isList }: Shape): boolean =>
+  line.stamps.length === 0 && ((line.isHeading && at > top) || (isList && !line.isIndented && PHASE.test(line.text)))
+
+/** Whether a line is the status or the author that opens the next entry of a stacked paste. */
+function opensNextEntry(lines: readonly Line[], at: number, shape: Shape): boolean {
+  const { text } = lines[at] as Line
+  const isAboveTime = shape.bare.has(lines[at + 1] as Line)
+  const isBelowTime = shape.bare.has(lines[at - 1] as Line)
+  const isStatus = shape.isStacked && STATUS.test(text) && (shape.hasTextAbove || (isAboveTime && !text.includes(' ')))
+  return isStatus || (shape.hasNamesAbove && isAboveTime && !isBelowTime && AUTHOR.test(text))
+}
+
+function continuesEntry({ stamps, isIndented }: Line, at: number, { isStacked, isList, lastListed }: Shape): boolean {
+  if (isStacked) return true
+  if (stamps.length > 0) return isList && isIndented
+  return isIndented || (isList && at < lastListed)
+}
+
+/** What a line that isn't a date does in the paste. */
+function findRole(lines: readonly Line[], at: number, shape: Shape, isAfterEntry: boolean) {
+  const line = lines[at] as Line
+  const { bare, isStacked, isList } = shape
+  if (isSubheading(line, at, shape)) return 'subheading'
+  if ((isStacked && bare.has(line)) || (isList && startsWithTime(line))) return 'time'
+  if (opensNextEntry(lines, at, shape)) return 'opens next'
+  if (shape.hasTextAbove) return 'continues next'
+  if (isAfterEntry && continuesEntry(line, at, shape)) return 'continues last'
+  if (bare.has(line) && POSTED.test(withoutStamp(line.text, line.stamps[0] as Stamp))) return 'time of posting'
+  const isOutsideList = (isList || isStacked) && (at < shape.firstListed || at > shape.lastListed)
+  return isOutsideList ? 'prose beside' : 'prose'
+}
+
+const NEXT_DAY = /^\W*(?:(?:the )?(?:next|following) (?:day|morning)|day [2-9]|\+1 ?d?\b)/i
+
+/** Gives each time its text and its day. `beside` has the times from sentences before and after a list. */
+function collectEntries(lines: readonly Line[], shape: Shape, firstDay: string | undefined) {
+  const entries: Entry[] = []
+  const beside: Entry[] = []
+  let heading = firstDay
+  /** The texts that wait for the next time. */
+  let above: string[] = []
+  let isNextDay = false
+  for (const [at, line] of lines.entries()) {
+    const day = line.stamps.length > 0 ? undefined : headingOf(line)
+    const role = day ? 'date' : findRole(lines, at, shape, entries.length > 0)
+    switch (role) {
+      case 'date':
+        heading = day
+        break
+      case 'subheading':
+        isNextDay ||= NEXT_DAY.test(line.text)
+        break
+      case 'time': {
+        const stamp = line.stamps[0] as Stamp
+        const text = joined([...above, withoutStamp(line.text, stamp).replace(POSTED, '')])
+        entries.push({ stamp, heading, text, isNextDay: isNextDay || NEXT_DAY.test(text) })
+        above = []
+        isNextDay = false
+        break
+      }
+      case 'opens next':
+        above = [line.text]
+        break
+      case 'continues next':
+        above.push(line.text)
+        break
+      case 'continues last': {
+        const last = entries.at(-1) as Entry
+        last.text = !shape.isStacked && line.goesOn ? `${last.text} ${line.text}` : joined([last.text, line.text])
+        break
+      }
+      case 'prose':
+      case 'prose beside': {
+        heading ??= dayIn(line.text)
+        const into = role === 'prose' ? entries : beside
+        into.push(...inSentences(line).map((entry) => ({ ...entry, heading })))
+        break
+      }
+      case 'time of posting':
+        // When a page was published isn't an event of the incident.
+        break
+    }
+  }
+  return { entries, beside }
+}
+
+/** The zone for all times: from the nearest line above them, or else from a remark such as "all times UTC", or else from the request. */
+function findZoneName(lines: readonly Line[], { top, firstListed }: Shape, request: string): string | undefined {
+  const above = lines.slice(0, Math.max(top, firstListed, 0)).filter(({ stamps }) => stamps.length === 0)
+  const remarks = lines.filter(({ text }) => /\btimes\b|time ?zone/i.test(text))
+  const texts = [...above.toReversed(), ...remarks].map(({ text }) => text)
+  return [...texts, request].map((text) => zoneNamesIn(text)[0]).find(Boolean)
 }
 
 /** In a chat most lines start with a name, and people speak more than once. */
