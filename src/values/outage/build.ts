@@ -137,12 +137,14 @@ const ownDay = ({ parts = {} }: Scanned): string | undefined =>
 
 /** The scanner ends a value before "in the afternoon", and at the day of "yesterday evening". */
 function withPartOfDay(value: Scanned, text: string): Scanned {
-  const [said, part = ''] = /^ (?:in the )?(morning|afternoon|evening|night)\b/i.exec(text.slice(value.to)) ?? []
+  const [words, part = ''] = /^ (?:in the )?(morning|afternoon|evening|night)\b/i.exec(text.slice(value.to)) ?? []
   const { parts = {} } = value
   const day = ['onDay', 'toOnDay'].find((each) => parts[each])
   const time = ['toTime', 'time'].find((each) => /^[1-9](?::\d\d)?$|^1[01]\b(?!.*m)/i.test(parts[each] ?? ''))
-  const own = day ? { [day]: `${parts[day]} ${part}` } : time && /^[ae]/i.test(part) && { [time]: `${parts[time]}pm` }
-  return said && own ? { ...value, text: value.text + said, parts: { ...parts, ...own } } : value
+  const changed = day
+    ? { [day]: `${parts[day]} ${part}` }
+    : time && /^[ae]/i.test(part) && { [time]: `${parts[time]}pm` }
+  return words && changed ? { ...value, text: value.text + words, parts: { ...parts, ...changed } } : value
 }
 
 const BARE_WEEKDAY = new RegExp(`^${WEEKDAY}$`, 'i')
@@ -160,6 +162,32 @@ function onlyDay(days: readonly Scanned[], clock: Clock): string | undefined {
   const [weekday, date] = /\d/.test(first.text) ? [second, first] : [first, second]
   const [a, b] = [weekday, date].map(({ text }) => dayOf(text, clock)?.dayOfWeek)
   return !third && a === b && second.from - first.to < 4 && !/\d/.test(weekday.text) ? date.text : undefined
+}
+
+/** An outage whose times can't be placed yet keeps its length if that was given, and otherwise counts as an hour. */
+const standIn = ({ kind, value }: Scanned, written: string): Outage =>
+  kind === 'length' ? { seconds: value } : { seconds: 3600, written }
+
+/** The nearest day in the same clause. */
+const dayBeside = (place: Place, days: readonly Scanned[], text: string): string | undefined =>
+  days
+    .filter((each) => !/[,;.?\n]|\b(?:and|plus)\b/i.test(between(text, each, place)))
+    .sort((a, b) => between(text, a, place).length - between(text, b, place).length)[0]?.text
+
+/**
+ * Adds an outage's date, and its zone if it has a clock time.
+ * @param named the day and the zone that the text names outside the outage's own value
+ */
+function withDayAndZone(
+  outage: Outage,
+  { parts = {} }: Scanned,
+  named: { readonly day: string | undefined; readonly zone: string | undefined },
+  clock: Clock,
+): Outage {
+  const { from } = outage
+  const date = from === undefined ? named.day && readDay(named.day, clock) : localOf(from, clock.zone).toPlainDate()
+  const zone = readZone(parts.toZone ?? parts.fromZone ?? parts.zone, clock.zone) ?? named.zone
+  return { ...outage, ...(date && { day: date.toString() }), ...(zone && from !== undefined && { zone }) }
 }
 
 /** Each outage with its day and its share. `loose` are the shares that belong to none. */
@@ -183,11 +211,8 @@ export function buildOutages<S extends Share>(
     const [first, last = first] = group
     const length = last.kind === 'length' ? last : undefined
     const place = { from: Math.min(first.from, last.from), to: Math.max(first.to, last.to), length }
-    const beside = days
-      .filter((each) => !/[,;.?\n]|\b(?:and|plus)\b/i.test(between(text, each, place)))
-      .sort((a, b) => between(text, a, place).length - between(text, b, place).length)[0]?.text
     const isShared = first.kind !== 'length' || groups.length === 1 || (days[0]?.from ?? 0) < (times[0]?.from ?? 0)
-    const day = beside ?? (isShared ? shared : undefined)
+    const day = dayBeside(place, days, text) ?? (isShared ? shared : undefined)
     shared = ownDay(first) ?? shared
     const written = writtenAs(group, text, day)
     try {
@@ -196,28 +221,19 @@ export function buildOutages<S extends Share>(
       // A lone time that isn't an outage changes one, and is then read near it.
       const isChange = first.kind === 'time' && !group[1] && !values.isRunning
       const time = timeOf(group, text, { day, isForLength: !values.isReport || isChange }, clock)
-      const date = time.from === undefined ? day && readDay(day, clock) : localOf(time.from, clock.zone).toPlainDate()
-      const own = readZone(first.parts?.toZone ?? first.parts?.fromZone ?? first.parts?.zone, clock.zone) ?? zone
-      const isGuess = clock.isAssumed && !(isAbsolute(first) && isAbsolute(last))
-      return {
-        ...place,
-        outage: {
-          ...time,
-          ...(date && { day: date.toString() }),
-          ...(own && time.from !== undefined && { zone: own }),
-          ...(isGuess && { written }),
-        },
-      }
+      const outage = withDayAndZone(time, first, { day, zone }, clock)
+      const isZoneGuessed = clock.isAssumed && !(isAbsolute(first) && isAbsolute(last))
+      return { ...place, outage: isZoneGuessed ? { ...outage, written } : outage }
     } catch (problem) {
       if (!(problem instanceof Refusal)) throw problem
       return {
         ...place,
         problem: withWholeReadings(problem, group, day, values.isRunning ? written : written.replace(/^since /, '')),
-        outage: first.kind === 'length' ? { seconds: first.value } : { seconds: 3600, written },
+        outage: standIn(first, written),
       }
     }
   })
-  const kept = all.filter((each, at) => !isToldTwice(each, at, all, values))
+  const kept = all.filter((each, at) => !isRestatement(each, at, all, values))
   const paired = pairUp(text, kept, shares)
   const used = [...paired.values()]
   // "50% errors 10:00-10:15 and 11:00-11:20"
@@ -240,7 +256,7 @@ export function buildOutages<S extends Share>(
   }
 }
 
-/** Whether a day that was told has become the day of an outage. A night has two. */
+/** Whether a day in the text has become the day of an outage. A night has two. */
 export const isDayOfAny = ({ text }: Scanned, placed: readonly PlacedOutage[], clock: Clock): boolean =>
   /night/i.test(text) || placed.some(({ outage }) => outage.day === dayOf(text, clock)?.toString())
 
@@ -249,7 +265,7 @@ export const JOINS =
   /;|\+|\b(?!(?<=up )and down|(?<=on )and off|(?<=off )and on)(?:and|plus|then|another|again|more|later|also)\b/i
 
 /** A range in a second zone, or a length that agrees to the minute with a range or is the sum of the others. */
-function isToldTwice(
+function isRestatement(
   one: PlacedOutage,
   at: number,
   all: readonly PlacedOutage[],
@@ -259,7 +275,9 @@ function isToldTwice(
   if (from !== undefined) {
     // Of "10:00-10:30 (11:00-11:30 CET)", the first one with a zone counts.
     const hasZone = ({ from: start, to }: PlacedOutage) =>
-      times.some(({ from: own, parts }) => start <= own && own < to && (parts?.toZone ?? parts?.fromZone))
+      times.some(
+        ({ from: position, parts }) => start <= position && position < to && (parts?.toZone ?? parts?.fromZone),
+      )
     const isTwin = (other?: PlacedOutage): other is PlacedOutage =>
       other?.outage.from !== undefined &&
       other.outage.seconds === seconds &&

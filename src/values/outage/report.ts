@@ -2,7 +2,7 @@
 // all come through here.
 
 import type { Report } from '../../declarations/message.ts'
-import type { Change } from '../../declarations/outage.ts'
+import type { Change, Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Clock, Place, Scanned } from '../../declarations/values.ts'
@@ -123,6 +123,8 @@ export function readReport(written: string, clock: Clock, taken: readonly Place[
     { text, times, days: valuesOf('day'), shares, isLastWeek, isReport: true, isRunning },
     clock,
   )
+  const phrases = readPhrases(text, placed, valuesOf('deducted'), isTyped)
+  const { outages, unused } = applyAdjustments(phrases.outages, playing('deducted', 'repeats'), text)
   const doubts: Place[] = [
     ...valuesOf('doubt'),
     ...loose.slice(placed.length > 0 ? 0 : 1),
@@ -130,46 +132,9 @@ export function readReport(written: string, clock: Clock, taken: readonly Place[
     // A typed line asks about a place in its own way.
     ...(isTyped ? [] : [unclearPlace(text, times, clock) ?? []].flat()),
     ...(isTyped ? [] : [...overlapping(placed), ...(placed[0] && !shares[0] ? vagueShares(text) : [])]),
+    ...phrases.doubts,
+    ...unused,
   ]
-
-  let planned: boolean | undefined
-  let outages = placed.map(({ outage }) => outage)
-  for (const phrase of phrasesIn(text)) {
-    const holds = ({ from }: Place): boolean => phrase.from <= from && from < phrase.to
-    const words = text.slice(phrase.from, phrase.to)
-    const said = valuesOf('deducted').some(holds) ? undefined : plannedIn(words)
-    if (!isTyped && placed.some(holds) && RECURS.test(words)) doubts.push(phrase)
-    if (said === undefined) continue
-    if (said === 'doubt' || (said && placed.length > 1 && !placed.some(holds)))
-      doubts.push({ ...phrase, from: phrase.from + Math.max(0, words.search(PLANNED)) })
-    else planned = said
-    if (said === true)
-      outages = outages.map((each, at) =>
-        placed.length === 1 || holds(placed[at] as Place) ? { ...each, planned: true } : each,
-      )
-  }
-  for (const { value, role, before, after } of playing('deducted', 'repeats')) {
-    const [only, other] = outages
-    const { from, ...unclocked } = only ?? { seconds: 0 }
-    if (
-      role === 'repeats' &&
-      (value.value === outages.length || /\b(?:total\w*|altogether|in all|combined)\b/i.test(text))
-    )
-      continue
-    // "Down twice, 20 minutes" may be each or both.
-    const isEach =
-      /\beach\b/i.test(text) ||
-      /^ ?(?:[x×*]|\w+ of) ?$/i.test(after) ||
-      (before.trim() === '' && after.trim() !== 'for' && value.kind === 'times')
-    if (
-      !only ||
-      other ||
-      (role === 'deducted' ? value.value >= only.seconds : from !== undefined || !isEach || value.value > MOST_OUTAGES)
-    )
-      doubts.push(value)
-    else
-      outages = role === 'deducted' ? [lasting(unclocked, only.seconds - value.value)] : Array(value.value).fill(only)
-  }
 
   const when = all
     .flatMap(({ value, role }) =>
@@ -179,13 +144,17 @@ export function readReport(written: string, clock: Clock, taken: readonly Place[
     )
     .join(' ')
   const problem = problemOf(placed, all, when, isTyped)
-  const said = drop({ planned, factor: factorIn(text), percent: !isTyped && EVERYBODY.test(text) ? 100 : undefined })
+  const inWords = drop({
+    planned: phrases.planned,
+    factor: factorIn(text),
+    percent: !isTyped && EVERYBODY.test(text) ? 100 : undefined,
+  })
   const used = all.filter(({ role }) => role !== 'aside' && role !== 'doubt')
   const note = noteOf(written, text, used, isTyped)
   if (!isRunning && placed.length > 1) doubts.push(...placed.filter(({ outage }) => outage.running))
   return {
     outages: outages.filter(({ running }) => isRunning || !running),
-    change: all.reduce<Change>((change, each) => Object.assign(change, changeBy(each, text, change)), said),
+    change: all.reduce<Change>((change, each) => Object.assign(change, changeBy(each, text, change)), inWords),
     // A question at the end, such as "would you?", says nothing of the outage.
     note: [isTyped ? note : note.replace(/(?:^|[,.] )[^,.]*\?$/, ''), written.slice(colon + 1).trim()]
       .filter(Boolean)
@@ -196,6 +165,67 @@ export function readReport(written: string, clock: Clock, taken: readonly Place[
     when,
     ...(problem && { problem }),
   }
+}
+
+/**
+ * Marks the outages that a phrase calls planned. It's a doubt if an outage recurs ("every night"), or if it's unclear which was planned.
+ * @param deducted lengths to take off. "Planned" in their phrase is about them, and not about the outage.
+ */
+function readPhrases(text: string, placed: readonly PlacedOutage[], deducted: readonly Place[], isTyped: boolean) {
+  const doubts: Place[] = []
+  let planned: boolean | undefined
+  let outages = placed.map(({ outage }) => outage)
+  for (const phrase of phrasesIn(text)) {
+    const isInPhrase = ({ from }: Place): boolean => phrase.from <= from && from < phrase.to
+    const words = text.slice(phrase.from, phrase.to)
+    const hasOutage = placed.some(isInPhrase)
+    if (!isTyped && hasOutage && RECURS.test(words)) doubts.push(phrase)
+    const saysPlanned = deducted.some(isInPhrase) ? undefined : plannedIn(words)
+    if (saysPlanned === undefined) continue
+    if (saysPlanned === 'doubt' || (saysPlanned && placed.length > 1 && !hasOutage))
+      doubts.push({ ...phrase, from: phrase.from + Math.max(0, words.search(PLANNED)) })
+    else planned = saysPlanned
+    const isMeant = (at: number): boolean => placed.length === 1 || isInPhrase(placed[at] as Place)
+    if (saysPlanned === true) outages = outages.map((each, at) => (isMeant(at) ? { ...each, planned: true } : each))
+  }
+  return { outages, planned, doubts }
+}
+
+/** Takes off lengths that don't count, and repeats an outage that happened several times. `unused` are the values that don't fit. */
+function applyAdjustments(given: readonly Outage[], adjustments: readonly Placement[], text: string) {
+  let outages = given
+  const unused: Place[] = []
+  for (const each of adjustments) {
+    const adjusted = each.role === 'deducted' ? deduct(outages, each.value.value) : repeat(outages, each, text)
+    if (adjusted) outages = adjusted
+    else unused.push(each.value)
+  }
+  return { outages, unused }
+}
+
+/** Undefined unless there's one outage, and it's longer. It loses its clock time, since the text doesn't say which part is taken off. */
+function deduct([only, other]: readonly Outage[], seconds: number): readonly Outage[] | undefined {
+  if (!only || other || seconds >= only.seconds) return undefined
+  const { from, ...unclocked } = only
+  return [lasting(unclocked, only.seconds - seconds)]
+}
+
+/** Undefined unless the count agrees with the outages, or clearly multiplies a single length. */
+function repeat(
+  outages: readonly Outage[],
+  { value, before, after }: Placement,
+  text: string,
+): readonly Outage[] | undefined {
+  const count = value.value
+  if (count === outages.length || /\b(?:total\w*|altogether|in all|combined)\b/i.test(text)) return outages
+  const [only, other] = outages
+  if (!only || other || only.from !== undefined || count > MOST_OUTAGES) return undefined
+  // "Down twice, 20 minutes" may be each or both.
+  const isEach =
+    /\beach\b/i.test(text) ||
+    /^ ?(?:[x×*]|\w+ of) ?$/i.test(after) ||
+    (before.trim() === '' && after.trim() !== 'for' && value.kind === 'times')
+  return isEach ? Array(count).fill(only) : undefined
 }
 
 /** Two ranges at once are mostly those of two services, unless their shares differ. */
@@ -211,7 +241,7 @@ const VAGUE_SHARE =
 const vagueShares = (text: string): Place[] =>
   matchesOf(text, VAGUE_SHARE).map(({ 0: words, index }) => ({ from: index, to: index + words.length }))
 
-/** What has a role, and still leaves open how it goes together with the rest. */
+/** The values whose role is known, but not how they go together with the rest. */
 function unclear(placed: readonly PlacedOutage[], all: readonly Placement[], text: string, clock: Clock): Place[] {
   // Two times are two outages only if something joins them. "14:02-14:49 (57 min)" contradicts itself.
   const unjoined = placed.filter((each, at) => {
