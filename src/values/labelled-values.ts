@@ -26,42 +26,79 @@ function closeness(gap: string, reach: number): number {
   return others > reach || OTHER_CLAUSE.test(gap) ? 0 : 10 - 2 * others - 0.25 * words.length
 }
 
+/** A value with the text on either side of it. */
+interface Setting {
+  readonly quantity: Quantity
+  readonly before: string
+  readonly after: string
+  /** How many words other than fillers may stand between the value and its label. */
+  readonly reach: number
+}
+
+/** Makes the function that finds and scores the words of a label around a value. */
 export function claimsOf(label: Label): Wants['claims'] {
-  const [ahead, behind] = [label.before, label.after].map((words) =>
+  const [leading, trailing] = [label.before, label.after].map((words) =>
     lazy(`(?<!\\p{L})(?:${words ?? '(?!)'})(?![\\p{L}\\p{N}])`, 'giu'),
   ) as [() => RegExp, () => RegExp]
   return (quantity, passage) => {
     const { before, after } = around(passage, quantity)
-    const isCount = quantity.kind === 'number'
-    const reach = isOne(quantity) ? 0 : 3
-    const claims: Claim[] = []
-    const add = (from: number, word: string, score: number): void => {
-      // A phrase is more specific than a word in it: "deregistration delay".
-      const bonus = (word.includes(' ') ? 0.22 : 0) - (reach ? 0 : 3)
-      if (score > 1) claims.push({ quantity, from, to: from + word.length, score: score + bonus })
-    }
-    for (const { 0: word, index } of matchesOf(before, ahead())) {
-      const gap = before.slice(index + word.length)
-      const isTight = /^\W*(?:of )?$/.test(gap)
-      if (!isTight && (!reach || (isCount && PLURAL.test(after)))) continue
-      const score = WEAK.test(word) ? closeness(gap, 1) - 3 : closeness(gap, reach)
-      add(quantity.from - before.length + index, word, score)
-    }
-    // In a tie, a count goes with the word after it ("retry 3 layers") and a measure with the word before it ("100ms cap 10s").
-    const lean = label.trails && passage.door === 'line' && before.trim() === '' ? 0.05 : -0.1
-    for (const { 0: word, index } of matchesOf(after, behind())) {
-      if (/\b(?:with|after)\b/.test(after.slice(0, index))) break
-      const score =
-        closeness(after.slice(0, index), Math.min(reach, 2)) +
-        (isCount ? 0.1 : POSTFIX.test(word) && before.trim() === '' ? 0.3 : lean)
-      add(quantity.to + index, word, word === 'times' ? score - 3 : score)
-    }
-    // Most words that name a value may follow it too: "40s promotion", "30m to heal".
-    for (const { 0: word, index } of matchesOf(after, ahead()))
-      if (reach && !WEAK.test(word) && !FILLER.test(word) && /^ (?:(?:to|of|for) )?$/.test(after.slice(0, index)))
-        add(quantity.to + index, word, 9.5)
-    return claims
+    const setting = { quantity, before, after, reach: isOne(quantity) ? 0 : 3 }
+    return [
+      ...labelsBefore(setting, leading()),
+      ...labelsAfter(setting, trailing(), label.trails === true && passage.door === 'line'),
+      ...namesAfter(setting, leading()),
+    ]
   }
+}
+
+/** A word's claim on the value, unless its score is too low. */
+function toClaim({ quantity, reach }: Setting, from: number, word: string, score: number): Claim[] {
+  // A phrase is more specific than a word in it: "deregistration delay".
+  const bonus = (word.includes(' ') ? 0.22 : 0) - (reach ? 0 : 3)
+  return score > 1 ? [{ quantity, from, to: from + word.length, score: score + bonus }] : []
+}
+
+/** "mtbf 1000h" */
+function labelsBefore(setting: Setting, label: RegExp): Claim[] {
+  const { quantity, before, after, reach } = setting
+  return matchesOf(before, label).flatMap(({ 0: word, index }) => {
+    const gap = before.slice(index + word.length)
+    const isTight = /^\W*(?:of )?$/.test(gap)
+    if (!isTight && (!reach || (quantity.kind === 'number' && PLURAL.test(after)))) return []
+    const score = WEAK.test(word) ? closeness(gap, 1) - 3 : closeness(gap, reach)
+    return toClaim(setting, quantity.from - before.length + index, word, score)
+  })
+}
+
+/**
+ * "50 calls"
+ * @param trails between two bare values, the label goes with the first
+ */
+function labelsAfter(setting: Setting, label: RegExp, trails: boolean): Claim[] {
+  const { quantity, before, after, reach } = setting
+  // In a tie, a count goes with the word after it ("retry 3 layers") and a measure with the word before it ("100ms cap 10s").
+  const tieBreak = (word: string): number => {
+    if (quantity.kind === 'number') return 0.1
+    if (before.trim() !== '') return -0.1
+    if (POSTFIX.test(word)) return 0.3
+    return trails ? 0.05 : -0.1
+  }
+  return matchesOf(after, label).flatMap(({ 0: word, index }) => {
+    const gap = after.slice(0, index)
+    if (/\b(?:with|after)\b/.test(gap)) return []
+    const score = closeness(gap, Math.min(reach, 2)) + tieBreak(word)
+    return toClaim(setting, quantity.to + index, word, word === 'times' ? score - 3 : score)
+  })
+}
+
+/** Most words that name a value may follow it too: "40s promotion", "30m to heal". */
+function namesAfter(setting: Setting, label: RegExp): Claim[] {
+  const { quantity, after, reach } = setting
+  if (!reach) return []
+  return matchesOf(after, label).flatMap(({ 0: word, index }) => {
+    const isName = !WEAK.test(word) && !FILLER.test(word) && /^ (?:(?:to|of|for) )?$/.test(after.slice(0, index))
+    return isName ? toClaim(setting, quantity.to + index, word, 9.5) : []
+  })
 }
 
 /** The kind's wants, without its labels in a text that `hasNone`: its value is written another way there, or can't be there at all. */

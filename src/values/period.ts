@@ -1,7 +1,7 @@
 // The period that a question means: "this month", "October", "yesterday", "the last 30 days", "since Monday".
 
 import type { Context } from '../declarations/context.ts'
-import type { Place } from '../declarations/values.ts'
+import type { Place, Scanned } from '../declarations/values.ts'
 import { aboutText } from '../format/numbers.ts'
 import { ratio, toNumber } from '../math/rational.ts'
 import type { Ms } from '../store/schema.ts'
@@ -60,25 +60,41 @@ export async function readPeriod(text: string, context: Context, zone: string): 
 
 /** The period in a sentence, as `readPeriod` takes it. Days aren't looked for, as they may be an outage's. */
 export function periodIn(text: string): (Place & { readonly period: string | undefined }) | undefined {
-  for (const { kind, from, to, value, text: own } of scan(text)) {
-    const isPeriod = kind === 'period' || (kind === 'number' && /^20[23]\d$/.test(own))
-    if (!isPeriod && kind !== 'length') continue
+  for (const value of scan(text)) {
+    const { kind, from, to } = value
+    const isNamed = kind === 'period' || (kind === 'number' && /^20[23]\d$/.test(value.text))
+    if (!isNamed && kind !== 'length') continue
+    const isInOtherValue = valuesIn(text).some((each) => each.kind !== kind && each.from <= from && to <= each.to)
+    if (isInOtherValue) continue
     const before = text.slice(0, from)
-    const since = /\bsince $/i.test(before) ? 'since ' : ''
-    if (valuesIn(text).some((each) => each.kind !== kind && each.from <= from && to <= each.to)) continue
-    if (isPeriod) {
-      const rolling = /\bthe $/i.test(before) ? /^(?:past|last) /i : /^past /i
-      return { from, to, period: since + own.replace(/'s$/, '').replace(rolling, '').replace(' calendar', '') }
-    }
-    if (/^ (?:cert|ttl|token|retention)/i.test(text.slice(to))) continue
-    // "Our first in 200 days" is no window.
-    if (/\b(?:first|worst|longest)(?: \w+)? (?:in|for) $/i.test(before) && valuesIn(before).some(isTimed)) continue
-    if (/^(?:a )?calendar/i.test(own)) return { from, to, period: own.replace(/^a /i, '') }
-    const isWindow = value >= 7 * 86_400 || (value >= 3600 && /\b(?:in|over) the (?:last|past) $/i.test(before))
-    // In hours, twelve months would be 360 days.
-    const length = value % (360 * 86_400) === 0 ? own : `${value / 3600}h`
-    // "Our monthly budget" is whatever month the SLO has.
-    if (isWindow) return { from, to, period: /^(?:the )?month(?:ly)?$/i.test(own) ? undefined : length }
+    if (isNamed) return { from, to, period: namedPeriod(value.text, before) }
+    if (isWindow(value, before, text.slice(to))) return { from, to, period: windowPeriod(value) }
   }
   return undefined
+}
+
+/** "Last month" is a calendar month, but "the last month" and "past month" are rolling ones. */
+function namedPeriod(name: string, before: string): string {
+  const since = /\bsince $/i.test(before) ? 'since ' : ''
+  const rolling = /\bthe $/i.test(before) ? /^(?:past|last) /i : /^past /i
+  return since + name.replace(/'s$/, '').replace(rolling, '').replace(' calendar', '')
+}
+
+const CALENDAR = /^(?:a )?calendar/i
+
+/** Whether a length of time is the period that a question is about. */
+function isWindow({ text, value: seconds }: Scanned, before: string, after: string): boolean {
+  if (/^ (?:cert|ttl|token|retention)/i.test(after)) return false
+  // "Our first in 200 days" isn't a window.
+  if (/\b(?:first|worst|longest)(?: \w+)? (?:in|for) $/i.test(before) && valuesIn(before).some(isTimed)) return false
+  if (CALENDAR.test(text) || seconds >= 7 * 86_400) return true
+  return seconds >= 3600 && /\b(?:in|over) the (?:last|past) $/i.test(before)
+}
+
+function windowPeriod({ text, value: seconds }: Scanned): string | undefined {
+  if (CALENDAR.test(text)) return text.replace(/^a /i, '')
+  // "Our monthly budget" is whatever month the SLO has.
+  if (/^(?:the )?month(?:ly)?$/i.test(text)) return undefined
+  // In hours, twelve months would be 360 days.
+  return seconds % (360 * 86_400) === 0 ? text : `${seconds / 3600}h`
 }

@@ -71,45 +71,28 @@ function standsFree({ kind, from, to }: Placed, text: string): boolean {
 
 const FIRST_NUMBER = new RegExp(`^(?:${NUMBER}|twice|thrice)`, 'iu')
 const FRACTION = /^.*?(?:half|½|third|quarter|th)s?\b/i
-/** "A third outage" is no share. */
+/** "A third outage" isn't a share. */
 const AFTER_FRACTION =
   /^\s*(?:$|[;,)\d]|(?:of|the|our|all|used|gone|left|spent|remaining|burned|for|users|traffic|requests|customers|down|loaded|busy|free|spare|headroom|is|utili[sz]ed)\b)/i
 
-function parseValue({ kind, from, to, text: own, amount, parts = {} }: Scanned, text: string): Placed | undefined {
-  if (kind === 'range')
-    return {
-      kind: 'clock',
-      from: from - lengthOf(/\b(?:from|between|started|began)(?: at)? $/i, before(text, from)),
-      // A zone that doesn't exist belongs to the range too, so that it's refused.
-      to: to + lengthOf(/^ [A-Z][a-z]+\/[A-Z]\w+/, after(text, to)),
-    }
-  if (kind === 'time') {
-    const { time = '', zone = '' } = parts
-    const start = from + own.indexOf(time)
-    const at = lengthOf(/(?:\bat |@ ?)$/i, before(text, start))
-    if (at === 0 && /^[\d:]+$/.test(time + zone))
-      return time.length > 5 ? undefined : { kind: 'colon', from: start, to: start + time.length }
-    return /\d/.test(time) ? { kind, from: start - at, to: start + time.length + zone.length } : undefined
-  }
+function parseValue(token: Scanned, text: string): Placed | undefined {
+  const { kind, from, to, amount, parts = {} } = token
+  if (kind === 'range') return parseRange(token, text)
+  if (kind === 'time') return parseTime(token, text)
   if (!amount) return undefined
-  const minus = lengthOf(/(?<![\p{L}\p{N}_/])[-−]$/u, text.slice(Math.max(0, from - 2), from))
-  const signed = minus ? neg(amount) : amount
   switch (kind) {
-    case 'length':
+    case 'length': {
       // "Monthly" and "per day" hold no number. The options that take them know these words.
-      return parts.word === undefined ? { kind: 'duration', seconds: signed, from: from - minus, to } : undefined
+      if (parts.word !== undefined) return undefined
+      const signed = withSign(amount, from, text)
+      return { kind: 'duration', seconds: signed.amount, from: signed.from, to }
+    }
     case 'percent':
       return { kind, share: amount, from, to }
-    case 'nines': {
-      const nines = parts.five === undefined ? readNumber(parts.count ?? '') : undefined
-      if (!nines) return { kind: 'percent', share: amount, from, to }
-      return { kind, nines: parts.half ? add(nines, ratio(1, 2)) : nines, from, to }
-    }
-    case 'part': {
-      const end = from + lengthOf(FRACTION, own)
-      const isShare = amount.n > 1n || AFTER_FRACTION.test(after(text, end))
-      return end > from && isShare ? { kind: 'fraction', share: amount, from, to: end } : undefined
-    }
+    case 'nines':
+      return parseNines(token, amount)
+    case 'part':
+      return parseFraction(token, amount, text)
     case 'rate':
       return { kind, perSecond: amount, from, to }
     case 'bytes':
@@ -118,16 +101,54 @@ function parseValue({ kind, from, to, text: own, amount, parts = {} }: Scanned, 
       return { kind, bitsPerSecond: amount, from, to }
     case 'distance':
       return { kind, km: amount, from, to }
-    default: {
-      if (kind === 'times' && /^[x×]|[x×]$/i.test(own)) return { kind, count: amount, from, to }
-      // The word in "3 times" and "500 EUR" is left as a label.
-      const written = kind === 'number' && /\d/.test(own) ? own : own.slice(0, lengthOf(FIRST_NUMBER, own))
-      const digits = written.replace(/(?<=\d)\s?\p{L}+$/u, '')
-      return written
-        ? { kind: 'number', value: signed, digits, from: from - minus, to: from + written.length }
-        : undefined
-    }
+    default:
+      return parseCount(token, amount, text)
   }
+}
+
+/** Takes in a minus sign before the value. A hyphen after a word or a number isn't one. */
+function withSign(amount: Ratio, from: number, text: string): { amount: Ratio; from: number } {
+  const minus = lengthOf(/(?<![\p{L}\p{N}_/])[-−]$/u, text.slice(Math.max(0, from - 2), from))
+  return { amount: minus ? neg(amount) : amount, from: from - minus }
+}
+
+const parseRange = ({ from, to }: Scanned, text: string): Placed => ({
+  kind: 'clock',
+  from: from - lengthOf(/\b(?:from|between|started|began)(?: at)? $/i, before(text, from)),
+  // A zone that doesn't exist belongs to the range too, so that it's refused.
+  to: to + lengthOf(/^ [A-Z][a-z]+\/[A-Z]\w+/, after(text, to)),
+})
+
+/** Without "at", am, pm or a zone, "1:30" may be a length as well as a time. */
+function parseTime(token: Scanned, text: string): Placed | undefined {
+  const { time = '', zone = '' } = token.parts ?? {}
+  const start = token.from + token.text.indexOf(time)
+  const at = lengthOf(/(?:\bat |@ ?)$/i, before(text, start))
+  if (at === 0 && /^[\d:]+$/.test(time + zone))
+    return time.length > 5 ? undefined : { kind: 'colon', from: start, to: start + time.length }
+  return /\d/.test(time) ? { kind: 'time', from: start - at, to: start + time.length + zone.length } : undefined
+}
+
+function parseNines({ from, to, parts = {} }: Scanned, share: Ratio): Placed {
+  const nines = parts.five === undefined ? readNumber(parts.count ?? '') : undefined
+  if (!nines) return { kind: 'percent', share, from, to }
+  return { kind: 'nines', nines: parts.half ? add(nines, ratio(1, 2)) : nines, from, to }
+}
+
+function parseFraction({ from, text: written }: Scanned, share: Ratio, text: string): Placed | undefined {
+  const to = from + lengthOf(FRACTION, written)
+  const isShare = share.n > 1n || AFTER_FRACTION.test(after(text, to))
+  return to > from && isShare ? { kind: 'fraction', share, from, to } : undefined
+}
+
+/** "3x" is a factor. Anything else is a plain number, and the word in "3 times" or "500 EUR" is left as a label. */
+function parseCount({ kind, from, to, text: written }: Scanned, amount: Ratio, text: string): Placed | undefined {
+  if (kind === 'times' && /^[x×]|[x×]$/i.test(written)) return { kind, count: amount, from, to }
+  const number = kind === 'number' && /\d/.test(written) ? written : written.slice(0, lengthOf(FIRST_NUMBER, written))
+  if (!number) return undefined
+  const signed = withSign(amount, from, text)
+  const digits = number.replace(/(?<=\d)\s?\p{L}+$/u, '')
+  return { kind: 'number', value: signed.amount, digits, from: signed.from, to: from + number.length }
 }
 
 /** The numbers in "day 20" or "€800" are still there for an option to take, so none is dropped in silence. */

@@ -70,13 +70,55 @@ const LONGEST_NAME = 30
 /** Words and commas may stand at the end of a sentence; a sign joins something. */
 const ENDS_OPEN = /(?:>|→|\||∥)\s*$/
 
-/** What is likely of one part is not offered for the whole. */
+/** A refusal loses its suggested answers, because pressing one would replace the whole system and not just this part. */
 function availabilityOf(text: string): Ratio {
   try {
     return readTarget(text, 'availability').ratio
   } catch (error) {
     throw error instanceof Refusal ? new Refusal(error.code, error.message, error.example) : error
   }
+}
+
+type TokenOf<K extends SystemToken['kind']> = Extract<SystemToken, { kind: K }>
+
+/** The counts that stand around a part. */
+interface Counts {
+  /** "2 of 3" */
+  readonly of: TokenOf<'of'> | undefined
+  /** "3 replicas of" */
+  readonly before: TokenOf<'ahead'> | undefined
+  /** "x3" */
+  readonly after: TokenOf<'times'> | undefined
+  /** "need 2" */
+  readonly need: TokenOf<'need'> | undefined
+}
+
+/**
+ * Turns a part into copies of it, or says how many of its alternatives are needed.
+ * @param needsAll unless a count says otherwise, all copies are needed and not just one
+ */
+function withCounts(part: SystemPart, { of, before, after, need }: Counts, needsAll: boolean): SystemPart {
+  if (of && part.kind === 'choose' && part.need === 1 && !after) {
+    if (part.of.length !== of.count)
+      throw refuse(
+        `You said ${of.need} of ${of.count}, but named ${part.of.length} parts. Name all ${of.count}, or write "(...) x${of.count} need ${of.need}" for copies of the group.`,
+      )
+    return choose(of.need, part.of)
+  }
+  const count = (of ?? before ?? after)?.count
+  if (count === undefined) {
+    if (need && part.kind === 'choose') return choose(need.count, part.of)
+    if (need) throw refuse('"need" only works with several copies, as in "99.9 x3 need 2".')
+    return part
+  }
+  const least = of?.need ?? need?.count ?? (needsAll ? count : 1)
+  if (least > count) throw refuse(`You can't need ${least} of ${count} copies.`)
+  return { kind: 'repeat', need: least, times: count, part }
+}
+
+function choose(need: number, of: readonly SystemPart[]): SystemPart {
+  if (need > of.length) throw refuse(`You can't need ${need} of ${of.length} parts.`)
+  return { kind: 'choose', need, of }
 }
 
 /** The system that a text describes. Throws a Refusal that says where it stops making sense. */
@@ -88,11 +130,11 @@ function readExpression(text: string): SystemPart {
   let depth = 0
   const peek = (): SystemToken | undefined => list[at]
   const saysNoMore = (): boolean => list.slice(at).every(({ kind }) => kind === 'word' || kind === 'series')
-  const accept = <K extends SystemToken['kind']>(kind: K): Extract<SystemToken, { kind: K }> | undefined => {
+  const accept = <K extends SystemToken['kind']>(kind: K): TokenOf<K> | undefined => {
     const token = list[at]
     if (token?.kind !== kind) return undefined
     at++
-    return token as Extract<SystemToken, { kind: K }>
+    return token as TokenOf<K>
   }
   const words = (): string[] => {
     const out: string[] = []
@@ -123,68 +165,58 @@ function readExpression(text: string): SystemPart {
   }
 
   function item(): SystemPart {
-    // What is left of a clause once its number is read says nothing more.
     const ahead = words()
+    // In "a database with 99.9", the word between the name and its number joins nothing.
     const between = peek()
     if (ahead.length > 0 && between?.kind === 'series' && between.loose && list[at + 1]?.kind === 'target') at++
     const of = accept('of')
     const before = of ? undefined : accept('ahead')
     // "3 of 5 nodes, each is 99.5"
     if (of || before) while (accept('series'));
-    const more = words()
-    const part = primary([...ahead, ...more])
+    const name = [...ahead, ...words()]
+    const part = accept('open') ? bracketed() : single(name)
     const after = accept('times')
-    const trailing = at
+    const needsAll = all || (before?.distinct === true && !any)
+    return withCounts(part, { of, before, after, need: laterNeed() }, needsAll)
+  }
+
+  /** Takes a "need 2" that only words and commas part from here. Without one, it takes nothing. */
+  function laterNeed(): TokenOf<'need'> | undefined {
+    const start = at
     do words()
     while (accept('series'))
     const need = accept('need')
-    if (!need) at = trailing
-    if (of && part.kind === 'choose' && part.need === 1 && !after) {
-      if (part.of.length !== of.count)
-        throw refuse(
-          `You said ${of.need} of ${of.count}, but named ${part.of.length} parts. Name all ${of.count}, or write "(...) x${of.count} need ${of.need}" for copies of the group.`,
-        )
-      return chosen(of.need, part.of)
-    }
-    const count = of?.count ?? before?.count ?? after?.count
-    if (count === undefined) {
-      if (need && part.kind === 'choose') return chosen(need.count, part.of)
-      if (need) throw refuse('"need" only works with several copies, as in "99.9 x3 need 2".')
-      return part
-    }
-    const least = of?.need ?? need?.count ?? (all || (before?.distinct && !any) ? count : 1)
-    if (least > count) throw refuse(`You can't need ${least} of ${count} copies.`)
-    return { kind: 'repeat', need: least, times: count, part }
+    if (!need) at = start
+    return need
   }
 
-  function chosen(need: number, of: readonly SystemPart[]): SystemPart {
-    if (need > of.length) throw refuse(`You can't need ${need} of ${of.length} parts.`)
-    return { kind: 'choose', need, of }
+  function bracketed(): SystemPart {
+    if (++depth > DEEPEST) throw refuse(`I can only read brackets ${DEEPEST} deep.`)
+    const inner = series()
+    depth--
+    if (!accept('close')) throw refuse(`A bracket in ${quoted(text)} isn't closed.`)
+    return inner
   }
 
-  function primary(ahead: readonly string[]): SystemPart {
-    if (accept('open')) {
-      if (++depth > DEEPEST) throw refuse(`I can only read brackets ${DEEPEST} deep.`)
-      const inner = series()
-      depth--
-      if (!accept('close')) throw refuse(`A bracket in ${quoted(text)} isn't closed.`)
-      return inner
-    }
+  /** One availability with its name, which stands before it ("lb 99.99") or after it ("a 99.9 api"). */
+  function single(ahead: readonly string[]): SystemPart {
     const token = accept('target')
-    if (!token) {
-      if (ahead.length > 0) throw refuse(`How available is ${quoted(ahead.join(' '))}?`)
-      if (!peek()) throw refuse(`${quoted(text)} ends where a part should be.`)
-      const fault = accept('close') ? 'a closing bracket too many' : 'two signs where a part should be'
-      throw refuse(`${quoted(text)} has ${fault}.`)
-    }
+    if (!token) throw missingPart(ahead)
     const availability = availabilityOf(token.text)
-    // The name stands before its number ("lb 99.99") or after it ("a 99.9 api").
     const start = at
     const after = words()
-    // Where names come first, words before the next number are the next part's.
-    if (namesFirst && after.length > 0 && ['target', 'ahead', 'of', 'open'].includes(list[at]?.kind ?? '')) at = start
-    const name = cut((ahead.length > 0 ? ahead : namesFirst ? [] : after).join(' '), LONGEST_NAME).trim()
+    // If names come first, the words before the next number are the next part's.
+    if (namesFirst && ['target', 'ahead', 'of', 'open'].includes(peek()?.kind ?? '')) at = start
+    const name = cut((ahead.length > 0 || namesFirst ? ahead : after).join(' '), LONGEST_NAME).trim()
     return { kind: 'part', availability, ...(name !== '' && { name }) }
+  }
+
+  function missingPart(name: readonly string[]): Refusal {
+    if (name.length > 0) return refuse(`How available is ${quoted(name.join(' '))}?`)
+    const next = peek()
+    if (!next) return refuse(`${quoted(text)} ends where a part should be.`)
+    const fault = next.kind === 'close' ? 'a closing bracket too many' : 'two signs where a part should be'
+    return refuse(`${quoted(text)} has ${fault}.`)
   }
 
   if (ENDS_OPEN.test(text)) throw refuse(`${quoted(text)} ends where a part should be.`)
@@ -201,9 +233,9 @@ function size(part: SystemPart): number {
   return part.kind === 'part' ? 1 : part.kind === 'repeat' ? part.times * below : below
 }
 
-/** A system has a part of a half or more; looked for first, as reading a text takes longer. */
+/** A quick test before parsing: every system has a part that is at least 50% available. */
 const HIGH = /[5-9]\d|100|[.,]\d|nines?|9['’]?s/i
-/** Numbers that are held against each other make no system. */
+/** Numbers that are being compared aren't a system. */
 const COMPARING = /(?<!\p{L})(?:differences?|versus|vs|compar(?:e|es|ed|ing)|better than)(?!\p{L})/iu
 
 const SIGNS = /\|\||->|→|>/
@@ -215,7 +247,7 @@ export const system: Kind<SystemPart> = {
   likely: ['99.9 > 99.95 > 99.99', '99.5 x2'],
   read: readExpression,
   spot(passage: Passage): Spot[] {
-    // All else that a sentence holds has found its own by now.
+    // It only looks in the second pass, when the other options have taken their values.
     if (passage.sure || passage.quantities.length === 0 || !HIGH.test(passage.text)) return []
     if (COMPARING.test(passage.text)) return []
     const text = passage.text.replace(/\u0001/g, ' ')
@@ -224,7 +256,7 @@ export const system: Kind<SystemPart> = {
       // A system needs at least two parts, or several copies of one.
       return size(part) > 1 ? together(passage.quantities, writeExpression(part)) : []
     } catch {
-      // A line with the signs of a system is meant as one, and is told where it stops making sense.
+      // A line with the signs of a system is meant as one, so it's taken, and reading it will say what's wrong.
       return passage.door === 'line' && SIGNS.test(text) ? together(passage.quantities, text) : []
     }
   },

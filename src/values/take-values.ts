@@ -2,7 +2,7 @@
 
 import type { Raw } from '../declarations/call.ts'
 import type { Form } from '../declarations/command.ts'
-import { type Options, type Passage, TAKEN } from '../declarations/option.ts'
+import { type Kind, type Options, type Passage, TAKEN } from '../declarations/option.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { matchLabels, onlyFit } from './labelled-values.ts'
 import { quantitiesIn } from './quantity.ts'
@@ -20,9 +20,18 @@ interface Taken {
   readonly named: readonly string[]
 }
 
+/** The options in the order in which they look for values: first for those that are certainly theirs, then for what is left. */
+function turns(options: Options): { name: string; kind: Kind<unknown>; sure: boolean }[] {
+  const guessing = Object.entries(options).map(([name, { kind }]) => ({ name, kind, sure: false }))
+  const earlyFirst = guessing.toSorted((a, b) => Number(b.kind.early ?? false) - Number(a.kind.early ?? false))
+  return [...earlyFirst.map(({ name, kind }) => ({ name, kind, sure: true })), ...guessing]
+}
+
 /**
- * The values that options find in a text, and the text without them. Options that `given` names already are passed over. On a line the
- * option that takes the rest gets what the others leave, unless it is asked to find its own too (`all`).
+ * The values that options find in a text, and the text without them.
+ *
+ * @param given options that have a value already, and are skipped
+ * @param all the option that takes the rest looks for values too. On a typed line it usually just gets what the others leave.
  */
 export function takeSpots(
   options: Options,
@@ -35,24 +44,22 @@ export function takeSpots(
   let left = text
   let quantities = quantitiesIn(text)
   const declared = Object.entries(options)
-  const early = declared.toSorted(([, a], [, b]) => Number(b.kind.early ?? false) - Number(a.kind.early ?? false))
   const guessed: string[] = []
   const named: string[] = []
   const open = (): Options => Object.fromEntries(declared.filter(([name]) => raw[name] === undefined))
   const labelled = matchLabels(open(), { text, whole: text, door, sure: true, quantities })
-  for (const sure of [true, false]) {
-    for (const [name, { kind }] of sure ? early : declared) {
-      if (raw[name] !== undefined || !kind.spot || (kind.rest && !all)) continue
-      const passage = { text: left, whole: text, door, sure, quantities }
-      const own = labelled.get(name) ?? (!sure && door === 'sentence' ? onlyFit(name, open(), passage) : undefined)
-      const spots = kind.spot({ ...passage, own })
-      if (spots.length === 0) continue
-      raw[name] = spots.flatMap((spot) => spot.text.trim() || []).join(';')
-      if (!sure && !kind.rest) guessed.push(name)
-      if (sure && kind.known) named.push(name)
-      left = blanked(left, spots, TAKEN)
-      quantities = quantities.filter(({ from, to }) => !left.slice(from, to).includes(TAKEN))
-    }
+  for (const { name, kind, sure } of turns(options)) {
+    if (raw[name] !== undefined || !kind.spot || (kind.rest && !all)) continue
+    const passage = { text: left, whole: text, door, sure, quantities }
+    const mayGuess = !sure && door === 'sentence'
+    const own = labelled.get(name) ?? (mayGuess ? onlyFit(name, open(), passage) : undefined)
+    const spots = kind.spot({ ...passage, own })
+    if (spots.length === 0) continue
+    raw[name] = spots.flatMap((spot) => spot.text.trim() || []).join(';')
+    if (!sure && !kind.rest) guessed.push(name)
+    if (sure && kind.known) named.push(name)
+    left = blanked(left, spots, TAKEN)
+    quantities = quantities.filter(({ from, to }) => !left.slice(from, to).includes(TAKEN))
   }
   return { raw, left: left.replaceAll(/\u0001+/g, ' '), quantities, guessed, named }
 }

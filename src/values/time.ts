@@ -74,20 +74,28 @@ function onDay(day: Temporal.PlainDate, time: string): Temporal.PlainDateTime {
 /** Near enough to tell which day is meant, even if the clocks changed. */
 const roughly = ({ time, zone }: Local): number => time.toZonedDateTime(zone).epochMilliseconds
 
-function localTime(written: string, where: Zone, clock: Clock, { day, near, isAfter, isForLength }: Hints): Local {
+function localTime(written: string, where: Zone, clock: Clock, hints: Hints): Local {
+  if (hints.day === undefined) return nearestTime(written, where, clock, hints)
+  const { day, near, isAfter } = hints
   const { zone } = where
-  if (day !== undefined) {
-    const own = clock.isAssumed ? { ...clock, zone } : clock
-    const weekday =
-      near === undefined ? undefined : weekdayNear(day, localOf(near, zone).toPlainDate(), isAfter ? 0 : 3, own)
-    const time = onDay(weekday ?? readDay(day, own), written)
-    const isNight = /night/i.test(day)
-    const isLate = isNight ? time.hour >= 7 : /afternoon|evening/i.test(day) && time.hour < 12
-    // The small hours of Tuesday night are on Wednesday.
-    const isNextDay = /last night/i.test(day) ? time.hour < 12 : /day night/i.test(day) && time.hour < 7
-    const hours = isLate && mayBePm(written) ? 12 : isNextDay ? 24 : 0
-    return { ...where, time: time.add({ hours }) }
-  }
+  const dayClock = clock.isAssumed ? { ...clock, zone } : clock
+  const nearDate = near === undefined ? undefined : localOf(near, zone).toPlainDate()
+  const weekday = nearDate && weekdayNear(day, nearDate, isAfter ? 0 : 3, dayClock)
+  const time = onDay(weekday ?? readDay(day, dayClock), written)
+  return { ...where, time: time.add({ hours: hoursImplied(day, written, time.hour) }) }
+}
+
+/** The hours that a part of the day adds to a time: 12 for "last night 11:10", and 24 for "Tuesday night 2:00", which is on Wednesday. */
+function hoursImplied(day: string, written: string, hour: number): number {
+  const isLate = /night/i.test(day) ? hour >= 7 : /afternoon|evening/i.test(day) && hour < 12
+  if (isLate && mayBePm(written)) return 12
+  const isNextDay = /last night/i.test(day) ? hour < 12 : /day night/i.test(day) && hour < 7
+  return isNextDay ? 24 : 0
+}
+
+/** A time without a day. Throws a Refusal that asks if it may as well be this afternoon. */
+function nearestTime(written: string, where: Zone, clock: Clock, { near, isForLength }: Hints): Local {
+  const { zone } = where
   const now = clock.now.epochMilliseconds
   const around = near ?? now
   const time = onDay(localOf(around, zone).toPlainDate(), written)

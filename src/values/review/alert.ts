@@ -1,6 +1,7 @@
 // Reads an alert: first whether it's firing or resolved, and only then its times, its share and its title.
 
-import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
+import { unlessRefused } from '../../declarations/refusal.ts'
+import { type Maybe, present } from '../../declarations/reply.ts'
 import type { Clock, Scanned } from '../../declarations/values.ts'
 import type { Ms } from '../../store/schema.ts'
 import { todayOf } from '../day.ts'
@@ -48,14 +49,12 @@ export const localText = (at: Ms, zone: string): string =>
 
 /** When a resolved alert says that it ended, or else when it was sent. */
 export function endOfAlert(text: string, sent: Clock): Ms {
-  const said = valuesIn(text).find(
+  const end = valuesIn(text).find(
     ({ kind, from }) => kind === 'range' || (kind === 'time' && ENDED_AT.test(text.slice(0, from))),
   )
   const at =
-    said &&
-    unlessRefused(() =>
-      said.kind === 'range' ? readRange(said.parts ?? {}, sent).to : readTime(said.parts ?? {}, sent),
-    )
+    end &&
+    unlessRefused(() => (end.kind === 'range' ? readRange(end.parts ?? {}, sent).to : readTime(end.parts ?? {}, sent)))
   return at ?? sent.now.epochMilliseconds
 }
 
@@ -69,46 +68,51 @@ const LONGEST_FIRING_MS = 14 * DAY_MS
 /** The fullest reading of the message's times that makes sense, in the asker's zone; since it was sent if there's none. */
 export function timeOfAlert(text: string, sent: Clock): string {
   const state = stateOfAlert(text)
-  const found = valuesIn(text).filter((each) => {
-    const before = text.slice(0, each.from)
-    if (state && each.kind === 'length') return state === 'resolved' && LASTED.test(before)
-    if (each.kind === 'length' && /\bin $/i.test(before)) return false
-    if (state === 'firing' && each.kind === 'time' && ENDED_AT.test(before)) return false
-    if (state === 'firing' && isToolsStamp(each, before)) return false
-    return (isTimed(each) || each.kind === 'day') && !(each.value < 1) && !OF_THE_RULE.test(before)
-  })
-  const of = (kind: string, most = 1): string[] =>
-    [...new Set(found.filter((each) => each.kind === kind).map((each) => each.text))].slice(0, most)
-  const [first, second] = of('time', 2)
-  const [length] = of('length')
-  const lead = text.slice(0, text.indexOf(first ?? ''))
-  const isEnd =
-    first !== undefined && (ENDED_AT.test(lead) || (state === 'resolved' && !second && !STARTED_AT.test(lead)))
-  const over = [
-    of('range')[0],
-    second && (isEnd ? `${second} until ${first}` : `${first} until ${second}`),
-    length && (first ? `${length} ${isEnd ? 'until' : 'from'} ${first}` : state ? `${length} until now` : length),
-  ]
-  const since = `since ${first ?? 'now'}`
-  const readings =
-    state === 'firing'
-      ? [over[0], since, 'since now']
-      : [...over, !isEnd && (state ? first && `${first} until now` : since)]
-  for (const words of readings) {
-    if (!words) continue
-    try {
-      const when = [...(words === 'since now' ? [] : of('day')), words].join(', ')
-      const [{ from, seconds, running, day = todayOf(sent).toString() } = { seconds: 0 }] = readOutages(when, sent)
-      if (from === undefined) return `${day} for ${lengthText(seconds)}`
-      if (!running && seconds <= 0) continue
-      if (state === 'firing' && sent.now.epochMilliseconds - from > LONGEST_FIRING_MS) continue
-      const start = localText(from, sent.zone)
-      return running ? `since ${start}` : `${start} for ${lengthText(Math.round(seconds))}`
-    } catch (error) {
-      if (!(error instanceof Refusal)) throw error
-    }
+  const values = valuesIn(text).filter((value) => isOutageTime(value, text.slice(0, value.from), state))
+  const [day] = textsOfKind(values, 'day')
+  for (const words of present(possibleTimes(text, values, state))) {
+    const when = day === undefined || words === 'since now' ? words : `${day}, ${words}`
+    const time = unlessRefused(() => resolveTime(when, state, sent))
+    if (time !== undefined) return time
   }
   return ''
+}
+
+/** Whether a value may say when or how long it was down, unlike the window of the alert's rule or the tool's own timestamp. */
+function isOutageTime(value: Scanned, before: string, state: State): boolean {
+  if (state && value.kind === 'length') return state === 'resolved' && LASTED.test(before)
+  if (value.kind === 'length' && /\bin $/i.test(before)) return false
+  if (state === 'firing' && value.kind === 'time' && ENDED_AT.test(before)) return false
+  if (state === 'firing' && isToolsStamp(value, before)) return false
+  return (isTimed(value) || value.kind === 'day') && !(value.value < 1) && !OF_THE_RULE.test(before)
+}
+
+const textsOfKind = (values: readonly Scanned[], kind: Scanned['kind']): string[] => [
+  ...new Set(values.filter((each) => each.kind === kind).map((each) => each.text)),
+]
+
+/** The ways to put an alert's times and length together, in words that `readOutages` takes. The fullest comes first. */
+function possibleTimes(text: string, values: readonly Scanned[], state: State): Maybe<string>[] {
+  const [range] = textsOfKind(values, 'range')
+  const [first, second] = textsOfKind(values, 'time')
+  const [length] = textsOfKind(values, 'length')
+  if (state === 'firing') return [range, `since ${first ?? 'now'}`, 'since now']
+  if (first === undefined) return state ? [range, length && `${length} until now`] : [range, length, 'since now']
+  const lead = text.slice(0, text.indexOf(first))
+  const isFirstTheEnd = ENDED_AT.test(lead) || (state === 'resolved' && !second && !STARTED_AT.test(lead))
+  if (isFirstTheEnd) return [range, second && `${second} until ${first}`, length && `${length} until ${first}`]
+  const openEnded = state ? `${first} until now` : `since ${first}`
+  return [range, second && `${first} until ${second}`, length && `${length} from ${first}`, openEnded]
+}
+
+/** Writes an outage's time out with its date. Undefined if it can't be the alert's. Throws a Refusal if it can't be read. */
+function resolveTime(when: string, state: State, sent: Clock): string | undefined {
+  const [{ from, seconds, running, day = todayOf(sent).toString() } = { seconds: 0 }] = readOutages(when, sent)
+  if (from === undefined) return `${day} for ${lengthText(seconds)}`
+  if (!running && seconds <= 0) return undefined
+  if (state === 'firing' && sent.now.epochMilliseconds - from > LONGEST_FIRING_MS) return undefined
+  const start = localText(from, sent.zone)
+  return running ? `since ${start}` : `${start} for ${lengthText(Math.round(seconds))}`
 }
 
 /** A percentage of users or of errors; "disk 95% full" is neither. */

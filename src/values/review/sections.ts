@@ -72,44 +72,65 @@ const FIELD = /^(?:\*\*[^*]{2,40}(?::\*\*|\*\*:)|\p{Lu}[\p{L} /]{1,24}: )/u
 /** A row in italics or in brackets may be a template's, and then the row below it is the answer. */
 const SET_APART = /^(?:([*_])[^*_].*\1|\[[^\]]*\]|<[^>]*>|\{.*\})$/
 
+/** The parts that have been read so far. */
+interface Reading {
+  readonly parts: Part[]
+  /** The items of the last list that a deeper one may belong to, outermost first. */
+  open: { readonly indent: number; readonly item: Item }[]
+}
+
 export function splitParts(rows: readonly string[]): readonly Part[] {
-  const parts: Part[] = []
-  /** The items that a deeper one may belong to, outermost first. */
-  let open: { readonly indent: number; readonly item: Item }[] = []
+  const reading: Reading = { parts: [], open: [] }
   let isCode = false
   for (const [at, row] of rows.entries()) {
-    const text = row.trim()
     if (FENCE.test(row)) {
       isCode = !isCode
-      if (isCode) parts.push({ kind: 'code' })
-    }
-    if (isCode || FENCE.test(row) || !/[\p{L}\d]/u.test(text)) continue
-    const last = parts.at(-1)
-    const follows = /[^\s*_=-]/.test(rows[at - 1] ?? '')
-    const [, spaces, itemText] = ITEM.exec(row) ?? []
-    if (/^(?:!\[|<img )/.test(text)) parts.push({ kind: 'picture' })
-    else if (
-      text.startsWith('|') ||
-      (text.includes('|') && (/^[\s:|-]+\|[\s:|-]+$/.test(rows[at + 1] ?? '') || (last?.kind === 'table' && follows)))
-    ) {
-      if (last?.kind === 'table' && follows) last.rows.push(cellsOf(row))
-      else parts.push({ kind: 'table', rows: [cellsOf(row)] })
-    } else if (spaces !== undefined) {
-      const item = { text: itemText?.trim() ?? '', children: [] }
-      const indent = spaces.replaceAll('\t', '    ').length
-      open = last?.kind === 'list' ? open.filter((each) => each.indent + 1 < indent) : []
-      if (last?.kind === 'list') (open.at(-1)?.item.children ?? last.items).push(item)
-      else parts.push({ kind: 'list', items: [item] })
-      open.push({ indent, item })
-    } else if (last?.kind === 'list' && (/^\s\s/.test(row) || (follows && !FIELD.test(text) && !text.endsWith(':')))) {
-      const { item } = open.at(-1) as (typeof open)[number]
-      if (FIELD.test(text)) item.children.push({ text, children: [] })
-      else item.text += ` ${text}`
-    } else if (last?.kind === 'paragraph' && follows && !FIELD.test(text) && !SET_APART.test(last.text))
-      last.text += ` ${text.replace(/^> ?/, '')}`
-    else parts.push({ kind: 'paragraph', text })
+      if (isCode) reading.parts.push({ kind: 'code' })
+    } else if (!isCode && /[\p{L}\d]/u.test(row)) addRow(reading, row, rows[at - 1], rows[at + 1])
   }
-  return parts
+  return reading.parts
+}
+
+/** The row of dashes under a table's head. */
+const TABLE_RULE = /^[\s:|-]+\|[\s:|-]+$/
+
+function addRow(reading: Reading, row: string, above = '', below = ''): void {
+  const { parts } = reading
+  const text = row.trim()
+  const last = parts.at(-1)
+  const followsText = /[^\s*_=-]/.test(above)
+  const [, spaces, itemText = ''] = ITEM.exec(row) ?? []
+  if (/^(?:!\[|<img )/.test(text)) parts.push({ kind: 'picture' })
+  else if (last?.kind === 'table' && followsText && text.includes('|')) last.rows.push(cellsOf(row))
+  else if (text.startsWith('|') || (text.includes('|') && TABLE_RULE.test(below)))
+    parts.push({ kind: 'table', rows: [cellsOf(row)] })
+  else if (spaces !== undefined) addItem(reading, itemText.trim(), spaces.replaceAll('\t', '    ').length)
+  else addText(reading, row, followsText)
+}
+
+/** Adds an item under the nearest one that is indented at least two spaces less, or starts a list with it. */
+function addItem(reading: Reading, text: string, indent: number): void {
+  const item = { text, children: [] }
+  const last = reading.parts.at(-1)
+  const parents = last?.kind === 'list' ? reading.open.filter((each) => each.indent + 1 < indent) : []
+  if (last?.kind === 'list') (parents.at(-1)?.item.children ?? last.items).push(item)
+  else reading.parts.push({ kind: 'list', items: [item] })
+  reading.open = [...parents, { indent, item }]
+}
+
+/** Adds plain text to the item or the paragraph that it continues, or starts a paragraph with it. */
+function addText({ parts, open }: Reading, row: string, followsText: boolean): void {
+  const text = row.trim()
+  const last = parts.at(-1)
+  const isField = FIELD.test(text)
+  const runsOn = followsText && !isField
+  const item = last?.kind === 'list' ? open.at(-1)?.item : undefined
+  if (item && (/^\s\s/.test(row) || (runsOn && !text.endsWith(':')))) {
+    if (isField) item.children.push({ text, children: [] })
+    else item.text += ` ${text}`
+  } else if (last?.kind === 'paragraph' && runsOn && !SET_APART.test(last.text))
+    last.text += ` ${text.replace(/^> ?/, '')}`
+  else parts.push({ kind: 'paragraph', text })
 }
 
 export const unescaped = (text: string): string => text.replace(/\\([\\`*_[\]<>|~#&.+-])/g, '$1').trim()
