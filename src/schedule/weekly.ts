@@ -141,29 +141,36 @@ async function readChange(
     )
   refuseOtherRhythm(when, post.example, 'when')
   if (asker.isGuest) throw new Refusal('barred', "I'm not a member here, so I can't post every week.", '/nines help')
-  const askBack = (question: string) =>
-    new Refusal('missing', question, post.example, ['mon 09:00', 'fri 15:00'], 'when')
+  const { day, time = '09:00', zone } = readWeeklyTime(when, post.example)
+  return { day, time, zone: zone ?? (await context.zones.get()) ?? 'UTC' }
+}
+
+/** Throws a Refusal unless the words are one day, and at most one time and one zone. */
+function readWeeklyTime(when: string, example: string): { day: string; time?: string; zone?: string } {
+  const askBack = (question: string) => new Refusal('missing', question, example, ['mon 09:00', 'fri 15:00'], 'when')
   const found: { day?: string; time?: string; zone?: string } = {}
   for (const word of when.split(/(?<!\b(?:new|los|san|sao|hong|tel))[\s,]+(?![ap]\.?m\b)/i)) {
     if (/^(?:on|at|in|every|each|week|weekly|time|here|)$/i.test(word)) continue
-    const [day, another] = readDays(word) ?? []
-    const time = readTimeOfDay(word)
-    const [part, value] = day
-      ? (['day', day] as const)
-      : time
-        ? (['time', time] as const)
-        : (['zone', zoneNamed(word)] as const)
+    const { part, value, isSeveral } = readScheduleWord(word)
     if (value === undefined) {
       const unread = limitIn(when.slice(when.indexOf(word))) ?? word
       throw askBack(
         `I can't read ${quoted(unread.startsWith(word) ? unread : word)} as a day, a time or a time zone. When should I post?`,
       )
     }
-    if (another || found[part]) throw askBack(`I post once a week, so I need just one ${part}. When should I post?`)
+    if (isSeveral || found[part]) throw askBack(`I post once a week, so I need just one ${part}. When should I post?`)
     found[part] = value
   }
   if (found.day === undefined) throw askBack('On which day of the week?')
-  return { day: found.day, time: found.time ?? '09:00', zone: found.zone ?? (await context.zones.get()) ?? 'UTC' }
+  return { ...found, day: found.day }
+}
+
+/** Reads a word as a day, or else a time, or else a zone. A word such as "weekdays" is several days. */
+function readScheduleWord(word: string): { part: keyof WeeklyTime; value: string | undefined; isSeveral?: boolean } {
+  const [day, another] = readDays(word) ?? []
+  if (day) return { part: 'day', value: day, isSeveral: another !== undefined }
+  const time = readTimeOfDay(word)
+  return time ? { part: 'time', value: time } : { part: 'zone', value: zoneNamed(word) }
 }
 
 const weekly = ({ day, time, zone }: WeeklyTime): Recurrence => ({ time, zone, days: readDays(day) ?? [] })
