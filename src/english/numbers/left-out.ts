@@ -4,7 +4,7 @@
 import type { Facts } from '../../declarations/question.ts'
 import type { Scanned } from '../../declarations/values.ts'
 import type { Role } from '../models/labels.ts'
-import { COUNTED, type Part, type Said } from './parts.ts'
+import { COUNTED, type LabelledMessage, type Part } from './parts.ts'
 
 /** Facts of a budget of which nothing has been spent. */
 export const saysNothingSpent = (facts: Facts): boolean =>
@@ -24,7 +24,7 @@ interface LeftOut {
   readonly before: string
   readonly after: string
   readonly next: Part | undefined
-  readonly said: Said
+  readonly message: LabelledMessage
   /** The facts of the message alone, and together with its thread. */
   readonly told: Facts
   readonly facts: Facts
@@ -48,16 +48,16 @@ export const MAY_MATTER: readonly MayMatter[] = [
     name: 'it may be what was spent',
     catches: 'budget | we were down [none:47], slo [target:99.9]',
     leaves: 'allowed | we run [none:14] services at [target:99.9], how long may each be down?',
-    holds: ({ value: { kind, value, text }, before, after, said, facts }) =>
+    holds: ({ value: { kind, value, text }, before, after, message, facts }) =>
       saysNothingSpent(facts) &&
-      said.wanted !== 'correct' &&
+      message.wanted !== 'correct' &&
       (kind === 'time' ||
         kind === 'range' ||
         kind === 'percent' ||
         ((kind === 'length' || kind === 'number') && value > 2 && /^\d/.test(text))) &&
       // What a target allows doesn't depend on what else is counted, unless it's requests or hours.
       !(
-        said.wanted === 'allowed' &&
+        message.wanted === 'allowed' &&
         kind === 'number' &&
         (/\p{L}-?$/u.test(before) ||
           (value < 400 && !/^ (?:\w+ )?(?:hours|days|req|calls)/i.test(after) && /\S/.test(before + after)))
@@ -88,12 +88,12 @@ export const MAY_MATTER: readonly MayMatter[] = [
     name: 'how many there were of each',
     catches: 'budget | [none:seven] probes, [outage:5 minutes] each, slo [target:99.9]',
     leaves: 'budget | [none:seven] people on the call, [outage:5 minutes] down, slo [target:99.9]',
-    holds: ({ value, role, said, told: { outages = [] } }) =>
+    holds: ({ value, role, message, told: { outages = [] } }) =>
       role === 'none' &&
       isFew(value) &&
       outages.length === 1 &&
       !outages[0]?.times &&
-      /\beach\b(?! month)/i.test(said.text),
+      /\beach\b(?! month)/i.test(message.text),
   },
   {
     // Without it, the time that a budget burned would count as downtime.
@@ -106,12 +106,12 @@ export const MAY_MATTER: readonly MayMatter[] = [
     name: 'a step before the outage as it was read',
     catches: 'budget | noticed after [none:12 min], fixed [outage:25 min] after that, slo [target:99.9]',
     leaves: 'budget | noticed after [none:12 min], down [outage:25 min] in all, slo [target:99.9]',
-    holds: ({ value, role, next, said }) =>
+    holds: ({ value, role, next, message }) =>
       role === 'none' &&
       value.kind === 'length' &&
       next?.role === 'outage' &&
       /\b(?:another|further) #|# (?:after that|later|more|to (?:fix|recover|roll))/i.test(
-        `${said.before(next.quantity)}#${said.after(next.quantity)}`,
+        `${message.before(next.quantity)}#${message.after(next.quantity)}`,
       ),
   },
   {
@@ -138,23 +138,37 @@ export const MAY_MATTER: readonly MayMatter[] = [
     name: 'a term of the contract',
     catches: 'credit | [credit:10%] below [tier:99.9], capped at [none:5%], we got [attained:99.7]',
     leaves: 'credit | [credit:10%] below [tier:99.9], claim within [none:30 days], we got [attained:99.7]',
-    holds: ({ value, role, before, said }) =>
+    holds: ({ value, role, before, message }) =>
       role === 'none' &&
-      said.wanted === 'credit' &&
+      message.wanted === 'credit' &&
       (value.kind === 'percent' ||
         value.kind === 'times' ||
         (/\b(?:every|each|per|first) $/i.test(before) && value.value < 86_400)) &&
-      !said.of('credit').some((each) => each.value === value.value),
+      !message.of('credit').some((each) => each.value === value.value),
   },
 ]
 
 /** The rule by which one of these numbers may change the answer. */
-export function mayMatter(parts: readonly Part[], said: Said, told: Facts, facts: Facts): string | undefined {
+export function mayMatter(
+  parts: readonly Part[],
+  message: LabelledMessage,
+  told: Facts,
+  facts: Facts,
+): string | undefined {
   for (const part of parts) {
     const { role, quantity: value } = part
     if (role !== 'none' && role !== 'when') continue
-    const next = said.parts[said.parts.indexOf(part) + 1]
-    const number = { value, role, before: said.before(value), after: said.after(value), next, said, told, facts }
+    const next = message.parts[message.parts.indexOf(part) + 1]
+    const number = {
+      value,
+      role,
+      before: message.before(value),
+      after: message.after(value),
+      next,
+      message,
+      told,
+      facts,
+    }
     const rule = MAY_MATTER.find(({ holds }) => holds(number))
     if (rule) return rule.name
   }

@@ -19,8 +19,8 @@ export const impossible = (why: string): never => {
   throw Object.assign(IMPOSSIBLE, { message: why })
 }
 
-/** A message whose numbers have got their parts. */
-export class Said {
+/** A message with a role for each of its numbers. */
+export class LabelledMessage {
   readonly text: string
   readonly wanted: Wanted
   readonly parts: readonly Part[]

@@ -16,7 +16,7 @@ import { claimsIn } from './claims.ts'
 import type { Sentence } from './follow-up.ts'
 import { isTelling, mayMatter } from './left-out.ts'
 import { weighed } from './option-texts.ts'
-import { type Part, Said } from './parts.ts'
+import { LabelledMessage, type Part } from './parts.ts'
 import { judged } from './reading-features.ts'
 import { type Reading, readingsOf } from './readings.ts'
 import { knownIn } from './thread.ts'
@@ -83,7 +83,7 @@ function meant(reading: Reading, probability: number, { text, quantities, ...clo
   ].map(({ quantity }) => quantity)
   const claims = call ? claimsIn(text, reading, unused) : []
   const others = parts.filter(({ quantity }) => !claims.some((claim) => claim.text === quantity.text))
-  const doubt = call && mayMatter(others, new Said(text, labelling.wanted, parts, clock, {}), told, facts)
+  const doubt = call && mayMatter(others, new LabelledMessage(text, labelling.wanted, parts, clock, {}), told, facts)
   return {
     probability: doubt ? Math.min(probability, MOST_OPEN) : probability,
     change: labelling.wanted,

@@ -12,7 +12,7 @@ import { beforeOf, countsOf, goneOf, tiersOf } from './amounts.ts'
 import { CHECKS } from './claims.ts'
 import { excludedOf, isBesideOutage, outagesOf } from './downtime.ts'
 import { weighed } from './option-texts.ts'
-import { IMPOSSIBLE, impossible, type Part, percentOf, Said, secondsOf, targetOf } from './parts.ts'
+import { IMPOSSIBLE, impossible, LabelledMessage, type Part, percentOf, secondsOf, targetOf } from './parts.ts'
 import { systemOf } from './system.ts'
 import { repeatsOf, windowOf } from './windows.ts'
 
@@ -33,7 +33,7 @@ export function readFacts(
     (part): Part => (part.role === 'outage' && isPointer(part.quantity) ? { ...part, role: 'none' } : part),
   )
   try {
-    return assemble(new Said(text, wanted, roles, clock, known))
+    return assemble(new LabelledMessage(text, wanted, roles, clock, known))
   } catch (error) {
     if (error === IMPOSSIBLE) return undefined
     throw error
@@ -62,32 +62,36 @@ const metricOf = (text: string): Facts['metric'] =>
 const isMinutes = (seconds = 0): boolean => seconds >= 60 && seconds < 3600
 
 /** "Twice a month" is a failure every 15 days, and "0.001 failures an hour" one every 1,000 hours. */
-function mtbfOf(said: Said): number | undefined {
-  const [count, per, other] = said.of('mtbf')
+function mtbfOf(message: LabelledMessage): number | undefined {
+  const [count, per, other] = message.of('mtbf')
   if (count?.kind === 'rate' && count.value > 0 && !per) return Math.round(1 / count.value)
   return (count?.kind === 'times' || count?.kind === 'number') && count.value > 0 && per && !other
     ? exact(secondsOf(per) / count.value)
-    : said.one('mtbf', secondsOf)
+    : message.one('mtbf', secondsOf)
 }
 
 /** "It breaks every 5000 hours and takes 6 to fix" names the unit once. */
-function mttrOf(said: Said, mttr: Scanned): number {
+function mttrOf(message: LabelledMessage, mttr: Scanned): number {
   if (mttr.kind !== 'number') return secondsOf(mttr)
-  if (isMinutes(said.known.mttr)) return 60 * mttr.value
-  return said.of('mtbf').some(({ text }) => /\d ?h/i.test(text)) ? 3600 * mttr.value : secondsOf(mttr)
+  if (isMinutes(message.known.mttr)) return 60 * mttr.value
+  return message.of('mtbf').some(({ text }) => /\d ?h/i.test(text)) ? 3600 * mttr.value : secondsOf(mttr)
 }
 
 /** "Up for 719 of 720 hours" says how long it was down, and "up 23 hours and down 1" how long the window was. */
-function withUptime(said: Said, outages: readonly Outage[], window: string | undefined): Facts | undefined {
-  const [up, other] = said.of('good')
-  const [whole] = [...said.of('window'), ...said.of('total')].filter(({ kind }) => kind === 'length')
-  const [total] = said.of('total')
+function withUptime(
+  message: LabelledMessage,
+  outages: readonly Outage[],
+  window: string | undefined,
+): Facts | undefined {
+  const [up, other] = message.of('good')
+  const [whole] = [...message.of('window'), ...message.of('total')].filter(({ kind }) => kind === 'length')
+  const [total] = message.of('total')
   const inHours = /\d ?h/.test((whole ?? up)?.text ?? '')
   // "Up 715 hours out of 744" names the unit once.
   const hours = !whole && !window && total?.kind === 'number' ? total.value : undefined
   const isTime = total ? inHours && (total === whole || hours) : up?.kind === 'length' || inHours
   // Good and total minutes are counted like requests.
-  if (!up || other || said.of('failed')[0] || !isTime) return undefined
+  if (!up || other || message.of('failed')[0] || !isTime) return undefined
   const seconds = up.kind === 'length' ? up.value : 3600 * up.value
   const down = weighed(outages)
   const all =
@@ -104,44 +108,49 @@ function withUptime(said: Said, outages: readonly Outage[], window: string | und
 const ALLOWS = /\b(?:allow\w*|budget|tolerat\w+|permit\w*|unavailab\w+|downtime|max\w*|at most|no more than)\b/i
 
 /** "We're allowed 1% downtime" is a target of 99%. */
-function promisedBy(said: Said, target: Scanned): number {
-  const isResult = /\bI (?:get|got|make (?:it|that)|calculated) $/i.test(said.before(target))
-  if (isResult && CHECKS.test(said.text) && said.has('outage')) impossible('a result as the target')
+function promisedBy(message: LabelledMessage, target: Scanned): number {
+  const isResult = /\bI (?:get|got|make (?:it|that)|calculated) $/i.test(message.before(target))
+  if (isResult && CHECKS.test(message.text) && message.has('outage')) impossible('a result as the target')
   const isBudget = target.kind === 'percent' && target.value > 0 && target.value <= 0.1
-  return isBudget && ALLOWS.test(`${said.before(target)} ${said.after(target)}`)
+  return isBudget && ALLOWS.test(`${message.before(target)} ${message.after(target)}`)
     ? exact(100 - percentOf(target))
     : targetOf(target)
 }
 
 /** Rules out a target and a measurement that the words beside them call something else. */
-function checkPercentages(said: Said): void {
-  const { target } = said.known
-  if (target && said.introduces('target', NAMES_MEASUREMENT)) impossible('a measurement as the target')
-  if (target && said.introduces('attained', NAMES_TARGET)) impossible('the target as a measurement')
-  const isLeftOut = said.of('none').some((each) => each.kind === 'percent' && /^ slo\b/i.test(said.after(each)))
-  if (!target && !said.has('target') && isLeftOut) impossible('a target without a part')
-  if (said.of('attained').some((each) => said.side(each) === 'bad')) impossible('a success rate that failed')
+function checkPercentages(message: LabelledMessage): void {
+  const { target } = message.known
+  if (target && message.introduces('target', NAMES_MEASUREMENT)) impossible('a measurement as the target')
+  if (target && message.introduces('attained', NAMES_TARGET)) impossible('the target as a measurement')
+  const isLeftOut = message.of('none').some((each) => each.kind === 'percent' && /^ slo\b/i.test(message.after(each)))
+  if (!target && !message.has('target') && isLeftOut) impossible('a target without a part')
+  if (message.of('attained').some((each) => message.side(each) === 'bad')) impossible('a success rate that failed')
 }
 
 /** Rules out an outage that is only a figure to check, and a count that can't be matched with the outages. */
-function checkOutages(said: Said, outages: readonly Outage[], repeats: number | undefined): void {
-  const { text, wanted, known } = said
+function checkOutages(message: LabelledMessage, outages: readonly Outage[], repeats: number | undefined): void {
+  const { text, wanted, known } = message
   // "Is 43 minutes right for 99.9?" doesn't report an outage.
-  const isChecked = said.introduces('outage', EQUALS) && CHECKS.test(text) && !TROUBLE.test(text)
+  const isChecked = message.introduces('outage', EQUALS) && CHECKS.test(text) && !TROUBLE.test(text)
   if (outages[0] && wanted === 'budget' && !known.target && isChecked) impossible('a figure to check as an outage')
   if (outages[1] && repeats !== undefined && repeats !== 1 && repeats !== outages.length)
     impossible('repeats of which outage')
   const countsOutages = (each: Scanned): boolean =>
-    each.value > 1 && (each.kind === 'times' || /^ (?:\w+ )?(?:outages|incidents|ones|blips)\b/i.test(said.after(each)))
+    each.value > 1 &&
+    (each.kind === 'times' || /^ (?:\w+ )?(?:outages|incidents|ones|blips)\b/i.test(message.after(each)))
   const lacksCount = outages.length === 1 && repeats === undefined && wanted !== 'correct' && EACH.test(text)
-  if (lacksCount && said.of('none').some(countsOutages)) impossible('each of how many')
+  if (lacksCount && message.of('none').some(countsOutages)) impossible('each of how many')
 }
 
 /** The only outage with the share that failed, if the success rate was measured during it and not over the window. */
-function weightedBySuccessRate(said: Said, [only, other]: readonly Outage[], attained = 100): Outage | undefined {
-  if (!only || other || only.percent !== undefined || attained >= 100 || !isBesideOutage(said)) return undefined
-  const wentWell = /availab|uptime|succe|\bsli|\bonly|\bup\b|\bserv|\bto \d/i.test(said.text)
-  if (attained < 97 && !wentWell && !said.of('attained').some((each) => said.side(each)))
+function weightedBySuccessRate(
+  message: LabelledMessage,
+  [only, other]: readonly Outage[],
+  attained = 100,
+): Outage | undefined {
+  if (!only || other || only.percent !== undefined || attained >= 100 || !isBesideOutage(message)) return undefined
+  const wentWell = /availab|uptime|succe|\bsli|\bonly|\bup\b|\bserv|\bto \d/i.test(message.text)
+  if (attained < 97 && !wentWell && !message.of('attained').some((each) => message.side(each)))
     impossible('nothing says that this share went well')
   return { ...only, percent: exact(100 - attained) }
 }
@@ -158,7 +167,7 @@ function withoutPlanned(
 }
 
 /** "Twice, 15 minutes each" is one outage of half an hour, and "six hours in 4 outages" is one of six hours. */
-function multiplied({ text, wanted }: Said, outages: readonly Outage[], times = 1): Facts['outages'] {
+function multiplied({ text, wanted }: LabelledMessage, outages: readonly Outage[], times = 1): Facts['outages'] {
   const [first, second] = outages
   if (!first) return undefined
   const isTotal = TOTAL.test(text) || (wanted === 'mend' && !EACH.test(text))
@@ -167,56 +176,58 @@ function multiplied({ text, wanted }: Said, outages: readonly Outage[], times = 
 }
 
 /** Whether how often it happened is a fact of its own, and isn't in the outages already. */
-function keepsRepeats(said: Said, outages: readonly Outage[], repeats: number | undefined): boolean {
+function keepsRepeats(message: LabelledMessage, outages: readonly Outage[], repeats: number | undefined): boolean {
   if (outages[1] && repeats === outages.length) return false
-  return said.wanted === 'mend' || (outages.length === 0 && (said.wanted !== 'budget' || said.has('mttr')))
+  return message.wanted === 'mend' || (outages.length === 0 && (message.wanted !== 'budget' || message.has('mttr')))
 }
 
 /** "How fast do we burn if everything fails?" has an error rate of 100% without a number. */
-function asksRateOfFullOutage(said: Said): boolean {
-  const asksRate = said.wanted === 'burn' || (said.wanted === 'runout' && !said.has('burn'))
-  return asksRate && ALL_FAIL.test(said.text)
+function asksRateOfFullOutage(message: LabelledMessage): boolean {
+  const asksRate = message.wanted === 'burn' || (message.wanted === 'runout' && !message.has('burn'))
+  return asksRate && ALL_FAIL.test(message.text)
 }
 
-function assemble(said: Said): Facts {
-  const { text, wanted, known } = said
-  checkPercentages(said)
-  const { outages, loose, unitless } = outagesOf(said)
-  const window = windowOf(said)
-  const repeats = repeatsOf(said, window ?? known.window)
-  const uptime = withUptime(said, outages, window)
-  const counts = uptime ? {} : countsOf(said)
-  const excluded = excludedOf(said, outages)
-  const system = said.has('part') || said.has('copies') || said.has('need') ? systemOf(said) : {}
+function assemble(message: LabelledMessage): Facts {
+  const { text, wanted, known } = message
+  checkPercentages(message)
+  const { outages, loose, unitless } = outagesOf(message)
+  const window = windowOf(message)
+  const repeats = repeatsOf(message, window ?? known.window)
+  const uptime = withUptime(message, outages, window)
+  const counts = uptime ? {} : countsOf(message)
+  const excluded = excludedOf(message, outages)
+  const system = message.has('part') || message.has('copies') || message.has('need') ? systemOf(message) : {}
   const [first, second] = outages
-  const attained = said.one('attained', percentOf)
-  checkOutages(said, outages, repeats)
-  const weighted = weightedBySuccessRate(said, outages, attained)
-  const allFail = !first && attained === undefined && counts.failed === undefined && asksRateOfFullOutage(said)
+  const attained = message.one('attained', percentOf)
+  checkOutages(message, outages, repeats)
+  const weighted = weightedBySuccessRate(message, outages, attained)
+  const allFail = !first && attained === undefined && counts.failed === undefined && asksRateOfFullOutage(message)
   return drop({
-    target: said.one('target', (each) => promisedBy(said, each)),
+    target: message.one('target', (each) => promisedBy(message, each)),
     attained: weighted ? undefined : attained,
     errors: loose ?? (allFail ? 100 : undefined),
-    outages: multiplied(said, weighted ? [weighted] : withoutPlanned(outages, excluded), repeats),
+    outages: multiplied(message, weighted ? [weighted] : withoutPlanned(outages, excluded), repeats),
     excluded: excluded.seconds > 0 && !excluded.inside ? excluded.seconds : undefined,
     deducted: excluded.inside && !first ? excluded.seconds : undefined,
     unitless,
     window,
     ...counts,
-    repeats: keepsRepeats(said, outages, repeats) ? repeats : undefined,
-    gone: wanted === 'burn' || wanted === 'runout' ? goneOf(said) : undefined,
-    ...(wanted === 'burn' && first && !said.has('burn') && ALL_OF_IT.test(text) && { used: 100 }),
-    ...beforeOf(said),
-    burn: said.one('burn', ({ value, kind }) =>
+    repeats: keepsRepeats(message, outages, repeats) ? repeats : undefined,
+    gone: wanted === 'burn' || wanted === 'runout' ? goneOf(message) : undefined,
+    ...(wanted === 'burn' && first && !message.has('burn') && ALL_OF_IT.test(text) && { used: 100 }),
+    ...beforeOf(message),
+    burn: message.one('burn', ({ value, kind }) =>
       (kind === 'times' || kind === 'number') && value > 0 ? value : impossible('a burn rate is a number'),
     ),
     ...system,
     metric: wanted === 'mend' && second ? metricOf(text) : undefined,
-    mtbf: mtbfOf(said),
-    mttr: said.one('mttr', (each) => mttrOf(said, each)),
+    mtbf: mtbfOf(message),
+    mttr: message.one('mttr', (each) => mttrOf(message, each)),
     // "6000/month" is scanned as so much a second.
-    bill: said.one('bill', ({ kind, value }) => (kind === 'rate' ? Math.round(value * 2_592_000 * 100) / 100 : value)),
-    tiers: tiersOf(said),
+    bill: message.one('bill', ({ kind, value }) =>
+      kind === 'rate' ? Math.round(value * 2_592_000 * 100) / 100 : value,
+    ),
+    tiers: tiersOf(message),
     ...uptime,
   })
 }

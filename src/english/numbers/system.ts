@@ -6,7 +6,7 @@ import type { Scanned } from '../../declarations/values.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { CHECKS } from './claims.ts'
 import { joinsIn, usualJoin } from './joins.ts'
-import { countOf, impossible, percentOf, type Said } from './parts.ts'
+import { countOf, impossible, type LabelledMessage, percentOf } from './parts.ts'
 
 export type System = Pick<Facts, 'parts' | 'copies' | 'need' | 'joined'>
 
@@ -30,62 +30,64 @@ const CONDITION =
   /\b(?:or(?! (?:worse|less|lower|more|better|so|not|is|do)\b)|neither|other|second|primary|main|falls? back|only (?:if|when)|(?:if|when)\b[^.?]*\b(?:down|out|fails?|dies))\b/i
 
 /** "Down 0.05% of the time" is 99.95% available. */
-function availabilityOf(said: Said, part: Scanned): number {
+function availabilityOf(message: LabelledMessage, part: Scanned): number {
   const percent = percentOf(part)
-  const words = `${said.before(part)} ${said.after(part)}`
+  const words = `${message.before(part)} ${message.after(part)}`
   return percent < 50 && /\b(?:down|unavail|fail|out\b|error)/i.test(words) ? exact(100 - percent) : percent
 }
 
 const copiesOf = (count: Scanned): number => countOf(count) || impossible('no copies')
 
-export function systemOf(said: Said): System {
-  const named = said.of('part')
+export function systemOf(message: LabelledMessage): System {
+  const named = message.of('part')
   for (const each of named) {
-    const next = said.parts.find(({ quantity }) => quantity.from > each.from && quantity.value > 0.5)?.quantity
+    const next = message.parts.find(({ quantity }) => quantity.from > each.from && quantity.value > 0.5)?.quantity
     // The words after the last comma belong to the next part.
-    const after = said.text.slice(each.to, next?.from).replace(next ? /[.;?].*|,[^,)]*$/s : /[.;?].*/s, '')
-    const isResult = each === named.at(-1) && CHECKS.test(said.text) && COMES_TO.test(said.before(each))
-    if (named[1] && (isResult || OF_THE_WHOLE.test(said.before(each)))) impossible('the whole as its own part')
-    if (named[1] && OPTIONAL.test(`${said.before(each)} ${after}`)) impossible('a part that is not needed')
+    const after = message.text.slice(each.to, next?.from).replace(next ? /[.;?].*|,[^,)]*$/s : /[.;?].*/s, '')
+    const isResult = each === named.at(-1) && CHECKS.test(message.text) && COMES_TO.test(message.before(each))
+    if (named[1] && (isResult || OF_THE_WHOLE.test(message.before(each)))) impossible('the whole as its own part')
+    if (named[1] && OPTIONAL.test(`${message.before(each)} ${after}`)) impossible('a part that is not needed')
   }
-  const isCounted = said.of('copies').length + said.of('need').length > 0
-  if (!isCounted && /\bpair of\b/i.test(said.text)) impossible('a pair without its count')
-  return named[1] ? severalParts(said, named) : onePart(said, named[0])
+  const isCounted = message.of('copies').length + message.of('need').length > 0
+  if (!isCounted && /\bpair of\b/i.test(message.text)) impossible('a pair without its count')
+  return named[1] ? severalParts(message, named) : onePart(message, named[0])
 }
 
 /** How many of the copies must be up, also where it's said as a majority or as how many may be lost. */
-function neededOf(said: Said, copies: number | undefined, need: number | undefined): number | undefined {
-  const spare = said.parts.find(
+function neededOf(message: LabelledMessage, copies: number | undefined, need: number | undefined): number | undefined {
+  const spare = message.parts.find(
     ({ role, quantity }) =>
-      (role === 'need' || role === 'none') && quantity.kind === 'number' && MAY_LOSE.test(said.before(quantity)),
+      (role === 'need' || role === 'none') && quantity.kind === 'number' && MAY_LOSE.test(message.before(quantity)),
   )?.quantity.value
   if (copies === undefined) return spare === undefined ? need : impossible('spares of how many')
   if (spare !== undefined) return spare < copies ? copies - spare : impossible('more spares than copies')
-  return need ?? (/\b(?:majority|quorum)\b(?! (?:is )?not)/i.test(said.text) ? Math.floor(copies / 2) + 1 : undefined)
+  return (
+    need ?? (/\b(?:majority|quorum)\b(?! (?:is )?not)/i.test(message.text) ? Math.floor(copies / 2) + 1 : undefined)
+  )
 }
 
-function onePart(said: Said, part: Scanned | undefined): System {
-  const { text } = said
+function onePart(message: LabelledMessage, part: Scanned | undefined): System {
+  const { text } = message
   const { any, all, isStated } = joinsIn(text)
   // "App and db are both 99.95"
-  const isBoth = part && !said.known.parts && /\w and \w.*\bboth(?: \w+)? $/i.test(said.before(part))
-  const copies = said.one('copies', copiesOf) ?? (isBoth ? 2 : undefined)
-  if (copies === 1 && said.wanted === 'together' && !said.known.parts) impossible('a system of one part')
-  const need = neededOf(said, copies ?? said.known.copies, said.one('need', copiesOf))
+  const isBoth = part && !message.known.parts && /\w and \w.*\bboth(?: \w+)? $/i.test(message.before(part))
+  const copies = message.one('copies', copiesOf) ?? (isBoth ? 2 : undefined)
+  if (copies === 1 && message.wanted === 'together' && !message.known.parts) impossible('a system of one part')
+  const need = neededOf(message, copies ?? message.known.copies, message.one('need', copiesOf))
   if (need === 1 && !any && (isStated || /one after|every one/i.test(text)))
     impossible('one that fails, as one that is enough')
   // "3 replicas, all required"
   const joined = any !== all ? (any ? 'any' : 'all') : all && isStated ? 'all' : any ? undefined : usualJoin(text)
-  return drop({ parts: part && [{ percent: availabilityOf(said, part) }], copies, need, joined })
+  return drop({ parts: part && [{ percent: availabilityOf(message, part) }], copies, need, joined })
 }
 
 /** Gives each count to its part. */
-function groupsOf(said: Said, named: readonly Scanned[]): Group[] {
-  const { text } = said
+function groupsOf(message: LabelledMessage, named: readonly Scanned[]): Group[] {
+  const { text } = message
   const groups: { percent: number; copies?: number; need?: number }[] = named.map((each) => ({
-    percent: availabilityOf(said, each),
+    percent: availabilityOf(message, each),
   }))
-  const counts = said.parts.filter(({ role }) => role === 'copies' || role === 'need')
+  const counts = message.parts.filter(({ role }) => role === 'copies' || role === 'need')
   const [first, second] = named as [Scanned, Scanned]
   let last: (typeof groups)[number] | undefined
   for (const [at, { role, quantity }] of counts.entries()) {
@@ -101,7 +103,7 @@ function groupsOf(said: Said, named: readonly Scanned[]): Group[] {
       (/^ (?:in|across|on) $/.test(text.slice(named[before]?.to ?? 0, quantity.from)) && before >= 0)
     const group =
       (isSecond && last?.[name] === undefined ? last : undefined) ??
-      groups[isBehind && !/^ (?:out )?of $/.test(said.after(quantity)) ? before : next] ??
+      groups[isBehind && !/^ (?:out )?of $/.test(message.after(quantity)) ? before : next] ??
       impossible('a count of no part')
     // "Two links, 99% and 98%": they are listed, not copied.
     const isListed =
@@ -117,7 +119,11 @@ function groupsOf(said: Said, named: readonly Scanned[]): Group[] {
 }
 
 /** "Two sites, each is app 99.8 plus db 99.9": one copy is two parts in a row. Undefined if nothing says so. */
-function withInnerChain({ text }: Said, named: readonly Scanned[], groups: readonly Group[]): System | undefined {
+function withInnerChain(
+  { text }: LabelledMessage,
+  named: readonly Scanned[],
+  groups: readonly Group[],
+): System | undefined {
   const at = named.findIndex(({ from }) => /\beach\b(?! (?:at|of|is|has)? ?$)[^,.\d]+$/i.test(text.slice(0, from)))
   const [first, second] = at < 0 ? [] : groups.slice(at)
   if (!first || !second || !/^\s*(?:and|plus|\+|>)/.test(text.slice(named[at]?.to))) return undefined
@@ -131,10 +137,10 @@ function withInnerChain({ text }: Said, named: readonly Scanned[], groups: reado
     : { parts: [{ percent }], copies, need, joined: 'all' }
 }
 
-function severalParts(said: Said, named: readonly Scanned[]): System {
-  const { text } = said
-  const groups = groupsOf(said, named)
-  const inner = withInnerChain(said, named, groups)
+function severalParts(message: LabelledMessage, named: readonly Scanned[]): System {
+  const { text } = message
+  const groups = groupsOf(message, named)
+  const inner = withInnerChain(message, named, groups)
   if (inner) return inner
   const joins = joinsIn(text)
   const { any, all, isStated } = joins
@@ -146,17 +152,17 @@ function severalParts(said: Said, named: readonly Scanned[]): System {
   if (groups.some(({ copies }) => copies !== undefined)) {
     if (standsIn.includes(true) || !(any || all || usualJoin(text))) impossible('copies that may all be needed')
     // Groups of copies stand in a row, whatever is said of the copies.
-    return { parts: withNeededCopies(said, named, groups, any), joined: 'all' }
+    return { parts: withNeededCopies(message, named, groups, any), joined: 'all' }
   }
   const parts = groups.map(({ percent }) => ({ percent }))
-  const [need, other] = said.of('need').map(copiesOf)
+  const [need, other] = message.of('need').map(copiesOf)
   if (need !== undefined) {
     if (other !== undefined || (need !== 1 && need !== named.length)) impossible('some of parts that differ')
     return { parts, joined: need === 1 ? 'any' : 'all' }
   }
   if (standsIn.slice(1).every(Boolean)) return drop({ parts, joined: all && isStated ? undefined : 'any' })
   if (standsIn.includes(true)) return { parts: chainWithSpares(parts, standsIn), joined: 'all' }
-  return drop({ parts, joined: joinOfList(said, named, joins) })
+  return drop({ parts, joined: joinOfList(message, named, joins) })
 }
 
 /**
@@ -164,16 +170,16 @@ function severalParts(said: Said, named: readonly Scanned[]): System {
  * @param isAnyEnough the message says somewhere that one is enough
  */
 function withNeededCopies(
-  said: Said,
+  message: LabelledMessage,
   named: readonly Scanned[],
   groups: readonly Group[],
   isAnyEnough: boolean,
 ): Group[] {
-  const { text } = said
-  if (said.parts.some(({ quantity }) => MAY_LOSE.test(said.before(quantity)))) impossible('spares of which part')
+  const { text } = message
+  if (message.parts.some(({ quantity }) => MAY_LOSE.test(message.before(quantity)))) impossible('spares of which part')
   const usuallyNeedsAll = !isAnyEnough && usualJoin(text) === 'all'
   return groups.map((group, at): Group => {
-    const words = `${said.before(named[at] as Scanned)} ${text.slice(named[at]?.to, named[at + 1]?.from)}`
+    const words = `${message.before(named[at] as Scanned)} ${text.slice(named[at]?.to, named[at + 1]?.from)}`
     const { isStated, any } = joinsIn(words)
     const needsAll = (isStated && !any) || usuallyNeedsAll
     if (group.copies && /\b(?:majority|quorum)\b/i.test(words)) impossible('a majority of one part')
@@ -193,11 +199,11 @@ function chainWithSpares(parts: readonly Group[], standsIn: readonly boolean[]):
 
 /** How a list of parts without copies or spares is joined. Undefined if that has to be asked. */
 function joinOfList(
-  said: Said,
+  message: LabelledMessage,
   named: readonly Scanned[],
   { any, all, isStated }: ReturnType<typeof joinsIn>,
 ): System['joined'] {
-  const { text } = said
+  const { text } = message
   if (any) {
     if (named.length > 2 && (all || !ANY_OF_ALL.test(text))) impossible('some parts side by side')
     // "If the cache dies we go to the db, so it doesn't count" speaks of a part that isn't among them.
@@ -206,7 +212,7 @@ function joinOfList(
   if (isStated) return 'all'
   // A plain list is a chain, but "two ISPs, 99.5 and 99" probably isn't.
   const areAlike =
-    said.of('copies').length > 0 || /\b(?:two|2|three|3|both) (?:\w+ )?\w+s\b/i.test(text.slice(0, named[0]?.from))
+    message.of('copies').length > 0 || /\b(?:two|2|three|3|both) (?:\w+ )?\w+s\b/i.test(text.slice(0, named[0]?.from))
   const hasCondition = CONDITION.test(text) && !/series|serial|chain|product|all of them/i.test(text)
   return hasCondition || (!all && areAlike && usualJoin(text) !== 'all') ? undefined : 'all'
 }
