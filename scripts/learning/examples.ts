@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Question, WANTED } from '../../src/declarations/question.ts'
 import type { Clock, Scanned } from '../../src/declarations/values.ts'
-import { ownFeatures, roleFeatures, wantedFeatures } from '../../src/english/models/features.ts'
+import { quantityFeatures, roleFeatures, wantedFeatures } from '../../src/english/models/features.ts'
 import type { Models } from '../../src/english/models/label.ts'
 import { MORE, ROLES, type Role, UNMARKED } from '../../src/english/models/labels.ts'
 import { threadFeatures } from '../../src/english/models/thread-features.ts'
@@ -61,7 +61,7 @@ export function taught(line: Labelled, before?: Question, isAdrift = false): Tau
     roles: numbers.map((label, at) => ({
       label,
       features: [
-        ...ownFeatures(text, quantities, tokens, at),
+        ...quantityFeatures(text, quantities, tokens, at),
         ...roleFeatures(quantities, tokens, at, kind, numbers),
         ...(thread.roles[at] ?? []),
       ],

@@ -7,53 +7,89 @@ import type { Scanned } from '../../declarations/values.ts'
 import { EDGE, hashOf, KINDS, kindOf, mix, type Tokens } from './tokens.ts'
 
 const ROUND = new Set([90, 95, 98, 99, 99.5, 99.8, 99.9, 99.95, 99.99, 99.995, 99.999])
-const DAYS_HELD = new Set([7, 14, 28, 30, 31, 90, 365])
+const WINDOW_DAYS = new Set([7, 14, 28, 30, 31, 90, 365])
 const ALERT_BURNS = new Set([14.4, 6, 3, 1, 2, 10])
+/** Where one size class ends and the next begins. Lengths are in seconds. */
+const LENGTH_BOUNDS = [1, 60, 3600, 86_400, 7 * 86_400]
+const COUNT_BOUNDS = [10, 100, 1000, 100_000]
 
-/** How large a quantity is, roughly, and whether it is a figure that people choose or one that they measure. */
-export function sizeOf({ kind, value, text }: Scanned): number {
-  if (Number.isNaN(value)) return 1
-  if (kind === 'percent' || kind === 'nines' || kind === 'part') {
-    const percent = Number((value * 100).toPrecision(12))
-    if (percent > 100) return 2
-    if (percent >= 90) return ROUND.has(percent) ? 3 : 4
-    return percent >= 50 ? 5 : percent >= 5 ? 6 : 7
-  }
-  if (kind === 'length') {
-    const days = value / 86_400
-    if (DAYS_HELD.has(days)) return 10 + Math.min(4, Math.floor(days / 28))
-    return value < 1 ? 20 : value < 60 ? 21 : value < 3600 ? 22 : value < 86_400 ? 23 : days < 7 ? 24 : 25
-  }
-  if (kind === 'times') return ALERT_BURNS.has(value) ? 30 : 31
-  if (value >= 1900 && value < 2100 && /^\d{4}$/.test(text)) return 40
-  if (value >= 90 && value <= 100) return ROUND.has(value) ? 3 : 4
-  if (value > 0 && value < 1) return value >= 0.9 ? 43 : 44
-  if (!Number.isInteger(value)) return 45
-  return value < 10 ? 46 : value < 100 ? 47 : value < 1000 ? 48 : value < 100_000 ? 49 : 50
+function boundsReached(value: number, bounds: readonly number[]): number {
+  let count = 0
+  for (const bound of bounds) if (value >= bound) count++
+  return count
 }
 
-/** What is true of a quantity whatever the others are. */
-export function ownFeatures(
-  text: string,
-  quantities: readonly Scanned[],
-  { words, stems, classes, clauses, places }: Tokens,
-  at: number,
-): number[] {
+function percentSize(percent: number): number {
+  if (percent > 100) return 2
+  if (percent >= 90) return ROUND.has(percent) ? 3 : 4
+  if (percent >= 50) return 5
+  return percent >= 5 ? 6 : 7
+}
+
+function lengthSize(seconds: number): number {
+  const days = seconds / 86_400
+  return WINDOW_DAYS.has(days) ? 10 + Math.min(4, Math.floor(days / 28)) : 20 + boundsReached(seconds, LENGTH_BOUNDS)
+}
+
+function bareNumberSize(value: number, text: string): number {
+  const isYear = value >= 1900 && value < 2100 && /^\d{4}$/.test(text)
+  if (isYear) return 40
+  if (value >= 90 && value <= 100) return percentSize(value)
+  if (value > 0 && value < 1) return value >= 0.9 ? 43 : 44
+  return Number.isInteger(value) ? 46 + boundsReached(value, COUNT_BOUNDS) : 45
+}
+
+/** The id of a quantity's size class: roughly how large it is, and whether it's a figure that people choose or one that they measure. */
+export function sizeOf({ kind, value, text }: Scanned): number {
+  if (Number.isNaN(value)) return 1
+  if (kind === 'percent' || kind === 'nines' || kind === 'part')
+    return percentSize(Number((value * 100).toPrecision(12)))
+  if (kind === 'length') return lengthSize(value)
+  if (kind === 'times') return ALERT_BURNS.has(value) ? 30 : 31
+  return bareNumberSize(value, text)
+}
+
+/** The quantity whose features are collected. */
+interface Focus {
+  readonly quantity: Scanned
+  /** Its index among the quantities, and among the words. */
+  readonly at: number
+  readonly place: number
+  readonly kind: number
+  readonly size: number
+}
+
+/** The features of one quantity that don't depend on what is wanted, or on the roles of the others. */
+export function quantityFeatures(text: string, quantities: readonly Scanned[], tokens: Tokens, at: number): number[] {
   const quantity = quantities[at] as Scanned
-  const place = places[at] as number
-  const kind = kindOf(quantity)
-  const size = sizeOf(quantity)
+  const focus = { quantity, at, place: tokens.places[at] as number, kind: kindOf(quantity), size: sizeOf(quantity) }
+  const out = neighbourFeatures(focus, text, tokens)
+  addWordsUpToNextNumber(out, focus, tokens, -1)
+  addWordsUpToNextNumber(out, focus, tokens, 1)
+  addWordClasses(out, focus, tokens)
+  addRivals(out, focus, quantities, tokens)
+  addRank(out, focus, quantities)
+  // What the whole message speaks of.
+  for (const each of new Set(tokens.classes)) out.push(mix(28, each, focus.kind))
+  return out
+}
+
+/** What touches a quantity: nothing (0), a letter or digit (1), a character beyond ASCII (128), or else that very sign. */
+function touching(code: number): number {
+  if (code === 32 || code === 0) return 0
+  if (code > 127) return 128
+  return /\w/.test(String.fromCharCode(code)) ? 1 : code
+}
+
+/** How it's written, and the three words on either side. */
+function neighbourFeatures({ quantity, place, kind, size }: Focus, text: string, { words, stems }: Tokens): number[] {
   const word = (offset: number): number => words[place + offset] ?? EDGE
   const stem = (offset: number): number => stems[place + offset] ?? EDGE
-  const before = text.charCodeAt(quantity.from - 1) || 0
-  const after = text.charCodeAt(quantity.to) || 0
-  const glued = (code: number): number =>
-    code === 32 || code === 0 ? 0 : code > 127 ? 128 : /\w/.test(String.fromCharCode(code)) ? 1 : code
-  const out = [
+  return [
     mix(1, kind),
     mix(2, kind, size),
-    mix(3, kind, glued(before)),
-    mix(4, kind, glued(after)),
+    mix(3, kind, touching(text.charCodeAt(quantity.from - 1) || 0)),
+    mix(4, kind, touching(text.charCodeAt(quantity.to) || 0)),
     mix(5, word(-1), kind),
     mix(6, word(1), kind),
     mix(7, word(-1), word(-2)),
@@ -71,31 +107,31 @@ export function ownFeatures(
     mix(19, stem(3)),
     mix(20, hashOf(quantity.text.toLowerCase().replace(/\d+/g, '9'))),
   ]
-  // The words up to the numbers on either side.
-  for (let step = 1; step <= 7 && place - step >= 0; step++) {
-    const each = stem(-step)
-    if (each <= KINDS.length) {
-      out.push(mix(21, each, kind, step > 3 ? 1 : 0))
-      break
-    }
-    out.push(mix(22, each, kind))
+}
+
+/** Up to seven words to the left (-1) or the right (1). It stops at another quantity. */
+function addWordsUpToNextNumber(out: number[], { place, kind }: Focus, { stems }: Tokens, direction: -1 | 1): void {
+  const numberTemplate = direction < 0 ? 21 : 23
+  const wordTemplate = direction < 0 ? 22 : 24
+  for (let step = 1; step <= 7; step++) {
+    const at = place + direction * step
+    if (at < 0 || at >= stems.length) return
+    const stem = stems[at] as number
+    const isQuantity = stem <= KINDS.length
+    out.push(isQuantity ? mix(numberTemplate, stem, kind, Number(step > 3)) : mix(wordTemplate, stem, kind))
+    if (isQuantity) return
   }
-  for (let step = 1; step <= 7 && place + step < words.length; step++) {
-    const each = stem(step)
-    if (each <= KINDS.length) {
-      out.push(mix(23, each, kind, step > 3 ? 1 : 0))
-      break
-    }
-    out.push(mix(24, each, kind))
-  }
-  // The telling words of its clause, the nearest first.
-  const telling = (step: number): number[] => {
+}
+
+/** The classes of the words in its clause, the nearest first. */
+function addWordClasses(out: number[], { place, kind, size }: Focus, { words, classes, clauses }: Tokens): void {
+  const classesTowards = (step: number): number[] => {
     const found: number[] = []
     for (let each = place + step; clauses[each] === clauses[place]; each += step)
       if (classes[each]) found.push(classes[each] as number)
     return found
   }
-  const [left, right] = [telling(-1), telling(1)]
+  const [left, right] = [classesTowards(-1), classesTowards(1)]
   for (const [side, found] of [left, right].entries()) {
     out.push(
       mix(100 + side, kind, found[0]),
@@ -108,10 +144,18 @@ export function ownFeatures(
     mix(108, kind, left[0], right[0]),
     mix(109, kind, classes[place - 1]),
     mix(110, kind, classes[place + 1]),
-    mix(111, kind, word(-1), classes[place - 2]),
-    mix(112, kind, word(1), classes[place + 2]),
+    mix(111, kind, words[place - 1] ?? EDGE, classes[place - 2]),
+    mix(112, kind, words[place + 1] ?? EDGE, classes[place + 2]),
   )
-  // Whether another one has a better claim to a role: "99.95, and the SLO is 99.9", "this week, over 30 days".
+}
+
+/** Whether another quantity has a better claim to a role: "99.95, and the SLO is 99.9", "this week, over 30 days". */
+function addRivals(
+  out: number[],
+  { at, kind, size }: Focus,
+  quantities: readonly Scanned[],
+  { classes, places }: Tokens,
+): void {
   for (const [other, each] of quantities.slice(0, 8).entries()) {
     if (other === at) continue
     out.push(mix(113, kind * 100 + size, kindOf(each), sizeOf(each)))
@@ -119,7 +163,10 @@ export function ownFeatures(
     if (kindOf(each) === kind)
       out.push(mix(114, size, sizeOf(each), classes[beside - 1] || classes[beside + 1] || classes[beside - 2]))
   }
-  // Its rank among those of its kind.
+}
+
+/** Its rank among the quantities of its kind, by place and by value. */
+function addRank(out: number[], { quantity, at, kind, size }: Focus, quantities: readonly Scanned[]): void {
   let [same, earlier, larger, smaller] = [0, 0, 0, 0]
   for (let other = 0; other < quantities.length; other++) {
     const { kind: otherKind, value } = quantities[other] as Scanned
@@ -134,9 +181,6 @@ export function ownFeatures(
     mix(26, kind, size, (larger > 0 ? 1 : 0) + (smaller > 0 ? 2 : 0)),
     mix(27, kind, Math.min(quantities.length, 5)),
   )
-  // What the whole message speaks of.
-  for (const each of new Set(classes)) out.push(mix(28, each, kind))
-  return out
 }
 
 /** What follows from what is wanted and from the roles given so far. `roles` are numbers of ROLES, from the first quantity on. */
@@ -175,7 +219,7 @@ export function roleFeatures(
   ]
 }
 
-/** What tells what is wanted: the words, with the numbers taken out. */
+/** The features that say which question is asked: the words, with the numbers taken out. */
 export function wantedFeatures(
   text: string,
   quantities: readonly Scanned[],

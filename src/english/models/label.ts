@@ -4,10 +4,10 @@
 import { type Question, WANTED, type Wanted } from '../../declarations/question.ts'
 import type { Scanned } from '../../declarations/values.ts'
 import { addScores, type Model, toLogs } from '../../math/regression.ts'
-import { ownFeatures, roleFeatures, wantedFeatures } from './features.ts'
+import { quantityFeatures, roleFeatures, wantedFeatures } from './features.ts'
 import { MORE, ROLES, type Role, UNMARKED } from './labels.ts'
 import { threadFeatures } from './thread-features.ts'
-import { tokensOf } from './tokens.ts'
+import { type Tokens, tokensOf } from './tokens.ts'
 
 export interface Models {
   readonly wanted: Model
@@ -28,7 +28,7 @@ export interface Labelling {
 /** How many kinds of question are followed up, and how many labellings of each. */
 const KINDS = 5
 const BEAM = 6
-/** What is so much less likely than the best is given up. */
+/** A labelling is given up if its logarithm is this far below the best one's. */
 const FAR = 7
 
 interface BeamPath {
@@ -55,35 +55,21 @@ export function label(
   if (!before) for (const [at, name] of WANTED.entries()) if (MORE.has(name)) scores[at] = Number.NEGATIVE_INFINITY
   const logs = toLogs(scores)
   const kinds = [...logs.keys()].sort((a, b) => (logs[b] as number) - (logs[a] as number)).slice(0, KINDS)
-  // These don't depend on what is wanted, so that they are added up once.
-  const own = quantities.map((_, at) => {
+  // These don't depend on what is wanted, so they're added up only once.
+  const baseScores = quantities.map((_, at) => {
     const sum = new Float64Array(ROLES.length)
-    addScores(roles, ownFeatures(text, quantities, tokens, at), sum)
+    addScores(roles, quantityFeatures(text, quantities, tokens, at), sum)
     addScores(roles, thread.roles[at] ?? [], sum)
     return sum
   })
   const best = logs[kinds[0] as number] as number
   const out: Labelling[] = []
-  const all = new Float64Array(ROLES.length)
   for (const kind of kinds) {
     const kindLog = logs[kind] as number
     if (kindLog < best - FAR) break
-    const isMarked = !UNMARKED.has(WANTED[kind] as Wanted)
-    let paths: BeamPath[] = [{ roles: isMarked ? [] : own.map(() => 0), log: 0, weakest: 0 }]
-    for (const [at, sum] of isMarked ? own.entries() : []) {
-      const next: BeamPath[] = []
-      for (const path of paths) {
-        all.set(sum)
-        addScores(roles, roleFeatures(quantities, tokens, at, kind, path.roles), all)
-        toLogs(all)
-        const most = Math.max(...all)
-        for (const [role, log] of all.entries()) {
-          if (log < most - FAR) continue
-          next.push({ roles: [...path.roles, role], log: path.log + log, weakest: Math.min(path.weakest, log) })
-        }
-      }
-      paths = next.sort((a, b) => b.log - a.log).slice(0, BEAM)
-    }
+    const paths = UNMARKED.has(WANTED[kind] as Wanted)
+      ? [{ roles: quantities.map(() => 0), log: 0, weakest: 0 }]
+      : searchRoles(roles, kind, quantities, tokens, baseScores)
     for (const path of paths)
       out.push({
         wanted: WANTED[kind] as Wanted,
@@ -94,4 +80,33 @@ export function label(
       })
   }
   return out.sort((a, b) => b.log - a.log)
+}
+
+/** The scores of one quantity's roles. It's reused, since allocating a typed array is slow. */
+const roleScores = new Float64Array(ROLES.length)
+
+/** A beam search from left to right for the likeliest roles of the quantities, given one kind of question. */
+function searchRoles(
+  model: Model,
+  kind: number,
+  quantities: readonly Scanned[],
+  tokens: Tokens,
+  baseScores: readonly Float64Array[],
+): BeamPath[] {
+  let paths: BeamPath[] = [{ roles: [], log: 0, weakest: 0 }]
+  for (const [at, base] of baseScores.entries()) {
+    const next: BeamPath[] = []
+    for (const path of paths) {
+      roleScores.set(base)
+      addScores(model, roleFeatures(quantities, tokens, at, kind, path.roles), roleScores)
+      toLogs(roleScores)
+      const most = Math.max(...roleScores)
+      for (const [role, log] of roleScores.entries()) {
+        if (log < most - FAR) continue
+        next.push({ roles: [...path.roles, role], log: path.log + log, weakest: Math.min(path.weakest, log) })
+      }
+    }
+    paths = next.sort((a, b) => b.log - a.log).slice(0, BEAM)
+  }
+  return paths
 }
