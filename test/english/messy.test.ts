@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { taught } from '../../scripts/learning/examples.ts'
 import { readLabelled } from '../../scripts/learning/labelled.ts'
 import { MAY_MATTER, mayMatter } from '../../src/english/numbers/left-out.ts'
-import { Said } from '../../src/english/numbers/parts.ts'
+import { LabelledMessage } from '../../src/english/numbers/parts.ts'
 import { openChat } from '../support/chat.ts'
 
 const say = (text: string) => openChat().say(text)
@@ -116,7 +116,7 @@ function doubtIn(line: string): string | undefined {
   if (!right) throw new Error(`no reading: ${line}`)
   const { text, quantities, ...clock } = message
   const parts = quantities.map((quantity, at) => ({ quantity, role: right.labelling.roles[at] ?? 'none' }))
-  return mayMatter(parts, new Said(text, right.wanted, parts, clock, {}), right.told, right.facts)
+  return mayMatter(parts, new LabelledMessage(text, right.wanted, parts, clock, {}), right.told, right.facts)
 }
 
 test.each(MAY_MATTER)('a number is asked about as $name', ({ name, catches, leaves }) => {
