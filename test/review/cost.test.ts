@@ -114,3 +114,13 @@ test('a window that is corrected at once never held', async () => {
 
   expect((await chat.say('/slo review card')).answer.costs).toMatchObject([{ windowKind: 'calendar' }])
 })
+
+test('a what-if without a saved SLO is about the window of its incident, like its cost', async () => {
+  const { measure, whatIf } = await reviewed('/slo tell when="2026-10-09 14:00-15:10" target=99.9')
+  const shorter = await whatIf({ length: '30m' })
+
+  expect((await measure('cost')).text).toContain('(70 of 43 minutes)')
+  expect(shorter.text).toMatch(/^As a what-if: 13 minutes left.*the window that ended on 9 Oct.*saved 40 minutes/s)
+  expect(shorter.answer).toMatchObject({ type: 'error-budget', spentSeconds: 1800, hypothetical: true })
+  expect((await whatIf({ target: '99.5' })).answer).toMatchObject({ spentSeconds: 4200, budgetSeconds: 12_960 })
+})

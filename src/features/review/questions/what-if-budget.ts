@@ -1,23 +1,24 @@
-// The budget of a saved SLO in a what-if: today's, or that of the incident's own windows if today's doesn't have it.
+// The budget in a what-if: today's, or that of the incident's own windows if today's doesn't have it.
 
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import type { Reply } from '../../../declarations/reply.ts'
+import { bold, type Reply } from '../../../declarations/reply.ts'
 import { capitalized } from '../../../format/text.ts'
-import { sign, sub } from '../../../math/rational.ts'
+import { sign, sub, sum } from '../../../math/rational.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { amountText } from '../../slo/amounts.ts'
+import { amountText, bareAmountText, partText } from '../../slo/amounts.ts'
 import { including, inOrder, windowsTouched } from '../../slo/cost.ts'
 import { topicOf } from '../../slo/incident.ts'
+import { periodAt } from '../../slo/ledger.ts'
 import { withIncidents } from '../../slo/measured.ts'
 import { statusIn, withVerdict, worstFirst } from '../../slo/remaining.ts'
 import { statusOf } from '../../slo/standing.ts'
 import { leftText, statusLine, statusReply } from '../../slo/status.ts'
 import { type Supposition, supposedStatus, supposedText } from '../../slo/suppose.ts'
-import { type Asked, isOfToday } from '../cost.ts'
+import { type Asked, costsOfReview, isOfToday, knownCosts } from '../cost.ts'
 import { type Review, unloggedOf } from '../record/review.ts'
-import { windowText } from '../views/cost-text.ts'
+import { termsText, windowText } from '../views/cost-text.ts'
 
 export interface WhatIf extends Asked, Pick<Supposition, 'extra' | 'isImagined' | 'changed'> {
   /** The incidents whose windows it's about, as they were and as they're imagined. None if it's about today. */
@@ -56,7 +57,7 @@ export async function savedSloWhatIf(slo: SloRow, whatIf: WhatIf, review: Review
     ...statusLine(status),
     isPast ? ` That's ${windowText(status)}.` : '',
     assumed && `\n${assumed}`,
-    saving ? savingText(amountText(status, saved).replace(' of the budget', '')) : '',
+    saving ? savingText(bareAmountText(status, saved)) : '',
     ...others.map((other) => ` ${capitalized(windowText(other.status))}: ${leftText(other.status).toLowerCase()}.`),
   ]
   const lead = whatIf.asksDeploy ? await withVerdict([status], numbers, context, false) : numbers
@@ -69,4 +70,33 @@ export async function savedSloWhatIf(slo: SloRow, whatIf: WhatIf, review: Review
       last,
     ),
   }
+}
+
+/**
+ * The what-if for a review with a target but no saved SLO, if an incident is older than today's rolling window. A plain calculation would
+ * count none of it, so this goes by the incidents' own windows, as their cost does. Undefined in any other case.
+ */
+export async function pastTargetWhatIf(
+  review: Review,
+  imagined: Review,
+  { target, asksSaving }: Pick<WhatIf, 'target' | 'asksSaving'>,
+  context: Context,
+): Promise<Reply | undefined> {
+  const { clock, subject, incidents } = review
+  const { window = '30d' } = subject
+  if (!/^\d+d$/.test(window)) return undefined
+  const today = periodAt({ window, zone: clock.zone }, clock.now)
+  if (incidents.every(({ startsAt }) => startsAt >= today.from)) return undefined
+  const costsIn = async (each: Review) => knownCosts(await costsOfReview(each, context, { target }))
+  const [real, costs] = [await costsIn(review), await costsIn(imagined)]
+  const [worst, ...others] = worstFirst(costs.map(({ end }) => end))
+  if (!worst) return undefined
+  const saved = sub(sum(real.map(({ spent }) => spent)), sum(costs.map(({ spent }) => spent)))
+  return statusReply(worst, context, [
+    'As a what-if: ',
+    bold(leftText(worst)),
+    `: ${partText(worst, worst.spent)} spent (${termsText(worst)}). That's ${windowText(worst)}.`,
+    asksSaving && sign(saved) > 0 ? savingText(amountText(worst, saved)) : '',
+    ...others.map((other) => ` ${capitalized(windowText(other))}: ${leftText(other).toLowerCase()}.`),
+  ])
 }

@@ -46,7 +46,7 @@ import {
 } from './imagine.ts'
 import { noTarget } from './measure-budget.ts'
 import { askIfPhaseIsReal, withRepeatedPhase } from './repeat-phase.ts'
-import { savedSloWhatIf, savingText } from './what-if-budget.ts'
+import { pastTargetWhatIf, savedSloWhatIf, savingText } from './what-if-budget.ts'
 
 /** The review, and its incident if the what-if is about one. */
 async function findSubject(args: Imagined, isOfIncident: boolean, context: Context): Promise<Found> {
@@ -147,16 +147,21 @@ const hasOtherOutages = ({ outages, review }: Supposed): boolean => toldText(out
 const changedLogged = ({ incident, next }: Supposed) =>
   incident && incident.number > 0 && next !== incident ? { number: incident.number, instead: next } : undefined
 
-function budgetReply(supposed: Supposed, context: Context): Promise<Reply> {
+async function budgetReply(supposed: Supposed, context: Context): Promise<Reply> {
   const { args, raw, review, incident, imagined, next, added, outages } = supposed
   const asksSaving = supposed.isOfIncident && added.length === 0
   const inReview = { ...context, thread: { ...context.thread, subject: review.subject } }
-  if (!review.slo) return targetWhatIf(outages, asksSaving, raw, review, inReview)
+  const target = args.target && percentOf(args.target)
+  if (!review.slo) {
+    const isOfIncidentsAlone = added.length === 0 && !args.period
+    const past = isOfIncidentsAlone && (await pastTargetWhatIf(review, imagined, { target, asksSaving }, inReview))
+    return past || targetWhatIf(outages, asksSaving, raw, review, inReview)
+  }
   const asksDeploy = args.deploy === 'yes'
   const isOfToday = added.length > 0 || asksDeploy
   const concerned = incident ? present([incident, next]) : review.incidents
   const whatIf = {
-    target: args.target && percentOf(args.target),
+    target,
     period: args.period,
     extra: [...unloggedOf(imagined), ...incidentsOfOutages(added, review.clock)],
     isImagined: hasOtherOutages(supposed),
