@@ -57,7 +57,7 @@ const READERS: Readers = {
   'catch-up': ({ text }) => sloCall('catch-up', { from: text.replace(/^from /, '') }),
 }
 
-/** Their words without a name are a text, which may be pasted from anywhere. */
+/** For these forms, the words that belong to no named option are free text, which may be pasted from anywhere. */
 const TAKE_TEXT = ['note', 'line', 'write', 'similar', 'policy', 'import']
 
 /** The form that a line names, and the rest of the line. An SLO wins over a form of its name, unless options follow. */
@@ -70,11 +70,11 @@ function pickForm(line: string, forms: Command['forms'], slos: readonly SloName[
   if (!form || !isAskable(form)) return ['show', line]
   const hasOptions = labelsIn(rest).some(({ name }) => Object.hasOwn(form.options, name))
   const isSlo = slos.some(({ key }) => `${keyOf(line)} `.startsWith(`${key} `))
-  // A form without a reader is only for options by name.
+  // A form that has no reader in `READERS` can only be typed with named options.
   return hasOptions || (!isSlo && Object.hasOwn(READERS, word)) ? [word, rest] : ['show', line]
 }
 
-/** After a colon and a space, words are a note ("severity: high"), except for these. */
+/** "name: value" with a space is usually part of a note, such as "severity: high". It's an option only if the value matches here. */
 const SPACED: Readonly<Record<string, RegExp>> = {
   note: /./,
   phases: /./,
@@ -96,7 +96,7 @@ function isOption({ name, from, to, isSpaced }: Label, line: string, formName: s
   return !isInNote && ['log', 'edit', 'remove'].includes(formName) && SPACED[name]?.test(line.slice(to).trim()) === true
 }
 
-/** "cause: the file had owner=root" */
+/** Whether the text is labelled as something other than an action. In "cause: the file had owner=root", "owner=" is no option. */
 const isNoAction = (text: string): boolean =>
   linesToKeep(text).some(({ kind, isLoose }) => kind !== 'action' && !isLoose)
 

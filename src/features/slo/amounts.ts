@@ -24,7 +24,7 @@ import { countsRequests } from './measured.ts'
 
 export type Precision = 'chat' | 'document'
 
-/** A budget below this is given in seconds. */
+/** In documents, a budget of fewer seconds than this is given in seconds and not in minutes. */
 const SMALL_BUDGET = ratio(180)
 
 function decimalText(seconds: Ratio, budget: Ratio): string {
@@ -34,7 +34,7 @@ function decimalText(seconds: Ratio, budget: Ratio): string {
   return `${count} ${unit}${count === '1' ? '' : 's'}`
 }
 
-/** Whether a budget in events rests on an incident that has no count. */
+/** Whether a budget in events is partly estimated, because some incident has no count of failed events. */
 export const isEstimated = ({ traffic, incidents }: SloPeriod): boolean =>
   traffic !== undefined && incidents.some(({ failed, planned }) => !failed && !planned)
 
@@ -78,7 +78,7 @@ export function leftText(status: Spending | Standing, precision: Precision = 'ch
 export function partText(status: SloStatus, part: Ratio, precision: Precision = 'chat'): string {
   if (countsRequests(status)) return ''
   if (status.traffic) return `${eventCounts(status, part, status.traffic).join(' of ')} events`
-  // In a chat they're rounded like what's left, which stands beside them. Minutes then come without their unit.
+  // In a chat both numbers are rounded like the balance beside them, so that they add up. That rounding gives minutes without their unit.
   const { spent, allowed } =
     precision === 'chat'
       ? aboutBalance(part, status.budget)

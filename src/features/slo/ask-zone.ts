@@ -16,12 +16,12 @@ import { isAbsolute } from '../../values/time.ts'
 import { valuesIn } from '../../values/values.ts'
 import { incidentNumber, note } from './options.ts'
 
-/** Too short to name anybody, since a button outlives the deletion of their data. */
+/** A short checksum that shows who was asked. It's too short to identify a person, because a button outlives the deletion of their data. */
 const askerTag = ({ asker }: Context, said: string): string => String(crc32(asker.person + said) % 1000)
 
 const ownZone: Kind<string> = {
   ...zone,
-  // A city without a zone of its own is an answer too, and is asked about again.
+  // Take an unknown place name as an answer too. Reading it then fails, and the zone is asked for again.
   answer(message, before, scene) {
     const isName =
       /^\p{L}+(?: \p{L}+)?$/u.test(message.text) &&
@@ -66,7 +66,7 @@ export const zoned = form({
     const raw = Object.fromEntries(new URLSearchParams(values))
     if (by !== askerTag(context, said))
       throw new Refusal('not-yours', 'Only the person who gave those times can say which zone they are in.', '/slo')
-    // The button may be pressed twice.
+    // The button may be pressed twice, so a log goes through `once`, which skips a repeat.
     const call =
       name === 'log' ? sloCall('once', { after: '0', ...raw }) : { command: 'slo', form: name, raw: defined(raw) }
     const next =
@@ -76,7 +76,7 @@ export const zoned = form({
     if (!next) throw new Refusal('bad-button', "I can't read this button. Ask again to get a new one.", '/slo')
     await zones.set(chosen)
     const inZone = { ...context, zones: { ...zones, get: async () => chosen } }
-    // "12:20" is the one before the message, however late the button is pressed.
+    // Read the times as of the original message, so that "12:20" means the same however late the button is pressed.
     const now = Temporal.Instant.fromEpochMilliseconds(Number(said))
     return next.call(await pinRaw(next.options, call.raw, { ...inZone, asker: { ...asker, now } }), inZone)
   },

@@ -60,7 +60,7 @@ export const burnsAnswer = z.strictObject({
   ),
 })
 
-/** From and to which hour. */
+/** The hours at which each part of a day starts and ends. The night runs until 08:00 of the next day. */
 const PARTS_OF_DAY: Readonly<Record<string, readonly [number, number]>> = {
   morning: [0, 12],
   afternoon: [12, 18],
@@ -87,7 +87,7 @@ async function readTimes(given: string, context: Context, clock: Clock): Promise
   }
   const found = valuesIn(words)
   if (found.some(({ kind }) => kind === 'time' || kind === 'range')) {
-    // A time alone reads as an outage that has no end.
+    // The parser for outages needs "since" before a single time, and then gives it no end.
     const { startsAt: from, endsAt: to } = readIncidentTime(isSince ? words : `since ${words}`, clock)
     if (to !== null || isSince)
       return period(from, to ?? now, `in the ${tookText((to ?? now) - from)} from ${timeText(from, clock)}`)
@@ -106,13 +106,13 @@ interface Found extends Burn {
   readonly logged: Incident | undefined
 }
 
-/** `during` is the SLO in the period that was asked about. */
+/** An SLO's burns in a period, and the logged incidents that match none. `during` is its status in that period. */
 async function burnsIn(slo: SloRow, period: Period | undefined, context: Context, clock: Clock) {
   const now = clock.now.epochMilliseconds
   const own = periodAt(slo, clock.now)
   const asked = period ?? own
   const window = asked.to > own.from ? own : periodAt(slo, localOf(asked.to - 1, clock.zone).toInstant())
-  // A burn that reaches into the period is shown whole.
+  // Read two more days on each side, so that a burn which only partly lies in the period is shown whole.
   const wider = period ? { ...period, from: period.from - 2 * DAY_MS, to: period.to + 2 * DAY_MS } : own
   const read = (each: Period) => statusOf(slo, context, clock, each) as Promise<MeasuredStatus>
   const [status, during, around] = await Promise.all([read(window), read(asked), read(wider)])

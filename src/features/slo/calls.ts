@@ -19,15 +19,15 @@ export const outagesInWords = (outages: readonly Outage[], clock: Clock): string
 const yesOrNo = (value: boolean | undefined): string | undefined =>
   value === undefined ? undefined : value ? 'yes' : 'no'
 
-/** For a button or a form, which two people may use. */
+/** Turns a log call into one that skips a repeat, because two people may press the same button or submit the same form. */
 export const onlyOnce = ({ raw }: Call): Call => sloCall('once', { ...raw, after: '0' })
 
-/** Throws a Refusal that asks first if a value has no part in the incident, or the times can't be read. */
+/** The call that logs a report. Throws a Refusal that asks first if a value went unused, or if the times can't be read. */
 export function logCall(name: string | undefined, report: Omit<Report, 'roles' | 'aside'>, clock: Clock): Call {
   const { outages, note, problem, doubts } = report
   const [first, second] = outages
   const values = first ?? report.change
-  // A length and its day are pinned by the option, like any typed value.
+  // A plain length is passed on as it was written. The option fixes its day later, as it does for any typed value.
   const isAsTold = first?.from === undefined && !second && first?.seconds === report.change.seconds
   const call = sloCall('log', {
     name,
@@ -43,6 +43,6 @@ export function logCall(name: string | undefined, report: Omit<Report, 'roles' |
   throw confirmation(`${lead} Should I log this: ${outagesInWords(outages, clock)}?`, onlyOnce(call))
 }
 
-/** The options of /slo edit. */
+/** A change as the options of /slo edit. */
 export const editValues = ({ percent, of, planned, ...time }: Change): Raw =>
   defined({ when: printChange(time), share: printImpact(drop({ percent, of })), planned: yesOrNo(planned) })

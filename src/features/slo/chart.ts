@@ -16,18 +16,18 @@ import { percentText } from './measured-text.ts'
 
 /** A platform that draws charts itself takes 20 points at most. */
 const POINTS = 20
-/** Beyond so many incidents, neighbours share a step. */
+/** With more incidents than this, neighbouring ones share a step. */
 const MOST_STEPS = 40
 
 const rounded = (minutes: number): number => Number(minutes.toFixed(Math.abs(minutes) < 10 ? 1 : 0))
 
 type Steps = NonNullable<ChartData['stepped']>['steps']
 
-/** So many seconds in the chart's unit: minutes, or events. */
+/** Converts seconds of budget to the chart's unit, which is minutes or events. */
 const inUnits = ({ traffic }: SloStatus, seconds: Ratio): number =>
   traffic ? toNumber(mul(seconds, traffic)) : toNumber(seconds) / 60
 
-/** `span` is the time that the chart shows. */
+/** A step down for each logged incident. `span` is the time that the chart shows, in milliseconds. */
 function loggedSteps(status: SloStatus, span: number): Steps {
   const { period, traffic, incidents, budget, clock } = status
   const { zone } = clock
@@ -40,7 +40,7 @@ function loggedSteps(status: SloStatus, span: number): Steps {
   for (let first = 0; first < counted.length; first += size) {
     const own = counted.slice(first, first + size)
     const start = Math.max(own[0]?.startsAt ?? 0, period.from)
-    // What earlier incidents cover has had its step.
+    // Keep the earlier incidents that are still running here, so that time which overlaps them isn't subtracted twice.
     open = open.filter(({ endsAt }) => (endsAt ?? now) > start)
     const drop = inUnits(
       status,
@@ -58,10 +58,10 @@ function loggedSteps(status: SloStatus, span: number): Steps {
   return steps
 }
 
-/** The errors between burns make the line slope, in so many steps without a label. */
+/** Errors between burns make the line slope. That's drawn as this many small steps without a label. */
 const SLOPE_STEPS = 100
 
-/** In percent. */
+/** The steps for an SLO that Prometheus measures, in percent of the budget. */
 function measuredSteps(status: MeasuredStatus, span: number): Steps {
   const { period, budget, clock } = status
   const burns = burnsOf(status)

@@ -1,4 +1,4 @@
-// What the /slo forms share: the SLOs that a place may read, which one is meant, and whose clock times are read by.
+// What the /slo forms share: access to the store, the SLOs that a channel may read or change, and which one a name means.
 
 import type { Asker, Context } from '../../declarations/context.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
@@ -11,7 +11,7 @@ import { findName, keyOf, placeOf, readableBy } from '../../values/slo-names.ts'
 /** Platforms wait three seconds for an answer. */
 const STORE_TIMEOUT_MS = 1800
 
-/** Uses the store. Throws a TimeoutError if a question takes longer than somebody waits, and whatever the store throws. */
+/** Runs a query on the store. Throws a TimeoutError if it takes longer than a platform waits, and whatever the store throws. */
 export const withStore = <T>({ store }: Pick<Context, 'store'>, use: (store: Store) => Promise<T>): Promise<T> =>
   unlessSlow(STORE_TIMEOUT_MS, store().then(use))
 
@@ -22,11 +22,11 @@ export async function slosOf(context: Pick<Context, 'asker' | 'store'>): Promise
   return readableBy(asker, await withStore(context, ({ slos }) => slos.list(asker.workspace, placeOf(asker))))
 }
 
-/** Those of the asker's own channel, forgotten ones too. */
+/** The SLOs that were saved in the asker's own channel, including forgotten ones. */
 export const ownSlos = async ({ slos }: Store, asker: Asker): Promise<readonly SloRow[]> =>
   (await slos.list(asker.workspace, placeOf(asker))).filter(({ place }) => place === placeOf(asker))
 
-/** More than `most` buttons are a menu with this label. */
+/** A row of buttons, or a menu with the label `menu` if there are more than `most`. */
 export const buttonsOrMenu = (row: readonly (Button | undefined)[], menu: string, most = 3): Block[] =>
   buttons(row).map((block) => (row.filter(Boolean).length > most ? { ...block, menu } : block))
 
@@ -71,14 +71,14 @@ export function chooseSlo(name: string | undefined, slos: readonly SloRow[]): Sl
   throw new Refusal('which-slo', asked, SET_EXAMPLE, namesNear(name, slos), 'name')
 }
 
-/** The names to press, those that begin like what was typed first. */
+/** The SLO names to offer as buttons. Those that begin like the typed name come first. */
 function namesNear(name: string | undefined, slos: readonly SloRow[]): readonly string[] {
   const start = name?.toLowerCase().slice(0, 4) ?? ''
   const near = slos.filter(({ key }) => start !== '' && key.startsWith(start))
   return [...near, ...slos.filter((slo) => !near.includes(slo))].map((slo) => slo.name)
 }
 
-/** An SLO that the asker's place may change. */
+/** Returns the SLO if it belongs to the asker's channel, and throws a Refusal otherwise. */
 export function ownSlo(slo: SloRow, asker: Asker): SloRow {
   if (slo.place === placeOf(asker)) return slo
   throw new Refusal(
@@ -88,13 +88,13 @@ export function ownSlo(slo: SloRow, asker: Asker): SloRow {
   )
 }
 
-/** `shared` of an SLO whose channel lets the others log on it. */
+/** The value of an SLO's `shared` column if other channels may log incidents on it. */
 export const OPEN = 2
 
 export const mayLog = (slo: SloRow, asker: Asker): boolean =>
   slo.place === placeOf(asker) || (slo.shared === OPEN && !asker.isOutsider)
 
-/** An SLO whose incidents the asker's place may log and change. */
+/** Returns the SLO if the asker's channel may log and change its incidents, and throws a Refusal otherwise. */
 export function writableSlo(slo: SloRow, asker: Asker): SloRow {
   if (mayLog(slo, asker)) return slo
   throw new Refusal(

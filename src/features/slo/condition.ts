@@ -1,4 +1,4 @@
-// Answers with what's logged, and adds an outage that was only guessed from a sentence as a condition.
+// Answers with the budget as it's known, and then with "If you mean ..." for an outage that was only guessed from a sentence.
 
 import { type Call, callSchema, parsedAs, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
@@ -17,13 +17,13 @@ import { lengthOf, type SloStatus, targetOf } from './ledger.ts'
 import { secondsOf, statusLine, statusReply } from './status.ts'
 
 export interface Condition {
-  /** Without the guess, and with it. */
+  /** Where the SLO stands without the guessed outages. `status` includes them. */
   readonly known: SloStatus
   readonly status: SloStatus
   readonly guessed: readonly Incident[]
-  /** The guess takes the place of an outage that the thread was told. */
+  /** The guess would replace an outage that the thread already has. */
   readonly isInstead: boolean
-  /** What else was asked, such as whether to deploy, if the guess is right. */
+  /** The answer to the rest of the question, such as whether to deploy, if the guess is right. */
   readonly ifSo: string
   readonly log: Call | undefined
 }
@@ -31,7 +31,7 @@ export interface Condition {
 function guessText({ guessed, isInstead, status }: Condition, isImagined: boolean): string {
   const listed = guessed.map((each) => {
     const { length, start, details } = incidentWords(each, status.clock)
-    // A length that is only imagined has no day, and neither has one of several days.
+    // Leave out the day if the outage is only imagined, or if it's longer than a day.
     const isUndated = !each.clocked && (isImagined || lengthOf(each, 0) > DAY_MS)
     if (isUndated || each.endsAt === null) return [length, ...details].join(', ')
     return [`${length} ${prepositionFor(each.startsAt, status.clock)}${start}`, ...details].join(', ')
@@ -57,7 +57,7 @@ export function conditionalReply(condition: Condition, raw: Raw, context: Contex
   const isImagined = raw.imagined !== undefined
   const { answer } = statusReply(status, context, [])
   const { spentSeconds, remainingSeconds } = secondsOf(known)
-  // A review may have been corrected by the time of the press, so the outage is added to it as it is then.
+  // The review may be corrected before the button is pressed. So the button adds only the guessed outages, and doesn't restate the others.
   const count =
     subject?.review && subject.slo === name && log && !isInstead
       ? sloCall('tell', {

@@ -35,7 +35,7 @@ const selector: Kind<string> = {
 }
 const toolsName: Kind<string> = { ...selector, name: 'name', expects: 'a name from /slo discover', read: unwrapped }
 
-/** Label values can hold anything. */
+/** Cleans and shortens a name from Prometheus, where a label's value can hold anything. */
 const shownName = (name: string): string => cut(clean(name).replace(/\s+/g, ' ').trim(), LONGEST_NAME)
 const termsOf = ({ target, days }: Origin) => ({ target, window: `${days}d` })
 
@@ -92,7 +92,7 @@ async function tried(name: string | undefined, from: string | undefined, given: 
 const workingButton = ({ name }: SloRow, context: Context): Button | undefined =>
   context.button('Show the working', sloCall('show', { name }))
 
-/** The first read of a large SLO goes on after the reply. */
+/** How long the reply waits for the first figures. The read of a large SLO goes on in the background after that. */
 const FIRST_READ_MS = 4000
 
 export const connect = form({

@@ -42,7 +42,7 @@ export interface OtherTerms {
 
 type Sources = Pick<Context, 'store' | 'prometheus'>
 
-/** An incident that was left running for months touches a window every week, and each may be a query to Prometheus. */
+/** An incident that was left running for months touches many windows, and each may need a query to Prometheus, so only the latest count. */
 const MOST_WINDOWS = 12
 
 /** When the last of these incidents was over. One without a time of day counts at its start. */
@@ -96,7 +96,7 @@ export const inOrder = (incidents: readonly Incident[]): Incident[] =>
     (a, b) => a.startsAt - b.startsAt || (a.number || Number.MAX_SAFE_INTEGER) - (b.number || Number.MAX_SAFE_INTEGER),
   )
 
-/** Where an SLO stands once these incidents count too, whether they're logged or not. Each is then among its `incidents`. */
+/** Where an SLO stands once these incidents count too, whether they're logged or not. They replace logged ones with the same number. */
 export function including(status: SloStatus, incidents: readonly Incident[], target = status.target): SloStatus {
   const others = status.incidents.filter(({ number }) => !incidents.some((each) => each.number === number))
   return withIncidents(status, inOrder([...others, ...incidents]), target)
@@ -133,7 +133,7 @@ async function costIn(of: SloPeriod, sources: Sources): Promise<Cost | Unmeasure
   })
   const throughLast = all.slice(0, all.findLastIndex(isOwn) + 1)
   const earlier = throughLast.filter((each) => !isOwn(each))
-  // A rolling window has moved on while they lasted, so at their start it still had older incidents.
+  // A rolling window moves while the incidents last, so the balance at their start includes older incidents that have left it since.
   const moved = period.kind === 'rolling' ? period.to - startsAt : 0
   const atStart = { ...period, from: period.from - moved, to: period.to - moved }
   const older = moved > 0 ? await incidentsIn(slo, { ...atStart, to: period.from }, sources) : []

@@ -60,7 +60,7 @@ function ratioMetric({ kind, selector, total }: Indicator): object {
 /** OpenSLO v1. The indicator of an SLO that isn't connected is only named. */
 async function openSlo(slos: readonly SloRow[]): Promise<string> {
   const { stringify } = await import('yaml')
-  // "web shop" and "web-shop" are two SLOs, and so are two names without Latin letters.
+  // Different names can have the same slug, such as "web shop" and "web-shop" or two without Latin letters, so repeats get a number.
   const ids = slos.map(({ name }) => slug(name)).map((id, at, all) => (all.indexOf(id) === at ? id : `${id}-${at + 1}`))
   const documents = slos.map((slo, at) => {
     const { name, target, window, zone, traffic } = slo
@@ -110,7 +110,7 @@ async function openSlo(slos: readonly SloRow[]): Promise<string> {
 
 const cellsOf = (row: Incident, name: string, clock: Clock, named: (text: string) => string): Cells => ({
   slo: name,
-  // Of one without a time, only the day counts.
+  // An incident without a time of day gets " day" in place of the zone, which tells the import that only its date counts.
   from: row.clocked === 1 ? isoText(row.startsAt) : isoText(row.startsAt).replace('Z', ' day'),
   to: row.clocked === 1 && row.endsAt !== null ? isoText(row.endsAt) : '',
   seconds: row.endsAt === null ? '' : String(lengthOf(row, row.endsAt) / 1000),
@@ -123,7 +123,7 @@ const cellsOf = (row: Incident, name: string, clock: Clock, named: (text: string
   ...Object.fromEntries(DETAILS.map((detail) => [detail, named(row[detail] ?? '').replace(/^@/, '')])),
 })
 
-/** The query for the share of errors over any range. Throws a Refusal for one that is wrong, or that looks wrong unless `isMeant`. */
+/** Makes the query for the error ratio over any range. Throws a Refusal if the given query is wrong, or looks wrong and isn't confirmed. */
 async function errorRatioOf(
   slo: SloRow,
   given: string | undefined,
@@ -141,7 +141,7 @@ async function errorRatioOf(
   ])
 }
 
-/** Two windows an alert, after the SRE Workbook. `note` says where the rules differ from it. */
+/** Burn rate alerts with a long and a short window each, as in the SRE Workbook. `note` says where the rules differ from the Workbook's. */
 async function prometheusRules(
   slo: SloRow,
   errors: (range: string) => string,
@@ -179,7 +179,7 @@ async function prometheusRules(
   }
 }
 
-/** Characters of CSV in one answer: it fits a message, and the form of /slo import. */
+/** The most characters of CSV on one page, so that it fits both a message and the form of /slo import. */
 const PAGE = 2800
 
 /** All incidents of these SLOs, the latest first. */

@@ -1,4 +1,4 @@
-// What every change shares: the history that Undo goes back in, and retries when somebody else was faster.
+// What every write shares: the revisions that Undo goes back through, and a retry if somebody else wrote first.
 
 import type { Asker } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -6,7 +6,7 @@ import { DETAILS, type IncidentRow } from '../../store/schema.ts'
 
 export { earlier, FIRST_REVISION, isAsLeftBy, revised } from '../../store/revisions.ts'
 
-/** What an edit may change of an incident, and Undo brings back. */
+/** The columns of an incident that an edit may change, and that Undo restores. */
 export const INCIDENT_COLUMNS = [
   'slo',
   'startsAt',
@@ -29,7 +29,7 @@ export const changedBy = ({ person, now }: Asker): Pick<IncidentRow, 'loggedBy' 
 /** How often a change is tried again when somebody else was faster. */
 const TRIES = 20
 
-/** Reads, changes and writes until nobody else has changed it in between. */
+/** Optimistic locking: repeats `once` while it returns undefined, which means that somebody else wrote in between. */
 export async function untilWritten<T>(once: () => Promise<T | undefined>): Promise<T> {
   for (let left = TRIES; left > 0; left--) {
     const done = await once()

@@ -18,7 +18,7 @@ import { phasesBetween, phasesOf, retimed, withPhases } from './phases.ts'
 
 type IncidentTime = Pick<IncidentRow, 'startsAt' | 'endsAt' | 'clocked'>
 
-/** An outage as a row holds it. It isn't logged, so its number is 0. */
+/** Converts an outage to an incident. It isn't logged, so its number is 0. */
 export function incidentOf(
   { seconds, percent = 100, of, from, day, running, planned, ...details }: Outage,
   clock: Clock,
@@ -40,7 +40,7 @@ export function incidentOf(
   }
 }
 
-/** Of one phase. */
+/** Converts an incident with one phase to an outage. */
 export function outageOf({ startsAt, endsAt, clocked, share, shareOf, planned }: Incident, clock: Clock): Outage {
   const [part = 1, whole = 1] = share.split('/').map(Number)
   return {
@@ -56,7 +56,7 @@ export function outageOf({ startsAt, endsAt, clocked, share, shareOf, planned }:
 
 export type ToldIncident = Incident & { readonly told: readonly Outage[] }
 
-/** The incidents that these outages are, each with its own. Phases that don't fit together any more are incidents of their own. */
+/** Groups outages into incidents, each with its outages in `told`. Phases that no longer fit together become separate incidents. */
 export const incidentsOfOutages = (outages: readonly Outage[], clock: Clock): readonly ToldIncident[] =>
   groupedByIncident(outages).flatMap((told) => {
     const phases = told.map((outage): ToldIncident => ({ ...incidentOf(outage, clock), told: [outage] }))
@@ -73,14 +73,14 @@ export function outagesOf(incident: Incident, clock: Clock): readonly Outage[] {
   }))
 }
 
-/** The incident after a change. Throws a Refusal for a time that can't be read. One phase may be left with no length, or less. */
+/** The incident after a change. Throws a Refusal for a time that can't be read. The caller has to check that it still ends after it starts. */
 export function changed<T extends Incident>(before: T, change: Change, clock: Clock): T {
   if (before.phases) return withChangedPhases(before, change, clock)
   const { number, slo, note, ...values } = incidentOf(applyChange(outageOf(before, clock), change, clock), clock)
   return { ...before, ...values, ...(change.percent === undefined && { share: before.share }) }
 }
 
-/** A start and an end are those of the first and the last phase. A day moves them all, and a share or a factor holds for all. */
+/** A new start changes the first phase, and a new end the last. A new day moves all phases, and a share or a factor applies to all. */
 function withChangedPhases<T extends Incident>(before: T, change: Change, clock: Clock): T {
   if (change.seconds !== undefined) throw badWhen('It has several phases. Tell me when it started or ended instead.')
   const { startsAt, endsAt, planned, share, shareOf } = changed({ ...before, phases: null }, change, clock)

@@ -1,4 +1,4 @@
-// What incidents leave of an SLO's budget over its window.
+// Works out how much of an SLO's budget its incidents spend in a window.
 //
 // At every instant the worst phase counts, so that two reports of one outage aren't added up. An incident of which only the day and the
 // length are known counts on that day and overlaps nothing. Planned work spends nothing.
@@ -30,10 +30,10 @@ interface Terms {
   readonly since: Ms
 }
 
-/** A window that is replaced this soon was a slip, such as 30 days for a calendar month. */
+/** A window or a traffic that is replaced within this time was a mistake, such as 30 days for a calendar month, and never applies. */
 const SLIP_MS = 3_600_000
 
-/** What it was before each change, the oldest first, and what it is now. */
+/** Every version of the SLO's terms, the oldest first and today's last. */
 function versionsOf(slo: SloRow): readonly Terms[] {
   const all = [...(JSON.parse(slo.history) as Terms[]), slo]
   const isSlip = ({ window, since }: Terms, at: number): boolean =>
@@ -42,13 +42,13 @@ function versionsOf(slo: SloRow): readonly Terms[] {
   return all.filter((terms, at) => !isSlip(terms, at))
 }
 
-/** What held at a time: a window that ended before a change keeps what was promised then. */
+/** The terms that applied at a time. A window that ended before a change keeps the old terms. */
 export function termsAt(slo: SloRow, at: Ms): Terms {
   const versions = versionsOf(slo)
   return versions.findLast(({ since }) => since < at) ?? versions[0] ?? slo
 }
 
-/** The same for a period, or a moment of one. What isn't over yet has today's terms. */
+/** The terms for a period that ends at `end`. One that isn't over yet has today's terms. */
 export const termsUntil = (slo: SloRow, end: Ms, now: Ms): Terms => (end < now ? termsAt(slo, end) : slo)
 
 /**
@@ -129,7 +129,7 @@ export function weightOf(incident: Incident, period: Period, now: Ms, traffic?: 
 export const downtimeIn = (incidents: readonly Incident[], period: Period, now: Ms): Ms =>
   timeDown(allPhasesOf(incidents), () => true, period, now)
 
-/** The same for the phases whose index `counts`. A budget asks once for each share, so this makes no copies. */
+/** Like `downtimeIn`, for the phases whose index `counts`. It's called once for each distinct share, so it avoids copying them. */
 function timeDown(phases: readonly Incident[], counts: (at: number) => boolean, period: Period, now: Ms): Ms {
   let [total, covered] = [0, period.from]
   for (let at = 0; at < phases.length; at++) {
@@ -158,7 +158,7 @@ function spentByTime(incidents: readonly Incident[], period: Period, now: Ms): R
   return sum(shares.map(({ size }, rank) => mul(size, ratio((times[rank] ?? 0) - (times[rank - 1] ?? 0), 1000))))
 }
 
-/** The same for any SLO. With `traffic`, in events a second, the counts of failed events add up, and the other incidents go by their time. */
+/** The seconds of budget that incidents spent. With a `traffic`, in events a second, those that have a count of failed events go by that. */
 export function spentIn(incidents: readonly Incident[], period: Period, now: Ms, traffic?: Ratio): Ratio {
   if (!traffic) return spentByTime(incidents, period, now)
   const { counted = [], estimated = [] } = Object.groupBy(incidents, ({ failed }) => (failed ? 'counted' : 'estimated'))
@@ -170,7 +170,7 @@ export function spentIn(incidents: readonly Incident[], period: Period, now: Ms,
 export const leavesAt = ({ startsAt, endsAt, clocked }: Incident, { from, to, kind }: Period): Ms | undefined =>
   kind === 'calendar' || endsAt === null ? undefined : (clocked ? endsAt : startsAt) + to - from
 
-/** In seconds. */
+/** The balance of a budget. `budget`, `spent` and `left` are in seconds. */
 export interface Spending {
   readonly budget: Ratio
   readonly spent: Ratio
@@ -184,7 +184,7 @@ export interface Spending {
 /** An SLO in a period, before anything is added up. */
 export interface SloPeriod {
   readonly slo: SloRow
-  /** What it promised in that period, percent. */
+  /** The target that applied in that period, in percent. */
   readonly target: string
   readonly period: Period
   /** Events a second, if its budget is in events. */
@@ -205,12 +205,12 @@ export interface Reading {
 export interface Measured extends Reading, Counts {
   /** The steps without planned work, which `bad` and `total` add up. */
   readonly counted: readonly Step[]
-  /** The seconds of budget that one of `bad` spends. */
+  /** The seconds of budget that one failed request spends, or one second of downtime for a gauge. */
   readonly secondsEach: Ratio
-  /** The times in which incidents count, and the seconds that they spent there. */
+  /** The gaps in the data, where logged incidents count instead. `estimated` is the seconds that they spent there. */
   readonly blind: readonly Span[]
   readonly estimated: Ratio
-  /** The seconds of a what-if. */
+  /** The seconds of budget that a what-if adds or takes off, for incidents without a time of day. */
   readonly supposed: Ratio
   readonly coveredRatio: number
 }
@@ -222,13 +222,13 @@ export interface SloStatus extends SloPeriod, Spending {
 
 /** A connected SLO for which Prometheus gave no numbers. */
 export interface Unmeasured extends SloPeriod {
-  /** Why, as a sentence. */
+  /** Why there are no numbers, as a sentence. */
   readonly problem: string
 }
 
 export type Standing = SloStatus | Unmeasured
 
-/** @param target percent, such as '99.9'. The others are seconds. */
+/** @param target in percent, such as '99.9'. `whole` is the window and `spent` the downtime, both in seconds. */
 export function balanceOf(target: string, whole: Ratio, spent: Ratio): Spending {
   const budget = budgetOf(targetOf(target), whole)
   const left = sub(budget, spent)

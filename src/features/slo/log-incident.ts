@@ -17,7 +17,7 @@ import { incidentText } from './incident.ts'
 import { checkTime, incidentOf, incidentsOfOutages, type ToldIncident } from './incident-time.ts'
 import { withPhases } from './phases.ts'
 
-/** Whether two may be the same: as long as each other, and at the same time or, if one has no time, on the same day. */
+/** Whether two incidents may be the same one: they're equally long, and start together or, if one has no time of day, on the same day. */
 export function isAlike(a: Incident, b: Incident, zone: string): boolean {
   if (a.endsAt === null || b.endsAt === null) return a.endsAt === b.endsAt
   if (Math.abs(a.endsAt - a.startsAt - (b.endsAt - b.startsAt)) >= 30_000) return false
@@ -25,7 +25,10 @@ export function isAlike(a: Incident, b: Incident, zone: string): boolean {
   return localOf(a.startsAt, zone).toPlainDate().equals(localOf(b.startsAt, zone).toPlainDate())
 }
 
-/** Phases need a time of day and can't be planned. Parts that don't fit are outages of their own, on the day of the one before. */
+/**
+ * Reads the text as phases if they can be: those need a time of day and can't be planned. Otherwise each part is a separate outage, by
+ * default on the day of the one before.
+ */
 function readParts(text: string, clock: Clock): readonly Outage[] {
   const parts = unlessRefused(() => readOutages(text, clock)) ?? []
   const isTimed = parts.some(({ from, written }) => (from ?? written) !== undefined)
@@ -60,7 +63,7 @@ export function readIncidents(
   })
   const phases = outages.map((outage) => incidentOf(outage, clock))
   for (const phase of phases) checkTime(phase, clock.now.epochMilliseconds)
-  // `incidentsOfOutages` would take phases that overlap for several incidents.
+  // This throws if the phases overlap, which `incidentsOfOutages` would silently read as several incidents.
   if (isOne && outages[1]?.continues) withPhases(phases[0] as Incident, phases)
   const incidents = incidentsOfOutages(outages, clock)
   if (details.failed && incidents.length > 1)

@@ -58,11 +58,11 @@ export function coverageText(status: MeasuredStatus): string {
   return `only ${tookText(covered > 5 * DAY_MS ? Math.round(covered / DAY_MS) * DAY_MS : covered)} of data`
 }
 
-/** A measured calendar window has only the budget of the part that has passed. */
+/** Adds "so far" to a running calendar window that Prometheus measures, because its budget only covers the part that has passed. */
 export const periodText = ({ measured, period, clock }: SloStatus): string =>
   measured && period.to > clock.now.epochMilliseconds ? `${period.text} so far` : period.text
 
-/** Why the budget doesn't show how the service is doing right now. It goes after the SLO's name. */
+/** What's wrong right now that the budget doesn't show, such as "has had no data since 14:02". It follows the SLO's name. */
 export function troubleText(status: MeasuredStatus): string | undefined {
   const { measured, period, clock } = status
   const now = clock.now.epochMilliseconds
@@ -70,7 +70,7 @@ export function troubleText(status: MeasuredStatus): string | undefined {
   const stopped = gapsIn(measured.steps, elapsedOf(status)).find(({ to }) => to === now)
   if (stopped) return `has had no data since ${timeText(stopped.from, clock)}`
   const latest = measured.steps.filter(({ to }) => to > now - STEP_MS)
-  // A service that gets no requests counts no errors either.
+  // A dead service gets no requests and so counts no errors, which would look healthy.
   const silent = measured.steps.findLastIndex(({ total }) => total > 0)
   const before = measured.steps.slice(0, silent + 1)
   if (sumOf(latest).total === 0 && before.every(({ total }, at) => total > 0 || at === 0))

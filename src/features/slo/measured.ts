@@ -53,26 +53,26 @@ export const elapsedOf = ({ period, clock }: SloPeriod): Span => ({
   to: Math.min(period.to, clock.now.epochMilliseconds),
 })
 
-/** Empty for an incident without a time of day, so that it overlaps nothing. */
+/** The time that an incident covers. It's empty for one without a time of day, so that it overlaps nothing. */
 export const spanOf = ({ startsAt, endsAt, clocked }: Incident, now: Ms): Span => ({
   from: startsAt,
   to: clocked ? (endsAt ?? now) : startsAt,
 })
 
-/** An error shows up with the next scrape. */
+/** An error only shows up at the next scrape, so an incident's errors may appear this long after its end. */
 const SCRAPE_MS = 60_000
 const touches = (step: Step, { from, to }: Span): boolean =>
   from < to && overlapOf(step, { from, to: to + SCRAPE_MS }) > 0
 const partIn = (step: Step, span: Span): number => overlapOf(step, span) / (step.to - step.from)
 
-/** The times of which the counters know nothing. */
+/** The spans of time for which Prometheus has no data. */
 export function gapsIn(steps: readonly Step[], { from, to }: Span): readonly Span[] {
   return [...steps, undefined]
     .map((step, at) => ({ from: steps[at - 1]?.to ?? from, to: step?.since ?? step?.from ?? to }))
     .filter((gap) => gap.to - gap.from > SCRAPE_MS)
 }
 
-/** The steps on both sides of a gap have data for only a part of their time. They count as gap too, unless they saw the outage. */
+/** The gaps, widened by the step on each side, which has data for only part of its time. A step that saw the outage still counts as data. */
 function blindSpans(steps: readonly Step[], elapsed: Span): readonly Span[] {
   const edges = new Set(gapsIn(steps, elapsed).flatMap(({ from, to }) => [from, to]))
   return gapsIn(
@@ -123,7 +123,7 @@ export function measuredStatus(of: SloPeriod, reading: Reading, supposed = ZERO)
   }
 }
 
-/** The share of the budget that so many failed requests, or seconds of a gauge, spend. */
+/** The share of the budget that `bad` failed requests spend, or `bad` seconds of downtime for a gauge. */
 export const costOf = ({ measured, budget }: MeasuredStatus, bad: number): number =>
   sign(budget) === 0 ? 0 : (bad * toNumber(measured.secondsEach)) / toNumber(budget)
 
@@ -211,7 +211,7 @@ function imagine(
   })
 }
 
-/** Those of `all` that have no twin of their own in `others`. */
+/** The phases of `all` that `others` doesn't have. Each phase of `others` cancels only one with the same times and share. */
 function without(all: readonly Incident[], others: readonly Incident[]): Incident[] {
   const keyOf = ({ startsAt, endsAt, share }: Incident): string => `${startsAt} ${endsAt} ${share}`
   const twins = Map.groupBy(others, keyOf)

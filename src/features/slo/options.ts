@@ -1,4 +1,4 @@
-// The kinds of values that /slo takes. Times and names are texts until the SLOs of the channel and the asker's zone are known.
+// The kinds of values that /slo takes. Times and names stay text here, because reading them needs the channel's SLOs and the asker's zone.
 
 import type { Kind } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
@@ -55,7 +55,7 @@ export const phaseList: Kind<string> = {
   ...when,
   async pin(text, context) {
     const clock = await clockOf(context)
-    // Without a zone they can't be placed yet, so the form asks for that.
+    // Without the asker's zone the times can't be fixed yet. Leave them as they are, and the form asks for the zone.
     return clock.isAssumed ? text : printPhases(readPhases(text, clock))
   },
 }

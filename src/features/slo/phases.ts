@@ -6,13 +6,13 @@ import type { Ms, Phase } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { badWhen, MOST_PHASES } from '../../values/outage/report.ts'
 
-/** Of an incident with several phases, that's the worst one's. */
+/** The share as a ratio. For an incident with several phases, it's that of the worst one. */
 export function shareOf({ share }: Pick<Phase, 'share'>): Ratio {
   const [part = '1', whole = '1'] = share.split('/')
   return ratio(BigInt(part), BigInt(whole))
 }
 
-/** At least one. Each comes as an incident of its own, so whatever counts or describes an incident takes a phase too. */
+/** The phases of an incident, at least one. Each has the shape of an incident, so functions that take an incident take a phase too. */
 export const phasesOf = <T extends Incident>(incident: T): readonly T[] =>
   incident.phases ? incident.phases.map((phase) => ({ ...incident, ...phase, phases: null })) : [incident]
 
@@ -22,7 +22,7 @@ export const allPhasesOf = (incidents: readonly Incident[]): readonly Incident[]
     ? incidents.flatMap(phasesOf).sort((a, b) => a.startsAt - b.startsAt)
     : incidents
 
-/** Only what belongs to a phase, and always in the same shape, so that two can be compared. */
+/** Only the fields of a phase, always in the same shape, so that two can be compared. */
 export const barePhase = ({ startsAt, endsAt, clocked, share, shareOf = '' }: Phase): Phase => ({
   startsAt,
   endsAt,

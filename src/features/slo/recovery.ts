@@ -9,7 +9,7 @@ import { isMeasured } from './measured.ts'
 import { troubleText } from './measured-text.ts'
 import { backBy } from './status.ts'
 
-/** The first moment by which so many seconds have come back. Incidents may overlap, so it's found by bisection. */
+/** The first moment at which `seconds` of budget have come back. Incidents may overlap, so it's found by bisection. */
 function whenBack(status: SloStatus, seconds: Ratio): Ms {
   const { from, to, kind } = status.period
   if (kind === 'calendar') return to

@@ -38,13 +38,13 @@ export const sloAnswer = z.strictObject({
   saved: z.enum(['new', 'changed', 'asked', 'removed']),
 })
 
-/** "30 days", "a calendar month": how a window is said after the target. */
+/** A window as it's worded after the target, such as "30 days" or "a calendar month". */
 const windowText = (window: string): string =>
   isCalendar(window) ? `a calendar ${window}` : `${window.slice(0, -1)} ${window === '1d' ? 'day' : 'days'}`
 export const promiseText = ({ target: percent, window }: Pick<SloRow, 'target' | 'window'>): string =>
   `${percent}% over ${windowText(window)}`
 
-/** Rolling windows in days, and calendar ones by their unit. */
+/** Reads a window as it's stored: "30d" for a rolling one, or a unit such as "month" for a calendar one. Throws a Refusal for any other. */
 export function readWindow(given: string): string {
   const low = given
     .toLowerCase()
@@ -78,7 +78,7 @@ function refuseBusinessHours(name: string, raw: Raw): void {
   ).offering([{ label: 'Save it for all hours', call: sloCall('set', { ...raw, window }) }])
 }
 
-/** Words that begin a line of /slo can't be names, since they would hide them. */
+/** An SLO can't have one of these names, because a typed /slo line would then mean two things. */
 const RESERVED = /^(?:all|last|this|the|it|slo|budget|outage|incident|undo|help)$/i
 export const readName = (given: string): string => {
   const name = withoutMentions(given).trim().replace(/\s+/g, ' ')
@@ -124,7 +124,7 @@ export function nextRevision(
     }),
     ...change,
     target: percent,
-    // A colleague elsewhere who changes the target doesn't move the start of the month.
+    // A calendar window keeps its zone, so a colleague in another zone who changes the target doesn't move the start of the month.
     zone: before && isCalendar(before.window) ? before.zone : zone,
     setBy: person,
     since: now.epochMilliseconds,
@@ -290,7 +290,7 @@ export function answerOf(
   } as Reply['answer']
 }
 
-/** For an SLO that was told rather than asked to be kept. */
+/** Offers to save an SLO that somebody mentioned without asking to save it. */
 export const offer = form({
   about: 'Ask whether an SLO that was told should be remembered',
   hidden: 'plumbing',

@@ -27,7 +27,7 @@ import { elapsedOf, indicatorOf, measuredStatus } from './measured.ts'
 
 const MOST_DAYS_READ = 410
 
-/** Rejects with NoData. */
+/** Reads an SLO's status from Prometheus. Rejects with NoData if there are no usable numbers. */
 async function measure(
   of: SloPeriod,
   indicator: Indicator,
@@ -52,7 +52,7 @@ async function measure(
   return measuredStatus(of, { indicator, steps, ownFigure })
 }
 
-/** In the order of their starts. One without a time of day only belongs to the period that has its start. */
+/** An SLO's logged incidents in a period, the earliest first. One without a time of day only belongs to the period that has its start. */
 export async function incidentsIn(slo: SloRow, period: Period, context: Pick<Context, 'store'>): Promise<Incident[]> {
   const { workspace, place, key } = slo
   const found = await withStore(context, ({ slos }) =>
@@ -61,7 +61,7 @@ export async function incidentsIn(slo: SloRow, period: Period, context: Pick<Con
   return found.filter(({ clocked, startsAt }) => clocked || startsAt >= period.from)
 }
 
-/** Where an SLO stands, or why Prometheus can't tell. `waitMs` is for answers that are worth giving without the budget. */
+/** Where an SLO stands, or why Prometheus can't tell. `waitMs` limits the wait, for replies that are still useful without the budget. */
 export async function standingOf(
   slo: SloRow,
   context: Pick<Context, 'store' | 'prometheus'>,
@@ -81,7 +81,7 @@ export async function standingOf(
   })
 }
 
-/** Throws NoData instead of giving no numbers. */
+/** Returns the standing if it has numbers, and throws NoData otherwise. */
 export function known<T extends SloPeriod>(standing: T | Unmeasured): Exclude<T, Unmeasured> {
   if ('problem' in standing) throw new NoData(`I can't tell where ${standing.slo.name} stands. ${standing.problem}`)
   return standing as Exclude<T, Unmeasured>

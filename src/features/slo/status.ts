@@ -77,7 +77,7 @@ export const remainingAnswer = z.strictObject({
 
 export { leftText }
 
-/** They're null if Prometheus gave no numbers. */
+/** The balance in a JSON answer. The seconds are null if Prometheus gave no numbers. */
 export const secondsAnswer = z.strictObject({
   budgetSeconds: z.number().nullable(),
   spentSeconds: z.number().nullable(),
@@ -122,7 +122,7 @@ export function statusLine(status: SloStatus): Span[] {
   ]
 }
 
-/** Sharing an SLO or changing its window doesn't change its target. */
+/** When the current target was set. It skips later revisions that only changed the window or the sharing. */
 function targetSince(slo: SloRow, since = slo.since): Ms {
   const before = termsAt(slo, since)
   return before.target === slo.target && before.since < since ? targetSince(slo, before.since) : since
@@ -136,24 +136,27 @@ export function backBy(status: SloStatus, at: Ms): Ratio {
   return sub(spent, spentIn(incidents, { ...period, from }, clock.now.epochMilliseconds, status.traffic))
 }
 
-/** The same in words, such as "12 minutes". Empty if nothing comes back. */
+/** What `backBy` gives, in words such as "12 minutes". Empty if nothing comes back. */
 export function backText(standing: Standing, at: Ms): string {
   if ('problem' in standing) return ''
   const back = backBy(standing, at)
   return sign(back) > 0 ? amountText(standing, back) : ''
 }
 
-/** When the budget runs out if what's running goes on as it is. Empty if nothing runs, if it's gone, or if it lasts. */
+/**
+ * Says when the budget runs out if the running incident goes on. Empty if none is running, if the budget is gone, or if it outlasts the
+ * window.
+ */
 export function runsOutText(standing: Standing | undefined): string {
   if (!standing || 'problem' in standing || isMeasured(standing) || sign(standing.left) <= 0) return ''
   const { incidents, period, left, clock } = standing
   const now = clock.now.epochMilliseconds
   const running = incidents.flatMap(phasesOf).filter(({ endsAt, planned }) => endsAt === null && !planned)
-  // A count doesn't grow until somebody corrects it.
+  // A count of failed events only changes when somebody corrects it, so there's nothing to extrapolate.
   if (standing.traffic && running.some(({ failed }) => failed)) return ''
   const share = Math.max(0, ...running.map((phase) => toNumber(shareOf(phase))))
   const horizon = period.kind === 'rolling' ? now + period.to - period.from : period.to
-  // Older incidents may leave a rolling window meanwhile, and each gives it longer.
+  // Older incidents may leave a rolling window meanwhile and give budget back, so repeat until the time settles.
   let [before, at] = [0, now]
   while (at - before >= 1000 && at < horizon) {
     before = at
@@ -163,7 +166,7 @@ export function runsOutText(standing: Standing | undefined): string {
   return ` If it goes on like this, the budget runs out at about ${timeText(at, clock).replace('today ', '')}.`
 }
 
-/** What happens next: it keeps counting, or some of it comes back. For a measured SLO, what its number doesn't show. */
+/** The line below the balance: the running incident, or when budget comes back. For a measured SLO, what its number doesn't show. */
 export function outlook(status: SloStatus): string {
   const { slo, period, incidents, spent, clock } = status
   if (isMeasured(status)) {
@@ -225,7 +228,7 @@ function details(status: SloStatus): Block[] {
   ]
 }
 
-/** Logs a time that Prometheus pointed to, once however many press it. */
+/** A button that logs a burn or a gap from Prometheus as an incident. It logs only once, however many people press it. */
 export function logButton(
   label: string,
   { slo, clock }: SloPeriod,
@@ -248,7 +251,7 @@ export function statusReply(
 ): Reply {
   const { slo, target, period, incidents, budget, clock, measured } = status
   const share = (part: Ratio): number | null => (sign(budget) === 0 ? null : toNumber(div(part, budget)))
-  // A rolling window ends now, unless it says otherwise.
+  // The answer only gives a start and an end if the period isn't a rolling window that ends now.
   const isFixed = period.kind === 'calendar' || period.to !== clock.now.epochMilliseconds
   const logged = incidents.filter(({ number }) => number > 0)
   const answer: z.infer<typeof remainingAnswer> = {

@@ -18,7 +18,7 @@ export interface Supposition {
   readonly happened: readonly Incident[]
   /** What counts beside the logged incidents. */
   readonly extra: readonly Incident[]
-  /** Whether `extra` is made up, rather than told as a fact. */
+  /** Whether `extra` is imagined, and didn't really happen. */
   readonly isImagined: boolean
   /** A logged incident, and what counts in its place. */
   readonly changed?: { readonly number: number; readonly instead: Incident | undefined } | undefined
@@ -31,14 +31,14 @@ export const liesAhead = ({ startsAt, endsAt, clocked }: Incident, now: Ms): boo
 /** An imagined incident with the count that it would have had: as many failures for each minute and share as the real one. */
 export function withScaledCount<T extends Incident>(real: Incident, imagined: T, now: Ms): T {
   if (!real.failed || imagined.failed !== real.failed) return imagined
-  // If nobody told the real share, the count can't be scaled to another one, and the traffic gives the estimate.
+  // A full outage may only be the default share, so its count can't be scaled to another share. Drop it, and estimate from the traffic.
   if (isFullOutage(real) && !isFullOutage(imagined)) return { ...imagined, failed: null }
   const weight = (each: Incident): number => lengthOf(each, now) * toNumber(meanShareOf(each, now))
   const factor = weight(real) > 0 ? weight(imagined) / weight(real) : 1
   return { ...imagined, failed: BigInt(Math.round(Number(real.failed) * factor)).toString() }
 }
 
-/** What lies ahead is charged to today's budget. */
+/** Moves an incident that lies in the future to today, so that it's charged to today's budget. */
 function chargedNow(incident: Incident, now: Ms): Incident {
   if (!liesAhead(incident, now)) return incident
   const share = fractionOf(toNumber(meanShareOf(incident, now)))
@@ -53,7 +53,10 @@ function chargedNow(incident: Incident, now: Ms): Incident {
   }
 }
 
-/** The part that has passed keeps its times, so that it still overlaps what it did. */
+/**
+ * Splits an incident that reaches into the future. Its past keeps its times, so it still overlaps other incidents, and the rest is charged
+ * to today.
+ */
 function splitAtNow(incident: Incident, now: Ms): readonly Incident[] {
   if (!incident.clocked || !liesAhead(incident, now)) return [incident]
   if (incident.failed) return [chargedNow(incident, now)]

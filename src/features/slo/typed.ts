@@ -21,7 +21,7 @@ export interface Words extends Unnamed {
   readonly clock: Clock
 }
 
-/** The forms by the words that name them. No SLO may be called so. */
+/** The words that pick a form on a typed line. No SLO may have one of them as its name. */
 export const COMMAND_WORDS: Readonly<Record<string, FormName<'slo'>>> = {
   show: 'show',
   status: 'show',
@@ -70,7 +70,8 @@ export const LEDGER_READERS: Readers = {
   edit: readEdit,
   remove(words) {
     const { name, incident } = whichIncident(words)
-    // "/slo remove checkout" may mean the SLO.
+    // "/slo remove checkout" may mean the SLO itself. Passing the name as the incident makes the form ask, and not remove the last
+    // incident.
     return sloCall('remove', incident || words.given.incident ? { name, incident } : { incident: name })
   },
   postmortem: (words) => sloCall('postmortem', whichIncident(words)),
@@ -113,7 +114,7 @@ function nameAndPeriod(words: Words): { readonly name: string | undefined; reado
   return { name, period }
 }
 
-/** A length under a day is hardly one: "timeout after 30s". */
+/** Whether the text is only a period. A length under a day isn't taken for one, as in "timeout after 30s". */
 function isPeriod(text: string): boolean {
   const [only, other] = valuesIn(text)
   if (!only) return /^all(?: time)?$/i.test(text)
@@ -158,12 +159,12 @@ function readEdit({ text, given, isTail, slos, clock }: Words): Call {
   const change = askingOn(sloCall('edit', which), () => withDifference(words))
   // The values come first, and any number after a word is a part of the note.
   if (startsWithValue(change)) return readValues(change, clock, (report) => editCall(which, report, change))
-  // Nor is a mistyped "last" a new note.
+  // The words are only a new note if the incident is known. Otherwise they may be a mistyped "last", so they name the incident.
   const isNote = incident !== '' || isTail || given.incident !== undefined
   return sloCall('edit', isNote ? { ...which, note: words } : { name: own, incident: rest })
 }
 
-/** A question back keeps the values that are clear, so that its answer completes the call. */
+/** Runs `read`. If that asks a question back, the question keeps `call`, so that its answer completes the call. */
 function askingOn<T>(call: Call, read: () => T): T {
   try {
     return read()
@@ -172,7 +173,7 @@ function askingOn<T>(call: Call, read: () => T): T {
   }
 }
 
-/** For a button, which two people may press. */
+/** Makes a log call skip a repeat, because two people may press its button. */
 export const loggingOnce = (call: Call): Call => (call.form === 'log' ? onlyOnce(call) : call)
 
 /** The call for values with a note behind them. Throws a Refusal with a call for each reading if a word may be either. */
@@ -228,14 +229,14 @@ function quotedName(text: string): NameAndRest | undefined {
   return name === undefined ? undefined : [name, rest]
 }
 
-/** The longest beginning that names an SLO. */
+/** Splits off the longest run of first words that names a saved SLO. */
 function savedName(text: string, slos: readonly SloName[]): NameAndRest | undefined {
   const ends = [...text.matchAll(/\S+/g)].slice(0, 6).map(({ index, 0: word }) => index + word.length)
   const readings = ends.map((to): NameAndRest => [text.slice(0, to).replace(/[,:]$/, ''), text.slice(to).trim()])
   return readings.findLast(([name = '']) => findName(name, slos))
 }
 
-/** Other words behind it may belong to a name that isn't saved: "api gateway". */
+/** The saved name that the text begins with. It's unsure if other words follow, since "api gateway" may be an unsaved name and not "api". */
 export function leadingName(text: string, slos: readonly SloName[]): LeadingValue | undefined {
   const [name, rest = ''] = savedName(text, slos) ?? []
   return name === undefined ? undefined : { text: name, isSure: rest === '' || startsWithValue(rest) }

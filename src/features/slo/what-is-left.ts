@@ -8,7 +8,7 @@ import { clockOf } from '../../values/asker-zone.ts'
 import { windowOf } from './ledger.ts'
 import { statusOf } from './standing.ts'
 
-/** A burn rate or a row of outages uses up what is left, and not a full budget. */
+/** Adds the SLO's real balance to a calculation of a burn rate or of repeated outages, which would otherwise start from a full budget. */
 export async function withWhatIsLeft(call: Call, slo: SloRow, context: Context): Promise<Call> {
   const { left: given, gone, spends, target = slo.target, window } = call.raw
   if (

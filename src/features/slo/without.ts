@@ -28,7 +28,7 @@ export const leftOut: Kind<string> = {
 
 const MOST_NAMED = 5
 
-/** Those of the window that a number, a severity, a day or a period names. Throws a Refusal if there are none. */
+/** The window's incidents that a number, a severity, a day or a period names. Throws a Refusal if there are none. */
 async function incidentsNamed(
   part: string,
   { slo, incidents, period, clock }: SloStatus,

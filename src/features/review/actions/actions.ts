@@ -83,7 +83,7 @@ export async function openHere(name: string | undefined, context: Context): Prom
   )
 }
 
-/** Of the whole channel, also inside a review's thread, unless an incident is named. */
+/** Lists overdue actions. Unless an incident is named, they're those of the whole channel, even in a review's thread. */
 async function overdueReply(as: Format | undefined, which: Which, context: Context, raw: Raw): Promise<Reply> {
   const isAll = which.incident === undefined || which.incident === 'all'
   const review = isAll ? undefined : await findReview(which, context, sloCall('actions', raw))
@@ -164,7 +164,7 @@ export const actionsForm = form({
   },
 })
 
-/** Whether the asker can read the channel or private thread of each of these. Where the platform can't tell, only whoever wrote an action sees it. */
+/** Keeps the actions whose channel or private thread the asker can read. If the platform can't tell, only an action's author sees it. */
 async function readable(actions: readonly ReviewLine[], { asker }: Context): Promise<readonly ReviewLine[]> {
   const here = [asker.place, asker.channel]
   const homeOf = ({ place, privateTo }: ReviewLine): string => privateTo ?? place
@@ -176,7 +176,7 @@ async function readable(actions: readonly ReviewLine[], { asker }: Context): Pro
   })
 }
 
-/** It has no options, because a private reply with some is said aloud where nobody can be answered alone. */
+/** This form has no options. On a platform without private replies, a private reply to a call with options would be posted for all to see. */
 export const myActionsForm = form({
   about: "The asker's own open actions, from all channels that they are in",
   hidden: 'askable',

@@ -25,13 +25,16 @@ import { oneOf } from '../record/options.ts'
 const MORNING = '09:00'
 /** After an outage of the bot, a reminder may be this many days late. */
 const LATEST_DAYS = 3
-/** Nobody needs a reminder of what they agreed on minutes ago. */
+/** No reminder goes out for this long after an action was written, because people still remember it. */
 const QUIET_MS = 3_600_000
 
 /** Where a reminder goes. Without `call`, its buttons can't find the review. */
 type Target = Pick<ReviewCard, 'room' | 'thread' | 'zone' | 'at'> & { readonly call?: string }
 
-/** Its review's card. Some have none, such as an incident that was added to from another one's thread, so that goes to the channel. */
+/**
+ * A reminder goes to the thread of its review's card. If there's no card, as for an incident that was edited from another thread, it goes
+ * to the channel.
+ */
 async function targetOf(action: ReviewLine, store: Store): Promise<Target> {
   const { workspace, place, review, incidentPlace, incident, privateTo: thread = null, setBy } = action
   const incidents = incidentPlace && incident ? [{ place: incidentPlace, number: incident }] : []
@@ -49,7 +52,8 @@ async function remind(action: ReviewLine, card: Target, store: Store, poster: Po
   const person = personOf(owner)
   const home = action.privateTo ?? place
   const isWanted = !(await store.actions.isMuted(workspace, home))
-  // Mentioning somebody may invite them in. Where the platform can't tell who's there, it's a direct message, which has no such door.
+  // A mention may invite somebody in, so check that they're a member. If the platform can't tell, it's a direct message, where that can't
+  // happen.
   const isAway = isWanted && person !== undefined && (await poster.isIn?.(workspace, home, person)) === false
   async function button(label: string, raw: Raw) {
     // A review that isn't logged is found through its thread.

@@ -18,14 +18,14 @@ export interface Spread {
 
 export interface Figures {
   readonly period: Period
-  /** The unplanned incidents that began in the period. Those that were logged as one outage are one here, and all are in `impacts`. */
+  /** The unplanned incidents that began in the period, with only one for an outage of several services. `impacts` has all of them. */
   readonly began: readonly PastIncident[]
   readonly impacts: readonly PastIncident[]
   /** An outage that hit several SLOs is several incidents, but its times count once. */
   readonly outages: number
   /** How long anything was down. An incident that began earlier adds to this, but its times belong to the period before. */
   readonly downtime: Ms
-  /** From the first start to the last end, of those that have ended. */
+  /** The times to repair, from an outage's first start to its last end. Running ones are left out. */
   readonly repair: Spread | undefined
   readonly detect: Spread | undefined
 }
@@ -91,9 +91,9 @@ export function figureFields({ began, downtime, repair, detect }: Figures): z.in
   }
 }
 
-/** With fewer incidents on either side, one of them decides the mean. */
+/** A trend needs this many incidents in each period. With fewer, a single one decides the mean. */
 const LEAST_FOR_TREND = 5
-/** A smaller change is noise. */
+/** A change of less than this share is noise, and counts as "about the same". */
 const LEAST_CHANGE = 0.1
 
 export const trendAnswer = z.enum(['faster', 'slower', 'same', 'mixed', 'too-few'])
@@ -116,7 +116,7 @@ const TRENDS: Readonly<Record<Trend, string>> = {
   'too-few': "That's too few to call a trend, which takes five incidents in each period.",
 }
 
-/** Empty unless an outage hit several SLOs. */
+/** Explains how an outage that hit several SLOs is counted. Empty if there was none. */
 export const outagesText = ({ began, impacts, outages }: Figures): string =>
   outages < began.length
     ? `Some hit several SLOs at once, so that's ${plural(outages, 'outage')}, and the times count each once.`

@@ -19,7 +19,7 @@ export interface PastIncident extends Incident {
   readonly owner: SloRow
   /** The lines of its review. Incidents that were reviewed together have the same array. */
   readonly lines: readonly PastLine[]
-  /** It may have a review that can't be read here, so nothing can be said to be missing. */
+  /** It may have a review that this channel can't read, so don't report anything as missing. */
   readonly isHidden: boolean
   /** Undefined if nobody recorded it, or if the start is only known from the detection. */
   readonly timeToDetect: Ms | undefined
@@ -60,7 +60,7 @@ async function withSharedReviews(all: readonly PastIncident[], context: Context)
   for (const [outage, own] of Map.groupBy(rows, (row) => row.outage)) {
     const found = await withStore(context, ({ reviews }) => reviews.lines({ ...placeKey(asker), review: '' }, own))
     const lines = found.filter((line) => isShown(line, asker))
-    // Any service marks them as an outage of several, which has one detection.
+    // Giving each row a service makes the record treat them as one outage of several services, which has one detection.
     const record = recordOf(
       own.map((row) => ({ ...row, service: { name: row.slo } })),
       lines,
@@ -71,14 +71,14 @@ async function withSharedReviews(all: readonly PastIncident[], context: Context)
   return all.map((incident) => (incident.outage ? { ...incident, ...shared.get(incident.outage) } : incident))
 }
 
-/** An alert that fired before the impact took no time. */
+/** The time from the start to the detection. It's 0 if the alert fired before the impact began. */
 function timeToDetect(record: Parameters<typeof detectedAt>[0], incident: ReviewedIncident): Ms | undefined {
   const at = detectedAt(record, incident)
   const isKnown = at !== undefined && at !== incident.startsAt && incident.clocked === 1
   return isKnown ? Math.max(0, at - incident.startsAt) : undefined
 }
 
-/** Those that touch the period, in the order of their starts. One without a time of day only belongs to the period that has its start. */
+/** The incidents that touch the period, the earliest first. One without a time of day only belongs to the period that has its start. */
 export async function loadHistory(slos: readonly SloRow[], period: Period, context: Context): Promise<PastIncident[]> {
   const audience = audienceOf(context.asker)
   const [from, to] = [period.from - REVIEW_SPAN_MS, endOf(period) + REVIEW_SPAN_MS]
@@ -115,13 +115,13 @@ export async function loadHistory(slos: readonly SloRow[], period: Period, conte
 export const textsOf = ({ lines }: PastIncident, kinds: readonly LineKind[]): string[] =>
   lines.filter(({ kind }) => kinds.includes(kind)).map(({ text }) => text)
 
-/** For counting: of the incidents that were logged as one outage of several services, only the first. */
+/** Keeps only the first incident of each outage that hit several services, so that the outage counts once. */
 export const countedOnce = <T extends Incident>(incidents: readonly T[]): T[] => {
   const seen = new Set<string>()
   return incidents.filter(({ outage }) => !outage || (!seen.has(outage) && seen.add(outage)))
 }
 
-/** A review logs an outage on each SLO that it hit. So does an import, which only shows that by the same times and the same note. */
+/** Groups the incidents of one outage. A review links them by `outage`, and imported ones are matched by their times and note. */
 export const byOutage = (incidents: readonly PastIncident[]): readonly (readonly [PastIncident, ...PastIncident[]])[] =>
   [
     ...Map.groupBy(

@@ -14,7 +14,7 @@ function calendarAround(at: Ms, unit: string, zone: string, back: number) {
   return readCalendar(`${calendarName(unit, localOf(at, zone).toPlainDate(), back)}@${zone}`)
 }
 
-/** Undefined unless it's a whole week, month, quarter or year in this zone. */
+/** Whether the period is a whole week, month, quarter or year in this zone. Undefined if it's none of them. */
 export const unitOf = ({ from, to }: Period, zone: string): (typeof UNITS)[number] | undefined =>
   UNITS.find((unit) => {
     const whole = calendarAround(from, unit, zone, 0)
@@ -36,7 +36,7 @@ export function periodBefore(period: Period, zone: string): Period {
   if (whole) return { from: whole.from, to: whole.to, kind: 'calendar', text: `in ${whole.name}` }
   if (period.kind === 'rolling') {
     const from = 2 * period.from - period.to
-    // Unlike a rolling period it leaves out its last instant, which is the first of the other.
+    // It's marked as a calendar period so that it leaves out its last instant, which belongs to the later period.
     return {
       from,
       to: period.from,

@@ -11,12 +11,12 @@ import { type PastIncident, textsOf } from './load.ts'
 export interface Recurring {
   /** The library's name for the failure, or the words that they share. */
   readonly name: string
-  /** Our reading of different words, which the reader should be able to check. */
+  /** The causes are worded differently and were matched by their kind of failure, so the report quotes them. */
   readonly isAlike: boolean
   /** None has a recorded cause, so only their notes agree. */
   readonly isOfNotes: boolean
   readonly incidents: readonly PastIncident[]
-  /** Those of the period before. */
+  /** The incidents with this cause in the period before. */
   readonly earlier: readonly PastIncident[]
 }
 
@@ -29,12 +29,12 @@ export function causesOf(incident: PastIncident): readonly string[] {
 }
 
 interface Reading {
-  /** Its keywords in one order, so that "the cert expired" and "an expired certificate" are the same. */
+  /** The cause's keywords, sorted, so that "the cert expired" and "an expired certificate" are the same. */
   readonly words: string
   readonly failure: Concept | undefined
 }
 
-/** After this many causes other people's messages get their turn. */
+/** Yield to the event loop after this many causes, so that other messages aren't held up. */
 const CAUSES_IN_A_TURN = 100
 
 async function readCauses(causes: readonly string[], context: Pick<Context, 'library'>): Promise<Map<string, Reading>> {
@@ -71,7 +71,7 @@ export async function recurringCauses(
         isNow.has(each) ? 'incidents' : 'earlier',
       )
       const [{ cause, failure }] = own as [(typeof own)[number]]
-      // "Incident with checkout" says nothing of why.
+      // Skip a cause that has no words beyond a service's name, such as "Incident with checkout".
       if (incidents.length === 0 || all.length < 2 || searchWords(cause, slos).length === 0) return []
       const alike = new Set(own.map(({ words }) => words)).size > 1 ? failure : undefined
       const isOfNotes = all.every((each) => recordedCauses(each).length === 0)
@@ -80,7 +80,7 @@ export async function recurringCauses(
     .sort((a, b) => b.incidents.length - a.incidents.length || b.earlier.length - a.earlier.length)
 }
 
-/** One outage that hit several SLOs hasn't come back, and neither has one of several in a review. */
+/** Keeps one incident for each outage and each review, so that a cause doesn't seem to recur just because it hit several SLOs. */
 function separateOutages(incidents: readonly PastIncident[]): readonly PastIncident[] {
   const seen = new Set<unknown>()
   return incidents.filter(({ startsAt, endsAt, lines }) => {

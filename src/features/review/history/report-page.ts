@@ -39,7 +39,7 @@ export interface Report {
   readonly id: string
   readonly unit: 'month' | 'quarter'
   readonly clock: Clock
-  /** The worst first. */
+  /** Where each SLO stands, the worst first. */
   readonly standings: readonly Standing[]
   readonly figures: Figures
   readonly before: Figures
@@ -64,7 +64,7 @@ const isRunning = (report: Report): boolean => report.figures.period.to > nowOf(
 /** Words that teams use, the worst first. Numbered ones sort themselves. */
 const SEVERITY_WORDS = ['critical', 'major', 'high', 'medium', 'moderate', 'minor', 'low']
 
-/** The worst first, and those without one last, under null. */
+/** Groups incidents by severity, the worst first. Those without one come last, under null. */
 export function bySeverity(incidents: readonly PastIncident[]): Map<string | null, PastIncident[]> {
   const rank = (word: string): number =>
     word === '' ? Infinity : SEVERITY_WORDS.indexOf(word) + 1 || (/\d/.test(word) ? 0 : 99)
@@ -81,7 +81,7 @@ function fewText(names: readonly string[]): string {
   return listText(more > 1 ? [...names.slice(0, MOST.names), `${more} more`] : names)
 }
 
-/** An empty ledger from before the SLO was saved doesn't show that all went well. */
+/** Whether the SLO was only saved after the period and has no incidents in it. That doesn't show that all went well. */
 const isUntracked = ({ slo, period, incidents }: Standing): boolean =>
   !slo.indicator && incidents.length === 0 && termsAt(slo, 0).since >= period.to
 
@@ -194,7 +194,7 @@ function budgetBlocks(report: Report, charts: ReadonlyMap<SloRow, readonly Block
       const drawn = (charts.get(each.slo) ?? []).flatMap((block) =>
         block.kind === 'chart' ? chartText(block.chart) : [],
       )
-      // Without a chart or a gap, its row has said it all.
+      // Without a chart or a gap in the data, there's nothing to add to the SLO's row in the table.
       if (drawn.length === 0 && !gaps) return []
       return [
         text(...overviewLine(each), '.', gaps && ` ${gaps}`),
@@ -378,6 +378,6 @@ export function reportPage(report: Report, charts: ReadonlyMap<SloRow, readonly 
     ...section('Overdue actions', actionBlocks(report, named)),
     ...(hasIncidents ? section('Incidents without a review', unreviewedBlocks(report, named)) : []),
   ]
-  // The title is one level above the other headings.
+  // Dropping the first "#" puts the title one level above the other headings.
   return markdownReply({ blocks }).slice(1)
 }

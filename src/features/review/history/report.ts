@@ -56,7 +56,7 @@ export const reportAnswer = figuresAnswer.extend({
 
 const EXAMPLE = '/slo report last month'
 const LIKELY = ['this month', 'last month', 'this quarter', 'last quarter']
-/** The file has them all. */
+/** The chat shows only this many charts. The attached file has all of them. */
 const MOST_CHARTS = 4
 const MOST_RECURRING = 20
 

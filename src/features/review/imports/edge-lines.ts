@@ -10,15 +10,15 @@ import { cuesOf } from '../../../values/timeline/cues.ts'
 import type { Doubt, Roles, TimelineLine } from '../../../values/timeline/roles.ts'
 
 export const EDGE_WEIGHTS = join(REVIEW_TRAINING, 'timelines/weights.bin')
-/** Each has a model of its own, which says how likely a line is to be it. */
+/** The moments to find in a timeline. Each has its own learned model, which says how likely a line is to mark it. */
 export const EDGES = ['start', 'detected', 'end'] as const
 type Edge = (typeof EDGES)[number]
-/** Of a line, and of a timeline. Longer ones are unlike those that it learned from. */
+/** The most characters of a line, and the most lines of a timeline. The models weren't trained on longer ones. */
 const [LONGEST, MOST_LINES] = [300, 40]
 /** How likely another line has to be, and how many times likelier than the one that the rules took. */
 const [LEAST, RIVAL] = [0.1, 2]
 
-/** For each line. After a change, run `npm run learn -- timelines`. */
+/** The features of each line, for the learned models. After a change, run `npm run learn -- timelines`. */
 export function lineFeatures(lines: readonly string[]): number[][] {
   const all = lines.map((line) => words(line.slice(0, LONGEST).replace(/\d+/g, '0')).map((word) => word.slice(0, 6)))
   const cues = lines.map((line) => {
@@ -63,7 +63,7 @@ function rivalOf(
   const isUnusual = lines.filter(({ role }) => role === 'start')[1] || stretches[1] || lines.some(({ until }) => until)
   const ranked = isUnusual ? [] : rankedAs(edge, lines)
   const own = ranked.find(({ line }) => taken.includes(line.at))?.chance ?? 0
-  // Many timelines don't say when it was detected, and nobody is asked about that.
+  // Another line for the detection needs a higher chance, because many timelines have none and it's changed without a question.
   const least = edge === 'detected' ? 0.5 : LEAST
   return ranked.find(({ chance }) => chance > Math.max(least, RIVAL * own))?.line
 }

@@ -48,7 +48,7 @@ function editsOf(fact: Fact, review: Review): Edit[] {
 export interface Step {
   readonly fact: Fact
   readonly edits: readonly Edit[]
-  /** Before and after, in words. Empty if it changes nothing, or can't be done. */
+  /** The change in words, from the old value to the new one. Empty if it changes nothing, or can't be made. */
   readonly said: string
 }
 
@@ -61,7 +61,7 @@ export function stepsOf(facts: readonly Fact[], review: Review): Step[] {
     if (!after) return { fact, edits: [], said: '' }
     const said = changesBetween(before, after).map((change) => change.said)
     const added = after.incidents.find(({ id }) => !before.incidents.some((old) => old.id === id))
-    // "Down for 5 hours in 3 phases" wouldn't show what is being accepted.
+    // List the phases, because "down for 5 hours in 3 phases" wouldn't show what is being accepted.
     if (added)
       said.push(
         `That's ${listText(phasesOf(added).map((phase) => phaseText(phase, added.startsAt, review.clock.zone)))}.`,

@@ -1,4 +1,5 @@
-// Runs the check for what was left over on a paste or a postmortem, and decides whether that's asked about or only said.
+// Checks a paste or a postmortem for times, shares and names that weren't counted, and decides whether to ask about them or only mention
+// them.
 
 import type { Clock } from '../../../declarations/values.ts'
 import { grouped } from '../../../replies/plain-text.ts'
@@ -25,12 +26,12 @@ export interface Checked {
   readonly mustAsk: boolean
 }
 
-/** Another service and "some users" are only named under the answer, and in a chat a share is too. */
+/** Whether to ask before counting the outage. Another service and "some users" only get a remark, and so does a share outside a document. */
 const mustAsk = (left: readonly LeftOver[], isDocument: boolean): boolean =>
   left.some(({ kind }) => kind !== 'name' && kind !== 'some' && (isDocument || kind !== 'share'))
 
 const MOST_RECALLED = 5
-/** In words. A row with only a time, a day and an author has its text below it. */
+/** The most words in a header row, which has only a time, a day and an author, with its text in the row below. */
 const LONGEST_HEADER = 6
 
 const wordsIn = (text: string): string[] => text.match(/\p{L}{2,}/gu) ?? []
@@ -42,7 +43,7 @@ function passagesAround(story: string, { entries }: Layout): Passage[] {
     entries.filter(({ isRecalled }) => !isRecalled),
     ({ stamp }) => stamp.time,
   )
-  // The row of "T+5" doesn't have its time.
+  // A row with a relative time such as "T+5" doesn't contain the clock time that it was resolved to.
   const relative = entries.findLast(({ stamp }) => stamp.later)?.text
   function isListed(row: string): boolean {
     const sameTime = listed.get(stampsIn(row)[0]?.time ?? '')
@@ -54,7 +55,7 @@ function passagesAround(story: string, { entries }: Layout): Passage[] {
   }
   const [first, last] = [rows.findIndex(isListed), rows.findLastIndex(isListed)]
   const [above, below] = [rows.slice(0, Math.max(first, 0)), last < 0 ? [] : rows.slice(last + 1)]
-  // Below the last time may stand its own text.
+  // The rows below the last time may be that entry's own text.
   const ends = entries
     .slice(-MOST_RECALLED)
     .map(({ text }) => text)
@@ -62,7 +63,7 @@ function passagesAround(story: string, { entries }: Layout): Passage[] {
   return [...above, ...below.filter((row) => !ends.includes(row.trim()))].map((text) => ({ text, isSummary: true }))
 }
 
-/** In characters, because every button of a question carries it. */
+/** The most characters of a summary to keep, because every button of a question carries it. */
 const LONGEST_SUMMARY = 1000
 
 /** The sentences of its summary that the outage has to be checked against, once its start and end have been picked. */
@@ -84,7 +85,7 @@ export function checkOutage(
   isDocument: boolean,
   clock: Clock,
 ): Checked {
-  // Of several outages, it may be the share of only one.
+  // With several outages, a stated share may belong to only one of them, so it isn't applied.
   const share = isDocument && counted.stretches.length === 1 ? statedShare(passages, clock) : undefined
   const left = leftOverIn({ ...counted, percents: [share?.percent ?? 100] }, passages, clock.now)
   return { share, left, mustAsk: mustAsk(left, isDocument) }

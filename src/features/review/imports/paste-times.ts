@@ -29,7 +29,7 @@ import { checkPaste } from './paste-check.ts'
 export interface Extras {
   readonly postmortem?: Postmortem
   readonly secondPassFrom?: Ms | undefined
-  /** As a language model found them in the paste. They only fill what the review lacks. */
+  /** The service and the lead that a language model found in the paste. They only fill what the review lacks. */
   readonly service?: string | undefined
   readonly lead?: string | undefined
 }
@@ -72,7 +72,7 @@ async function reviewFor(timeline: Timeline, current: Review, pasted: string, co
   return reviewOf({ ...current.subject, slo: slo?.name, incidents, told: [], review }, context)
 }
 
-/** Its timeline has no date, and the rest of it names several. */
+/** Asks for the day, for a postmortem whose timeline has no date while the rest of it names several. */
 function whichDay(postmortem: Postmortem, others: readonly Temporal.PlainDate[], more: Partial<Raw>): Refusal {
   const { source, timeline, borrowedDay = '' } = postmortem
   const days = [borrowedDay, ...others.slice(0, 2).map((day) => day.toLocaleString('en-GB', { dateStyle: 'long' }))]

@@ -16,7 +16,7 @@ export interface Proposal extends ThreadMessage {
   readonly happenedAt: Ms | null
   /** The text doesn't name that time, so the model worked it out. */
   readonly isInferred?: boolean | undefined
-  /** As the model has read it. Without this, they're read from the text. */
+  /** An action's owner, day, ticket and state as the model read them. Without this, they're read from the text. */
   readonly action?: Pick<ReviewLine, 'owner' | 'due' | 'ticket' | 'done'>
   readonly isTicked: boolean
 }
@@ -31,7 +31,7 @@ const LONGEST_QUOTE = 900
 const startsWithTime = (text: string): boolean =>
   stampsIn(text).some(({ from }) => /^[\s•*[(~-]*$/.test(text.slice(0, from)))
 
-/** Such as "Alert triggered", which doesn't say what it's about. */
+/** Whether an alert's title says only its state, such as "Alert triggered", and not what it's about. */
 const isBare = (title: string): boolean => title.split(' ').length <= 2 && stateOfAlert(title) !== undefined
 
 /** An alert's title, and the line that says what or how much if the title doesn't. */
@@ -45,7 +45,7 @@ function gistOfAlert(text: string): string {
   return [head, (shareOfAlert(head) ? undefined : body.find(shareOfAlert)) ?? []].flat().join('\n')
 }
 
-/** When it said what it says now. Monitoring edits an alert once it's resolved. */
+/** When a message got its current text. Monitoring edits an alert once it's resolved, so then it's the time of that edit. */
 export const saidAt = ({ isApp, text, at, editedAt = at }: ThreadMessage): Ms =>
   isApp && stateOfAlert(text) === 'resolved' ? editedAt : at
 
@@ -76,7 +76,7 @@ export function proposalOf({ label: _, ...item }: Item, kind: LineKind, zone: st
   const now = Temporal.Instant.fromEpochMilliseconds(item.at)
   const entries = stamp && (leads || !other) ? [{ stamp, text: '', heading: undefined }] : []
   const [named] = placeInTime({ entries }, { now, zone: item.zone ?? zone, near: item.at })
-  // "Next update at 15:00" happened when it was written.
+  // A time in the future, as in "Next update at 15:00", isn't the line's time. The line then gets the time when it was written.
   const isPast = named !== undefined && named.at <= item.at + 60_000
   const text = (isPast && leads && withoutStamp(item.text, stamp)) || item.text
   return {
@@ -102,7 +102,7 @@ export function byRules(items: readonly Item[], zone: string): readonly Proposal
     if (text.endsWith('?') || !(label || startsWithTime(text))) return []
     const proposal = proposalOf(item, label?.kind ?? 'timeline', zone)
     if (!label && !/\p{L}{3}/u.test(proposal.text.replace(/^\S*\d\S*/, ''))) return []
-    // An earlier cause may have been a guess.
+    // If a later message names a cause too, this one may have been a guess. Untick it, or drop it if the later one replaces it.
     const successor = label?.kind === 'cause' && later.find((each) => each.label?.kind === 'cause')
     return successor ? (successor.label?.replaces ? [] : { ...proposal, isTicked: false }) : proposal
   })

@@ -16,7 +16,7 @@ export const timedAs = (outage: Outage | undefined, { from, to }: Stretch, zone:
   day: localOf(from, zone).toPlainDate().toString(),
 })
 
-/** An outage that was told without its times gets them, and keeps its share. */
+/** The edits that add these stretches. An outage that the review has without times gets them, and keeps its share. */
 export function stretchEdits(
   review: Review,
   stretches: readonly Stretch[],

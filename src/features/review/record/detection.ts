@@ -4,10 +4,10 @@ import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { detectedIn, type Review, type ReviewedIncident } from './review.ts'
 
-/** An alert may fire before users are affected. Any earlier, and its time is probably on another clock. */
+/** An alert may fire up to this long before users are affected. An earlier one is probably written in another time zone. */
 const EARLIEST_WARNING_MS = 3_600_000
 
-/** Until somebody sets it, it's the time of the first line that tells of noticing. */
+/** When an incident was detected. Unless somebody has set that, it's the time of the first timeline line that tells of noticing it. */
 export function detectedAt(
   review: Pick<Review, 'incidents'> & { readonly lines: readonly Pick<ReviewLine, 'kind' | 'role' | 'happenedAt'>[] },
   incident: Incident & Pick<ReviewedIncident, 'detected'>,

@@ -43,11 +43,11 @@ export type Edit =
   | { readonly op: 'drop-incident'; readonly id: number }
   | { readonly op: 'join-incidents'; readonly ids: readonly number[] }
   | { readonly op: 'set-phases'; readonly id: number; readonly phases: readonly Phase[] }
-  /** It takes the place of whatever the incident had at its time. */
+  /** The new phase replaces whatever the incident had during that time. */
   | { readonly op: 'add-phase'; readonly id: number; readonly phase: Phase }
   | { readonly op: 'change-phase'; readonly id: number; readonly index: number; readonly set: Partial<Phase> }
   | { readonly op: 'drop-phase'; readonly id: number; readonly index: number }
-  /** One that the review has already is left out, so pasting twice does no harm. */
+  /** A line that the review has already is skipped, so pasting twice does no harm. */
   | { readonly op: 'add-line'; readonly line: Draft }
   | { readonly op: 'change-line'; readonly id: number; readonly set: LineChange }
   | { readonly op: 'drop-line'; readonly id: number }

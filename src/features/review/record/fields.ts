@@ -33,7 +33,7 @@ export interface FieldDeclaration extends Pick<Field, 'label' | 'placeholder' | 
 
 type Declarations<Name extends string> = Readonly<Record<Name, FieldDeclaration>>
 
-/** A kind of short text that "none" takes away. */
+/** A kind of short text. The value "none" clears the field. */
 const clearable = (name: string, read: Kind<string>['read']): Kind<string> => ({
   name,
   expects: 'a word or two',
@@ -110,7 +110,7 @@ export const optionsOf = <Name extends string>(fields: Declarations<Name>) =>
     Option<string | undefined>
   >
 
-/** Those of these fields that a call or a form has a value for, as an edit sets them: null where it's empty. */
+/** The fields that a call or a form gives a value for, ready for an edit. An empty value becomes null, which clears the field. */
 export const givenOf = <Name extends string>(
   fields: Declarations<Name>,
   values: NoInfer<{ readonly [N in Name]?: string | undefined }>,

@@ -30,10 +30,10 @@ function keyFor({ incidents, told, round }: Subject, { conversation, person }: A
   return createHash('sha256').update(seed).digest('base64url').slice(0, 10)
 }
 
-/** How much of a told incident has to lie within a logged one, for the two to be the same. */
+/** An unlogged incident is the same outage as a logged one if at least this share of its time lies within that. */
 const SAME_OUTAGE = 0.8
 
-/** The logged incident that is the same outage as one that was told. */
+/** Finds the logged incident that is the same outage as an unlogged one. */
 async function twinOf(
   row: Unlogged,
   { workspace, place, key }: SloRow,
@@ -65,11 +65,11 @@ function sloOf({ slo, service, target }: Subject, slos: readonly SloRow[], place
 
 export interface Rows {
   readonly incidents: readonly IncidentRow[]
-  /** Also those that were removed or logged. */
+  /** The review's unlogged incidents, including rows that were removed or logged since. */
   readonly unlogged: readonly Unlogged[]
-  /** Also those that were dropped, or that may not be read here. */
+  /** The review's lines, including those that were dropped or that this channel may not read. */
   readonly lines: readonly ReviewLine[]
-  /** Those that may be read here. */
+  /** The SLOs that this channel may read. */
   readonly slos: readonly SloRow[]
 }
 
@@ -77,7 +77,7 @@ type Source = Pick<Review, 'key' | 'slo' | 'subject' | 'clock'>
 
 const isOn = (slo: SloRow | undefined, row: IncidentRow): boolean => slo?.place === row.place && slo.key === row.slo
 
-/** Each channel numbers its own incidents, and a review may have those of several. */
+/** An id for a logged incident that is unique in its review. Each channel numbers its own incidents, so those of other channels get an offset. */
 export const idOf = (
   { place, number }: { place: string | null; number: number | null },
   { slos }: Pick<Rows, 'slos'>,
@@ -100,19 +100,20 @@ async function readLogged(
   return [...named, ...linked.filter((row) => isNew(row) && slos.some((each) => isOn(each, row)))]
 }
 
-/** An incident that somebody has logged elsewhere takes the place of the one that was told, so that it counts once. */
+/** Reads a review's rows. If somebody has logged one of its unlogged incidents elsewhere, the logged one replaces it, so it counts once. */
 export async function readRows(store: Store, source: Source, slos: readonly SloRow[]): Promise<Rows> {
   const { key, slo, subject, clock } = source
   const incidents = await readLogged(store, source, slos)
   const unlogged = await readUnlogged(store, key, subject, clock.now)
   for (const [at, row] of subject.isApart ? [] : unlogged.entries()) {
     const isFirst = isOfSubject(row, subject)
-    // Among several SLOs, the same time says nothing, because services often fail together.
+    // Only look on the row's own SLO. Services often fail together, so the same time on another SLO doesn't make it the same incident.
     const hit = isFirst ? slo : findName(row.service ?? '', slos)
     const twin = hit && !row.removed && (await twinOf(row, hit, incidents, clock, store))
     if (!twin) continue
     incidents.push(twin)
-    // Only the subject can remember the twin. Another service's row stays, and finds it again.
+    // The subject only lists incidents of the first service. So another service's row is kept, and finds its logged twin again on each
+    // load.
     unlogged[at] = isFirst ? revisedUnlogged(row, { removed: 1 }) : { ...row, outages: [] }
   }
   return { incidents, unlogged, lines: await store.reviews.lines(key, incidents), slos }
@@ -159,7 +160,7 @@ export function recordOf<T extends Row>(
   }
 }
 
-/** The same for a review's rows. */
+/** Builds the record from a review's stored rows, with each incident's service and only the lines that the asker may read. */
 export function recordIn(rows: Rows, { slo: first, subject, clock }: Omit<Source, 'key'>, asker: Asker) {
   const logged = rows.incidents.map((row) => {
     const slo = isOn(first, row) ? undefined : rows.slos.find((each) => isOn(each, row))
@@ -180,7 +181,7 @@ export function recordIn(rows: Rows, { slo: first, subject, clock }: Omit<Source
   )
 }
 
-/** The subject as these rows have it. */
+/** The subject, brought up to date with the logged and unlogged incidents in these rows. */
 function subjectIn(rows: Rows, { slo, subject }: Source): Subject {
   const incidents = rows.incidents.flatMap((row) => (isOn(slo, row) ? row.number : []))
   const found = incidents.filter((number) => !subject.incidents.includes(number))

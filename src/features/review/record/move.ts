@@ -1,4 +1,4 @@
-// Adds incidents to the ledger in one transaction. One that a review was told of is moved, and takes the review's lines along.
+// Logs incidents in one transaction. An unlogged incident of a review moves to the ledger, and takes the review's lines along.
 
 import type { Context } from '../../../declarations/context.ts'
 import type { IncidentRow, SloRow } from '../../../store/schema.ts'
@@ -22,7 +22,7 @@ export interface Entry {
 
 interface Plan {
   readonly entries: readonly Entry[]
-  /** An incident like one of these with a higher number is the same one. */
+  /** If a similar incident with a number above this is logged, it's taken for the same one and not added again. */
   readonly after: number | undefined
   readonly zone: string
   /** The review that they belong to. */
@@ -30,13 +30,13 @@ interface Plan {
 }
 
 export interface Moved {
-  /** For each entry. One that the ledger already had has no revision. */
+  /** The logged incident for each entry. One that the ledger already had comes without a revision. */
   readonly logged: readonly (Entry & { readonly incident: Logged })[]
   readonly added: readonly IncidentRow[]
   readonly unlogged: readonly Unlogged[]
 }
 
-/** The same incident, if somebody has logged it already. Only one can be running. */
+/** Finds the same incident in the ledger, if somebody has logged it already. Two running incidents with the same share are the same. */
 async function findSame(
   { slo, incident }: Entry,
   { after, zone }: Plan,

@@ -39,7 +39,7 @@ import {
 
 export interface Saved {
   readonly before: Review
-  /** As it is now. Its `subject` is saved with the reply. */
+  /** The review after the edits. Its `subject` is saved later, with the reply. */
   readonly review: Review
   readonly changes: readonly Change[]
   /** The rows that were written, each with the revision that Undo takes back. */
@@ -97,7 +97,7 @@ export async function saveEdits(
   }
 }
 
-/** Two people who add the same outage at once add one. */
+/** Drops an edit that adds an outage which somebody else has added since the review was read. */
 function withoutRepeats(edits: readonly Edit[], seen: Review, stored: Review): readonly Edit[] {
   const fresh = stored.incidents.filter(({ id }) => !seen.incidents.some((each) => each.id === id))
   const isRepeat = (added: Omit<ReviewedIncident, 'id'>): boolean =>
@@ -152,11 +152,11 @@ function unloggedAfter(rows: Rows, before: Review, after: Review): Unlogged[] {
   return all
 }
 
-/** The rows of the record's own fields as they should be, in place of those that they have. */
+/** The rows for the title, the zone and the times of detection as they should be after the edits. */
 function fieldRows(shown: readonly ReviewLine[], before: Review, after: Review): ReviewLine[] {
   const rowFor = (old: ReviewLine | undefined, draft: Draft): ReviewLine => {
     const next = old && { ...old, ...draft }
-    // The channel that shared a row still reads it, so this one gets a row of its own.
+    // A row from another channel stays as it is there, so a change from this channel gets a new row.
     const staysAsShared = next && old.place !== after.key.place && differing(old, next, LINE_COLUMNS).length > 0
     return next && !staysAsShared ? next : newLine(draft, after)
   }

@@ -41,7 +41,7 @@ export function asOneOutage(review: Review): Review {
   return { ...review, slo: undefined, service: 'everything', incidents: [whole] }
 }
 
-/** As many as fit in a row of buttons. */
+/** The most services to offer, which is as many as fit in a row of buttons. */
 export const MOST_CHOICES = 5
 export const OTHER_SERVICES = " If it isn't among these, say it again with its name, such as name=checkout."
 

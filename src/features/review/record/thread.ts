@@ -27,7 +27,7 @@ export function threadAfter(review: Review, { thread: { subject } }: Context): T
   return isSame && (subject?.review ?? review.key.review) === review.key.review ? { subject: review.subject } : {}
 }
 
-/** The same after an answer about the real state, which ends a what-if. */
+/** Like `threadAfter`, for an answer about the real figures. That also ends a what-if. */
 export const threadOfFacts = (review: Review, context: Context): Thread =>
   context.thread.scenario && String(context.thread.subject?.incidents) === String(review.subject.incidents)
     ? threadOf(review)

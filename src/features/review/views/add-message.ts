@@ -24,7 +24,7 @@ import { zoneLabel } from './wording.ts'
 
 export const addAnswer = z.strictObject({ type: z.literal('review-form') })
 
-/** The most that a field of a form can be filled with everywhere. */
+/** The most characters that every platform can prefill a form's field with. */
 const LONGEST_FIELD = 3000
 
 const SOURCE = { author: optional(freeText, 'Who wrote it'), link: optional(freeText, 'Its address') }
@@ -90,7 +90,7 @@ export const addMessage = form({
     const own = { ...which, author, link }
     return {
       private: true,
-      // Without the message, because a long call is stored even if the form is cancelled.
+      // The call leaves out the message's text, because a long call is stored even if the form is cancelled.
       blocks: [
         context.form(
           'Add to review',

@@ -19,7 +19,7 @@ import { asOpening } from './wording.ts'
 
 export const termsText = ({ target, period }: SloPeriod): string => `${target}% ${period.text}`
 
-/** The same after the SLO's name, if `all` has several SLOs. */
+/** The target and the window, after the SLO's name if `all` has several SLOs. */
 export const namedTerms = (cost: SloPeriod & OfService, all: readonly SloPeriod[]): string =>
   `${cost.isOneOfSeveral || all.some(({ slo }) => slo.name !== cost.slo.name) ? `${cost.slo.name}, ` : ''}${termsText(cost)}`
 
@@ -41,7 +41,7 @@ export const windowText = ({ period, clock }: SloPeriod): string =>
 /** "the budget", with the service and the window if `all` has others. */
 export function budgetName(cost: SloPeriod & OfService, all: Costs, noun = 'budget'): string {
   const ofSlo = all.filter(({ slo }) => slo.key === cost.slo.key && slo.name === cost.slo.name)
-  // Among several services, only one may have a target.
+  // Name the service even if there's only one cost, because the review's other services may have no target.
   const isNamed = ofSlo.length < all.length || cost.isOneOfSeveral
   const name = isNamed ? `${cost.slo.name}'s ${noun}` : `the ${noun}`
   return ofSlo.length > 1 ? `${name} ${windowText(cost)}` : name
@@ -55,7 +55,7 @@ export function costText(cost: Cost, all: Costs, precision: Precision = 'chat'):
   return `${costShare(cost)} of ${budgetName(cost, all)}${part && ` (${part})`}`
 }
 
-/** Names the terms if the SLO has others by now. */
+/** Says what the target and the window were at the time, if the SLO has changed since. */
 export function formerTermsText(cost: Cost): string {
   const { slo, target, period } = cost
   const own = slo.key === '' ? period : periodAt(slo, Temporal.Instant.fromEpochMilliseconds(period.to - 1))
@@ -87,7 +87,7 @@ export function overlapText({ incidents, end, traffic, clock }: Cost): string {
 /** What else changed the balance while it lasted, so that the figures add up. */
 function meanwhileText({ spent, traffic, start, end }: Cost): string {
   const others = sub(sub(end.spent, start.spent), spent)
-  // Less doesn't show in a document's figures.
+  // A smaller difference disappears when a document rounds its figures.
   const noticeable = traffic ? div(ratio(1, 2), traffic) : ratio(3)
   if (isMeasured(end) || compare(abs(others), noticeable) < 0) return ''
   const amount = amountText(end, others, 'document')

@@ -96,7 +96,7 @@ export const draft = form({
           `${lead}${guess} Times are in ${clock.zone}.`,
           fields,
           sloCall('log'),
-          // Without the message or its note, because a long call is stored even if the form is cancelled.
+          // The call leaves out the message and its note, because a long call is stored even if the form is cancelled.
           sloCall('draft', found),
         ),
       ],

@@ -28,7 +28,7 @@ const nameIn = (review: Review, incident: ReviewedIncident): string => serviceOf
 
 export const isSameMinute = (a: Ms, b: Ms): boolean => Math.floor(a / 60_000) === Math.floor(b / 60_000)
 
-/** Lines stand where they were written. A start, a detection or an end that has no line at its time gets an event of its own. */
+/** The timeline's events, with each line at its own time. A start, a detection or an end without a line at its time gets an event too. */
 export function eventsOf(review: Review, lines = linesOf(review, 'timeline')): readonly TimelineEvent[] {
   const moments = review.incidents
     .filter(({ clocked }) => clocked)
@@ -81,7 +81,7 @@ export function timeToDetect(review: Review, incident: Incident): Ms | undefined
   return at > incident.startsAt ? at - incident.startsAt : undefined
 }
 
-/** What stands in brackets after a line: that it's the start, or that it isn't any more, although its words say so. */
+/** The mark in brackets after a line, such as "start". It also flags a line whose words claim a role that it no longer has. */
 export function markOf({ line, role }: TimelineEvent): string | undefined {
   if (line && (role === 'start' || role === 'detected' || role === 'end')) return role
   return !role && (line?.role === 'start' || line?.role === 'end') ? `not the ${line.role} of the impact` : undefined

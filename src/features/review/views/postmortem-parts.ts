@@ -45,7 +45,7 @@ import {
 } from './wording.ts'
 
 export interface Postmortem {
-  /** With the shares that Prometheus counted. It has an incident. */
+  /** The review, with the shares that Prometheus measured. It has at least one incident. */
   readonly review: Review
   readonly costs: Costs
   /** Earlier incidents that may be related, each in a line. */
@@ -78,7 +78,7 @@ export const documentText = (blocks: readonly Block[]): string => markdownReply(
 export const fileName = ({ incidents: [first], clock }: Review, kind: string): string =>
   `${kind}-${localOf(first?.startsAt ?? 0, clock.zone).toPlainDate()}.md`
 
-/** Without a title of its own: what failed, for how long, and why if that's short. */
+/** The postmortem's title. By default it says what failed, for how long, and why if the cause is short. */
 export function headline(review: Review): string {
   const cause = linesOf(review, ...CAUSES)[0]?.text ?? notesOf(review)
   const why = cause && cause.length <= 60 ? ` (${cause.replace(/\.$/, '')})` : ''
@@ -99,7 +99,7 @@ export function factsLine(review: Review): Block {
   return text(facts.filter(Boolean).join(' · '))
 }
 
-/** A share of 100% is only the default, which a count of failed events may well contradict. */
+/** How much was affected. A count of failed events is shown in place of 100%, which is only the default share and may contradict it. */
 function affectedText(phase: Incident, { failed, phases }: Incident): string {
   const isCounted = failed && !phases && phase.share === '1/1'
   return isCounted ? failedEventsText(failed) : extentText(phase).replace(' affected', '')
@@ -166,7 +166,7 @@ export function detectionItems(review: Review): readonly string[] {
   })
 }
 
-/** They're numbered from 1, whichever were dropped. */
+/** The table of actions. They're numbered from 1 without gaps, even if some were dropped. */
 export function actionTable(review: Review, wording: (action: ReviewLine) => Text): Block[] {
   const actions = linesOf(review, 'action')
   const hasTickets = actions.some(({ ticket }) => ticket)

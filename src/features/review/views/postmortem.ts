@@ -64,7 +64,7 @@ import { customerText, longDate, numbersText, storyText, withStop, zoneLabel } f
 export const postmortemAnswer = z.strictObject({
   type: z.literal('postmortem'),
   name: z.string(),
-  /** The first one. The budget is before and after all of them, in the last window that they touch. */
+  /** The review's first incident. Its `budget` is the balance before and after all incidents, in the last window that they touch. */
   incident: incidentFields.extend({
     budget: z.strictObject({ before: z.number(), after: z.number() }).optional(),
     pages: z.boolean().optional(),
@@ -225,7 +225,7 @@ function documentOf(postmortem: Postmortem): string {
   ])
 }
 
-/** With names in place of mentions, which can't be put in once the text is escaped. */
+/** Replaces mentions by people's names. That has to happen before the text is escaped. */
 async function withNames(review: Review, { asker }: Context): Promise<Review> {
   const named = await naming(asker, [JSON.stringify([review.lines, review.title, review.incidents])])
   const shown = (line: ReviewLine): ReviewLine => ({

@@ -24,10 +24,10 @@ import { serviceNamed } from '../record/services.ts'
 import { gapsOf, openActionsOf } from './summary.ts'
 import { shortened, titleOf, zoneLabel } from './wording.ts'
 
-/** A form holds a hundred blocks on the platform that has no smaller limit. */
+/** Even the platform with the largest forms only takes 100 blocks in one. */
 const MOST_FIELDS = 90
 const MOST_IN_MENU = 25
-/** What a field is sent as if the platform leaves it out. An emptied one is sent empty. */
+/** The value that stands for a field that the platform didn't send. A field that somebody cleared arrives empty instead. */
 export const UNTOUCHED = '='
 
 interface Group {

@@ -37,7 +37,7 @@ export type Picked = Partial<Record<'start' | 'detected' | 'end', Ms | undefined
   readonly request?: string | undefined
   /** The ends that were picked for earlier outages of the timeline. */
   readonly ended?: readonly Ms[] | undefined
-  /** That of the postmortem which the timeline is from. */
+  /** The severity in the postmortem that the timeline came from. */
   readonly severity?: string | undefined
 }
 
@@ -71,7 +71,7 @@ function takenText(review: Review, { startsAt, endsAt }: Incident): string {
 const LEAST_LIKELY = 0.002
 const MOST_RUNNERS_UP = 3
 
-/** A menu of the lines that came next for each, so that one pick puts a wrong one right. */
+/** A menu of the next likeliest lines for the start, the detection and the end, so that one pick corrects a wrong choice. */
 function runnersUp(review: Review, context: Context): Block[] {
   const [incident, other] = review.incidents
   if (!incident?.clocked || !incident.endsAt || other) return []

@@ -31,7 +31,7 @@ export const zoneLabel = (zone: string): string =>
     ? `${zone.split('/').at(-1)?.replaceAll('_', ' ')} time`
     : zone.replace(/^[+-]/, 'UTC$&').replace('Etc/GMT-', 'UTC+').replace('Etc/GMT+', 'UTC-')
 
-/** Words at the start of a sentence. A service's name keeps its small letter. */
+/** Capitalizes a leading "the" for the start of a sentence. A service's name stays as it's written. */
 export const asOpening = (words: string): string => words.replace(/^the /, 'The ')
 
 export const withStop = (sentence: string): string => (/[.!?…]$/.test(sentence) ? sentence : `${sentence}.`)
@@ -76,7 +76,7 @@ export function fromToText(from: Ms, to: Ms, zone: string): string {
 export const longDate = (at: Ms, zone: string): string =>
   localOf(at, zone).toPlainDate().toLocaleString('en-GB', { dateStyle: 'long' })
 
-/** Nobody has said on which day it was. */
+/** Whether the review has an outage whose day nobody has given. */
 export const isUndated = ({ subject }: Review): boolean =>
   subject.told.some(({ from, day }) => from === undefined && day === undefined)
 
@@ -97,7 +97,7 @@ export function storyText(review: Review, usual = 'down'): string {
   return stories.join(' ')
 }
 
-/** @param knownDay the sentence before has named it */
+/** @param knownDay the day that the sentence before has named, which isn't repeated */
 function serviceStory(review: Review, usual: string, knownDay?: string): string {
   const down = hasOwnImpact(review) ? 'disrupted' : usual
   const { zone, now } = review.clock
@@ -136,7 +136,7 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
   return runs.map(sentence).join(' ')
 }
 
-/** Time and effect, never a cause. */
+/** A text for customers. It gives the time and the effect, and never a cause. */
 export function customerText(review: Review): string {
   const isRunning = review.incidents.some(({ endsAt }) => endsAt === null)
   return `${storyText(review, 'unavailable')} ${isRunning ? "We're working to restore it." : 'Service has been restored.'} We're sorry for the disruption.`

@@ -62,7 +62,7 @@ const spelledOut = (cell: string, dayFirst: boolean): string =>
     .replace(/(?<=[+-]\d{4}) \(.*\)$/, '')
     .replace(/ \(([\w/+:-]+)\)$/, ' $1')
 
-/** The values of a cell, or none if it has other words too: an unknown time zone must not be dropped. */
+/** The values in a cell, or none if it has other words too, so that an unknown time zone isn't silently dropped. */
 function wholly(cell: string, filler: RegExp): readonly Scanned[] {
   const values = cell.length > 100 ? [] : valuesIn(cell)
   return blanked(cell, values).replace(filler, '').trim() === '' ? values : []
@@ -83,7 +83,7 @@ export function readMoment(cell: string, dayFirst: boolean): Moment {
       throw unreadable()
     }
   }
-  // In chat, "05:02 -08:00" is a range.
+  // Take a negative offset off first, because the chat parser would read "05:02 -08:00" as a range.
   const [, local, zone] = /^(\S+ .{0,40}:\d\d(?: [AP]M)?) (?:UTC|GMT)?(-[01]\d:?[03]0)$/i.exec(text) ?? []
   if (local) return { ...readMoment(local, dayFirst), zone }
   // Most cells look like this, and scanning each would take most of an import's time.
@@ -93,7 +93,7 @@ export function readMoment(cell: string, dayFirst: boolean): Moment {
   const [day, otherDay] = values.filter(({ kind }) => kind === 'day').map((each) => each.text)
   const [clock, other] = values.filter(({ kind }) => kind !== 'day')
   const { parts = {} } = clock ?? {}
-  // "Yesterday" was another day when the file was written.
+  // Refuse a day without digits too, because "yesterday" meant another day when the file was written.
   if (values.length === 0 || other || otherDay || !/\d/.test(day ?? parts.day ?? '0')) throw unreadable()
   if (!clock) return { day }
   if (parts.time) return { day: parts.day ?? parts.onDay ?? day, time: parts.time, zone: parts.zone }

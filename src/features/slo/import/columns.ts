@@ -6,7 +6,7 @@ const NAMES = {
   start:
     'impact started, impact start, impact began, start of impact, time of impact, disruption start, customer impact start, scheduled for, from, timefrom, start, started, starts, begin, began, down, down since, went down, occurred, beginn, von, debut, inicio, detected, triggered, opened, reported, declared, created, timestamp, date time, datetime, time, when, uhrzeit, date, date of outage, date of incident, day, datum, fecha',
   end: 'impact ended, impact end, end of impact, disruption end, service restored, customer impact end, scheduled until, to, timeto, end, ended, ends, until, stop, finish, finished, up, back up, mitigated, recovered, recovery, restored, fixed, resolved, resolution date, ende, bis, fin, closed',
-  /** Only the end if nothing changed after it. */
+  /** This is only the incident's end if nobody edited the record afterwards, so the import asks before it uses it. */
   updated: 'updated, last updated, modified',
   length:
     'downtime, down time, down for, time down, customer impact duration, impact duration, duration, length, total downtime, dauer, duree, duracion, time to resolve, time to resolution, time to restore, to resolve, resolve time, ttr',
@@ -15,13 +15,13 @@ const NAMES = {
   shareOf: 'share of',
   planned: 'planned, is planned, planned maintenance, scheduled maintenance, maintenance, scheduled, geplant, wartung',
   unplanned: 'unplanned, unscheduled',
-  /** A no leaves the row out. */
+  /** A "no" in this column leaves the row out. */
   counts:
     'counts, counted, counts toward sla, counts towards sla, counts against sla, counts toward slo, counts towards slo, counts against slo, customer impacted, customer facing, customer impacting',
-  /** A yes leaves the row out. */
+  /** A "yes" in this column leaves the row out. */
   excluded:
     'excluded, exclude, exclude from sla, excluded from sla, ignored, ignore, false positive, false alarm, is false positive, test, is test, duplicate, is duplicate',
-  /** Yes or no, for the time of the row. "Up" and "Down" get these roles if their cells aren't times. */
+  /** Whether the service was up at the row's time. Columns called "Up" and "Down" get these roles if their cells aren't times. */
   up: 'is up, healthy, is healthy, ok, is ok, available, is available, online, is online, operational, success, successful, probe success, passed, alive, reachable',
   down: 'is down, outage, is outage, failed, failure, unhealthy, offline, unavailable',
   /** Named after an SLO, with a yes if the incident hit it. */
@@ -34,7 +34,7 @@ const NAMES = {
   /** Only in Nines' own CSV. */
   phases: 'phases',
   failed: '',
-  /** A list of SLOs has it, and is no list of incidents. */
+  /** A column like this shows that the table lists SLOs and not incidents. */
   target: 'target, target threshold, slo target, objective, goal, thresholds',
   year: 'year, jahr',
   zone: 'time zone, timezone, zone, tz',
@@ -92,7 +92,7 @@ export function columnOf(name: string, index: number): Column {
   // "Minutes" and "Minutes down" are lengths, although "Time" and "Down" are starts.
   const isLength = unit !== undefined && !name.includes(':') && /^(?:|down|outage|of downtime|total|lost)$/.test(words)
   const known = KNOWN.get(isLength ? 'downtime' : words) ?? KNOWN.get(words.replace(FILLER, ''))
-  // The answers to a form begin with the time when they were sent.
+  // A survey's export begins with "Timestamp", which is when the answer was sent, so any other start column wins.
   const rank = index === 0 && name === 'Timestamp' ? LAST_RANK : (known?.rank ?? 0)
   return { name, words, index, role: known?.role, rank, unit }
 }

@@ -17,7 +17,7 @@ import { PLANNED } from './unnamed.ts'
 export interface Findings {
   readonly cause?: string
   readonly detectedAt?: Ms
-  /** Nines' own CSV gives the incidents of one outage the same. */
+  /** An id that the incidents of one outage share. Only Nines' own CSV has it. */
   readonly outage?: string | null | undefined
 }
 
@@ -28,7 +28,7 @@ const ROOT_CAUSE = ['root cause', 'root causes', 'root cause summary', 'root cau
 const UNKNOWN = ['unknown', 'not known', 'undetermined', 'under investigation', 'investigating', 'pending']
 const LONGEST = { lead: 80, cause: 1000 }
 
-/** In other people's tables "failed" says yes or no. In one that Nines wrote, it's a count. */
+/** Marks the column "failed" as a count if Nines wrote the table. In other tables it says yes or no. */
 export function withOwnCounts(table: Table): Table {
   const isOwn = ['slo', 'seconds', 'share', 'failed'].every((own) => table.columns.some(({ name }) => name === own))
   if (!isOwn) return table

@@ -111,7 +111,7 @@ function askForColumns({ message }: UnknownLayout, file: string, { model }: Cont
   return guess || model ? new Doubt('columns', message, choices) : undefined
 }
 
-/** A Doubt if there's a question to ask first. Throws a Refusal. */
+/** Reads the file into a plan, or returns a Doubt if there's a question to ask first. Throws a Refusal for a faulty file. */
 function planOf(file: string, answers: Answers, context: Context): Promise<Plan | Doubt> {
   return (isSloFile(file) ? planSlos(file, context) : planIncidents(file, answers, context)).catch((error: unknown) => {
     const doubt = error instanceof UnknownLayout && !answers.columns ? askForColumns(error, file, context) : error

@@ -48,11 +48,11 @@ export async function planIncidents(file: string, answers: Answers, context: Con
   const reading = { ...read, remarks: [...picked, ...read.remarks, ...warning] }
   const store = await context.store()
   const where = placeKey(asker)
-  // An export has the latest first, also of those that start together.
+  // An export lists the latest first. Reversing it before the sort keeps the order of incidents that start together.
   const incidents = reading.incidents.toReversed().sort((a, b) => a.startsAt - b.startsAt)
 
   async function unknown(): Promise<readonly NewIncident[]> {
-    // Two outages on one day, without times, look alike, so each logged one excuses one row.
+    // Two outages on one day look alike if they have no times, so each logged incident cancels only one row.
     const known = Map.groupBy(
       await store.slos.incidents(where.workspace, where.place, undefined, 0, Number.MAX_SAFE_INTEGER),
       (each) => sameness(each, clock.zone),

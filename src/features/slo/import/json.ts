@@ -17,7 +17,7 @@ const WRAPPERS = ['attributes', 'fields', 'labels', 'annotations', 'properties',
 /** How deep lists and values are looked for. */
 const DEPTH = 3
 const MOST_COLUMNS = 200
-/** Objects and lists. An empty one takes 3 bytes in the file and 60 in memory, so they're counted before they're built. */
+/** The most objects and lists in a file. An empty one takes 3 bytes there and 60 in memory, so they're counted before parsing. */
 const MOST_NESTED = 15 * MOST_ROWS
 
 const tooManyKeys = (): Error =>
@@ -45,7 +45,7 @@ function nameOf(value: unknown): string {
 const isOfTimes = (value: Fields): boolean =>
   ['start', 'end'].every((role) => Object.keys(value).some((key) => columnOf(key, 0).role === role)) && !nameOf(value)
 
-/** An object stands for its name. In a list of named values, such as "Impact started", each is a column of its own. */
+/** Flattens an item into cells. A nested object becomes its name, and each named value in a list, such as "Impact started", a column. */
 function cellsOf(item: Fields, depth = DEPTH): Cell[] {
   if (Object.keys(item).length > MOST_ROWS) throw tooManyKeys()
   return Object.entries(item).flatMap(([key, value]): Cell[] => {

@@ -15,7 +15,7 @@ import { type Sheet, textIn } from './sheet.ts'
 import { filledCells, OVER, UP } from './states.ts'
 import type { Row } from './table.ts'
 
-/** A longer cell is prose, and no list of names. */
+/** A cell with more characters than this is prose, and isn't searched for a list of names. */
 const LONGEST_LIST = 300
 
 /** Gives the saved SLOs that a row lists in other columns than its service's. It throws a Doubt before it gives any. */
@@ -37,7 +37,7 @@ export function createOtherSloFinder(
     columns.flatMap((column) => {
       const others = listedIn(textIn(row, column)).filter((slo) => !counted.includes(slo))
       if (!others[0] || sheet.answers.also === 'no') return []
-      // A column that is named for services settles a row whose first one has no SLO.
+      // Don't ask if the row has no SLO yet and this column is a known service column.
       if (!sheet.answers.also && !(column.role && counted.length === 0))
         throw new Doubt(
           'also',
@@ -73,7 +73,7 @@ export function createRunningCheck(sheet: Sheet): (row: Row) => boolean {
 
 type Figures = Pick<IncidentRow, 'startsAt' | 'endsAt' | 'clocked' | 'share' | 'shareOf'>
 
-/** The preview has room for no more, and its reader has got the point. */
+/** The preview shows only this many remarks on notes, which is enough to make somebody check the file. */
 const MOST_REMARKS = 3
 
 function isOutside({ text }: Mention, { startsAt, endsAt, clocked }: Figures, clock: Clock): boolean {

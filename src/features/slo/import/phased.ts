@@ -21,7 +21,7 @@ import type { Row } from './table.ts'
 /** A spreadsheet drops the seconds of a time, and rounds a share. */
 const [LEEWAY_MS, LEEWAY_OF_SHARE] = [60_000, 0.006]
 
-/** Which column says what, and what the phases say. Undefined if they agree. */
+/** Says which column disagrees with the row's phases, and what each says. Undefined if they agree. */
 function disagreement(plain: NewIncident, phased: NewIncident, row: Row, sheet: Sheet, now: Ms): string | undefined {
   const whole = { ...phased, number: 0 }
   const differ = (a: Ms | null, b: Ms | null): boolean =>

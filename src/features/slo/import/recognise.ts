@@ -15,11 +15,11 @@ export const isImportable = (text: string): boolean =>
 export const isLogFile = (text: string): boolean =>
   unlessRefused(() => isLog(withUnnamed(readTable(text), []))) === true
 
-/** Throws a Refusal. @param takesAny its columns need no known names */
+/** Reads JSON or CSV as a table, or throws a Refusal. With `takesAny`, its columns need no known names. */
 export const tableOf = (text: string, takesAny: boolean): Table =>
   isJson(text) ? readJson(text) : readTable(text, takesAny)
 
-/** It has rows, but the names of its columns don't say when an incident started and ended. */
+/** Whether the text is a table whose column names don't say when an incident started and ended. */
 export function isUnknownTable(text: string): boolean {
   const table = isSloFile(text) || otherFormatOf(text) ? undefined : unlessRefused(() => tableOf(text, true))
   return table !== undefined && table.rows.length > 0 && !hasTimes(table.columns) && !isLog(withUnnamed(table, []))
@@ -31,6 +31,6 @@ const OTHER_FORMATS: readonly (readonly [mark: RegExp, name: string])[] = [
   [/"dailyMinutesDown"\s*:/, "Upptime's summary, which doesn't say when each outage started"],
 ]
 
-/** Completes "That's ...". */
+/** Names a known format that can't be imported, in words that follow "That's". Undefined for any other text. */
 export const otherFormatOf = (text: string): string | undefined =>
   isSloFile(text) ? undefined : OTHER_FORMATS.find(([mark]) => mark.test(text))?.[1]

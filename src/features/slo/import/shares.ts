@@ -53,7 +53,7 @@ function countsAll(row: Row, { name, index }: Column, { answers, assumptions }: 
   return true
 }
 
-/** Throws a Doubt. So does the reader that it returns, or a Refusal. It gives a reason instead if the row is left out. */
+/** Makes a reader that gives a row's share, or the reason why the row is left out. Both throw a Doubt, and the reader also a Refusal. */
 export function createShareReader(sheet: Sheet): (row: Row) => Pick<IncidentRow, 'share' | 'shareOf'> | string {
   for (const column of withRole(sheet.columns, 'share')) {
     const cellOf = (row: Row) => textIn(row, column) || undefined

@@ -18,14 +18,14 @@ export interface Sheet extends Table {
   readonly used: Set<Column>
   /** Sentences about how the file was understood. */
   readonly assumptions: Set<string>
-  /** Sentences about what it says and wasn't counted. */
+  /** Sentences about what the file says that wasn't counted. */
   readonly remarks: Set<string>
 }
 
 /** What people and programs write for "no value". The date is Go's zero time. */
 export const NO_VALUE = /^(?:|[-–—?]|n\/?a|null|none|nan|tbd|ongoing|open|0001-01-01T.*)$/i
 
-/** Empty if the cell has no value. */
+/** The text of a cell. Empty if it only has a placeholder such as "n/a", except in a note or a name. */
 export function textIn({ cells }: Row, { index, role }: Column): string {
   const text = clean(cells[index] ?? '').trim()
   return role !== 'note' && role !== 'slo' && NO_VALUE.test(text) ? '' : text

@@ -12,9 +12,9 @@ export interface DefinedSlo {
   readonly name: string
   /** In percent. */
   readonly target: string
-  /** Sloth's files have none. */
+  /** Undefined for Sloth, whose files have no window. */
   readonly window?: string | undefined
-  /** Of a calendar window. */
+  /** The time zone of a calendar window. */
   readonly zone?: string | undefined
   /** As it's written in a file that Nines exported. */
   readonly traffic?: string | undefined
@@ -27,7 +27,7 @@ export const isSloFile = (text: string): boolean =>
 
 /** Parsing YAML blocks the bot, so these files have a lower limit. In characters. */
 const LONGEST = 300_000
-/** Keys, items and brackets. The parser's time and memory grow faster than their number. */
+/** The most keys, items and brackets in a file. The parser's time and memory grow faster than their number. */
 const MOST_VALUES = 15_000
 const MOST_SLOS = 100
 
@@ -44,7 +44,7 @@ const timeWindows = z
   .array(
     z.object({
       duration: z.string().optional(),
-      // As in v1alpha.
+      // OpenSLO v1alpha gives a count and a unit in place of a duration.
       count: number.optional(),
       unit: z.string().optional(),
       isRolling: z.boolean().optional(),
@@ -108,7 +108,7 @@ function startRemark(name: string, window = '', startTime?: string): string | un
   return `The start time of ${name} is ${quoted(startTime)} in the file, but my ${window}s start ${when} at 00:00, so your figures will differ.`
 }
 
-/** Sloth's {{.window}} and an alert's {{ $labels }} belong in a finished file. */
+/** Matches a template's placeholder, but not Sloth's {{.window}} or an alert's {{ $labels }}, which a rendered file still has. */
 const PLACEHOLDER = /\{\{(?!\s*(?:\.window|\$))|\$\{\w/
 
 function defined(name: string, percent: number): DefinedSlo {
@@ -127,7 +127,7 @@ function checked<T>(schema: z.ZodType<T>, document: unknown): T {
   return data
 }
 
-/** None for a document of another kind, such as a Service or an SLI. */
+/** The SLOs that a YAML document defines. It's empty for another kind, such as a Service or an SLI. */
 function slosIn(document: unknown): readonly DefinedSlo[] {
   if (Array.isArray(document)) return document.flatMap(slosIn)
   const { kind, version, items, spec: inner } = (document ?? {}) as Record<string, unknown>
@@ -167,7 +167,7 @@ function slosIn(document: unknown): readonly DefinedSlo[] {
 }
 
 const SLO_KINDS = ['SLO', 'PrometheusServiceLevel', 'ServiceLevelObjective']
-/** These go with SLOs, and nobody expects them to become one. */
+/** Kinds that usually come with SLOs. They're skipped without a remark. */
 const OTHER_KINDS = /^(?:SLI|Service|DataSource|Alert\w+|\w*List)$/
 
 /** A sentence for each document whose kind isn't known. */
@@ -193,7 +193,7 @@ export async function readSloFile(text: string): Promise<readonly DefinedSlo[]> 
 
 async function readDocuments(text: string): Promise<readonly DefinedSlo[]> {
   const { parseAllDocuments } = await import('yaml')
-  // Its warnings would put text of the file into the log.
+  // The parser's warnings would put text of the file into the log, so they're turned off.
   const options = { merge: true, logLevel: 'error', prettyErrors: false } as const
   const lines = text.replace(/\r\n?/g, '\n')
   const slos = parseAllDocuments(lines, options).flatMap((document, index) => {

@@ -11,13 +11,13 @@ import type { Row, Table } from './table.ts'
 
 export const YES = /^(?:y|yes|true|t|1|1\.0|x|checked|✓|✔|✅|ja|wahr|oui)$/i
 export const NO = /^(?:n|no|false|f|0|0\.0|unplanned|unscheduled|not planned|nein|falsch|non)$/i
-/** The numbers are HTTP statuses. */
+/** The words for a service that is up or down. The numbers in them are HTTP statuses. */
 export const UP =
   /^(?:up|ok|operational|online|healthy|available|pass(?:ed|ing)?|success(?:ful)?|paused|2\d\d(?: ok)?)$/i
 export const DOWN =
   /^(?:down|degraded|partial|(?:under.)?maintenance|(?:major.)?outage|offline|unhealthy|unavailable|fail|error|firing|time.?out|5\d\d\b)/i
 export const OVER = /^(?:resolved|closed|done|completed|postmortem)$/i
-/** Only in a log. In a list of incidents, a resolved one was an outage. */
+/** These only mean "up" in a monitor's log. In a list of incidents, a resolved one was an outage. */
 const BACK_UP = /^(?:resolved|recovered|restored)$/i
 
 /** The cells of a column that aren't empty. A plain loop, because a wide table has millions and `flatMap` is several times slower. */
@@ -40,7 +40,7 @@ const stateColumnOf = (table: Table): Column | undefined =>
   table.columns.find(({ role }) => role === 'up' || role === 'down') ??
   table.columns.find((column) => column.role === 'kind' && has(table, column, DOWN) && has(table, column, UP, BACK_UP))
 
-/** Whether its rows are moments with a state, and not spans of time. */
+/** Whether the table is a monitor's log, whose rows are moments with a state and not spans of time. */
 export const isLog = (table: Table): boolean =>
   !hasTimes(table.columns) &&
   stateColumnOf(table) !== undefined &&
@@ -64,7 +64,7 @@ export function withStatusSettled(table: Table, answer: string | undefined): Tab
   }
 }
 
-/** Columns that tell apart what one log watches. */
+/** Names of columns that say which monitor a row of a log belongs to. */
 const WATCHED =
   /^(?:(?:monitor|check).?id|group|url|host(?:name)?|site|target|instance|endpoint|region|env(?:ironment)?)$/i
 

@@ -22,7 +22,7 @@ export interface Table {
   readonly hasDecimalPoints: boolean
 }
 
-/** Only a note can be this long, and less of it is kept. The limit bounds the work on each cell. */
+/** Trims and cuts a cell, which bounds the work on it. Only a note can be this long, and even less of a note is stored. */
 export const cellOf = (text: string): string => text.trim().slice(0, 2000)
 
 /** Chat turns the tabs of copied cells into spaces. */
@@ -65,7 +65,7 @@ function anyHeader(text: string): Header | undefined {
   return headers.sort((a, b) => a.line - b.line || b.columns.length - a.columns.length)[0]
 }
 
-/** Throws a Refusal. @param takesAny its header needs no known name */
+/** Finds and parses the table, or throws a Refusal. With `takesAny`, its header needs no known name. */
 export function readTable(text: string, takesAny = false): Table {
   const header = findHeader(text) ?? (takesAny ? anyHeader(text) : undefined)
   if (!header)
@@ -87,7 +87,7 @@ export function readTable(text: string, takesAny = false): Table {
   const wide = rows.find(({ cells }) => cells.slice(names.length).some(Boolean))
   if (wide)
     throw badFile(`${wide.where} has more cells than the header. If a cell contains the separator, put it in quotes.`)
-  // Spaces don't show where a cell is empty.
+  // If spaces separate the cells, a short row doesn't show which of its cells is empty.
   const narrow = separator === SPACES && rows.find(({ cells }) => cells.length < names.length)
   if (narrow) throw badFile(`${narrow.where} has an empty cell, and I can't tell which. Send me the table as a file.`)
   let heading: string | undefined
@@ -103,7 +103,7 @@ export function readTable(text: string, takesAny = false): Table {
   }
 }
 
-/** Room for repeated headers. */
+/** Parsing stops this many rows past the limit, because repeated headers are only dropped afterwards. */
 const SPARE_ROWS = 1000
 
 function rowsOf(body: string, delimiter: string, linesBefore: number): readonly Row[] {

@@ -1,4 +1,4 @@
-// The way on for a table whose columns Nines can't name: a guess from its cells, or the language model's. Either only picks the columns.
+// Picks the columns of a table whose header isn't known, by a guess from its cells or with the language model.
 // The cells are then read and checked like those of any other table.
 
 import { z } from 'zod'
