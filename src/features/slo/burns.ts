@@ -107,7 +107,7 @@ interface Found extends Burn {
 }
 
 /** An SLO's burns in a period, and the logged incidents that match none. `during` is its status in that period. */
-async function burnsIn(slo: SloRow, period: Period | undefined, context: Context, clock: Clock) {
+async function loadBurns(slo: SloRow, period: Period | undefined, context: Context, clock: Clock) {
   const now = clock.now.epochMilliseconds
   const own = periodAt(slo, clock.now)
   const asked = period ?? own
@@ -157,7 +157,7 @@ function totalsText(status: MeasuredStatus): string {
 }
 
 /** A single burn becomes what "how long was it?" and "log it" mean, unless the thread is reviewing something else. */
-function subjectOf([burn, second]: readonly Found[], { subject }: Thread): Thread {
+function burnAsSubject([burn, second]: readonly Found[], { subject }: Thread): Thread {
   if (subject && (!subject.isBurn || subject.review || subject.told.length !== 1 || subject.incidents.length > 0))
     return {}
   if (!burn || second || burn.isInGap) return { subject: undefined }
@@ -217,7 +217,7 @@ export const burns = form({
       ).offering([{ label: 'Logged incidents', call: sloCall('incidents', { name }) }])
     const clock = await clockOf(context)
     const period = words === undefined ? undefined : await readTimes(words, context, clock)
-    const results = await Promise.allSettled(slos.map((slo) => burnsIn(slo, period, context, clock)))
+    const results = await Promise.allSettled(slos.map((slo) => loadBurns(slo, period, context, clock)))
     const all = results.flatMap((each) => (each.status === 'fulfilled' ? each.value : []))
     for (const each of results)
       if (each.status === 'rejected' && (all.length === 0 || !(each.reason instanceof NoData))) throw each.reason
@@ -266,7 +266,7 @@ export const burns = form({
       },
       thread: {
         ...topicOf(one, sloCall('burns', { name: one?.name, period: words })),
-        ...subjectOf(found, context.thread),
+        ...burnAsSubject(found, context.thread),
       },
     }
   },

@@ -37,7 +37,7 @@ const toolsName: Kind<string> = { ...selector, name: 'name', expects: 'a name fr
 
 /** Cleans and shortens a name from Prometheus, where a label's value can hold anything. */
 const shownName = (name: string): string => cut(clean(name).replace(/\s+/g, ' ').trim(), LONGEST_NAME)
-const termsOf = ({ target, days }: Origin) => ({ target, window: `${days}d` })
+const discoveredTerms = ({ target, days }: Origin) => ({ target, window: `${days}d` })
 
 /** Somebody from another company in a shared channel may read its SLOs, but not look around in Prometheus. */
 function refuseOutsider({ asker }: Context): void {
@@ -73,13 +73,13 @@ async function discoveredIndicator(from: string, context: Context): Promise<Indi
 }
 
 /** Finds the indicator and tries it on the server. It changes nothing. */
-async function tried(name: string | undefined, from: string | undefined, given: Selectors, context: Context) {
+async function tryIndicator(name: string | undefined, from: string | undefined, given: Selectors, context: Context) {
   if (from !== undefined && Object.values(given).some(Boolean)) throw whichSeries()
   const indicator = from === undefined ? await typedIndicator(given) : await discoveredIndicator(from, context)
   const prometheus = prometheusOf(context, context.asker.workspace)
   const { origin } = indicator
   const slo = origin
-    ? { name: readName(name ?? shownName(origin.name)), window: readWindow(termsOf(origin).window) }
+    ? { name: readName(name ?? shownName(origin.name)), window: readWindow(discoveredTerms(origin).window) }
     : ownSlo(await sloMeant(name, context), context.asker)
   const to = context.asker.now.epochMilliseconds
   return {
@@ -112,13 +112,14 @@ export const connect = form({
     // One deadline for all of it, so that nothing is saved after the asker was told that it failed.
     const late = Promise.withResolvers<never>()
     const timer = setTimeout(() => late.reject(tooSlow()), LIMITS.answerMs)
-    const { indicator, slo, hasSeries } = await Promise.race([tried(name, from, given, context), late.promise]).finally(
-      () => clearTimeout(timer),
-    )
+    const { indicator, slo, hasSeries } = await Promise.race([
+      tryIndicator(name, from, given, context),
+      late.promise,
+    ]).finally(() => clearTimeout(timer))
     const { origin } = indicator
     const saved = await saveSlo(
       slo.name,
-      { ...(origin && termsOf(origin)), indicator: JSON.stringify(indicator) },
+      { ...(origin && discoveredTerms(origin)), indicator: JSON.stringify(indicator) },
       context,
     )
     const { row, before } = saved
@@ -190,7 +191,7 @@ export const discover = form({
         const says = figure === undefined ? '' : `, which says ${percentText(figure)} is spent`
         return spans(
           bold(shownName(origin.name)),
-          `: ${promiseText(termsOf(origin))}, from ${origin.tool}${says}`,
+          `: ${promiseText(discoveredTerms(origin))}, from ${origin.tool}${says}`,
           kind === 'ratio' ? '. I can only read its error ratio, without counts.' : '',
         )
       }),

@@ -102,7 +102,7 @@ export function including(status: SloStatus, incidents: readonly Incident[], tar
   return withIncidents(status, inOrder([...others, ...incidents]), target)
 }
 
-async function costIn(of: SloPeriod, sources: Sources): Promise<Cost | Unmeasured> {
+async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unmeasured> {
   const { slo, target, period, incidents, clock } = of
   const now = clock.now.epochMilliseconds
   const stored = await standingOf(slo, sources, clock, period)
@@ -113,13 +113,13 @@ async function costIn(of: SloPeriod, sources: Sources): Promise<Cost | Unmeasure
   )
   const startsAt = Math.max(period.from, inside[0]?.startsAt ?? period.from)
   const endsAt = Math.max(startsAt, Math.min(period.to, overAt(inside, now)))
-  const isOwn = (incident: Incident): boolean => incidents.includes(incident)
+  const isAskedAbout = (incident: Incident): boolean => incidents.includes(incident)
   const all = window.incidents
 
   if (isMeasured(window)) {
     const without = withIncidents(
       window,
-      all.filter((each) => !isOwn(each)),
+      all.filter((each) => !isAskedAbout(each)),
     )
     const [start, end] = [measuredAt(window, startsAt, 'start'), measuredAt(window, endsAt, 'end')]
     return { ...of, spent: sub(window.spent, without.spent), start, end, window }
@@ -131,8 +131,8 @@ async function costIn(of: SloPeriod, sources: Sources): Promise<Cost | Unmeasure
     incidents: counted,
     ...spending({ ...window, period: over, incidents: counted }, until),
   })
-  const throughLast = all.slice(0, all.findLastIndex(isOwn) + 1)
-  const earlier = throughLast.filter((each) => !isOwn(each))
+  const throughLast = all.slice(0, all.findLastIndex(isAskedAbout) + 1)
+  const earlier = throughLast.filter((each) => !isAskedAbout(each))
   // A rolling window moves while the incidents last, so the balance at their start includes older incidents that have left it since.
   const moved = period.kind === 'rolling' ? period.to - startsAt : 0
   const atStart = { ...period, from: period.from - moved, to: period.to - moved }
@@ -142,7 +142,11 @@ async function costIn(of: SloPeriod, sources: Sources): Promise<Cost | Unmeasure
   return {
     ...of,
     spent: sub(balance(throughLast, endsAt).spent, balance(earlier, endsAt).spent),
-    start: balance(inOrder([...gone, ...all.filter(hasBegunBy(startsAt, all.findIndex(isOwn)))]), startsAt, atStart),
+    start: balance(
+      inOrder([...gone, ...all.filter(hasBegunBy(startsAt, all.findIndex(isAskedAbout)))]),
+      startsAt,
+      atStart,
+    ),
     end: balance(all.filter(hasBegunBy(endsAt, throughLast.length)), endsAt),
     window,
   }
@@ -162,7 +166,7 @@ export async function costsOf(
   for (const group of Map.groupBy(incidents, ({ slo }) => JSON.stringify([slo.place, slo.key, slo.name])).values()) {
     const { slo } = group[0] as (typeof group)[number]
     const own = inOrder(group.map(({ incident }) => incident))
-    for (const window of windowsTouched(slo, own, clock, other)) costs.push(await costIn(window, sources))
+    for (const window of windowsTouched(slo, own, clock, other)) costs.push(await costInWindow(window, sources))
   }
   return costs
 }

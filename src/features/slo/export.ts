@@ -108,7 +108,7 @@ async function openSlo(slos: readonly SloRow[]): Promise<string> {
   return `${note}${documents.join('---\n')}`
 }
 
-const cellsOf = (row: Incident, name: string, clock: Clock, named: (text: string) => string): Cells => ({
+const csvCells = (row: Incident, name: string, clock: Clock, named: (text: string) => string): Cells => ({
   slo: name,
   // An incident without a time of day gets " day" in place of the zone, which tells the import that only its date counts.
   from: row.clocked === 1 ? isoText(row.startsAt) : isoText(row.startsAt).replace('Z', ' day'),
@@ -124,7 +124,7 @@ const cellsOf = (row: Incident, name: string, clock: Clock, named: (text: string
 })
 
 /** Makes the query for the error ratio over any range. Throws a Refusal if the given query is wrong, or looks wrong and isn't confirmed. */
-async function errorRatioOf(
+async function makeErrorRatioQuery(
   slo: SloRow,
   given: string | undefined,
   isMeant: boolean,
@@ -199,7 +199,7 @@ async function incidentCells(slos: readonly SloRow[], context: Context): Promise
   return all
     .flat()
     .sort((a, b) => b.row.startsAt - a.row.startsAt || b.row.number - a.row.number)
-    .map(({ row, name }) => cellsOf(row, name, clock, named))
+    .map(({ row, name }) => csvCells(row, name, clock, named))
 }
 
 function csvPage(rows: readonly Cells[], skip: number, name: string | undefined, context: Context): Block[] {
@@ -233,7 +233,7 @@ export const exported = form({
     const type = 'slo-export'
     if (as === 'prometheus') {
       const slo = chooseSlo(undefined, slos)
-      const { rules, note } = await prometheusRules(slo, await errorRatioOf(slo, errors, anyway === 'yes'))
+      const { rules, note } = await prometheusRules(slo, await makeErrorRatioQuery(slo, errors, anyway === 'yes'))
       return {
         blocks: [
           text(`Alert rules for ${slo.name}.${note}`),

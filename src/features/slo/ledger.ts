@@ -34,7 +34,7 @@ interface Terms {
 const SLIP_MS = 3_600_000
 
 /** Every version of the SLO's terms, the oldest first and today's last. */
-function versionsOf(slo: SloRow): readonly Terms[] {
+function termsHistory(slo: SloRow): readonly Terms[] {
   const all = [...(JSON.parse(slo.history) as Terms[]), slo]
   const isSlip = ({ window, since }: Terms, at: number): boolean =>
     window !== all[at - 1]?.window &&
@@ -44,7 +44,7 @@ function versionsOf(slo: SloRow): readonly Terms[] {
 
 /** The terms that applied at a time. A window that ended before a change keeps the old terms. */
 export function termsAt(slo: SloRow, at: Ms): Terms {
-  const versions = versionsOf(slo)
+  const versions = termsHistory(slo)
   return versions.findLast(({ since }) => since < at) ?? versions[0] ?? slo
 }
 
@@ -57,7 +57,7 @@ export const termsUntil = (slo: SloRow, end: Ms, now: Ms): Terms => (end < now ?
  */
 export function trafficIn(slo: SloRow, { from, to, kind }: Period, now: Ms): Ratio | undefined {
   if (!slo.traffic || slo.indicator) return undefined
-  const told = to < now ? versionsOf(slo).filter(({ traffic }) => traffic) : []
+  const told = to < now ? termsHistory(slo).filter(({ traffic }) => traffic) : []
   const lasting = told.filter(({ since }, at) => (told[at + 1]?.since ?? Number.POSITIVE_INFINITY) - since >= SLIP_MS)
   const then = lasting.findLast(({ since }) => since < to) ?? lasting[0]
   return eventsPerSecond(then?.traffic ?? slo.traffic, kind === 'calendar' ? (to - from) / 1000 : undefined)
@@ -104,25 +104,25 @@ export function meanShareOf(incident: Incident, now: Ms): Ratio {
 export const endOf = ({ to, kind }: Period): Ms => (kind === 'rolling' ? to + 1 : to)
 
 /** How much of a phase lies in a period. One without a time of day is in it whole, or not at all. */
-function timeIn(incident: Incident, period: Period, now: Ms): Ms {
+function timeInPeriod(incident: Incident, period: Period, now: Ms): Ms {
   const { startsAt, endsAt, clocked } = incident
   if (!clocked) return startsAt >= period.from && startsAt < endOf(period) ? lengthOf(incident, now) : 0
   return Math.max(0, Math.min(endsAt ?? now, period.to) - Math.max(startsAt, period.from))
 }
 
 /** The events that an incident is known to have failed in a period. A count is spread evenly over its time. */
-function failedIn(incident: Incident, period: Period, now: Ms): Ratio {
+function failedInPeriod(incident: Incident, period: Period, now: Ms): Ratio {
   const [failed, length] = [BigInt(incident.failed ?? 0), lengthOf(incident, now)]
   if (length === 0) return incident.startsAt >= period.from && incident.startsAt < endOf(period) ? ratio(failed) : ZERO
-  const inside = phasesOf(incident).reduce((total, phase) => total + timeIn(phase, period, now), 0)
+  const inside = phasesOf(incident).reduce((total, phase) => total + timeInPeriod(phase, period, now), 0)
   return ratio(failed * BigInt(inside), length)
 }
 
 /** The seconds that one incident would take of the budget if it overlapped no other. `traffic` is in events a second. */
 export function weightOf(incident: Incident, period: Period, now: Ms, traffic?: Ratio): Ratio {
   if (incident.planned) return ZERO
-  if (traffic && incident.failed) return div(failedIn(incident, period, now), traffic)
-  return sum(phasesOf(incident).map((phase) => mul(ratio(timeIn(phase, period, now), 1000), shareOf(phase))))
+  if (traffic && incident.failed) return div(failedInPeriod(incident, period, now), traffic)
+  return sum(phasesOf(incident).map((phase) => mul(ratio(timeInPeriod(phase, period, now), 1000), shareOf(phase))))
 }
 
 /** How long anything was down in a period. The incidents are in the order of their starts. */
@@ -139,7 +139,7 @@ function timeDown(phases: readonly Incident[], counts: (at: number) => boolean, 
       const end = Math.min(each.endsAt ?? now, period.to)
       total += Math.max(0, end - Math.max(each.startsAt, covered))
       if (end > each.startsAt) covered = Math.max(covered, end)
-    } else total += timeIn(each, period, now)
+    } else total += timeInPeriod(each, period, now)
   }
   return total
 }
@@ -162,7 +162,7 @@ function spentByTime(incidents: readonly Incident[], period: Period, now: Ms): R
 export function spentIn(incidents: readonly Incident[], period: Period, now: Ms, traffic?: Ratio): Ratio {
   if (!traffic) return spentByTime(incidents, period, now)
   const { counted = [], estimated = [] } = Object.groupBy(incidents, ({ failed }) => (failed ? 'counted' : 'estimated'))
-  const failed = sum(counted.filter(({ planned }) => !planned).map((each) => failedIn(each, period, now)))
+  const failed = sum(counted.filter(({ planned }) => !planned).map((each) => failedInPeriod(each, period, now)))
   return add(spentByTime(estimated, period, now), div(failed, traffic))
 }
 

@@ -63,7 +63,7 @@ export const spanOf = ({ startsAt, endsAt, clocked }: Incident, now: Ms): Span =
 const SCRAPE_MS = 60_000
 const touches = (step: Step, { from, to }: Span): boolean =>
   from < to && overlapOf(step, { from, to: to + SCRAPE_MS }) > 0
-const partIn = (step: Step, span: Span): number => overlapOf(step, span) / (step.to - step.from)
+const overlapShare = (step: Step, span: Span): number => overlapOf(step, span) / (step.to - step.from)
 
 /** The spans of time for which Prometheus has no data. */
 export function gapsIn(steps: readonly Step[], { from, to }: Span): readonly Span[] {
@@ -172,7 +172,7 @@ export function impactOf(status: SloPeriod, incident: Incident): Impact | undefi
   const badEvents = Math.max(0, Math.round(sumOf(steps).bad))
   const totalEvents = Math.max(
     badEvents,
-    Math.round(steps.reduce((all, step) => all + step.total * overSpans((span) => partIn(step, span)), 0)),
+    Math.round(steps.reduce((all, step) => all + step.total * overSpans((span) => overlapShare(step, span)), 0)),
   )
   const seen = steps.reduce((ms, step) => ms + overSpans((span) => overlapOf(step, span)), 0)
   if (totalEvents === 0 || seen < 0.8 * overSpans(({ from, to }) => to - from)) return undefined
@@ -193,7 +193,7 @@ export function spentBy(status: MeasuredStatus, incident: Incident): number {
 }
 
 /** The steps with one incident's measured errors taken out, and another's put in. */
-function imagine(
+function withImaginedErrors(
   steps: readonly Step[],
   status: MeasuredStatus,
   real: Incident | undefined,
@@ -203,7 +203,7 @@ function imagine(
   const impact = real && impactOf(status, real)
   const share = impact && instead?.share === real.share ? impact.share : instead ? toNumber(shareOf(instead)) : 0
   return steps.map((step) => {
-    const part = instead && step.since === undefined ? partIn(step, spanOf(instead, now)) : 0
+    const part = instead && step.since === undefined ? overlapShare(step, spanOf(instead, now)) : 0
     return {
       ...step,
       bad: Math.max(impact && touches(step, spanOf(real, now)) ? 0 : step.bad, step.total * part * share),
@@ -213,9 +213,9 @@ function imagine(
 
 /** The phases of `all` that `others` doesn't have. Each phase of `others` cancels only one with the same times and share. */
 function without(all: readonly Incident[], others: readonly Incident[]): Incident[] {
-  const keyOf = ({ startsAt, endsAt, share }: Incident): string => `${startsAt} ${endsAt} ${share}`
-  const twins = Map.groupBy(others, keyOf)
-  return all.filter((each) => !twins.get(keyOf(each))?.pop())
+  const fingerprint = ({ startsAt, endsAt, share }: Incident): string => `${startsAt} ${endsAt} ${share}`
+  const twins = Map.groupBy(others, fingerprint)
+  return all.filter((each) => !twins.get(fingerprint(each))?.pop())
 }
 
 /**
@@ -237,8 +237,9 @@ export function withIncidents(
   const untimed = (all: readonly Incident[]): Ratio => spentIn(all.filter(isUntimed), status.period, now)
   const unpaired = Map.groupBy(added, ({ number }) => number)
   let { steps } = status.measured
-  for (const real of gone) steps = imagine(steps, status, real, unpaired.get(real.number)?.shift())
-  if (isWhatIf) for (const each of [...unpaired.values()].flat()) steps = imagine(steps, status, undefined, each)
+  for (const real of gone) steps = withImaginedErrors(steps, status, real, unpaired.get(real.number)?.shift())
+  if (isWhatIf)
+    for (const each of [...unpaired.values()].flat()) steps = withImaginedErrors(steps, status, undefined, each)
   return measuredStatus(
     changed,
     { indicator: status.measured.indicator, steps },

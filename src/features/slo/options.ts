@@ -83,7 +83,7 @@ const FORMATS = [
   ['prometheus', 'prometheus prom promql alert alerts alerting recording rule rules yaml'],
 ] as const
 
-const formatIn = (text: string) =>
+const findFormat = (text: string) =>
   FORMATS.find(([, names]) => leftOver(text, [], `as in to file format ${names}`) === undefined)?.[0]
 
 export const fileFormat: Kind<'openslo' | 'csv' | 'prometheus'> = {
@@ -95,9 +95,9 @@ export const fileFormat: Kind<'openslo' | 'csv' | 'prometheus'> = {
     { label: 'CSV', value: 'csv' },
     { label: 'Prometheus rules', value: 'prometheus' },
   ],
-  leading: (text) => leadingWords(text, formatIn),
+  leading: (text) => leadingWords(text, findFormat),
   read(text) {
-    const format = formatIn(text)
+    const format = findFormat(text)
     if (format) return format
     throw new Refusal('bad-format', `I can't export as ${quoted(text)}.`, SET_EXAMPLE, ['openslo', 'csv', 'prometheus'])
   },

@@ -42,7 +42,12 @@ const anotherOutage: Kind<string> = {
 }
 
 /** A call has only the times and shares of an outage, so its count of failed events comes from what the thread was told. */
-function withToldCount<T extends Incident>(outage: T, facts: readonly Incident[], isImagined: boolean, now: Ms): T {
+function withRememberedCount<T extends Incident>(
+  outage: T,
+  facts: readonly Incident[],
+  isImagined: boolean,
+  now: Ms,
+): T {
   const fact = facts.find((each) =>
     each.clocked ? each.startsAt === outage.startsAt : !outage.clocked && lengthOf(each, now) === lengthOf(outage, now),
   )
@@ -98,7 +103,7 @@ async function readWhatIf(args: WhatIf['args'], context: Context, raw: Raw): Pro
   const { subject } = context.thread
   const remembered = incidentsOfOutages((subject?.slo ?? slo.name) === slo.name ? (subject?.told ?? []) : [], clock)
   const given = incidentsOfOutages(texts ? readOutages(texts, clock) : [], clock).map((each) =>
-    withToldCount(each, remembered, raw.imagined !== undefined, clock.now.epochMilliseconds),
+    withRememberedCount(each, remembered, raw.imagined !== undefined, clock.now.epochMilliseconds),
   )
   // With the same times and share it's certainly the logged incident. With only the same length, the asker has to say so.
   const isLogged = (outage: Incident): boolean => {

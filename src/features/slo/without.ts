@@ -76,9 +76,9 @@ export async function withoutReply(real: SloStatus, named: string, context: Cont
   const names = [...gone].map(
     (incident) => `#${incident.number}${gone.size < 3 ? ` (${incidentText(incident, real.clock)})` : ''}`,
   )
-  const uptimeOf = ({ availability, target }: SloStatus): string => achievedText(availability, targetOf(target))
+  const uptimeText = ({ availability, target }: SloStatus): string => achievedText(availability, targetOf(target))
   const reply = statusReply(status, context, [
-    `Without ${names.length > MOST_NAMED ? `those ${names.length} incidents` : listText(names)}, the uptime would be ${uptimeOf(status)} instead of ${uptimeOf(real)}. `,
+    `Without ${names.length > MOST_NAMED ? `those ${names.length} incidents` : listText(names)}, the uptime would be ${uptimeText(status)} instead of ${uptimeText(real)}. `,
     ...statusLine(status),
     "\nThat's a what-if, so I haven't changed anything.",
   ])

@@ -35,7 +35,7 @@ type Target = Pick<ReviewCard, 'room' | 'thread' | 'zone' | 'at'> & { readonly c
  * A reminder goes to the thread of its review's card. If there's no card, as for an incident that was edited from another thread, it goes
  * to the channel.
  */
-async function targetOf(action: ReviewLine, store: Store): Promise<Target> {
+async function findDestination(action: ReviewLine, store: Store): Promise<Target> {
   const { workspace, place, review, incidentPlace, incident, privateTo: thread = null, setBy } = action
   const incidents = incidentPlace && incident ? [{ place: incidentPlace, number: incident }] : []
   const cards = await store.reviewCards.named(workspace, cardNames({ review, incidents }))
@@ -98,7 +98,7 @@ export async function sendReminders(
     String(today.subtract({ days: LATEST_DAYS })),
     String(today.add({ days: 1 })),
   )) {
-    const card = await targetOf(action, store)
+    const card = await findDestination(action, store)
     const { epochMilliseconds: dueAt } = Temporal.PlainDateTime.from(`${action.due}T${MORNING}`).toZonedDateTime(
       card.zone,
     )

@@ -30,7 +30,7 @@ export interface Figures {
   readonly detect: Spread | undefined
 }
 
-function spreadOf(times: readonly Ms[]): Spread | undefined {
+function summarizeTimes(times: readonly Ms[]): Spread | undefined {
   const sorted = new Float64Array(times).sort()
   const count = sorted.length
   if (count === 0) return undefined
@@ -56,8 +56,10 @@ export function figuresOf(incidents: readonly PastIncident[], period: Period, no
     began: countedOnce(impacts),
     impacts,
     downtime: downtimeIn(incidents, period, now),
-    repair: spreadOf(outages.flatMap(repairTime)),
-    detect: spreadOf(outages.flatMap((all) => all.find((each) => each.timeToDetect !== undefined)?.timeToDetect ?? [])),
+    repair: summarizeTimes(outages.flatMap(repairTime)),
+    detect: summarizeTimes(
+      outages.flatMap((all) => all.find((each) => each.timeToDetect !== undefined)?.timeToDetect ?? []),
+    ),
   }
 }
 

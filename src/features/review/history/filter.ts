@@ -39,10 +39,10 @@ export type Filter = Args<typeof FILTERS>
 export const lacks = (incident: PastIncident, missing: Gap): boolean =>
   !incident.isHidden && !incident.planned && textsOf(incident, GAPS[missing].kinds).length === 0
 
-const reasonsOf = (incident: PastIncident): string[] => present([...textsOf(incident, CAUSES), incident.note])
+const causesAndNote = (incident: PastIncident): string[] => present([...textsOf(incident, CAUSES), incident.note])
 
 function mentions(incident: PastIncident, { choices }: Topic): boolean {
-  const words = new Set(reasonsOf(incident).flatMap(keywords))
+  const words = new Set(causesAndNote(incident).flatMap(keywords))
   return choices.some((wanted) => wanted.every((word) => words.has(word)))
 }
 
@@ -90,7 +90,7 @@ export function unjudgedText(all: readonly PastIncident[], { severity, about, mi
   const unrated = all.filter((each) => !each.severity).length
   const used = [...new Set(all.flatMap((each) => each.severity ?? []))].sort()
   const isUnused = severity && used.length > 0 && !all.some((each) => hasSeverity(each, severity))
-  const unexplained = about ? all.filter((each) => !each.isHidden && reasonsOf(each).length === 0).length : 0
+  const unexplained = about ? all.filter((each) => !each.isHidden && causesAndNote(each).length === 0).length : 0
   return present([
     isUnused && `The severities in use are ${listText(used.slice(0, MOST_LISTED))}.`,
     severity && !severity.includes(NO_SEVERITY) && unrated > 0 && `${plural(unrated, 'has', 'have')} no severity.`,

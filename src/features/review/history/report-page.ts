@@ -57,9 +57,9 @@ const MOST = { names: 3, worst: 5, causes: 8, examples: 3, actions: 25, unreview
 /** Puts people's names in place of their mentions. */
 type Named = (text: string) => string
 
-const nameOf = ({ period }: Figures): string => period.text.replace(/^in /, '')
-const nowOf = ({ clock }: Report): Ms => clock.now.epochMilliseconds
-const isRunning = (report: Report): boolean => report.figures.period.to > nowOf(report)
+const periodName = ({ period }: Figures): string => period.text.replace(/^in /, '')
+const reportTime = ({ clock }: Report): Ms => clock.now.epochMilliseconds
+const isRunning = (report: Report): boolean => report.figures.period.to > reportTime(report)
 
 /** Words that teams use, the worst first. Numbered ones sort themselves. */
 const SEVERITY_WORDS = ['critical', 'major', 'high', 'medium', 'moderate', 'minor', 'low']
@@ -106,7 +106,7 @@ export function headline(report: Report): string {
     unknown.length > 0 && `I have no numbers for ${names(unknown)}`,
     untracked.length > 0 && `nothing is logged for ${names(untracked)}, which you only saved later`,
   ])
-  return `${nameOf(figures)}${isRunning(report) ? ' so far' : ''}: ${parts.join('; ')}.`
+  return `${periodName(figures)}${isRunning(report) ? ' so far' : ''}: ${parts.join('; ')}.`
 }
 
 export function summaryLines(report: Report): readonly string[] {
@@ -122,8 +122,8 @@ export function summaryLines(report: Report): readonly string[] {
   const logged = `${count > 0 ? plural(count, 'incident') : 'No incidents'} logged${down(figures)}`
   const compared =
     earlier > 0
-      ? `against ${countText(earlier)}${down(before)} in ${isRunning(report) ? 'all of ' : ''}${nameOf(before)}`
-      : `and none in ${nameOf(before)}${count > 0 ? '' : ' either'}`
+      ? `against ${countText(earlier)}${down(before)} in ${isRunning(report) ? 'all of ' : ''}${periodName(before)}`
+      : `and none in ${periodName(before)}${count > 0 ? '' : ' either'}`
   const causes = recurring.filter(({ isOfNotes, isAlike }) => isAlike || !isOfNotes)
   const owed = present([
     causes[0] &&
@@ -173,7 +173,7 @@ function budgetBlocks(report: Report, charts: ReadonlyMap<SloRow, readonly Block
     if ('problem' in each) return [slo.name, `${target}%`, 'unknown', 'unknown', 'No data', 'Prometheus']
     const used = sign(each.budget) === 0 ? 'No budget' : aboutShare(div(each.spent, each.budget))
     const source = isMeasured(each) ? `Prometheus, ${coverageText(each)}` : 'Logged incidents'
-    return [slo.name, `${target}%`, achievedSoFar(each, nowOf(report)), used, leftText(each, 'document'), source]
+    return [slo.name, `${target}%`, achievedSoFar(each, reportTime(report)), used, leftText(each, 'document'), source]
   })
   const achieved = isRunning(report) ? 'Achieved so far' : 'Achieved'
   const hasOwnWindow = tracked.some(({ slo }) => !isCalendar(slo.window) || slo.window !== unit)
@@ -181,7 +181,9 @@ function budgetBlocks(report: Report, charts: ReadonlyMap<SloRow, readonly Block
   return [
     rows.length > 0 && table('Error budgets', ['SLO', 'Target', achieved, 'Budget used', 'Result', 'Source'], rows),
     hasOwnWindow &&
-      text(`Each budget is for all of ${nameOf(figures)}, so it may differ from the one over the SLO's own window.`),
+      text(
+        `Each budget is for all of ${periodName(figures)}, so it may differ from the one over the SLO's own window.`,
+      ),
     elsewhere.length > 0 &&
       text(
         `A calendar SLO goes by its own time zone: ${listText(elsewhere.map(({ slo }) => `${slo.name} by ${zoneLabel(slo.zone)}`))}.`,
@@ -211,13 +213,13 @@ function incidentBlocks(report: Report, named: Named): Maybe<Block>[] {
   const own = Map.groupBy(began, ({ severity }) => severity?.toLowerCase())
   const severities = [...bySeverity([...began, ...before.began]).keys()]
   const hasEarlier = before.began.length > 0
-  const head = ['Severity', 'Incidents', 'Their length', ...(hasEarlier ? [`Incidents in ${nameOf(before)}`] : [])]
+  const head = ['Severity', 'Incidents', 'Their length', ...(hasEarlier ? [`Incidents in ${periodName(before)}`] : [])]
   const isRated = severities.some((severity) => severity !== null)
   const linked = Map.groupBy(figures.impacts, ({ outage }) => outage)
   const outageLength = (each: PastIncident): Ms =>
     each.outage
-      ? downtimeIn(linked.get(each.outage) ?? [], figures.period, nowOf(report))
-      : lengthOf(each, nowOf(report))
+      ? downtimeIn(linked.get(each.outage) ?? [], figures.period, reportTime(report))
+      : lengthOf(each, reportTime(report))
   const rows = severities.slice(0, MOST.severities).map((severity) => {
     const these = own.get(severity?.toLowerCase()) ?? []
     const length = these.reduce((sum, each) => sum + outageLength(each), 0)
@@ -228,9 +230,9 @@ function incidentBlocks(report: Report, named: Named): Maybe<Block>[] {
       ...(hasEarlier ? [countText(earlier.get(severity?.toLowerCase())?.length ?? 0)] : []),
     ]
   })
-  const worst = byOutage(worstIncidents(figures.impacts, nowOf(report)))
+  const worst = byOutage(worstIncidents(figures.impacts, reportTime(report)))
   const remarks = present([
-    began.length === 0 && `No incident was logged ${soFarText(figures.period, nowOf(report))}.`,
+    began.length === 0 && `No incident was logged ${soFarText(figures.period, reportTime(report))}.`,
     began.length > 0 && !isRated && 'No incident has a severity.',
     outagesText(figures),
     planned > 0 && `${plural(planned, 'planned window')} ${planned > 1 ? "aren't" : "isn't"} counted.`,
@@ -255,7 +257,7 @@ function timeBlocks({ figures, before }: Report): Maybe<Block>[] {
       return [
         [
           `To ${time}`,
-          nameOf(each),
+          periodName(each),
           ...[mean, median, longest].map((ms) => tookText(ms)),
           `${countText(count)}${among}`,
         ],
@@ -268,7 +270,7 @@ function timeBlocks({ figures, before }: Report): Maybe<Block>[] {
     table('Times to detect and repair', ['Time', 'Period', 'Mean', 'Median', 'Longest', 'Incidents'], rows),
     compared.length > 0
       ? list(compared.map((time) => spans(comparedText(time, figures, before))))
-      : text(`There's nothing in ${nameOf(before)} to compare with.`),
+      : text(`There's nothing in ${periodName(before)} to compare with.`),
     text(
       'Both times run from the start of the impact.',
       isUndetected && ' The time to detect only counts incidents whose review has a detection apart from the start.',
@@ -292,7 +294,7 @@ function causeBlocks(report: Report, named: Named): Maybe<Block>[] {
       const cause = isAlike ? ` “${shortened(named(causesOf(each).join(' ')), 80)}”` : ''
       return `#${each.number} on ${dateText(each.startsAt, clock.zone)}${cause}`
     })
-    const counts = `${timesText(incidents.length)}${earlier.length > 0 ? `, and ${timesText(earlier.length)} in ${nameOf(before)}` : ''}`
+    const counts = `${timesText(incidents.length)}${earlier.length > 0 ? `, and ${timesText(earlier.length)} in ${periodName(before)}` : ''}`
     const isAll = examples.length === incidents.length + earlier.length
     return spans(
       bold(shortened(named(name), 100).replace(/\.$/, '')),
@@ -344,7 +346,7 @@ function actionBlocks({ open, overdue, clock }: Report, named: Named): Maybe<Blo
 function unreviewedBlocks(report: Report, named: Named): Maybe<Block>[] {
   const { unreviewed, figures, id } = report
   const readable = figures.began.filter(({ isHidden }) => !isHidden).length
-  const worst = byOutage([...bySeverity(worstIncidents(unreviewed, nowOf(report))).values()].flat())
+  const worst = byOutage([...bySeverity(worstIncidents(unreviewed, reportTime(report))).values()].flat())
   const count =
     unreviewed.length > 0
       ? `${shareText(unreviewed.length, readable, 'incident', ['has', 'have'])} no cause, lesson or action.`
@@ -367,8 +369,8 @@ export function reportPage(report: Report, charts: ReadonlyMap<SloRow, readonly 
   const section = (title: string, blocks: readonly Maybe<Block>[]): Block[] => [heading(title), ...present(blocks)]
   const hasIncidents = figures.began.length > 0
   const blocks = [
-    heading(`Reliability report: ${nameOf(figures)}`),
-    text(`Written on ${longDate(nowOf(report), clock.zone)} · ${zoneLabel(clock.zone)}`),
+    heading(`Reliability report: ${periodName(figures)}`),
+    text(`Written on ${longDate(reportTime(report), clock.zone)} · ${zoneLabel(clock.zone)}`),
     text(bold(headline(report))),
     list(summaryLines(report).map((each) => spans(named(each)))),
     ...section('Error budgets', budgetBlocks(report, charts)),

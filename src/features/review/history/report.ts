@@ -80,9 +80,11 @@ async function gather(name: string | undefined, asked: string, context: Context)
   const earlier = periodBefore(period, zone)
   const id = calendarName(unit, localOf(period.from, zone).toPlainDate())
   // A calendar SLO's month begins at its own midnight, whoever asks.
-  const periodOf = async (slo: SloRow) =>
+  const periodInSloZone = async (slo: SloRow) =>
     isCalendar(slo.window) && slo.zone !== zone ? readPeriod(id, context, slo.zone) : period
-  const standings = await Promise.all(slos.map(async (slo) => standingOf(slo, context, clock, await periodOf(slo))))
+  const standings = await Promise.all(
+    slos.map(async (slo) => standingOf(slo, context, clock, await periodInSloZone(slo))),
+  )
   const incidents = await loadHistory(slos, period, context)
   const incidentsBefore = await loadHistory(slos, earlier, context)
   const open = await openHere(name, context)
@@ -102,7 +104,7 @@ async function gather(name: string | undefined, asked: string, context: Context)
   }
 }
 
-function answerOf(report: Report, markdown: string): z.infer<typeof reportAnswer> {
+function reportJson(report: Report, markdown: string): z.infer<typeof reportAnswer> {
   const { id, standings, figures, before, recurring, overdue, unreviewed } = report
   return {
     type: 'slo-report',
@@ -176,7 +178,7 @@ export const report = form({
             .map(([slo]) => context.button(slo.name, sloCall('report', { name: slo.name, period: id }))),
         ),
       ],
-      answer: answerOf(gathered, markdown),
+      answer: reportJson(gathered, markdown),
     }
   },
 })

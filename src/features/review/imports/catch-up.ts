@@ -34,7 +34,7 @@ declare module '../../../declarations/thread.ts' {
 }
 
 /** @param after nothing up to this time has to be read */
-async function historyOf({ files, asker, readsThreads }: Context, clock: Clock, after: Ms): Promise<History> {
+async function loadMessages({ files, asker, readsThreads }: Context, clock: Clock, after: Ms): Promise<History> {
   if (files.length > 0 || !asker.history) {
     const transcripts = files.map((file) => readTranscript(file.text, clock))
     const all = transcripts.flatMap(({ messages }) => messages)
@@ -145,7 +145,7 @@ async function replyTo(stretch: Stretch, reading: Reading, review: Review, conte
 /** Holds an attached transcript for the model, from where that stopped the last time. */
 async function modelOffer(review: Review, context: Context): Promise<Block[]> {
   const { modelUntil = 0 } = context.thread
-  const history = await historyOf(context, review.clock, modelUntil)
+  const history = await loadMessages(context, review.clock, modelUntil)
   const after = history.messages.some(({ at }) => at === modelUntil) ? modelUntil : 0
   const stretch: Stretch = { ...history, source: 'held', after, since: after }
   const id = randomBytes(9).toString('base64url')
@@ -167,7 +167,7 @@ export const catchUpForm = form({
     const { caughtUp = 0, readUntil = 0 } = from ? {} : context.thread
     // A thread that can be read at once is read whole each time, so that edits of old messages are seen.
     const after = readUntil && Math.max(readUntil, caughtUp)
-    const history = await historyOf(context, review.clock, after)
+    const history = await loadMessages(context, review.clock, after)
     const decided = Math.max(after, caughtUp)
     const since = files.length === 0 || history.messages.some(({ at }) => at === decided) ? decided : 0
     const stretch: Stretch = { ...history, source: files.length > 0 ? 'transcript' : 'thread', after, since }

@@ -55,7 +55,7 @@ export function rankedAs<Line extends { readonly text: string }>(
 }
 
 /** The line that is much likelier to be an edge than any that the rules took for it. */
-function rivalOf(
+function findLikelierLine(
   edge: Edge,
   taken: readonly (number | undefined)[],
   { lines, stretches }: Roles,
@@ -80,7 +80,7 @@ export function doubtsIn(roles: Roles): readonly Doubt[] {
     const own = doubt?.about === about ? doubt.choices : [taken[about] ?? []].flat()
     const rival =
       own[0] &&
-      rivalOf(
+      findLikelierLine(
         about,
         own.map(({ at }) => at),
         roles,
@@ -97,7 +97,7 @@ export function doubtsIn(roles: Roles): readonly Doubt[] {
 export function withSecondOpinion<T extends Roles>(roles: T): T {
   const doubts = doubtsIn(roles)
   const old = roles.lines.find(({ role }) => role === 'detected')
-  const rival = rivalOf('detected', [old?.at], roles)
+  const rival = findLikelierLine('detected', [old?.at], roles)
   const detected = rival?.role === 'start' || rival?.role === 'end' ? undefined : rival
   const lines = roles.lines.map((line): TimelineLine => {
     if (line === detected) return { ...line, role: 'detected' }

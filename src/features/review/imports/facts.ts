@@ -35,7 +35,7 @@ function timesEdits(phases: readonly Phase[], { incidents }: Review): Edit[] {
   return [...join, { op: 'set-phases', id: kept.id, phases }]
 }
 
-function editsOf(fact: Fact, review: Review): Edit[] {
+function factEdits(fact: Fact, review: Review): Edit[] {
   if (fact.what === 'times') return timesEdits(fact.phases, review)
   if (fact.what === 'service') return review.slo || review.service ? [] : [{ op: 'set', set: { service: fact.value } }]
   const incident = fact.what === 'detected' ? nearest(review.incidents, fact.at) : review.incidents[0]
@@ -56,7 +56,7 @@ export interface Step {
 export function stepsOf(facts: readonly Fact[], review: Review): Step[] {
   let before = review
   return facts.map((fact) => {
-    const edits = editsOf(fact, before)
+    const edits = factEdits(fact, before)
     const after = unlessRefused(() => applyEdits(before, edits))
     if (!after) return { fact, edits: [], said: '' }
     const said = changesBetween(before, after).map((change) => change.said)

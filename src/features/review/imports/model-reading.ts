@@ -71,7 +71,7 @@ fields: detected (when the team first learned of it), severity, lead (who led th
 Write a time as YYYY-MM-DD HH:MM, followed by its zone only if the items name one for it. Never guess a value.`
 
 /** A name from a transcript is hidden from the model like any other. */
-const pseudonymOf = (author: string): string => (hasMention(author) ? author : mention(author))
+const pseudonym = (author: string): string => (hasMention(author) ? author : mention(author))
 
 /** In characters, with room for their numbers, times and authors. */
 export const sizeForModel = (items: readonly Item[]): number =>
@@ -79,7 +79,7 @@ export const sizeForModel = (items: readonly Item[]): number =>
 
 function itemText(item: Item, zone: string): string {
   const { at, author, isApp, label, text, hasPicture } = item
-  const who = author && `${dateTimeText(at, zone).slice(0, 16)} ${isApp ? 'app' : pseudonymOf(author)}: `
+  const who = author && `${dateTimeText(at, zone).slice(0, 16)} ${isApp ? 'app' : pseudonym(author)}: `
   const edited = saidAt(item) === at ? '' : ` (edited to this at ${dateTimeText(saidAt(item), zone).slice(0, 16)})`
   const picture = hasPicture ? " (with a picture that you can't see)" : ''
   return `${who}${label ? `${label.kind}: ` : ''}${cut(text, FOR_MODEL.item).replace(/\s+/g, ' ')}${edited}${picture}`
@@ -99,7 +99,7 @@ function requestOf(items: readonly Item[], { incidents, clock: { zone, now } }: 
 }
 
 /** The part of an item that the model picked, or all of the item if it doesn't have that part. */
-function partOf(text: string, part: string, kind: string): string {
+function pickedPart(text: string, part: string, kind: string): string {
   const from = part === '' ? -1 : text.replace(/\s/g, ' ').toLowerCase().indexOf(part.toLowerCase())
   return (from >= 0 && excerpt(text, { from, to: from + part.length }, { kind })) || text
 }
@@ -145,7 +145,7 @@ const hasWhole = ({ words }: Source, part: string): boolean =>
 /** An author, or somebody whom the items mention or name. Undefined for anybody else. */
 function readPerson(written: string, source: Source): string | undefined {
   const name = written.trim()
-  const author = source.items.find((item) => item.author !== '' && pseudonymOf(item.author) === name)?.author
+  const author = source.items.find((item) => item.author !== '' && pseudonym(item.author) === name)?.author
   return author ?? (name.length <= 80 && hasWhole(source, name) ? name : undefined)
 }
 
@@ -154,7 +154,7 @@ function readLine(line: Reading['lines'][number], source: Source): Proposal[] {
   const item = source.items[line.item - 1]
   const kind = LINE_KINDS.find((each) => each === line.kind)
   if (!item?.text || !kind) return []
-  const quote = proposalOf({ ...item, text: partOf(item.text, line.part.trim(), kind) }, kind, zone)
+  const quote = proposalOf({ ...item, text: pickedPart(item.text, line.part.trim(), kind) }, kind, zone)
   if (kind === 'action') {
     const due = dueDayIn(line.due, { zone, now: Temporal.Instant.fromEpochMilliseconds(item.at) })
     const ticket = hasWhole(source, line.ticket) ? line.ticket : null

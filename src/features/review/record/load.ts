@@ -34,7 +34,7 @@ function keyFor({ incidents, told, round }: Subject, { conversation, person }: A
 const SAME_OUTAGE = 0.8
 
 /** Finds the logged incident that is the same outage as an unlogged one. */
-async function twinOf(
+async function findLoggedTwin(
   row: Unlogged,
   { workspace, place, key }: SloRow,
   known: Rows['incidents'],
@@ -55,7 +55,7 @@ async function twinOf(
 }
 
 /** The SLO that the subject names, or else the channel's only one, unless the subject has another target. */
-function sloOf({ slo, service, target }: Subject, slos: readonly SloRow[], place: string): SloRow | undefined {
+function findSubjectSlo({ slo, service, target }: Subject, slos: readonly SloRow[], place: string): SloRow | undefined {
   const name = slo ?? service
   if (name !== undefined) return findName(name, slos)
   const usual = usualSlos(slos, place)
@@ -109,7 +109,7 @@ export async function readRows(store: Store, source: Source, slos: readonly SloR
     const isFirst = isOfSubject(row, subject)
     // Only look on the row's own SLO. Services often fail together, so the same time on another SLO doesn't make it the same incident.
     const hit = isFirst ? slo : findName(row.service ?? '', slos)
-    const twin = hit && !row.removed && (await twinOf(row, hit, incidents, clock, store))
+    const twin = hit && !row.removed && (await findLoggedTwin(row, hit, incidents, clock, store))
     if (!twin) continue
     incidents.push(twin)
     // The subject only lists incidents of the first service. So another service's row is kept, and finds its logged twin again on each
@@ -173,16 +173,16 @@ export function recordIn(rows: Rows, { slo: first, subject, clock }: Omit<Source
     return incident ? { ...incident, id: row.number, ...(!isOfSubject(row, subject) && { service }) } : []
   })
   // Services that start together are in the same order, whichever of them the review was opened by.
-  const nameOf = ({ service }: Partial<ReviewedIncident>): string =>
+  const serviceName = ({ service }: Partial<ReviewedIncident>): string =>
     service?.name ?? first?.name ?? subject.service ?? ''
   return recordOf(
-    [...logged, ...unlogged].sort((a, b) => nameOf(a).localeCompare(nameOf(b), 'en')),
+    [...logged, ...unlogged].sort((a, b) => serviceName(a).localeCompare(serviceName(b), 'en')),
     rows.lines.filter((line) => isShown(line, asker)),
   )
 }
 
 /** The subject, brought up to date with the logged and unlogged incidents in these rows. */
-function subjectIn(rows: Rows, { slo, subject }: Source): Subject {
+function updatedSubject(rows: Rows, { slo, subject }: Source): Subject {
   const incidents = rows.incidents.flatMap((row) => (isOn(slo, row) ? row.number : []))
   const found = incidents.filter((number) => !subject.incidents.includes(number))
   const named = slo && found.length > 0 ? { slo: slo.name, incidents: [...subject.incidents, ...found] } : {}
@@ -193,10 +193,10 @@ export async function reviewOf(given: Subject, context: Context): Promise<Review
   const { asker, thread } = context
   const [slos, clock] = await Promise.all([slosOf(context), clockOf(context)])
   const key = { workspace: asker.workspace, place: placeOf(asker), review: given.review ?? keyFor(given, asker) }
-  const slo = sloOf(given, slos, key.place)
+  const slo = findSubjectSlo(given, slos, key.place)
   const source = { key, slo, subject: given, clock }
   const rows = await withStore(context, (store) => readRows(store, source, slos))
-  const subject = subjectIn(rows, source)
+  const subject = updatedSubject(rows, source)
   const twin = subject.incidents[given.incidents.length]
   if (slo && twin) await withStore(context, ({ reviews }) => reviews.attach(key, { place: slo.place, number: twin }))
   const record = recordIn(rows, source, asker)

@@ -133,7 +133,7 @@ const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] 
 
 /** All rows of the incidents that aren't logged. One that the edits haven't changed is the same object. */
 function unloggedAfter(rows: Rows, before: Review, after: Review): Unlogged[] {
-  const valuesOf = (incident: ReviewedIncident) => {
+  const rowValues = (incident: ReviewedIncident) => {
     const { name = null, target = null } = hasSeveralServices(after) ? serviceOf(after, incident) : {}
     return { outages: incident.told ?? [], service: name, target }
   }
@@ -142,13 +142,13 @@ function unloggedAfter(rows: Rows, before: Review, after: Review): Unlogged[] {
     if (!isKnown(row.number)) return row
     const incident = after.incidents.find(({ id }) => id === row.number)
     if (!incident) return revisedUnlogged(row, { removed: 1 })
-    const next = valuesOf(incident)
+    const next = rowValues(incident)
     const isSame =
       toldText(row.outages) === toldText(next.outages) && row.service === next.service && row.target === next.target
     return isSame ? row : revisedUnlogged(row, next)
   })
   for (const incident of unloggedOf(after).filter(({ id }) => !isKnown(id)))
-    all.push(newUnlogged(after.key, all, { ...valuesOf(incident), at: after.clock.now.epochMilliseconds }))
+    all.push(newUnlogged(after.key, all, { ...rowValues(incident), at: after.clock.now.epochMilliseconds }))
   return all
 }
 

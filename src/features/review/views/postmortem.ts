@@ -199,7 +199,7 @@ export function gapsText(review: Review): string {
   return [gaps, waitingText(review)].filter(Boolean).join(' ')
 }
 
-function documentOf(postmortem: Postmortem): string {
+function buildDocument(postmortem: Postmortem): string {
   const review = withoutRepeats(postmortem.review)
   return documentText([
     heading(`Postmortem: ${headline(review)}`),
@@ -274,7 +274,7 @@ export async function loadPostmortem(
     incidents: incidentAnswers(named),
     costs: costAnswers(costs),
     missing: missingIn(named),
-    markdown: documentOf({ review, costs, earlier }),
+    markdown: buildDocument({ review, costs, earlier }),
   }
   return { review, costs, earlier, answer }
 }

@@ -65,7 +65,7 @@ function outageName(review: Review, at: number): string {
 }
 
 /** An incident's times and share, and then its phases and details. With several phases, those are its times. */
-function incidentFieldsOf(incident: ReviewedIncident | undefined, at: number, review: Review): [Field[], Field[]] {
+function incidentFormFields(incident: ReviewedIncident | undefined, at: number, review: Review): [Field[], Field[]] {
   const { clock } = review
   const [suffix, of] = [suffixOf(at), review.incidents.length > 1 ? `, ${outageName(review, at)}` : '']
   const day = dateTimeText(incident?.startsAt ?? clock.now.epochMilliseconds, clock.zone).slice(0, 10)
@@ -109,7 +109,7 @@ const STATES = [
   { label: 'Done', value: 'done' },
 ]
 
-function lineFieldsOf(line: ReviewLine, review: Review): Field[] {
+function lineFormFields(line: ReviewLine, review: Review): Field[] {
   const { id, kind, number, text, happenedAt } = line
   const { zone } = review.clock
   if (kind === 'timeline' && happenedAt !== null) {
@@ -128,12 +128,12 @@ function lineFieldsOf(line: ReviewLine, review: Review): Field[] {
 export const NEW_LINES: readonly LineKind[] = ['cause', 'fix', 'lesson', 'action']
 
 /** The fields in the order of the postmortem, in groups of which each fits the smallest form. */
-function groupsOf(review: Review): readonly Group[] {
+function fieldGroups(review: Review): readonly Group[] {
   const gaps = gapsOf(review).map((gap) => gap.field)
   const [[times, details] = [[], []], ...others] = (review.incidents.length > 0 ? review.incidents : [undefined]).map(
-    (each, at) => incidentFieldsOf(each, at, review),
+    (each, at) => incidentFormFields(each, at, review),
   )
-  const of = (lines: readonly ReviewLine[]): Field[] => lines.flatMap((line) => lineFieldsOf(line, review))
+  const of = (lines: readonly ReviewLine[]): Field[] => lines.flatMap((line) => lineFormFields(line, review))
   const { title, zone, ...terms } = REVIEW_FIELDS
   return [
     {
@@ -178,7 +178,7 @@ function groupsOf(review: Review): readonly Group[] {
 }
 
 /** Every field of the review, with its value. */
-export const allFields = (review: Review): Field[] => groupsOf(review).flatMap((group) => group.fields)
+export const allFields = (review: Review): Field[] => fieldGroups(review).flatMap((group) => group.fields)
 
 /** New phases replace their outage's start, end and share. */
 export const fieldsReplacedBy = (name: string): string[] =>
@@ -193,7 +193,7 @@ export const recordForm = form({
   async run({ part, ...pointer }, context, raw): Promise<Reply> {
     const review = await pointedReview(pointer, context)
     const most = context.asker.mostFields ?? MOST_FIELDS
-    const groups = groupsOf(review)
+    const groups = fieldGroups(review)
     const all = groups.flatMap((group) => group.fields)
     const parts = groups.flatMap(({ label, fields }) =>
       Array.from({ length: Math.ceil(fields.length / most) }, (_, nth) => ({

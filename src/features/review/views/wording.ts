@@ -102,10 +102,10 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
   const down = hasOwnImpact(review) ? 'disrupted' : usual
   const { zone, now } = review.clock
   const phases = allPhasesOf(review.incidents)
-  const effectOf = (incident: Incident): string =>
+  const describeEffect = (incident: Incident): string =>
     effectText(incident, nameOf(review), incident.endsAt === null ? 'running' : 'over', down)
   const opening = (incident: Incident): string => {
-    const effect = effectOf(incident)
+    const effect = describeEffect(incident)
     const hasDay = incident.endsAt !== null && (incident.number > 0 || incident.clocked || !isUndated(review))
     const day = longDate(incident.startsAt, zone)
     return hasDay && day !== knownDay ? `On ${day}, ${effect}` : asOpening(effect)
@@ -130,7 +130,7 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
     const isSameDay = before && lead.startsWith('On ') && lead.split(',')[0] === opening(before).split(',')[0]
     const joint = before?.endsAt === first.startsAt ? 'Then' : isSameDay && 'Later,'
     const times = run.map((each, nth) => time(each, at + nth === 0 ? ` ${zoneLabel(zone)}` : ''))
-    const effect = joint ? `${joint} ${effectOf(first)}` : lead
+    const effect = joint ? `${joint} ${describeEffect(first)}` : lead
     return `${effect} ${listText(times, 'and again')}.`
   }
   return runs.map(sentence).join(' ')

@@ -68,7 +68,7 @@ const UNIT =
 const FILLER =
   /^(?:(?:incident|outage|downtime|event|alert|actual|date|time|of|the|percent|pct|which|when did(?: it)?|heure de|hora de) )+|(?: (?:of(?: the)? (?:incident|outage)|at|on|date|and|time|datetime|timestamp|ts|epoch|unix|local|utc|gmt|[cemp][esd]s?t|percent|percentage|pct))+$/g
 
-const wordsOf = (name: string): string =>
+const normalizedName = (name: string): string =>
   name
     .normalize('NFKD')
     .replace(/\p{M}|(?<=service|component)(?:\(s\)|\/s\b)/giu, '')
@@ -83,10 +83,10 @@ const LAST_RANK = 999
 
 export function columnOf(name: string, index: number): Column {
   if (name.length > LONGEST_NAME) return { name, index, role: undefined, rank: 0, unit: undefined }
-  const unit = UNIT.exec(wordsOf(name))?.[1]
+  const unit = UNIT.exec(normalizedName(name))?.[1]
   // Jira exports a team's own fields as "Custom field (Incident start)".
   const own = /^custom ?field ?\((.+)\)$/i.exec(name.normalize('NFKC').trim())?.[1] ?? name
-  const words = wordsOf(own.replace(/\(.*\)|\[.*\]/, ''))
+  const words = normalizedName(own.replace(/\(.*\)|\[.*\]/, ''))
     .replace(UNIT, '')
     .trim()
   // "Minutes" and "Minutes down" are lengths, although "Time" and "Down" are starts.

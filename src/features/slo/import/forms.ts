@@ -41,7 +41,7 @@ export const imported = form({
   options: { text: optional(note, 'The text to import. Leave it out to paste or upload it') },
   example: '/slo import',
   async run({ text: pasted }, context): Promise<ImportReply> {
-    const file = fileOf(pasted, context)
+    const file = fileText(pasted, context)
     if (file !== undefined) return importFile(file, {}, 'if-certain', context)
     const asked = context.form(
       'Import',
@@ -69,7 +69,7 @@ export const importing = form({
     ) as Record<keyof Answers, Option<string | undefined>>),
   },
   async run({ text: pasted, file: id = '', asked, ok, ...answers }, context) {
-    const file = fileOf(pasted, context) ?? (await heldFile(id, context))
+    const file = fileText(pasted, context) ?? (await loadWaitingFile(id, context))
     const reply = await importFile(file, answers, ok ? 'now' : 'later', context)
     const first = text("I can answer questions about this file once it's imported, so ask me again then.")
     return asked && reply.awaits ? { ...reply, blocks: [first, ...reply.blocks] } : reply
@@ -83,7 +83,7 @@ export const readingTable = form({
   options: { file: needed(note, 'The id of the file that waits') },
   async run({ file: id }, context): Promise<ImportReply> {
     if (!context.model) throw badFile('I have no language model here any more.')
-    const file = fileOf(await heldFile(id, context), context) ?? ''
+    const file = fileText(await loadWaitingFile(id, context), context) ?? ''
     const columns = await pickColumns(tableOf(file, true), context.model)
     if (columns === undefined) throw badFile("I couldn't get an answer from the language model. Try again later.")
     if (columns === '')
@@ -94,9 +94,11 @@ export const readingTable = form({
   },
 })
 
-async function heldFile(id: string, context: Context): Promise<string> {
+async function loadWaitingFile(id: string, context: Context): Promise<string> {
   const { now } = context.asker
-  const file = await withStore(context, ({ imports }) => imports.held(keyOf(id, context), now.epochMilliseconds))
+  const file = await withStore(context, ({ imports }) =>
+    imports.held(waitingFileKey(id, context), now.epochMilliseconds),
+  )
   if (file !== undefined) return file
   const message = 'That file has been imported, or has waited for over a day. Send it again if you need to.'
   throw new Refusal('unknown-button', message, '/slo import')
@@ -112,16 +114,16 @@ function askForColumns({ message }: UnknownLayout, file: string, { model }: Cont
 }
 
 /** Reads the file into a plan, or returns a Doubt if there's a question to ask first. Throws a Refusal for a faulty file. */
-function planOf(file: string, answers: Answers, context: Context): Promise<Plan | Doubt> {
+function planImport(file: string, answers: Answers, context: Context): Promise<Plan | Doubt> {
   return (isSloFile(file) ? planSlos(file, context) : planIncidents(file, answers, context)).catch((error: unknown) => {
     const doubt = error instanceof UnknownLayout && !answers.columns ? askForColumns(error, file, context) : error
     return doubt instanceof Doubt ? doubt : Promise.reject(error)
   })
 }
 
-const keyOf = (id: string, { asker }: Context) => ({ ...placeKey(asker), id })
+const waitingFileKey = (id: string, { asker }: Context) => ({ ...placeKey(asker), id })
 
-function fileOf(pasted: string | undefined, { files }: Context): string | undefined {
+function fileText(pasted: string | undefined, { files }: Context): string | undefined {
   if (files.length > 1 && files.every((file) => isSloFile(file.text)))
     return files.map((file) => file.text).join('\n---\n')
   if (files.length + Number(pasted?.includes('\n') ?? 0) > 1)
@@ -137,8 +139,8 @@ async function importFile(
 ): Promise<ImportReply> {
   const other = otherFormatOf(file)
   if (other) throw badFile(`That's ${other}. ${FORMATS}`)
-  const plan = await planOf(file, answers, context)
-  const key = keyOf(hash('sha256', file, 'base64url').slice(0, 16), context)
+  const plan = await planImport(file, answers, context)
+  const key = waitingFileKey(hash('sha256', file, 'base64url').slice(0, 16), context)
   const { imports } = await context.store()
   if (!(plan instanceof Doubt) && (when === 'now' || (plan.isCertain && (when === 'if-certain' || plan.fresh === 0)))) {
     const reply = await stored(plan, context)

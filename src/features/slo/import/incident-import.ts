@@ -29,7 +29,7 @@ import { pickedTexts, withPickedColumns } from './unknown-layout.ts'
  * By its start, so that an incident which was ended or corrected after the export isn't added again. One without a time of day goes by
  * its day, because its stored time depends on when it was logged, and by which release.
  */
-const sameness = ({ slo, startsAt, clocked }: NewIncident, zone: string): string =>
+const duplicateKey = ({ slo, startsAt, clocked }: NewIncident, zone: string): string =>
   `${slo} ${clocked ? startsAt : localOf(startsAt, zone).toPlainDate()}`
 
 /** Throws a Doubt or a Refusal. */
@@ -55,9 +55,9 @@ export async function planIncidents(file: string, answers: Answers, context: Con
     // Two outages on one day look alike if they have no times, so each logged incident cancels only one row.
     const known = Map.groupBy(
       await store.slos.incidents(where.workspace, where.place, undefined, 0, Number.MAX_SAFE_INTEGER),
-      (each) => sameness(each, clock.zone),
+      (each) => duplicateKey(each, clock.zone),
     )
-    return incidents.filter((each) => !known.get(sameness(each, clock.zone))?.pop())
+    return incidents.filter((each) => !known.get(duplicateKey(each, clock.zone))?.pop())
   }
 
   const fresh = await unknown()
@@ -66,7 +66,7 @@ export async function planIncidents(file: string, answers: Answers, context: Con
     read: incidents.length,
     fresh: fresh.length,
     isCertain: reading.isNinesCsv && !answers.columns,
-    preview: previewOf(reading, fresh, slos, clock),
+    preview: previewBlocks(reading, fresh, slos, clock),
     store: () =>
       untilWritten(async () => {
         // Read first: if somebody adds an incident after this, its number is taken and we look again.
@@ -79,7 +79,7 @@ export async function planIncidents(file: string, answers: Answers, context: Con
           // A copy in another channel isn't a part of the same outage.
           outage: outage && `${where.place}/${outage}`,
         }))
-        const lines = numbered.flatMap((each) => linesOf(each, asker))
+        const lines = numbered.flatMap((each) => reviewLines(each, asker))
         if (!(await store.imports.addIncidents(rows, lines))) return undefined
         return {
           added: rows.length,
@@ -91,7 +91,10 @@ export async function planIncidents(file: string, answers: Answers, context: Con
 }
 
 /** The lines that begin an imported incident's review. */
-function linesOf({ number, cause, detectedAt }: NewIncident & { readonly number: number }, asker: Asker): NewLine[] {
+function reviewLines(
+  { number, cause, detectedAt }: NewIncident & { readonly number: number },
+  asker: Asker,
+): NewLine[] {
   const where = placeKey(asker)
   const line = {
     ...where,
@@ -130,10 +133,16 @@ function totalText(incidents: readonly NewIncident[]): string {
     .join(', ')
 }
 
-const nameOf = ({ name, index }: Column): string => (name ? quoted(name, 40) : `column ${index + 1}`)
-const namesOf = (columns: readonly Column[]): string => listText(firstFew([...new Set(columns.map(nameOf))], 25))
+const columnLabel = ({ name, index }: Column): string => (name ? quoted(name, 40) : `column ${index + 1}`)
+const columnLabels = (columns: readonly Column[]): string =>
+  listText(firstFew([...new Set(columns.map(columnLabel))], 25))
 
-function previewOf(reading: Reading, fresh: readonly NewIncident[], slos: readonly SloRow[], clock: Clock): Block[] {
+function previewBlocks(
+  reading: Reading,
+  fresh: readonly NewIncident[],
+  slos: readonly SloRow[],
+  clock: Clock,
+): Block[] {
   const { used, unused, assumptions, remarks, leftOut, incidents } = reading
   const known = incidents.length - fresh.length
   const line = (each: NewIncident): string =>
@@ -150,7 +159,8 @@ function previewOf(reading: Reading, fresh: readonly NewIncident[], slos: readon
     remarks.join(' '),
     assumptions.slice(0, SHOWN).join(' '),
     assumptions.length > SHOWN && `I matched ${plural(assumptions.length - SHOWN, 'more name')} in the same way.`,
-    used.length > 0 && `I used ${namesOf(used)}.${unused.length > 0 ? ` I didn't use ${namesOf(unused)}.` : ''}`,
+    used.length > 0 &&
+      `I used ${columnLabels(used)}.${unused.length > 0 ? ` I didn't use ${columnLabels(unused)}.` : ''}`,
   ]
   return [
     text(

@@ -80,12 +80,12 @@ function asLog(table: Table): Table {
   const isUnnamed = table.columns.every(({ role }) => role !== 'slo')
   // A check can fail with status 200, so its own verdict is the one that counts.
   const hasVerdict = table.columns.some(({ role }) => role === 'up')
-  const roleOf = (column: Column): Column['role'] => {
+  const roleInLog = (column: Column): Column['role'] => {
     if (isUnnamed && column.words === 'name') return 'slo'
     const isStatusCode = column.role === 'kind' && hasVerdict && mostlyHas(table, column, /^\d+$/)
     return column.role === 'length' || isStatusCode ? undefined : column.role
   }
-  return { ...table, columns: table.columns.map((column) => ({ ...column, role: roleOf(column) })) }
+  return { ...table, columns: table.columns.map((column) => ({ ...column, role: roleInLog(column) })) }
 }
 
 /** Whether the row is a total, a subheading or a footer. */

@@ -34,7 +34,7 @@ function textUnder(value: unknown, keys: readonly string[]): string | undefined 
   return undefined
 }
 
-function nameOf(value: unknown): string {
+function displayText(value: unknown): string {
   if (typeof value !== 'object') return String(value)
   const { value: listed, $date } = (value ?? {}) as Fields
   if (Array.isArray(listed)) return listed.filter((each) => typeof each === 'string').join(', ')
@@ -42,26 +42,28 @@ function nameOf(value: unknown): string {
 }
 
 /** An object such as `"impact": {"start": ..., "end": ...}`. */
-const isOfTimes = (value: Fields): boolean =>
-  ['start', 'end'].every((role) => Object.keys(value).some((key) => columnOf(key, 0).role === role)) && !nameOf(value)
+const hasStartAndEnd = (value: Fields): boolean =>
+  ['start', 'end'].every((role) => Object.keys(value).some((key) => columnOf(key, 0).role === role)) &&
+  !displayText(value)
 
 /** Flattens an item into cells. A nested object becomes its name, and each named value in a list, such as "Impact started", a column. */
-function cellsOf(item: Fields, depth = DEPTH): Cell[] {
+function flatten(item: Fields, depth = DEPTH): Cell[] {
   if (Object.keys(item).length > MOST_ROWS) throw tooManyKeys()
   return Object.entries(item).flatMap(([key, value]): Cell[] => {
-    if (isFields(value) && depth > 0 && (WRAPPERS.includes(key) || isOfTimes(value))) return cellsOf(value, depth - 1)
-    if (!Array.isArray(value)) return [[key, nameOf(value)]]
+    if (isFields(value) && depth > 0 && (WRAPPERS.includes(key) || hasStartAndEnd(value)))
+      return flatten(value, depth - 1)
+    if (!Array.isArray(value)) return [[key, displayText(value)]]
     const named = value.flatMap((each): Cell[] => {
       const text = textUnder(each, ['value', 'occurred_at'])
-      return text !== undefined && columnOf(nameOf(each), 0).role ? [[nameOf(each), text]] : []
+      return text !== undefined && columnOf(displayText(each), 0).role ? [[displayText(each), text]] : []
     })
-    return named.length > 0 ? named : [[key, value.map(nameOf).join(', ')]]
+    return named.length > 0 ? named : [[key, value.map(displayText).join(', ')]]
   })
 }
 
 const hasEnd = (item: Fields): boolean =>
   hasTimes(
-    cellsOf(item)
+    flatten(item)
       .map(([name], at) => columnOf(name, at))
       .filter(({ role }) => role !== 'updated'),
   )
@@ -75,7 +77,7 @@ interface List {
  * The checks of a monitor such as Gatus, each with the monitor's name. Its `results` are only the last few checks, and its `events`
  * every change of state, so both are read.
  */
-function checksOf(monitor: unknown): readonly Fields[] | undefined {
+function monitorChecks(monitor: unknown): readonly Fields[] | undefined {
   if (!isFields(monitor) || typeof monitor.name !== 'string') return undefined
   const listed = (key: string): Fields[] => [monitor[key]].flat().filter(isFields)
   const checks = [
@@ -88,18 +90,18 @@ function checksOf(monitor: unknown): readonly Fields[] | undefined {
   return checks.length > 0 ? checks.map((check) => ({ ...check, name, ...(group ? { group } : {}) })) : undefined
 }
 
-function listsIn(value: unknown, key?: string, depth = DEPTH): List[] {
+function findLists(value: unknown, key?: string, depth = DEPTH): List[] {
   if (isFields(value) && Object.keys(value).length > MOST_ROWS) throw tooManyRows()
   const monitors = Array.isArray(value) ? value : [value, ...(isFields(value) ? Object.values(value) : [])]
-  const checks = monitors.flatMap((each) => checksOf(each) ?? [])
+  const checks = monitors.flatMap((each) => monitorChecks(each) ?? [])
   if (checks.length > 0) return [{ key, items: checks }]
   if (Array.isArray(value)) return [{ key, items: value.filter(isFields) }]
   if (!isFields(value) || depth === 0) return []
-  const inner = Object.entries(value).flatMap(([name, each]) => listsIn(each, name, depth - 1))
-  return !inner.some(isOfIncidents) && hasEnd(value) ? [{ key, items: [value] }] : inner
+  const inner = Object.entries(value).flatMap(([name, each]) => findLists(each, name, depth - 1))
+  return !inner.some(holdsIncidents) && hasEnd(value) ? [{ key, items: [value] }] : inner
 }
 
-const isOfIncidents = ({ items }: List): boolean => items.slice(0, 100).some(hasEnd)
+const holdsIncidents = ({ items }: List): boolean => items.slice(0, 100).some(hasEnd)
 
 function parsed(text: string): unknown {
   for (const json of [text, `[${text.trim().replace(/\}\s*\n\s*\{/g, '},{')}]`]) {
@@ -116,13 +118,13 @@ function parsed(text: string): unknown {
 export function readJson(text: string): Table {
   if (text.split(/[[{]/, MOST_NESTED + 2).length > MOST_NESTED + 1)
     throw badFile('I can import at most 20,000 rows, with 300,000 objects and lists in all. Split the file.')
-  const lists = listsIn(parsed(text))
-  const ended = lists.filter(isOfIncidents)
+  const lists = findLists(parsed(text))
+  const ended = lists.filter(holdsIncidents)
   const items = (ended.length > 0 ? ended : lists.filter((list) => list.items.length > 0).slice(0, 1)).flatMap((list) =>
     list.items.map((item) => ({ item, key: list.key })),
   )
   if (items.length > MOST_ROWS) throw tooManyRows()
-  const records = items.map(({ item }) => new Map(cellsOf(item)))
+  const records = items.map(({ item }) => new Map(flatten(item)))
   const names = [...new Set(records.flatMap((record) => [...record.keys()]))]
   if (names.length > MOST_COLUMNS) throw tooManyKeys()
   return {

@@ -24,18 +24,18 @@ export function createOtherSloFinder(
   slos: readonly SloRow[],
 ): (row: Row, counted: readonly SloRow[]) => SloRow[] {
   const byKey = new Map(slos.map((slo) => [slo.key, slo]))
-  function listedIn(cell: string): SloRow[] {
+  function listedSlos(cell: string): SloRow[] {
     const lower = cell.length > LONGEST_LIST ? '' : cell.toLowerCase()
     if (!slos.some(({ name }) => lower.includes(name.toLowerCase()))) return []
     return cell.split(/[,;|]/).flatMap((name) => byKey.get(keyOf(name)) ?? [])
   }
   const columns = sheet.columns.filter(
     (column) =>
-      (column.role ?? 'slo') === 'slo' && filledCells(sheet, column).some((cell) => listedIn(cell).length > 0),
+      (column.role ?? 'slo') === 'slo' && filledCells(sheet, column).some((cell) => listedSlos(cell).length > 0),
   )
   return (row, counted) =>
     columns.flatMap((column) => {
-      const others = listedIn(textIn(row, column)).filter((slo) => !counted.includes(slo))
+      const others = listedSlos(textIn(row, column)).filter((slo) => !counted.includes(slo))
       if (!others[0] || sheet.answers.also === 'no') return []
       // Don't ask if the row has no SLO yet and this column is a known service column.
       if (!sheet.answers.also && !(column.role && counted.length === 0))
@@ -54,12 +54,12 @@ export function createRunningCheck(sheet: Sheet): (row: Row) => boolean {
   const state = sheet.columns.find(({ words }) => words === 'status' || words === 'state')
   if (!state || !sheet.columns.some(({ role }) => role === 'end')) return () => false
   const hasEnd = (row: Row): boolean => sheet.cells(row, 'end').length > 0
-  const stateOf = (row: Row): string => row.cells[state.index] ?? ''
-  const ofEnded = new Set(sheet.rows.filter(hasEnd).map(stateOf))
+  const stateText = (row: Row): string => row.cells[state.index] ?? ''
+  const statesOfEnded = new Set(sheet.rows.filter(hasEnd).map(stateText))
   return (row) => {
     const [length] = sheet.cells(row, 'length')
-    const text = stateOf(row)
-    if (!length || !text || hasEnd(row) || ofEnded.has(text) || OVER.test(text) || UP.test(text)) return false
+    const text = stateText(row)
+    if (!length || !text || hasEnd(row) || statesOfEnded.has(text) || OVER.test(text) || UP.test(text)) return false
     if (!sheet.answers.open)
       throw new Doubt(
         'open',

@@ -33,9 +33,9 @@ export function createSloFinder(
     return slo ? [slo] : isNinesCsv ? [] : mentioned(name.slice(0, 200))
   }
   /** The cells of the best service column. Jira repeats that column for each further value. */
-  const cellsOf = (row: Row): readonly Cell[] =>
+  const serviceCells = (row: Row): readonly Cell[] =>
     sheet.cells(row, 'slo').filter(({ column }, _, [best]) => column.name === best?.column.name)
-  const names = new Set(sheet.rows.flatMap((row) => cellsOf(row).map(({ text }) => text)))
+  const names = new Set(sheet.rows.flatMap((row) => serviceCells(row).map(({ text }) => text)))
   const services = new Map([...names].map((name) => [name, named(name)]))
   const isAnyKnown = [...services.values()].some((found) => found.length > 0)
   // Beside "Checkout" itself, "Checkout staging" is another service.
@@ -70,7 +70,7 @@ export function createSloFinder(
   if (flags.length > 0)
     sheet.assumptions.add(`A 1, a yes or a “down” under ${flagNames} means that this service was hit.`)
 
-  function slosIn({ column, text }: Cell): readonly SloRow[] {
+  function matchSlos({ column, text }: Cell): readonly SloRow[] {
     sheet.used.add(column)
     const listed = [unguarded(text), ...text.split(/[,;&+]| and |\.$/)].map(keyOf)
     const found = isAnyKnown
@@ -92,7 +92,7 @@ export function createSloFinder(
   }
 
   function byServiceCells(first: Cell, cells: readonly Cell[]): SlosOrReason {
-    const found = new Set(cells.flatMap(slosIn))
+    const found = new Set(cells.flatMap(matchSlos))
     if (found.size > 0) return [...found]
     const unknown = `There's no SLO called ${quoted(first.text)} here.`
     if (isNinesCsv) throw badFile(`${unknown} Save it first.`)
@@ -120,7 +120,7 @@ export function createSloFinder(
 
   return (row, note) => {
     if (flags.length > 0) return byFlags(row)
-    const cells = cellsOf(row).length === 0 && sheet.answers.name === ABOVE ? above : cellsOf(row)
+    const cells = serviceCells(row).length === 0 && sheet.answers.name === ABOVE ? above : serviceCells(row)
     above = cells
     if (cells[0]) return byServiceCells(cells[0], cells)
     if (!mayBeOtherService(note)) return byDefault(row, note)

@@ -11,7 +11,7 @@ import type { Row } from './table.ts'
 import { BY_CELLS } from './unnamed.ts'
 
 /** The bare number that stands for everybody in this column: 1 or 100. Undefined if it holds no shares. */
-function scaleOf({ name, rank }: Column, cells: readonly string[], answer: string | undefined): number | undefined {
+function findScale({ name, rank }: Column, cells: readonly string[], answer: string | undefined): number | undefined {
   if (rank === BY_CELLS && answer === undefined)
     throw new Doubt('share', `Is ${quoted(name)} the share of users who were affected?`, {
       100: "That's right",
@@ -56,16 +56,16 @@ function countsAll(row: Row, { name, index }: Column, { answers, assumptions }: 
 /** Makes a reader that gives a row's share, or the reason why the row is left out. Both throw a Doubt, and the reader also a Refusal. */
 export function createShareReader(sheet: Sheet): (row: Row) => Pick<IncidentRow, 'share' | 'shareOf'> | string {
   for (const column of withRole(sheet.columns, 'share')) {
-    const cellOf = (row: Row) => textIn(row, column) || undefined
-    const scale = scaleOf(
+    const shareCell = (row: Row) => textIn(row, column) || undefined
+    const scale = findScale(
       column,
-      [...new Set(sheet.rows.map(cellOf))].filter((text) => text !== undefined),
+      [...new Set(sheet.rows.map(shareCell))].filter((text) => text !== undefined),
       sheet.answers.share,
     )
     if (scale === undefined) continue
     sheet.used.add(column)
     return (row) => {
-      const text = cellOf(row)
+      const text = shareCell(row)
       if (text === undefined && !countsAll(row, column, sheet)) return 'no share'
       const share = text === undefined ? 1 : (readShare(text) ?? numberOf(text) / scale)
       if (!(share >= 0 && share <= 1)) throw badFile(`${quoted(text ?? '')} isn't a share between 0% and 100%.`)

@@ -78,7 +78,7 @@ const UNITS: Readonly<Record<string, string>> = {
   y: 'year',
 }
 
-function windowOf(duration: string, isCalendar = false): string {
+function readFileWindow(duration: string, isCalendar = false): string {
   const [, count, letters = ''] = /^(\d+) ?([a-z]+)$/i.exec(duration) ?? []
   if (letters === 'm') throw badFile(`${quoted(duration)} is in minutes. For months, write ${count}M.`)
   const unit = UNITS[letters] ?? letters.toLowerCase()
@@ -128,13 +128,13 @@ function checked<T>(schema: z.ZodType<T>, document: unknown): T {
 }
 
 /** The SLOs that a YAML document defines. It's empty for another kind, such as a Service or an SLI. */
-function slosIn(document: unknown): readonly DefinedSlo[] {
-  if (Array.isArray(document)) return document.flatMap(slosIn)
+function readSlos(document: unknown): readonly DefinedSlo[] {
+  if (Array.isArray(document)) return document.flatMap(readSlos)
   const { kind, version, items, spec: inner } = (document ?? {}) as Record<string, unknown>
-  if (Array.isArray(items)) return slosIn(items)
+  if (Array.isArray(items)) return readSlos(items)
   if (kind === 'ServiceLevelObjective') {
     const { metadata, spec } = checked(pyrra, document)
-    return [{ ...defined(metadata.name, spec.target), window: windowOf(spec.window) }]
+    return [{ ...defined(metadata.name, spec.target), window: readFileWindow(spec.window) }]
   }
   if (kind === 'PrometheusServiceLevel' || version === 'prometheus/v1') {
     const { service, slos } = checked(sloth, inner ?? document)
@@ -143,7 +143,8 @@ function slosIn(document: unknown): readonly DefinedSlo[] {
   if (kind !== 'SLO') return []
   const { metadata, spec } = checked(openSlo, document)
   const [over, second] = spec.timeWindow ?? spec.timeWindows ?? []
-  const window = over && windowOf(over.duration ?? `${over.count} ${over.unit}`, !(over.isRolling ?? !over.calendar))
+  const window =
+    over && readFileWindow(over.duration ?? `${over.count} ${over.unit}`, !(over.isRolling ?? !over.calendar))
   const { timeZone, startTime } = over?.calendar ?? {}
   const zone = zoneNamed(timeZone?.replace('Etc/UTC', 'UTC') ?? '')
   // Nines exports the name as the team writes it in displayName. Other files have a sentence there.
@@ -206,7 +207,7 @@ async function readDocuments(text: string): Promise<readonly DefinedSlo[]> {
     } catch {
       throw badFile("I can't resolve the aliases in that YAML.")
     }
-    return at(`Document ${index + 1}`, () => slosIn(data))
+    return at(`Document ${index + 1}`, () => readSlos(data))
   })
   if (slos.length === 0)
     throw badFile(

@@ -36,14 +36,14 @@ export function mostlyHas(table: Table, column: Column, ...words: readonly RegEx
 const has = ({ rows }: Table, { index }: Column, ...words: readonly RegExp[]): boolean =>
   rows.some(({ cells }) => words.some((each) => each.test(cells[index] ?? '')))
 
-const stateColumnOf = (table: Table): Column | undefined =>
+const findStateColumn = (table: Table): Column | undefined =>
   table.columns.find(({ role }) => role === 'up' || role === 'down') ??
   table.columns.find((column) => column.role === 'kind' && has(table, column, DOWN) && has(table, column, UP, BACK_UP))
 
 /** Whether the table is a monitor's log, whose rows are moments with a state and not spans of time. */
 export const isLog = (table: Table): boolean =>
   !hasTimes(table.columns) &&
-  stateColumnOf(table) !== undefined &&
+  findStateColumn(table) !== undefined &&
   table.columns.some((column) => column.role === 'start' && has(table, column, /^(?!\d\d?:\d\d)./))
 
 /** A status of 1 or 0 can mean either, so this asks. Throws a Doubt. */
@@ -77,7 +77,7 @@ export async function outagesOf(
   timeOf: (row: Row) => Ms,
   leave: (row: Row, why: string) => [],
 ): Promise<ReadonlyMap<Row, Ms | null>> {
-  const column = stateColumnOf(sheet) as Column
+  const column = findStateColumn(sheet) as Column
   const [ups, downs] = column.role === 'kind' ? [[UP, BACK_UP], DOWN] : column.role === 'up' ? [[YES], NO] : [[NO], YES]
   // A check that couldn't connect may have no host, and still belongs to its monitor.
   const isAlwaysFilled = (each: Column): boolean => filledCells(sheet, each).length === sheet.rows.length

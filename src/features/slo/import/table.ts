@@ -38,7 +38,7 @@ interface Header {
   readonly columns: readonly Column[]
 }
 
-const scoreOf = ({ columns }: Header): number =>
+const headerScore = ({ columns }: Header): number =>
   new Set(columns.flatMap(({ role }) => role ?? [])).size + (hasTimes(columns) ? 10 : 0)
 
 /** The line and the separator that give the most known columns. Undefined if no line names a start and something else. */
@@ -49,8 +49,8 @@ export function findHeader(text: string): Header | undefined {
       SEPARATORS.map((separator) => ({ line, separator, columns: names.split(separator, MOST_COLUMNS).map(columnOf) })),
     )
   return headers
-    .filter((header) => header.columns.some(({ role }) => role === 'start') && scoreOf(header) > 1)
-    .sort((a, b) => scoreOf(b) - scoreOf(a))[0]
+    .filter((header) => header.columns.some(({ role }) => role === 'start') && headerScore(header) > 1)
+    .sort((a, b) => headerScore(b) - headerScore(a))[0]
 }
 
 /** The first line that has as many cells as the one below it, whatever they're called. */
@@ -77,7 +77,7 @@ export function readTable(text: string, takesAny = false): Table {
   const title = whole.split('\n', line).join('\n')
   const body = whole.slice(line === 0 ? 0 : title.length + 1)
   const [head, ...rest] =
-    typeof separator === 'string' ? rowsOf(body, separator, line) : rowsOf(body.replace(SPACES, '\t'), '\t', line)
+    typeof separator === 'string' ? parseRows(body, separator, line) : parseRows(body.replace(SPACES, '\t'), '\t', line)
   const names = head?.cells ?? []
   if (names.length > MOST_COLUMNS)
     throw badFile(`I can read at most ${MOST_COLUMNS} columns. Delete those that I don't need.`)
@@ -106,7 +106,7 @@ export function readTable(text: string, takesAny = false): Table {
 /** Parsing stops this many rows past the limit, because repeated headers are only dropped afterwards. */
 const SPARE_ROWS = 1000
 
-function rowsOf(body: string, delimiter: string, linesBefore: number): readonly Row[] {
+function parseRows(body: string, delimiter: string, linesBefore: number): readonly Row[] {
   const rows: Row[] = []
   let lastLine = linesBefore
   try {

@@ -43,14 +43,14 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     : isDayFirst(
         rows.flatMap((row) => [...sheet.cells(row, 'start'), ...sheet.cells(row, endRole)].map(({ text }) => text)),
       )
-  const clearZoneIn = (text: string): string | undefined =>
+  const findClearZone = (text: string): string | undefined =>
     [zoneNameIn(text)].find((name) => name && zonesMeant(name, clock.zone).length === 1)
   const zones = new Map(
     columns
       .filter(({ role }) => role === 'start' || role === endRole)
-      .map((column) => [column, clearZoneIn(column.name)]),
+      .map((column) => [column, findClearZone(column.name)]),
   )
-  const tableZone = [...zones.values()].find(Boolean) ?? clearZoneIn(sheet.title) ?? answers.zone
+  const tableZone = [...zones.values()].find(Boolean) ?? findClearZone(sheet.title) ?? answers.zone
   const unclearZone =
     [...zones.keys()]
       .map(({ name }) => zoneNameIn(name) ?? /\b[A-Z]{2,3}T\b(?=\W*$)(?<!^\w+)/.exec(name)?.[0])
@@ -68,7 +68,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   }
 
   /** The day and the time may stand in two columns. */
-  function momentOf(row: Row, role: Role, cells = sheet.cells(row, role)): Moment | undefined {
+  function readRowMoment(row: Row, role: Role, cells = sheet.cells(row, role)): Moment | undefined {
     let moment: Moment | undefined
     for (const { column, text } of cells) {
       const read = readMoment(text.replace(/\s+/g, ' '), dayFirst)
@@ -85,7 +85,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     return moment
   }
 
-  function zoneOf(row: Row): string {
+  function rowZone(row: Row): string {
     const [own] = sheet.cells(row, 'zone')
     if (own) {
       sheet.used.add(own.column)
@@ -107,8 +107,12 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     return tableZone ?? clock.zone
   }
 
-  function rangeOf(row: Row, start: Moment, end: Moment | undefined): { from: Ms; to?: Ms } {
-    const parts = ({ day, time, zone }: Moment) => ({ day, time, zone: zone ?? start.zone ?? end?.zone ?? zoneOf(row) })
+  function toInstants(row: Row, start: Moment, end: Moment | undefined): { from: Ms; to?: Ms } {
+    const parts = ({ day, time, zone }: Moment) => ({
+      day,
+      time,
+      zone: zone ?? start.zone ?? end?.zone ?? rowZone(row),
+    })
     const instant = (moment: Moment, near?: Ms): Ms => moment.at ?? readTime(parts(moment), clock, { near })
     if (!isTimed(end)) return { from: instant(start) }
     if (start.time && end.time && !end.day && end.time !== start.time)
@@ -123,7 +127,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
    * The length from the row's duration column, if that's to be used.
    * @param between how far apart the row's start and end are, if it has both
    */
-  function lengthOf(row: Row, between: Ms | undefined): Ms | undefined {
+  function readDuration(row: Row, between: Ms | undefined): Ms | undefined {
     const [cell, second] = sheet.cells(row, 'length')
     // The length of an incident with phases leaves out the gaps between them.
     if (!cell || (between !== undefined && (hasPhases(row) || answers.trust === 'times'))) return undefined
@@ -161,12 +165,12 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   }
 
   /** When the incident was detected. Undefined unless a separate column, such as "Detected", has a time after the start. */
-  function detectionOf(row: Row, start: Moment, from: Ms): Ms | undefined {
+  function readDetection(row: Row, start: Moment, from: Ms): Ms | undefined {
     const [cell] = sheet.cells(row, 'start').filter(({ column }, rank) => rank > 0 && DETECTED.test(column.name))
     if (!cell) return undefined
     const at = unlessRefused(() => {
-      const moment = momentOf(row, 'start', [cell])
-      return isTimed(moment) ? rangeOf(row, start, moment).to : undefined
+      const moment = readRowMoment(row, 'start', [cell])
+      return isTimed(moment) ? toInstants(row, start, moment).to : undefined
     })
     if (at === undefined)
       sheet.assumptions.add(`I left out the times under ${quoted(cell.column.name)} that I can't read.`)
@@ -200,25 +204,25 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   /** The start in epoch milliseconds, and the time from there to the end if both have a time of day. */
   function readSpan(row: Row, start: Moment, end: Moment | undefined): { from: Ms; between?: Ms } {
     if (!isTimed(start)) return { from: onDay(readDay((start as Moment).day ?? '', clock), 0, clock).startsAt }
-    const { from, to } = rangeOf(row, start, end)
+    const { from, to } = toInstants(row, start, end)
     if (to === undefined) return { from }
     if (to < from) throw badFile('It ends before it begins.')
     return { from, between: to - from }
   }
 
   return (row) => {
-    const start = momentOf(row, 'start')
+    const start = readRowMoment(row, 'start')
     for (const role of ['start', 'end'] as const) noteStandIn(row, role)
     if (!start || (start.at ?? start.day) === undefined) throw badFile('It has no start date.')
-    const end = start.until ?? momentOf(row, endRole)
+    const end = start.until ?? readRowMoment(row, endRole)
     const clocked = isTimed(start) && !sheet.cells(row, 'start')[0]?.text.endsWith(' day')
     const { from, between } = readSpan(row, start, end)
-    const duration = lengthOf(row, between)
+    const duration = readDuration(row, between)
     const length = duration ?? between
     if (length === undefined && (end || !clocked))
       throw badFile('It needs a duration, or a time of day for its start and its end.')
     checkPlausible(row, from, length ?? 0, duration !== between)
-    const detectedAt = clocked ? detectionOf(row, start, from) : undefined
+    const detectedAt = clocked ? readDetection(row, start, from) : undefined
     return {
       startsAt: from,
       endsAt: length === undefined ? null : from + length,

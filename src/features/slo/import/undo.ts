@@ -43,10 +43,10 @@ export const undoImport = form({
 
 type Counts = readonly [undone: number, all: number]
 
-const numbersIn = (range: string): number[] => range.split('-').map((each) => Number(each) | 0)
+const parseRange = (range: string): number[] => range.split('-').map((each) => Number(each) | 0)
 
 async function doubtAboutIncidents(range: string, context: Context): Promise<string | undefined> {
-  const [first = 0, last = 0] = numbersIn(range)
+  const [first = 0, last = 0] = parseRange(range)
   const found = await withStore(context, ({ imports }) => imports.unchanged(placeKey(context.asker), first, last))
   if (!found) return undefined
   if (found.isReviewed) return `That would remove #${found.number}, which has a review by now.`
@@ -63,7 +63,7 @@ async function doubtAboutSlos(lines: readonly string[], context: Context): Promi
 }
 
 async function removeIncidents(range: string, context: Context): Promise<Counts> {
-  const [first = 0, last = 0] = numbersIn(range)
+  const [first = 0, last = 0] = parseRange(range)
   const { asker } = context
   const removed = await withStore(context, ({ imports }) =>
     imports.removeIncidents(placeKey(asker), first, last, changedBy(asker)),

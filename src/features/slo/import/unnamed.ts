@@ -44,7 +44,7 @@ export function withUnnamed(given: Table, slos: readonly SloRow[]): Table {
   const isSlo = (cell = ''): boolean => cell !== '' && cell.length < 100 && keys.has(keyOf(cell))
   const isNamed = given.columns.some(({ role }) => role === 'slo')
   const headed = !isNamed && given.rows.some(({ heading }) => isSlo(heading)) ? withHeadings(given) : given
-  const cellsOf = (column: Column): string[] => [...new Set(filledCells(headed, column))]
+  const distinctCells = (column: Column): string[] => [...new Set(filledCells(headed, column))]
   // A column called "Outage" or "Success" may hold a text or a count, so it only keeps its role if its cells say yes or no.
   const isFlag = (column: Column): boolean => mostlyHas(headed, column, YES, NO)
   const table = {
@@ -55,11 +55,11 @@ export function withUnnamed(given: Table, slos: readonly SloRow[]): Table {
   }
   const services = isNamed
     ? undefined
-    : table.columns.find((each) => (!each.role || each.words === 'name') && cellsOf(each).some(isSlo))
+    : table.columns.find((each) => (!each.role || each.words === 'name') && distinctCells(each).some(isSlo))
 
   function roleByCells(column: Column): Role | undefined {
     if (column === services) return 'slo'
-    const cells = cellsOf(column)
+    const cells = distinctCells(column)
     const state = /^(?:up|down)$/.exec(column.name.toLowerCase())?.[0] as Role | undefined
     if (state && isFlag(column)) return state
     const isNamedAfterSlo = !isNamed && isSlo(serviceName(column))
