@@ -66,16 +66,16 @@ function needsCacheBreakpoint({ provider, name }: ModelConfig): boolean {
   return provider === 'openai' && (major > 5 || (major === 5 && minor >= 6))
 }
 
-const tokensOf = (usage?: LanguageModelUsage): Tokens => ({
+const countTokens = (usage?: LanguageModelUsage): Tokens => ({
   input: usage?.inputTokens ?? 0,
   cached: usage?.inputTokenDetails.cacheReadTokens ?? 0,
   output: usage?.outputTokens ?? 0,
 })
 
-function reasonOf(error: unknown): string {
+function failureReason(error: unknown): string {
   if (APICallError.isInstance(error) && error.statusCode) return `HTTP ${error.statusCode}`
   const { code, cause } = error as { code?: unknown; cause?: unknown }
-  return typeof code === 'string' ? code : cause ? reasonOf(cause) : 'no connection'
+  return typeof code === 'string' ? code : cause ? failureReason(cause) : 'no connection'
 }
 
 /** The instructions of a task come after those that every request starts with, because Ollama only caches one prefix. */
@@ -96,7 +96,7 @@ export async function createClient(config: ModelConfig, shared: string): Promise
   let reasoning = config.reasoning ?? 'none'
 
   async function send<T>(request: ModelRequest<T>, abortSignal: AbortSignal): Promise<Completion<T>> {
-    let tokens = tokensOf()
+    let tokens = countTokens()
     let isCutOff = false
     const isAskedToReason = reasoning !== 'none' && reasoning !== 'default'
     // Some hosted models can't turn their reasoning off.
@@ -131,7 +131,7 @@ export async function createClient(config: ModelConfig, shared: string): Promise
         maxRetries: 0,
         abortSignal,
         onStepEnd({ usage, finishReason }) {
-          tokens = tokensOf(usage)
+          tokens = countTokens(usage)
           isCutOff = finishReason === 'length'
         },
       })
@@ -141,7 +141,7 @@ export async function createClient(config: ModelConfig, shared: string): Promise
       if (tokens.input > 0 || isCutOff || NoObjectGeneratedError.isInstance(error))
         return { outcome: 'unusable', tokens, isCutOff }
       const isRefused = APICallError.isInstance(error) && error.statusCode !== undefined
-      return { outcome: 'error', reason: reasonOf(error), ...(isRefused && { message: error.message }) }
+      return { outcome: 'error', reason: failureReason(error), ...(isRefused && { message: error.message }) }
     }
   }
 

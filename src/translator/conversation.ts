@@ -7,12 +7,12 @@ import { withStore } from '../features/slo/command-context.ts'
 import { mention } from '../format/mentions.ts'
 import type { KeptMessage } from '../store/schema.ts'
 
-/** With their replies, so many short messages fill a context of 32,000 tokens. */
+/** This many short messages, with their replies, fill a context of 32,000 tokens. */
 const MOST_KEPT = 400
 /** Always the same array, because the library is cached by it. */
 const NO_TERMS = [] as const
 
-export interface Said extends ThreadMessage {
+export interface ConversationMessage extends ThreadMessage {
   readonly isToNines?: true
   /** What Nines answered. */
   readonly reply?: string
@@ -22,7 +22,7 @@ export interface Said extends ThreadMessage {
 
 export interface Conversation {
   /** The oldest first, without the one that is being answered. */
-  readonly messages: readonly Said[]
+  readonly messages: readonly ConversationMessage[]
   /** Whether it has what people said to each other, and why not. */
   readonly others: 'all' | 'off' | 'part' | 'slow' | 'refused'
   /** Older messages to Nines weren't loaded. */
@@ -36,7 +36,7 @@ export async function forAllReaders(context: Context): Promise<Context> {
   return { ...context, asker: { ...asker, isOutsider: true }, library: library.withTerms(NO_TERMS) }
 }
 
-/** Without the one that is being answered. Throws if the store fails. */
+/** The thread's stored messages to Nines, without the one that is being answered. Throws if the store fails. */
 export async function keptMessages(context: Context): Promise<readonly KeptMessage[]> {
   const { asker, model } = context
   const key = model?.keepsMessages ? messagesKey(context) : undefined
@@ -51,10 +51,18 @@ export async function loadConversation(context: Context): Promise<Conversation> 
   const [kept, recent] = await Promise.all([keptMessages(context), overhears ? asker.recent?.() : undefined])
   const { repliedTo } = asker
   const isRepliedTo = ({ author, at }: ThreadMessage): boolean => author === repliedTo?.author && at === repliedTo.at
-  const messages: Said[] = [
+  const messages: ConversationMessage[] = [
     ...(recent?.messages ?? []).filter((each) => !isRepliedTo(each)),
     ...(repliedTo ? [{ ...repliedTo, isRepliedTo: true as const }] : []),
-    ...kept.map(({ person, text, reply, at }): Said => ({ author: mention(person), text, reply, at, isToNines: true })),
+    ...kept.map(
+      ({ person, text, reply, at }): ConversationMessage => ({
+        author: mention(person),
+        text,
+        reply,
+        at,
+        isToNines: true,
+      }),
+    ),
   ]
   const hasOthers = asker.conversation !== undefined && !asker.direct
   return {

@@ -36,7 +36,7 @@ function partOfTime(name: string, text: string, of: Scanned, clock: Clock): Figu
   return ['which', 'unit'].includes(name) ? [] : [{ kind: name, value: text, of }]
 }
 
-function figuresOf(of: Scanned, clock: Clock): Figure[] {
+function splitIntoFigures(of: Scanned, clock: Clock): Figure[] {
   const { kind, value, text, parts = {} } = of
   if (kind === 'day') return partOfTime(kind, text, of, clock)
   if (['time', 'range', 'period'].includes(kind))
@@ -48,22 +48,22 @@ function figuresOf(of: Scanned, clock: Clock): Figure[] {
 }
 
 /** The IANA names in a text. */
-export const zoneNamesIn = (text: string): Scanned[] =>
+export const findZoneNames = (text: string): Scanned[] =>
   [...text.matchAll(/\b(?:UTC|[A-Z][a-z]+(?:\/[A-Z][\w-]+){1,2})\b/g)]
     .filter(([name]) => zoneNamed(name))
     .map(({ 0: name, index }) => ({ ...NOWHERE, from: index, to: index + name.length, text: name }))
 
-export function figuresIn(text: string, clock: Clock): Figure[] {
+export function findFigures(text: string, clock: Clock): Figure[] {
   const values = scanFully(text)
-  const zones = zoneNamesIn(text).filter(({ from }) => !values.some((each) => each.from <= from && from < each.to))
+  const zones = findZoneNames(text).filter(({ from }) => !values.some((each) => each.from <= from && from < each.to))
   return [
-    ...values.flatMap((each) => figuresOf(each, clock)),
+    ...values.flatMap((each) => splitIntoFigures(each, clock)),
     ...zones.flatMap((each) => partOfTime('zone', each.text, each, clock)),
   ]
 }
 
 /** The days that our own code puts a time on, such as both sides of midnight. */
-function daysOf({ kind, parts = {} }: Scanned, clock: Clock): string[] {
+function possibleDays({ kind, parts = {} }: Scanned, clock: Clock): string[] {
   const instants = unlessRefused(() =>
     kind === 'range' ? Object.values(readRange(parts, clock)) : kind === 'time' ? [readTime(parts, clock)] : [],
   )
@@ -71,7 +71,7 @@ function daysOf({ kind, parts = {} }: Scanned, clock: Clock): string[] {
 }
 
 /** What else a figure of the message may be written as. */
-function variantsOf(figure: Figure, clock: Clock): Figure[] {
+function otherReadings(figure: Figure, clock: Clock): Figure[] {
   const { kind, value, of } = figure
   const as = (other: string, ...values: (number | string)[]): Figure[] =>
     values.map((each) => ({ kind: other, value: typeof each === 'number' ? exact(each) : each, of }))
@@ -79,7 +79,7 @@ function variantsOf(figure: Figure, clock: Clock): Figure[] {
     return [...as('month', Number(String(value).slice(5, 7))), ...as('year', String(value).slice(0, 4))]
   if (typeof value === 'string') return []
   if (kind === 'time')
-    return [...as('time', value < 780 ? (value + 720) % 1440 : value), ...as('day', ...daysOf(of, clock))]
+    return [...as('time', value < 780 ? (value + 720) % 1440 : value), ...as('day', ...possibleDays(of, clock))]
   if (kind === 'share') return [...as('share', 100 - value), ...as('number', 100 - value, value / 100)]
   if (kind !== 'number') return []
   return [
@@ -89,39 +89,39 @@ function variantsOf(figure: Figure, clock: Clock): Figure[] {
   ]
 }
 
-/** All that a message lets a call say. */
-export function figuresSaid(text: string, clock: Clock): Figure[] {
+/** Every figure that a call may take from a message, in each way in which it may be written. */
+export function figuresAllowedBy(text: string, clock: Clock): Figure[] {
   // "8 hours/year" and "the last hour" also give their parts.
   const units = [...text.matchAll(UNIT)].flatMap(({ 0: unit }) =>
     scanFully(`1 ${unit.replace(/ily$/, 'y').replace(/ly$/, '')}`),
   )
   const values = [...scanFully(text), ...scanFully(text.replaceAll('/', ' ')), ...valuesIn(text)]
   // "One more" and "the second one" count things, so they can't be given a unit.
-  const figures = values.filter((each) => !/^one$/i.test(each.text)).flatMap((each) => figuresOf(each, clock))
+  const figures = values.filter((each) => !/^one$/i.test(each.text)).flatMap((each) => splitIntoFigures(each, clock))
   return [
     ...figures,
-    ...figuresIn(text, clock).filter(({ kind }) => kind === 'zone'),
-    ...figures.flatMap((each) => variantsOf(each, clock)),
+    ...findFigures(text, clock).filter(({ kind }) => kind === 'zone'),
+    ...figures.flatMap((each) => otherReadings(each, clock)),
     ...units.map(({ kind, value }) => ({ kind, value, of: NOWHERE })),
   ]
 }
 
 const isSame = (a: Figure, b: Figure): boolean => a.kind === b.kind && a.value === b.value
 
-/** A bare number may be given a unit, or lose one. "47 minutes" can't become 47 hours or 47%. */
-export const isSaidAs = (figure: Figure, said: Figure): boolean =>
-  isSame(figure, said) ||
-  ((figure.kind === 'number' || said.kind === 'number') && figure.written === (said.written ?? Number.NaN))
+/** Whether a call's figure is the message's. A bare number may be given a unit, or lose one. "47 minutes" can't become 47 hours or 47%. */
+export const matchesMessageFigure = (figure: Figure, inMessage: Figure): boolean =>
+  isSame(figure, inMessage) ||
+  ((figure.kind === 'number' || inMessage.kind === 'number') && figure.written === (inMessage.written ?? Number.NaN))
 
-/** A target is written without its percent sign, and an incident's day also gives its month. */
-export const isKnownAs = (figure: Figure, known: Figure): boolean =>
+/** Whether a call's figure is one of the state. A target is written without its percent sign, and a day also gives its month. */
+export const matchesStateFigure = (figure: Figure, known: Figure): boolean =>
   isSame(figure, known) ||
   (figure.kind === 'number' && known.kind === 'share' && figure.value === known.value) ||
   (figure.kind === 'month' && known.kind === 'day' && figure.value === Number(String(known.value).slice(5, 7)))
 
 /**
- * What people say without a number: none, one, everybody, the message's time, and a window of a day or 30.
- * @param clocks that of the review, and that of the writer
+ * Whether people may mean a figure without writing its number: none, one, everybody, the message's time, and a window of a day or 30.
+ * @param clocks the review's clock and the writer's
  */
 export function isImplied({ kind, value }: Figure, option: string, clocks: readonly Clock[]): boolean {
   const locals = clocks.map(({ now, zone }) => now.toZonedDateTimeISO(zone))

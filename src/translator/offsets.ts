@@ -14,17 +14,17 @@ const DAY_OFFSET = /\b(\d{4}-\d\d-\d\d)([+-])(\d{1,3}[dw])\b/g
 const SHARE_REST = /(?<![\w.])100%-(\d{1,2}(?:\.\d{1,6})?)%/g
 const MINUTES: Readonly<Record<string, number>> = { w: 10_080, d: 1440, h: 60, m: 1 }
 
-const minutesIn = (length: string): number =>
+const parseMinutes = (length: string): number =>
   [...length.matchAll(/(\d+)(\D)/g)].reduce(
     (sum, [, count, unit = '']) => sum + Number(count) * (MINUTES[unit] ?? 0),
     0,
   )
 
-/** "35m-15m" is the rest of a total. "10m-15m" isn't, so it stays for its option to refuse. */
+/** Works out the rest of a total, such as "35m-15m" or "100%-97.5%". "10m-15m" has no rest, so it stays for its option to refuse. */
 export function resolveRests(value: string): { value: string; sums: string[] } {
   const sums: string[] = []
   const resolved = value.replace(REST, (whole, total: string, part: string) => {
-    const minutes = minutesIn(total) - minutesIn(part)
+    const minutes = parseMinutes(total) - parseMinutes(part)
     if (minutes <= 0) return whole
     const rest = lengthText(60 * minutes)
     sums.push(`${total} without ${part} is ${rest}.`)
@@ -49,10 +49,10 @@ export const withOffsetsApart = (value: string): string =>
       (whole, _day, _hour, _minute, sign, length) => `${whole.slice(0, whole.lastIndexOf(sign))}; ${length};`,
     )
 
-/** The reply shows the day that this comes to, so it needs no sentence. */
+/** Works out "2026-11-13+7d". The call's reply shows the resulting day, so no sentence explains the sum. */
 const withDaysAdded = (value: string): string =>
   value.replace(DAY_OFFSET, (whole, day: string, sign: string, length: string) => {
-    const days = ((sign === '-' ? -1 : 1) * minutesIn(length)) / 1440
+    const days = ((sign === '-' ? -1 : 1) * parseMinutes(length)) / 1440
     return isoDay(day)?.add({ days }).toString() ?? whole
   })
 
@@ -66,8 +66,8 @@ export function resolveOffsets(
   const resolved = withDaysAdded(value).replace(
     OFFSET,
     (whole, day?: string, hour?: string, minute = '', sign = '', length = '') => {
-      const by = (sign === '-' ? -1 : 1) * minutesIn(length)
-      const span = spanText(ratio(60 * minutesIn(length)))
+      const by = (sign === '-' ? -1 : 1) * parseMinutes(length)
+      const span = spanText(ratio(60 * parseMinutes(length)))
       if (hour === undefined) {
         const at = dateTimeText(now.epochMilliseconds + by * 60_000, zone)
         times.push(at.slice(11))

@@ -20,9 +20,9 @@ import { findExactly } from './words.ts'
 
 const LONGEST_LINE = 240
 const MOST_QUERIES = 3
-/** So many are sent even after a paste that leaves no room. */
+/** This many passages are sent even if a long message leaves no room for them. */
 const FEWEST_PASSAGES = 3
-/** For the task's own words and the items' numbers. */
+/** Tokens kept free for the task's instructions and the items' numbers. */
 const TASK_TOKENS = 170
 
 function stampText({ time, later, until }: Stamp): string {
@@ -30,7 +30,7 @@ function stampText({ time, later, until }: Stamp): string {
   return until ? `${start} to ${stampText(until)}` : start
 }
 
-/** Our own code has read the layout and the times. Undefined if the model fails. */
+/** Has the model pick a timeline's start, detection and end. Our parsers have already read its times. Undefined if the model fails. */
 export async function pickLines(
   text: string,
   { entries, title }: Layout,
@@ -47,8 +47,8 @@ export async function pickLines(
     },
     copies: { service: 'the name of the service that was down', lead: 'the name of whoever led the response' },
     about: shortened(title, LONGEST_LINE),
-    items: entries.map(({ heading, stamp, text: said }) =>
-      [stamp.day ?? heading, stampText(stamp), shortened(said, LONGEST_LINE)].filter(Boolean).join(' '),
+    items: entries.map(({ heading, stamp, text: line }) =>
+      [stamp.day ?? heading, stampText(stamp), shortened(line, LONGEST_LINE)].filter(Boolean).join(' '),
     ),
   })
   if (!picked) return undefined
@@ -57,14 +57,14 @@ export async function pickLines(
   /** The paste's own spelling, if it has the name and the field takes it. */
   const nameFor = (given: string, { kind }: FieldDeclaration): string | undefined => {
     const place = given.trim() ? findExactly(given.trim(), text) : undefined
-    const own = place && text.slice(place.from, place.to)
-    return own && unlessRefused(() => kind.read(own, context)) ? own : undefined
+    const spelling = place && text.slice(place.from, place.to)
+    return spelling && unlessRefused(() => kind.read(spelling, context)) ? spelling : undefined
   }
   const service = nameFor(picked.service, REVIEW_FIELDS.service)
   return sloCall('paste', { text, lines, service, lead: nameFor(picked.lead, INCIDENT_FIELDS.lead) })
 }
 
-/** The model's queries only search, so they're never shown. Undefined if the model fails. */
+/** Searches the library with the model's queries, which are never shown, and has it pick the best passages. Undefined if it fails. */
 export async function pickPassages(
   message: string,
   asked: readonly Call[],

@@ -12,7 +12,7 @@ const COMMON =
   /^(?:availability (?:table|observed|compose)|budget (?:left|burn)|concept answer|slo (?!cannot|prevent|join|start-review|export|report|discover|burns|freeze|catch-up|.*actions))/
 const isCommon = (id: string, { changes, stakes }: Form): boolean =>
   COMMON.test(id) && (!changes || stakes !== undefined)
-/** Of our own English, which takes fewer tokens than chat does. */
+/** This holds for our instructions, which take fewer tokens than chat does. */
 const CHARACTERS_A_TOKEN = 3.2
 const MOST_FOUND = { forms: 3, tokens: 320 }
 
@@ -36,13 +36,13 @@ const ARGUMENT = z.preprocess(
   z.object({ name: z.string(), value: z.string(), said: z.string() }),
 )
 
-/** It's flat, because providers limit unions and optional fields. */
+/** The schema of the model's reply. It's flat, because providers limit unions and optional fields. */
 export const CALLS = z.object({
   calls: z.array(z.object({ call: z.string(), args: z.array(ARGUMENT) })),
 })
 export type Calls = z.infer<typeof CALLS>
 
-/** @param seen what has been described already, and needn't be again. It adds its own. */
+/** @param seen the option descriptions that earlier calls have printed, which are left out. This call adds its own to the set. */
 export function described(name: string, { about, options }: Form, seen = new Set<string>()): string {
   const once = (key: string, text: string): string[] => (seen.has(key) || !seen.add(key) || !text ? [] : [text])
   const listed = Object.entries(options).map(([option, { about: hint, kind, needed }]) => {
@@ -81,8 +81,8 @@ function createCatalogue(commands: Commands): Catalogue {
     ...Map.groupBy(brief, ({ command }) => command)
       .entries()
       .map(
-        ([command, own]) =>
-          `${command}: ${own.map(({ id, name }) => (HINTS[id] ? `${name} (${HINTS[id]})` : name)).join(', ')}`,
+        ([command, commandForms]) =>
+          `${command}: ${commandForms.map(({ id, name }) => (HINTS[id] ? `${name} (${HINTS[id]})` : name)).join(', ')}`,
       ),
     '\nEXAMPLES from one thread, written short as name=value<said>. You write JSON.',
     ...EXAMPLES.map(({ at, say, calls }) => `${at} "${say}"\n${calls.join('; ')}`),

@@ -2,13 +2,13 @@
 
 import { type Call, defined } from '../declarations/call.ts'
 import { clean } from '../format/text.ts'
-import type { Proposal } from './guards.ts'
 import type { Calls } from './prompt.ts'
+import type { Proposal } from './sources.ts'
 
-export const nameOf = ({ command, form }: Call): string => `${command} ${form}`
+export const callName = ({ command, form }: Call): string => `${command} ${form}`
 
-/** An option that is given twice has both values. */
-export function proposalsIn({ calls }: Calls): Proposal[] {
+/** If the model gives an option twice, its values are joined. */
+export function parseProposals({ calls }: Calls): Proposal[] {
   return calls.map(({ call, args }) => {
     const [command = '', form = ''] = call.replace('/', '').trim().split(' ')
     const byName = [...Map.groupBy(args, ({ name }) => name)]
@@ -18,6 +18,6 @@ export function proposalsIn({ calls }: Calls): Proposal[] {
           byName.map(([name, all]) => [name, all.flatMap((arg) => clean(arg[part]).trim() || []).join(by)]),
         ),
       )
-    return { command, form, raw: joined('value', '; '), said: joined('said', ' | ') }
+    return { command, form, raw: joined('value', '; '), quotedWords: joined('said', ' | ') }
   })
 }

@@ -10,7 +10,7 @@ import { dueText } from '../values/due-day.ts'
 import { scanFully } from '../values/scan/respell.ts'
 import { DAY_MS } from '../values/time.ts'
 import { blanked } from '../values/values.ts'
-import { type Figure, figuresIn, isSaidAs } from './numbers.ts'
+import { type Figure, findFigures, matchesMessageFigure } from './numbers.ts'
 import { findExactly } from './words.ts'
 
 const anyOf = (words: string): RegExp => new RegExp(String.raw`\d|\b(?:${words.trim().split(/\s+/).join('|')})\b`, 'i')
@@ -29,18 +29,18 @@ const QUANTITY_WORD =
   after later earlier sooner secs? seconds mins? minutes? h(?:ou)?rs? days? weeks? fortnight months? years?`)
 
 /** The message's own words for a quote. Pieces are joined by "|". Undefined unless all of them are there. */
-export function quoteIn(said: string, message: string): string | undefined {
-  const pieces = said.split(/\||…|\.{3}/).flatMap((each) => each.trim() || [])
+export function findQuote(quote: string, message: string): string | undefined {
+  const pieces = quote.split(/\||…|\.{3}/).flatMap((each) => each.trim() || [])
   const found = pieces.map((piece) => findExactly(piece, message))
   if (found.length === 0 || found.includes(undefined)) return undefined
   return [...new Set(found.map((place) => message.slice(place?.from, place?.to)))].join(' … ')
 }
 
-/** A bare number may be anything, "a couple of hours" has no amount, and "13h20" is a length or a time of day. */
+/** Whether our parsers are sure of a value. They aren't of a bare number, of "a couple of hours", or of "13h20" (a length or a time). */
 const isBeyondDoubt = ({ kind, value, text }: Scanned): boolean =>
   ['time', 'range'].includes(kind) || (kind !== 'number' && !Number.isNaN(value) && !/^\d\d?h\d\d$/i.test(text))
 
-/** "Tues" doesn't say which week, and "the 19th" doesn't say which month. */
+/** Two days may be the same if their weekday or their day of the month is, since "Tues" names no week and "the 19th" no month. */
 function mayBeSameDay(one: Figure, other: Figure): boolean {
   const [a, b] = [one, other].map(({ value }) => isoDay(String(value)))
   return !a || !b || a.dayOfWeek === b.dayOfWeek || a.day === b.day
@@ -51,23 +51,23 @@ function mayBeSameDay(one: Figure, other: Figure): boolean {
  * @param whole all figures of the value
  */
 export function mayMean(quote: string, figure: Figure, whole: readonly Figure[], clock: Clock): boolean {
-  const rivals = figuresIn(quote, clock).filter(
-    (each) => each.kind === figure.kind && !whole.some((used) => isSaidAs(used, each)),
+  const rivals = findFigures(quote, clock).filter(
+    (each) => each.kind === figure.kind && !whole.some((used) => matchesMessageFigure(used, each)),
   )
   if (figure.kind === 'zone') return rivals.length === 0
-  // "A third" has no exact percentage.
+  // "A third" may be written as 33% or 33.3%.
   const isRounded = ({ value, of }: Figure): boolean =>
     of.kind === 'part' && Math.abs(Number(value) - Number(figure.value)) < 1
   if (rivals.some(isRounded)) return true
   const read = scanFully(quote).filter(isBeyondDoubt)
   if (!['day', 'month', 'year'].includes(figure.kind))
     return QUANTITY_WORD.test(blanked(quote, read)) && !rivals.some(({ of }) => isBeyondDoubt(of))
-  // "Three weeks after the release" is a length to our parsers.
+  // Our parsers read "three weeks after the release" as a length, but it names a day, so lengths of days don't count as read.
   const others = read.filter(({ kind, value }) => kind !== 'length' || value * 1000 < DAY_MS)
   return DAY_WORD.test(blanked(quote, others)) && rivals.every((rival) => mayBeSameDay(rival, figure))
 }
 
-/** A wrong day moves an incident to another window, and nobody notices that in passing. */
+/** Whether it's any day but today or yesterday. A wrong day moves an incident to another window, which is easy to overlook. */
 export function isFarDay({ kind, value }: Figure, clock: Clock): boolean {
   const today = todayOf(clock)
   return kind === 'day' && ![today, today.subtract({ days: 1 })].some((day) => day.toString() === value)
@@ -79,6 +79,6 @@ function figureText({ kind, value, of }: Figure, clock: Clock): string {
   return kind === 'zone' ? String(value) : of.text
 }
 
-/** "Wed 11 Nov, 13:30 and 13:50" */
+/** Lists what a quote was read as, such as "Wed 11 Nov, 13:30 and 13:50". */
 export const readingText = (figures: readonly Figure[], times: readonly string[], clock: Clock): string =>
   listText([...new Set([...figures.map((each) => figureText(each, clock)), ...times])])

@@ -14,7 +14,7 @@ import { sizeOf } from './size.ts'
 
 const joined = (parts: readonly unknown[]): string => parts.filter(Boolean).join(', ')
 
-/** With its day, unless that's the day of `after`. */
+/** Prints a time with its day, unless that's the day of `after`. */
 function timeText(at: Ms, { zone }: Clock, after?: Ms): string {
   const text = dateTimeText(at, zone)
   return after !== undefined && text.startsWith(dateTimeText(after, zone).slice(0, 10)) ? text.slice(11) : text
@@ -46,7 +46,7 @@ export function incidentText(incident: Incident, clock: Clock): string {
 }
 
 /** The review's fields and its incidents. */
-export function headOf(review: Review): string[] {
+export function reviewHeader(review: Review): string[] {
   const { slo, subject, incidents, lines, clock } = review
   const fields = joined([
     ...entriesOf(REVIEW_FIELDS).map(([name]) => review[name] && `${name} ${JSON.stringify(review[name])}`),
@@ -78,7 +78,7 @@ export function headOf(review: Review): string[] {
   return [`This thread's review: ${fields}`, ...(listed.length > 0 ? listed : ['No outage yet.'])]
 }
 
-/** As `slo line` takes it. */
+/** A line's name as `slo line` takes it, such as "action 2". */
 export const lineName = ({ kind, number }: ReviewLine): string => `${kind} ${number}`
 
 export function lineText(line: ReviewLine, { incidents, clock }: Review): string {

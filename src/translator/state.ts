@@ -20,13 +20,14 @@ import { placeOf, readableBy } from '../values/slo-names.ts'
 import { DAY_MS, dateTimeText, localOf } from '../values/time.ts'
 import { unpinned } from '../values/unpinned.ts'
 import { forAllReaders, keptMessages } from './conversation.ts'
-import { foreignWordsIn, type State } from './guards.ts'
+import { findFreeWords } from './guards.ts'
 import { loadOtherActions } from './other-actions.ts'
-import { headOf, incidentText, lineName, linesWithin } from './record-text.ts'
+import { incidentText, lineName, linesWithin, reviewHeader } from './record-text.ts'
 import { fitting, sizeOf } from './size.ts'
+import type { State } from './sources.ts'
 import { findExactly } from './words.ts'
 
-/** `note` and `call` are in characters. */
+/** The longest note and call in characters, and the most SLOs and incidents that are listed. */
 const MOST = { note: 60, call: 200, slos: 8, incidents: 5 }
 /** Tokens for the parts that could crowd out the review's lines. */
 const ROOM = { head: 500, question: 400, others: 200, messages: 1000 }
@@ -40,14 +41,14 @@ const EARLIER = 'Earlier messages to Nines:'
 export const titled = (title: string, lines: readonly string[]): string[] => (lines.length > 0 ? [title, ...lines] : [])
 
 export function clockLines([review, writer]: State['clocks']): string[] {
-  const timeIn = ({ now, zone }: Clock): string => {
+  const localTimeText = ({ now, zone }: Clock): string => {
     const weekday = localOf(now.epochMilliseconds, zone).toPlainDate().toLocaleString('en', { weekday: 'long' })
     return `${weekday} ${dateTimeText(now.epochMilliseconds, zone)} ${zone}`
   }
-  const now = `Now: ${timeIn(writer)}${writer.isAssumed ? " (the writer's zone isn't known)" : " (the writer's zone)"}`
+  const now = `Now: ${localTimeText(writer)}${writer.isAssumed ? " (the writer's zone isn't known)" : " (the writer's zone)"}`
   return review.zone === writer.zone
     ? [now]
-    : [now, `The times below are in the review's zone, where it's ${timeIn(review)}`]
+    : [now, `The times below are in the review's zone, where it's ${localTimeText(review)}`]
 }
 
 function visibleQuestion(context: Context): OpenQuestion | undefined {
@@ -135,7 +136,7 @@ async function loadChannel(message: string, review: Review, scene: Scene) {
  * @param found descriptions of calls that may fit the message
  * @param most tokens for all of it. The review's lines get what the rest leaves.
  */
-export async function stateOf(
+export async function loadState(
   message: string,
   scene: Scene,
   found: readonly string[],
@@ -155,7 +156,7 @@ export async function stateOf(
     room -= sizeOf(kept)
     return kept
   }
-  const head = take(headOf(review), ROOM.head)
+  const head = take(reviewHeader(review), ROOM.head)
   const exchange = [
     ...take(term.length > 0 ? [`Last term: ${term.join(' vs ')}`] : []),
     ...take(titled('Last calls:', thread.calls ?? [])),
@@ -200,7 +201,10 @@ export async function stateOf(
 export const callText = ({ command, form, raw }: Call): string =>
   [`${command} ${form}`, ...Object.entries(raw).map(([name, value]) => `${name}=${JSON.stringify(value)}`)].join(' ')
 
-/** Somebody's words are only kept as their message, where they can be deleted, so a value that may hold some is left out. */
+/**
+ * A call as its thread keeps it for the next request. A value that may hold somebody's words is left out, because those are only
+ * kept in their message, where they can be deleted.
+ */
 export function remember(call: Call, context: Context): string | undefined {
   const form = findForm(context.commands, call)
   if (!form || form.hidden === 'fixed' || form.hidden === 'plumbing') return undefined
@@ -211,7 +215,7 @@ export function remember(call: Call, context: Context): string | undefined {
     // The name of an SLO or of a system's part can be any words, so it's only kept from somebody who may write.
     const isName = (): boolean =>
       option.kind.stored || (calculates && unlessRefused(() => option.kind.read(value, context)) !== undefined)
-    const isValue = foreignWordsIn(value, option, form).length === 0 || (!context.asker.readOnly && isName())
+    const isValue = findFreeWords(value, option, form).length === 0 || (!context.asker.readOnly && isName())
     return [[name, isValue ? unpinned(value, { now: context.asker.now, zone: 'UTC' }) : '…']]
   })
   return shortened(callText({ ...call, raw: Object.fromEntries(raw) }), MOST.call)

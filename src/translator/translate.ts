@@ -11,21 +11,13 @@ import { mention } from '../format/mentions.ts'
 import { hasForeignText } from '../format/text.ts'
 import { writeLine } from '../typed/command-line.ts'
 import { findTimeline } from '../values/timeline/timeline.ts'
-import {
-  carriedBy,
-  check,
-  needsPress,
-  opensWithYes,
-  type Proposal,
-  type Sources,
-  sourcesOf,
-  unusedBy,
-} from './guards.ts'
+import { carriedOverValues, check, needsPress, opensWithYes, unusedValues } from './guards.ts'
 import { pickLines, pickPassages } from './picks.ts'
 import { CALLS, type Calls, type Catalogue, catalogueOf, described } from './prompt.ts'
-import { nameOf, proposalsIn } from './proposals.ts'
+import { callName, parseProposals } from './proposals.ts'
 import { REPLY_TOKENS, sizeOf } from './size.ts'
-import { callText, stateOf } from './state.ts'
+import { collectSources, type Proposal, type Sources } from './sources.ts'
+import { callText, loadState } from './state.ts'
 import { hasShare, withTimelineKept } from './timeline.ts'
 import { stemsIn } from './words.ts'
 
@@ -61,7 +53,7 @@ async function askFirst(
   mayLackValue: boolean,
   context: Context,
 ): Promise<Checked> {
-  const lineOf = (shown: Call): string => context.typed(writeLine(shown, context.commands))
+  const typedLine = (shown: Call): string => context.typed(writeLine(shown, context.commands))
   try {
     const raw = await pinRaw(form.options, call.raw, context)
     readArgs(form.options, raw, context)
@@ -69,7 +61,7 @@ async function askFirst(
     const effect = await form.effect?.(raw, context).catch((error: unknown) => {
       if (!(error instanceof Refusal && lead) || form.schedules) throw error
     })
-    const question = effect && !effect.isSummary ? effect.question : `Should I run ${lineOf(call)}?`
+    const question = effect && !effect.isSummary ? effect.question : `Should I run ${typedLine(call)}?`
     const exact = effect?.call ?? call
     return { candidate: { call: exact, ask: confirmation(`${lead} ${question}`.trim(), exact) } }
   } catch (error) {
@@ -77,7 +69,7 @@ async function askFirst(
     const { code, message, example, likely, option = '' } = error
     if (!mayLackValue || (code !== 'missing' && code !== 'which')) return { fault: message }
     // The question shows the rest of the call, so its answer is the press.
-    const question = `${lead} ${message} Then I'll run ${lineOf(withArguments(call, { [option]: '' }))}.`.trim()
+    const question = `${lead} ${message} Then I'll run ${typedLine(withArguments(call, { [option]: '' }))}.`.trim()
     const ask = new Refusal(code, question, example, likely, option)
     return { fault: call.raw[option]?.startsWith(UNSAID) ? '' : message, candidate: { call, ask } }
   }
@@ -86,7 +78,7 @@ async function askFirst(
 /** The call of the open question that a proposal repeats, if the message says yes to it. */
 async function agreedTo(proposal: Proposal, form: Form | undefined, reading: Reading): Promise<Call | undefined> {
   const { sources, scene, isPasted } = reading
-  const awaited = sources.awaited.filter((call) => nameOf(call) === nameOf(proposal))
+  const awaited = sources.awaited.filter((call) => callName(call) === callName(proposal))
   if (awaited.length === 0 || isPasted || !opensWithYes(sources.message)) return undefined
   const raw = defined(await pinSome(form?.options ?? {}, proposal.raw, scene.context))
   // The question names the incident or the line exactly, and the model may not.
@@ -129,33 +121,35 @@ function withNumbers(
   const shown = candidates.flatMap(({ readings = [], ask }) => [...readings, ask?.message]).join(' ')
   const calls = [...proposals, ...candidates.map(({ call }) => call)]
   const questions = isAnswered ? sources.message.split(/(?<=[.!?])\s/).filter((each) => each.endsWith('?')) : []
-  const unread = unusedBy(calls, [shown, ...questions].join(' '), sources, calls.some(calculates))
+  const unread = unusedValues(calls, [shown, ...questions].join(' '), sources, calls.some(calculates))
   return candidates.map((each, at) => ({
     ...each,
-    carried: calculates(each.call) ? carriedBy(each.call, sources) : [],
+    carried: calculates(each.call) ? carriedOverValues(each.call, sources) : [],
     unread: at === candidates.length - 1 ? unread : [],
   }))
 }
 
 /** "In Pacific time" is a wish for a draft, so it mustn't set the review's zone too. */
 function isPartOfWish(proposal: Proposal, all: readonly Proposal[], forms: Catalogue['forms']): boolean {
-  const wishes = all.flatMap((each) => (nameOf(each) === 'slo write' && each.raw.wish?.toLowerCase()) || [])
-  const quotes = [proposal.raw.text ?? [], Object.values(proposal.said)].flat().flatMap((each) => each.split(' | '))
+  const wishes = all.flatMap((each) => (callName(each) === 'slo write' && each.raw.wish?.toLowerCase()) || [])
+  const quotes = [proposal.raw.text ?? [], Object.values(proposal.quotedWords)]
+    .flat()
+    .flatMap((each) => each.split(' | '))
   const isWished = (quote: string): boolean => wishes.some((wish) => wish.includes(quote.toLowerCase()))
-  return forms.get(nameOf(proposal))?.changes === true && quotes.length > 0 && quotes.every(isWished)
+  return forms.get(callName(proposal))?.changes === true && quotes.length > 0 && quotes.every(isWished)
 }
 
 /** The call gets the whole message as its question, because the model may have shortened or reworded it. Its terms are only searched for. */
 function askCall(ask: Call, terms: readonly Call[], { sources, model }: Reading): Call {
   const { incident, name, lines, term } = ask.raw
   const searches = [term, ...terms.map(({ raw }) => Object.values(raw).join(' '))].filter(Boolean)
-  const isKnown = (value = ''): boolean => stemsIn(value).every((word) => sources.words.has(word))
+  const hasOnlyKnownWords = (value = ''): boolean => stemsIn(value).every((word) => sources.words.has(word))
   return sloCall('ask', {
     question: sources.message,
     lines,
     term: model.mayWrite ? searches.join('; ') : undefined,
-    ...(isKnown(name) && { name }),
-    ...((incident === 'last' || isKnown(incident)) && { incident }),
+    ...(hasOnlyKnownWords(name) && { name }),
+    ...((incident === 'last' || hasOnlyKnownWords(incident)) && { incident }),
   })
 }
 
@@ -175,7 +169,7 @@ function repairTurns(
   { model, scene }: Reading,
 ): readonly string[] | undefined {
   const { forms, tokens } = catalogueOf(scene.context.commands)
-  const [name, form] = [nameOf(call), forms.get(nameOf(call))]
+  const [name, form] = [callName(call), forms.get(callName(call))]
   const refusal = `Nines refused ${name}: ${fault}`
   const before = [...turns, JSON.stringify(reply)]
   const withDescription = [refusal, form ? described(name, form) : [], instruction].flat()
@@ -198,14 +192,14 @@ async function checkAll(
   const { forms } = catalogueOf(scene.context.commands)
   const passed: Candidate[] = []
   for (const proposal of proposals) {
-    const form = forms.get(nameOf(proposal))
+    const form = forms.get(callName(proposal))
     const { fault, candidate } = await checkCall(proposal, form, reading)
     // The model can make such a call itself while it answers, so it's not worth a repair or a question.
     const isLookup = isAnswered && !form?.changes && !form?.waits
     if (isLookup && (fault || candidate?.ask)) continue
     const repair = fault && repairTurns(round, proposal, fault, 'Give all calls again.', reading)
     if (repair) return { repair }
-    if (!candidate) return stopped(`${nameOf(proposal)}: ${fault}`, model)
+    if (!candidate) return stopped(`${callName(proposal)}: ${fault}`, model)
     const step = fault ? `asks back (${fault})` : candidate.ask ? 'needs a press' : 'passed'
     model.explain(`${step}: ${callText(candidate.call)}`)
     passed.push(candidate)
@@ -216,17 +210,17 @@ async function checkAll(
 /** Asks the model for a call in place of one that its form refused. */
 async function repairCall(call: Call, refusal: string, round: Round, reading: Reading): Promise<Candidate | undefined> {
   const turns = repairTurns(round, call, refusal, 'Give only that call again.', reading)
-  const earlier = proposalsIn(round.reply)
+  const earlier = parseProposals(round.reply)
   // The message's other calls have been made or will be, so only the refused one may come back.
   const isNew = (proposal: Proposal): boolean => !earlier.some((old) => isDeepStrictEqual(old.raw, proposal.raw))
   const isReplacement = (proposal: Proposal): boolean =>
-    earlier.length === 1 || (nameOf(proposal) === nameOf(call) && isNew(proposal))
+    earlier.length === 1 || (callName(proposal) === callName(call) && isNew(proposal))
   const candidates = (turns && (await requestCalls(turns, reading, isReplacement)))?.candidates ?? []
   return candidates.length === 1 ? candidates[0] : undefined
 }
 
 function areTooMany(proposals: readonly Proposal[]): boolean {
-  const besidesLines = proposals.filter((call) => !LINE_CALLS.includes(nameOf(call)))
+  const besidesLines = proposals.filter((call) => !LINE_CALLS.includes(callName(call)))
   return proposals.length > MOST_CALLS.all || besidesLines.length > MOST_CALLS.others
 }
 
@@ -241,14 +235,14 @@ async function requestCalls(
   const reply = await model.ask({ turns, schema: CALLS })
   if (!reply) return undefined
   const round = { turns, reply }
-  const all = proposalsIn(reply)
+  const all = parseProposals(reply)
   for (const line of all.length > 0 ? all.map(callText) : ['no calls']) model.explain(`proposed: ${line}`)
   if (areTooMany(all)) return stopped('too many calls', model)
 
   const wanted = all.filter((each) => isWanted(each) && !isPartOfWish(each, all, forms))
-  const terms = wanted.filter((each) => nameOf(each) === TERM)
-  const ask = wanted.find((each) => nameOf(each) === ASK)
-  const others = wanted.filter((each) => ![TERM, ASK].includes(nameOf(each)))
+  const terms = wanted.filter((each) => callName(each) === TERM)
+  const ask = wanted.find((each) => callName(each) === ASK)
+  const others = wanted.filter((each) => ![TERM, ASK].includes(callName(each)))
   const isAnswered = ask !== undefined && model.mayWrite
   const checked = await checkAll(others, round, reading, isAnswered)
   if (!checked) return undefined
@@ -260,7 +254,7 @@ async function requestCalls(
   const answers = [passages, ask && askCall(ask, terms, reading)].flatMap((call) => (call ? { call } : []))
   const candidates = [...withNumbers(checked.passed, others, reading, isAnswered), ...answers]
   // What takes long comes last, because the thread's next messages don't wait for it.
-  const waits = ({ call }: Candidate): number => Number(forms.get(nameOf(call))?.waits ?? false)
+  const waits = ({ call }: Candidate): number => Number(forms.get(callName(call))?.waits ?? false)
   return {
     candidates: candidates.sort((a, b) => waits(a) - waits(b)),
     repair: (call, refusal) => repairCall(call, refusal, round, reading),
@@ -283,8 +277,8 @@ async function readMessage(
   model: Model,
 ): Promise<Translation | undefined> {
   const { describe } = catalogueOf(scene.context.commands)
-  const { text, state } = await stateOf(message, scene, describe(message), roomFor(scene, model))
-  const sources = sourcesOf(message, state, mention(scene.context.asker.person))
+  const { text, state } = await loadState(message, scene, describe(message), roomFor(scene, model))
+  const sources = collectSources(message, state, mention(scene.context.asker.person))
   return requestCalls([text], { model, scene, sources, isPasted: isPasted || hasForeignText(message) })
 }
 

@@ -34,16 +34,16 @@ function sloOfIncident(review: Review, incident: ReviewedIncident | undefined, a
   const {
     slo,
     name,
-    target: own = incident?.service ? undefined : subject.target?.toString(),
+    target: statedTarget = incident?.service ? undefined : subject.target?.toString(),
   } = serviceOf(review, incident)
-  const target = asked ?? own
+  const target = asked ?? statedTarget
   if (slo || target === undefined) return slo
   const unsaved = { workspace: key.workspace, place: key.place, key: '', setBy: '', since: 0, ...FIRST_REVISION }
   const terms = { target, window: subject.window ?? '30d', zone: clock.zone }
   return { ...unsaved, ...terms, name: hasSeveralServices(review) ? name : '', shared: 0 }
 }
 
-/** A window such as "28d" or "month" goes with the incident, and any other period is fixed. */
+/** The target and window that were asked for. "28d" or "month" is the window that the incident is in, and any other period has fixed dates. */
 async function termsAsked(
   { target, period }: Asked,
   slo: SloRow,
@@ -56,7 +56,7 @@ async function termsAsked(
 }
 
 /** An outage without a day counts as today's. If it was told with a period that is over, such as "last month", it counts in that. */
-function inToldPeriod(
+function inStatedPeriod(
   incident: ReviewedIncident,
   { subject }: Review,
   asked: Asked,
@@ -79,13 +79,13 @@ export async function costsOfReview(review: Review, context: Context, asked: Ask
   const terms = await termsAsked(asked, first.slo, review, context)
   const placed = incidents.map(({ slo, incident }) => ({
     slo,
-    incident: inToldPeriod(incident, review, asked, terms.window),
+    incident: inStatedPeriod(incident, review, asked, terms.window),
   }))
   const costs = await costsOf(placed, context, review.clock, terms)
   return hasSeveralServices(review) ? costs.map((cost) => ({ ...cost, isOneOfSeveral: true })) : costs
 }
 
-/** Where the review's first SLO stands today, with the incidents that aren't logged. A mere target has no today, so it's as of their end. */
+/** Where the review's first SLO stands today, with the incidents that aren't logged. Without a saved SLO, it's the budget at their end. */
 export async function budgetToday(review: Review, context: Context, asked: Asked = {}): Promise<Standing | undefined> {
   const slo = sloOfIncident(review, undefined, asked.target)
   if (!slo) return undefined
@@ -99,7 +99,7 @@ export async function budgetToday(review: Review, context: Context, asked: Asked
   const standing = await standingOf(slo, context, clock, period)
   const unlogged = incidents
     .filter(({ number, service }) => number === 0 && !service)
-    .map((incident) => inToldPeriod(incident, review, asked, window))
+    .map((incident) => inStatedPeriod(incident, review, asked, window))
   return 'problem' in standing ? standing : including(standing, unlogged, asked.target)
 }
 

@@ -22,7 +22,7 @@ export interface Checked {
   readonly faults: readonly string[]
 }
 
-const wordsOf = (blocks: readonly Block[]): string =>
+const plainWords = (blocks: readonly Block[]): string =>
   blocks
     .flatMap(linesOf)
     .map((line) => line.map((span) => ('text' in span ? span.text : '')).join(''))
@@ -42,8 +42,8 @@ export function checkRound(round: Round, facts: string, calendar: Calendar, long
     return blocksOfModel(atMost(filled.text, most), facts)
   }
   const blocks = parse(round.text, longest)
-  const note = wordsOf(parse(round.note, LONGEST_NOTE)).replace(/\s+/g, ' ')
-  const words = `${wordsOf(blocks)}\n${note}`
+  const note = plainWords(parse(round.note, LONGEST_NOTE)).replace(/\s+/g, ' ')
+  const words = `${plainWords(blocks)}\n${note}`
   if (blocks.length === 0) return { blocks, note, unchecked: [], faults: [] }
 
   const known = knownFigures(facts)

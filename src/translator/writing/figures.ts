@@ -50,10 +50,10 @@ const timeFigure = (text: string): Figure => ({
 const HALF_DAY_MINUTES = 720
 
 /** The number that stands before its unit. */
-const numeralIn = (text: string): string => text.match(NUMERAL)?.at(-1)?.replaceAll(',', '') ?? ''
+const lastNumeral = (text: string): string => text.match(NUMERAL)?.at(-1)?.replaceAll(',', '') ?? ''
 
-/** Half of its last digit's worth. An availability isn't rounded, since that could turn a missed target into a met one. */
-function roundingOf({ kind, text, value }: Scanned): number {
+/** How far a rounded value may be off, which is half of its last digit's worth. An availability isn't rounded, since that could turn a missed target into a met one. */
+function roundingMargin({ kind, text, value }: Scanned): number {
   const [numeral = '', second] = text.match(NUMERAL)?.map((each) => each.replaceAll(',', '')) ?? []
   if (second !== undefined) return kind === 'length' ? 30 : 0
   if (!Number(numeral) || (kind === 'percent' && value > 0.99 && value <= 1)) return 0
@@ -63,12 +63,12 @@ function roundingOf({ kind, text, value }: Scanned): number {
   return Math.min((value / Number(numeral)) * 10 ** (zeros - places.length), value / 2) / 2
 }
 
-/** "09:30 on 18 November" has two. */
-function figuresOf(amount: Scanned): Figure[] {
+/** One value can hold several figures. "09:30 on 18 November" has a time and a day. */
+function splitIntoFigures(amount: Scanned): Figure[] {
   const { kind, text, value } = amount
   if (kind === 'day' || kind === 'period') return [dayFigure(text)]
   if (kind !== 'time' && kind !== 'range')
-    return [figure(kind === 'part' || kind === 'nines' ? 'percent' : kind, value, roundingOf(amount))]
+    return [figure(kind === 'part' || kind === 'nines' ? 'percent' : kind, value, roundingMargin(amount))]
   const times = text.replace(DAYS, ' ').match(CLOCK) ?? []
   return [
     ...times.map((time, at) => timeFigure(startBefore(time, times[at + 1]))),
@@ -105,15 +105,15 @@ export interface Known {
 export function knownFigures(material: string): Known {
   const lower = material.toLowerCase()
   const amounts = material.split('\n').flatMap((line) => (line.trim() === '' ? [] : scan(withoutNames(line))))
-  const all = amounts.flatMap(figuresOf)
+  const all = amounts.flatMap(splitIntoFigures)
   const numerals = new Set(lower.match(NUMERAL)?.map((each) => each.replaceAll(',', '')))
 
   /** "22 of 43 minutes" backs both "22 minutes" and a bare "43", and "171,400" backs "171,400 webhooks a day". */
   function isKnownWithOtherUnit(amount: Scanned, bare: readonly number[]): boolean {
-    const numeral = Number(numeralIn(amount.text))
+    const numeral = Number(lastNumeral(amount.text))
     if (amount.text.match(NUMERAL)?.length !== 1 || ['time', 'range', 'day'].includes(amount.kind)) return false
     if (bare.includes(numeral)) return true
-    if (amount.kind === 'number') return numeral === amount.value && isWritten(numeral, roundingOf(amount))
+    if (amount.kind === 'number') return numeral === amount.value && isWritten(numeral, roundingMargin(amount))
     const withoutUnit = amount.kind === 'percent' ? numeral : amount.value
     const isCounted = (value: number): boolean => all.some((known) => known.unit === 'number' && known.value === value)
     return numeral > SMALL && (isCounted(numeral) || isCounted(withoutUnit))
@@ -127,13 +127,13 @@ export function knownFigures(material: string): Known {
     writtenValues.some((value) => Math.abs(value - numeral) <= rounding + 1e-9 * numeral)
 
   function missingFrom(text: string, results: readonly string[] = []): string[] {
-    const own = [...all, ...results.flatMap((result) => scan(result)).flatMap(figuresOf)]
+    const backing = [...all, ...results.flatMap((result) => scan(result)).flatMap(splitIntoFigures)]
     // The model gives a plain number its unit: "${= 400,000 * 10%}".
-    const bare = results.flatMap((result) => (/^-?[\d,.]+$/.test(result) ? Number(numeralIn(result)) : []))
-    const numbers = results.map((result) => Number(numeralIn(result)))
+    const bare = results.flatMap((result) => (/^-?[\d,.]+$/.test(result) ? Number(lastNumeral(result)) : []))
+    const numbers = results.map((result) => Number(lastNumeral(result)))
     const isBacked = (amount: Scanned): boolean =>
       (VERSION.test(amount.text) && numerals.has(amount.text)) ||
-      figuresOf(amount).every((each) => own.some((known) => backs(known, each))) ||
+      splitIntoFigures(amount).every((each) => backing.some((known) => backs(known, each))) ||
       isKnownWithOtherUnit(amount, amount.kind === 'number' ? numbers : bare)
     const words = withoutNames(text)
     const found = scan(words)

@@ -14,7 +14,7 @@ import type { Incident } from '../../store/slos.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { incidentText, lineText } from '../record-text.ts'
 
-/** Each costs a few queries. The model can search for others. */
+/** Each incident costs a few queries, so only this many are loaded. The model can search for others. */
 const MOST = { incidents: 15, withOpenActions: 6, lines: 14 }
 const LONGEST_LINE = 300
 const RECENT_MS = 366 * DAY_MS
@@ -24,20 +24,20 @@ interface Past {
   readonly incident: Incident
 }
 
-const idOf = (place: string | null, number: number | null): string => `${place} ${number}`
+const incidentId = (place: string | null, number: number | null): string => `${place} ${number}`
 
 /** Those that are like this one come first, then those with open actions, then the latest. */
 async function ranked(query: string, review: Review, slos: readonly SloRow[], context: Context): Promise<Past[]> {
   const now = review.clock.now.epochMilliseconds
-  const own = incidentKeys(review)
-  const similar = await findSimilar(query, slos, own, context)
+  const inReview = incidentKeys(review)
+  const similar = await findSimilar(query, slos, inReview, context)
   const latest = (await incidentsOf(slos, now - RECENT_MS, now + 1, context)).toReversed()
   const actions = await withStore(context, ({ reviews }) => reviews.openActions({ ...audienceOf(context.asker), slos }))
-  const open = new Set(actions.map(({ incidentPlace, incident }) => idOf(incidentPlace, incident)))
-  const withOpenActions = latest.filter(({ slo, incident }) => open.has(idOf(slo.place, incident.number)))
+  const open = new Set(actions.map(({ incidentPlace, incident }) => incidentId(incidentPlace, incident)))
+  const withOpenActions = latest.filter(({ slo, incident }) => open.has(incidentId(slo.place, incident.number)))
   const all = [...similar, ...withOpenActions.slice(0, MOST.withOpenActions), ...latest]
-  const byId = new Map(all.map((each) => [idOf(each.slo.place, each.incident.number), each]))
-  for (const { place, number } of own) byId.delete(idOf(place, number))
+  const byId = new Map(all.map((each) => [incidentId(each.slo.place, each.incident.number), each]))
+  for (const { place, number } of inReview) byId.delete(incidentId(place, number))
   return [...byId.values()]
 }
 

@@ -5,7 +5,7 @@ import type { Model, Task, Written } from '../../declarations/model.ts'
 import { dateTimeText } from '../../values/time.ts'
 import { ANSWER_TIMEOUTS } from '../config.ts'
 import { type Conversation, forAllReaders } from '../conversation.ts'
-import { nameOf, proposalsIn } from '../proposals.ts'
+import { callName, parseProposals } from '../proposals.ts'
 import { sizeOf } from '../size.ts'
 import { callText } from '../state.ts'
 import { checkRound } from './check.ts'
@@ -81,7 +81,7 @@ async function research(dialogue: Dialogue, model: Model): Promise<Round | undef
   const { context, material, results } = dialogue
   let reply = await dialogue.ask()
   for (let round = 1; reply && round <= MOST.rounds; round++) {
-    const calls = proposalsIn(reply).filter((call) => !mayBeProposed(nameOf(call)))
+    const calls = parseProposals(reply).filter((call) => !mayBeProposed(callName(call)))
     if (calls.length === 0 || reply.text.trim() !== '') break
     const made = calls.slice(0, MOST.calls)
     for (const call of made) model.explain(`looks up: ${callText(call)}`)
@@ -100,7 +100,7 @@ async function checked(reply: Round, { task, material, context, fitted, results 
   const day = dateTimeText(incidents[0]?.startsAt ?? clock.now.epochMilliseconds, clock.zone).slice(0, 10)
   const facts = [fitted.facts, ...results.map((result) => result.facts)].join('\n')
   const { faults, ...words } = checkRound(reply, facts, { zone: clock.zone, day }, LIMITS[task.kind].characters)
-  const wanted = task.kind === 'answer' ? proposalsIn(reply).filter((call) => mayBeProposed(nameOf(call))) : []
+  const wanted = task.kind === 'answer' ? parseProposals(reply).filter((call) => mayBeProposed(callName(call))) : []
   const proposed = await checkProposals(wanted, material, { ...fitted, facts }, context)
   const quoted = [...material.results, ...results].flatMap(({ entries = [] }) => entries)
   const gaps = [

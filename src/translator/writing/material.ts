@@ -18,22 +18,22 @@ import { cut } from '../../format/text.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { dateTimeText, localOf } from '../../values/time.ts'
-import { type Conversation, loadConversation, type Said } from '../conversation.ts'
+import { type Conversation, type ConversationMessage, loadConversation } from '../conversation.ts'
 import { catalogueOf } from '../prompt.ts'
-import { headOf, linesWithin } from '../record-text.ts'
+import { linesWithin, reviewHeader } from '../record-text.ts'
 import { fitting, sizeOf } from '../size.ts'
 import { clockLines, peopleLines, titled } from '../state.ts'
 import { loadHistory } from './history.ts'
 import { fieldsText, lookUp, type Printed, printedText, printResult } from './results.ts'
 
-/** Each part's most, as a share of the room that the parts before it have left. The conversation gets the rest. */
+/** The most that each part may take, as a share of the room that the parts before it have left. The conversation gets the rest. */
 const SHARE = { head: 0.3, results: 0.35, lines: 0.45, budgets: 0.25, history: 0.35, message: 0.3 }
 /** So many SLOs are given with their incidents. */
 const MOST_BUDGETS = 4
 /** In characters. Nines' earlier replies are mostly receipts, but the last ones may be what a question is about. */
 const LONGEST = { oldReply: 500, query: 2000 }
 const WHOLE_REPLIES = 2
-/** The model needs them for "by Friday". */
+/** Each message is printed with its weekday, so that the model can work out "by Friday". */
 const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']
 
 export interface Material {
@@ -51,24 +51,24 @@ export interface Fitted {
   /** The same without what the model or its instructions may have put in. Only this backs a figure or a link. */
   readonly facts: string
   /** The messages that are in it, the oldest first. */
-  readonly messages: readonly Said[]
+  readonly messages: readonly ConversationMessage[]
   readonly isThreadCut: boolean
 }
 
 /** A line break in a message mustn't look like the start of somebody else's. */
 const indented = (text: string): string => text.trim().replace(/\n\s*/g, '\n  ')
 
-function saidText(said: Said, zone: string, isLate: boolean): string {
-  const { author, text, forwarded, reply = '' } = said
-  const weekday = WEEKDAYS[localOf(said.at, zone).dayOfWeek - 1]
+function messageText(message: ConversationMessage, zone: string, isLate: boolean): string {
+  const { author, text, forwarded, reply = '' } = message
+  const weekday = WEEKDAYS[localOf(message.at, zone).dayOfWeek - 1]
   const who = [
-    `[${weekday} ${dateTimeText(said.at, zone).slice(0, 16)}] ${author.replace(/\s+/g, ' ')}`,
-    said.isApp && '(an app)',
-    said.isOutsider && '(of another company)',
-    said.isToNines && 'to Nines',
-    said.isRepliedTo && '(the new message replies to this one)',
+    `[${weekday} ${dateTimeText(message.at, zone).slice(0, 16)}] ${author.replace(/\s+/g, ' ')}`,
+    message.isApp && '(an app)',
+    message.isOutsider && '(of another company)',
+    message.isToNines && 'to Nines',
+    message.isRepliedTo && '(the new message replies to this one)',
   ]
-  const parts = [text, forwarded && `(forwarded:) ${forwarded}`, said.hasPicture && "(a picture that you can't see)"]
+  const parts = [text, forwarded && `(forwarded:) ${forwarded}`, message.hasPicture && "(a picture that you can't see)"]
   const line = `${who.filter(Boolean).join(' ')}: ${indented(parts.filter(Boolean).join('\n')) || '(pressed a button)'}`
   return reply ? `${line}\nNines: ${indented(isLate ? reply : shortened(reply, LONGEST.oldReply))}` : line
 }
@@ -94,18 +94,19 @@ const UNSEEN: Readonly<Record<Conversation['others'], string>> = {
 /** The first message always stays, since it's often the alert, and so does one that is replied to. After them the oldest go first. */
 function conversationWithin({ messages, others, isCut }: Conversation, zone: string, room: number) {
   const late = messages.filter(({ reply }) => reply).slice(-WHOLE_REPLIES)
-  const print = (said: Said): string => textWithin(saidText(said, zone, late.includes(said)), room * SHARE.message)
-  const pinned = messages.filter((said, at) => at === 0 || said.isRepliedTo)
-  const texts = new Map<Said, string>()
+  const print = (message: ConversationMessage): string =>
+    textWithin(messageText(message, zone, late.includes(message)), room * SHARE.message)
+  const pinned = messages.filter((message, at) => at === 0 || message.isRepliedTo)
+  const texts = new Map<ConversationMessage, string>()
   let left = room - sizeOf([UNSEEN[others], LEFT_OUT, CONVERSATION])
-  for (const said of new Set([...pinned, ...messages.toReversed()])) {
-    const text = print(said)
+  for (const message of new Set([...pinned, ...messages.toReversed()])) {
+    const text = print(message)
     left -= sizeOf([text])
-    if (left < 0 && !pinned.includes(said)) break
-    texts.set(said, text)
+    if (left < 0 && !pinned.includes(message)) break
+    texts.set(message, text)
   }
-  const seen = messages.filter((said) => texts.has(said))
-  const [first, ...rest] = seen.map((said) => texts.get(said))
+  const seen = messages.filter((message) => texts.has(message))
+  const [first, ...rest] = seen.map((message) => texts.get(message))
   const isThreadCut = isCut || texts.size < messages.length
   const lines = [first, isThreadCut && LEFT_OUT, ...rest, UNSEEN[others]].flatMap((line) => line || [])
   return { lines: titled(CONVERSATION, lines), seen, isThreadCut }
@@ -113,7 +114,7 @@ function conversationWithin({ messages, others, isCut }: Conversation, zone: str
 const CONVERSATION = '\nTHE THREAD SO FAR. Later messages correct earlier ones, and earlier replies may be out of date.'
 const LEFT_OUT = '(Older messages are left out here.)'
 
-/** A sum may only use a date that the material has, and people say "yesterday" or "on Monday". */
+/** Gives the dates of "yesterday" and of the weekdays that people name, because a sum may only use a date that the material has. */
 function pastDaysLine(talk: string, { now, zone }: Clock): string {
   const today = now.toZonedDateTimeISO(zone).toPlainDate()
   const named = [1, 2, 3, 4, 5, 6].flatMap((days) => {
@@ -178,7 +179,7 @@ export async function loadMaterial(
   ])
   const results = [...earlier.map((result) => printResult(result, clock.zone)), ...looked]
   const waiting = review.waiting.map((what) => `Offered, but not confirmed and not in the record: ${what}`)
-  const head = [...headOf(review), ...waiting, ...costs]
+  const head = [...reviewHeader(review), ...waiting, ...costs]
   const message = [
     exchange?.message && `Message from ${mention(asker.person)}: ${indented(exchange.message)}`,
     asker.hasPicture && "(It has a picture that you can't see.)",

@@ -8,22 +8,23 @@ import { slosOf } from '../../features/slo/command-context.ts'
 import { mention } from '../../format/mentions.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { findName } from '../../values/slo-names.ts'
-import { check, type Proposal, type Sources, sourcesOf } from '../guards.ts'
+import { check } from '../guards.ts'
 import { catalogueOf } from '../prompt.ts'
-import { nameOf } from '../proposals.ts'
-import { headOf, lineName } from '../record-text.ts'
+import { callName } from '../proposals.ts'
+import { lineName, reviewHeader } from '../record-text.ts'
+import { collectSources, type Proposal, type Sources } from '../sources.ts'
 import { callText } from '../state.ts'
 import { knownFigures } from './figures.ts'
 import type { Fitted, Material } from './material.ts'
 
-/** As many as one button makes. */
+/** One button can make this many calls. */
 const MOST_PROPOSED = 24
 /** A text is looked for in so many of the latest messages. */
 const MOST_MESSAGES = 200
 
 /** The call as it means the same whoever presses its button, or what's wrong with it. */
 async function checked(proposal: Proposal, sources: Sources, context: Context): Promise<Call | string> {
-  const form = catalogueOf(context.commands).forms.get(nameOf(proposal))
+  const form = catalogueOf(context.commands).forms.get(callName(proposal))
   if (!form) return "there's no such call"
   const { call, faults } = check(proposal, form, sources)
   if (Object.keys(faults).length > 0) return Object.values(faults).join('. ')
@@ -39,7 +40,7 @@ async function checked(proposal: Proposal, sources: Sources, context: Context): 
   }
 }
 
-/** A call that asked back after the Yes would hold up all that follow it. */
+/** A fault if the call needs an SLO that isn't saved. It would ask back after the Yes, and hold up the calls that follow it. */
 function lacksSlo(call: Call, earlier: readonly Call[], slos: readonly SloRow[]): string | undefined {
   const { name } = call.raw
   const saved = earlier.flatMap(({ form, raw }) => (form === 'set' && raw.name?.toLowerCase()) || [])
@@ -73,8 +74,8 @@ export async function checkProposals(
     ...latest.flatMap(({ forwarded, text }) => [forwarded, text]),
   ].flatMap((text) => text || [])
   const lines = new Map(review.lines.map((line) => [lineName(line), line.text]))
-  const state = { record: headOf(review), exchange: [], offered: [], awaited: [], lines, messages, clocks }
-  const sources = sourcesOf(context.exchange?.message ?? '', state, facts)
+  const state = { record: reviewHeader(review), exchange: [], offered: [], awaited: [], lines, messages, clocks }
+  const sources = collectSources(context.exchange?.message ?? '', state, facts)
   const slos = await slosOf(context)
   const calls: Call[] = []
   const values: string[] = []

@@ -12,7 +12,7 @@ import { unnamedReply } from '../../replies/plain-text.ts'
 import { TimeoutError, within } from '../../runtime/timeout.ts'
 import { dateTimeText } from '../../values/time.ts'
 import { catalogueOf, described } from '../prompt.ts'
-import { nameOf } from '../proposals.ts'
+import { callName } from '../proposals.ts'
 import { callText } from '../state.ts'
 import { isReading, SEARCH } from './prompt.ts'
 
@@ -40,10 +40,10 @@ const digits = (value: number): string =>
 
 /** Of the strings, only those that say what a figure belongs to. The reply's text has the others. */
 const LABELS = ['name', 'from', 'to', 'leaves', 'date']
-/** They only repeat the text, or the figures beside them. */
+/** These fields only repeat the reply's text, or the figures beside them. */
 const SKIPPED = ['phases', 'lines', 'target', 'windowSeconds', 'remainingRatio']
 
-/** For a budget in events they're only an equivalent, which a model would quote as minutes of budget. */
+/** These fields are left out for a budget in events. There they're only an equivalent, which a model would quote as minutes of budget. */
 const IN_TIME = ['budget', 'spent', 'remaining', 'remainingAtStart', 'remainingAtEnd'].map((name) => `${name}Seconds`)
 
 function fieldText(name: string, value: unknown, zone: string, isInEvents: boolean): string | undefined {
@@ -74,12 +74,12 @@ export function printResult({ call, reply }: Result, zone: string): Printed {
   // Its working would take more room than it's worth.
   const working = reply.blocks.findIndex(({ kind }) => kind === 'formula' || kind === 'chart')
   const blocks = working > 0 ? reply.blocks.slice(0, Math.min(working, 2)) : reply.blocks
-  const said = cut(unnamedReply({ blocks }).replace(/\n+/g, '\n'), LONGEST.reply)
-  if (reply.answer.type === 'refusal') return failed(call, `Not done. Nines asked back: ${said}`)
+  const replyText = cut(unnamedReply({ blocks }).replace(/\n+/g, '\n'), LONGEST.reply)
+  if (reply.answer.type === 'refusal') return failed(call, `Not done. Nines asked back: ${replyText}`)
   if (reply.private) return failed(call, 'Only the asker may see that.')
   const figures = cut(fieldsText(reply.answer, zone), LONGEST.figures)
-  const text = /\d/.test(figures) ? `${said}\nExactly: ${figures}` : said
-  // A reply may cut the words that it repeats, so each goes by itself.
+  const text = /\d/.test(figures) ? `${replyText}\nExactly: ${figures}` : replyText
+  // The call's own words back no figure. A reply may repeat only some of them, so each word is removed by itself.
   const words = Object.values(call.raw).flatMap((value) => (/\p{L}{3}/u.test(value) ? value.split(/\s+/) : []))
   const echoes = words.filter((word) => /[\d./]/.test(word)).map((word) => RegExp.escape(cut(word, LONGEST.echo)))
   return {
@@ -92,21 +92,26 @@ export function printResult({ call, reply }: Result, zone: string): Printed {
 function search(call: Call, { library }: Context): Printed {
   const query = cut(Object.values(call.raw).join(' '), LONGEST.query)
   const passages = shortlist([query], [], library).slice(0, MOST_PASSAGES)
-  const entryOf = (key: string): string => key.split('/')[0] ?? ''
-  const text = passages.map(({ key, heading, text: words }) => `[${entryOf(key)}] ${heading}. ${words}`).join('\n')
-  return { call, text: text || 'Nothing found.', facts: text, entries: passages.map(({ key }) => entryOf(key)) }
+  const entryId = (key: string): string => key.split('/')[0] ?? ''
+  const text = passages.map(({ key, heading, text: words }) => `[${entryId(key)}] ${heading}. ${words}`).join('\n')
+  return { call, text: text || 'Nothing found.', facts: text, entries: passages.map(({ key }) => entryId(key)) }
 }
 
 /** Whatever the call would change in the thread is dropped. Only rejects if the store fails, or for a bug. */
 export async function lookUp(call: Call, context: Context, zone: string): Promise<Printed> {
-  const id = nameOf(call)
+  const id = callName(call)
   if (id === SEARCH || call.command === 'concept') return search(call, context)
   const form = catalogueOf(context.commands).forms.get(id)
   if (!form || !isReading(id, form)) return failed(call, "You can't make that call.")
   // Each call starts from the record, and not from the last what-if.
-  const own: Context = { ...context, thread: { ...context.thread, scenario: undefined }, files: [], model: undefined }
+  const isolated: Context = {
+    ...context,
+    thread: { ...context.thread, scenario: undefined },
+    files: [],
+    model: undefined,
+  }
   try {
-    const reply = await within(CALL_TIMEOUT_MS, form.call(await pinRaw(form.options, call.raw, own), own))
+    const reply = await within(CALL_TIMEOUT_MS, form.call(await pinRaw(form.options, call.raw, isolated), isolated))
     return printResult({ call, reply }, zone)
   } catch (error) {
     if (error instanceof TimeoutError) return failed(call, 'That took too long.')

@@ -32,7 +32,7 @@ interface Value {
 
 const SUM = /\{=([^{}\n]*)\}?/g
 const LONGEST_SUM = 300
-/** Each may go on from any earlier result, so checking them takes time by the square of their number. */
+/** A sum may go on from any earlier result, so checking them takes time by the square of their number. */
 const MOST_SUMS = 100
 const MINUTE_MS = 60_000n
 
@@ -165,9 +165,9 @@ function workOut(written: string, calendar: Calendar): Sum {
   const operands = tokens.filter((token) => /^\d/.test(token))
   // Between bare dates every day counts the same, even one on which the clocks change.
   const isInDays = !expression.includes(':') && !/^(?:time|date) /.test(format)
-  const own = isInDays ? { ...calendar, zone: 'UTC' } : calendar
+  const sumCalendar = isInDays ? { ...calendar, zone: 'UTC' } : calendar
   try {
-    return { written, result: print(evaluate(tokens, own), format, own), operands }
+    return { written, result: print(evaluate(tokens, sumCalendar), format, sumCalendar), operands }
   } catch (error) {
     if (!(error instanceof RangeError)) throw error
     return { written, fault: error.message, operands }

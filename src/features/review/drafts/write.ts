@@ -77,7 +77,7 @@ const TASKS = {
   outside: `Write a text of 3 to 5 sentences on this incident for people outside the company, as "we": what they saw, when and in which zone, whether it's fixed, what they should do if anything, and a short apology. Leave out internals, people, and systems or vendors that they don't know. ${WISHES}`,
 }
 
-/** It stands in the file too, since that travels without its message. */
+/** The file has this mark too, since people pass it on without its message. */
 const FILE_MARK = "Drafted by a language model from the team's review."
 
 const WHY_NOT = {
@@ -85,7 +85,7 @@ const WHY_NOT = {
   model: "I couldn't get a draft from the language model, so this is in your own words.",
 }
 
-/** The draft may have it from the thread, but Nines' figures don't. */
+/** Names the values that still wait for a yes. The draft may have taken them from the thread, but Nines' figures don't count them. */
 const unconfirmedText = ({ waiting }: Review): string =>
   waiting.length > 0 ? `Not in the record, because nobody has confirmed it yet: ${listText(waiting)}.` : ''
 
@@ -96,11 +96,11 @@ async function inOwnWords(why: keyof typeof WHY_NOT, name: string, which: Which,
   const call = ownWordsCall(name, which)
   const reply = await answerOf(call, context)
   const [first, ...rest] = reply.blocks
-  const said =
+  const lead =
     first?.kind === 'text' ? [text(`${WHY_NOT[why]}\n`, ...first.text)] : [text(WHY_NOT[why]), ...present([first])]
   const isPrivate = why === 'model' && isPrivateFor(name, context)
   const share = isPrivate ? buttons([context.shareButton(call)]) : []
-  return { ...reply, ...(isPrivate && { private: true }), blocks: [...said, ...rest, ...share], again: call }
+  return { ...reply, ...(isPrivate && { private: true }), blocks: [...lead, ...rest, ...share], again: call }
 }
 
 /** People stand in a draft by their bare names, which no platform takes for a mention. That can't be done once the text is escaped. */
@@ -152,11 +152,11 @@ function taskFor(name: string, wishes: readonly string[], last: LastDraft | unde
 
 /** The wishes so far, so that "shorter" doesn't bring back the vendor's name that an earlier one took out. */
 function withWish(wish: string | undefined, earlier: readonly string[] = []): string[] {
-  const own = wish?.split(BETWEEN_WISHES) ?? []
-  return [...earlier.filter((each) => !own.includes(each)), ...own].slice(-Math.max(MOST_WISHES, own.length))
+  const added = wish?.split(BETWEEN_WISHES) ?? []
+  return [...earlier.filter((each) => !added.includes(each)), ...added].slice(-Math.max(MOST_WISHES, added.length))
 }
 
-/** Shorter carries the latest wishes that fit, since a command has no thread to keep them. */
+/** The Shorter button carries the latest wishes that fit, since a command has no thread to keep them. */
 function shorterWish(wishes: readonly string[]): string {
   const all = withWish('shorter', wishes).join(BETWEEN_WISHES)
   return all.length > LONGEST_WISH ? shorterWish(wishes.slice(1)) : all
@@ -193,8 +193,8 @@ export const writeForm = form({
     const isPrivate = isPrivateFor(name, context)
     if (isPrivate && asker.canWhisper === false) {
       const show = context.button('Show me the draft', sloCall('write', { ...which, for: name, wish }))
-      const said = 'Only you should see a draft for customers until you share it.'
-      return { blocks: [text(said), ...buttons([show])], answer, thread: threadAfter(review, context) }
+      const lead = 'Only you should see a draft for customers until you share it.'
+      return { blocks: [text(lead), ...buttons([show])], answer, thread: threadAfter(review, context) }
     }
 
     const last = wish !== undefined && thread.drafted?.reader === name ? thread.drafted : undefined

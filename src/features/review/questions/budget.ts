@@ -1,3 +1,5 @@
+// Figures that several questions about a review share: its total length, its measured shares, and when an alert would have paged.
+
 import { pagesAfter } from '../../../math/alerts.ts'
 import { ratio, toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
@@ -10,7 +12,7 @@ import { phasesOf, shareOf, withPhases } from '../../slo/phases.ts'
 import { type Costs, knownCosts } from '../cost.ts'
 import type { Review } from '../record/review.ts'
 
-/** With the share that its count of failed events is of the usual traffic. Rates and alerts need a share. */
+/** The incident with a share, worked out from its failed events and the usual traffic. Burn rates and alerts need a share. */
 export function withCountedShare(incident: Incident, { traffic, clock }: SloPeriod): Incident {
   const events = traffic ? (toNumber(traffic) * lengthOf(incident, clock.now.epochMilliseconds)) / 1000 : 0
   if (!incident.failed || events === 0) return incident
@@ -19,10 +21,10 @@ export function withCountedShare(incident: Incident, { traffic, clock }: SloPeri
 }
 
 /** How long after its start the first burn rate alert would have paged; undefined if none would. */
-export function firstPage(told: Incident, window: SloPeriod): Ms | undefined {
+export function firstPage(recorded: Incident, window: SloPeriod): Ms | undefined {
   const { target, period, clock } = window
   const now = clock.now.epochMilliseconds
-  const incident = withCountedShare(told, window)
+  const incident = withCountedShare(recorded, window)
   const errors = phasesOf(incident).map((phase) => ({
     from: ratio(phase.startsAt - incident.startsAt, 1000),
     lasts: ratio(lengthOf(phase, now), 1000),

@@ -10,7 +10,7 @@ import { openModels } from '../../../runtime/weights.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 
 export const CAUSE_WEIGHTS = join(REVIEW_TRAINING, 'causes/weights.bin')
-/** A cause has said what it is by then, in characters. */
+/** Only this many characters of a cause are read, since it has named its failure by then. */
 const LONGEST = 1000
 
 /** After a change, run `npm run learn -- causes`. */
@@ -18,7 +18,7 @@ export function causeFeatures(cause: string): number[] {
   return [...new Set(['', ...keywords(cause.slice(0, LONGEST))])].map((each) => crc32(each))
 }
 
-/** What it adds to a failure's chance that the cause names it. A team's own entry has no other. */
+/** What a failure's score gains if the cause names it. A team's own entry has no learned weights, so that's its whole score. */
 const NAMED = { ours: 0.3, teams: 1 }
 /** From this score on, a failure is taken for the cause's without asking. */
 export const LIKELY = 0.5
@@ -57,10 +57,10 @@ export function createFailureFinder({ library }: Pick<Context, 'library'>): (cau
     .filter(({ words }) => words.length > 1)
   const byFirstWord = Map.groupBy(names, ({ words }) => words[0])
   return (cause) => {
-    const own = new Set(keywords(cause.slice(0, LONGEST)))
-    const [named] = [...own]
+    const causeWords = new Set(keywords(cause.slice(0, LONGEST)))
+    const [named] = [...causeWords]
       .flatMap((word) => byFirstWord.get(word) ?? [])
-      .filter(({ words }) => words.every((word) => own.has(word)))
+      .filter(({ words }) => words.every((word) => causeWords.has(word)))
       .sort((a, b) => b.words.length - a.words.length)
     if (named) return named.entry
     const likely = chancesOf(models[0] as Model, causeFeatures(cause)).findIndex((chance) => chance >= LIKELY)

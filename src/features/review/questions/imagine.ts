@@ -75,14 +75,14 @@ function movedStep(
   return [event.at, readMoment(at, 'at', event.at, clock)]
 }
 
-/** People rarely imagine that it had gone worse, so a time of day that the outage has passed is that one, not the next day's. */
+/** An outage of over half a day may pass the same time of day twice. People rarely imagine a worse one, so this takes the earlier. */
 function earliestEnd(given: string, { startsAt, endsAt, clocked }: Incident, clock: Clock): string {
   const at = clocked && endsAt && endsAt - startsAt > DAY_MS / 2 ? readMoment(given, 'end', endsAt, clock) : 0
   const early = at && readMoment(given, 'end', at - DAY_MS, clock)
   return at > (endsAt ?? at) && early > startsAt ? utcText(early) : given
 }
 
-/** A running or recent outage may be imagined to end in the hours to come, which no other time of day is read as. */
+/** Reads the imagined end of a running or recent outage. Unlike any other time of day, it may lie up to 12 hours ahead. */
 function comingEnd(given: string, { startsAt }: Incident, clock: Clock): string {
   const readings = [0, 2, 4, 6, 8, 10, 12].map((hours) =>
     readMoment(given, 'end', clock.now.add({ hours }).epochMilliseconds, clock),
@@ -131,23 +131,23 @@ function withoutPhase(phase: string, incident: ReviewedIncident, clock: Clock, c
   return [phases.length > 0 ? { op: 'set-phases', id, phases } : { op: 'drop-incident', id }]
 }
 
-/** The edits that make the incident what is imagined, and the same as a change that a follow-up can go on from. */
+/** The edits that turn the incident into the imagined one. `change` says the same in a form that a follow-up can go on from. */
 function imagine(args: Imagined, incident: ReviewedIncident, review: Review, clock: Clock, call: Call) {
   const now = clock.now.epochMilliseconds
   const isRecent = incident.endsAt === null || (incident.clocked && now - incident.startsAt < DAY_MS / 2)
-  const endOf = isRecent ? comingEnd : earliestEnd
-  const values = { ...args, end: args.end && !meansRunning(args.end) ? endOf(args.end, incident, clock) : args.end }
+  const readEnd = isRecent ? comingEnd : earliestEnd
+  const values = { ...args, end: args.end && !meansRunning(args.end) ? readEnd(args.end, incident, clock) : args.end }
   const change = args.phase || args.phases ? {} : changeOf(values, incident, clock)
   if (args.phase && args.times === '0')
     return { edits: withoutPhase(args.phase, incident, clock, call), change, shift: 0 }
   if (args.times === '0' || change.factor === 0)
     return { edits: [{ op: 'drop-incident', id: incident.id } as const], change: { factor: 0 }, shift: 0 }
-  const told = phaseEdits(values, incident, clock, call)
-  const edited = applyEdits(review, told).incidents.find(({ id }) => id === incident.id) as ReviewedIncident
+  const corrections = phaseEdits(values, incident, clock, call)
+  const edited = applyEdits(review, corrections).incidents.find(({ id }) => id === incident.id) as ReviewedIncident
   // A phase that is imagined for the time to come is the last one, or the outage would only count up to now.
   const index = phasesOf(edited).findIndex(({ startsAt, endsAt }) => endsAt === null && startsAt > now)
   const edits: Edit[] =
-    index > 0 ? [{ op: 'set-phases', id: incident.id, phases: phasesOf(edited).slice(0, index) }] : told
+    index > 0 ? [{ op: 'set-phases', id: incident.id, phases: phasesOf(edited).slice(0, index) }] : corrections
   const step = movedStep(args, incident, review, clock)
   // An end that was named already has the step's delay in it.
   if (!step || args.end || args.phases) return { edits, change, shift: 0 }

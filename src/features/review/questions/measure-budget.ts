@@ -38,7 +38,7 @@ export const measureAnswer = z.strictObject({
   ...secondsAnswer.partial().shape,
 })
 
-export type Measured = { readonly said: readonly (string | Span)[]; readonly status?: SloStatus } & Omit<
+export type Measured = { readonly sentence: readonly (string | Span)[]; readonly status?: SloStatus } & Omit<
   z.infer<typeof measureAnswer>,
   'type' | 'what'
 >
@@ -61,7 +61,7 @@ const titleOf = ({ number, startsAt }: Incident, { clock }: Review): string =>
   number > 0 ? `#${number}` : `the outage at ${clockText(startsAt, clock.zone)}`
 
 /** Throws NoData if Prometheus has no numbers for one of the windows. */
-async function costsIn(review: Review, context: Context, asked: Asked): Promise<readonly Cost[]> {
+async function loadKnownCosts(review: Review, context: Context, asked: Asked): Promise<readonly Cost[]> {
   const costs = await costsOfReview(review, context, asked)
   return costs.map(known)
 }
@@ -71,12 +71,12 @@ const tookAll = (costs: readonly Cost[]): string => listText(costs.map((cost) =>
 async function compared(review: Review, context: Context, asked: Asked): Promise<Measured> {
   const [only, other] = review.incidents
   if (only?.phases && only.failed && review.slo?.traffic && !other)
-    return { said: ["I can't tell, because its failed events were counted for all phases together."] }
+    return { sentence: ["I can't tell, because its failed events were counted for all phases together."] }
   // In a review of one incident, it's the phases that people compare.
   const isOfPhases = only?.phases && !other
   const parts = await Promise.all(
     (isOfPhases ? phasesOf(only) : review.incidents).map(async (part, at) => {
-      const costs = await costsIn({ ...review, incidents: [part] }, context, asked)
+      const costs = await loadKnownCosts({ ...review, incidents: [part] }, context, asked)
       const name = isOfPhases
         ? `phase (from ${clockText(part.startsAt, review.clock.zone)})`
         : `one (${hasSeveralServices(review) ? serviceOf(review, review.incidents[at]).name : titleOf(part, review)})`
@@ -86,7 +86,10 @@ async function compared(review: Review, context: Context, asked: Asked): Promise
   )
   const ordered = isOfPhases ? parts : parts.toSorted((a, b) => compare(b.share, a.share))
   return {
-    said: ordered.flatMap(({ title, costs }, at) => [at === 0 ? bold(title) : ` ${title}`, ` took ${tookAll(costs)}.`]),
+    sentence: ordered.flatMap(({ title, costs }, at) => [
+      at === 0 ? bold(title) : ` ${title}`,
+      ` took ${tookAll(costs)}.`,
+    ]),
   }
 }
 
@@ -94,21 +97,21 @@ async function compared(review: Review, context: Context, asked: Asked): Promise
 function repeats(costs: readonly Cost[], status: SloStatus): Measured {
   const cost = sum(costs.filter(({ slo }) => slo.key === status.slo.key).map(({ spent }) => spent))
   const left = `${leftText(status)} (${termsText(status)})`
-  if (sign(cost) <= 0) return { status, said: [`This incident spends nothing of the budget. ${left}.`] }
+  if (sign(cost) <= 0) return { status, sentence: [`This incident spends nothing of the budget. ${left}.`] }
   const count = Math.max(0, Math.floor(toNumber(div(status.left, cost))))
   const verdict = count === 0 ? "You can't afford another one" : `You can afford ${count} more`
-  return { status, said: [bold(verdict), `. ${left}, and this took ${tookAll(costs)}.`] }
+  return { status, sentence: [bold(verdict), `. ${left}, and this took ${tookAll(costs)}.`] }
 }
 
 function burned(review: Review, cost: Cost): Measured {
   const { target } = cost
   const incidents = review.incidents.map((incident) => withCountedShare(incident, cost))
   const allowed = sub(ONE, targetOf(target))
-  if (sign(allowed) === 0) return { said: ['A target of 100% has no budget to burn.'] }
+  if (sign(allowed) === 0) return { sentence: ['A target of 100% has no budget to burn.'] }
   const shares = [...new Set(incidents.flatMap(phasesOf).map(({ share }) => share))].map((share) => shareOf({ share }))
   const rates = shares.map((share) => div(share, allowed))
   return {
-    said: [
+    sentence: [
       bold(`The burn rate was ${rates.map((rate) => numberText(rate)).join(', then ')}`),
       `, because ${listText(shares.map(shareText))} failed and ${target}% allows ${shareText(allowed)}.`,
     ],
@@ -118,11 +121,11 @@ function burned(review: Review, cost: Cost): Measured {
 
 function leaves({ incidents, clock }: Review, { period }: Cost): Measured {
   const last = incidents.at(-1) as Incident
-  if (last.endsAt === null) return { said: ["I can't tell while it's running."] }
+  if (last.endsAt === null) return { sentence: ["I can't tell while it's running."] }
   const at = leavesAt(last, period) ?? period.to
   const stops = at > clock.now.epochMilliseconds ? 'stops' : 'stopped'
   return {
-    said: [
+    sentence: [
       bold(`It ${stops} counting on ${dateText(at, clock.zone)}`),
       period.kind === 'rolling'
         ? `, ${tookText(period.to - period.from)} after it ended.`
@@ -154,14 +157,14 @@ function spentOn(review: Review, costs: readonly Cost[], today: Standing): Measu
     uncountedText(last.slo, last.incidents),
     outsideText(review, costs),
   ]
-  if (isOfToday(costs, today)) return { status: known(today), said: [...lead, todayText(known(today))] }
+  if (isOfToday(costs, today)) return { status: known(today), sentence: [...lead, todayText(known(today))] }
   const after = costs.map((cost) => ` ${leftText(cost.end)} after it (${namedTerms(cost, costs)}).`)
-  return { status: last.end, said: [...lead, ...after] }
+  return { status: last.end, sentence: [...lead, ...after] }
 }
 
 const balancesBefore = (costs: readonly Cost[]): Measured => ({
   status: (costs.at(-1) as Cost).window,
-  said: costs.flatMap((cost, at) => [
+  sentence: costs.flatMap((cost, at) => [
     at > 0 ? ' ' : '',
     bold(leftText(cost.start)),
     ` before this incident (${namedTerms(cost, costs)}).`,
@@ -191,12 +194,12 @@ function judged(what: Verdict, status: SloStatus, where: string, hasTarget: bool
   const fields = { status, availability: toNumber(availability), ...(hasTarget && { met, budget: secondsOf(status) }) }
   if (what === 'availability') {
     const meets = hasTarget ? ` That ${met ? 'meets' : 'misses'} the target of ${target}%.` : ''
-    return { ...fields, said: [bold(achieved), `${where.replace(` ${period.text}`, '')}${caveat}.`, meets] }
+    return { ...fields, sentence: [bold(achieved), `${where.replace(` ${period.text}`, '')}${caveat}.`, meets] }
   }
   const shown = balanceWords(status)
   const numbers = countsRequests(status) ? '' : `: ${shown.spent}, ${shown.allowed} allowed`
   const figures = `. ${leftText(status)}${numbers}. That's ${where.includes(period.text) ? share : achieved}${caveat}.${runsOutText(status)}`
-  return { ...fields, said: [bold(verdictText(what, status, where)), figures] }
+  return { ...fields, sentence: [bold(verdictText(what, status, where)), figures] }
 }
 
 /** The verdict on the worst of the incident's own windows. The others follow, and today's balance if it says otherwise. */
@@ -222,7 +225,7 @@ function verdictOn(
   const isTodayNew =
     differs && today.slo.key === worst.slo.key && !others.some(({ period }) => period.to === today.period.to)
   const since = isTodayNew && review.slo ? `\nToday: ${leftText(today).toLowerCase()} (${termsText(today)}).` : ''
-  return { ...first, said: [...first.said, ...rest, since] }
+  return { ...first, sentence: [...first.sentence, ...rest, since] }
 }
 
 export async function budgetMeasure(
@@ -240,9 +243,9 @@ export async function budgetMeasure(
   if (what === 'used' && 'met' in today && sign(today.budget) > 0)
     return {
       status: today,
-      said: [bold(`${aboutShare(div(today.spent, today.budget))} of the budget is used.`), todayText(today)],
+      sentence: [bold(`${aboutShare(div(today.spent, today.budget))} of the budget is used.`), todayText(today)],
     }
-  const costs = await costsIn(review, context, asked)
+  const costs = await loadKnownCosts(review, context, asked)
   switch (what) {
     case 'burn':
       return burned(asMeasured(review, costs), costs[0] as Cost)

@@ -32,7 +32,7 @@ export const isByCalculator = (what: string): what is What => BY_CALCULATOR.incl
 
 type Asked = Readonly<Record<'limit' | 'tiers' | 'percent' | 'period', string | undefined>>
 
-function limitOf(limit: string | undefined, { clock }: Review): Ms {
+function readLimit(limit: string | undefined, { clock }: Review): Ms {
   const { seconds } = readChange(limit ?? '', clock)
   if (seconds) return seconds * 1000
   throw new Refusal('missing', 'How long? For example 30m.', '/slo review', ['5m', '30m', '1h'], 'length')
@@ -61,7 +61,7 @@ async function pagedReply(target: string, review: Review, context: Context): Pro
 }
 
 /** An SLA's credit is for all downtime in a month, so this has each month of the incident, the worst first. */
-async function monthsOf(review: Review, context: Context): Promise<readonly SloStatus[]> {
+async function loadMonths(review: Review, context: Context): Promise<readonly SloStatus[]> {
   // What was spent is the same whatever the target is.
   const costs = await costsOfReview(review, context, { target: '99', period: 'month' })
   return worstFirst(costs.map((cost) => known('problem' in cost ? cost : cost.window)))
@@ -76,13 +76,13 @@ const creditValues = ({ spent, availability, traffic, period }: SloStatus): Raw 
 
 /** The values of /calc sla-credit for the worst month of the incident. */
 export async function monthOf(review: Review, context: Context): Promise<Raw> {
-  const [worst] = await monthsOf(review, context)
+  const [worst] = await loadMonths(review, context)
   return worst ? creditValues(worst) : {}
 }
 
 /** With a sentence for each month. The working and the JSON are those of the worst. */
 async function creditReply(tiers: string | undefined, review: Review, context: Context): Promise<Reply> {
-  const months = await monthsOf(review, context)
+  const months = await loadMonths(review, context)
   const replies = await Promise.all(
     months.map((month) => answerOf(calcCall('sla-credit', { tiers, ...creditValues(month) }), context)),
   )
@@ -101,7 +101,7 @@ function withinReply(limit: string | undefined, review: Review): Reply {
   const [only, other] = review.incidents
   // A relapse means that it hadn't recovered, so the gap counts too.
   const total = only?.phases && !other ? timeToRecover(only, review.clock.now.epochMilliseconds) : totalOf(review)
-  const longest = limitOf(limit, review)
+  const longest = readLimit(limit, review)
   const met = total <= longest
   const lasted = isRunning(review) ? 'has lasted' : total > totalOf(review) ? 'was over after' : 'lasted'
   const comparison = met ? 'within' : `${minutesText(total - longest)} over`
@@ -133,7 +133,7 @@ async function budgetReply(
 
 /** How many more outages of a given length the budget allows. */
 async function fitsReply({ limit, percent, period }: Asked, review: Review, context: Context): Promise<Reply> {
-  const each = limitOf(limit, review)
+  const each = readLimit(limit, review)
   const status = known((await budgetToday(review, context, { target: percent, period })) as Standing)
   const count = Math.max(0, Math.floor((toNumber(status.left) * 1000) / each))
   const outages = count === 0 ? 'No more outages' : plural(count, 'more outage')

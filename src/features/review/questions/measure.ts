@@ -57,7 +57,7 @@ function length(review: Review): Measured {
   const next = review.slo || review.subject.target ? '' : ' Tell me your SLO, and I can work out the budget.'
   const zone = incidents.at(-1)?.clocked ? ` ${zoneLabel(clock.zone)}` : ''
   return {
-    said: [
+    sentence: [
       bold(minutesText(total)),
       parts[0] ? `${parts.length > 1 ? ' in total:' : ','} ${listText(parts)}${zone}.` : '.',
       review.lines.length === 0 ? next : '',
@@ -66,15 +66,15 @@ function length(review: Review): Measured {
   }
 }
 
-async function extent(told: Review, context: Context): Promise<Measured> {
-  const costs = told.slo?.indicator ? knownCosts(await costsOfReview(told, context)) : []
-  const review = asMeasured(told, costs)
+async function extent(recorded: Review, context: Context): Promise<Measured> {
+  const costs = recorded.slo?.indicator ? knownCosts(await costsOfReview(recorded, context)) : []
+  const review = asMeasured(recorded, costs)
   const counted = costs.flatMap(({ incidents, window }) => incidents.map((each) => ` ${impactText(window, each)}`))
   const failed = review.incidents.flatMap((each) => (each.failed ? ` It had ${failedEventsText(each.failed)}.` : []))
   const impact = linesOf(review, 'impact').map((line) => ` ${withStop(shortened(line.text, 200))}`)
   const isWhole = review.incidents.every((each) => isFullOutage(each) && !each.failed)
   return {
-    said: [
+    sentence: [
       storyText(review),
       isWhole ? ' It counts as a full outage.' : '',
       ...failed,
@@ -85,17 +85,19 @@ async function extent(told: Review, context: Context): Promise<Measured> {
 }
 
 function between(first: TimelineEvent | string, second: TimelineEvent | string, { clock: { zone } }: Review): Measured {
-  if (typeof first === 'string') return { said: [first] }
-  if (typeof second === 'string') return { said: [second] }
+  if (typeof first === 'string') return { sentence: [first] }
+  if (typeof second === 'string') return { sentence: [second] }
   const [from, to] = first.at <= second.at ? [first, second] : [second, first]
-  const said = (event: TimelineEvent): string =>
+  const eventText = (event: TimelineEvent): string =>
     event.line
       ? `“${lineLabel(event, zone)}”`
       : `${event.role ? `the ${event.role === 'detected' ? 'detection' : event.role} at ` : ''}${clockText(event.at, zone)}`
   if (from.at === to.at)
-    return { said: [`I can't tell, because the timeline has the same time for both: ${said(to.line ? to : from)}.`] }
+    return {
+      sentence: [`I can't tell, because the timeline has the same time for both: ${eventText(to.line ? to : from)}.`],
+    }
   return {
-    said: [bold(minutesText(to.at - from.at)), `, from ${said(from)} to ${said(to)}.`],
+    sentence: [bold(minutesText(to.at - from.at)), `, from ${eventText(from)} to ${eventText(to)}.`],
     seconds: (to.at - from.at) / 1000,
   }
 }
@@ -110,10 +112,10 @@ function step(phrase: string, review: Review): Measured {
   if (!from) return between(eventFor('start', review), eventFor(phrase, review), review)
   const to = matches.slice(1).find((event) => STEP_ENDS.test(event.text)) ?? next
   if (to) return between(from, to, review)
-  const { said, seconds } = between(from, eventFor('end', review), review)
+  const { sentence, seconds } = between(from, eventFor('end', review), review)
   return {
-    said: seconds
-      ? ['The timeline has only one line on that. Until the end it was ', ...said]
+    sentence: seconds
+      ? ['The timeline has only one line on that. Until the end it was ', ...sentence]
       : [`I can't tell, because the timeline has only “${lineLabel(from, review.clock.zone)}”.`],
   }
 }
@@ -165,7 +167,7 @@ const MEASURES = [
   ...BY_CALCULATOR,
 ] as const
 
-/** For those whose name doesn't say it. */
+/** Descriptions of the measures whose name doesn't explain them. */
 const MEANINGS: Partial<Record<(typeof MEASURES)[number], string>> = {
   extent: 'how bad',
   step: 'how long a step took',
@@ -199,12 +201,12 @@ const OPTIONS = {
   ...WHICH,
 }
 
-async function measureIn(whole: Review, args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Reply> {
+async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Reply> {
   const { what: asked, from = 'start', to = 'end', length: limit, tiers, zone: named, nth, target, period } = args
   // A detection counts from the start of its own outage.
   const noticed = asked === 'between' && from === 'start' && momentIn(to).role === 'detected' && eventsFor(to, whole)[0]
-  const own = whole.incidents[Number(nth) - 1] ?? (noticed ? nearest(whole.incidents, noticed.at) : undefined)
-  const picked = whole.incidents.length > 1 ? own : undefined
+  const meant = whole.incidents[Number(nth) - 1] ?? (noticed ? nearest(whole.incidents, noticed.at) : undefined)
+  const picked = whole.incidents.length > 1 ? meant : undefined
   // "From the end of the first to the start of the second" needs both.
   const review = picked && pointerIn(to).ordinal === undefined ? onlyWith(picked, whole) : whole
   if (review.incidents.length === 0 && !['between', 'step', 'when'].includes(asked)) throw noOutage()
@@ -236,7 +238,7 @@ async function measureIn(whole: Review, args: Args<typeof OPTIONS>, context: Con
     if (typeof event !== 'string' && review.incidents.length > 1 && /^(?:start|end)$/.test(event.role ?? ''))
       return length(review)
     return {
-      said:
+      sentence:
         typeof event === 'string'
           ? [event]
           : [
@@ -245,10 +247,10 @@ async function measureIn(whole: Review, args: Args<typeof OPTIONS>, context: Con
             ],
     }
   }
-  const { said: figure, status, ...fields } = await measure()
+  const { sentence: figure, status, ...fields } = await measure()
   const unconfirmed = (status || what === 'length') && unconfirmedText(context.thread)
-  const said = unconfirmed ? [...figure, ` ${unconfirmed}`] : figure
-  if (status && review.slo) return { ...statusReply(status, context, said), thread: threadOfFacts(whole, context) }
+  const sentence = unconfirmed ? [...figure, ` ${unconfirmed}`] : figure
+  if (status && review.slo) return { ...statusReply(status, context, sentence), thread: threadOfFacts(whole, context) }
   const answer: z.infer<typeof measureAnswer> = {
     type: 'review-measure',
     what,
@@ -265,7 +267,7 @@ async function measureIn(whole: Review, args: Args<typeof OPTIONS>, context: Con
       ),
     )
   return {
-    blocks: [text(...said, row[0] && ' Other lines fit your words too.'), ...buttons(row)],
+    blocks: [text(...sentence, row[0] && ' Other lines fit your words too.'), ...buttons(row)],
     answer,
     thread: next,
   }
@@ -279,8 +281,8 @@ const OF_ITS_TIMES = ['between', 'step', 'when', 'metrics']
 async function measureServices(review: Review, args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Reply> {
   const picked = review.incidents[Number(args.nth) - 1]
   const meant = serviceNamed(picked ? serviceOf(review, picked).name : args.name, review)
-  if (!meant && OF_THE_OUTAGE.includes(args.what)) return measureIn(review, args, context, raw)
-  if (!meant && OF_ITS_TIMES.includes(args.what)) return measureIn(asOneOutage(review), args, context, raw)
+  if (!meant && OF_THE_OUTAGE.includes(args.what)) return measureReview(review, args, context, raw)
+  if (!meant && OF_ITS_TIMES.includes(args.what)) return measureReview(asOneOutage(review), args, context, raw)
   const services = meant ? [{ ...meant, ...(picked && { incidents: [picked] }) }] : byService(review)
   const needsTarget =
     !args.target && !['length', 'availability', 'credit', ...OF_THE_OUTAGE, ...OF_ITS_TIMES].includes(args.what)
@@ -290,7 +292,7 @@ async function measureServices(review: Review, args: Args<typeof OPTIONS>, conte
     services.map((service) =>
       needsTarget && !meant && !service.slo && !service.target
         ? undefined
-        : measureIn(onlyService(review, service), { ...args, nth: undefined }, settled, raw),
+        : measureReview(onlyService(review, service), { ...args, nth: undefined }, settled, raw),
     ),
   )
   const lines = services.flatMap(({ name }, at) => {
@@ -313,7 +315,7 @@ export const measureForm = form({
   options: OPTIONS,
   async run(args, context, raw): Promise<Reply> {
     const review = await findReview(args, context, sloCall('measure', raw))
-    if (!hasSeveralServices(review)) return measureIn(review, args, context, raw)
+    if (!hasSeveralServices(review)) return measureReview(review, args, context, raw)
     return { ...(await measureServices(review, args, context, raw)), thread: threadAfter(review, context) }
   },
 })

@@ -16,7 +16,7 @@ import { failuresIn, LIKELY } from './failures.ts'
 import { causeOf, searchWords } from './similar.ts'
 
 const [MOST_BUTTONS, MOST_OFFERED] = [3, 12]
-/** A question with fewer telling words only says "this". */
+/** A question with fewer search words than this doesn't describe a failure, as in "how do we prevent this?". */
 const FEWEST_WORDS = 3
 
 const ANOTHER = 'Another failure'
@@ -39,8 +39,8 @@ export const prevent = form({
     const review = await threadReview(context)
     const timeline = linesOf(review, 'timeline').map((line) => line.text)
     const cause = causeOf(review)
-    const told = [searchWords(question, []).length < FEWEST_WORDS ? '' : question, cause || timeline.join('. ')]
-    if (!told.some(Boolean))
+    const descriptions = [searchWords(question, []).length < FEWEST_WORDS ? '' : question, cause || timeline.join('. ')]
+    if (!descriptions.some(Boolean))
       return {
         blocks: [
           text("That depends on the cause, which I don't know yet. Tell me with “cause: …”."),
@@ -50,15 +50,15 @@ export const prevent = form({
       }
     const rank = (text = '') => failuresIn(text, context).filter(({ entry }) => entry.prevent.length > 0)
     // A question that says what to prevent counts for more than the cause.
-    const isOwn = (rank(question)[0]?.score ?? 0) >= LIKELY
+    const questionNamesFailure = (rank(question)[0]?.score ?? 0) >= LIKELY
     // A failure that the thread has just talked about is among the first.
     const isTopic = ({ entry }: { entry: Concept }): boolean => !!context.thread.term?.ids.includes(entry.id)
-    const all = rank(isOwn ? question : told.join(' '))
+    const all = rank(questionNamesFailure ? question : descriptions.join(' '))
     const ranked = [...new Set([...all.slice(0, 1), ...all.filter(isTopic), ...all])]
     const offered = buttonsFor(ranked, { aspect: 'prevent' }, context)
     const [best] = ranked
-    if ((isOwn || cause) && best && best.score >= LIKELY) {
-      const term = { ids: [best.entry.id], shown: [], isGuess: !isOwn }
+    if ((questionNamesFailure || cause) && best && best.score >= LIKELY) {
+      const term = { ids: [best.entry.id], shown: [], isGuess: !questionNamesFailure }
       const reply = await answerOf(answerCall({ aspect: 'prevent' }), {
         ...context,
         thread: { ...context.thread, term },

@@ -43,7 +43,7 @@ function linesNamed(ids: string, { lines }: Review): readonly ReviewLine[] | und
   return found.every((line) => line !== undefined) ? [...new Set(found)] : undefined
 }
 
-function labelOf({ kind, happenedAt }: ReviewLine, { incidents, clock }: Review): string {
+function lineLabel({ kind, happenedAt }: ReviewLine, { incidents, clock }: Review): string {
   const time = happenedAt !== null && timeBeside(happenedAt, incidents[0]?.startsAt ?? happenedAt, clock.zone)
   return [kind !== 'timeline' && lineTitle(kind), time].filter(Boolean).join(', ')
 }
@@ -59,17 +59,19 @@ async function linesPicked(
     task: "These are the lines of an incident's review.",
     roles: { answer: 'the few lines that answer the question, the best first. None if no line answers it' },
     about: `Question: ${question}`,
-    items: review.lines.map((line) => `${labelOf(line, review)}: ${shortened(line.text, MOST.forModel)}`),
+    items: review.lines.map((line) => `${lineLabel(line, review)}: ${shortened(line.text, MOST.forModel)}`),
   })
   return picked?.answer.flatMap((at) => review.lines[at] ?? [])
 }
 
 function quote(line: ReviewLine, review: Review): Text {
-  const said = `“${shortened(line.text, MOST.quote)}”`
+  const sentence = `“${shortened(line.text, MOST.quote)}”`
   const whole =
-    line.kind === 'action' ? `${actionText({ ...line, text: said }, review.clock)}${line.done ? ', done' : ''}` : said
+    line.kind === 'action'
+      ? `${actionText({ ...line, text: sentence }, review.clock)}${line.done ? ', done' : ''}`
+      : sentence
   return spans(
-    bold(`${labelOf(line, review)}:`),
+    bold(`${lineLabel(line, review)}:`),
     ` ${whole}`,
     ...(line.link ? [' (', link('source', line.link), ')'] : []),
   )
@@ -102,10 +104,11 @@ async function quotesReply(
       notes && `The incident's note is “${shortened(notes, MOST.quote)}”.`,
       waitingText(review),
     ])
-    const said = chosen && more.length === 0 ? 'Nobody has told me that.' : "I can't find that in the review's lines."
+    const sentence =
+      chosen && more.length === 0 ? 'Nobody has told me that.' : "I can't find that in the review's lines."
     const edit = context.button('Edit the review', sloCall('record', pointerTo(review)))
     const hint = more.join(' ') || "If you know, tell me and I'll keep it with the review."
-    return { blocks: [...assumed, text(`${said} ${hint}`), ...buttons([edit])], answer, thread }
+    return { blocks: [...assumed, text(`${sentence} ${hint}`), ...buttons([edit])], answer, thread }
   }
   const lead = chosen ? 'From the review' : 'These lines of the review have words of your question'
   const more = all.length > lines.length ? ` (${lines.length} of ${all.length} lines)` : ''

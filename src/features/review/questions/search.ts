@@ -29,7 +29,7 @@ export const searchAnswer = z.strictObject({
 type Match = Awaited<ReturnType<typeof findSimilar>>[number]
 
 /** What to search for if the review has no cause yet. */
-function symptomsOf(review: Review, { library, thread }: Context): string {
+function symptomText(review: Review, { library, thread }: Context): string {
   const term = library.concept(thread.term?.ids[0] ?? '')
   const lines = linesOf(review, 'note', 'impact', 'timeline').filter(
     ({ kind, role }) => kind !== 'timeline' || role === 'start' || role === 'cause',
@@ -37,7 +37,7 @@ function symptomsOf(review: Review, { library, thread }: Context): string {
   return [...(term?.kind === 'failure' ? [term.title] : []), ...lines.map((line) => line.text)].join('. ')
 }
 
-/** "On 3 Nov", but "yesterday". */
+/** Puts "on" before a sentence that starts with a date, but not before "yesterday". */
 const withOn = (sentence: string): string => sentence.replace(/^\d/, 'on $&')
 
 function foundBlocks(first: Match, others: readonly Match[], clock: Clock, context: Context): Block[] {
@@ -89,7 +89,7 @@ export const searchForm = form({
     const search = (query: string) => findSimilar(query, slos, incidentKeys(review), context, span)
     const byWords = await search(asked)
     const triesCause = !byWords[0]?.isClose && (!hasWords || isLikeThis === 'yes')
-    const byCause = triesCause ? await search(causeOf(review) || symptomsOf(review, context)) : []
+    const byCause = triesCause ? await search(causeOf(review) || symptomText(review, context)) : []
     const found = (byWords.length === 0 || byCause[0]?.isClose ? byCause : byWords).toSorted((a, b) =>
       a.isClose ? b.incident.startsAt - a.incident.startsAt : 0,
     )

@@ -55,7 +55,7 @@ export function searchWords(text: string, slos: readonly SloRow[]): readonly str
 }
 
 /** The entries that a text names or describes, each with the keywords of its names. */
-function entriesIn(text: string, context: Context): readonly { entry: Concept; names: readonly string[][] }[] {
+function findEntries(text: string, context: Context): readonly { entry: Concept; names: readonly string[][] }[] {
   const named = context.library.mentioned(text).flatMap((id) => context.library.concept(id) ?? [])
   return [...new Set([entryFor(text, context) ?? [], named].flat())].slice(0, 2).map((entry) => ({
     entry,
@@ -78,7 +78,7 @@ export async function findSimilar(
   if (wanted.length === 0 || slos.length === 0) return []
   const audience = audienceOf(context.asker)
   const { workspace, place } = audience
-  const entries = entriesIn(query, context)
+  const entries = findEntries(query, context)
   const others = entries.flatMap(({ names }) => names).filter((name) => !name.some((word) => wanted.includes(word)))
   const patterns = new Set([
     ...wanted.flatMap(patternsOf),
@@ -92,11 +92,11 @@ export async function findSimilar(
     ),
   )
 
-  const idOf = (key: IncidentKey): string => `${key.place} ${key.number}`
+  const incidentId = (key: IncidentKey): string => `${key.place} ${key.number}`
   /** Its keywords, and a word for each entry that it names. */
-  const indexed = (own: string): string => {
+  const indexed = (passage: string): string => {
     // "Autovacuum" is found by "vacuum".
-    const words = keywords(own).map((word) => wanted.find((each) => each.length > 4 && word.endsWith(each)) ?? word)
+    const words = keywords(passage).map((word) => wanted.find((each) => each.length > 4 && word.endsWith(each)) ?? word)
     const all = ` ${words.join(' ')} `
     return (
       all +
@@ -109,18 +109,18 @@ export async function findSimilar(
   }
   const byIncident = Map.groupBy(
     texts.map((each) => ({ ...each, words: indexed(each.text) })),
-    idOf,
+    incidentId,
   )
-  for (const key of except) byIncident.delete(idOf(key))
+  for (const key of except) byIncident.delete(incidentId(key))
   const inPeriod =
     within &&
     (await incidentsOf(slos, within.from, endOf(within), context)).map(({ slo, incident }) =>
-      idOf({ place: slo.place, number: incident.number }),
+      incidentId({ place: slo.place, number: incident.number }),
     )
   for (const id of byIncident.keys()) if (inPeriod && !inPeriod.includes(id)) byIncident.delete(id)
   const index = new MiniSearch({ fields: ['cause', 'other'], tokenize: (field) => field.split(' ') })
-  for (const [id, own] of byIncident) {
-    const { cause = [], other = [] } = Object.groupBy(own, ({ kind }) =>
+  for (const [id, passage] of byIncident) {
+    const { cause = [], other = [] } = Object.groupBy(passage, ({ kind }) =>
       kind === 'incident' || CAUSES.includes(kind) ? 'cause' : 'other',
     )
     index.add({
@@ -150,13 +150,13 @@ export async function findSimilar(
     const found = best.map(async ({ id, queryTerms, shared, isClose }): Promise<Similar[]> => {
       const matched = (each: { words: string }): number =>
         queryTerms.filter((term) => each.words.split(' ').includes(term)).length
-      const [own] = (byIncident.get(id) ?? []).sort((a, b) => matched(b) - matched(a))
-      const incident = own && (await store.slos.incident(workspace, own.place, own.number))
+      const [passage] = (byIncident.get(id) ?? []).sort((a, b) => matched(b) - matched(a))
+      const incident = passage && (await store.slos.incident(workspace, passage.place, passage.number))
       const slo = slos.find((each) => each.place === incident?.place && each.key === incident.slo)
-      if (!own || !incident || !slo) return []
-      const lines = await store.reviews.lines({ workspace, place, review: '' }, [own])
+      if (!passage || !incident || !slo) return []
+      const lines = await store.reviews.lines({ workspace, place, review: '' }, [passage])
       const open = lines.filter((line) => isShown(line, context.asker) && line.kind === 'action' && !line.done)
-      return [{ slo, incident, text: own.text, open, isClose, shared }]
+      return [{ slo, incident, text: passage.text, open, isClose, shared }]
     })
     return (await Promise.all(found)).flat()
   })

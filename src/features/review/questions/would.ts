@@ -17,10 +17,10 @@ export const wouldInReview: typeof would = {
     if (!review || !service?.incidents[0]?.service) return would.call(raw, context)
     const { subject } = onlyService(review, service)
     const reply = await would.call(raw, { ...context, thread: { ...context.thread, subject } })
-    const own = { ...reply, thread: { ...reply.thread, subject: review.subject } }
+    const inWholeReview = { ...reply, thread: { ...reply.thread, subject: review.subject } }
     // A calculation only changes the outages of a review's first service, so a new one of this service takes a press.
     const when = printOutages(reply.thread?.subject?.told.slice(subject.told.length) ?? [])
     const add = sloCall('tell', { name: service.name, when })
-    return when ? withFirstButton(own, context.answerButton('Add to the review', add)) : own
+    return when ? withFirstButton(inWholeReview, context.answerButton('Add to the review', add)) : inWholeReview
   },
 }
