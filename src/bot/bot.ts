@@ -11,7 +11,7 @@ import { withNames } from '../declarations/names.ts'
 import { namesOf, naming } from '../declarations/people.ts'
 import { Refusal, storeIsDown } from '../declarations/refusal.ts'
 import type { Reply } from '../declarations/reply.ts'
-import type { Thread } from '../declarations/thread.ts'
+import { isReview, type Thread } from '../declarations/thread.ts'
 import { explanation } from '../english/explain.ts'
 import { readTyped } from '../english/readers/typed-line.ts'
 import { clean, LONGEST_PASTE } from '../format/text.ts'
@@ -29,6 +29,7 @@ import { namingUnread, readableFiles, withFilesPasted } from './pipeline/read/fi
 import { checkLength, type Input, pressOf, readInput } from './pipeline/read/input.ts'
 import { createLookups, type Lookups } from './pipeline/read/lookups.ts'
 import { buttonsAfter, typedPress } from './pipeline/read/typed-buttons.ts'
+import { withFewButtons } from './pipeline/reply/brief.ts'
 import { offeringModel } from './pipeline/reply/file-offer.ts'
 import { joined, together } from './pipeline/reply/join-replies.ts'
 import { createNotation } from './pipeline/reply/notation.ts'
@@ -89,6 +90,14 @@ function readingOnce(asker: Asker): Asker {
   const { recent, messageId = randomUUID() } = asker
   let read: Promise<Recent> | undefined
   return { ...asker, messageId, ...(recent && { recent: () => (read ??= recent()) }) }
+}
+
+/** A message in a review gets at most three buttons and one menu. */
+function inReviewLayout(answered: Answered, input: Input, thread: Thread): Answered {
+  const { outcome, changes } = answered
+  const isInThread = 'say' in input || outcome.to === 'place'
+  if (!isInThread || !isReview({ ...thread, ...changes })) return answered
+  return { ...answered, outcome: { ...outcome, reply: withFewButtons(outcome.reply) } }
 }
 
 export function createBot(options: BotOptions): Bot {
@@ -167,7 +176,7 @@ export function createBot(options: BotOptions): Bot {
     const made = await withOtherCalls(first, context, (request, after) =>
       exchange(turnOf(input, context.asker, after, lookups, progress), parts, isAfterPaste, request),
     )
-    const answered = withReadings(await joined(made, buttons), made.shown)
+    const answered = withReadings(await joined(made, buttons, context), made.shown)
     const asked = made.shown.flatMap(({ awaits }) => awaits ?? [])
     const changes = { ...answered.changes, ...lastCalls(made.all, context) }
     return { ...answered, asked, answered: made.answered, changes }
@@ -193,7 +202,7 @@ export function createBot(options: BotOptions): Bot {
     if (isBlind && 'say' in input) return withoutThread(answered)
     if (!model) answered = withHint(answered, thread)
     const listed = withWaiting(answered, turn)
-    answered = listed.answered
+    answered = inReviewLayout(listed.answered, input, thread)
     const kept = {
       ...keptOf(answered, turn.input, asker, thread),
       waiting: listed.waiting,

@@ -54,7 +54,9 @@ function grade({ has, fields, writes, talk, words }: Case, reply: Reply, wrote: 
   if (words && answer.words === undefined) return 'asked'
   const fits = ([name, want]: [string, number | string]): boolean =>
     typeof want === 'string' ? answer[name] === want : Math.abs(Number(answer[name]) - want) <= 1e-6 * Math.abs(want)
-  const said = words ? String(answer.words) : plainReply(reply)
+  // A reply only names the lines that it has kept, and its JSON has their words.
+  const kept = reply.answer.type === 'review-lines' ? JSON.stringify(answer.lines) : ''
+  const said = words ? String(answer.words) : `${plainReply(reply)}${kept}`
   const isRight = talk
     ? reply.answer.type === 'quiet'
     : wrote === writes && Object.entries(fields).every(fits) && new RegExp(has ?? '', 'is').test(said)

@@ -6,7 +6,7 @@ import type { Call, Choice, Raw } from './call.ts'
 import type { Context } from './context.ts'
 import type { Options } from './option.ts'
 import type { Refusal } from './refusal.ts'
-import type { Answer, Reply } from './reply.ts'
+import type { Answer, Block, Receipt, Reply } from './reply.ts'
 import type { Thread } from './thread.ts'
 import type { Clock } from './values.ts'
 
@@ -133,6 +133,8 @@ export interface Command {
   checkSentence?(call: Call, context: Context): Promise<void>
   /** Adds to a reply of any command that wrote something or changed the thread's subject. The context has the thread as it is after. */
   afterChange?(reply: Reply, context: Context): Promise<Reply>
+  /** Words what writes have changed. `stated` names the SLOs whose budget another part of the reply gives. */
+  drawReceipts?(receipts: readonly Receipt[], stated: readonly string[], context: Context): readonly Block[]
   /** Its forms are many and chosen by a value: menus offer one option for the form, completed as it is typed, and one for its values. */
   readonly picks?: string
   /** Its answers need no store, and their working waits behind a button. */

@@ -118,6 +118,14 @@ export interface Answer {
   readonly type: string
 }
 
+/** What a write has changed, as data. The feature that draws it adds its records with `declare module`. */
+export interface Receipt {
+  /** What's left of each budget that it has changed, by the name of its service. It's empty for one without a target. */
+  readonly balances: ReadonlyMap<string, Text>
+  /** What the records don't show, such as the zone that a time was read in. */
+  readonly remarks: readonly string[]
+}
+
 /**
  * `private` keeps a reply to the asker and unshareable, wherever it was asked. `again` is a shorter call that gives the same
  * reply, where the one that was made would not fit a button.
@@ -128,6 +136,8 @@ export interface Reply<A extends Answer = Answer> {
   readonly public?: true
   /** What the channels that own the changed incidents are told, if they're others. They never hold a line of a review. */
   readonly notices?: readonly { readonly place: string; readonly blocks: readonly Block[] }[]
+  /** The bot draws these above the blocks, as one text for all writes of a message. */
+  readonly receipts?: readonly Receipt[]
   readonly blocks: readonly Block[]
   readonly answer: A
   /** The parts of the thread that change with this reply. Names and numbers only. */

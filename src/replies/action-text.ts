@@ -11,9 +11,18 @@ export const todayOf = ({ now, zone }: Clock): string => localOf(now.epochMillis
 
 export const isOverdue = ({ due, done }: Action, clock: Clock): boolean => !done && !!due && due < todayOf(clock)
 
-/** "add fencing (@Mia, due Fri 27 Nov)" */
-export function actionText(action: Action, clock: Clock, verb = isOverdue(action, clock) ? 'was due' : 'due'): string {
+/** "@Mia, due Fri 27 Nov". Empty if it has no owner, day or ticket. */
+export function actionDetails(
+  action: Action,
+  clock: Clock,
+  verb = isOverdue(action, clock) ? 'was due' : 'due',
+): string {
   const day = action.due && `${verb} ${dueText(action.due, clock)}`
-  const details = [action.owner, day, action.ticket].filter(Boolean).join(', ')
+  return [action.owner, day, action.ticket].filter(Boolean).join(', ')
+}
+
+/** "add fencing (@Mia, due Fri 27 Nov)" */
+export function actionText(action: Action, clock: Clock, verb?: string): string {
+  const details = actionDetails(action, clock, verb)
   return details ? `${action.text.replace(/\.$/, '')} (${details})` : action.text
 }

@@ -112,7 +112,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     )
     expect(team.screen().at(-1)).toMatchObject({
       buttons: [],
-      text: expect.stringMatching(/^Action 1 added.*Changed by ada/is),
+      text: expect.stringMatching(/^Kept action 1.*Changed by ada/is),
     })
   })
 

@@ -48,7 +48,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     model.says(calls('slo note kind=action text="add fencing"; slo remove incident=1'))
     const asked = withButton(await team.say('we should add fencing, and oh, #1 was never real so get rid of it'), 'Yes')
     await (answer === 'Yes' ? team.press(asked, answer) : team.say('no'))
-    const [kept] = team.screen().filter(({ text }) => text.includes('Action 1 added'))
+    const [kept] = team.screen().filter(({ text }) => text.includes('Kept action 1'))
     expect(kept).toMatchObject({ buttons: [] })
   })
 

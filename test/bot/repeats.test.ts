@@ -10,11 +10,11 @@ const [share, severity] = [sloCall('edit', { share: '30%' }), sloCall('edit', { 
 
 test.each([
   ['telling and logging', [tell, log()], /^Logged #1 on checkout: 47 minutes.*Over budget by 4 minutes/],
-  ['two incidents', [log('10:00-10:10'), log('11:00-11:05')], /^Logged #1.*10:00\.\n+Logged #2.*28 minutes left/s],
-  ['logging and correcting', [log('14:02-14:49'), share], /^Logged #1.*Corrected #1.*29 minutes left/s],
-  ['a severity between two changes', [tell, severity, share], /SEV ?1.*Corrected.*29 minutes left/is],
-  ['a change that is made twice', [tell, share, share], /^(?!.*nothing changed).*Share 100% → 30%/s],
-  ['an overlap', [log('10:00-10:10'), log('10:05-10:20'), log('12:00-12:01')], /It overlaps #1.*22 minutes left/s],
+  ['two incidents', [log('10:00-10:10'), log('11:00-11:05')], /^Logged #1 and #2 .*10:00; .*11:00\. 28 minutes left/],
+  ['logging and correcting', [log('14:02-14:49'), share], /^Logged #1 [^\n]*30% affected\. 29 minutes left[^\n]*$/],
+  ['a severity between two changes', [tell, severity, share], /30% affected\. 29 minutes left.*\nSeverity: SEV1\.$/],
+  ['a change that is made twice', [tell, share, share], /^(?!.*nothing changed).*30% affected/s],
+  ['an overlap', [log('10:00-10:10'), log('10:05-10:20'), log('12:00-12:01')], /22 minutes left.* #2 overlaps #1/],
 ])('%s', async (_, calls, expected) => {
   const chat = openChat()
   await chat.say('/slo set checkout 99.9')
@@ -25,5 +25,5 @@ test.each([
 
 test('without an SLO, it is asked for once', async () => {
   const { text } = await openChat().send({ call: allOf([tell, share, sloCall('tell', { when: '15:10-15:20' })]) })
-  expect(text.match(/Tell me your SLO/g)).toHaveLength(1)
+  expect(text.match(/What's its SLO/g)).toHaveLength(1)
 })

@@ -115,7 +115,7 @@ describe('an outage that has just begun, where no SLO is saved', () => {
     expect(asked.text).not.toContain('leaves out')
     expect((await chat.say('yes', { now: FRIDAY.now.add({ minutes: 3 }) })).text).toContain(`down since today ${start}`)
     const later = { now: FRIDAY.now.add({ minutes: 5 }) }
-    expect((await chat.say("ok it's back up now", later)).text).toMatch(/^Ended: \d*5 minutes/)
+    expect((await chat.say("ok it's back up now", later)).text).toMatch(/^Back at .*, after \d*5 minutes/)
   })
 
   test.each(['is checkout down?', 'latency is down 20%', 'calm down', "I'm down for lunch", 'checkout is not down'])(

@@ -86,7 +86,7 @@ test('an alert that fires twice and resolves is one incident', async () => {
   await (await draft('[FIRING:1] HighErrorRate checkout', 50)).submit()
   const resolved = await draft('[RESOLVED] HighErrorRate checkout', 13)
 
-  expect((await resolved.submit()).text).toContain('Ended #1 on checkout: 47 minutes')
+  expect((await resolved.submit()).text).toContain('Ended #1 on checkout. Back at 16:47, after 47 minutes')
   expect(await spent('checkout')).toBe(47)
 })
 

@@ -86,7 +86,7 @@ describe('a timeline', () => {
     [`${TIMELINE} || /slo edit detected=11:55`, '127 minutes before the start'],
     ['10 Nov\n06:00 errors start\n18:00 rollback\n05:00 recovered || what if it had ended at 14:00?', '8 hours'],
   ])('%j says %j', async (said, expected) => {
-    expect((await played(said)).reply.text).toContain(expected)
+    expect(await (await played(said)).reply.withLines()).toContain(expected)
   })
 
   test('in a story of two days ends on the second', async () => {

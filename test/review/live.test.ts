@@ -54,7 +54,7 @@ describe.each([
   test('ends, is reopened, and relapses as one incident', async () => {
     const chat = await running()
 
-    expect((await chat.say("it's back", at('12:20'))).text).toMatch(/^Ended/)
+    expect((await chat.say("it's back", at('12:20'))).text).toMatch(/Back at 1[02]:20, after 20 minutes/)
     expect((await chat.say("it's still down", at('12:25'))).text).toMatch(/^Reopened/)
     await chat.say("it's back", at('12:30'))
     expect((await chat.say('down again', at('12:40'))).text).toMatch(/^Reopened/)
@@ -88,9 +88,12 @@ describe("a bare time from somebody whose zone isn't the review's", () => {
   test.each([
     [
       'it ended at 13:55',
-      'End 14:49 → 14:55, so 47 → 53 minutes. I took 13:55 as London time, which is 14:55 Berlin time.',
+      'End 14:49 → 14:55, so 47 → 53 minutes. Over budget by 10 minutes (99.9% over 30 days).\nI took 13:55 as London time, which is 14:55 Berlin time.',
     ],
-    ['it ended at 14:55', 'End 14:49 → 14:55, so 47 → 53 minutes. I took 14:55 as Berlin time.'],
+    [
+      'it ended at 14:55',
+      'End 14:49 → 14:55, so 47 → 53 minutes. Over budget by 10 minutes (99.9% over 30 days).\nI took 14:55 as Berlin time.',
+    ],
     ['timeline: 13:20 rolled back', 'I took 13:20 as London time, which is 14:20 Berlin time.'],
   ])('in %j takes the reading that fits, and says so', async (said, expected) => {
     const { chat, record } = await played(`${SET} || /slo log api 14:02-14:49`)
@@ -205,7 +208,7 @@ test('a review names its service and target before any SLO is saved, also beside
   await chat.send(slo('tell', { when: '14:02-14:49', service: 'billing', target: '99.9' }))
 
   expect((await chat.say('/slo review card')).text).toMatch(/^billing was down[\s\S]*Took 109%/)
-  expect((await chat.say('/slo log || yes')).text).toContain('Logged #1 on billing')
+  expect((await chat.say('/slo log')).text).toContain('Logged #1 on billing')
   expect(await chat.spent('web')).toBe(0)
 })
 
@@ -223,7 +226,7 @@ test('without a saved SLO, a review knows its service from the first message', a
   const chat = openChat()
   await chat.say('api down since 12:00, still ongoing. slo is 99.9 over 30d', at('12:06'))
 
-  expect((await chat.say('api is back', at('12:20'))).text).toMatch(/^Ended: 20 minutes/)
+  expect((await chat.say('api is back', at('12:20'))).text).toMatch(/Back at 1[02]:20, after 20 minutes/)
   expect((await chat.say('api is still down', at('12:55'))).text).toContain('Over budget by 12 minutes')
   expect((await chat.say('sev 1', at('12:56'))).text).toBe('Severity: SEV1.')
 })
@@ -424,7 +427,7 @@ test.each([
 test('a running outage is ended without a question, however long it has counted', async () => {
   const { reply } = await played(`${SET} || /slo log api since 10:00 || it ended at 10:20`)
 
-  expect(reply.text).toMatch(/^Ended/)
+  expect(reply.text).toMatch(/Back at 1[02]:20, after 20 minutes/)
 })
 
 test.each([

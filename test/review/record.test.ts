@@ -71,7 +71,7 @@ describe.each(REVIEWS)('a review that is %s', (_, opening) => {
       const before = await incidentOf(chat)
 
       expect((await chat.say(said)).text).toMatch(/^Should I change .*→/)
-      expect((await chat.say('yes')).text).toContain('Corrected')
+      expect((await chat.say('yes')).text).toMatch(/^(?:Corrected #1 on \w+\. )?(?:Start|End) .*→/)
       expect(await incidentOf(chat)).not.toEqual(before)
     },
   )
@@ -80,7 +80,7 @@ describe.each(REVIEWS)('a review that is %s', (_, opening) => {
     const chat = await opened(opening)
     const offer = await chat.say('support thinks the carts emptied at 14:05 and wants that as the start')
 
-    expect(offer.row).toEqual(['Start 14:05', 'Detected 14:05', 'End 14:05', 'Timeline only'])
+    expect(offer.labels.slice(0, 4)).toEqual(['Start 14:05', 'Detected 14:05', 'End 14:05', 'Timeline only'])
     expect((await cardOf(chat)).text).toMatch(/47 minutes[\s\S]*Not counted: “14:05”/)
     await chat.press(offer.tokenOf('Start 14:05'))
     expect((await cardOf(chat)).text).not.toContain('Not counted')

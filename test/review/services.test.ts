@@ -124,8 +124,8 @@ test('services that are still down come back one by one', async () => {
   await say('/slo set api 99.9 30d || /slo set web 99.5 30d')
   await say('/slo tell name=api when="since 15:00" || /slo tell name=web when="since 15:10"')
   const asked = await say("it's back")
-  expect((await press(asked.tokenOf('web'))).text).toMatch(/api: down since.*\nweb: 50 minutes/)
-  expect((await say("it's back")).text).toContain('api: 1 hour')
+  expect((await press(asked.tokenOf('web'))).text).toMatch(/^Ended web\. Back at 16:00, after 50 minutes\.[^\n]*$/)
+  expect((await say("it's back")).text).toContain('Ended api. Back at 16:00, after 60 minutes')
 })
 
 test('a name without times still moves the only outage', async () => {
@@ -193,7 +193,7 @@ test('a correction that could mean any of four offers all four', async () => {
 test('a count of failed events is named with its service, and never shown as 100% affected', async () => {
   const { say } = await open()
   await say('/slo set name=hooks target=99.9 traffic="2M a day" || /slo tell name=hooks when=14:10-15:20 failed=300')
-  expect((await say('/slo edit name=hooks failed=450')).text).toContain('hooks: Failed events 300 → 450')
+  expect((await say('/slo edit name=hooks failed=450')).text).toContain('Corrected hooks. Failed events 300 → 450')
   expect((await say('/slo postmortem')).answer.markdown).toContain('| 70 minutes | 450 failed events |')
 })
 
@@ -215,7 +215,7 @@ test.each([
 ])('"it\'s back" ends the only service that is still down, once %s', async (_, more) => {
   const { say, incidents } = await open()
   await say(`/slo set db 99.9 || /slo tell name=db when="since 15:30"${more}`)
-  expect((await say("it's back")).text).toContain('db: 30 minutes')
+  expect((await say("it's back")).text).toContain('db. Back at 16:00, after 30 minutes')
   expect(await incidents()).toEqual(['api 60', 'web 80', 'db 30'])
   expect((await say('/slo review card')).text).not.toContain('still down')
 })

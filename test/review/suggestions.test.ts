@@ -72,7 +72,7 @@ describe('a message with several parts', () => {
   test('takes a yes only from whoever was asked', async () => {
     const { chat, lines } = await played(`${REVIEW} || ${TWO}`)
     expect((await chat.say('yes', { person: 'somebody-else' })).answer.code).toBe('not-yours')
-    expect((await chat.say('yes')).text).toContain('Kept as the fix')
+    expect((await chat.say('yes')).text).toContain('the fix.')
     expect((await chat.say('undo that')).text).toMatch(/WAF[\s\S]*regex/)
     expect(await lines('cause')).toEqual([])
   })
@@ -96,7 +96,7 @@ describe('a message with several parts', () => {
     )
     expect(reply.answer.type).toBe('similar-incidents')
     expect(reply.text).toContain("I haven't done this part of your message yet: Fix: rolling back the deploy.")
-    expect((await press('Keep as the fix')).text).toContain('Kept as the fix')
+    expect((await press('Keep as the fix')).text).toContain('the fix.')
   })
 
   test('is asked about first if its answer depends on a write', async () => {
@@ -135,11 +135,11 @@ describe('a message with several parts', () => {
 })
 
 test.each([
-  ['the fix was reissuing the cert and a rolling restart', 'Fix', 'Kept as the fix: reissuing the cert'],
+  ['the fix was reissuing the cert and a rolling restart', 'Fix', 'Fix: reissuing the cert'],
   [
     'so what happened is the quota shrank, the leader could not write, and reads went stale',
     'Cause',
-    'cause: the quota',
+    'Cause: the quota',
   ],
   ['ok put this one on the record', 'Log it', 'Logged #1'],
   [
@@ -147,7 +147,7 @@ test.each([
     'Action 1 is due Tue 5 Jan 2027',
     'add fencing (due Tue 5 Jan',
   ],
-  ['todo: add fencing || Arjun owns the migration to Envoy, deadline is March 31.', 'Action', 'Action 2 added'],
+  ['todo: add fencing || Arjun owns the migration to Envoy, deadline is March 31.', 'Action', 'Kept action 2'],
   ['At 14:20 we tried to roll back but the rollback failed', 'Timeline only', 'but the rollback failed'],
   ['the alert really went off three minutes in', 'Detected 3 minutes after the start', '14:10 → 14:05'],
   ['how long from 14:10 to 14:30', 'The time from 14:10 to 14:30', '20 minutes'],
@@ -170,7 +170,7 @@ test.each([
     '23 minutes',
   ],
   ['hang on, I checked the calendar and it was Thursday not Friday', 'It was on 19 Nov', '19 Nov 14:02'],
-  ['We need to stagger the rollouts in the DNS script by next Wednesday.', 'My action', 'Action 1 added'],
+  ['We need to stagger the rollouts in the DNS script by next Wednesday.', 'My action', 'Kept action 1'],
   [
     'what do you call it when the tool you need to fix DNS depends on DNS?',
     'Circular dependency',
@@ -179,11 +179,11 @@ test.each([
   [
     'I had the wrong day, the incident was on 12 Nov. And the carts were filling again at 15:26, not 14:49.',
     'Yes',
-    '84 minutes, 12 Nov 14:02',
+    '→ 12 Nov 15:26, so 47 → 84 minutes',
   ],
   ['what if we had recovered in half the time?', 'Half as long', '23.5'],
   ['no, last week. it started 12 nov', 'It was on 12 Nov', '12 Nov 14:02'],
-  ['Thiago upgrades grpc-java everywhere by 22 dec', 'Action', 'added: upgrade grpc-java everywhere (Thiago'],
+  ['Thiago upgrades grpc-java everywhere by 22 dec', 'Action', 'Action 1: upgrade grpc-java everywhere (Thiago'],
   ['todo Anouk: lint rule for manual date math, 8 jan. todo Wouter: clock-shifted test env', 'Yes', 'date math (Anouk'],
   [
     'todo: add an alert on ruleset size || please give the ruleset alert to Jamal and push it to January 8.',
@@ -205,7 +205,7 @@ test.each([
 ])('%j goes on with %s', async (said, label, expected) => {
   const { reply, press } = await played(`${REVIEW} || ${said}`)
   expect(reply.labels, reply.text).toContain(label)
-  expect((await press(label)).text).toContain(expected)
+  expect(await (await press(label)).withLines()).toContain(expected)
 })
 
 test("the offer of a story's outage doesn't say that it leaves out the end", async () => {

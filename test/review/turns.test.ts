@@ -22,8 +22,8 @@ test.each(dialogues)('%s', async (line, before) => {
   await chat.say(before)
   for (const turn of line.split(' || ')) {
     const [said = '', expected = ''] = turn.split(' => ')
-    const { text, labels } = await chat.say(said)
-    const shown = `${text.trim() || '(silence)'} ${labels.map((label) => `[${label}]`).join(' ')}`
+    const { withLines, labels } = await chat.say(said)
+    const shown = `${(await withLines()).trim() || '(silence)'} ${labels.map((label) => `[${label}]`).join(' ')}`
     expect(shown, `${said}: ${shown}`).toContain(expected)
   }
 })

@@ -52,7 +52,7 @@ describe('a day', () => {
     ['on 11 Nov we were down 12:30 to 19:30 || it started on Tuesday at 23:00', '11 Nov 12:30 → 10 Nov 23:00'],
     [
       'on 11 Nov we were down 12:30 to 19:30 || timeline: Thursday 09:00 we told the customers',
-      '13 hours 30 minutes after the end',
+      'a timeline line (12 Nov 09:00)',
     ],
     ['it broke on 11 Nov at 12:30 and we recovered on Thursday at 19:30', '31 hours'],
     ['we were down from Friday 6 Nov 22:10 until Saturday 01:40', '3 hours 30 minutes'],
@@ -124,9 +124,9 @@ test.each([
     'Note',
     'no customer data was lost',
   ],
-  ['the provider flipping the LB default is the trigger, not a root cause', 'Trigger', 'Kept as the trigger'],
+  ['the provider flipping the LB default is the trigger, not a root cause', 'Trigger', 'Kept the trigger'],
 ])('%j takes one press', async (said, label, reply) => {
-  expect((await played(`${REVIEW} || ${said}`, label)).reply.text).toMatch(reply)
+  expect(await (await played(`${REVIEW} || ${said}`, label)).reply.withLines()).toMatch(reply)
 })
 
 test('a story that begins with "we need to" is no action', async () => {
@@ -248,7 +248,7 @@ describe('an outage that is told again', () => {
   test('under a label is first offered as that kind of line', async () => {
     const { chat, reply } = await played(`${LOGGED} || impact: checkout was down for 47 minutes`)
     expect(reply.row[0]).toBe('Impact')
-    expect((await chat.press(reply.tokenOf('Impact'))).text).toContain('the impact: checkout was down')
+    expect(await (await chat.press(reply.tokenOf('Impact'))).withLines()).toContain('Impact: checkout was down')
   })
 })
 

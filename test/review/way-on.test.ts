@@ -92,35 +92,35 @@ test.each([
   [
     'The reason is latent bug in network device OS. It happens when new protocol receives special packet',
     'Cause',
-    'Kept as the cause',
+    'Kept the cause',
   ],
   [
     'First one happened because a bug in the new database version stopped the shard from electing a primary when two nodes stalled. The second was caused by our rollback interacting with a recent config change, which starved the CPUs.',
     'Yes',
-    'Kept as another cause: our rollback',
+    'Cause: our rollback',
   ],
-  ['How we solved: disabled the new protocol in Tokyo region', 'Fix', 'Kept as the fix'],
-  ['We have solved it with changing the service discovery to DNS', 'Fix', 'Kept as the fix'],
-  ['what fixed it in the end was the rolling restart of the haproxy fleet', 'Fix', 'Kept as the fix'],
-  ['We learned that the fallback to DNS must be automatic', 'Lesson', 'Kept as a lesson'],
-  ['What got us out of it in the end was a full restart of the index subsystem', 'Fix', 'Kept as the fix'],
+  ['How we solved: disabled the new protocol in Tokyo region', 'Fix', 'Kept the fix'],
+  ['We have solved it with changing the service discovery to DNS', 'Fix', 'Kept the fix'],
+  ['what fixed it in the end was the rolling restart of the haproxy fleet', 'Fix', 'Kept the fix'],
+  ['We learned that the fallback to DNS must be automatic', 'Lesson', 'Kept a lesson'],
+  ['What got us out of it in the end was a full restart of the index subsystem', 'Fix', 'Kept the fix'],
   ['Big thing we learned is that our status page runs on S3, so we could not tell people lol', 'Lesson', 'a lesson'],
   [
     'So the root cause, and I will own this one, is that I mistyped an argument and the tool removed too much',
     'Cause',
-    'cause: I mistyped',
+    'Cause: I mistyped',
   ],
   ['Piotr will correct the bug in the audit tool until 15.12', 'Action', '(Piotr, due Tue 15 Dec)'],
-  ['also one task for me, organize a drill, deadline is end of month', 'Action', 'added: organize a drill (@'],
+  ['also one task for me, organize a drill, deadline is end of month', 'Action', 'Action 2: organize a drill (@'],
   [
     'Okay, todos! Dan is going to add a check by December 10, and I will move the status page by the 15th',
     'Yes',
-    'a check (Dan, due Thu 10 Dec).\n\nAction 3 added: move the status page (@',
+    'a check (Dan, due Thu 10 Dec)\n- Action 3: move the status page (@',
   ],
   [
     'The agreed actions are:\n1. Omar will test restores.\n2. Lee will fix the prompt.',
     'Yes',
-    'test restores (Omar).\n\nAction 3 added: fix the prompt (Lee)',
+    'test restores (Omar)\n- Action 3: fix the prompt (Lee)',
   ],
   [
     'Detection was at 13:59, when the alerts fired, three minutes before customers noticed.',
@@ -129,9 +129,13 @@ test.each([
   ],
   ['sorry I made a mistake, 14h49 is only the first services. The real end is 14h57', 'End 14:57', '47 → 55 minutes'],
   ['we noticed the problem at 14:05. At 14:48 Luc cut the power and it was back at 14:52', 'Yes', '3 minutes after'],
-  ["hmm looking at grafana it's more like 13:55 to 14:52", 'Set it to 13:55 to 14:52 (57 minutes)', 'yesterday 13:55'],
-  ['it was dns', 'Cause', 'Kept as the cause'],
-  ['nobody could find the runbook', 'What went badly', 'Kept as what went badly'],
+  [
+    "hmm looking at grafana it's more like 13:55 to 14:52",
+    'Set it to 13:55 to 14:52 (57 minutes)',
+    'Start 14:02 → 13:55, end 14:49 → 14:52',
+  ],
+  ['it was dns', 'Cause', 'Kept the cause'],
+  ['nobody could find the runbook', 'What went badly', 'Kept what went badly'],
   ['detect was 1409 actually', 'Detected 14:09', '7 minutes after the start'],
   ['users only noticed from 14:18', 'Start 14:18', '47 → 31 minutes'],
   ["I was being dramatic with 'everybody', it was more like 90% of requests", 'Set it to 90% of requests', '90% of'],
@@ -153,9 +157,9 @@ test.each([
 ])('%j goes on with %s', async (said, label, expected) => {
   const { reply, press } = await played(`${REVIEW} || ${said}`)
   expect(reply.labels, reply.text).toContain(label)
-  expect(reply.row.length).toBeLessThanOrEqual(4)
-  const { text, form } = await press(label)
-  expect(`${text} ${form?.fields.map((field) => field.label)}`).toContain(expected)
+  expect(reply.row.length).toBeLessThanOrEqual(3)
+  const { withLines, form } = await press(label)
+  expect(`${await withLines()} ${form?.fields.map((field) => field.label)}`).toContain(expected)
 })
 
 test.each([
@@ -164,23 +168,23 @@ test.each([
   ['change the due date of action 1 to friday || yes', 'add fencing (due Fri 27 Nov)'],
   ['change the owner of action 1 to Mia || yes', 'add fencing (Mia)'],
   ['action items -> mia: slot alert by friday, raj: envoy spike by dec 15', 'envoy spike (raj, due Tue 15 Dec)'],
-  ['new todo for me, write the runbook by the end of Q1 || yes', 'added: write the runbook (@'],
+  ['new todo for me, write the runbook by the end of Q1 || yes', 'Action 2: write the runbook (@'],
   ['AI: stagger the rollout - raj - fri', 'stagger the rollout (Raj, due Fri 27 Nov)'],
   ['todo for me: add validation until 26.11. And Piotr makes an alert until 1 december', '(Piotr, due Tue 1 Dec)'],
-  ['biggest takeaway for me: recovery tools need their own login', 'need their own login.'],
+  ['biggest takeaway for me: recovery tools need their own login', 'need their own login'],
 ])('%j is kept with %j', async (said, expected) => {
-  expect((await played(`${REVIEW} || ${said}`)).reply.text).toContain(expected)
+  expect(await (await played(`${REVIEW} || ${said}`)).reply.withLines()).toContain(expected)
 })
 
 test('a time without its colon is kept as it was typed, and a count is no time', async () => {
   const { press } = await played(`${REVIEW} || detect was 1409 actually`)
-  expect((await press('Timeline only')).text).toContain('detect was 1409')
+  expect(await (await press('Timeline only')).withLines()).toContain('detect was 1409')
   expect((await played(`${REVIEW} || we lost 1420 orders`)).reply.labels.join()).not.toContain('14:20')
 })
 
 test('an action that begins with a word for one stays whole', async () => {
   const { reply } = await played(`${REVIEW} || /slo note kind=action text="Create a task, assign it to support"`)
-  expect(reply.text).toContain('Create a task, assign it to support')
+  expect(await reply.withLines()).toContain('Create a task, assign it to support')
 })
 
 test('a note keeps the heading of its list', async () => {
@@ -200,7 +204,7 @@ describe('a request that is not understood', () => {
     ['give me the doc', 'Postmortem', 'Postmortem for #1'],
     ['push the fencing one to Dec 11', 'Action 1 is due Fri 11 Dec', 'due Fri 11 Dec'],
     ['call it "checkout 504s"', 'Title: checkout 504s', 'checkout 504s'],
-    ['please open a ticket for the retry logic', 'Keep as an action', 'Action 2 added'],
+    ['please open a ticket for the retry logic', 'Keep as an action', 'Kept action 2'],
     ["that cause isn't right", 'Edit the review', 'Empty a line to drop it'],
   ])('%j is offered %s first', async (said, label, expected) => {
     const { reply, press } = await played(`${REVIEW} || ${said}`)

@@ -64,7 +64,7 @@ test.each([
     'can be published again',
   ],
 ])('an action keeps its words and its day: %j', async (said, reply) => {
-  expect((await played(`${REVIEW} || ${said}`)).reply.text).toContain(reply)
+  expect(await (await played(`${REVIEW} || ${said}`)).reply.withLines()).toContain(reply)
 })
 
 test('the name to log under counts for more than one that was only mentioned', async () => {
@@ -80,5 +80,5 @@ test('a numbered list under a label of two words is kept at once', async () => {
 test('an action that is ordered in a sentence keeps its owner', async () => {
   const { reply, press } = await played('down 14:02-14:49 || cause: dns || add an action for Sam to sort it')
   expect(reply.text).toContain('Sam')
-  expect((await press('Yes')).text).toContain('sort it (Sam)')
+  expect(await (await press('Yes')).withLines()).toContain('sort it (Sam)')
 })

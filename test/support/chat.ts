@@ -44,6 +44,12 @@ export function openChat(usual: Partial<Asker> = {}, bot = shared) {
         block.kind === 'buttons' && !block.menu ? block.buttons.map(({ label }) => label) : [],
       ),
       tokenOf,
+      /** Its text, followed by what Show lines shows. */
+      async withLines(): Promise<string> {
+        if (!buttons.some(({ label }) => label === 'Show lines')) return plainReply(reply)
+        const shown = await bot.answer({ press: tokenOf('Show lines'), on: 'public' }, who(more))
+        return `${plainReply(reply)}\n${plainReply(shown.reply)}`
+      },
     }
   }
   return {

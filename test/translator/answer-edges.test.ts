@@ -104,7 +104,7 @@ test("a typed yes settles neither question if a slow answer's proposal arrives a
   await chat.say('yes')
 
   expect([removal.answer.code, await chat.spent('checkout')]).toEqual(['confirm', 34])
-  expect((await chat.press(proposal.tokenOf('Yes'))).text).toContain('rehearse rollbacks')
+  expect(await (await chat.press(proposal.tokenOf('Yes'))).withLines()).toContain('rehearse rollbacks')
 })
 
 test.each([

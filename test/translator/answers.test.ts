@@ -65,7 +65,7 @@ describe('a question', () => {
     const { text, answer, labels } = await chat.say('we must rehearse rollbacks. would ending at 14:20 have mattered?')
 
     expect(text).toMatch(
-      /^[^\n]*rehearse rollbacks[^\n]*\n\nYes, it would have saved 16 minutes\.\n\nA language model wrote this answer\.$/,
+      /^Kept a lesson\.\n\nYes, it would have saved 16 minutes\.\n\nA language model wrote this answer\.$/,
     )
     expect(answer).toMatchObject({ spentSeconds: 1080, words: 'Yes, it would have saved 16 minutes.' })
     expect(labels).toEqual(['Undo'])

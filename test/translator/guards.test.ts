@@ -54,11 +54,11 @@ describe('numbers', () => {
   })
 
   test.each([
-    ['ystrdy from half past one til ten to two', '2026-11-19 13:30-13:50', 20, 'Thu 19 Nov, 13:30 and 13:50'],
-    ['a couple of hours', '2h', 120, '2h'],
+    ['ystrdy from half past one til ten to two', '2026-11-19 13:30-13:50', 20, '20 minutes, yesterday 13:30'],
+    ['a couple of hours', '2h', 120, '2 hours'],
     ['a third of them', '33% for 100m', 33, '33%'],
     ['each tenth request', '10% for 30m', 3, '10%'],
-    ['9:00 until :18', '09:00-09:18', 18, '09:00 and 09:18'],
+    ['9:00 until :18', '09:00-09:18', 18, '18 minutes, today 09:00'],
     ['the last ten min', 'now-10m to now', 10, '16:50'],
   ])('that only the model can read are taken, and shown: %s', async (said, when, minutes, reading) => {
     const chat = await review()
@@ -67,7 +67,7 @@ describe('numbers', () => {
       calls(`slo log when="${when}"<${said}>`),
     )
 
-    expect(reply.text).toContain(`I took “${said}” as ${reading}.`)
+    expect(reply.text.split('\n')[0]).toContain(reading)
     expect([await chat.spent('api'), model.requests.length]).toEqual([47 + minutes, 1])
   })
 
@@ -101,7 +101,11 @@ describe('numbers', () => {
   })
 
   test.each([
-    ['35 mins, the first 15 of them announced', 'slo tell phases="15m planned; 35m-15m"', '35m without 15m is 20m.'],
+    [
+      '35 mins, the first 15 of them announced',
+      'slo tell phases="15m planned; 35m-15m"',
+      '15 minutes, planned. Another outage: 20 minutes.',
+    ],
     ['all for 10 minutes yesterday, then half for 20', 'slo tell phases="2026-11-19 10m; 20m 50%"', 'yesterday, 50%'],
     ['20 minutes next Monday, can we?', 'slo what-if another=20m on=2026-11-23<next Monday>', '20 minutes on 23 Nov'],
   ])('may be parts of a total, or lie ahead: %s', async (message, call, shown) => {
@@ -132,7 +136,7 @@ describe('numbers', () => {
       calls('slo log when="09:00 to 09:00+25m"<9:00 | 25 min>'),
     )
 
-    expect(reply.text).toContain('09:25 is 25 minutes after 09:00.')
+    expect(reply.text).toContain('25 minutes, today 09:00.')
   })
 
   test.each([
@@ -168,18 +172,21 @@ describe('numbers', () => {
     const chat = await review()
     await chat.ask(VAGUE, calls('slo log when=83m'))
 
-    expect((await chat.ask('hmm, go on then I guess?', calls('slo log when=83m'))).text).toContain('From earlier: 83m.')
+    expect((await chat.ask('hmm, go on then I guess?', calls('slo log when=83m'))).text).toContain(
+      'Logged #2 on api: 83 minutes',
+    )
   })
 
   test.each([
-    ['by friday next week', '2026-11-27', false],
-    ['by the end of the sprint in a fortnight or three weeks', '2026-12-11', true],
-  ])('a due day is shown only if the model read it: %s', async (said, due, isShown) => {
+    ['by friday next week', '2026-11-27', 'Fri 27 Nov'],
+    ['by the end of the sprint in a fortnight or three weeks', '2026-12-11', 'Fri 11 Dec'],
+  ])('a due day is shown once, whoever has read it: %s', async (said, due, day) => {
     const chat = await review()
     const call = `slo note kind=action text="add a probe" due=${due}<${said}>`
     const { text } = await chat.ask(`we add a probe ${said}`, calls(call))
 
-    expect([text.includes('I took'), /added: add a probe \(due/.test(text)]).toEqual([isShown, true])
+    expect(text).toMatch(new RegExp(`^Kept action \\d \\(no owner, due ${day}\\)\\.`))
+    expect(text).not.toContain('I took')
   })
 
   test("a sum from the record is shown as one, and not as the reading of words that don't give it", async () => {
@@ -321,7 +328,7 @@ describe('kept text', () => {
       calls(call),
     )
 
-    expect(reply.text).toMatch(/added: build a kill switch \(gateway team, due Fri/)
+    expect(await reply.withLines()).toMatch(/: build a kill switch \(gateway team, due Fri/)
   })
 
   test('has its people back, whom the model only knows by number', async () => {
@@ -330,7 +337,7 @@ describe('kept text', () => {
     model.says(calls('slo note kind=note text="@2 restarted the wrong pod"'))
     const reply = await chat.send({ say }, { names: async () => new Map([['U0MIA', 'Mia']]) })
 
-    expect(reply.text).toContain('@Mia restarted the wrong pod')
+    expect(await reply.withLines()).toContain('@Mia restarted the wrong pod')
     expect(model.requests).toHaveLength(1)
     expect(model.requests.join()).not.toMatch(/Mia|Ada|\p{Co}/u)
   })
@@ -491,7 +498,7 @@ describe('several calls', () => {
     const reply = await chat.ask(TWO, calls('slo edit end=?; slo note kind=cause text="the pool was too small"'))
 
     expect(reply.answer.type).toBe('refusal')
-    expect(reply.text).toMatch(/^Kept as the cause: the pool was too small/)
+    expect(reply.text).toMatch(/^Kept the cause\./)
     expect(reply.text).not.toMatch(/go on with|left out/)
   })
 
@@ -584,7 +591,8 @@ test('whatever the model replies, no word of its own is shown or kept, and no nu
       expect(answer.type).not.toBe('bug')
       const everything = JSON.stringify([text, answer, labels.map(tokenOf), stored])
       expect(everything).not.toMatch(INVENTED.words)
-      const shown = text.match(/(?:I took|I'm not sure) .*/g)?.join(' ') ?? ''
+      // A write's own reply shows its values.
+      const shown = labels.includes('Undo') ? text : (text.match(/(?:I took|I'm not sure) .*/g)?.join(' ') ?? '')
       for (const number of INVENTED.numbers) if (number.test(everything)) expect(shown).toMatch(number)
     }),
     { numRuns: runsOf(600) },
@@ -618,16 +626,16 @@ test('each value of a write is in the message, shown as a reading or confirmed, 
       const reply = await chat.say(`one more for the books: ${parts.map(({ words }) => words.words).join(', ')}`)
       const isAsked = reply.labels.includes('Yes')
       if (isAsked) expect(await chat.spent('api')).toBe(0)
-      const shown = reply.text.match(isAsked ? /.*/gs : /I took .*/g)?.join(' ') ?? ''
-      const texts = [`(?:${Number(on)} Nov|11-${on})`, `${minutes} ?m`, `${percent}%`]
+      const isOurs = parts.every(({ words, value }) => words.ours === value)
+      const texts = [`(?:${Number(on)} Nov|11-${on}${on === '19' ? '|yesterday' : ''})`, `${minutes} ?m`, `${percent}%`]
       for (const [at, { words, value }] of parts.entries())
-        if (words.ours !== value) expect(shown).toMatch(new RegExp(texts[at] ?? ''))
+        if (words.ours !== value) expect(reply.text).toMatch(new RegExp(texts[at] ?? ''))
       if (isAsked) await chat.press(reply.tokenOf('Yes'))
 
       expect(await chat.spent('api')).toBeCloseTo((Number(minutes) * Number(percent)) / 100)
       expect((await chat.say('/slo incidents all')).text).toContain(on === '19' ? 'yesterday' : `${Number(on)} Nov`)
       expect(model.requests).toHaveLength(1)
-      outcomes.add(isAsked ? 'asked' : shown ? 'shown' : 'ours')
+      outcomes.add(isAsked ? 'asked' : isOurs ? 'ours' : 'shown')
     }),
     {
       numRuns: runsOf(400),

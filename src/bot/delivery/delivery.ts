@@ -143,6 +143,8 @@ export function noted(reply: Reply, { carried = [], unread = [], claims = [] }: 
   if (note === '' && !verdict) return reply
   const [first, ...rest] = reply.blocks
   const lead = verdict ? `${verdict.sentence} ` : ''
+  // The text of a receipt is drawn anew if the message has more calls.
+  if (reply.receipts?.length) return withLine(reply, `${lead}${note}`.trim())
   const blocks =
     first?.kind === 'text'
       ? [text(lead, ...first.text, note && `\n${note}`), ...rest]

@@ -60,7 +60,7 @@ export const undoAll = form({
           rest = homeCall('undo-all', { calls: printJson(all.slice(0, at + 1)), sure: 'yes' })
         if (!last) throw rest ? confirmation(error.message, rest) : error
         // What has been undone so far has to be said too.
-        return { ...last, blocks: [text(error.message)] }
+        return { ...last, receipts: [], blocks: [text(error.message)] }
       })
       if (reply) done.push(reply)
       if (rest) break
@@ -70,8 +70,9 @@ export const undoAll = form({
     const said = done.flatMap(({ blocks }) => blocks.flatMap((block) => (block.kind === 'text' ? [block.text] : [])))
     return {
       ...Object.assign({}, ...done),
+      receipts: done.flatMap(({ receipts = [] }) => receipts),
       blocks: [
-        text(...said.flatMap((each, at) => [at > 0 && '\n', ...each])),
+        ...(said.length > 0 ? [text(...said.flatMap((each, at) => [at > 0 && '\n', ...each]))] : []),
         ...buttons([rest && context.answerButton('Yes', rest)]),
       ],
       thread: Object.assign({}, ...done.map((reply) => reply.thread), { undo: undefined }),

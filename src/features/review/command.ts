@@ -14,6 +14,7 @@ import { editLine, moveLines } from './editing/edit-line.ts'
 import { end } from './editing/end.ts'
 import { logFirst, logOnce, logOutage, logReview } from './editing/log.ts'
 import { noteForm, postmortemFile } from './editing/note.ts'
+import { drawReceipts } from './editing/receipt.ts'
 import { recorded } from './editing/save-form.ts'
 import { settle } from './editing/settle.ts'
 import { shareLines } from './editing/share-lines.ts'
@@ -45,6 +46,7 @@ import { readSloLine } from './typed.ts'
 import { addAnswer, addedMessage, addMessage } from './views/add-message.ts'
 import { card, withCard } from './views/card.ts'
 import { draft, draftAnswer } from './views/draft.ts'
+import { showLines } from './views/kept-lines.ts'
 import { postmortem, postmortemAnswer } from './views/postmortem.ts'
 import { recordForm } from './views/record-form.ts'
 import { startReview } from './views/start-form.ts'
@@ -106,6 +108,7 @@ export const sloWithReviews = command({
     'log-review': logReview,
     'log-first': logFirst,
     'share-lines': shareLines,
+    'show-lines': showLines,
     'undo-lines': undoLines,
     draft,
     cannot,
@@ -117,6 +120,7 @@ export const sloWithReviews = command({
   },
   checkSentence: askIfOldIncident,
   afterChange: withCard,
+  drawReceipts,
   reads: (line, names, clock): Call => readSloLine(line, sloWithReviews.forms, names, clock),
   answer: z.union([
     ...(slo.answer as z.ZodUnion<Command['answer'][]>).options,

@@ -5,7 +5,7 @@ import { type Call, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { optional } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
-import { bold, buttons, type Reply, spans, text } from '../../declarations/reply.ts'
+import { bold, buttons, present, type Reply, spans, type Text, text } from '../../declarations/reply.ts'
 import type { Subject, Thread } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { listText } from '../../format/text.ts'
@@ -17,7 +17,7 @@ import { placeOf } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
 import { slipText, slosMeant, slosOf, withStore } from './command-context.ts'
 import { fieldsOf, incidentFields, incidentText, topicOf } from './incident.ts'
-import { endOf } from './ledger.ts'
+import { endOf, type Standing } from './ledger.ts'
 import { impactText } from './measured-text.ts'
 import { incidentNumber, sloName } from './options.ts'
 import { allPhasesOf, phasesOf } from './phases.ts'
@@ -54,92 +54,125 @@ export const undoCallFor = (all: readonly Logged[], name: string | undefined): C
     name,
   })
 
+/** A change to the incidents of one SLO, in parts that a reply is made of. */
+export interface LedgerChange {
+  /** It has buttons and no text. */
+  readonly reply: Reply<z.infer<typeof incidentAnswer>>
+  /** "Logged #1 on api: 47 minutes, today 14:02." */
+  readonly headline: string
+  readonly balance: Text
+}
+
+/** What's left, followed by what that figure alone would hide. */
+export const balanceText = (status: Standing, terms: string, remarks: readonly string[]): Text =>
+  spans(bold(leftText(status)), ` (${terms}).`, ...remarks.map((remark) => remark && ` ${remark.trim()}`))
+
+/** @param subject how the sentence names the incident */
+function overlapText(wanted: number, subject: string, { incidents, traffic, clock }: Standing): string {
+  const now = clock.now.epochMilliseconds
+  const timed = incidents.filter(({ clocked, planned }) => clocked && !planned)
+  const counted = timed.find(({ number }) => number === wanted)
+  if (!counted) return ''
+  const overlaps = (other: Incident): boolean =>
+    phasesOf(counted).some(
+      ({ startsAt, endsAt }) => startsAt < (other.endsAt ?? now) && other.startsAt < (endsAt ?? now),
+    )
+  const other = allPhasesOf(timed).find((each) => each.number !== counted.number && overlaps(each))
+  if (!other) return ''
+  const addsUp = traffic && (counted.failed ?? other.failed)
+  return `${subject} overlaps #${other.number}, ${addsUp ? 'and their failed events add up' : 'so that time counts once'}.`
+}
+
+/** Says so if an incident plays no part in the balance beside it. */
+export const outsideText = ({ endsAt }: Incident, { period }: Standing): string =>
+  endsAt !== null && endsAt < period.from ? 'It was before this window.' : ''
+
+/** @param earlier the incidents that the thread has, of which one may have been logged by the same message */
+function ledgerRemarks(incident: Incident, earlier: readonly number[], status: Standing): string[] {
+  const { number, failed, planned, endsAt } = incident
+  const isEstimate = status.traffic && !failed && !planned && endsAt !== null
+  return present([
+    overlapText(number, 'It', status) || earlier.map((each) => overlapText(each, `#${each}`, status)).findLast(Boolean),
+    outsideText(incident, status),
+    isEstimate && `I estimated it from the traffic. If you have its count, say /slo edit ${number} failed=…`,
+  ])
+}
+
 /**
- * What became of incidents, in one line with what's left now. It has an Undo if the change has a `revision`.
- * @param more before and after, an Undo that takes back more than the incidents, and the clock of their review
+ * It has an Undo if the change has a `revision`.
+ * @param more an Undo that takes back more than the incidents, the clock of their review, and the SLO's name as it was typed
  */
-export async function changedReply(
+export async function ledgerChange(
   lead: string,
   all: readonly Logged[],
   slo: SloRow,
   context: Context,
-  typedName?: string,
-  more: { readonly said?: string; readonly undo?: Call | undefined; readonly clock?: Clock } = {},
-): Promise<Reply<z.infer<typeof incidentAnswer>>> {
+  more: { readonly undo?: Call | undefined; readonly clock?: Clock; readonly name?: string | undefined } = {},
+): Promise<LedgerChange> {
   const { revision, removed, ...incident } = all.at(-1) as Logged
   const clock = more.clock ?? (await clockOf(context))
-  const now = clock.now.epochMilliseconds
   const status = await standingOf(slo, context, clock, undefined, BUDGET_WAIT_MS)
   const measured = 'problem' in status ? status.problem : removed ? '' : impactText(status, incident)
-  const timed = status.incidents.filter(({ clocked, planned }) => clocked && !planned)
-  const own = timed.find(({ number }) => number === incident.number)
-  const overlaps = (a: Incident, b: Incident): boolean =>
-    a.startsAt < (b.endsAt ?? now) && b.startsAt < (a.endsAt ?? now)
-  const other =
-    own &&
-    allPhasesOf(timed).find(
-      (each) => each.number !== own.number && phasesOf(own).some((phase) => overlaps(phase, each)),
-    )
-  const addsUp = status.traffic && (own?.failed ?? other?.failed)
-  const effect = addsUp ? 'and their failed events add up' : 'so that time counts once'
-  const overlap = other ? ` It overlaps #${other.number}, ${effect}.` : ''
-  const outside = !removed && (incident.endsAt ?? now) < status.period.from ? ' It was before this window.' : ''
-  const id = String(incident.number)
   const undoable = all.filter((each) => each.revision !== undefined)
   // Each channel numbers its own incidents.
   const ofLedger = undoable[0] && undoCallFor(undoable, slo.place === placeOf(context.asker) ? undefined : slo.name)
   const undo = more.undo ?? ofLedger
   const state = removed ? 'remove' : incident.endsAt === null ? 'end' : 'edit'
-  const isEstimate = status.traffic && !removed && !incident.failed && !incident.planned && incident.endsAt !== null
-  const summary = spans(
-    `${lead} ${listText(all.map(({ number }) => `#${number}`))} on ${slo.name}: ${all.map((each) => incidentText(each, clock)).join('; ')}. `,
-    bold(leftText(status)),
-    ` (${promiseText(slo)}).${overlap}${outside}`,
-    isEstimate && ` I estimated it from the traffic. If you have its count, say /slo edit ${id} failed=…`,
-  )
+  const numbers = listText(all.map(({ number }) => `#${number}`))
+  const headline = `${lead} ${numbers} on ${slo.name}: ${all.map((each) => incidentText(each, clock)).join('; ')}.`
+  const { subject } = context.thread
+  const earlier = revision === 1 && subject?.slo === slo.name ? subject.incidents : []
+  const remarks = removed ? [] : ledgerRemarks(incident, earlier, status)
   const working = context.button('Show the working', sloCall('show', { name: slo.name }))
-  return {
+  const notice = [
+    text(`${headline} `, ...balanceText(status, promiseText(slo), remarks)),
+    ...buttons([ofLedger && context.button('Undo', ofLedger), working]),
+  ]
+  const reply: LedgerChange['reply'] = {
     public: true,
-    notices: [
-      {
-        place: slo.place,
-        blocks: [text(...summary), ...buttons([ofLedger && context.button('Undo', ofLedger), working])],
-      },
-    ],
-    changed: { by: context.asker.person, what: listText(all.map(({ number }) => `#${number}`)), isMajor: true, undo },
-    blocks: [
-      text(...summary, slipText(typedName, slo), more.said ? `\n${more.said}` : '', measured && `\n${measured}`),
-      ...buttons([undo && context.button('Undo', undo), working]),
-    ],
+    notices: [{ place: slo.place, blocks: notice }],
+    changed: { by: context.asker.person, what: numbers, isMajor: true, undo },
+    blocks: buttons([undo && context.button('Undo', undo), working]),
     answer: {
       type: 'incident',
-      ...fieldsOf(incident, slo.name, now),
+      ...fieldsOf(incident, slo.name, clock.now.epochMilliseconds),
       logged: removed ? 'removed' : revision === 1 ? 'new' : 'changed',
       budget: secondsOf(status),
     },
     thread: {
-      ...topicOf(slo, sloCall(state, { incident: id, name: slo.name }), removed ? undefined : incident),
+      ...topicOf(
+        slo,
+        sloCall(state, { incident: String(incident.number), name: slo.name }),
+        removed ? undefined : incident,
+      ),
       subject: subjectAfter(all, slo, context.thread),
       undo: more.undo ?? (ofLedger && sloCall('undo', { ...ofLedger.raw, name: slo.name })),
     },
   }
+  const balance = balanceText(status, promiseText(slo), [...remarks, slipText(more.name, slo), measured])
+  return { reply, headline, balance }
 }
 
-/** Several of those replies as one, with a line for each SLO. The first gives the answer, and `undo` takes all of them back. */
-export function repliesAsOne(replies: readonly Reply[], undo: Call | undefined, context: Context): Reply {
+/** The replies for several SLOs as one, without text. The first gives the answer, and `undo` takes all of them back. */
+export function combinedReply(changes: readonly LedgerChange[], undo: Call | undefined, context: Context): Reply {
+  const replies: Reply[] = changes.map(({ reply }) => reply)
   const [first, second] = replies as [Reply, ...Reply[]]
   if (!second) return first
-  const lines = replies.flatMap(({ blocks: [block] }, at) =>
-    block?.kind === 'text' ? [at > 0 && '\n', ...block.text] : [],
-  )
   const what = listText(replies.flatMap(({ changed }) => changed?.what ?? []))
   return {
     ...first,
-    blocks: [text(...lines), ...buttons([undo && context.button('Undo', undo)])],
+    blocks: buttons([undo && context.button('Undo', undo)]),
     notices: replies.flatMap(({ notices = [] }) => notices),
     changed: first.changed && { ...first.changed, what, undo },
     thread: { ...first.thread, undo },
   }
+}
+
+/** For a change that isn't made to a review's record, such as an Undo: a line for each SLO, and `note` under them. */
+export function ledgerReply(changes: readonly LedgerChange[], note: string, context: Context): Reply {
+  const reply = combinedReply(changes, undefined, context)
+  const lines = changes.flatMap(({ headline, balance }, at) => [`${at > 0 ? '\n' : ''}${headline} `, ...balance])
+  return { ...reply, blocks: [text(...lines, note && `\n${note}`), ...reply.blocks] }
 }
 
 export const noIncident = (which: string): Refusal =>

@@ -154,7 +154,7 @@ export const show = form({
 
 /** "Can we deploy?" and "do we have to freeze?" get opposite answers. */
 export function verdictOf(all: readonly Standing[], isFreeze: boolean): string {
-  if (all.some(isMissed)) return isFreeze ? 'Yes, better hold releases.' : 'Better not.'
+  if (all.some(isMissed)) return isFreeze ? 'Yes, hold releases.' : 'No, hold releases.'
   if (all.some((each) => 'problem' in each)) return "I can't tell."
   const troubled = all.find(troubleOf)
   if (troubled) return `There's budget, but ${troubled.slo.name} ${troubleOf(troubled)}.`

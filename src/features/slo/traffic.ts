@@ -58,14 +58,13 @@ export const trafficForm = form({
     const reply = await next.call(await pinRaw(next.options, call.raw, context), context)
     const undos = [sloCall('undo', { name: row.name, revision: String(row.revision) }), reply.thread?.undo]
     const undo = homeCall('undo-all', { calls: printJson(undos.filter(Boolean)) })
-    const [first, ...rest] = reply.blocks
-    const saved = `\nSaved: ${row.name} has ${trafficText(traffic)}, so I count its budget in events.`
+    const saved = `Saved: ${row.name} has ${trafficText(traffic)}, so I count its budget in events.`
     return {
       ...reply,
       public: true,
       blocks: [
-        text(...(first?.kind === 'text' ? first.text : []), saved),
-        ...rest.filter((block) => !isRow(block)),
+        ...reply.blocks.filter((block) => !isRow(block)),
+        text(saved),
         ...buttons([context.button('Undo', undo), ...buttonsOf(reply).filter(({ label }) => label !== 'Undo')]),
       ],
       thread: { ...reply.thread, undo },

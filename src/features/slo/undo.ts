@@ -11,7 +11,7 @@ import { clockOf } from '../../values/asker-zone.ts'
 import { MOST_OUTAGES } from '../../values/outage/report.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { ownSlos, placeKey, sloMeant, withStore, writableSlo } from './command-context.ts'
-import { changedReply, noIncident } from './edit.ts'
+import { ledgerChange, ledgerReply, noIncident } from './edit.ts'
 import { changedBy, earlier, isAsLeftBy, untilWritten } from './history.ts'
 import { incidentText, topicOf } from './incident.ts'
 import { outagesOf } from './incident-time.ts'
@@ -126,11 +126,13 @@ export async function doubtAboutSlo(row: SloRow, context: Context): Promise<stri
 
 export const STILL_IN_REVIEW = "It's still in this review, but it isn't logged."
 
-/** These incidents are of one SLO. */
-export function undoneReply(all: readonly Undone[], said: string, context: Context): Promise<Reply> {
-  const rows = all.map(({ next: { revision, ...row } }) => row)
-  const lead = rows[0]?.removed ? 'Removed' : 'Restored'
-  return changedReply(lead, rows, all[0]?.slo as SloRow, context, undefined, { said })
+/** Says how the incidents stand after an Undo, with a line for each SLO and `note` under them. */
+export async function undoneReply(all: readonly Undone[], note: string, context: Context): Promise<Reply> {
+  const changes = [...Map.groupBy(all, ({ slo }) => slo.name).values()].map((ofSlo) => {
+    const rows = ofSlo.map(({ next: { revision, ...row } }) => row)
+    return ledgerChange(rows[0]?.removed ? 'Removed' : 'Restored', rows, ofSlo[0]?.slo as SloRow, context)
+  })
+  return ledgerReply(await Promise.all(changes), note, context)
 }
 
 /** A released button has no rows to go back to, so the thread's review is told the outages again. */

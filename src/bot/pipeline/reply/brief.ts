@@ -8,6 +8,7 @@ import {
   buttonsOf,
   formOf,
   hasFile,
+  isRow,
   menu,
   type Reply,
   text,
@@ -112,4 +113,20 @@ export function questionBack(reply: Reply, direct: boolean, fill?: Button): Repl
   // Any of several services or incidents may be the one that is meant, so none is left out.
   const others = code === 'which' ? choices.slice(MOST_BUTTONS - (fill ? 1 : 0)).slice(0, MOST_IN_MENU) : []
   return { ...open, blocks: [text(`${asked}${how}`), ...row, ...menu('Another one', others)] }
+}
+
+/** Cards and previews are made to be worked through, so they keep all of their buttons. */
+const hasOwnLayout = ({ answer, look }: Reply): boolean =>
+  look === 'card' || ['catch-up', 'slo-import'].includes(answer.type) || ('part' in answer && answer.part === 'card')
+
+/** At most three buttons and one menu, which takes in the buttons that don't fit. None is lost, since each may be the answer to a question. */
+export function withFewButtons(reply: Reply): Reply {
+  const { rows = [], menus = [] } = Object.groupBy(reply.blocks.filter(isRow), (row) => (row.menu ? 'menus' : 'rows'))
+  const surplus = buttonsOf({ blocks: rows }).slice(MOST_BUTTONS)
+  if (hasOwnLayout(reply) || (surplus.length === 0 && menus.length <= 1)) return reply
+  const blocks = reply.blocks.flatMap((block) => {
+    if (!isRow(block)) return block
+    return block.menu ? [] : buttons(block.buttons.filter((each) => !surplus.includes(each)))
+  })
+  return { ...reply, blocks: [...blocks, ...menu('More', [...surplus, ...buttonsOf({ blocks: menus })])] }
 }

@@ -1,13 +1,16 @@
 // Makes one reply of the replies to one message.
 
+import { isDeepStrictEqual } from 'node:util'
 import { type Call, homeCall, printJson } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
 import { drop } from '../../../declarations/question.ts'
-import { type Button, buttons, buttonsOf, isRow, type Reply, text } from '../../../declarations/reply.ts'
+import { type Block, type Button, buttons, buttonsOf, isRow, present, type Reply } from '../../../declarations/reply.ts'
 import { listText } from '../../../format/text.ts'
 import { NOT_PERSONAL } from '../../delivery/delivery.ts'
 import type { Made } from '../run/answering.ts'
 import { type Answered, withNote } from '../run/turn.ts'
-import { saidOnce } from './repeats.ts'
+import { MOST_BUTTONS } from './brief.ts'
+import { drawReceipts } from './receipts.ts'
 import type { ButtonMaker } from './stored-calls.ts'
 
 const isForDraft = ({ request, event }: Answered): boolean => request?.call.form === 'write' && !event.code
@@ -22,10 +25,42 @@ function draftButtons(answered: Answered, isPublic: boolean, maker: ButtonMaker)
 
 const asksBack = ({ event, awaits }: Answered): boolean => event.code !== undefined || awaits !== undefined
 
+const receiptsOf = ({ whole }: Answered) => whole?.receipts ?? []
+
+/** The SLO whose real budget this reply gives, if there is one. */
+function budgetStatedBy(answered: Answered): string[] {
+  const { answer } = answered.outcome.reply
+  const isRealBudget = answer.type === 'error-budget' && !('hypothetical' in answer) && !answered.writes
+  return isRealBudget && 'name' in answer ? [String(answer.name)] : []
+}
+
+/**
+ * The texts of all replies, with one for all their receipts. That stands where the budget changed last, so that no older figure follows it.
+ * @param rowUnder buttons that stay under the text of their own reply
+ */
+function bodyOf(all: readonly Answered[], rowUnder: (each: Answered) => Block[], context: Context) {
+  const receipts = all.flatMap(receiptsOf)
+  const lastBudget = all.findLastIndex((each) => receiptsOf(each).some(({ balances }) => balances.size > 0))
+  const place = Math.max(
+    lastBudget,
+    all.findIndex((each) => receiptsOf(each).length > 0),
+  )
+  const stated = all.slice(place + 1).flatMap(budgetStatedBy)
+  const drawn = receipts.length > 0 ? drawReceipts(receipts, stated, context) : []
+  const blocks = all.flatMap((each, at) => {
+    const others = each.outcome.reply.blocks.slice(receiptsOf(each).length > 0 ? 1 : 0)
+    return [...[...(at === place ? drawn : []), ...others].filter((block) => !isRow(block)), ...rowUnder(each)]
+  })
+  // Two calls may come with the same caveat.
+  const isRepeated = (block: Block, at: number): boolean =>
+    blocks.slice(at + 1).some((later) => isDeepStrictEqual(later, block))
+  return { blocks: blocks.filter((block, at) => !isRepeated(block, at)), shows: buttonsOf({ blocks: drawn }) }
+}
+
 /** The replies to the calls of one message as one, with the buttons of the last one and of each draft, and one Undo for all. */
-export async function joined({ shown: all, isCut }: Made, maker: ButtonMaker): Promise<Answered> {
+export async function joined({ shown: all }: Made, maker: ButtonMaker, context: Context): Promise<Answered> {
   const last = all.at(-1) as Answered
-  if (all.length === 1 && !isCut) return last
+  if (all.length === 1) return last
   const replies = all.map(({ outcome }) => outcome.reply)
   const undos = all.flatMap(({ changes }): Call | [] => changes?.undo ?? [])
   const undo = undos[1] ? homeCall('undo-all', { calls: printJson(undos) }) : undos[0]
@@ -36,16 +71,16 @@ export async function joined({ shown: all, isCut }: Made, maker: ButtonMaker): P
   const asking = ('words' in last.outcome.reply.answer && all.findLast(asksBack)) || last
   const rows = isForDraft(asking) ? [] : asking.outcome.reply.blocks.filter(isRow)
   const theirs = rows.flatMap((each) => (each.menu ? [] : each.buttons))
-  const row = [
-    undo && maker.button('Undo', { act: 'call', call: undo }),
-    ...theirs.filter(({ label }) => label !== 'Undo'),
-  ]
-  const blocks = [
-    ...saidOnce(all, (each) => buttons(draftButtons(each, isPublic, maker).filter(Boolean).slice(0, 3))),
-    ...(isCut ? [text("I haven't done the rest of your message, so tell me that again afterwards.")] : []),
-    ...buttons(row.filter(Boolean).slice(0, asksBack(asking) ? 4 : 3)),
-    ...rows.filter(({ menu }) => menu),
-  ]
+  const body = bodyOf(
+    all,
+    (each) => buttons(present(draftButtons(each, isPublic, maker)).slice(0, MOST_BUTTONS)),
+    context,
+  )
+  const ofWrites = present([undo && maker.button('Undo', { act: 'call', call: undo }), ...body.shows])
+  const others = theirs.filter(({ label }) => !['Undo', 'Show lines'].includes(label))
+  // The answers to a question come first, and none of them is left out.
+  const row = asksBack(asking) ? [...others, ...ofWrites] : [...ofWrites, ...others].slice(0, MOST_BUTTONS)
+  const blocks = [...body.blocks, ...buttons(row), ...rows.filter(({ menu }) => menu)]
   // A script wants the draft or the figures, and not the line that was kept after them.
   const main =
     replies.findLast((each) => 'draft' in each.answer || 'words' in each.answer) ??

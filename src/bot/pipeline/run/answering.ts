@@ -64,7 +64,6 @@ function isLeftOut(call: Call, proposed: readonly Call[], { commands }: Context)
 export interface Made {
   /** The replies to show. */
   readonly shown: readonly Answered[]
-  readonly isCut?: boolean
 }
 
 /**

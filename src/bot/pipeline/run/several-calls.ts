@@ -173,9 +173,11 @@ export async function withOtherCalls(first: Answered, context: Context, make: Ma
   return { all: run.made, shown: await withCallsNotMade(shown, notMade, run), answered: run.answered }
 }
 
-/** Says how the model read the words that our own parsers can't. */
+/** Says how the model read the words that our own parsers can't. A receipt needs none of that, since it shows the values. */
 export function withReadings(answered: Answered, all: readonly Answered[]): Answered {
-  const readings = new Set(all.flatMap(({ request }) => request?.readings ?? []))
+  const readings = new Set(
+    all.flatMap(({ request, whole }) => (whole?.receipts && whole.changed ? [] : (request?.readings ?? []))),
+  )
   return readings.size > 0 ? withNote(answered, [...readings].join(' ')) : answered
 }
 

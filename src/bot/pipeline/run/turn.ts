@@ -32,6 +32,7 @@ import type { Lookups } from '../read/lookups.ts'
 import { brief, withoutWorking } from '../reply/brief.ts'
 import { withLikelyEntries } from '../reply/likely-entries.ts'
 import { changeButton, numbersForm } from '../reply/numbers-form.ts'
+import { withReceiptsDrawn } from '../reply/receipts.ts'
 import type { ButtonMaker } from '../reply/stored-calls.ts'
 import { dispatch, logged } from './dispatch.ts'
 
@@ -100,6 +101,7 @@ function withCommandLine(reply: Reply, call: Call, { typed, commands }: Context)
 /** As much of a reply as its place has room for. */
 function shortened(reply: Reply, { act, call, message }: CallRequest, calculates: boolean, turn: Turn): Reply {
   const { input, context, buttons } = turn
+  if (reply.receipts?.length) return reply
   if ('without' in reply.answer) {
     const sure = withArguments(call, { unsure: '', alone: '' })
     const row = [...buttonsOf(reply), buttons.button('Other times', { act: 'edit', call: sure })]
@@ -175,7 +177,7 @@ export async function runCall(request: CallRequest, turn: Turn): Promise<Answere
   const { act, call } = request
   const form = findForm(context.commands, call)
   const made = await dispatch(call, context, (notice) => turn.tell?.(asker.workspace, asker.place, notice))
-  const answered = asWhatIf(await afterChange(made, request, turn), request, context.thread)
+  const answered = withReceiptsDrawn(asWhatIf(await afterChange(made, request, turn), request, context.thread), context)
   if (asker.readOnly && asksToWrite(answered, context)) throw new Refusal('not-yours', asker.readOnly)
   const calculates = isCalculation(context.commands, call) || answered.answer.type === 'error-budget'
   const cut = shortened(answered, request, calculates, turn)

@@ -13,7 +13,7 @@ import { valuesText } from '../../../replies/values-text.ts'
 import { readChange } from '../../../values/outage/options.ts'
 import { findName, keyOf } from '../../../values/slo-names.ts'
 import { ownSlo, sloMeant, slosOf } from '../../slo/command-context.ts'
-import { changedReply, WHICH } from '../../slo/edit.ts'
+import { ledgerChange, ledgerReply, WHICH } from '../../slo/edit.ts'
 import { note as noteKind, sloName, when, yesOrNo } from '../../slo/options.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
@@ -192,7 +192,8 @@ async function moveIncident(
   )
   if (incidents.length === 0)
     throw new Refusal('changed-since', `#${incident.number} is already on ${to.name}.`, '/slo incidents')
-  return changedReply('Corrected', incidents, to, context, move, { said: `SLO ${from.name} → ${to.name}.` })
+  const change = await ledgerChange('Corrected', incidents, to, context, { name: move })
+  return ledgerReply([change], `SLO ${from.name} → ${to.name}.`, context)
 }
 
 export const editIncident: Form<typeof OPTIONS> = form({
@@ -279,10 +280,7 @@ export const joinIncidents = form({
     const ids = (named ?? joinable[0] ?? review).incidents.map(({ id }) => id)
     if (ids.length < 2)
       throw new Refusal('missing', 'Which incidents should I join? Tell me their numbers.', '/slo join 1, 2')
-    const said = `I joined ${plural(ids.length, 'incident')} into one.`
-    return editReply(review, [{ op: 'join-incidents', ids }], context, {
-      lead: review.subject.incidents.length > 0 ? 'Joined as' : 'Joined',
-      said,
-    })
+    const remark = `I joined ${plural(ids.length, 'incident')} into one.`
+    return editReply(review, [{ op: 'join-incidents', ids }], context, { lead: 'Joined as', remark })
   },
 })

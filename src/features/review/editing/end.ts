@@ -130,6 +130,6 @@ export const end = form({
     const { clock, remark } = await clockForOptions(['when'], call, review, context, (each) =>
       applyEdits(review, editsBy(each)),
     )
-    return editReply(review, editsBy(clock), context, { name, remark, said: '' })
+    return editReply(review, editsBy(clock), context, { name, remark })
   },
 })

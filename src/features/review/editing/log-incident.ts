@@ -2,19 +2,18 @@
 
 import { type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { quoted } from '../../../declarations/refusal.ts'
-import { type Reply, withLine } from '../../../declarations/reply.ts'
+import type { Reply } from '../../../declarations/reply.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { capitalized, listText } from '../../../format/text.ts'
+import { listText } from '../../../format/text.ts'
 import { detailsOf, type SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { badWhen } from '../../../values/outage/report.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
-import { mayLog, sloMeant, writableSlo } from '../../slo/command-context.ts'
-import { changedReply, repliesAsOne, wholeNote } from '../../slo/edit.ts'
+import { mayLog, placeKey, sloMeant, writableSlo } from '../../slo/command-context.ts'
+import { combinedReply, ledgerChange, wholeNote } from '../../slo/edit.ts'
 import { lengthOf } from '../../slo/ledger.ts'
 import { isAlike, readIncidents } from '../../slo/log-incident.ts'
 import { checkFailed } from '../../slo/traffic.ts'
@@ -27,10 +26,12 @@ import {
   NO_SUBJECT,
   type Review,
   type ReviewedIncident,
+  type Snapshot,
   serviceOf,
   unloggedOf,
 } from '../record/review.ts'
 import { undoCall } from '../record/undo.ts'
+import { withReceipt } from './reply.ts'
 
 /** Times to log on one SLO. */
 interface Part {
@@ -139,17 +140,35 @@ export async function logIncident(values: Raw, context: Context): Promise<Reply>
   const undo = saved
     ? undoCall({ ...saved, incidents: moved.added, unlogged: moved.unlogged, lines: [] }, context)
     : undefined
-  const details = Object.entries(detailsOf({ ...values, failed: undefined })).map(
-    ([detail, value]) => `${capitalized(detail)}: ${value}.`,
+  const isNew = moved.added.length > 0
+  const changes = await Promise.all(
+    parts.map(({ slo }) => {
+      const logged = moved.logged.flatMap((each) => (each.slo === slo ? each.incident : []))
+      return ledgerChange('Logged', logged, slo, context, { undo, name: values.name })
+    }),
   )
-  const said = [...details, values.note && `Note: ${quoted(values.note, 100)}.`].filter(Boolean).join(' ')
-  const replies = parts.map(({ slo }, at) => {
-    const logged = moved.logged.flatMap((each) => (each.slo === slo ? each.incident : []))
-    const isNew = logged.some(({ revision }) => revision)
-    const more = { undo, said: isNew && !parts[at + 1] ? said : '' }
-    return changedReply(isNew ? 'Logged' : 'I already have', logged, slo, context, values.name, more)
+  const reply = combinedReply(changes, undo, context)
+  const figures = {
+    reply: { ...reply, thread: { ...reply.thread, subject } },
+    balances: new Map(changes.map(({ reply: { answer }, balance }) => [answer.name, balance])),
+  }
+  const key = { ...placeKey(context.asker), review: '' }
+  const empty = { key, subject: NO_SUBJECT, slo: parts[0]?.slo, incidents: [], lines: [], clock }
+  const record = belongs && known && (isNew || hasSeveralServices(known)) ? known : empty
+  const receipt = { before: record, after: recordAfter(record, moved), lead: isNew ? undefined : 'I already have' }
+  return withReceipt(figures, { ...receipt, remark: leftOutText(review, context) }, context)
+}
+
+/** The record with the logged incidents in place of those that they were. */
+function recordAfter(before: Snapshot, { logged }: Moved): Snapshot {
+  const slo = hasSeveralServices(before) ? before.slo : logged[0]?.slo
+  const added = logged.map((entry): ReviewedIncident => {
+    const was = before.incidents.find(({ id }) => id === entry.was)
+    const service = entry.slo.name === slo?.name ? undefined : { name: entry.slo.name, slo: entry.slo }
+    return { ...entry.incident, id: entry.incident.number, service, detected: was?.detected }
   })
-  const reply = repliesAsOne(await Promise.all(replies), undo, context)
-  const leftOut = leftOutText(review, context)
-  return { ...(leftOut ? withLine(reply, leftOut) : reply), thread: { ...reply.thread, subject } }
+  const isReplaced = ({ id }: ReviewedIncident): boolean =>
+    logged.some(({ was, incident }) => [was, incident.number].includes(id))
+  const incidents = [...before.incidents.filter((each) => !isReplaced(each)), ...added]
+  return { ...before, slo, service: slo ? undefined : before.service, incidents }
 }

@@ -5,7 +5,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { confirmation, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
-import { buttons, buttonsOf, isRow, type Reply, text } from '../../../declarations/reply.ts'
+import { buttons, buttonsOf, isRow, type Reply } from '../../../declarations/reply.ts'
 import { monthOf } from '../../../values/day.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { targetAnswer } from '../../../values/slo-answers.ts'
@@ -109,23 +109,18 @@ export const logFirst = form({
     // Whoever presses second mustn't change the target that the first has saved.
     const saved = (await hasSlo(context)) ? undefined : await set.call(defined({ name, target, window }), context)
     const logged = await once.call({ ...values, name, when, after: '0' }, context)
-    const [[said], [first, ...rest]] = [saved?.blocks ?? [], logged.blocks]
-    if (said?.kind !== 'text' || first?.kind !== 'text') return logged
+    if (!saved) return logged
     // Without its SLO the thread has no target, so that's told again.
     const undos = [
       sloCall('tell', { when: values.when, share: values.share, target, window }),
-      saved?.thread?.undo,
+      saved.thread?.undo,
       logged.thread?.undo,
     ]
     const undo = homeCall('undo-all', { calls: printJson(undos.filter(Boolean)) })
     const others = buttonsOf(logged).filter(({ label }) => label !== 'Undo')
     return {
       ...logged,
-      blocks: [
-        text(...first.text, '\n', ...said.text),
-        ...rest.filter((block) => !isRow(block)),
-        ...buttons([context.button('Undo', undo), ...others]),
-      ],
+      blocks: [...saved.blocks.filter((block) => !isRow(block)), ...buttons([context.button('Undo', undo), ...others])],
       thread: { ...logged.thread, undo },
     }
   },

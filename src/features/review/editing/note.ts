@@ -7,17 +7,15 @@ import { type Kind, needed, optional } from '../../../declarations/option.ts'
 import { drop } from '../../../declarations/question.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
-import { countText, plural } from '../../../format/numbers.ts'
+import { countText } from '../../../format/numbers.ts'
 import { clean } from '../../../format/text.ts'
-import { actionText } from '../../../replies/action-text.ts'
-import type { ReviewLine } from '../../../store/schema.ts'
 import { beginsWithVerb } from '../../../values/actions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { dueDay } from '../../../values/due-day.ts'
 import { leadingWords } from '../../../values/leading.ts'
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
 import { readPostmortem } from '../../../values/review/document.ts'
-import { CAUSES, KINDS, kindOfLabel, type LineKind } from '../../../values/review/kinds.ts'
+import { CAUSES, kindOfLabel, type LineKind } from '../../../values/review/kinds.ts'
 import { BULLET, type LineToKeep, linesToKeep } from '../../../values/review/labels.ts'
 import { JUST_NOW, meansNow } from '../../../values/review/words.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
@@ -25,30 +23,17 @@ import { lacksZero } from '../../../values/timeline/relative.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { findTimeline } from '../../../values/timeline/timeline.ts'
 import { WHICH } from '../../slo/edit.ts'
-import { dayText } from '../../slo/incident-time.ts'
 import { keepPaste, keepPostmortem } from '../imports/paste.ts'
 import { entryFor } from '../questions/failures.ts'
 import { addLine, type Draft, type Edit } from '../record/edits.ts'
 import { ACTION_FIELDS, optionsOf } from '../record/fields.ts'
 import { findReview, pointerTo, type Which } from '../record/find.ts'
 import { freeText, lineKind, NOTE_EXAMPLE, ownWords } from '../record/options.ts'
-import { distanceTo, linesOf, loggedOf, type Review } from '../record/review.ts'
-import { saveEdits } from '../record/save.ts'
-import { threadAfter } from '../record/thread.ts'
-import { nameOf, shortened, withStop } from '../views/wording.ts'
-import { addedReply, expiryText, linesReply } from './reply.ts'
-import { checkTimesAreClear, draftsOf, eventText, liveTimeOf, timedLine, timeOfLine } from './timed-line.ts'
+import { distanceTo, linesOf, type Review } from '../record/review.ts'
+import { type Saved, saveEdits } from '../record/save.ts'
+import { addedReply } from './reply.ts'
+import { checkTimesAreClear, draftsOf, liveTimeOf, timedLine, timeOfLine } from './timed-line.ts'
 import { clockForOptions, type Reading } from './zones.ts'
-
-function keptText(line: ReviewLine, review: Review, askerZone: string): string {
-  const { kind, number, text } = line
-  if (kind === 'timeline') return `Added to the timeline: ${eventText(line, review, askerZone)}.`
-  const own = withStop(shortened(text, 300))
-  if (kind === 'action') return `Action ${number} added: ${withStop(actionText(line, review.clock))}`
-  const old = kind === 'title' ? review.title : review.lines.find(({ id }) => id === line.id)?.text
-  if (old) return `Changed ${KINDS[kind].said} to: ${own} It was ${quoted(old, 120)}.`
-  return `Kept as ${linesOf(review, kind).length > 0 ? KINDS[kind].said.replace(/^the /, 'another ') : KINDS[kind].said}: ${own}`
-}
 
 /** A note with one time of day, during the incident, belongs in its timeline. */
 function isDuring(note: string, review: Review, zone: string): boolean {
@@ -56,8 +41,6 @@ function isDuring(note: string, review: Review, zone: string): boolean {
   const at = stamp && !other && !stamp.until ? timedLine(note, review, zone).at : undefined
   return at !== undefined && review.incidents.some((incident) => incident.clocked && distanceTo(incident, at) === 0)
 }
-
-const MOST_REPEATED = 4
 
 /** When a timeline that counts from "T+0" began, or when one line happened. */
 const time: Kind<string> = {
@@ -198,25 +181,18 @@ export async function keepText(given: Kept, which: Which, context: Context, call
     )
   }
   const saved = await saveEdits(review, lines.flatMap(editsOf), context)
-  const kept = saved.lines
-  if (kept.length === 0)
-    return linesReply('The review already has that.', 'none', [], threadAfter(review, context), context)
-  const said =
-    kept.length > MOST_REPEATED
-      ? `Kept ${plural(kept.length, kept.every((line) => line.kind === 'action') ? 'action' : 'line')} with the review.`
-      : kept.map((line) => keptText(line, review, zone)).join('\n')
-  const [incident] = loggedOf(review)
-  const isKnown = !incident || context.thread.subject?.incidents.includes(incident.number)
-  const where = isKnown
-    ? expiryText(review)
-    : ` That's for #${incident.number} on ${nameOf(review)} (${dayText(incident.startsAt, review.clock)}).`
-  const cause = kept.findLast((line) => CAUSES.includes(line.kind))
+  return keptReply(saved, remark, context)
+}
+
+function keptReply(saved: Saved, remark: string, context: Context): Reply {
+  const { review, lines } = saved
+  const cause = lines.findLast((line) => CAUSES.includes(line.kind))
   const entry = cause && entryFor(cause.text, context)
   const term = cause && { term: { ids: entry ? [entry.id] : [], shown: [], isGuess: true as const } }
-  const assign = kept.some((line) => line.kind === 'action' && !(line.owner && line.due))
+  const assign = lines.some((line) => line.kind === 'action' && !(line.owner && line.due))
     ? context.button('Set owner and due day', sloCall('record', { ...pointerTo(review), part: 'owners' }))
     : undefined
-  return addedReply(`${said}${remark && ` ${remark}`}${where}`, saved, context, term, assign)
+  return addedReply(saved, context, { remark, thread: term, next: assign })
 }
 
 const LONGEST_POSTMORTEM = 100_000

@@ -1,23 +1,30 @@
-// Saves edits and replies with before and after and one Undo. Also says what edits would do, for the question before a drastic one.
+// Saves edits, and replies with a receipt and one Undo. Also says what edits would do, for the question before a drastic one.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { Call, Choice } from '../../../declarations/call.ts'
 import type { Effect } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { quoted } from '../../../declarations/refusal.ts'
-import { type Button, buttons, type Reply, text, withFirstButton } from '../../../declarations/reply.ts'
+import {
+  type Button,
+  buttons,
+  present,
+  type Receipt,
+  type Reply,
+  text,
+  withFirstButton,
+} from '../../../declarations/reply.ts'
 import type { Thread } from '../../../declarations/thread.ts'
-import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
-import { NOTHING_CHANGED } from '../../../replies/no-change.ts'
-import type { ReviewLine } from '../../../store/schema.ts'
+import type { ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
-import { changedReply, undoCallFor } from '../../slo/edit.ts'
+import { type Logged, ledgerChange, undoCallFor } from '../../slo/edit.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { lengthOf } from '../../slo/ledger.ts'
 import { phasesBetween, phasesOf } from '../../slo/phases.ts'
-import { changesBetween, lineTitle } from '../record/changes.ts'
+import { changesBetween, differenceText, lineTitle, pairedIncidents } from '../record/changes.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { fieldsOfLine, type linesAnswer } from '../record/json.ts'
 import {
@@ -27,38 +34,32 @@ import {
   loggedOf,
   type Review,
   type ReviewedIncident,
+  serviceOf,
 } from '../record/review.ts'
 import { type Saved, saveEdits } from '../record/save.ts'
 import { threadAfter } from '../record/thread.ts'
 import { changesUnlogged, undoCall } from '../record/undo.ts'
-import { stateReply } from '../views/state.ts'
+import { type Figures, figuresOf } from '../views/state.ts'
 import { linesLeftBehind } from './left-behind.ts'
 
-/** So many changes are said back one by one. */
-const MOST_SAID = 6
-
-/** What became of the incidents, in a word. */
-function leadOf({ before, review, changes }: Saved, isLogged: boolean): string {
-  if (!changes.some(({ spends }) => spends)) return isLogged ? 'Noted for' : 'Noted'
-  if (review.incidents.length > before.incidents.length) return isRunning(review) ? 'Noted' : 'Down'
-  if (review.incidents.length < before.incidents.length) return isLogged ? 'Removed' : 'The review now has'
+/** What became of logged incidents in a word, for the channel that owns them. */
+function leadOf({ before, review, changes }: Saved): string {
+  if (!changes.some(({ spends }) => spends)) return 'Noted for'
   if (isRunning(before)) return isRunning(review) ? 'Updated' : 'Ended'
   return isRunning(review) ? 'Reopened' : 'Corrected'
 }
 
-interface Extras {
-  /** In place of the usual word for what became of the incidents. The budget then follows it in any case. */
-  readonly lead?: string
-  /** In place of before and after. */
-  readonly said?: string
-  /** Follows before and after, such as how a time was read. */
+interface Extras extends Pick<Receipt, 'lead'> {
+  /** What the record doesn't show, such as how a time was read. */
   readonly remark?: string
-  /** Another reading of the same words. */
+  /** Another reading of the same words, or a next step. */
   readonly instead?: Choice | undefined
   /** Throws a Refusal if the review, as it's stored by now, mustn't get these edits. */
   readonly check?: (stored: Review) => void
   /** The SLO's name as it was typed. */
   readonly name?: string | undefined
+  /** The service and the target that the thread had, if the call has given the review new ones before its edits. */
+  readonly oldTerms?: Pick<Review, 'service' | 'target'>
 }
 
 export async function editReply(
@@ -68,28 +69,27 @@ export async function editReply(
   extras: Extras = {},
 ): Promise<Reply> {
   const saved = await saveEdits(review, edits, context, extras.check)
-  const reply = withChanged(await replyTo(saved, edits, extras, context), saved, context)
+  const figures = await figuresAfter(saved, edits, extras, context)
+  const before = { ...saved.before, ...extras.oldTerms }
+  const reply = withChanged(withReceipt(figures, { ...extras, before, after: saved.review }, context), saved, context)
   const next = extras.instead ?? leftBehind(saved)
   return next ? withFirstButton(reply, context.button(next.label, next.call)) : reply
+}
+
+/** The reply with the receipt that its text is drawn from, once all calls of the message are made. */
+export function withReceipt(
+  { reply, balances }: Figures,
+  { before, after, lead, remark }: Pick<Receipt, 'before' | 'after' | 'lead'> & Pick<Extras, 'remark'>,
+  { thread: { subject } }: Context,
+): Reply {
+  const isDetour = loggedOf(before).some(({ number, service }) => !service && !subject?.incidents.includes(number))
+  return { ...reply, receipts: [{ before, after, isDetour, lead, balances, remarks: present([remark]) }] }
 }
 
 function leftBehind({ before, review: { incidents }, lines }: Saved): Choice | undefined {
   if (incidents.length !== before.incidents.length || lines.some(({ kind }) => kind === 'timeline')) return undefined
   const [move] = before.incidents.flatMap((old, nth) => linesLeftBehind(old, incidents[nth] ?? old, before) ?? [])
   return move && { ...move, label: `${move.label} too` }
-}
-
-/** Before and after, a line for each change. */
-function changesText({ before, review, changes, incidents }: Saved): string {
-  // A new or removed incident stands in the first line of the reply.
-  const isInLead =
-    (incidents.length > 0 && !hasSeveralServices(before)) || review.incidents.length > before.incidents.length
-  const each = changes.flatMap(({ said, spends, isNew, removes }) =>
-    isInLead && spends && (isNew || removes) ? [] : said,
-  )
-  const all = [...new Set(each)]
-  const more = all.length > MOST_SAID ? [`And ${plural(all.length - MOST_SAID, 'more change')}.`] : []
-  return [...all.slice(0, MOST_SAID), ...more].join('\n')
 }
 
 /** The incidents that these edits named and left as they were. After a join that's the one that had the others inside it. */
@@ -104,60 +104,63 @@ function unchangedBy(edits: readonly Edit[], { review, changes, incidents }: Sav
 const changesBudget = ({ before, review, changes }: Saved): boolean =>
   changes.some(({ spends }) => spends) || before.slo?.key !== review.slo?.key || before.target !== review.target
 
-/** Only a change to the budget is answered with the budget. Any other says no more than what changed. */
-async function replyTo(saved: Saved, edits: readonly Edit[], extras: Extras, context: Context): Promise<Reply> {
-  const { review, changes, incidents } = saved
-  const said = [extras.said ?? changesText(saved), extras.remark].filter(Boolean).join(' ')
-  const reply = await wholeReply(saved, edits, { ...extras, said }, context)
-  if (extras.lead || changesBudget(saved)) return reply
-  const undo = reply.thread?.undo
-  const where = (hasSeveralServices(review) ? [] : incidents).map(
-    ({ number }) => ` That's for #${number} on ${review.slo?.name}.`,
-  )
-  const own = changes.length > 0 ? said : `${NOTHING_CHANGED} ${extras.remark ?? ''}`
-  return { ...reply, blocks: [text(own.trim(), ...where), ...buttons([undo && context.button('Undo', undo)])] }
+/** Only a change to the budget shows the budget. The JSON of any other change has it all the same. */
+async function figuresAfter(saved: Saved, edits: readonly Edit[], extras: Extras, context: Context): Promise<Figures> {
+  const figures = await allFigures(saved, edits, extras, context)
+  if (extras.lead || extras.oldTerms || changesBudget(saved)) return figures
+  const undo = figures.reply.thread?.undo
+  return withoutBudget({ ...figures.reply, blocks: buttons([undo && context.button('Undo', undo)]) })
 }
 
-/** With the budget for a change to the ledger or to what the thread was told, and with its lines for any other. */
-async function wholeReply(
-  saved: Saved,
-  edits: readonly Edit[],
-  { lead, said = '', name }: Extras,
-  context: Context,
-): Promise<Reply> {
-  const { review, changes, incidents, lines } = saved
+const withoutBudget = (reply: Reply): Figures => ({ reply, balances: new Map() })
+
+/** The services whose incidents now spend something else. */
+function servicesHit({ before, review }: Saved): string[] {
+  return pairedIncidents(before, review).flatMap(({ old, next }) => {
+    const [from, to] = [old && serviceOf(before, old), next && serviceOf(review, next)]
+    const isSame = old && next && !differenceText(old, next, review.clock) && isDeepStrictEqual(from, to)
+    return isSame ? [] : present([from?.name, to?.name])
+  })
+}
+
+async function allFigures(saved: Saved, edits: readonly Edit[], extras: Extras, context: Context): Promise<Figures> {
+  const { before, review, changes, incidents, lines } = saved
   const undo = undoCall(saved, context)
   const thread = { ...threadAfter(review, context), undo }
   const unchanged = unchangedBy(edits, saved)
-  const rows = [
-    ...incidents,
-    ...loggedOf({ incidents: unchanged }).map((incident) => ({
-      ...incident,
-      removed: 0 as const,
-      revision: undefined,
-    })),
-  ]
-  if (hasSeveralServices(review) || hasSeveralServices(saved.before)) {
-    const isOfOutages = rows.length > 0 || changesUnlogged(saved) || unchanged.length > 0
-    if (isOfOutages) return stateReply(lead?.replace(/ as$/, '') ?? leadOf(saved, false), said, review, undo, context)
-  }
-  if (review.slo && rows.length > 0) {
-    const kept = rows.filter(({ removed }) => !removed)
-    const shown = kept.length > 0 ? kept : rows
-    const isUnshown = incidents.some((row) => !shown.includes(row))
-    const more = {
-      said,
-      undo: undo ?? (isUnshown ? undoCallFor(incidents, review.slo.name) : undefined),
-      clock: review.clock,
-    }
-    const reply = await changedReply(lead ?? leadOf(saved, true), shown, review.slo, context, name, more)
-    const isStillReviewed = review.incidents.length > 0 && thread.subject
-    return isStillReviewed ? { ...reply, thread: { ...reply.thread, subject: thread.subject } } : reply
-  }
-  if (changesUnlogged(saved) || unchanged.length > 0)
-    return stateReply(lead ?? leadOf(saved, false), said, review, undo, context)
+  const rows = [...incidents, ...loggedOf({ incidents: unchanged }).map((each) => ({ ...each, revision: undefined }))]
+  const isOfUnlogged = changesUnlogged(saved) || unchanged.length > 0 || extras.oldTerms !== undefined
+  if ((hasSeveralServices(review) || hasSeveralServices(before)) && (rows.length > 0 || isOfUnlogged))
+    return figuresOf(review, undo, context, extras.lead ? undefined : servicesHit(saved))
+  if (review.slo && rows.length > 0) return loggedFigures(rows, review.slo, saved, thread, extras, context)
+  if (isOfUnlogged) return figuresOf(review, undo, context)
   const change = changes.length === 0 ? 'none' : lines.every(({ removed }) => removed) ? 'dropped' : 'changed'
-  return linesReply(said, change, lines, thread, context)
+  return withoutBudget(linesReply('', change, lines, thread, context))
+}
+
+async function loggedFigures(
+  rows: readonly Logged[],
+  slo: SloRow,
+  saved: Saved,
+  { subject, undo }: Thread,
+  { name }: Extras,
+  context: Context,
+): Promise<Figures> {
+  const { review, incidents } = saved
+  const kept = rows.filter(({ removed }) => !removed)
+  const isPartlyRemoved = kept.length > 0 && kept.length < rows.length
+  const more = {
+    undo: undo ?? (isPartlyRemoved ? undoCallFor(incidents, slo.name) : undefined),
+    clock: review.clock,
+    name,
+  }
+  const [lead, shown] = kept.length > 0 ? [leadOf(saved), kept] : ['Removed', rows]
+  const { reply, balance } = await ledgerChange(lead, shown, slo, context, more)
+  const isStillReviewed = review.incidents.length > 0 && subject
+  return {
+    reply: isStillReviewed ? { ...reply, thread: { ...reply.thread, subject } } : reply,
+    balances: new Map([[slo.name, balance]]),
+  }
 }
 
 /** Tells the SLO's channel of the logged incidents that have changed. */
@@ -184,12 +187,6 @@ export function withChanged(reply: Reply, saved: Saved, { asker }: Context): Rep
   return { notices: noticesOf(saved), ...reply, changed }
 }
 
-/** Says once, with its first line, that a review without a logged incident expires. */
-export const expiryText = (review: Review): string =>
-  review.lines.length === 0 && loggedOf(review).length === 0
-    ? ' Unless you log the incident, I forget this review after 30 days.'
-    : ''
-
 /** Tells the channel what became of some lines. It has an Undo if the thread has one. */
 export function linesReply(
   said: string,
@@ -203,16 +200,26 @@ export function linesReply(
   const answer: z.infer<typeof linesAnswer> = { type: 'review-lines', change, lines: lines.map(fieldsOfLine) }
   return {
     public: true,
-    blocks: [text(said), ...buttons([next, undo && context.button('Undo', undo)])],
+    blocks: [...present([said && text(said)]), ...buttons([next, undo && context.button('Undo', undo)])],
     answer,
     thread: { ...thread, undo },
   }
 }
 
-/** The same for lines that were just saved, in the caller's own words. */
-export function addedReply(said: string, saved: Saved, context: Context, more: Thread = {}, next?: Button): Reply {
-  const thread = { ...threadAfter(saved.review, context), ...more, undo: undoCall(saved, context) }
-  return withChanged(linesReply(said, 'added', saved.lines, thread, context, next), saved, context)
+/** The reply to lines that were just added. `thread` has what else the thread should remember. */
+export function addedReply(
+  saved: Saved,
+  context: Context,
+  {
+    remark = '',
+    thread,
+    next,
+  }: { readonly remark?: string; readonly thread?: Thread | undefined; readonly next?: Button | undefined } = {},
+): Reply {
+  const { before, review: after, lines } = saved
+  const kept = { ...threadAfter(after, context), ...thread, undo: undoCall(saved, context) }
+  const reply = linesReply('', lines.length > 0 ? 'added' : 'none', lines, kept, context, next)
+  return withChanged(withReceipt(withoutBudget(reply), { before, after, remark }, context), saved, context)
 }
 
 /** An incident that has been over for longer isn't reopened without a question. */

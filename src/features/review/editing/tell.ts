@@ -32,13 +32,13 @@ import { changesBetween } from '../record/changes.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { INCIDENT_FIELDS, optionsOf, REVIEW_FIELDS } from '../record/fields.ts'
 import { reviewOf } from '../record/load.ts'
-import { byService, hasOutage, isRunning, loggedOf, NO_SUBJECT, type Review, serviceOf } from '../record/review.ts'
+import { byService, hasOutage, loggedOf, NO_SUBJECT, type Review, serviceOf } from '../record/review.ts'
 import { serviceNamed, whichService } from '../record/services.ts'
-import { stateReply } from '../views/state.ts'
+import { figuresOf } from '../views/state.ts'
 import { editIncident } from './edit-incident.ts'
 import { incidentEdits, NEW_VALUES } from './incident-edits.ts'
 import { PHASES } from './log.ts'
-import { editReply, linesReply } from './reply.ts'
+import { editReply, linesReply, withReceipt } from './reply.ts'
 import { clockForOptions } from './zones.ts'
 
 export const tell = form({
@@ -94,7 +94,7 @@ export const tell = form({
 })
 
 /** Saves and answers a call on a review of one service, which may only name its terms or its details. */
-function onlyServiceReply(
+async function onlyServiceReply(
   review: Review,
   edits: readonly Edit[],
   args: Terms & Details,
@@ -105,20 +105,20 @@ function onlyServiceReply(
   const details = detailsOf(args)
   const named = review.slo ? { ...review, subject: { ...review.subject, slo: review.slo.name } } : review
   const service = review.slo ? undefined : args.service
-  const isNewService = service && service !== context.thread.subject?.service
-  const said = [isNewService && `Service: ${service}.`, remark].filter(Boolean).join(' ')
+  const { subject } = context.thread
+  const oldTerms = { service: subject?.service ?? subject?.slo, target: subject?.target?.toString() }
   const isChanged = changesBetween(named, applyEdits(named, edits)).length > 0
-  if (isChanged) return editReply(named, edits, context, { remark: said })
+  if (isChanged) return editReply(named, edits, context, { remark, oldTerms })
   // What is said about an incident that the review has already is a correction.
   const [only, other] = review.incidents
   const hasDetails = Object.keys(details).length > 0
   const hasTerms = (args.target ?? args.window ?? args.name ?? (review.slo && args.service)) !== undefined
   if (hasTerms ? hasDetails && other : hasDetails || (only && service))
     return editIncident.call(defined({ ...details, service, target: review.slo ? undefined : raw.target }), context)
-  const lead = isRunning(review) ? 'Noted' : 'Down'
-  return only && hasDetails
-    ? editReply(named, [{ op: 'change-incident', id: only.id, set: details }], context, { lead, remark: said })
-    : stateReply(lead, said, named, undefined, context)
+  if (only && hasDetails)
+    return editReply(named, [{ op: 'change-incident', id: only.id, set: details }], context, { remark, oldTerms })
+  const receipt = { before: { ...named, ...oldTerms }, after: named, remark }
+  return withReceipt(await figuresOf(named, undefined, context), receipt, context)
 }
 
 const isTwin = (known: Incident, told: Incident, { zone }: Clock): boolean =>

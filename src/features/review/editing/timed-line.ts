@@ -1,10 +1,10 @@
-// A line that is added by itself: when it happened, what it's stored as, and how it's said back.
+// A line that is added by itself: when it happened, and what it's stored as.
 
 import { type Call, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { mention } from '../../../format/mentions.ts'
-import type { Ms, ReviewLine } from '../../../store/schema.ts'
+import type { Ms } from '../../../store/schema.ts'
 import { actionsIn, owner } from '../../../values/actions.ts'
 import { dueDayIn } from '../../../values/due-day.ts'
 import { LESSONS } from '../../../values/review/kinds.ts'
@@ -19,9 +19,8 @@ import { type Role, roleOf } from '../../../values/timeline/roles.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import type { Draft } from '../record/edits.ts'
-import { distanceTo, isRunning, nearest, type Review } from '../record/review.ts'
+import { distanceTo, isRunning, type Review } from '../record/review.ts'
 import { eventsOf } from '../views/events.ts'
-import { minutesText, sinceStartText, zoneLabel } from '../views/wording.ts'
 
 /** Reads a time of day on the day of the incident. Throws a Refusal if the text has none. */
 export function timedLine(line: string, review: Review, askerZone: string): TimedLine & { readonly zone: string } {
@@ -113,20 +112,6 @@ export const timelineDraft = ({ at, until, text }: TimedLine, zone: string, role
   zone,
   role,
 })
-
-/** "14:10 paged, 8 minutes after the start" */
-export function eventText({ happenedAt, zone, text }: ReviewLine, review: Review, askerZone: string): string {
-  const at = happenedAt ?? 0
-  const time = `${clockText(at, zone ?? askerZone)}${zone && zone !== askerZone ? ` ${zoneLabel(zone)}` : ''}`
-  const said = `${time} ${text.replace(/\.$/, '')}`
-  const incident = nearest(
-    review.incidents.filter(({ clocked }) => clocked),
-    at,
-  )
-  if (!incident || at === incident.startsAt) return said
-  if (at > (incident.endsAt ?? at)) return `${said}, ${minutesText(distanceTo(incident, at))} after the end`
-  return `${said}, ${sinceStartText(at, incident)}`
-}
 
 /**
  * What a line is stored as. A list of actions becomes several, and a line of the timeline needs a time.

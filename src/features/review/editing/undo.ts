@@ -16,7 +16,7 @@ import { readOutages } from '../../../values/outage/options.ts'
 import { FIELDS, KINDS } from '../../../values/review/kinds.ts'
 import { readUnlogged, toldText, type Unlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
-import { repliesAsOne, WHICH } from '../../slo/edit.ts'
+import { WHICH } from '../../slo/edit.ts'
 import { earlier, isAsLeftBy } from '../../slo/history.ts'
 import { confirmUndo, lateText, SURE } from '../../slo/late-undo.ts'
 import { doubtAbout, STILL_IN_REVIEW, type Undone, undoneIncidents, undoneReply } from '../../slo/undo.ts'
@@ -26,8 +26,8 @@ import { freeText } from '../record/options.ts'
 import { NO_SUBJECT, type Review } from '../record/review.ts'
 import { threadOf } from '../record/thread.ts'
 import { heldSchema, withTermsRestored } from '../record/undo.ts'
-import { stateReply } from '../views/state.ts'
-import { linesReply } from './reply.ts'
+import { figuresOf } from '../views/state.ts'
+import { linesReply, withReceipt } from './reply.ts'
 
 const OPTIONS = {
   review: needed(freeText, 'The review'),
@@ -117,9 +117,7 @@ async function ledgerReply(
   review: Review | undefined,
   context: Context,
 ): Promise<Reply> {
-  const bySlo = [...Map.groupBy(logged, ({ slo }) => slo.name).values()]
-  const replies = bySlo.map((each, at) => undoneReply(each, isKept && !bySlo[at + 1] ? STILL_IN_REVIEW : '', context))
-  const reply = repliesAsOne(await Promise.all(replies), undefined, context)
+  const reply = await undoneReply(logged, isKept ? STILL_IN_REVIEW : '', context)
   if (!review?.incidents[0]) return reply
   return { ...reply, thread: { ...reply.thread, ...(isKept ? threadOf(review) : { subject: review.subject }) } }
 }
@@ -154,7 +152,10 @@ export const undoLines = form({
     const isShown = subject && (hasOutages || hadZone || values.told || values.names)
     const review = isShown ? await reviewOf({ ...subject, ...(hadZone && { zone: undefined }) }, context) : undefined
     if (logged.length > 0) return ledgerReply(logged, isUnlogging, review, context)
-    if (review?.incidents[0] && hasOutages) return stateReply('Restored', '', review, undefined, context)
+    if (review?.incidents[0] && hasOutages) {
+      const figures = await figuresOf(review, undefined, context)
+      return withReceipt(figures, { before: review, after: review, lead: 'Restored' }, context)
+    }
     const isOutageBack = lines.length === 0 && unlogged.some(({ removed }) => !removed)
     const said = `Undone. I ${isOutageBack ? 'restored the outage' : linesText(lines)}.`
     return linesReply(said, 'undone', lines, review ? threadOf(review) : {}, context)

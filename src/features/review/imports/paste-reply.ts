@@ -10,8 +10,9 @@ import { printImpact } from '../../../values/outage/print.ts'
 import type { Timeline } from '../../../values/timeline/timeline.ts'
 import { targetsIn } from '../../../values/values.ts'
 import { isFullOutage } from '../../slo/incident.ts'
-import { expiryText, withChanged } from '../editing/reply.ts'
+import { withChanged } from '../editing/reply.ts'
 import { askForLine } from '../offers/pick-times.ts'
+import { loggedOf } from '../record/review.ts'
 import type { saveEdits } from '../record/save.ts'
 import { undoCall } from '../record/undo.ts'
 import { withUncounted } from '../record/waiting.ts'
@@ -42,10 +43,11 @@ export function skippedText(skipped: readonly string[]): string {
 
 function keptText({ before, timeline }: Plan, { saved, service, skipped }: Kept): string {
   const added = saved.lines
+  const expires = before.lines.length === 0 && loggedOf(before).length === 0
   const ofLines =
     added.length === 0
       ? 'I already had those lines.'
-      : `I kept ${plural(added.length, 'line')} with the review${expiryText(before) && ", for 30 days unless it's logged"}.`
+      : `I kept ${plural(added.length, 'line')} with the review${expires ? ", for 30 days unless it's logged" : ''}.`
   const kept = service ? `Service: ${service}. ${ofLines}` : ofLines
   const unread = `${timeline.unread > 0 ? ` I left out ${plural(timeline.unread, 'line')} whose time I can't read.` : ''}${skippedText(skipped)}`
   return `${kept}${unread}`

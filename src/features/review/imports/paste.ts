@@ -4,7 +4,6 @@ import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { drop } from '../../../declarations/question.ts'
 import type { Reply } from '../../../declarations/reply.ts'
-import { plural } from '../../../format/numbers.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Postmortem } from '../../../values/review/document.ts'
 import { linesToKeep } from '../../../values/review/labels.ts'
@@ -47,8 +46,7 @@ export async function keepPostmortem(
   const drafts = postmortem.lines.flatMap((line) => draftsOf(line, review, context)).flatMap(inParts)
   const saved = await saveEdits(review, drafts.map(addLine), context)
   const next = review.incidents.length > 0 ? '' : ' It has no timeline that I can read, so tell me when it was down.'
-  const said = `I kept ${plural(saved.lines.length, 'line')} with the review.${skippedText(postmortem.skipped)}${next}`
-  return addedReply(said, saved, context)
+  return addedReply(saved, context, { remark: `${skippedText(postmortem.skipped)}${next}`.trim() })
 }
 
 function linesOf({ pasted, postmortem }: Paste, { before, timeline, fixed, edges }: Plan, context: Context): Draft[] {

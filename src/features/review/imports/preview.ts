@@ -22,7 +22,6 @@ import {
   withFirstButton,
 } from '../../../declarations/reply.ts'
 import { mention, personOf } from '../../../format/mentions.ts'
-import { plural } from '../../../format/numbers.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import { grouped } from '../../../replies/plain-text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
@@ -295,14 +294,12 @@ async function keptReply(
 ): Promise<Reply> {
   if (ofFacts.length + ofLines.length === 0)
     return linesReply("I haven't kept any of them.", 'none', [], threadAfter(review, context), context)
-  const said = ofLines.length > 0 ? `I kept ${plural(ofLines.length, 'line')} with the review.` : ''
-  if (ofFacts.length > 0)
-    return editReply(review, [...ofFacts, ...ofLines], context, { lead: 'The review now has', said })
+  if (ofFacts.length > 0) return editReply(review, [...ofFacts, ...ofLines], context)
   const saved = await saveEdits(review, ofLines, context)
   if (review.incidents.length > 0 || !saved.lines.some(({ kind }) => kind === 'timeline'))
-    return addedReply(said, saved, context)
+    return addedReply(saved, context)
   const times = context.answerButton('Work them out', timesCall(review))
-  return addedReply(`${said} It doesn't have a start and an end yet.`, saved, context, {}, times)
+  return addedReply(saved, context, { remark: "The review doesn't have a start and an end yet.", next: times })
 }
 
 const ticks = optional(freeText, 'Their numbers')

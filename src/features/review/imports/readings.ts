@@ -191,6 +191,7 @@ export const pickedReading = form({
     const review = await reviewOf(reply.thread?.subject ?? subject, context)
     const undo = reply.thread?.undo
     const times = timesReply(review, { request }, context, [undo && context.button('Undo', undo)])
-    return { ...reply, ...times, thread: { ...reply.thread, ...times.thread } }
+    // `times` says how the outage stands, in place of the receipt.
+    return { ...reply, ...times, receipts: [], thread: { ...reply.thread, ...times.thread } }
   },
 })

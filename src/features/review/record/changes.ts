@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { quoted } from '../../../declarations/refusal.ts'
+import { present } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { durationText, shareText, targetText } from '../../../format/numbers.ts'
 import { capitalized } from '../../../format/text.ts'
@@ -21,30 +22,39 @@ import { minutesText, shortened, sinceStartText, withStop } from '../views/wordi
 import { detectedAt } from './detection.ts'
 import { ACTION_FIELDS, entriesOf, type FieldDeclaration, INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
 import { timeBeside } from './moments.ts'
-import { hasSeveralServices, type Review, type ReviewedIncident, serviceOf } from './review.ts'
+import { hasSeveralServices, type ReviewedIncident, type Snapshot, serviceOf } from './review.ts'
 
 export interface Change {
+  /** `terms` are the service and its target, and a `field` is any other single value, such as the severity. */
+  readonly topic: 'outage' | 'detection' | 'terms' | 'field' | 'line'
   /** What changed, without anybody's words: "the times", "action 2". */
   readonly what: string
   /** "End 14:49 → 14:55, so 47 → 53 minutes." */
   readonly said: string
+  /** The line as it is now, unless it was dropped. */
+  readonly line?: ReviewLine
   readonly isNew?: true
   readonly removes?: true
   /** It changes what was spent. */
   readonly spends?: true
 }
 
-export function changesBetween(before: Review, after: Review): readonly Change[] {
-  const shown = (review: Review) => ({
+const { service: SERVICE, target: TARGET, ...OWN_FIELDS } = REVIEW_FIELDS
+const TERMS = { service: SERVICE, target: TARGET }
+
+export function changesBetween(before: Snapshot, after: Snapshot): readonly Change[] {
+  const shown = (review: Snapshot) => ({
     ...review,
     zone: review.clock.zone,
     service: review.service ?? review.slo?.name,
   })
+  // Among several services each has its own target, and a saved SLO has taken the place of a mere one.
+  const hasOwnTarget = !hasSeveralServices(before) && !after.slo
+  const terms = fieldChanges(TERMS, shown(before), { ...shown(after), target: (hasOwnTarget ? after : before).target })
   return [
-    ...paired(before.incidents, after.incidents).flatMap(([old, next]) => incidentChanges(old, next, before, after)),
-    ...fieldChanges(REVIEW_FIELDS, shown(before), shown(after)).filter(
-      ({ what }) => what !== 'the target' || !hasSeveralServices(before),
-    ),
+    ...pairedIncidents(before, after).flatMap(({ old, next }) => incidentChanges(old, next, before, after)),
+    ...fieldChanges(OWN_FIELDS, shown(before), shown(after)),
+    ...terms.map((change): Change => ({ ...change, topic: 'terms' })),
     ...pairedLines(before.lines, after.lines).flatMap(([old, next]) => lineChanges(old, next, after.clock)),
   ]
 }
@@ -57,6 +67,28 @@ function paired<T extends { readonly id: number }>(before: readonly T[], after: 
     ...before.map((old): Pair<T> => [old, after.find(({ id }) => id === old.id)]),
     ...added.map((next): Pair<T> => [undefined, next]),
   ]
+}
+
+/** An incident before and after. One of the two is missing if it's new or gone. */
+export interface IncidentPair {
+  readonly old: ReviewedIncident | undefined
+  readonly next: ReviewedIncident | undefined
+}
+
+/** Logging gives an incident another id, but to people it's the same one. */
+export function pairedIncidents(before: Snapshot, after: Snapshot): IncidentPair[] {
+  const pairs = paired(before.incidents, after.incidents)
+  const logged = new Set(pairs.flatMap(([old, next]) => (!old && next?.number ? next : [])))
+  const loggedAs = (old: ReviewedIncident): ReviewedIncident | undefined => {
+    const [nearest] = [...logged]
+      .filter(({ service }) => service?.name === old.service?.name)
+      .sort((a, b) => Math.abs(a.startsAt - old.startsAt) - Math.abs(b.startsAt - old.startsAt))
+    if (nearest) logged.delete(nearest)
+    return nearest
+  }
+  return pairs
+    .map(([old, next]) => ({ old, next: next ?? (old?.number === 0 ? loggedAs(old) : undefined) }))
+    .filter(({ old, next }) => old || !next?.number || logged.has(next))
 }
 
 /** A line that gets another kind is stored anew, but to people it's the same line, also with a reason added. */
@@ -74,58 +106,46 @@ function fieldChanges<Name extends string>(
   fields: Readonly<Record<Name, FieldDeclaration>>,
   ...records: readonly NoInfer<{ readonly [N in Name]?: string | null | undefined }>[]
 ): Change[] {
-  return entriesOf(fields).flatMap(([name, { label, shown = String }]) => {
+  return entriesOf(fields).flatMap(([name, { label, shown = String }]): Change | [] => {
     const [old, next] = records.map((record) => record[name] || undefined)
     const what = `the ${label.toLowerCase()}`
     if (old === next) return []
-    if (next === undefined) return { what, said: `Dropped ${what}.`, removes: true }
-    return { what, said: `${label}${old === undefined ? ':' : ` ${shown(old)} →`} ${shown(next)}.` }
+    if (next === undefined) return { topic: 'field', what, said: `Dropped ${what}.`, removes: true }
+    if (old === undefined) return { topic: 'field', what, said: `${label}: ${shown(next)}.`, isNew: true }
+    return { topic: 'field', what, said: `${label} ${shown(old)} → ${shown(next)}.` }
   })
 }
 
-const TERMS = { service: REVIEW_FIELDS.service, target: REVIEW_FIELDS.target }
 const NOTE_FIELD = { note: { ...REVIEW_FIELDS.title, label: 'Note' } }
 
 function incidentChanges(
   old: ReviewedIncident | undefined,
   next: ReviewedIncident | undefined,
-  before: Review,
-  after: Review,
+  before: Snapshot,
+  after: Snapshot,
 ): Change[] {
   const { clock } = after
-  const what = 'an outage'
-  const of = hasSeveralServices(before) ? ` for ${serviceOf(before, old).name}` : ''
-  if (!next)
-    return old ? [{ what, said: `Removed${of}: ${incidentText(old, clock)}.`, removes: true, spends: true }] : []
-  if (!old)
-    return [
-      { what, said: `Down: ${incidentText(next, clock)}.`, isNew: true, spends: true },
-      ...fieldChanges(INCIDENT_FIELDS, { failed: next.failed }, next),
-    ]
-  const [from, to] = [serviceOf(before, old), serviceOf(after, next)]
+  const outage = { topic: 'outage', what: 'an outage', spends: true } as const
   const isSeveral = hasSeveralServices(before)
-  const difference = [
-    differenceText(old, next, clock),
-    ...(isSeveral ? fieldChanges(TERMS, ...[from, to].map(({ name, target }) => ({ service: name, target }))) : []).map(
-      ({ said }) => said,
-    ),
-  ]
-    .filter(Boolean)
-    .join(' ')
+  const of = isSeveral ? ` for ${serviceOf(before, old).name}` : ''
+  if (!next) return old ? [{ ...outage, said: `Removed${of}: ${incidentText(old, clock)}.`, removes: true }] : []
+  // Its count of failed events is part of how an incident is described.
+  const details = fieldChanges({ ...INCIDENT_FIELDS, ...NOTE_FIELD }, { ...old, failed: next.failed }, next)
+  if (!old) return [{ ...outage, said: `Down: ${incidentText(next, clock)}.`, isNew: true }, ...details]
+  const [from, to] = [serviceOf(before, old), serviceOf(after, next)]
   const withService = (words: string): string => (isSeveral ? `${from.name}: ${words}` : words)
-  const times = difference && withService(difference)
+  const terms = fieldChanges(TERMS, ...[from, to].map(({ name, target }) => ({ service: name, target })))
+  const difference = differenceText(old, next, clock)
   const [was, is] = [detectedAt(before, old), detectedAt(after, next)]
-  return [
-    ...(times ? [{ what: 'the outage', said: times, spends: true } as const] : []),
-    ...(was === is || old.detected === next.detected
-      ? []
-      : [{ what: 'the detection', said: detectionText(was, is, next, clock) }]),
-    ...fieldChanges(INCIDENT_FIELDS, { ...old, failed: next.failed }, next),
-    ...fieldChanges({ failed: INCIDENT_FIELDS.failed }, old, next).map(
-      (change): Change => ({ ...change, said: withService(change.said), spends: true }),
+  const isDetectionSet = was !== is && old.detected !== next.detected
+  return present<Change>([
+    difference && { ...outage, what: 'the outage', said: withService(difference) },
+    ...(isSeveral ? terms : []).map(
+      ({ said }): Change => ({ topic: 'terms', what: 'the outage', said: withService(said), spends: true }),
     ),
-    ...fieldChanges(NOTE_FIELD, old, next),
-  ]
+    isDetectionSet && { topic: 'detection', what: 'the detection', said: detectionText(was, is, next, clock) },
+    ...details,
+  ])
 }
 
 /** A time beside the one that it replaces, with its seconds if only those differ. */
@@ -136,7 +156,7 @@ function timeAgainst(at: Ms, other: Ms, zone: string): string {
     : timeBeside(at, other, zone)
 }
 
-function detectionText(was: Ms | undefined, is: Ms | undefined, incident: Incident, { zone }: Clock): string {
+export function detectionText(was: Ms | undefined, is: Ms | undefined, incident: Incident, { zone }: Clock): string {
   const time = (at: Ms, other?: Ms): string =>
     other === undefined ? timeBeside(at, incident.startsAt, zone) : timeAgainst(at, other, zone)
   const next =
@@ -160,8 +180,13 @@ function lengthsText(old: string, next: string): string {
   return `${areMinutes ? old.split(' ')[0] : old} → ${next}`
 }
 
-/** How an incident's times and shares differ. Empty if they don't. */
-function differenceText(before: Incident, after: Incident, clock: Clock): string {
+/** How what an incident spent differs: its times, its shares or its count of failed events. Empty if it doesn't. */
+export function differenceText(before: Incident, after: Incident, clock: Clock): string {
+  const [count] = fieldChanges({ failed: INCIDENT_FIELDS.failed }, before, after)
+  return present([timesDifference(before, after, clock), count?.said]).join(' ')
+}
+
+function timesDifference(before: Incident, after: Incident, clock: Clock): string {
   const [old, next] = [phasesOf(before), phasesOf(after)]
   const work = before.planned === after.planned ? '' : after.planned ? 'Unplanned → planned.' : 'Planned → unplanned.'
   if (haveSamePhases(before, after)) return work
@@ -208,7 +233,8 @@ function phaseDifference(before: Incident, after: Incident, { now, zone }: Clock
     ? [...pair('start ', time('startsAt')), ...end]
     : pair('day ', ({ startsAt }) => dateText(startsAt, zone))
   const length = (each: Incident): string => minutesText(lengthOf(each, now.epochMilliseconds))
-  const lengths = hasEnded ? [] : pair(after.clocked && times.length > 0 ? 'so ' : '', length)
+  const inAll = after.phases ? `${length(after)} in all` : `after ${length(after)}`
+  const lengths = hasEnded ? [inAll] : pair(after.clocked && times.length > 0 ? 'so ' : '', length)
   const rounded = [[...times, ...lengths].join(', '), ...pair('share ', impactText)]
   // A change that rounding hides is still a change.
   const exact = [
@@ -234,11 +260,12 @@ function lineChanges(old: ReviewLine | undefined, next: ReviewLine | undefined, 
   const line = (old ?? next) as ReviewLine
   const what = lineTitle(line, clock)
   const words = (each: ReviewLine): string => withStop(shortened(each.text, 200))
-  if (!next) return [{ what, said: `Dropped ${what}: ${words(line)}`, removes: true }]
+  if (!next) return [{ topic: 'line', what, said: `Dropped ${what}: ${words(line)}`, removes: true }]
   if (old?.kind !== next.kind) {
     const said = next.kind === 'action' ? withStop(actionText(next, clock)) : words(next)
     const kept = `Kept as ${KINDS[next.kind].said}${old ? ` instead of ${KINDS[old.kind].said}` : ''}`
-    return [{ what, said: `${next.kind === 'ruled-out' ? 'Ruled out' : kept}: ${said}`, ...(!old && { isNew: true }) }]
+    const sentence = `${next.kind === 'ruled-out' ? 'Ruled out' : kept}: ${said}`
+    return [{ topic: 'line', what, said: sentence, line: next, ...(!old && { isNew: true }) }]
   }
   const was = {
     owner: `It was ${old.owner}'s.`,
@@ -255,5 +282,5 @@ function lineChanges(old: ReviewLine | undefined, next: ReviewLine | undefined, 
     from !== to &&
       `Moved ${quoted(next.text)} ${timeBeside(from, to, clock.zone)} → ${timeBeside(to, from, clock.zone)}.`,
   ].filter(Boolean)
-  return said.length > 0 ? [{ what, said: said.join(' ') }] : []
+  return said.length > 0 ? [{ topic: 'line', what, said: said.join(' '), line: next }] : []
 }

@@ -27,6 +27,7 @@ import {
   NO_SUBJECT,
   type Review,
   type ReviewedIncident,
+  type Snapshot,
   serviceOf,
   unloggedOf,
 } from './review.ts'
@@ -194,7 +195,7 @@ export function whichOutage(review: Review, call: Call): Refusal {
 }
 
 /** What a button needs to find this review again. One that isn't logged is found through its thread. */
-export const whichOf = ({ subject, slo, incidents }: Review): Which =>
+export const whichOf = ({ subject, slo, incidents }: Snapshot): Which =>
   unloggedOf({ incidents }).length === 0 && subject.incidents.length > 0
     ? { name: slo?.name, incident: subject.incidents.join(',') }
     : {}
@@ -202,7 +203,7 @@ export const whichOf = ({ subject, slo, incidents }: Review): Which =>
 /** A timeline that was pasted into a command has no thread, so its buttons carry what it's about. */
 export const CARRIED = { review: needed(freeText, 'The review'), told: optional(freeText, 'Its outages'), ...WHICH }
 
-export const carried = ({ subject, key }: Review): Record<string, string | undefined> => ({
+export const carried = ({ subject, key }: Snapshot): Record<string, string | undefined> => ({
   review: key.review,
   told: isUnsaved(subject) ? printOutages(subject.told) : undefined,
   name: subject.slo,
@@ -225,7 +226,7 @@ export async function carriedReview(
 /** The options by which a button finds this review again, in any thread. */
 export const POINTER = { ...CARRIED, review: optional(freeText, 'The review') }
 
-export const pointerTo = (review: Review): Record<string, string | undefined> =>
+export const pointerTo = (review: Snapshot): Record<string, string | undefined> =>
   unloggedOf(review).length === 0 && review.incidents.length > 0 ? { ...whichOf(review) } : carried(review)
 
 export const pointedReview = ({ review, ...which }: Args<typeof POINTER>, context: Context): Promise<Review> =>

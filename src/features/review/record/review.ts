@@ -58,6 +58,9 @@ export interface Review extends ReviewFields {
   readonly clock: Clock
 }
 
+/** What is compared to say what has changed. */
+export type Snapshot = Omit<Review, 'waiting'>
+
 export const NO_SUBJECT: Subject = { incidents: [], told: [] }
 
 export const hasOutage = (subject: Subject | undefined): boolean =>

@@ -54,7 +54,7 @@ export function undoCall(saved: Omit<Saved, 'changes'>, context: Context): Call 
   const isSeveral = [before, review].some(hasSeveralServices)
   const isOfReview = held !== undefined || unlogged.length > 0 || (isSeveral && incidents.length > 0)
   const name = review.slo?.name ?? before.slo?.name
-  // For one incident alone, `changedReply` has an Undo that is short enough for a button.
+  // For one incident alone, `ledgerChange` has an Undo that is short enough for a button.
   if (lines.length === 0 && !isOfReview) return incidents.length > 1 ? undoCallFor(incidents, name) : undefined
   return sloCall('undo-lines', {
     review: isOfReview ? review.key.review : lines[0]?.review,

@@ -128,7 +128,9 @@ function factsOf(review: Review): string[] {
   const logged = loggedOf(review)
   const numbers = [
     ...logged.map(({ number }) => `#${number}`),
-    ...(logged.length < review.incidents.length ? [logged[0] ? "the rest isn't logged" : 'not logged'] : []),
+    ...(logged.length < review.incidents.length
+      ? [logged[0] ? "the rest isn't logged" : 'not logged, so kept for 30 days']
+      : []),
   ]
   return present([
     numbers.join(', '),

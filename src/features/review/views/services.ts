@@ -1,9 +1,7 @@
-// Words a review of several services, with a line for each.
+// Words what one of a review's several services has cost.
 
-import { present } from '../../../declarations/reply.ts'
-import { incidentText } from '../../slo/incident.ts'
 import type { Costs } from '../cost.ts'
-import { byService, isRunning, type Review } from '../record/review.ts'
+import { isRunning } from '../record/review.ts'
 import type { ReviewedService } from '../record/services.ts'
 import { cardCostText } from './cost-text.ts'
 
@@ -16,10 +14,3 @@ export function serviceCostText(service: ReviewedService, all: Costs): string {
     .map((cost) => ('problem' in cost ? 'The budget is unknown right now.' : cardCostText(cost, costs)))
     .join(' ')
 }
-
-/** "web: 80 minutes, today 14:00. Took 37% of the budget. …" for each service. */
-export const serviceLines = (review: Review, costs: Costs): string[] =>
-  byService(review).map((service) => {
-    const outages = service.incidents.map((incident) => incidentText(incident, review.clock)).join('; ')
-    return present([`${service.name}: ${outages}.`, serviceCostText(service, costs)]).join(' ')
-  })

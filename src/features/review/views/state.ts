@@ -1,21 +1,20 @@
-// Answers with where a review stands, whether its SLO is saved, only told, or unknown.
+// Works out where a review stands, whether its SLO is saved, only told, or unknown.
 
 import { budgetCall, type Call, sloCall } from '../../../declarations/call.ts'
 import { type Form, findForm } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { pinRaw } from '../../../declarations/form.ts'
 import type { Outage } from '../../../declarations/outage.ts'
-import { buttons, type Reply, spans, type Text, text } from '../../../declarations/reply.ts'
+import { type Button, buttons, type Receipt, type Reply, spans, type Text } from '../../../declarations/reply.ts'
 import { outagesText, printOutages } from '../../../values/outage/print.ts'
-import { incidentText } from '../../slo/incident.ts'
-import { costsOfReview } from '../cost.ts'
+import { balanceText, outsideText } from '../../slo/edit.ts'
+import { budgetToday, costsOfReview } from '../cost.ts'
 import { carried } from '../record/find.ts'
-import { byService, hasOutage, hasSeveralServices, type Review, unloggedOf } from '../record/review.ts'
+import { byService, hasSeveralServices, type Review, serviceOf, unloggedOf } from '../record/review.ts'
 import { threadOf } from '../record/thread.ts'
-import { uncountedText } from './cost-text.ts'
-import { serviceLines } from './services.ts'
+import { termsText, uncountedText } from './cost-text.ts'
+import { serviceCostText } from './services.ts'
 import { timesOf } from './times.ts'
-import { isUndated } from './wording.ts'
 
 /** Another command's answer. Its working is shown by that call, and not by the one that led here. */
 export async function answerOf(call: Call, context: Context): Promise<Reply> {
@@ -45,67 +44,49 @@ export function firstLineOf(all: Text): Text {
   return span?.kind === 'plain' ? spans(...all.slice(0, last), span.text.split('\n', 1)[0] ?? '') : all
 }
 
-async function servicesReply(
-  lead: string,
-  below: string,
-  review: Review,
-  undo: Call | undefined,
-  context: Context,
-): Promise<Reply> {
-  const costs = await costsOfReview(review, context)
-  const mayLog = byService(review).some((service) => service.slo && unloggedOf(service)[0])
-  return {
-    public: true,
-    blocks: [
-      text(`${lead}:\n${serviceLines(review, costs).join('\n')}`, below && `\n${below}`),
-      ...buttons([
-        undo && context.button('Undo', undo),
-        mayLog && context.answerButton('Log it', sloCall('log-review', carried(review))),
-      ]),
-    ],
-    answer: timesOf(review),
-    thread: { ...threadOf(review), undo },
-  }
+/** A reply without text, and the figures that its receipt gets. */
+export interface Figures extends Pick<Receipt, 'balances'> {
+  readonly reply: Reply
 }
 
-/** "Corrected: 53 minutes, today 14:02." with the budget, for a review with outages that aren't logged. */
-export async function stateReply(
-  lead: string,
-  below: string,
+const logButton = (review: Review, context: Context): Button | undefined =>
+  byService(review).some((service) => service.slo && unloggedOf(service)[0])
+    ? context.answerButton('Log it', sloCall('log-review', carried(review)))
+    : undefined
+
+/** @param names the services whose balance is wanted, if the review has several. All of them by default. */
+export async function figuresOf(
   review: Review,
   undo: Call | undefined,
   context: Context,
-): Promise<Reply> {
-  if (hasSeveralServices(review)) return servicesReply(lead, below, review, undo, context)
-  const { subject, clock, slo } = review
-  const told = unloggedOf(review)
-  const call = budgetLeftCall(review, subject.told)
-  const budget = call && (await answerOf(call, { ...context, thread: { ...context.thread, subject } }))
-  const [first] = budget?.blocks ?? []
-  const isFirst = !hasOutage(context.thread.subject)
-  const outages = (told.length > 0 ? told : review.incidents).map((each) =>
-    isUndated(review) && !each.clocked ? incidentText(each, clock).replace(', today', '') : incidentText(each, clock),
-  )
-  return {
+  names = byService(review).map(({ name }) => name),
+): Promise<Figures> {
+  const row = [undo && context.button('Undo', undo), logButton(review, context)]
+  const reply = {
     public: true,
-    blocks: [
-      text(
-        outages[0] ? `${lead}: ${outages.join('; ')}.` : 'This review has no outage now.',
-        (first || isFirst) && ' ',
-        ...(first?.kind === 'text'
-          ? firstLineOf(first.text)
-          : [isFirst && 'Tell me your SLO, and I can work out the budget.']),
-        first && uncountedText(slo, told),
-        below && `\n${below}`,
-      ),
-      ...buttons([
-        undo && context.button('Undo', undo),
-        slo && told.length > 0 ? context.answerButton('Log it', sloCall('log-review', carried(review))) : undefined,
-        call && context.button('Show the working', call),
-      ]),
-    ],
-    answer: budget?.answer ?? timesOf(review),
+    blocks: buttons(row),
+    answer: timesOf(review),
     thread: { ...threadOf(review), undo },
-    ...(call && { again: call }),
+  } as const
+  if (hasSeveralServices(review)) {
+    const costs = await costsOfReview(review, context)
+    const wanted = byService(review).filter(({ name }) => names.includes(name))
+    return {
+      reply,
+      balances: new Map(wanted.map((each) => [each.name, spans(serviceCostText(each, costs))])),
+    }
+  }
+  const { subject, slo } = review
+  const { name } = serviceOf(review)
+  const call = budgetLeftCall(review, subject.told)
+  const status = call && (await budgetToday(review, context))
+  if (!call || !status) return { reply, balances: new Map([[name, []]]) }
+  const { answer } = await answerOf(call, { ...context, thread: { ...context.thread, subject } })
+  const unlogged = unloggedOf(review)
+  const terms = slo || subject.window ? termsText(status) : `${status.target}%, assuming 30 days`
+  const remarks = [...unlogged.slice(-1).map((each) => outsideText(each, status)), uncountedText(slo, unlogged)]
+  return {
+    reply: { ...reply, blocks: buttons([...row, context.button('Show the working', call)]), answer, again: call },
+    balances: new Map([[name, balanceText(status, terms, remarks)]]),
   }
 }

@@ -156,7 +156,7 @@ function actionsText(review: Review): string {
 const NO_OUTAGE = "I don't know yet when it was down."
 
 /** A long list is a file, so that none of it is cut off. */
-const listed = (name: string, items: readonly string[]): Block =>
+export const listed = (name: string, items: readonly string[]): Block =>
   items.join('').length > 2500
     ? { kind: 'file', name: `${name}.txt`, text: items.join('\n') }
     : list(items.map((item) => spans(item)))

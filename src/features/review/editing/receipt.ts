@@ -1,0 +1,221 @@
+// Words the reply to a message that changed a review, from the record before it and the record after it.
+//
+// Changed figures come first, with each budget once. New lines are named by kind and not read back, since their writer has just typed them.
+
+import type { Context } from '../../../declarations/context.ts'
+import { type Block, buttons, present, type Receipt, type Span, text } from '../../../declarations/reply.ts'
+import { capitalized, listText } from '../../../format/text.ts'
+import { incidentWords, isFullOutage } from '../../slo/incident.ts'
+import { dayText, timeText } from '../../slo/incident-time.ts'
+import { phasesOf } from '../../slo/phases.ts'
+import {
+  type Change,
+  changesBetween,
+  detectionText,
+  differenceText,
+  type IncidentPair,
+  pairedIncidents,
+  phaseText,
+} from '../record/changes.ts'
+import { detectedAt } from '../record/detection.ts'
+import { timeBeside } from '../record/moments.ts'
+import {
+  byService,
+  hasSeveralServices,
+  incidentKeys,
+  loggedOf,
+  type ReviewedIncident,
+  type Snapshot,
+  serviceOf,
+} from '../record/review.ts'
+import { linesText, showLinesButton } from '../views/kept-lines.ts'
+
+declare module '../../../declarations/reply.ts' {
+  interface Receipt {
+    readonly before: Snapshot
+    readonly after: Snapshot
+    /** The thread wasn't about these incidents, so the reply has to say which they are. */
+    readonly isDetour: boolean
+    /** Such as "Joined". With it, the reply says how the incidents stand, and not what differs. */
+    readonly lead?: string | undefined
+  }
+}
+
+/** More phases than this are left to the card. */
+const MOST_PHASES = 4
+
+const sentences = (...all: readonly (string | false | undefined)[]): string => present(all).join(' ')
+
+/** " #1 and #2 on api". An incident that isn't logged only needs its service if the review has several. */
+function tagText(incidents: readonly ReviewedIncident[], review: Snapshot): string {
+  const { name } = serviceOf(review, incidents[0])
+  const numbers = loggedOf({ incidents }).map(({ number }) => `#${number}`)
+  if (numbers.length > 0) return ` ${listText(numbers)} on ${name}`
+  return hasSeveralServices(review) ? ` ${name}` : ''
+}
+
+/** "47 minutes, today 14:02". An outage that was told without a day doesn't get one. */
+function outageText(incident: ReviewedIncident, { clock }: Snapshot): string {
+  const { length, start, details } = incidentWords(incident, clock)
+  const hasNoDay = incident.told?.some(({ from, day }) => (from ?? day) === undefined)
+  return present([length, !hasNoDay && start, ...details]).join(', ')
+}
+
+const outagesText = (incidents: readonly ReviewedIncident[], review: Snapshot): string =>
+  incidents.map((each) => outageText(each, review)).join('; ')
+
+/** "Logged #1 on api: 47 minutes, today 14:02." */
+const labelledText = (lead: string, incidents: readonly ReviewedIncident[], review: Snapshot): string =>
+  `${lead}${tagText(incidents, review)}: ${outagesText(incidents, review)}.`
+
+/** "api is down since today 14:02", or "Degraded for 47 minutes, today 14:02, 30% of users" if nobody has named the service. */
+function stateText(incident: ReviewedIncident, review: Snapshot): string {
+  const { name } = serviceOf(review, incident)
+  const isRunning = incident.endsAt === null
+  const state = isFullOutage(incident) && !incident.failed ? 'down' : 'degraded'
+  const since = [timeText(incident.startsAt, review.clock), ...incidentWords(incident, review.clock).details].join(', ')
+  const rest = isRunning ? `${state} since ${since}` : `${state} for ${outageText(incident, review)}`
+  return name ? `${name} ${isRunning ? 'is' : 'was'} ${rest}` : capitalized(rest)
+}
+
+/** A length alone would hide where one phase ends and the next begins. */
+function phasesText(incident: ReviewedIncident, { clock }: Snapshot): string {
+  const phases = incident.clocked ? phasesOf(incident) : []
+  if (phases.length < 2 || phases.length > MOST_PHASES) return ''
+  return `Phases: ${phases.map((phase) => phaseText(phase, incident.startsAt, clock.zone)).join(', ')}.`
+}
+
+function addedText(incident: ReviewedIncident, isFurther: boolean, after: Snapshot): string {
+  const at = detectedAt(after, incident)
+  const detection = at === undefined ? '' : `, detected at ${timeBeside(at, incident.startsAt, after.clock.zone)}`
+  const outage = isFurther
+    ? `Another outage${hasSeveralServices(after) ? ` of${tagText([incident], after)}` : ''}: ${outageText(incident, after)}`
+    : stateText(incident, after)
+  return sentences(`${outage}${detection}.`, phasesText(incident, after))
+}
+
+function verbFor(old: ReviewedIncident, next: ReviewedIncident): string {
+  if (old.endsAt === null) return next.endsAt === null ? 'Updated' : 'Ended'
+  return next.endsAt === null ? 'Reopened' : 'Corrected'
+}
+
+function correctedText(old: ReviewedIncident, next: ReviewedIncident, { after, isDetour }: Receipt): string {
+  const difference = differenceText(old, next, after.clock)
+  if (!difference) return ''
+  const isOneOfSeveral = after.incidents.length > 1
+  const needsNaming = next.number > 0 ? isDetour : isOneOfSeveral && !hasSeveralServices(after)
+  const hasEnded = old.endsAt === null && next.endsAt !== null
+  if (needsNaming) return sentences(labelledText(verbFor(old, next), [next], after), !hasEnded && difference)
+  const tag = tagText([next], after)
+  const isReopened = old.endsAt !== null && next.endsAt === null
+  return tag || isReopened ? `${verbFor(old, next)}${tag}. ${difference}` : difference
+}
+
+function detectionChange({ old, next }: IncidentPair, { before, after }: Receipt): string {
+  if (!next) return ''
+  const [was, is] = [old && detectedAt(before, old), detectedAt(after, next)]
+  const hasMovedAlong = old && was && is && was - old.startsAt === is - next.startsAt
+  return was === is || hasMovedAlong ? '' : detectionText(was, is, next, after.clock)
+}
+
+/** What became of the incidents of one service. Empty if nothing did. */
+function newsText(pairs: readonly IncidentPair[], receipt: Receipt): string {
+  const { before, after } = receipt
+  const isNewlyLogged = ({ old, next }: IncidentPair): boolean => !!next?.number && !old?.number
+  const logged = pairs.filter(isNewlyLogged).flatMap(({ next }) => next ?? [])
+  logged.sort((a, b) => a.number - b.number)
+  const each = pairs.map((pair, at) => {
+    const { old, next } = pair
+    if (!next) return old && labelledText('Removed', [old], before)
+    if (isNewlyLogged(pair)) return sentences(!old && phasesText(next, after), detectionChange(pair, receipt))
+    if (!old) return addedText(next, at > 0, after)
+    return sentences(correctedText(old, next, receipt), detectionChange(pair, receipt))
+  })
+  return sentences(logged.length > 0 && labelledText('Logged', logged, after), ...each)
+}
+
+/** How the incidents of one service stand, for a budget that has changed without them. */
+function standingText(incidents: readonly ReviewedIncident[], { after, lead }: Receipt): string {
+  if (incidents.length === 0) return ''
+  if (lead || loggedOf({ incidents }).length > 0) return labelledText(lead ?? 'Noted for', incidents, after)
+  return sentences(...incidents.map((each, at) => addedText(each, at > 0, after)))
+}
+
+/** A line for each service whose incidents or budget have changed. */
+function figureLines(receipt: Receipt, hidden: ReadonlySet<string>): (string | Span)[][] {
+  const { before, after, balances, lead } = receipt
+  const isSeveral = hasSeveralServices(before) || hasSeveralServices(after)
+  const nameOf = ({ old, next }: IncidentPair): string =>
+    (next || !isSeveral ? serviceOf(after, next) : serviceOf(before, old)).name
+  const services = Map.groupBy(pairedIncidents(before, after), nameOf)
+  return [...services].flatMap(([name, pairs]) => {
+    const balance = balances.get(name)
+    const incidents = pairs.flatMap(({ next }) => next ?? [])
+    const news = (lead && balance ? '' : newsText(pairs, receipt)) || (balance ? standingText(incidents, receipt) : '')
+    if (!news) return []
+    return [balance?.length && !hidden.has(name) ? [news, ' ', ...balance] : [news]]
+  })
+}
+
+/** The first outage of a review has no budget until somebody names a target. */
+function lacksTarget({ before, after }: Receipt): boolean {
+  const [service, other] = byService(after)
+  return before.incidents.length === 0 && !!service && !other && !service.slo && service.target === undefined
+}
+
+/** What else has changed: details such as the severity, and lines. */
+function detailsText({ before, after, isDetour }: Receipt, changes: readonly Change[], hasFigures: boolean): string {
+  // The line with the figures names the service and its target.
+  const fields = changes.filter(
+    ({ topic, isNew }) => topic === 'field' || (topic === 'terms' && !(isNew && hasFigures)),
+  )
+  const details = sentences(...new Set(fields.map(({ said }) => said)), linesText(changes, before, after))
+  const [incident] = loggedOf(after)
+  if (!details || !isDetour || hasFigures || !incident) return details
+  return `${details} That's for${tagText([incident], after)} (${dayText(incident.startsAt, after.clock)}).`
+}
+
+function isSameReview({ after }: Receipt, { before }: Receipt): boolean {
+  const logged = incidentKeys(after).map(({ place, number }) => `${place} ${number}`)
+  const sharesIncident = incidentKeys(before).some(({ place, number }) => logged.includes(`${place} ${number}`))
+  return sharesIncident || (after.key.review !== '' && after.key.review === before.key.review)
+}
+
+/** One receipt for each review, from how it was before the first write to how it is after the last. */
+function byReview(receipts: readonly Receipt[]): Receipt[] {
+  const merged: Receipt[] = []
+  for (const next of receipts) {
+    const at = merged.findLastIndex((each) => isSameReview(each, next))
+    const earlier = merged[at]
+    if (!earlier) merged.push(next)
+    else
+      merged[at] = {
+        ...earlier,
+        after: next.after,
+        lead: earlier.lead ?? next.lead,
+        balances: new Map([...earlier.balances, ...next.balances]),
+        remarks: [...earlier.remarks, ...next.remarks],
+      }
+  }
+  return merged
+}
+
+/** @param stated the SLOs whose budget another part of the reply gives */
+export function drawReceipts(receipts: readonly Receipt[], stated: readonly string[], context: Context): Block[] {
+  const reviews = byReview(receipts).map((each) => ({ ...each, changes: changesBetween(each.before, each.after) }))
+  const lines = reviews.flatMap((receipt, at) => {
+    // Only the last balance of an SLO is still true.
+    const later = reviews.slice(at + 1).flatMap(({ balances }) => [...balances.keys()])
+    const figures = figureLines(receipt, new Set([...stated, ...later]))
+    if (lacksTarget(receipt)) figures[0]?.push(" What's its SLO?")
+    const details = detailsText(receipt, receipt.changes, figures.length > 0)
+    return details ? [...figures, [details]] : figures
+  })
+  const remarks = sentences(...new Set(reviews.flatMap((receipt) => receipt.remarks)))
+  if (lines.length === 0) lines.push(['The review already has that, so nothing changed.'])
+  if (remarks) lines.push([remarks])
+  return [
+    text(...lines.flatMap((line, at) => [at > 0 && '\n', ...line])),
+    ...buttons(reviews.map(({ changes, after }) => showLinesButton(changes, after, context))),
+  ]
+}

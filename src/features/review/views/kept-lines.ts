@@ -1,0 +1,116 @@
+// Names the lines that a message has added to a review, and shows their words when somebody presses Show lines.
+
+import type { z } from 'zod'
+import { sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { form } from '../../../declarations/form.ts'
+import { needed } from '../../../declarations/option.ts'
+import { type Button, present, type Reply, text } from '../../../declarations/reply.ts'
+import { plural } from '../../../format/numbers.ts'
+import { listText } from '../../../format/text.ts'
+import { actionDetails, actionText } from '../../../replies/action-text.ts'
+import type { ReviewLine } from '../../../store/schema.ts'
+import { KINDS, type LineKind, lineTitle } from '../../../values/review/kinds.ts'
+import type { Change } from '../record/changes.ts'
+import { POINTER, pointedReview, pointerTo } from '../record/find.ts'
+import { fieldsOfLine, type linesAnswer } from '../record/json.ts'
+import { timeBeside } from '../record/moments.ts'
+import { freeText } from '../record/options.ts'
+import { linesOf, nearest, type Snapshot } from '../record/review.ts'
+import { listed } from './summary.ts'
+import { zoneLabel } from './wording.ts'
+
+/** Up to so many lines of a kind are named one by one, and so many changed lines are spelled out. */
+const MOST_NAMED = 4
+
+/** "14:22", with its day if that isn't the incident's, and with its zone if that isn't the review's. */
+function timeText({ happenedAt, zone }: ReviewLine, { incidents, clock }: Snapshot): string {
+  const at = happenedAt ?? 0
+  const time = timeBeside(at, nearest(incidents, at)?.startsAt ?? clock.now.epochMilliseconds, zone ?? clock.zone)
+  return zone && zone !== clock.zone ? `${time} ${zoneLabel(zone)}` : time
+}
+
+/** "action 2 (Mia, due Fri 27 Nov)" */
+function actionName(action: ReviewLine, { clock }: Snapshot): string {
+  const details = present([
+    !action.owner && 'no owner',
+    actionDetails(action, clock),
+    action.done === 1 && 'done',
+  ]).join(', ')
+  return `action ${action.number} (${details})`
+}
+
+/** The nouns of the kinds that can be counted. */
+const NOUNS: Partial<Record<LineKind, readonly [one: string, many?: string]>> = {
+  action: ['action'],
+  timeline: ['timeline line'],
+  factor: ['contributing factor'],
+  guess: ['guess', 'guesses'],
+  'ruled-out': ['ruled-out cause'],
+  lesson: ['lesson'],
+  note: ['note'],
+}
+
+function namesOfKind(kind: LineKind, lines: readonly ReviewLine[], before: Snapshot, after: Snapshot): string[] {
+  const { length } = lines
+  if (kind === 'action' && length <= MOST_NAMED) return lines.map((line) => actionName(line, after))
+  const noun = NOUNS[kind]
+  if (noun) {
+    const hasTimes = kind === 'timeline' && length <= MOST_NAMED
+    const times = hasTimes ? ` (${lines.map((line) => timeText(line, after)).join(', ')})` : ''
+    return [`${length === 1 ? `a ${noun[0]}` : plural(length, ...noun)}${times}`]
+  }
+  // "The cause" would sound as if it had replaced the one before.
+  const name = linesOf(before, kind).length > 0 ? `more on ${KINDS[kind].said}` : KINDS[kind].said
+  return [length === 1 ? name : `${name} (${length} lines)`]
+}
+
+/** "Kept the cause and action 1 (Mia, due Fri 27 Nov)." A line that was changed or dropped says what went. */
+export function linesText(changes: readonly Change[], before: Snapshot, after: Snapshot): string {
+  const added = changes.flatMap(({ isNew, line }) => (isNew && line) || [])
+  const names = [...Map.groupBy(added, ({ kind }) => kind)].flatMap((kind) => namesOfKind(...kind, before, after))
+  const changed = changes.filter(({ topic, isNew }) => topic === 'line' && !isNew)
+  const { dropped = [], others = [] } = Object.groupBy(changed, ({ removes }) => (removes ? 'dropped' : 'others'))
+  const rest = others.slice(MOST_NAMED)
+  return present([
+    names.length > 0 && `Kept ${listText(names)}.`,
+    ...[...dropped, ...others.slice(0, MOST_NAMED)].map(({ said }) => said),
+    rest.length > 0 && `I also changed ${listText(rest.map(({ what }) => what))}.`,
+  ]).join(' ')
+}
+
+/** Undefined if the reply itself has the words of every line that is new or different. */
+export function showLinesButton(
+  changes: readonly Change[],
+  after: Snapshot,
+  { button }: Pick<Context, 'button'>,
+): Button | undefined {
+  const lines = changes.flatMap(({ line }) => line ?? [])
+  const isNeeded = lines.length > MOST_NAMED || changes.some(({ isNew, line }) => isNew && line)
+  const ids = lines.map(({ id }) => id).join()
+  return isNeeded ? button('Show lines', sloCall('show-lines', { ids, ...pointerTo(after) })) : undefined
+}
+
+function wholeText(line: ReviewLine, review: Snapshot): string {
+  if (line.kind === 'timeline') return `Timeline, ${timeText(line, review)}: ${line.text}`
+  if (line.kind === 'action')
+    return `Action ${line.number}${line.done ? ', done' : ''}: ${actionText(line, review.clock)}`
+  return `${lineTitle(line.kind)}: ${line.text}`
+}
+
+export const showLines = form({
+  about: 'Show the lines that a message has added or changed',
+  hidden: 'plumbing',
+  options: { ids: needed(freeText, 'The ids of the lines'), ...POINTER },
+  async run({ ids, ...pointer }, context): Promise<Reply> {
+    const review = await pointedReview(pointer, context)
+    const wanted = ids.split(',').map(Number)
+    const lines = review.lines.filter(({ id }) => wanted.includes(id))
+    const answer: z.infer<typeof linesAnswer> = { type: 'review-lines', change: 'none', lines: lines.map(fieldsOfLine) }
+    // Whoever has checked the lines may want to say "undo that".
+    const thread = { undo: context.thread.undo }
+    const items = lines.map((line) => wholeText(line, review))
+    const [first = 'Those lines are no longer in the review.', second] = items
+    return { blocks: [second ? listed('lines', items) : text(first)], answer, thread }
+  },
+})

@@ -1,0 +1,195 @@
+// The reply to a message that changes a review: built once, short, and with nothing left unsaid.
+
+import fc from 'fast-check'
+import { afterAll, describe, expect, test } from 'vitest'
+import { openChat } from '../support/chat.ts'
+import { calls, openModelBot, serveModel } from '../support/model.ts'
+import { runsOf } from '../support/sweeps.ts'
+
+const model = await serveModel()
+const { bot } = await openModelBot(model.env)
+afterAll(() => model.close())
+
+/** A thread in which the model turns each message into the given calls. */
+async function openReview(...typed: string[]) {
+  const chat = openChat({}, bot)
+  for (const line of typed) await chat.say(line)
+  const tell = (message: string, written: string) => {
+    model.says(calls(written))
+    return chat.say(message)
+  }
+  return { ...chat, tell }
+}
+
+const SLO = '/slo set api 99.9 30d'
+
+describe('one reply for all calls of a message', () => {
+  test('leads with the figures, and names the lines without reading them back', async () => {
+    const chat = await openReview()
+    const reply = await chat.tell(
+      'pager just went, ingest writes failing since 4 mins ago',
+      'slo tell service=ingest when="since now-4m"<since 4 mins ago>; slo edit detected=now<just>; slo note kind=impact text="ingest writes failing"',
+    )
+    expect(reply.text).toBe(
+      "ingest is down since today 16:56 Berlin time, detected at 17:00. What's its SLO?\nKept the impact.",
+    )
+    expect(reply.row).toEqual(['Undo', 'Show lines'])
+    expect((await chat.press(reply.tokenOf('Show lines'))).text).toBe('Impact: ingest writes failing')
+  })
+
+  test('two corrections give one before and after, and only the last budget', async () => {
+    const chat = await openReview(SLO, '/slo log api 14:00-14:30')
+    const reply = await chat.tell(
+      'it began at 13:55 and was over at 14:35',
+      'slo edit start=13:55<13:55>; slo edit end=14:35<14:35>',
+    )
+    expect(reply.text).toBe(
+      'Corrected #1 on api. Start 14:00 → 13:55, end 14:30 → 14:35, so 30 → 40 minutes. 3 minutes left (99.9% over 30 days).',
+    )
+    await chat.press(reply.tokenOf('Undo'))
+    expect(await chat.spent('api')).toBe(30)
+  })
+
+  test('an outage that is told and logged at once is named once', async () => {
+    const chat = await openReview(SLO)
+    const reply = await chat.tell(
+      'api was down 14:00-14:30, log it',
+      'slo tell name=api when=14:00-14:30<14:00-14:30>; slo log',
+    )
+    expect(reply.text).toBe('Logged #1 on api: 30 minutes, today 14:00. 13 minutes left (99.9% over 30 days).')
+  })
+
+  test('a budget that was asked for in the same message stands once', async () => {
+    const chat = await openReview(SLO, '/slo log api 14:00-14:30')
+    const reply = await chat.tell(
+      'it was over at 14:35, show the budget',
+      'slo edit end=14:35<14:35>; slo show name=api',
+    )
+    expect(reply.text.match(/8 minutes left/g)).toHaveLength(1)
+    expect(reply.text).toContain('End 14:30 → 14:35')
+  })
+
+  test('a removal and a rewording show what went', async () => {
+    const chat = await openReview(SLO, '/slo log api 14:00-14:30', 'cause: a bad deploy', 'lesson: page sooner')
+    expect((await chat.say('/slo line cause text="a full disk"')).text).toContain('It was “a bad deploy”')
+    expect((await chat.say('/slo line lesson drop')).text).toBe('Dropped the lesson: page sooner.')
+  })
+
+  test('Show lines only shows what is still there, and nothing of another workspace', async () => {
+    const chat = await openReview(SLO, '/slo log api 14:00-14:30')
+    const reply = await chat.say('cause: a leaked key')
+    const stranger = await openReview(SLO, '/slo log api 14:00-14:30')
+    expect((await stranger.press(reply.tokenOf('Show lines'))).text).not.toContain('leaked')
+    await chat.press(reply.tokenOf('Undo'))
+    expect((await chat.press(reply.tokenOf('Show lines'))).text).toBe('Those lines are no longer in the review.')
+  })
+})
+
+/** Something that a message may say, the call for it, and what shows that it wasn't met. */
+interface Clause {
+  readonly words: string
+  readonly call: string
+  readonly unmet?: RegExp
+}
+
+const minute = (from: number, to: number, hour = 14) =>
+  fc.integer({ min: from, max: to }).map((each) => `${hour}:${String(each).padStart(2, '0')}`)
+const topic = fc.constantFrom('the disk', 'the cache', 'the resolver', 'the queue', 'the proxy')
+const line = (kind: string, text: string, more = ''): Clause => ({
+  words: `${kind} is ${text}`,
+  call: `slo note kind=${kind} text="${text}"${more}`,
+})
+const edit = (option: string, value: string): Clause => ({
+  words: `${option} was ${value}`,
+  call: `slo edit ${option}=${value}<${value}>`,
+})
+
+const CLAUSES: readonly fc.Arbitrary<Clause>[] = [
+  minute(0, 9).map((at) => edit('start', at)),
+  minute(35, 55).map((at) => edit('end', at)),
+  minute(12, 20).map((at) => edit('detected', at)),
+  fc.constantFrom('60%', '75%', '90%').map((share) => edit('share', share)),
+  fc.constantFrom('SEV1', 'SEV2').map((severity) => edit('severity', severity)),
+  fc
+    .tuple(fc.constantFrom('cause', 'fix', 'lesson', 'impact'), topic)
+    .map(([kind, what]) => line(kind, `${what} overflowed`)),
+  fc.tuple(minute(21, 29), topic).map(([at, what]) => line('timeline', `${at} restarted ${what}`)),
+  fc.tuple(topic, fc.constantFrom('Mia', 'Tom'), fc.constantFrom('Monday', 'Tuesday')).map(([what, owner, due]) => ({
+    words: `${owner} will monitor ${what} by ${due}`,
+    call: `slo note kind=action text="monitor ${what}" owner=${owner}<${owner}> due=${due}<${due}>`,
+  })),
+  fc.constant({ words: 'action 1 is done', call: 'slo line line="action 1" to=done' }),
+  fc.constant({ words: 'action 9 is done', call: 'slo line line="action 9" to=done', unmet: /can't find “action 9”/ }),
+]
+
+const message = fc
+  .shuffledSubarray([...CLAUSES], { minLength: 1, maxLength: 5 })
+  .chain((clauses) => fc.tuple(...clauses))
+
+interface Stored {
+  incidents: { from: string; to: string; share: number; severity?: string; detected?: string }[]
+  lines: { kind: string; number: number; text: string; done?: boolean; owner?: string }[]
+}
+
+const berlinTime = (iso = ''): string =>
+  iso && Temporal.Instant.from(iso).toZonedDateTimeISO('Europe/Berlin').toPlainTime().toString().slice(0, 5)
+
+/** The values of the review's incident, as a reply would write them. */
+function valuesOf({ incidents: [incident] }: Stored): string[] {
+  const { from, to, share = 0, severity = '', detected } = incident ?? {}
+  return [berlinTime(from), berlinTime(to), `${Math.round(share * 100)}%`, severity, berlinTime(detected)]
+}
+
+test('whatever a message changes is in its reply or on a button, and what it did not get is named', async () => {
+  const begun = fc.constantFrom('/slo log api 14:10-14:30', '/slo tell name=api when=14:10-14:30')
+  const seen = { changes: 0, unmet: 0 }
+  const property = fc.asyncProperty(
+    begun,
+    fc.array(message, { minLength: 1, maxLength: 3 }),
+    async (first, messages) => {
+      const chat = await openReview(SLO, first, 'action: write a runbook')
+      const read = async () => (await chat.send({ command: '/slo review summary' })).answer as unknown as Stored
+      for (const clauses of messages) {
+        const before = await read()
+        const reply = await chat.tell(
+          clauses.map(({ words }) => words).join(', and '),
+          clauses.map(({ call }) => call).join('; '),
+        )
+        const after = await read()
+        const shown = reply.labels.includes('Show lines') ? (await chat.press(reply.tokenOf('Show lines'))).text : ''
+
+        const changed = valuesOf(after).filter((value, at) => value !== valuesOf(before)[at])
+        for (const value of changed) expect(reply.text).toContain(value)
+        for (const { text, kind, number, done, owner } of after.lines) {
+          const old = before.lines.find((each) => each.kind === kind && each.text === text)
+          if (!old) expect(shown).toContain(text)
+          if (!old && owner) expect(reply.text).toContain(`action ${number} (${owner}, due `)
+          if (old && old.done !== done) expect(reply.text).toContain(`Action ${number} is done`)
+        }
+        const unmet = clauses.findIndex((clause) => clause.unmet)
+        if (unmet >= 0) expect(reply.text).toMatch(clauses[unmet]?.unmet as RegExp)
+        // A line is kept even if another call of its message fails.
+        for (const [, text = ''] of clauses.flatMap(({ call }) => [...call.matchAll(/text="(?:[\d:]+ )?([^"]+)"/g)]))
+          expect(after.lines.map((each) => each.text)).toContain(text)
+        expect(reply.text.match(/minutes? left|Over budget/g)?.length ?? 0).toBeLessThanOrEqual(1)
+        expect(reply.row.length).toBeLessThanOrEqual(3)
+        expect(reply.labels.length - reply.row.length).toBeLessThanOrEqual(5)
+        seen.changes += changed.length
+        seen.unmet += Number(unmet >= 0)
+      }
+    },
+  )
+  await fc.assert(property, { numRuns: runsOf(125) })
+  expect(seen.changes).toBeGreaterThan(20)
+  expect(seen.unmet).toBeGreaterThan(3)
+})
+
+test('the buttons that a reply has no room for go into one menu', async () => {
+  const chat = await openReview(SLO, '/slo log api 14:00-14:30')
+  const reply = await chat.tell(
+    'the cause is a full disk, and it was over at 14:35 or 14:45',
+    'slo note kind=cause text="a full disk"; slo edit end="? 14:35 | 14:45"<14:35 or 14:45>',
+  )
+  expect(reply.row).toHaveLength(3)
+  expect(reply.labels).toEqual(expect.arrayContaining(['14:35', '14:45', 'Undo', 'Show lines']))
+})
