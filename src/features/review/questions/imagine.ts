@@ -213,7 +213,7 @@ export function datedIncidents(args: Imagined, next: Incident | undefined, clock
 }
 
 /** The incident as often again as `times` says, without a day. */
-export function repeatsOf(
+export function repeatedOutages(
   { times, on, another }: Imagined,
   next: Incident | undefined,
   clock: Clock,

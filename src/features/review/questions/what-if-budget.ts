@@ -27,8 +27,8 @@ export interface WhatIf extends Asked, Pick<Supposition, 'extra' | 'isImagined' 
   readonly asksDeploy: boolean
 }
 
-/** With the logged incidents alone, the worst first. */
-async function windowsOf(slo: SloRow, { concerned, period }: WhatIf, { clock }: Review, context: Context) {
+/** The windows that the what-if is about, with only their logged incidents, the worst first. */
+async function loadWindows(slo: SloRow, { concerned, period }: WhatIf, { clock }: Review, context: Context) {
   const today = await statusIn(slo, period, context)
   const windows = period ? [] : windowsTouched(slo, inOrder(concerned), clock)
   if (isOfToday(windows, today)) return [today]
@@ -44,7 +44,7 @@ export const savingText = (amount: string): string => ` That would have saved ${
 export async function savedSloWhatIf(slo: SloRow, whatIf: WhatIf, review: Review, context: Context): Promise<Reply> {
   const { clock } = review
   const happened = unloggedOf(review)
-  const outcomes = (await windowsOf(slo, whatIf, review, context)).map((real) => {
+  const outcomes = (await loadWindows(slo, whatIf, review, context)).map((real) => {
     const supposition = { ...whatIf, real, happened, target: whatIf.target ?? real.target }
     const status = supposedStatus(supposition)
     return { supposition, status, saved: sub(including(real, happened).spent, status.spent) }

@@ -42,7 +42,7 @@ import {
   furtherOutages,
   type Imagined,
   OPTIONS,
-  repeatsOf,
+  repeatedOutages,
 } from './imagine.ts'
 import { noTarget } from './measure-budget.ts'
 import { askIfPhaseIsReal, withRepeatedPhase } from './repeat-phase.ts'
@@ -98,7 +98,7 @@ async function budgetAhead(
   }
 }
 
-const spentOf = (reply: Reply): number => Number(Reflect.get(reply.answer, 'spentSeconds'))
+const spentSeconds = (reply: Reply): number => Number(Reflect.get(reply.answer, 'spentSeconds'))
 
 /** Without a saved SLO there's no ledger, so it's a plain calculation. */
 async function targetWhatIf(
@@ -119,7 +119,9 @@ async function targetWhatIf(
     }
   }
   const reply = await answerOf(call, context)
-  const saved = asksSaving ? Math.round(1000 * (spentOf(await answerOf(asItWas, context)) - spentOf(reply))) : 0
+  const saved = asksSaving
+    ? Math.round(1000 * (spentSeconds(await answerOf(asItWas, context)) - spentSeconds(reply)))
+    : 0
   return withLead(reply, 'As a what-if: ', saved > 0 ? savingText(minutesText(saved)) : '')
 }
 
@@ -233,7 +235,7 @@ export const whatIf = form({
     if (isAhead && !changed.hasEdits && !(another && times)) return budgetAhead(changed.imagined, dated, args, context)
 
     const further = on ? dated.flatMap((each) => outagesOf(each, clock)) : furtherOutages(args, clock)
-    const added = [...repeatsOf(args, changed.next, clock), ...further]
+    const added = [...repeatedOutages(args, changed.next, clock), ...further]
     const outages = [...changed.imagined.subject.told, ...added]
     const supposed = { ...found, ...changed, args, raw, isOfIncident, added, outages }
     const reply = await budgetReply(supposed, context)
