@@ -1,4 +1,4 @@
-// One incident in an answer: in words, for machines, and as what a thread goes on from.
+// Describes one incident: in words, as JSON, and as the topic for a thread's next messages.
 
 import { z } from 'zod'
 import type { Call } from '../../declarations/call.ts'
@@ -13,7 +13,7 @@ import { dayText, isoText, timeText } from './incident-time.ts'
 import { leavesAt, lengthOf, meanShareOf, trafficIn, weightOf, windowOf } from './ledger.ts'
 import { phasesOf, shareOf } from './phases.ts'
 
-/** An answer for machines lists the latest so many. Its sums are of all. */
+/** The JSON answer lists only this many of the latest incidents. Its totals still cover all of them. */
 export const MOST_LISTED = 200
 
 const optionalText = z.string().optional()
@@ -64,7 +64,7 @@ export function fieldsOf(incident: Incident, name: string, now: Ms): z.infer<typ
   }
 }
 
-/** With what it spent in `period`, and when it leaves `window`. */
+/** An incident's JSON fields, with what it spent in `period` and when it leaves `window`. */
 export function listedOf(
   incident: Incident,
   slo: SloRow,
@@ -121,13 +121,13 @@ export function incidentText(incident: Incident, clock: Clock): string {
   return [length, start, ...details].filter(Boolean).join(', ')
 }
 
-/** The same with its number and its note. `name` is for lists of several SLOs. */
+/** Like `incidentText`, with the incident's number and note. Give `name` in a list that has several SLOs. */
 export function incidentLine(incident: Incident, clock: Clock, name?: string): string {
   const { number, note } = incident
   return `${number === 0 ? 'Not logged' : `#${number}`}${name ? ` on ${name}` : ''}: ${incidentText(incident, clock)}${note && ` – ${note}`}`
 }
 
-/** What the next messages of a thread go on from. `last` is what "would that have paged us?" means. */
+/** The thread's state for follow-up questions about this SLO. `last` is the incident that "would that have paged us?" refers to. */
 export function topicOf(slo: Pick<SloRow, 'target' | 'window'> | undefined, about: Call, last?: Incident): Thread {
   const outages = (last?.endsAt ? phasesOf(last) : []).map((phase) => ({
     seconds: lengthOf(phase, 0) / 1000,

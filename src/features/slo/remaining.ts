@@ -43,7 +43,7 @@ export const slosAnswer = z.strictObject({
 })
 
 /** Where an SLO stands in its own window, or in the period that was asked for. */
-async function standingIn(slo: SloRow, over: string | undefined, context: Context): Promise<Standing> {
+async function loadStanding(slo: SloRow, over: string | undefined, context: Context): Promise<Standing> {
   const clock = await clockOf(context)
   const period =
     over === undefined ? undefined : await readPeriod(over, context, isCalendar(slo.window) ? slo.zone : clock.zone)
@@ -53,9 +53,9 @@ async function standingIn(slo: SloRow, over: string | undefined, context: Contex
 }
 
 export const statusIn = (slo: SloRow, over: string | undefined, context: Context): Promise<SloStatus> =>
-  standingIn(slo, over, context).then(known)
+  loadStanding(slo, over, context).then(known)
 
-/** One without numbers comes between those that are missed and those that are met. */
+/** Sorts by the share of budget that is left. An SLO without numbers comes after the missed ones and before those that are met. */
 export function worstFirst<T extends Standing>(all: readonly T[]): readonly T[] {
   const share = (each: Standing) =>
     'problem' in each ? ratio(0) : sign(each.budget) === 0 ? each.left : div(each.left, each.budget)
@@ -63,10 +63,10 @@ export function worstFirst<T extends Standing>(all: readonly T[]): readonly T[] 
 }
 
 const isMissed = (each: Standing): boolean => 'met' in each && !each.met
-const namesOf = (all: readonly Standing[]): string => listText(all.map(({ slo }) => slo.name))
+const sloNamesText = (all: readonly Standing[]): string => listText(all.map(({ slo }) => slo.name))
 
 /** What's wrong right now, whatever the budget says. It goes after the SLO's name. */
-function troubleOf(each: Standing): string | undefined {
+function currentTrouble(each: Standing): string | undefined {
   if (each.incidents.some(({ endsAt, planned }) => endsAt === null && !planned)) return 'is still down'
   return isMeasured(each) ? troubleText(each) : undefined
 }
@@ -76,7 +76,7 @@ export function overviewLine(status: Standing): Text {
   const { slo, target, met } = status
   const of = met && !countsRequests(status) ? ` of ${balanceWords(status).allowed}` : ''
   const source = isMeasured(status) ? `, from Prometheus with ${coverageText(status)}` : ''
-  const trouble = troubleOf(status)?.replace(/^(?:is|has had) /, ', and ') ?? ''
+  const trouble = currentTrouble(status)?.replace(/^(?:is|has had) /, ', and ') ?? ''
   return spans(
     bold(slo.name),
     `: ${leftText(status).toLowerCase()}${of} (${target}% ${periodText(status)}${source})${trouble}`,
@@ -86,7 +86,7 @@ export function overviewLine(status: Standing): Text {
 export function overviewLead(all: readonly Standing[]): string {
   const [first, ...others] = all.filter(isMissed)
   const unknown = all.filter((each) => 'problem' in each)
-  if (!first) return unknown.length > 0 ? `I have no numbers for ${namesOf(unknown)}.` : 'Every SLO here is met.'
+  if (!first) return unknown.length > 0 ? `I have no numbers for ${sloNamesText(unknown)}.` : 'Every SLO here is met.'
   return others.length === 0
     ? `${first.slo.name} is over budget.`
     : `${others.length + 1} of ${all.length} SLOs are over budget.`
@@ -134,7 +134,7 @@ export const show = form({
     // The overview also has what other channels share.
     const readable = name === undefined ? await slosOf(context) : []
     const slos = readable.length > 0 ? readable : await slosMeant(name, context)
-    const all = worstFirst(await Promise.all(slos.map((slo) => standingIn(slo, period, context))))
+    const all = worstFirst(await Promise.all(slos.map((slo) => loadStanding(slo, period, context))))
     const one = name === undefined ? undefined : all.map(known)[0]
     const reply = one
       ? statusReply(one, context, [
@@ -152,12 +152,12 @@ export const show = form({
   },
 })
 
-/** "Can we deploy?" and "do we have to freeze?" get opposite answers. */
+/** The verdict in a sentence. `isFreeze` turns yes and no round, for "do we have to freeze?" in place of "can we deploy?". */
 export function verdictOf(all: readonly Standing[], isFreeze: boolean): string {
   if (all.some(isMissed)) return isFreeze ? 'Yes, hold releases.' : 'No, hold releases.'
   if (all.some((each) => 'problem' in each)) return "I can't tell."
-  const troubled = all.find(troubleOf)
-  if (troubled) return `There's budget, but ${troubled.slo.name} ${troubleOf(troubled)}.`
+  const troubled = all.find(currentTrouble)
+  if (troubled) return `There's budget, but ${troubled.slo.name} ${currentTrouble(troubled)}.`
   return isFreeze ? "No, there's budget to deploy." : "Yes, there's budget for it."
 }
 
@@ -171,12 +171,12 @@ export async function withVerdict(
   const policy = await policyText(context, all.some(isMissed) ? undefined : '')
   const [one] = all.length === 1 ? all.filter(isMeasured) : []
   const gaps = one ? gapsText(unloggedGaps(one), one) : ''
-  // One with an outage that was only told says so itself.
+  // Skip an SLO that includes an unlogged outage, because its own line already says what it counted.
   const logged = all.filter(({ slo, incidents }) => !slo.indicator && incidents.every(({ number }) => number > 0))
   const source =
     logged.length === 0
       ? ''
-      : ` ${logged.length < all.length ? `For ${namesOf(logged)}, that` : 'That'} goes by logged incidents alone.`
+      : ` ${logged.length < all.length ? `For ${sloNamesText(logged)}, that` : 'That'} goes by logged incidents alone.`
   return [`${verdictOf(all, isFreeze)} `, ...numbers, source, gaps && `\n${gaps}`, policy && `\n${policy}`]
 }
 
@@ -190,7 +190,7 @@ const verdictForm = (isFreeze: boolean): Form<typeof VERDICT_OPTIONS> =>
     example: '/slo deploy',
     async run({ name }, context): Promise<Reply> {
       const all = worstFirst(
-        await Promise.all((await slosMeant(name, context)).map((slo) => standingIn(slo, undefined, context))),
+        await Promise.all((await slosMeant(name, context)).map((slo) => loadStanding(slo, undefined, context))),
       )
       const one = all.length === 1 ? all.map(known)[0] : undefined
       const lead = await withVerdict(

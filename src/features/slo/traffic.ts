@@ -15,7 +15,7 @@ import { daysOf } from './ledger.ts'
 import { note, sloName } from './options.ts'
 import { saveSlo } from './set.ts'
 
-/** Throws a question back if `call` has a count of failed events that this SLO can't use. One that is connected goes by its counters. */
+/** Asks for the SLO's traffic if `call` has a count of failed events that needs one. An SLO that's connected to Prometheus needs none. */
 export function checkFailed(failed: string | undefined, slo: SloRow | undefined, call: Call): void {
   if (!failed || !slo || slo.indicator) return
   const { name, traffic, window } = slo
@@ -48,7 +48,7 @@ export const trafficForm = form({
   async run({ name, traffic, form: asked, values }, context): Promise<Reply> {
     const raw = Object.fromEntries(new URLSearchParams(values))
     const given: Call = { command: 'slo', form: asked, raw }
-    // The button may be pressed twice.
+    // The button may be pressed twice, so a log goes through `once`, which skips a repeat.
     const call = asked === 'log' ? sloCall('once', { after: '0', ...raw }) : given
     const next = GOES_ON.includes(asked) && findForm(context.commands, call)
     if (!next) throw new Refusal('bad-button', "I can't read this button. Ask again to get a new one.", '/slo')

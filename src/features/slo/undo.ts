@@ -76,7 +76,7 @@ async function undone(number: number, revision: number, own: readonly SloRow[], 
   return { row, next, slo }
 }
 
-/** Numbers and revisions are lists, since one message may log several incidents. */
+/** The incidents as Undo would leave them. `numbers` and `revisions` are separated by commas, since one message may log several. */
 export async function undoneIncidents(
   numbers: string,
   revisions: string,
@@ -93,7 +93,7 @@ export async function undoneIncidents(
   )
 }
 
-/** Writing a review doesn't change its incident's revision, so that alone would let an Undo take the review along. */
+/** Why to ask before this Undo, if there's a reason. Writing a review doesn't change its incident's revision, so reviews are checked here. */
 export async function doubtAbout(
   all: readonly Undone[],
   kept: string | undefined,
@@ -135,7 +135,10 @@ export async function undoneReply(all: readonly Undone[], note: string, context:
   return ledgerReply(await Promise.all(changes), note, context)
 }
 
-/** A released button has no rows to go back to, so the thread's review is told the outages again. */
+/**
+ * Undoes a log for a button of an earlier release. That has no unlogged rows to restore, so the outages are added to the thread's review
+ * again.
+ */
 async function backInReview(all: readonly Undone[], review: string, context: Context): Promise<Reply> {
   const { asker } = context
   await withStore(context, ({ reviews }) => reviews.attach({ ...placeKey(asker), review }, asker.now.epochMilliseconds))

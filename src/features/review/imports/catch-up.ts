@@ -28,7 +28,7 @@ declare module '../../../declarations/thread.ts' {
   interface Thread {
     /** Where reading stopped, if the thread was too long or its platform too slow to read it at once. */
     readonly readUntil?: Ms | undefined
-    /** The same for the language model in an attached transcript. */
+    /** Where the language model stopped reading an attached transcript. */
     readonly modelUntil?: Ms | undefined
   }
 }
@@ -42,7 +42,7 @@ async function loadMessages({ files, asker, readsThreads }: Context, clock: Cloc
       throw cannotRead(
         'I need a transcript with lines like “[14:02] Mia: errors are up”. Paste it under “catch up”, or attach it.',
       )
-    // Any other transcript is read from its start.
+    // Only go on from `after` if the transcript has a message at that time. Otherwise it's another file, and is read from its start.
     const rest = all.some(({ at }) => at === after) ? all.filter(({ at }) => at >= after) : all
     const messages = rest.slice(0, MOST_MESSAGES)
     const taken = [...new Set(transcripts.flatMap((each) => each.taken ?? []))]
@@ -76,7 +76,7 @@ async function read({ messages, since }: Stretch, review: Review, model: Model |
   return { proposals: byRules(messages.flatMap(itemsOf), review.clock.zone), by: 'rules' }
 }
 
-/** The messages of one go. */
+/** The messages that are read in one pass. */
 interface Stretch extends History {
   /** `held`: an attached transcript that has waited for a press on Read with the model. */
   readonly source: 'thread' | 'transcript' | 'held'

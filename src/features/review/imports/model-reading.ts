@@ -114,7 +114,7 @@ interface Source {
 
 interface ReadTime {
   readonly at: Ms
-  /** No item names it, and none was written then. */
+  /** The model worked the time out: no item names it, and none was written at that time. */
   readonly isInferred: boolean
 }
 
@@ -179,7 +179,7 @@ function readPhases(written: Reading['phases'], source: Source): Fact[] {
   const phases: Phase[] = []
   for (const { start, end, percent, of } of written) {
     const [from, to] = [readTime(start, source), readTime(end, source)]
-    // Some of the phases would give a wrong length.
+    // Drop all phases if one can't be read, because the rest would give a wrong length.
     if (!from || (!to && end !== '') || !(percent >= 0.001 && percent <= 100)) return []
     const isShareSaid = percent === 100 || shares.some((share) => Math.abs(share * 100 - percent) < 0.5)
     isInferred ||= from.isInferred || to?.isInferred === true || !isShareSaid

@@ -54,7 +54,7 @@ function keptText({ before, timeline }: Plan, { saved, service, skipped }: Kept)
 }
 
 /** What to answer once the outage is known. */
-function requestOf({ layout }: Paste, { current }: Plan, { thread }: Context): string | undefined {
+function followUpRequest({ layout }: Paste, { current }: Plan, { thread }: Context): string | undefined {
   // "How long was it down?" is answered by a timeline, and then the question before it is due.
   const isDue = thread.question?.open && thread.subject?.target && current.incidents.length === 0
   return layout.request || (isDue ? 'how much budget is left?' : undefined)
@@ -65,7 +65,7 @@ export async function askAboutPaste(paste: Paste, plan: Plan, kept: Kept, contex
   const { apart, checked, doubt, story } = plan
   const { saved, severity, lead } = kept
   const { review } = saved
-  const [undo, request] = [undoCall(saved, context), requestOf(paste, plan, context)]
+  const [undo, request] = [undoCall(saved, context), followUpRequest(paste, plan, context)]
   const [remarks, details] = [keptText(plan, kept), { severity, lead }]
   // A story's target isn't lost, but nothing of it is logged on one press.
   const then = layout.isProse && !postmortem && !targetsIn(request ?? '')[0] ? undefined : request
@@ -98,7 +98,7 @@ export function pasteReply(paste: Paste, plan: Plan, kept: Kept, context: Contex
   const { current, timeline, fixed, further, edges, checked, hasZone, tellsOutage, isOnItsClock } = plan
   const { saved, named, lead } = kept
   const { review } = saved
-  const [undo, request] = [undoCall(saved, context), requestOf(paste, plan, context)]
+  const [undo, request] = [undoCall(saved, context), followUpRequest(paste, plan, context)]
   const [stretch, relapse] = timeline.stretches
   const differs =
     stretch && !relapse && tellsOutage && !(edges.includes(stretch.from) && edges.includes(stretch.to))

@@ -20,7 +20,7 @@ import { askAboutPaste, type Kept, pasteReply, skippedText } from './paste-reply
 import { type Extras, type Paste, type Plan, planPaste } from './paste-times.ts'
 import { stretchEdits } from './stretches.ts'
 
-/** Nothing of a paste is cut, so what is too long for a line becomes several. */
+/** Splits a text that is too long for one line into several, so that nothing of a paste is lost. */
 const inParts = (draft: Draft): Draft[] =>
   draft.text.length <= LONGEST_LINE
     ? [draft]
@@ -70,8 +70,11 @@ function linesOf({ pasted, postmortem }: Paste, { before, timeline, fixed, edges
   return [...drafts, ...others].flatMap(inParts)
 }
 
-/** The fields that it fills. Only a paste that gives the review an outage gives it a severity and a lead. */
-function fieldsOf({ layout, postmortem, ...names }: Paste, { before, apart, doubt, story }: Plan): Omit<Kept, 'saved'> {
+/** The review's fields that a paste fills. It only sets the severity and the lead if it also gives the review an outage. */
+function filledFields(
+  { layout, postmortem, ...names }: Paste,
+  { before, apart, doubt, story }: Plan,
+): Omit<Kept, 'saved'> {
   const { severity, lead: led } = ((apart.length > 0 || doubt) && postmortem) || {}
   const named = apart.length > 0 && !postmortem && !layout.isProse ? severityIn(story) : undefined
   const service = before.slo || before.service ? undefined : names.service
@@ -91,7 +94,7 @@ export async function keepPaste(
   const plan = await planPaste(paste, context)
   const { before, timeline, further, checked, isOnItsClock } = plan
   const link = await context.asker.link?.()
-  const fields = fieldsOf(paste, plan)
+  const fields = filledFields(paste, plan)
   const { severity, lead, service } = fields
   const saved = await saveEdits(
     isOnItsClock ? { ...before, subject: { ...before.subject, zone: timeline.zone } } : before,

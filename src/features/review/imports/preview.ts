@@ -81,12 +81,12 @@ export interface Offer {
 const GROUPS = ['first', 'second', 'third', 'fourth', 'fifth'] as const
 const IN_GROUP = 10
 export const MOST_TICKS = GROUPS.length * IN_GROUP
-/** The link leads to the rest. */
+/** The most characters of a quote that the preview shows. Its link leads to the whole message. */
 const LONGEST_SHOWN = 300
 const EXAMPLE = '/slo catch-up'
 const INFERRED = ' (worked out by the model, so check it)'
 
-/** Throws a Refusal unless the asker may write to it. */
+/** The thread's review. Throws a Refusal unless the asker may write to it. */
 export async function reviewHere(context: Context): Promise<Review> {
   const { asker } = context
   if (asker.readOnly) throw new Refusal('not-yours', asker.readOnly, EXAMPLE)
@@ -116,11 +116,11 @@ function draftsOf(
   return actions.map((each) => ({ ...draft, ...each, ...(each.owner === mention(speaker) && { owner: author }) }))
 }
 
-/** Shorter words, such as "dns", may stand in a line of another kind by chance. */
+/** A text needs this many characters to match a line of another kind. A shorter one, such as "dns", may match by chance. */
 const DISTINCT_TEXT = 25
 
 /** The line that has these words already. Of a timeline, the same words at another time are another event. */
-function twinOf({ kind, text, link, happenedAt }: Proposal, { lines }: Review): ReviewLine | undefined {
+function findSameLine({ kind, text, link, happenedAt }: Proposal, { lines }: Review): ReviewLine | undefined {
   return lines.find((line) => {
     const hasWords = text.includes(line.text) || line.text.includes(text)
     const isSameMessage = line.link === link || !link || text === line.text
@@ -131,21 +131,21 @@ function twinOf({ kind, text, link, happenedAt }: Proposal, { lines }: Review): 
 }
 
 /** Adds the line. An action that the review has already only gets the owner, day or ticket that it lacks. */
-function editsOf(proposal: Proposal, review: Review): Edit[] {
-  const twin = twinOf(proposal, review)
+function proposalEdits(proposal: Proposal, review: Review): Edit[] {
+  const twin = findSameLine(proposal, review)
   if (!twin) return draftsOf(proposal, review).map(addLine)
   const lacking = (['owner', 'due', 'ticket'] as const).filter((name) => proposal.action?.[name] && !twin[name])
   const set = Object.fromEntries(lacking.map((name) => [name, proposal.action?.[name]]))
   return lacking.length > 0 ? [{ op: 'change-line', id: twin.id, set }] : []
 }
 
-/** Without what the review has already. */
+/** Leaves out the proposals that the review has already. */
 export const newIn = (
   review: Review,
   { facts = [], proposals }: Offer,
 ): Required<Pick<Offer, 'facts' | 'proposals'>> => ({
   facts: stepsOf(facts, review).flatMap(({ fact, said }) => (said ? fact : [])),
-  proposals: proposals.filter((each) => editsOf(each, review).length > 0),
+  proposals: proposals.filter((each) => proposalEdits(each, review).length > 0),
 })
 
 const titleOf = ({ kind, happenedAt }: Proposal, zone: string): string =>
@@ -177,7 +177,7 @@ const factTexts = ({ facts = [] }: Offer, review: Review): string[] =>
   stepsOf(facts, review).map(({ fact, said }) => `${said || 'No change any more.'}${fact.isInferred ? INFERRED : ''}`)
 
 /** The numbers of what is ticked at first. */
-const tickedOf = ({ facts = [], proposals }: Offer): number[] =>
+const tickedNumbers = ({ facts = [], proposals }: Offer): number[] =>
   [...facts.map(() => true), ...proposals.map(({ isTicked }) => isTicked)].flatMap((isTicked, at) =>
     isTicked ? at + 1 : [],
   )
@@ -220,7 +220,7 @@ export async function previewBlocks(
     ...offer.proposals.map((each) => quote(each, review)),
   ]
   const noun = offer.facts?.length ? 'change' : 'line'
-  const ticked = tickedOf(offer).length
+  const ticked = tickedNumbers(offer).length
   const keep = sloCall('keep-quotes', { offer: id, first: 'ticked' })
   return [
     text(
@@ -269,7 +269,7 @@ export const chooseQuotes = form({
         label: `Lines ${group[0]?.value} to ${group.at(-1)?.value}`,
         picks: 'ticks',
         options: group,
-        value: tickedOf(offer)
+        value: tickedNumbers(offer)
           .filter((number) => Math.ceil(number / IN_GROUP) === at + 1)
           .join(';'),
         optional: true,
@@ -314,19 +314,19 @@ export const keepQuotes = form({
     const offer = await heldOffer(id, review, context)
     const { facts = [], proposals, until, hasMore } = offer
     const numbers =
-      raw.first === 'ticked' ? tickedOf(offer) : GROUPS.flatMap((name) => raw[name]?.split(';').map(Number) ?? [])
+      raw.first === 'ticked' ? tickedNumbers(offer) : GROUPS.flatMap((name) => raw[name]?.split(';').map(Number) ?? [])
     const ofFacts = stepsOf(
       facts.filter((_, at) => numbers.includes(at + 1)),
       review,
     ).flatMap(({ edits }) => edits)
     const ofLines = proposals.flatMap((each, at) =>
-      numbers.includes(facts.length + at + 1) ? editsOf(each, review) : [],
+      numbers.includes(facts.length + at + 1) ? proposalEdits(each, review) : [],
     )
     const reply = await keptReply(ofFacts, ofLines, review, context)
     await withStore(context, ({ imports }) =>
       imports.release({ workspace: review.key.workspace, place: review.key.place, id }),
     )
-    // An earlier offer may be answered after a later one.
+    // Keep the later time, because an earlier offer may be answered after a later one.
     const caughtUp = until !== undefined && { caughtUp: Math.max(until, context.thread.caughtUp ?? 0) }
     const whole = { ...reply, thread: { ...reply.thread, ...caughtUp } }
     return hasMore ? withFirstButton(whole, context.button('Read on', sloCall('catch-up'))) : whole

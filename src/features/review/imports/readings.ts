@@ -26,7 +26,7 @@ import { timedAs } from './stretches.ts'
 
 /** One way to count the outage. */
 interface Reading {
-  /** One with a share of its own is a phase. */
+  /** The spans of downtime. One that has its own share is a phase. */
   readonly stretches: readonly (Stretch & Share)[]
   readonly share?: Share | undefined
   /** How many events failed. */
@@ -50,7 +50,7 @@ const replaced = (stretches: readonly Stretch[], others: readonly Stretch[]): St
     (a, b) => a.from - b.from,
   )
 
-/** Each thing that was left over gives one or two, and what was read is always among them. */
+/** The likely ways to count the outage: one or two for each value that wasn't counted, and always the original reading. */
 function likelyReadings(read: Reading, left: readonly LeftOver[], now: number): Reading[] {
   // Other times don't settle the share, so they come with the only one that is likely.
   const [likely, otherShare] = left.flatMap(({ share, instead, isUnlikely }) =>
@@ -68,7 +68,7 @@ function likelyReadings(read: Reading, left: readonly LeftOver[], now: number): 
         : []),
     ]
   }
-  // Each gets its likeliest before any gets a second.
+  // Offer the likeliest reading of every uncounted value before a second one of any.
   const each = left.slice(0, MOST_QUOTED).map(readingsOf)
   const others = [0, 1].flatMap((nth) => each.flatMap((readings) => readings[nth] ?? []))
   const offered = [...new Map(others.map((one) => [JSON.stringify(one), one])).values()].slice(0, MOST_READINGS - 1)
@@ -77,7 +77,7 @@ function likelyReadings(read: Reading, left: readonly LeftOver[], now: number): 
 
 const rounded = (percent = 100): number => Number(percent.toPrecision(3))
 
-function labelOf({ stretches, share, failed }: Reading, zone: string): string {
+function readingLabel({ stretches, share, failed }: Reading, zone: string): string {
   const length = stretches.reduce((sum, { from, to }) => sum + to - from, 0)
   const isOneDay = new Set(stretches.map(({ from }) => dateText(from, zone))).size === 1
   const ranges = stretches.map(
@@ -89,7 +89,7 @@ function labelOf({ stretches, share, failed }: Reading, zone: string): string {
 }
 
 /** A stretch that begins as the one before it ends is a further phase of that incident. */
-const outagesOf = ({ stretches, share }: Reading, zone: string): Outage[] =>
+const readingOutages = ({ stretches, share }: Reading, zone: string): Outage[] =>
   stretches.map(({ from, to, ...own }, at) => ({
     ...timedAs(undefined, { from, to }, zone),
     ...share,
@@ -110,7 +110,7 @@ export function shareRemark(left: readonly LeftOver[], context: Context) {
   }
 }
 
-/** Empty unless it tells of trouble with another saved SLO too. */
+/** Points out other saved SLOs that the paste reports trouble with. Empty if there are none. */
 export function namesRemark(left: readonly LeftOver[], review: Review): string {
   const names = left.filter(({ kind }) => kind === 'name').map((each) => each.text)
   return names[0]
@@ -119,7 +119,7 @@ export function namesRemark(left: readonly LeftOver[], review: Review): string {
 }
 
 export interface Waiting {
-  /** What became of its lines. */
+  /** Says which of the paste's lines were kept. */
   readonly remarks: string
   /** What to answer once the outage is known. */
   readonly request: string | undefined
@@ -138,9 +138,9 @@ export function offerReadings(
   const { zone, now } = review.clock
   const readings = likelyReadings(read, left, now.epochMilliseconds)
   const choices = readings.map((reading): Choice => {
-    const when = printOutages(outagesOf(reading, zone))
+    const when = printOutages(readingOutages(reading, zone))
     return {
-      label: labelOf(reading, zone),
+      label: readingLabel(reading, zone),
       call: sloCall('reading', { ...carried(review), ...waiting, when, failed: reading.failed?.toString() }),
     }
   })

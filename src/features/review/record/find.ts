@@ -40,7 +40,7 @@ export interface Which {
 }
 
 export const NEW = 'new'
-/** Incidents of so many days are offered if a thread hasn't said which one it's about. */
+/** If a thread hasn't said which incident it's about, those of this many days are offered. */
 const RECENT_DAYS = 14
 
 export const hasOwnReview = ({ thread: { subject }, asker }: Context): boolean =>
@@ -78,7 +78,7 @@ export async function findReview({ incident, name }: Which, context: Context, ca
       ? [...new Set(incident.match(/\d+/g) ?? [incident])].slice(0, 10)
       : [incident]
     const found = await Promise.all(each.map((one) => findIncident(one, name, context))).catch((error: unknown) => {
-      // People review an outage before they log it.
+      // People often review an outage before they log it, so say how to begin a review.
       const isUnlogged = error instanceof Refusal && error.code === 'no-incident' && !/^[#\d, ]+$/.test(incident)
       throw isUnlogged && asker.conversation && !hasOutage(subject) ? noIncident(error.message, context) : error
     })
@@ -200,7 +200,7 @@ export const whichOf = ({ subject, slo, incidents }: Snapshot): Which =>
     ? { name: slo?.name, incident: subject.incidents.join(',') }
     : {}
 
-/** A timeline that was pasted into a command has no thread, so its buttons carry what it's about. */
+/** Options that carry a review's key and outages in a button, because a timeline that was pasted into a command has no thread to hold them. */
 export const CARRIED = { review: needed(freeText, 'The review'), told: optional(freeText, 'Its outages'), ...WHICH }
 
 export const carried = ({ subject, key }: Snapshot): Record<string, string | undefined> => ({

@@ -22,17 +22,17 @@ export interface Service {
 }
 
 export interface ReviewedIncident extends Incident {
-  /** Names it in an edit. It's negative if it isn't logged. */
+  /** Identifies the incident in an edit. It's negative if the incident isn't logged. */
   readonly id: number
-  /** Only if that isn't the review's first service, which is the one of its subject. */
+  /** The service that it hit. Undefined for the review's first service, which the subject names. */
   readonly service?: Service | undefined
-  /** As somebody has set it, and null if they said that nobody knows. `detectedAt` also looks at the timeline. */
+  /** When it was detected, if somebody set that, or null if they said that nobody knows. `detectedAt` also looks at the timeline. */
   readonly detected?: Ms | null | undefined
   /** Its phases as they were told, if it isn't logged. */
   readonly told?: readonly Outage[] | undefined
 }
 
-/** What a review has one of. Each is declared in `fields.ts`. */
+/** The fields that a review has only once. Each is declared in `fields.ts`. */
 export interface ReviewFields {
   readonly title?: string | null | undefined
   /** The zone that somebody chose to show it in. */
@@ -45,12 +45,12 @@ export interface ReviewFields {
 
 export interface Review extends ReviewFields {
   readonly key: ReviewKey
-  /** What its thread knows it by. */
+  /** What the thread stores to find this review again. */
   readonly subject: Subject
   readonly slo: SloRow | undefined
   /** In the order of their starts. One that isn't logged has the number 0. */
   readonly incidents: readonly ReviewedIncident[]
-  /** Those that may be read here, the oldest first. */
+  /** The lines that this channel may read, the oldest first. */
   readonly lines: readonly ReviewLine[]
   /** What was offered and still waits for a press, in words. None of it is in the record. */
   readonly waiting: readonly string[]
@@ -69,7 +69,7 @@ export const hasOutage = (subject: Subject | undefined): boolean =>
 export const loggedOf = ({ incidents }: Pick<Review, 'incidents'>): readonly ReviewedIncident[] =>
   incidents.filter(({ number }) => number > 0)
 
-/** In the order in which they were told. */
+/** The incidents that aren't logged, in the order in which they were added. */
 export const unloggedOf = ({ incidents }: Pick<Review, 'incidents'>): readonly ReviewedIncident[] =>
   incidents.filter(({ number }) => number === 0).sort((a, b) => b.id - a.id)
 

@@ -39,7 +39,7 @@ export const changesUnlogged = ({ before, review, unlogged }: Omit<Saved, 'chang
   before.subject.target !== review.subject.target
 
 /** The name of the SLO that a logged incident is on. */
-const sloNameOf = (row: Saved['incidents'][number], ...reviews: readonly Review[]): string | undefined =>
+const findSloName = (row: Saved['incidents'][number], ...reviews: readonly Review[]): string | undefined =>
   reviews.flatMap(byService).find(({ slo }) => slo?.place === row.place && slo.key === row.slo)?.name
 
 /** Undefined if only one logged incident has changed, or nothing. Ids of lines are given out again after they have expired, so the call names the review too. */
@@ -47,7 +47,7 @@ export function undoCall(saved: Omit<Saved, 'changes'>, context: Context): Call 
   const { before, review, incidents, unlogged, lines } = saved
   const [old, left] = [termsIn(before.subject), termsIn(review.subject)]
   const hasOtherIncidents = review.incidents.length > 0 && !isDeepStrictEqual(old.incidents, left.incidents)
-  // A detour leaves its thread as it is.
+  // A change to another incident than the thread's own leaves the thread's subject alone, so there's none to restore.
   const isOfThread = context.asker.conversation && threadAfter(review, context).subject
   const hasOtherTerms = (changesUnlogged(saved) || hasOtherIncidents) && !isDeepStrictEqual(old, left)
   const held = hasOtherTerms && isOfThread ? printJson({ ...old, left }) : undefined
@@ -62,7 +62,7 @@ export function undoCall(saved: Omit<Saved, 'changes'>, context: Context): Call 
     unlogged: unlogged.map(({ number, revision }) => `${-number}.${revision}`).join(' '),
     at: String(Math.floor(context.asker.now.epochMilliseconds / 1000)),
     ...(incidents.length > 0 && undoCallFor(incidents, name).raw),
-    names: isSeveral && incidents[0] ? printJson(incidents.map((row) => sloNameOf(row, before, review))) : undefined,
+    names: isSeveral && incidents[0] ? printJson(incidents.map((row) => findSloName(row, before, review))) : undefined,
     held,
   })
 }

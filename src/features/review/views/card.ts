@@ -37,7 +37,7 @@ import { serviceCostText } from './services.ts'
 import { causeText, gapsOf, hiddenText, openActionsOf, reviewAnswerOf } from './summary.ts'
 import { isUndated, minutesText, shortened, titleOf, zoneLabel } from './wording.ts'
 
-/** With more, a card would fill a phone's screen. The form and the postmortem have all. */
+/** The most phases on a card, so that it fits a phone's screen. The form and the postmortem show all. */
 const MOST_PHASES = 6
 
 function phasesText(incident: Incident, first: Ms, zone: string): string {
@@ -122,7 +122,7 @@ function serviceRows(review: Review, costs: Costs): string[] {
 }
 
 /** "#2", "2 Nov, UTC" */
-function factsOf(review: Review): string[] {
+function headerFacts(review: Review): string[] {
   const [first] = review.incidents
   const { zone } = review.clock
   const logged = loggedOf(review)
@@ -139,7 +139,7 @@ function factsOf(review: Review): string[] {
 }
 
 /** The card's buttons, and whether the whole thread sees what comes of each. */
-async function choicesOf(review: Review, context: Context): Promise<readonly (Choice & { isPublic?: true })[]> {
+async function cardChoices(review: Review, context: Context): Promise<readonly (Choice & { isPublic?: true })[]> {
   const { thread, channel } = context.asker
   const own = pointerTo(review)
   const isUnlogged = loggedOf(review).length < review.incidents.length
@@ -160,10 +160,10 @@ async function choicesOf(review: Review, context: Context): Promise<readonly (Ch
   ])
 }
 
-function cardOf(review: Review, choices: readonly Choice[]): Card {
+function buildCard(review: Review, choices: readonly Choice[]): Card {
   const [first] = review.incidents
   const { zone } = review.clock
-  // Two reviews of one service often have the same title.
+  // Add the start, because two reviews of one service often have the same title.
   const day = first && !isUndated(review) && dateText(first.startsAt, zone)
   const start = day && first.clocked ? `${day} ${clockText(first.startsAt, zone)} ${zoneLabel(zone)}` : day
   const facts = present([...loggedOf(review).map(({ number }) => `#${number}`), start])
@@ -188,7 +188,7 @@ export const card = form({
     const costs = await costsOfReview(told, context)
     const review = asMeasured(told, costs)
     const lines = [
-      factsOf(review).join(' · '),
+      headerFacts(review).join(' · '),
       ...(hasSeveralServices(review) ? serviceRows : incidentLines)(review, costs),
       causeOf(review) && causeText(review, 160),
       actionsLine(review),
@@ -200,7 +200,7 @@ export const card = form({
       const short = { ...action, text: shortened(action.text, 100) }
       return spans(`Action ${action.number}: ${actionText(short, review.clock, 'due')}`)
     })
-    const choices = await choicesOf(told, context)
+    const choices = await cardChoices(told, context)
     return {
       blocks: [
         heading(shortened(titleOf(review), 120)),
@@ -211,7 +211,7 @@ export const card = form({
         ),
       ],
       answer: reviewAnswerOf('card', told, costs),
-      card: { ...cardOf(told, choices), ...(again === 'yes' && { again: true }) },
+      card: { ...buildCard(told, choices), ...(again === 'yes' && { again: true }) },
       ...(again === 'yes' && { thread: threadAfter(told, context) }),
     }
   },
@@ -230,8 +230,8 @@ export async function withCard(reply: Reply, context: Context): Promise<Reply> {
   if (review.incidents.length + review.lines.length === 0) return reply
   return {
     ...reply,
-    card: cardOf(review, await choicesOf(review, context)),
-    // A change to another incident isn't this card's last.
+    card: buildCard(review, await cardChoices(review, context)),
+    // Only show the reply's change as the card's last one if it was made to this review.
     changed: isAbout(reply, review) ? reply.changed : undefined,
     caveat: await reminderCaveat(reply, review.clock, context),
     thread: { ...reply.thread, subject: review.subject },

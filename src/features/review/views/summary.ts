@@ -129,7 +129,7 @@ const joinedText = (lines: readonly ReviewLine[], most: number): string =>
 export function causeText(review: Review, most: number): string {
   const kind = CAUSES.find((each) => linesOf(review, each).length > 0)
   const said = kind && joinedText(linesOf(review, kind).slice(0, 4), most)
-  // "The reason was that …" says itself what it is.
+  // A line such as "The reason was that …" already says what it is, so it needs no label.
   if (said)
     return said.split(' ', 3).some((word) => kindOfLabel(word) === kind)
       ? capitalized(said)
@@ -167,7 +167,7 @@ function keptLines(review: Review, kinds: readonly LineKind[], none: string): Bl
 }
 
 /** Today's balance if that has the incidents in it, and else the one after them in each of their windows. */
-async function balancesOf(review: Review, costs: Costs, context: Context): Promise<readonly Standing[]> {
+async function loadBalances(review: Review, costs: Costs, context: Context): Promise<readonly Standing[]> {
   const today = await budgetToday(review, context)
   return today && !hasSeveralServices(review) && isOfToday(costs, today) ? [today] : costs.map(balanceAfter)
 }
@@ -175,7 +175,7 @@ async function balancesOf(review: Review, costs: Costs, context: Context): Promi
 const balanceAfter = (cost: Costs[number]): Standing =>
   'problem' in cost ? cost : { ...cost.end, ...drop({ isOneOfSeveral: cost.isOneOfSeveral }) }
 
-/** It says which day it's of, unless the incident has only just happened. */
+/** Words a balance, with the day that it's of unless the incident has only just happened. */
 function balanceSpans(balance: Standing, all: readonly Standing[], { incidents, clock }: Review): Text {
   const now = clock.now.epochMilliseconds
   const isRecent = incidents.length === 0 || now - overAt(incidents, now) < DAY_MS
@@ -313,7 +313,7 @@ export const reviewForm = form({
     const part = asked ?? (context.asker.conversation && loggedOf(review).length > 0 ? 'start' : 'summary')
     const hasBudget = ['summary', 'customers', 'start'].includes(part)
     const costs = hasBudget ? await costsOfReview(review, context) : []
-    const balances = hasBudget ? await balancesOf(review, costs, context) : []
+    const balances = hasBudget ? await loadBalances(review, costs, context) : []
     const answer = reviewAnswerOf(part, review, costs, balances.at(-1))
     const show = (label: string, other: Part) =>
       context.button(label, sloCall('review', { ...whichOf(review), part: other }))
