@@ -49,7 +49,7 @@ export function leftOutText({ text }: Message, isUsed: (clause: Place) => boolea
   return used && all[0] ? ` That leaves out ${listText(all.map((clause) => quoted(clause, 120)))}.` : ''
 }
 
-/** A clause with values is used if one of them is, and any other if the offer has one of its words. */
+/** A clause with values is used if one of them is, and any other if the offered calls have some of its words. */
 function isInOffer(offer: string, { from, to }: Place, { text, report }: Message, { form }: Call): boolean {
   const isOfOutage = ['log', 'once', 'edit', 'tell'].includes(form)
   const isPlaced = ({ role, value }: Report['roles'][number]): boolean =>
@@ -62,8 +62,17 @@ function isInOffer(offer: string, { from, to }: Place, { text, report }: Message
   return report.roles.some(isPlaced) || values.some((value) => offer.includes(value.text))
 }
 
+/** The words of a call: its form, and its options with their values. */
+const callWords = ({ form, raw }: Call): string => [form, ...Object.entries(raw).flat()].join(' ')
+
+interface Offer {
+  readonly code: 'confirm' | 'which-slo'
+  readonly question: string
+  readonly choices: readonly Choice[]
+}
+
 /** An incident is offered for its SLO, or for each one that it may be on. */
-async function offerLog(call: Call, scene: Scene): Promise<{ question: string; choices: readonly Choice[] }> {
+async function offerLog(call: Call, scene: Scene): Promise<Offer> {
   const { slos, context, clock } = scene
   const { name, when = '' } = call.raw
   const slo = name === undefined ? (slos[1] ? undefined : slos[0]) : findName(name, slos)
@@ -80,10 +89,11 @@ async function offerLog(call: Call, scene: Scene): Promise<{ question: string; c
     const [{ running, ...sofar } = { seconds: 0 }] = readOutages(when, clock)
     const over = { label: "It's over by now", call: withArguments(on(slo), { when: printOutages([sofar]) }) }
     const choices = [{ label: 'Yes', call: on(slo) }, ...(running && sofar.seconds > 0 ? [over] : [])]
-    return { question: `Should I log this on ${slo.name}: ${outage}?`, choices }
+    return { code: 'confirm', question: `Should I log this on ${slo.name}: ${outage}?`, choices }
   }
   const unknown = name === undefined ? '' : `There's no SLO called ${quoted(name)} here. `
   return {
+    code: 'which-slo',
     question: `${unknown}Which SLO should I log this on: ${outage}?`,
     choices: slos.slice(0, MOST_ALTERNATIVES).map((each) => ({ label: each.name, call: on(each) })),
   }
@@ -92,7 +102,7 @@ async function offerLog(call: Call, scene: Scene): Promise<{ question: string; c
 /** Beside the likeliest reading. */
 export const MOST_ALTERNATIVES = 5
 
-async function offerOf(call: Call, scene: Scene): Promise<{ question: string; choices: readonly Choice[] }> {
+async function offerOf(call: Call, scene: Scene): Promise<Offer> {
   const { context } = scene
   const form = findForm(context.commands, call) as Form
   const raw = await pinRaw(form.options, call.raw, context, form.example)
@@ -103,7 +113,11 @@ async function offerOf(call: Call, scene: Scene): Promise<{ question: string; ch
     (form.hidden
       ? `Should I ${about}${Object.keys(raw)[0] ? `, and set ${valuesText(call.raw)}` : ''}?`
       : `Should I run ${context.typed(writeLine(call, context.commands))}? ${form.about}.`)
-  return { question, choices: [{ label: 'Yes', call: effect?.call ?? call }, ...(effect?.others ?? [])] }
+  return {
+    code: 'confirm',
+    question,
+    choices: [{ label: 'Yes', call: effect?.call ?? call }, ...(effect?.others ?? [])],
+  }
 }
 
 /** Throws the Refusal that the write would. */
@@ -115,13 +129,12 @@ export async function offerWrite(read: Candidate, message: Message, given: Scene
   // It asks for the SLO or the length first.
   if (isLog && (scene.slos.length === 0 || !(call.raw.when ?? hasOutage(scene.thread.subject)))) return read
   try {
-    const { question, choices } = await (isLog && call.raw.when ? offerLog : offerOf)(call, scene)
-    const offer = `${question} ${Object.values(call.raw).join(' ')}`
+    const { code, question, choices } = await (isLog && call.raw.when ? offerLog : offerOf)(call, scene)
+    const offer = [call, ...choices.map((each) => each.call)].map(callWords).join(' ')
     const leftOut = unread[0]
       ? ` That leaves out ${listText(unread.map((words) => quoted(words)))}.`
       : leftOutText(message, (clause) => isInOffer(offer, clause, message, call))
     const [first = { label: '', call }] = choices
-    const code = first.label === 'Yes' ? 'confirm' : 'which-slo'
     return asking(
       new Refusal(code, question + leftOut, `/${call.command}`, [], code === 'confirm' ? undefined : 'name').offering(
         choices,
