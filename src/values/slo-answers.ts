@@ -28,8 +28,11 @@ export const nameAnswer: Answer = ({ text, masked, names }, _, { context }) => {
     : undefined
 }
 
-export const targetAnswer: Answer = ({ targets: [only], values, asks }) =>
-  only && !values[1] && !asks ? typedTarget(only) : undefined
+export const targetAnswer: Answer = ({ text, targets: [only], values, asks }) => {
+  if (only) return !values[1] && !asks ? typedTarget(only) : undefined
+  // Elsewhere a bare "99" could be anything, but here it was asked for.
+  return Number(text) >= 50 && Number(text) < 100 ? text : undefined
+}
 
 /** Whether a message only gives values. */
 const isAnswer = ({ asks, names, masked, report }: Message): boolean =>

@@ -21,26 +21,31 @@ export function writeKeys({ form, raw: { text, line, incident, name, nth, after,
   return (subjects.length > 0 ? subjects : [form]).map((each) => crc32(each))
 }
 
-/** What the likeliest answer to a question would write. */
-export const offeredWrites = (question: QuestionBack, commands: Commands): Call[] =>
-  answersTo(question)
-    .slice(0, 1)
-    .flatMap(partsOf)
-    .filter((call) => findForm(commands, call)?.changes)
+/** What the likeliest answer to a question would write. A value that it asks for stands as "?". */
+export function offeredWrites(question: QuestionBack, commands: Commands): Call[] {
+  const [likeliest] = answersTo(question)
+  const writes = likeliest ? partsOf(likeliest).filter((call) => findForm(commands, call)?.changes) : []
+  if (question.kind !== 'value') return writes
+  // A start or an end may also be given as a part of `when`.
+  const isEdge = ['start', 'end'].includes(question.option)
+  return writes.map((call) => withArguments(call, { [question.option]: '?', ...(isEdge && { when: '?' }) }))
+}
 
 /** The keys of all answers to a question. Empty unless the likeliest one writes. */
 export function questionKeys(question: QuestionBack, commands: Commands): number[] {
   if (offeredWrites(question, commands).length === 0) return []
-  if (question.kind !== 'value') return answersTo(question).flatMap(partsOf).flatMap(writeKeys)
-  // A start or an end may also be given as a part of `when`.
-  const isEdge = ['start', 'end'].includes(question.option)
-  const { call, option } = question
-  return writeKeys({ ...call, raw: { ...call.raw, [option]: '?', ...(isEdge && { when: '?' }) } })
+  return (question.kind === 'value' ? offeredWrites(question, commands) : answersTo(question))
+    .flatMap(partsOf)
+    .flatMap(writeKeys)
 }
 
-/** The keys by which a new question replaces an earlier one. Its less likely answers say too little about what it's for. */
-export const replacingKeys = (question: QuestionBack, commands: Commands): number[] =>
-  question.kind === 'choose' ? offeredWrites(question, commands).flatMap(writeKeys) : questionKeys(question, commands)
+const LOGS = ['log', 'once', 'log-first']
+
+/** The keys by which writes make an earlier offer needless. Logging an outage has its times, but doesn't settle a correction of them. */
+export function settlingKeys(writes: readonly Call[], offered: readonly { readonly form: string }[]): number[] {
+  const isCorrection = offered.length > 0 && offered.every(({ form }) => form !== 'tell' && !LOGS.includes(form))
+  return writes.filter(({ form }) => !(isCorrection && LOGS.includes(form))).flatMap(writeKeys)
+}
 
 /** Whether the call is one that the question offers. It may have more options, such as the value that was asked for. */
 export function isAnswerTo(question: QuestionBack, call: Call): boolean {
@@ -75,13 +80,13 @@ export function questionAnsweredBy(made: Answered, context: Context): OpenQuesti
   const open = openQuestions(context).filter((question) => isOwn(question) || !onlyOwn)
   if (isNo(request.call)) return open[0]
 
-  const writtenKeys = writes ? writeKeys(request.call) : []
-  const askedKeys = awaits ? replacingKeys(awaits, commands) : []
-  const [subject = request.call] = awaits && !writes ? offeredWrites(awaits, commands) : []
-  const isAboutTheSame = (question: OpenQuestion): boolean =>
-    !isAboutAnother(question, subject) &&
-    questionKeys(question, commands).some(
-      (key) => writtenKeys.includes(key) || (isOwn(question) && askedKeys.includes(key)),
-    )
+  const written = writes ? [request.call] : []
+  // A new question's less likely answers say too little about what it's for.
+  const proposed = awaits ? offeredWrites(awaits, commands) : []
+  function isAboutTheSame(question: OpenQuestion): boolean {
+    const calls = [...written, ...(isOwn(question) ? proposed : [])].filter((call) => !isAboutAnother(question, call))
+    const keys = settlingKeys(calls, offeredWrites(question, commands))
+    return questionKeys(question, commands).some((key) => keys.includes(key))
+  }
   return open.find((question) => isAnswerTo(question, request.call)) ?? open.find(isAboutTheSame)
 }

@@ -20,15 +20,7 @@ import type { Thread } from '../../declarations/thread.ts'
 import { outline } from '../../features/review/record/waiting.ts'
 import { leftOutText, reminderText } from '../pipeline/reply/waiting-text.ts'
 import { type Answered, isAside, type Turn, withLastLine } from '../pipeline/run/turn.ts'
-import {
-  isAboutAnother,
-  isInterrupted,
-  isNo,
-  offeredWrites,
-  questionKeys,
-  replacingKeys,
-  writeKeys,
-} from './answered-question.ts'
+import { isAboutAnother, isInterrupted, isNo, offeredWrites, questionKeys, settlingKeys } from './answered-question.ts'
 
 /** How long somebody can confirm a write by typing. */
 export const WAIT_MS = 10 * 60_000
@@ -68,9 +60,13 @@ function isSettled(entry: Waiting, { context, answered, asked, written }: Effect
   if (question?.heldUp) return false
   // A bare value is one that an earlier paste left out. Any change to the review may have dealt with it.
   if (!question && keys.length === 0) return written.length > 0 && !!context.thread.waiting?.includes(entry)
-  const writes = written.filter((call) => !question || !isAboutAnother(question, call))
-  const newer = question ? [] : asked.flatMap((each) => each.question ?? [])
-  const newKeys = [...writes.flatMap(writeKeys), ...newer.flatMap((each) => replacingKeys(each, context.commands))]
+  const proposed = asked.flatMap((each) => (each.question ? offeredWrites(each.question, context.commands) : []))
+  const newKeys = question
+    ? settlingKeys(
+        written.filter((call) => !isAboutAnother(question, call)),
+        offeredWrites(question, context.commands),
+      )
+    : settlingKeys([...written, ...proposed], entry.calls)
   return keys.some((key) => newKeys.includes(key))
 }
 
