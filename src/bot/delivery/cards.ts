@@ -10,15 +10,16 @@ import type { Call } from '../../declarations/call.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { type Card, type Reply, text } from '../../declarations/reply.ts'
-import { audienceOf, mayRead, privateTo } from '../../store/audience.ts'
+import { audienceOf, privateTo } from '../../store/audience.ts'
 import { type CardKey, cardNames } from '../../store/review-cards.ts'
 import type { Ms, ReviewCard } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import type { Input } from '../pipeline/read/input.ts'
 import type { Answered } from '../pipeline/run/turn.ts'
+import { cardFor, isInSight, isUnder, movesToThread, roomOf, shownByCard, wantedCard } from './card-place.ts'
 import { type Outcome, withoutRepeats } from './delivery.ts'
-import { changeOf, withLastChange } from './last-change.ts'
+import { lastChangeIn, withLastChange } from './last-change.ts'
 
 export interface CardOptions {
   readonly poster: Poster
@@ -45,41 +46,36 @@ export interface Cards {
   readableBy(asker: Asker): Promise<readonly Described[]>
   /** Marks the cards that a turn may have changed. Never rejects, because the turn's own reply has to go out. */
   follow(answered: Answered, input: Input, asker: Asker): Promise<Outcome>
-  /** Brings up to date what was left behind. */
+  /** Updates the cards that a restart or a failure has left out of date. */
   tick(now: Temporal.Instant): Promise<void>
 }
 
-/** For this long a card is left to the replica that changed it, so that it comes after the reply. */
+/** For this long only the replica that changed a card updates it, so that the card comes after the reply. */
 const OWN_MS = 15_000
 const RETRY_MS = 30_000
-/** A new target or another incident changes the budget on other cards too. So many are edited at once, and the rest by a tick. */
+/** A new target or another incident changes the budget on other cards too. This many are edited at once, and the rest by a tick. */
 const RECENT = 5
 const BATCH = 20
-/** Each channel among these costs a request to the platform. */
+/** How many cards are searched for a person's recent reviews. Each channel among them costs a request to the platform. */
 const LOOKED_AT = 30
 /** What `shown` begins with while a card waits to be posted again. */
 const MOVED = 'moved '
 
-const said = (words: string): Reply => ({ blocks: [text(words)], answer: { type: 'review-card' } })
+const dueTime = ({ now }: Asker): Ms => now.epochMilliseconds + OWN_MS
+
+const cardNotice = (words: string): Reply => ({ blocks: [text(words)], answer: { type: 'review-card' } })
 const NO_REMINDER = "I can't post here by myself, so this won't update and there will be no reminder."
 
-/** The platform's id of the asker's thread. Empty in the channel itself. */
-const roomOf = ({ channel, place, thread = '' }: Asker): string => (channel === undefined ? thread : place)
-
-/** Whether the asker is in the thread that begins with this card, which has the card's id. */
-const isUnder = ({ ref }: ReviewCard, asker: Asker): boolean => ref?.split('/')[1] === roomOf(asker)
-
 interface Marking {
-  /** It's posted again where the asker is. */
+  /** The card is posted again where the asker is. */
   readonly moves: boolean
   readonly writes: boolean | undefined
   readonly lastChange: string | undefined
-  readonly dueAt: Ms
 }
 
-const joined = (names: readonly string[]): string => `\n${[...new Set(names.filter(Boolean))].join('\n')}\n`
-const described = (card: Card, before = '') => ({
-  names: joined([...before.split('\n'), ...cardNames(card)]),
+const namesColumn = (names: readonly string[]): string => `\n${[...new Set(names.filter(Boolean))].join('\n')}\n`
+const columnsFor = (card: Card, before = '') => ({
+  names: namesColumn([...before.split('\n'), ...cardNames(card)]),
   call: JSON.stringify(card.call),
   zone: card.zone,
 })
@@ -93,8 +89,8 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
       return standIn
     }
 
-  /** Undefined if its thread has gone on to another review. */
-  async function current(row: ReviewCard, now: Temporal.Instant): Promise<Reply | undefined> {
+  /** Renders a card as it is now. Undefined if its thread has gone on to another review. */
+  async function renderCard(row: ReviewCard, now: Temporal.Instant): Promise<Reply | undefined> {
     const { workspace, place, room, thread, zone } = row
     const nobody: Asker = {
       ...{ workspace, place, person: '', name: '', direct: false, manager: false, now },
@@ -111,7 +107,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
       return reply.card && cardNames(reply.card).some((name) => row.names.includes(`\n${name}\n`)) ? reply : undefined
     } catch (error) {
       if (!(error instanceof Refusal) || error.code === 'not-now') throw error
-      return row.ref === null ? undefined : said('This review was removed, or it has expired.')
+      return row.ref === null ? undefined : cardNotice('This review was removed, or it has expired.')
     }
   }
 
@@ -124,20 +120,20 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     const key = `card-${hash('sha256', `${id} ${ref} ${isMoved && shown}`, 'base64url').slice(0, 12)}`
     const posted = await poster.post(workspace, place, reply, key, { thread: room, conversation: thread ?? '' })
     if (posted.outcome === 'posted' && isMoved && ref !== null)
-      await poster.edit(workspace, ref, said('I posted this card again, and keep the new one up to date.'))
-    // Posting again could make it two, so it waits for the next change.
+      await poster.edit(workspace, ref, cardNotice('I posted this card again, and keep the new one up to date.'))
+    // The post may have gone out, and a retry could make two cards. So the card waits for the next change.
     return posted.outcome === 'unknown' && !poster.repeatable?.(workspace) ? { ...posted, outcome: 'refused' } : posted
   }
 
   async function show(row: ReviewCard, now: Temporal.Instant): Promise<Partial<ReviewCard>> {
-    const reply = await current(row, now)
+    const reply = await renderCard(row, now)
     if (!reply) return {}
     const shown = hash('sha256', JSON.stringify(reply.blocks), 'base64url')
-    const known = reply.card && described(reply.card, row.names)
+    const known = reply.card && columnsFor(reply.card, row.names)
     if (shown === row.shown) return { ...known, isWanted: 0 }
     const sent = await send(row, { blocks: reply.blocks, answer: reply.answer, ...(reply.card && { look: 'card' }) })
     if (sent.outcome === 'posted') return { ...known, shown, ref: sent.reference, isWanted: 0 }
-    // The reply takes the place of a card that couldn't be posted again, and the old one goes on.
+    // If the card can't be posted again, the reply is sent in its place, and the old card is still kept up to date.
     if (sent.outcome === 'refused') return { shown: '' }
     return { dueAt: now.epochMilliseconds + (sent.outcome === 'later' ? sent.seconds * 1000 : RETRY_MS) }
   }
@@ -158,24 +154,25 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
   /** Marks the review's card in the asker's channel, and adds it if there's none. */
   async function mark(
     card: Card,
-    own: ReviewCard | undefined,
+    existing: ReviewCard | undefined,
     asker: Asker,
-    { moves, writes, lastChange, dueAt }: Marking,
+    { moves, writes, lastChange }: Marking,
   ) {
     const { reviewCards } = await store()
     const { workspace, conversation, now } = asker
     const where = { room: roomOf(asker), thread: conversation?.id ?? null }
     const at = now.epochMilliseconds
-    // Two people who start on the same incident at once come to the same id.
-    const only = privateTo(audienceOf(asker))
-    const id = `${only ? `${only}/` : ''}${cardNames(card).at(-1)}`
-    const key = own ?? { workspace, place: placeOf(asker), id }
-    if (!own)
+    const dueAt = dueTime(asker)
+    // The id comes from the review, so two people who start on the same incident at once get one card.
+    const privateThread = privateTo(audienceOf(asker))
+    const id = `${privateThread ? `${privateThread}/` : ''}${cardNames(card).at(-1)}`
+    const key = existing ?? { workspace, place: placeOf(asker), id }
+    if (!existing)
       await reviewCards.add({
         ...key,
         ...where,
-        ...described(card),
-        privateTo: only,
+        ...columnsFor(card),
+        privateTo: privateThread,
         ref: null,
         shown: '',
         revision: 0,
@@ -184,81 +181,79 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
         at,
       })
     // A card that commands have put into the channel stays where it is if mentions there go on with it.
-    const adopts = own?.thread === null && (own.room === where.room || isUnder(own, asker)) && !asker.direct
-    const { names, ...rest } = described(card, own?.names)
+    const adopts =
+      existing?.thread === null && (existing.room === where.room || isUnder(existing, asker)) && !asker.direct
+    const { names, ...rest } = columnsFor(card, existing?.names)
     await reviewCards.change(key, {
       names,
       dueAt,
       isWanted: 1,
       ...(lastChange && { lastChange }),
       ...((writes || moves) && { at }),
-      // An unlogged review is found through its thread, so another thread's call won't do.
-      ...((moves || adopts || own?.thread === where.thread) && rest),
+      // An unlogged review is found through its thread, so the card only takes its call from its own thread.
+      ...((moves || adopts || existing?.thread === where.thread) && rest),
       ...(adopts && { thread: where.thread }),
-      ...(moves && own && { ...where, shown: `${MOVED}${own.revision}` }),
+      ...(moves && existing && { ...where, shown: `${MOVED}${existing.revision}` }),
     })
     return key
   }
 
-  async function follow(answered: Answered, input: Input, asker: Asker): Promise<Outcome> {
-    const { outcome, card, writes, copyTo } = answered
-    const { workspace, conversation, now } = asker
-    const isMessage = 'say' in input
-    const isShown = card?.again ? isMessage : writes || outcome.to === 'place'
-    const wanted = card && isShown && !asker.readOnly && (conversation || card.incidents[0]) ? card : undefined
-    if (!wanted && !writes) return outcome
+  /** The reply with the card under it, if the bot can't post a card here by itself. */
+  async function withCardInline(outcome: Outcome, card: Card, asker: Asker): Promise<Outcome | undefined> {
+    const barred = !asker.isGuest && (await asker.barred?.())
+    if (!asker.isGuest && !barred) return undefined
+    const why = text(NO_REMINDER, barred ? ` ${barred}` : '')
+    const blocks = [...outcome.reply.blocks, ...(await render(card.call, asker)).blocks, why]
+    return { ...outcome, reply: { ...outcome.reply, blocks: withoutRepeats(blocks) } }
+  }
+
+  /** Marks the cards whose budget a write may have changed. Returns those that are edited at once: the review's, and the latest others. */
+  async function markOthers(answered: Answered, ofReview: readonly ReviewCard[], onlyLines: boolean, asker: Asker) {
     const { reviewCards } = await store()
-    const dueAt = now.epochMilliseconds + OWN_MS
-    const named = wanted ? await reviewCards.named(workspace, cardNames(wanted)) : []
-    const here = named.filter((each) => mayRead(audienceOf(asker), each))
-    const own = here.find(({ thread }) => thread === conversation?.id) ?? here.at(-1)
-    const needsPost = wanted && !own?.ref && !isMessage
-    const barred = needsPost && !asker.isGuest && (await asker.barred?.())
-    if (needsPost && (asker.isGuest || barred)) {
-      const why = text(NO_REMINDER, barred ? ` ${barred}` : '')
-      const blocks = [...outcome.reply.blocks, ...(await render(wanted.call, asker)).blocks, why]
-      return { ...outcome, reply: { ...outcome.reply, blocks: withoutRepeats(blocks) } }
-    }
-    // A card that commands have put into the channel moves to the first thread that takes its review up.
-    const isElsewhere = own !== undefined && (asker.direct || roomOf(asker) !== '') && !isUnder(own, asker)
-    const moves = wanted?.again ?? (own?.thread === null && isMessage && conversation !== undefined && isElsewhere)
-    const change = changeOf(answered, asker)
-    const first = wanted && (await mark(wanted, own, asker, { moves, writes, lastChange: change?.stored, dueAt }))
-    const places = writes ? [...new Set([placeOf(asker), copyTo ?? []].flat())] : []
+    const { workspace } = asker
+    const dueAt = dueTime(asker)
+    const places = answered.writes ? [...new Set([placeOf(asker), answered.copyTo ?? []].flat())] : []
     // A line shows only on its own review's card.
-    if (!wanted || outcome.reply.answer.type !== 'review-lines')
-      for (const place of places) await reviewCards.changeAll(workspace, place, dueAt)
+    if (!onlyLines) for (const place of places) await reviewCards.changeAll(workspace, place, dueAt)
     const recent = await Promise.all(places.map((place) => reviewCards.recent(workspace, place, RECENT)))
-    const others = [...named, ...recent.flat()].filter(({ ref }) => ref !== null)
+    const others = [...ofReview, ...recent.flat()].filter(({ ref }) => ref !== null)
     for (const each of others) await reviewCards.change(each, { dueAt })
-    if (!first && others.length === 0) return outcome
+    return others
+  }
+
+  async function follow(answered: Answered, input: Input, asker: Asker): Promise<Outcome> {
+    const { outcome, writes } = answered
+    const isMessage = 'say' in input
+    const card = wantedCard(answered, isMessage, asker)
+    if (!card && !writes) return outcome
+    const { reviewCards } = await store()
+    const ofReview = card ? await reviewCards.named(asker.workspace, cardNames(card)) : []
+    const existing = cardFor(asker, ofReview)
+    const inline = card && !existing?.ref && !isMessage && (await withCardInline(outcome, card, asker))
+    if (inline) return inline
+    const moves = card?.again ?? (isMessage && movesToThread(existing, asker))
+    const change = lastChangeIn(answered, asker)
+    const marked = card && (await mark(card, existing, asker, { moves, writes, lastChange: change?.stored }))
+    const onlyLines = card !== undefined && outcome.reply.answer.type === 'review-lines'
+    const others = await markOthers(answered, ofReview, onlyLines, asker)
+    if (!marked && others.length === 0) return outcome
 
     async function updateCards(): Promise<boolean> {
-      if (!moves && (own?.ref || !first)) await pause(settleMs)
-      const isSent = first !== undefined && (await update(first, now))
-      for (const each of others) await update(each, now)
+      const isPosted = moves || (marked && !existing?.ref)
+      if (!isPosted) await pause(settleMs)
+      const isSent = marked !== undefined && (await update(marked, asker.now))
+      for (const each of others) await update(each, asker.now)
       return isSent
     }
-    // A card in another thread isn't seen from here.
-    const isInSight =
-      !own ||
-      moves ||
-      own.room === roomOf(asker) ||
-      isUnder(own, asker) ||
-      (own.room === '' && own.thread === (conversation?.id ?? null))
-    const isMinor = isInSight && change?.isMinor === true
-    // A larger change keeps its own Undo, unless the card is about to stand right under it.
-    const undo = isMinor || (change && !own) ? ['Undo'] : []
     return {
       ...outcome,
       updateCards: () => updateCards().catch(failed(false)),
-      ...(wanted &&
-        (wanted.again ? { isCard: true } : { onCard: isInSight ? [...wanted.labels, ...undo] : [], isMinor })),
+      ...(card && shownByCard(card, existing, change, moves || isInSight(existing, asker))),
     }
   }
 
   async function describe(cards: readonly ReviewCard[], now: Temporal.Instant): Promise<readonly Described[]> {
-    const shown = await Promise.all(cards.map((card) => current(card, now)))
+    const shown = await Promise.all(cards.map((card) => renderCard(card, now)))
     return cards.flatMap((card, at) => (shown[at]?.card ? { card, title: shown[at].card.title } : []))
   }
 

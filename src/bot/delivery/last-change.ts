@@ -6,7 +6,7 @@ import { buttons, person, type Reply, text } from '../../declarations/reply.ts'
 import { mention } from '../../format/mentions.ts'
 import type { Answered } from '../pipeline/run/turn.ts'
 
-/** As it's stored with the card. `what` is missing if the change was taken back. */
+/** The JSON that is stored with the card. `what` is missing if the change was taken back. */
 interface LastChange {
   readonly by: string
   readonly what?: string
@@ -14,7 +14,7 @@ interface LastChange {
 }
 
 /** What the card says of a turn, and whether that's all the thread has to be told. Undefined if it hasn't changed the review. */
-export function changeOf(
+export function lastChangeIn(
   { changed, outcome }: Answered,
   asker: Asker,
 ): { stored: string; isMinor: boolean } | undefined {

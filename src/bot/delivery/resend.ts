@@ -1,11 +1,11 @@
 // Sends a message until the platform takes it: again after the wait that it asks for, or in a plainer form if it refuses the first.
 //
-// For answers, which people wait for. A daily post is sent again by the quiz, which also knows whether it is too late by then.
+// This is for answers, which people wait for. The quiz retries its daily posts itself, because it knows when one is too late.
 
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Failure } from '../../declarations/adapter.ts'
 
-/** After so many seconds of waiting nobody looks for the answer any more. */
+/** After this long nobody is waiting for the answer any more. */
 const PATIENCE_SECONDS = 300
 const LEAST_PAUSE_SECONDS = 1
 /** The pauses after failures that leave open whether the message went out. A duplicate is better than no answer, but the tries are few. */
@@ -14,14 +14,29 @@ const BACKOFF_SECONDS = [0.25, 0.5, 1]
 const SLOW_MS = 5000
 
 interface Platform<Message, Payload> {
-  /** The message as it should look, then ever plainer ones, the last of them mere text. */
+  /** The message as it should look, followed by plainer fallbacks. The last one is only text. */
   formsOf(message: Message): readonly [Message, ...Message[]]
   toPayload(message: Message): Payload | Promise<Payload>
-  /** What an error of sending means. */
+  /** Says whether a failed request was refused, can be tried later, or may have gone through. */
   failureOf(error: unknown): Failure
 }
 
-/** How answers are sent to one platform. `patience` is how many seconds may be waited in all: with 0, a message goes out now or not at all. */
+/** Returns a function that says how many seconds to wait after each failure of one request, or undefined to give up. */
+function createBackoff(patience: number): (failure: Failure, tookMs: number) => number | undefined {
+  let waited = 0
+  let unknown = 0
+  return (failure, tookMs) => {
+    const isSlowRetry = failure.outcome === 'unknown' && unknown > 0 && tookMs > SLOW_MS
+    if (failure.outcome === 'refused' || isSlowRetry) return undefined
+    const seconds =
+      failure.outcome === 'later' ? Math.max(LEAST_PAUSE_SECONDS, failure.seconds) : BACKOFF_SECONDS[unknown++]
+    if (seconds === undefined || waited + seconds > patience) return undefined
+    waited += seconds
+    return seconds
+  }
+}
+
+/** Sends answers to one platform. `patience` is how many seconds may be waited in all: with 0, a message goes out now or not at all. */
 export function createSender<Message, Payload>({ formsOf, toPayload, failureOf }: Platform<Message, Payload>) {
   /** Throws the last error if the platform doesn't take it. `simplify` says whether there's a plainer form to try. */
   async function retried<Result>(
@@ -29,24 +44,17 @@ export function createSender<Message, Payload>({ formsOf, toPayload, failureOf }
     patience = PATIENCE_SECONDS,
     simplify = () => false,
   ): Promise<Result> {
-    let waited = 0
-    let unknown = 0
+    const nextPause = createBackoff(patience)
     for (;;) {
       const began = performance.now()
       try {
         return await call()
       } catch (error) {
         const failure = failureOf(error)
-        if (failure.outcome === 'refused') {
-          if (failure.form && simplify()) continue
-          throw error
-        }
-        if (failure.outcome === 'unknown' && unknown > 0 && performance.now() - began > SLOW_MS) throw error
-        const seconds =
-          failure.outcome === 'later' ? Math.max(LEAST_PAUSE_SECONDS, failure.seconds) : BACKOFF_SECONDS[unknown++]
-        if (seconds === undefined || waited + seconds > patience) throw error
+        if (failure.outcome === 'refused' && failure.form && simplify()) continue
+        const seconds = nextPause(failure, performance.now() - began)
+        if (seconds === undefined) throw error
         await pause(seconds * 1000)
-        waited += seconds
       }
     }
   }

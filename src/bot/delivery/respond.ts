@@ -54,37 +54,55 @@ export type MessageHandler = (message: ChatMessage, actions: MessageActions) => 
 /** Answers each message once where it was asked, and again if an edit changes what it asks for. */
 export function createMessageHandler(claims: Claims): MessageHandler {
   // What the latest messages meant, and hashes of their answers.
-  const answers = new LRUCache<string, { readonly meaning: Meaning | undefined; readonly said: string }>({ max: 500 })
-  // What takes the buttons off a question once it's answered in words. After a restart or on another replica they stay, and still work.
+  const answers = new LRUCache<string, { readonly meaning: Meaning | undefined; readonly hash: string }>({ max: 500 })
+  // For each question, a function that removes its buttons once it's answered in words. After a restart or on another replica the buttons
+  // stay, and still work.
   const closers = new LRUCache<string, () => Promise<unknown>>({ max: 500 })
 
-  return async ({ input, asker, key, editedAfter }, { answer, toPlace, toAsker, failureOf }) => {
-    if (editedAfter !== undefined && !(await claims.claim(`${key}/${editedAfter}`, asker.now))) return
+  /** Whether a delivery is a new message or a new edit. Undefined if it has been handled already. */
+  async function claim({ asker, key, editedAfter }: ChatMessage): Promise<'message' | 'edit' | undefined> {
+    if (editedAfter !== undefined && !(await claims.claim(`${key}/${editedAfter}`, asker.now))) return undefined
     // An edit that adds the mention is the first we hear of a message.
-    const isNew = (await claims.claim(key, asker.now)) && (editedAfter ?? 0) < CLAIMED_MS
-    if (!isNew && editedAfter === undefined) return
+    if ((await claims.claim(key, asker.now)) && (editedAfter ?? 0) < CLAIMED_MS) return 'message'
+    return editedAfter === undefined ? undefined : 'edit'
+  }
 
+  /** Sends a reply to whoever should see it. If the bot may not post there, the asker gets it privately. */
+  async function send(reply: Reply, outcome: Outcome, { asker }: ChatMessage, actions: MessageActions): Promise<void> {
+    if (outcome.to === 'asker' && !asker.direct && asker.canWhisper !== false) {
+      await actions.toAsker(reply)
+      return
+    }
+    const edit = await actions.toPlace(reply).catch(async (error: unknown) => {
+      if (asker.direct || actions.failureOf(error).outcome !== 'refused') throw error
+      await actions.toAsker(notAllowedToPost(outcome.reply))
+    })
+    if (edit && outcome.asks) closers.set(outcome.asks, () => edit(withoutButtons(reply)))
+  }
+
+  async function closeQuestion(id = ''): Promise<void> {
+    const close = closers.get(id)
+    closers.delete(id)
+    await close?.().catch(() => {})
+  }
+
+  return async (message, actions) => {
+    const delivery = await claim(message)
+    if (!delivery) return
+    const { input, key } = message
+    const isEdit = delivery === 'edit'
     const before = answers.get(key)
-    const outcome = await answer(isNew ? input : { ...input, edited: true, answeredAs: before?.meaning })
-    const { to, updateCards, isCard, meaning = before?.meaning } = outcome
+    const outcome = await actions.answer(isEdit ? { ...input, edited: true, answeredAs: before?.meaning } : input)
+    const { updateCards, isCard, meaning = before?.meaning } = outcome
     const reply = forChat(outcome)
-    const said = hash('sha256', plainReply(reply))
+    const replyHash = hash('sha256', plainReply(reply))
     const isUnchanged = 'code' in reply.answer && reply.answer.code === UNCHANGED
-    if (!isNew && (isUnchanged || before?.said === said)) return
-    answers.set(key, { meaning, said })
+    if (isEdit && (isUnchanged || before?.hash === replyHash)) return
+    answers.set(key, { meaning, hash: replyHash })
 
     if (isCard && (await updateCards?.())) return
-    if (to === 'asker' && !asker.direct && asker.canWhisper !== false) await toAsker(reply)
-    else {
-      const edit = await toPlace(reply).catch(async (error: unknown) => {
-        if (asker.direct || failureOf(error).outcome !== 'refused') throw error
-        await toAsker(notAllowedToPost(outcome.reply))
-      })
-      if (edit && outcome.asks) closers.set(outcome.asks, () => edit(withoutButtons(reply)))
-    }
-    const close = closers.get(outcome.answers ?? '')
-    closers.delete(outcome.answers ?? '')
-    await close?.().catch(() => {})
+    await send(reply, outcome, message, actions)
+    await closeQuestion(outcome.answers)
     if (!isCard) await updateCards?.()
   }
 }

@@ -4,9 +4,9 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Call, partsOf, sloCall } from '../../declarations/call.ts'
 import type { Asker } from '../../declarations/context.ts'
 import { drop, type Question } from '../../declarations/question.ts'
-import { answersTo, type OpenQuestion, type QuestionBack } from '../../declarations/question-back.ts'
+import { answersTo, type OpenQuestion } from '../../declarations/question-back.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
-import type { Calculation, Thread } from '../../declarations/thread.ts'
+import type { Calculation, Scenario, Thread } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { formOf } from '../../english/numbers/forms.ts'
 import { readOutages } from '../../values/outage/options.ts'
@@ -66,6 +66,24 @@ function fromSecondFormat({ pending, offered, proposedZone: zone, ...thread }: S
   })
 }
 
+/** What a row of the first format waited for. A write of the ledger didn't say who was asked, so only its button can confirm it. */
+function firstQuestionBack(row: FirstRow): OpenQuestion | undefined {
+  const { about, pending, offered, unfinished = pending, waitsFor = '', waitsUntil = 0 } = row
+  const sloToSave = about?.form === 'offer' ? sloCall('set', about.raw) : undefined
+  const call = offered ?? unfinished?.call ?? (row.open === 'which' ? formOf(row)?.call : sloToSave)
+  if (!call) return undefined
+  return unfinished?.option
+    ? { kind: 'value', call, option: unfinished.option, waitsFor, waitsUntil }
+    : { kind: 'confirm', call, waitsFor, waitsUntil }
+}
+
+/** The what-if that a row of the first format kept as its last call. */
+function firstScenario(about: Call | undefined, incident: string | undefined, clock: Clock): Scenario | undefined {
+  const { target, period, as } = about?.raw ?? {}
+  if (about?.form !== 'would' || !(target ?? period ?? as)) return undefined
+  return { target, period, ...(as && { incident: Number(incident), change: readReport(as, clock).change }) }
+}
+
 function fromFirstFormat(row: string, clock: Clock): SecondRow {
   // An outage had its times as text: "2026-11-22 14:02-14:49 UTC".
   const first: FirstRow = JSON.parse(row, (_, value) => {
@@ -73,32 +91,10 @@ function fromFirstFormat(row: string, clock: Clock): SecondRow {
     const { at, ...outage } = value
     return { ...readReport(at, clock).outages[0], ...outage }
   })
-  const {
-    about,
-    subject = about,
-    pending,
-    offered,
-    unfinished = pending,
-    waitsFor = '',
-    waitsUntil = 0,
-    calculation,
-    ...question
-  } = first
+  const { about, subject = about, pending, offered, unfinished, waitsFor, waitsUntil, calculation, ...question } = first
   const isSaved = about !== undefined && about.form !== 'offer'
   const { name, incident, outages } = ((about?.raw.incident ?? about?.raw.outages) ? about : subject)?.raw ?? {}
-  const told = isSaved ? outages && unlessRefused(() => readOutages(outages, clock)) : question.facts.outages
-  const { revision, target, period, as } = about?.raw ?? {}
-  const call =
-    offered ??
-    unfinished?.call ??
-    (question.open === 'which'
-      ? formOf(question)?.call
-      : about?.form === 'offer'
-        ? sloCall('set', about.raw)
-        : undefined)
-  // The ledger's questions didn't say who was asked, so a write of theirs is left to its button.
-  const awaited: QuestionBack | undefined =
-    call && (unfinished?.option ? { kind: 'value', call, option: unfinished.option } : { kind: 'confirm', call })
+  const unlogged = isSaved ? outages && unlessRefused(() => readOutages(outages, clock)) : question.facts.outages
   return drop({
     about,
     calculation,
@@ -106,13 +102,10 @@ function fromFirstFormat(row: string, clock: Clock): SecondRow {
     subject: {
       ...(isSaved ? { slo: name } : { target: question.facts.target, window: question.facts.window }),
       incidents: incident === undefined || subject?.form === 'remove' ? [] : [Number(incident)],
-      told: told || [],
+      told: unlogged || [],
     },
-    scenario:
-      about?.form === 'would' && (target ?? period ?? as)
-        ? { target, period, ...(as && { incident: Number(incident), change: readReport(as, clock).change }) }
-        : undefined,
-    undo: about && revision ? sloCall('undo', about.raw) : undefined,
-    pending: awaited && { ...awaited, waitsFor, waitsUntil },
+    scenario: firstScenario(about, incident, clock),
+    undo: about?.raw.revision ? sloCall('undo', about.raw) : undefined,
+    pending: firstQuestionBack(first),
   })
 }

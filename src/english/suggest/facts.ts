@@ -3,7 +3,8 @@
 import { allOf, type Call, type Choice, sloCall } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { inDays } from '../../features/review/editing/log.ts'
-import { type Hint, MOMENTS, ofValues, withColons } from '../../features/review/offers/offer-values.ts'
+import { valueChoices, withColons } from '../../features/review/offers/offer-values.ts'
+import { type Hint, MOMENTS } from '../../features/review/offers/remark.ts'
 import { dateText, dayOf, weekdayNear } from '../../values/day.ts'
 import { findMentions } from '../../values/mentions.ts'
 import { readOutages } from '../../values/outage/options.ts'
@@ -20,7 +21,7 @@ import { type Assigned, type Setting, type Step, stepOf } from './setting.ts'
 
 export function offered(text: string, hint: Hint, { review, clock }: Setting): readonly Choice[] {
   const said = { text: withColons(text, review), typed: text, hint, review, clocks: [review.clock, clock] as const }
-  return unlessRefused(() => ofValues(said).choices) ?? []
+  return unlessRefused(() => valueChoices(said).choices) ?? []
 }
 
 export function ofTarget({ text }: Part, setting: Setting): Step | undefined {

@@ -1,26 +1,69 @@
 // When a reader is unsure, this offers what the values or the words of a message could be. Nothing changes until somebody picks.
 
 import { z } from 'zod'
-import { sloCall } from '../../../declarations/call.ts'
+import { type Choice, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
 import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
-import { KINDS, kindOfLabel, LINE_KINDS } from '../../../values/review/kinds.ts'
+import { KINDS, kindOfLabel, LINE_KINDS, type LineKind } from '../../../values/review/kinds.ts'
 import { linesToKeep } from '../../../values/review/labels.ts'
 import { pointerTo } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { oneOf, ownWords } from '../record/options.ts'
 import { cannot } from './cannot.ts'
 import { meantText, ofParts, otherKeeps, withKeeps } from './offer-lines.ts'
-import { type Hint, MOMENTS, MOST_OFFERED, ofValues, withColons } from './offer-values.ts'
+import { valueChoices, withColons } from './offer-values.ts'
 import { earlierEnds, usualWhatIfs } from './offer-what-ifs.ts'
+import { type Hint, MOMENTS, MOST_OFFERED, type Remark } from './remark.ts'
 import { offerReply } from './reply.ts'
 
 export const offerAnswer = z.strictObject({ type: z.literal('review-offer') })
 
 /** The likeliest, and five others. */
 const MOST_CHOICES = 6
+
+const withoutRepeats = (choices: readonly Choice[]): Choice[] =>
+  choices.filter(({ label }, at) => choices.findIndex((each) => each.label === label) === at)
+
+async function offerWhatIfs(remark: Remark, context: Context): Promise<Reply> {
+  const { review } = remark
+  const found = withoutRepeats(valueChoices(remark).choices)
+  const all = found[0] ? found : await usualWhatIfs(review, context)
+  const likely = all.slice(0, MOST_OFFERED)
+  const others = [...all.slice(MOST_OFFERED), ...earlierEnds(review)].slice(0, MOST_CHOICES - likely.length)
+  const lead = found[0] ? 'Which do you mean?' : "I can't tell how that would have changed the outage."
+  const question = `${lead} Pick one, or give me a length, an end or a share.`
+  const reply = offerReply({ question, likely, others }, review, context)
+  // The value that comes next is imagined too, and must not change the record.
+  return { ...reply, thread: { ...reply.thread, scenario: { change: {} } } }
+}
+
+function keepQuestion(kind: LineKind | undefined, canEdit: boolean): string {
+  if (kind && kind !== 'note') return `Keep that as ${KINDS[kind].said}?`
+  return `What should I keep that as?${canEdit ? ' To change what the review has, press Edit.' : ''}`
+}
+
+/** Offers the fields that a remark may correct, and the kinds of line that it could be kept as. */
+function offerChanges(remark: Remark, hasHint: boolean, context: Context): Reply {
+  const { typed, hint, review } = remark
+  const { choices, value } = valueChoices(remark)
+  const [line, second] = linesToKeep(typed)
+  const labelled = line && !second && !line.isLoose && hint === 'note' ? line : undefined
+  const kind = LINE_KINDS.find((each) => each === (labelled?.kind ?? hint) && each !== 'timeline')
+  const fields = withoutRepeats([...ofParts(typed, review), ...choices])
+  const all = withKeeps(fields, labelled?.text ?? typed, review, hasHint || labelled ? kind : undefined)
+  const likely = all.slice(0, MOST_OFFERED)
+  const others = [...[...new Set([...all, ...fields])].slice(likely.length), ...otherKeeps(typed, all)]
+  const firstField = fields.find((each) => each === likely[0])
+  const canEdit = likely.length < MOST_OFFERED
+  const question = firstField ? meantText(firstField) : keepQuestion(kind, canEdit)
+  const edit = canEdit ? context.button('Edit', sloCall('record', pointerTo(review))) : undefined
+  const offer = { question, likely, others: others.slice(0, MOST_CHOICES - likely.length) }
+  const reply = offerReply(offer, review, context, edit)
+  return firstField && value && reply.awaits ? { ...reply, awaits: { ...reply.awaits, value } } : reply
+}
 
 export const offerLine = form({
   about: 'If unsure whether a remark in a review corrects it or is to be kept: offers what it could be',
@@ -32,55 +75,11 @@ export const offerLine = form({
       'What it most likely is',
     ),
   },
-  async run({ text: remark, kind: given }, context): Promise<Reply> {
-    if (given === 'question') return cannot.call({ what: 'know', text: remark }, context)
-    const hint = given ?? 'note'
+  async run({ text: typed, kind: given }, context): Promise<Reply> {
+    if (given === 'question') return cannot.call({ what: 'know', text: typed }, context)
     const review = await threadReview(context)
-    const { choices: found, value } = ofValues({
-      text: withColons(remark, review),
-      typed: remark,
-      hint,
-      review,
-      clocks: [review.clock, await clockOf(context)],
-    })
-    const [line, second] = linesToKeep(remark)
-    const labelled = line && !second && !line.isLoose && hint === 'note' ? line : undefined
-    const kind = LINE_KINDS.find((each) => each === (labelled?.kind ?? hint) && each !== 'timeline')
-    const values = [...(hint === 'what-if' ? [] : ofParts(remark, review)), ...found]
-    const fields = values.filter(({ label }, at) => values.findIndex((each) => each.label === label) === at)
-    const all =
-      hint === 'what-if'
-        ? fields[0]
-          ? fields
-          : await usualWhatIfs(review, context)
-        : withKeeps(fields, labelled?.text ?? remark, review, (given ?? labelled) === undefined ? undefined : kind)
-    const choices = all.slice(0, MOST_OFFERED)
-    const more = (
-      hint === 'what-if'
-        ? [...all.slice(MOST_OFFERED), ...earlierEnds(review)]
-        : [...new Set([...all, ...fields])].slice(choices.length).concat(otherKeeps(remark, all))
-    ).slice(0, MOST_CHOICES - choices.length)
-    const [first] = choices
-    const isField = first !== undefined && fields.includes(first)
-    const canEdit = hint !== 'what-if' && choices.length < MOST_OFFERED
-    const question =
-      hint === 'what-if'
-        ? `${isField ? 'Which do you mean?' : "I can't tell how that would have changed the outage."} Pick one, or give me a length, an end or a share.`
-        : isField
-          ? meantText(first)
-          : kind && kind !== 'note'
-            ? `Keep that as ${KINDS[kind].said}?`
-            : `What should I keep that as?${canEdit ? ' To change what the review has, press Edit.' : ''}`
-    const edit = canEdit ? context.button('Edit', sloCall('record', pointerTo(review))) : undefined
-    const reply = offerReply({ question, likely: choices, others: more }, review, context, edit)
-    return {
-      ...reply,
-      ...(value && isField && reply.awaits && { awaits: { ...reply.awaits, value } }),
-      thread: {
-        ...reply.thread,
-        // The value that comes next is imagined too, and must not change the record.
-        ...(hint === 'what-if' && { scenario: { change: {} } }),
-      },
-    }
+    const clocks = [review.clock, await clockOf(context)] as const
+    const remark: Remark = { text: withColons(typed, review), typed, hint: given ?? 'note', review, clocks }
+    return given === 'what-if' ? offerWhatIfs(remark, context) : offerChanges(remark, given !== undefined, context)
   },
 })
