@@ -5,7 +5,7 @@ import { answerOnce, type Question } from '../../adapters/console/ask.ts'
 import { answerJsonLines } from '../../adapters/console/json-lines.ts'
 import { operator } from '../../adapters/console/receive.ts'
 import { createOutbox } from '../../adapters/console/send.ts'
-import { keyOf } from '../bot/thread/conversation.ts'
+import { threadKey } from '../bot/thread/conversation.ts'
 import { parseThread } from '../bot/thread/row.ts'
 import { describeFaults } from '../content/faults.ts'
 import { createPoster, type Event, type Poster, type Route } from '../declarations/adapter.ts'
@@ -118,7 +118,7 @@ export async function promptAlone(config: Config): Promise<number> {
 async function isResumed({ store }: Parts): Promise<boolean> {
   if (store.isEmpty?.()) return false
   const asker = operator(Temporal.Now.instant())
-  const row = await (await store()).threads.find(keyOf(asker, PROMPT_THREAD), asker.now.epochMilliseconds)
+  const row = await (await store()).threads.find(threadKey(asker, PROMPT_THREAD), asker.now.epochMilliseconds)
   const thread = row === undefined ? {} : parseThread(row, asker)
   return thread.question !== undefined || isReview(thread)
 }

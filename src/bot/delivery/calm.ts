@@ -1,4 +1,4 @@
-// Keeps a chat thread calm. The card is the review, so a button or a form changes the card and its own message, and posts little.
+// Keeps a chat thread short. A review's card shows all of it, so a button or a form mostly edits the card and its own message.
 //
 // Only chats go through this. The console and JSON lines get every reply whole.
 
@@ -12,7 +12,7 @@ import type { Answered } from '../pipeline/run/turn.ts'
 import { isAnswerTo, isNo } from '../thread/answered-question.ts'
 import type { Outcome } from './delivery.ts'
 
-/** What becomes of the message that a button stands on: its text stays, spent buttons go, and `blocks` are added. */
+/** An edit to the message whose button was pressed. Its text stays, used buttons go, and `blocks` are added. */
 export interface Amendment {
   isSpent(token: string): boolean
   readonly blocks: readonly Block[]
@@ -107,8 +107,8 @@ export function placed(outcome: Outcome, { on, token }: Used): Placed {
 
   // A receipt with a further line or a next step still has something to tell whoever pressed.
   const receipt = without(outcome.reply, [...(outcome.onCard ?? []), 'Show the working'])
-  const own: Outcome = { ...outcome, to: 'asker', act: on === 'private' ? 'replace' : 'post' }
-  if (!isAmended) return on === 'card' && receipt.blocks.length === 1 ? {} : { sent: own }
+  const toPresser: Outcome = { ...outcome, to: 'asker', act: on === 'private' ? 'replace' : 'post' }
+  if (!isAmended) return on === 'card' && receipt.blocks.length === 1 ? {} : { sent: toPresser }
   const amendment = { isSpent, blocks: withoutButtons(reply).blocks }
-  return buttonsOf(receipt).length > 0 ? { amendment, sent: own } : { amendment }
+  return buttonsOf(receipt).length > 0 ? { amendment, sent: toPresser } : { amendment }
 }

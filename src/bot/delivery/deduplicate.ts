@@ -8,26 +8,26 @@ import type { Store } from '../../store/store.ts'
 export const CLAIMED_MS = 60 * 60 * 1000
 
 export interface Claims {
-  /** True for whoever asks first with this key, for as long as that is remembered: an hour at least. */
+  /** True only for the first caller with this key. Keys are remembered for at least an hour. */
   claim(key: string, now: Temporal.Instant): boolean | Promise<boolean>
 }
 
-/** Kept in memory for an hour, so a restart forgets; what is claimed is the delivery of a message, which is repeated within minutes. */
+/** Claims in memory, which a restart forgets. An hour is enough, because platforms repeat a delivery within minutes. */
 export const createClaims = (): { claim(key: string): boolean } => ({ claim: createFirstSeen(100_000, CLAIMED_MS) })
 
-/** Deliveries belong to no workspace: they are read before anybody knows which. */
+/** Stands in for the workspace, which isn't known yet when a delivery is claimed. */
 const DELIVERIES = 'deliveries'
 const PATIENCE_MS = 300
 
-/** Kept in the store too, for all replicas and over restarts, until it is swept. Where that does not answer in time, what this process knows decides. */
+/** Claims that are also stored until they expire, so they hold across replicas and restarts. If the store is slow, memory alone decides. */
 export function createSharedClaims(
   store: () => Promise<Pick<Store, 'claims'>>,
   onProblem: (error: unknown) => void,
 ): Claims {
-  const own = createClaims()
+  const inMemory = createClaims()
   return {
     async claim(key, now) {
-      if (!own.claim(key)) return false
+      if (!inMemory.claim(key)) return false
       try {
         return await within(
           PATIENCE_MS,

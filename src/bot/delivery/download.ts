@@ -22,14 +22,14 @@ const FAILED = "I couldn't download it. Send it again, or paste its text"
 const TIMEOUT_MS = 20_000
 const MOST_REDIRECTS = 3
 
-/** What a file's name or size says against reading it. */
+/** Why a file can't be read, if its name or size already shows that. */
 export function problemOf(name: string, size: number): string | undefined {
   if (/\.(?:xlsx?|ods|numbers)$/i.test(name)) return "I can't open workbooks. Save it as CSV, or paste its cells"
   if (/\.(?:png|jpe?g|gif|webp|heic|svg|mp4|mov|pdf|docx?|zip)$/i.test(name)) return NOT_TEXT
   return size > MOST_BYTES ? TOO_LARGE : undefined
 }
 
-function encodingOf(bytes: Uint8Array): string {
+function detectEncoding(bytes: Uint8Array): string {
   const [first, second] = bytes
   if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le'
   if ((first === 0xfe && second === 0xff) || first === 0) return 'utf-16be'
@@ -39,7 +39,7 @@ function encodingOf(bytes: Uint8Array): string {
 /** Reads UTF-8, and what Windows programs save: UTF-16 and Windows-1252. */
 export function decodeFile(name: string, bytes: Uint8Array): SentFile {
   if (bytes.length > MOST_BYTES) return { name, problem: TOO_LARGE }
-  const decoded = new TextDecoder(encodingOf(bytes)).decode(bytes)
+  const decoded = new TextDecoder(detectEncoding(bytes)).decode(bytes)
   // A crash or a database leaves a stray NUL in a text. Other files are full of control characters from the start.
   const start = decoded.slice(0, 1000).replace(/\0+$/, '')
   if (decoded.includes('\0') && (start.match(/[^\P{Cc}\s\u001b]/gu)?.length ?? 0) > 1 + start.length / 50)
@@ -84,13 +84,13 @@ export async function download(
   { name, size, url, isPage = /\.html?$/i.test(name) }: Linked,
   { origins, headers = {}, denied = FAILED }: Source,
 ): Promise<SentFile> {
-  const isOwn = (address: URL | null): address is URL => origins.includes(address?.origin ?? '')
+  const isAllowed = (address: URL | null): address is URL => origins.includes(address?.origin ?? '')
   let address = URL.parse(url)
-  const problem = problemOf(name, size) ?? (isOwn(address) ? undefined : ELSEWHERE)
+  const problem = problemOf(name, size) ?? (isAllowed(address) ? undefined : ELSEWHERE)
   if (problem !== undefined) return { name, problem }
   const signal = AbortSignal.timeout(TIMEOUT_MS)
   try {
-    for (let redirects = 0; isOwn(address); redirects++) {
+    for (let redirects = 0; isAllowed(address); redirects++) {
       const { ok, status, body, headers: sent } = await fetch(address, { headers, redirect: 'manual', signal })
       if (ok && body && !sent.get('content-type')?.startsWith('text/html')) return await readStream(name, body)
       await body?.cancel()
@@ -100,7 +100,7 @@ export async function download(
       if (redirects === MOST_REDIRECTS) return { name, problem: FAILED }
       address = URL.parse(location, address.href)
     }
-    // Or it's sent to that page.
+    // A redirect to another origin leads to the sign-in page too.
     return { name, problem: denied }
   } catch {
     return { name, problem: FAILED }

@@ -16,7 +16,7 @@ export function shownField({ picks, ...field }: Field): Field {
   return picks && (fits || value === '') ? { ...field, picks } : field
 }
 
-/** A text field holds only text, so its mentions go out as names. */
+/** A text field shows mentions as names, so the form's call remembers whom they stand for. */
 export function withMentioned(call: Call, fields: readonly Field[]): Call {
   const texts = fields.map(({ picks, value = '' }) => (picks ? '' : value))
   const ids = mentionsIn(texts.join(' '))

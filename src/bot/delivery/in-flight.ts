@@ -24,7 +24,7 @@ export function createInFlight(): InFlight {
 
     async idle() {
       if (running > 0) await new Promise<void>((resolve) => waiting.push(resolve))
-      // Bolt hands an error on only after its listener has ended.
+      // Bolt only reports an error after its listener has ended, so wait one more turn of the event loop.
       await nextTurn()
     },
   }

@@ -1,72 +1,72 @@
 // Leader election over a lease in the database: one replica does a job, and another takes over when it's gone.
 //
-// The store's clock says when a lease has ended. Here only a steady clock is read, begun before each request, so this side always
-// thinks its lease shorter than it is. Where the store does not answer at all, the holder goes on: nobody else can take the lease
-// there either, and what needs no store is answered all the same.
+// The store's clock decides when a lease ends. This side uses a monotonic clock and starts counting before each request, so it always
+// takes its lease to be shorter than it is. If the store doesn't answer at all, the leader carries on: nobody else can take the lease
+// either, and it can still answer whatever needs no store.
 
 import { createTicker } from '../../runtime/ticker.ts'
 import { within } from '../../runtime/timeout.ts'
 
 interface ElectionOptions {
-  /** Takes or renews the lease, for `forMs` from when the store hears of it. Resolves to whether it is ours. */
+  /** Takes or renews the lease, for `forMs` from when the store gets the request. Resolves to whether it's ours. */
   take(): Promise<boolean>
   release(): Promise<void>
-  /** It is ours now. Where this throws, it is given back. */
+  /** Called when we get the lease. If this throws, the lease is released. */
   gained(): Promise<void>
-  /** It is another's now. */
+  /** Called when we lose or release the lease. */
   lost(): Promise<void>
   onError(message: string, error: unknown): void
   readonly forMs: number
-  /** Between two requests; a third of `forMs` leaves room for two that fail. */
+  /** The time between two renewals. A third of `forMs` leaves room for two that fail. */
   readonly everyMs: number
 }
 
 interface LeaderElection {
-  /** Asks for the lease a first time, and then again and again. Throws what `gained` throws that first time. */
+  /** Tries to take the lease, and keeps trying or renewing. Rethrows an error of `gained` on the first try. */
   start(): Promise<void>
-  /** Whether it is ours without a doubt, right now. */
+  /** Whether we certainly hold the lease right now. */
   held(): boolean
-  /** Whether it is known to be another's. */
+  /** Whether another replica is known to hold it. */
   others(): boolean
-  /** Ends what `gained` began, then gives the lease back. */
+  /** Calls `lost`, and then releases the lease. */
   stop(): Promise<void>
 }
 
-type Standing = 'ours' | 'others' | 'unknown'
+type Holder = 'ours' | 'others' | 'unknown'
 
 export function createLeaderElection(parts: ElectionOptions): LeaderElection {
   const { forMs, everyMs, onError } = parts
-  let standing: Standing = 'unknown'
-  /** Until when it is surely ours, by the steady clock. */
+  let holder: Holder = 'unknown'
+  /** Until when the lease is certainly ours, by the monotonic clock. */
   let until = 0
-  let silent = false
+  let isStoreSilent = false
 
   async function step(first: boolean): Promise<void> {
     const asked = performance.now()
     let ours: boolean
     try {
       ours = await within(forMs / 3, parts.take())
-      silent = false
+      isStoreSilent = false
     } catch (error) {
-      silent = true
+      isStoreSilent = true
       onError("can't check who holds the lease", error)
       if (!first) return
       // At a start without the store, two leaders until it's back are better than none.
       ours = true
     }
     if (!ours) {
-      const was = standing
-      standing = 'others'
+      const was = holder
+      holder = 'others'
       if (was === 'ours') await parts.lost()
       return
     }
     until = asked + forMs
-    if (standing === 'ours') return
-    standing = 'ours'
+    if (holder === 'ours') return
+    holder = 'ours'
     try {
       await parts.gained()
     } catch (error) {
-      standing = 'unknown'
+      holder = 'unknown'
       await giveBack()
       if (first) throw error
       onError('what the lease is for could not be begun', error)
@@ -86,8 +86,8 @@ export function createLeaderElection(parts: ElectionOptions): LeaderElection {
   let isStopped = false
 
   return {
-    held: () => standing === 'ours' && (silent || performance.now() < until),
-    others: () => standing === 'others',
+    held: () => holder === 'ours' && (isStoreSilent || performance.now() < until),
+    others: () => holder === 'others',
 
     async start() {
       isStopped = false
@@ -98,8 +98,8 @@ export function createLeaderElection(parts: ElectionOptions): LeaderElection {
     async stop() {
       isStopped = true
       await ticker.stop()
-      if (standing !== 'ours') return
-      standing = 'unknown'
+      if (holder !== 'ours') return
+      holder = 'unknown'
       await parts.lost()
       await giveBack()
     },

@@ -45,12 +45,12 @@ export function awaitedBy(
     }
   }
   const kept = choices.flatMap((each) => {
-    const own = !isCalculation(commands, each.call)
+    const keptCall = !isCalculation(commands, each.call)
       ? unreadableOptions(each.call, context).length === 0 && each.call
       : understood?.question
         ? each.call
         : withoutText(each.call, context)
-    return own ? { label: isCalculation(commands, own) ? '' : each.label, call: own } : []
+    return keptCall ? { label: isCalculation(commands, keptCall) ? '' : each.label, call: keptCall } : []
   })
   if (!kept[0] || kept.length < choices.length) return undefined
   return kept[1] ? { kind: 'choose', choices: kept } : { kind: 'confirm', call: kept[0].call }
@@ -63,7 +63,7 @@ export function withDetails(question: QuestionBack | undefined, { askedAbout }: 
 }
 
 /**
- * Throws a Refusal for a value that a typed command may leave out, and this question may not.
+ * Throws a Refusal that asks for a value which a typed command may leave out, but which this question in words needs.
  * @param inThread an answer can follow, so example tiers needn't stand in for those of the contract
  */
 export function askAwaited({ awaits, facts }: Question, { command, form, raw }: Call, inThread: boolean): void {

@@ -1,4 +1,4 @@
-// What a calculation leaves in its thread, whether it was said, typed, pressed or translated.
+// Works out what a calculation leaves in its thread, whether it was said, typed, pressed or translated.
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Candidate, isCalculation } from '../../declarations/command.ts'
@@ -13,7 +13,7 @@ import { awaiting } from '../../english/numbers/untold.ts'
 import { withoutText } from '../../english/readers/recalculate.ts'
 import { triesTarget } from '../../english/thread/question.ts'
 
-/** Outages that were told become the subject, and imagined ones the scenario. */
+/** Outages that really happened become the thread's subject, and imagined ones its scenario. */
 function withSubject(question: Question, thread: Thread, message: Message | undefined): Thread {
   const { subject, scenario } = thread
   const { outages = [], target, window } = knownIn(question)
@@ -31,7 +31,7 @@ function withSubject(question: Question, thread: Thread, message: Message | unde
     (target !== subject.target || window !== subject.window)
   if (isOtherSlo && message && triesTarget(message)) return { scenario: { outages } }
   const isChanged = !isDeepStrictEqual(outages, subject?.told ?? [])
-  // A button or a typed line only calculates. What changes a review's record says so, and has an Undo.
+  // A button or a typed line only calculates, and leaves a review's record alone. A change to that would have to say so and have an Undo.
   if (subject?.review !== undefined && subject.told[0] && !message && (isChanged || target === undefined))
     return { scenario: isChanged && target !== undefined ? { outages } : undefined }
   const isImagined =
@@ -65,17 +65,17 @@ function withProposedZone({ call, ask, isAnswer }: Candidate, context: Context, 
  * The parts of a thread that a candidate changes. A typed line or a button is read back into its question, so that follow-ups work on
  * those too.
  */
-export function changesOf(candidate: Candidate, context: Context, message?: Message): Thread {
+export function threadChanges(candidate: Candidate, context: Context, message?: Message): Thread {
   const { call, ask } = candidate
   const { thread, asker, commands } = context
   const next = { ...withProposedZone(candidate, context, message), ...candidate.next }
-  const told = next.question
-  const called =
-    !ask && (!told || told.facts.parts?.[1]) ? questionOf(call, { now: asker.now, zone: 'UTC' }) : undefined
+  const fromWords = next.question
+  const fromCall =
+    !ask && (!fromWords || fromWords.facts.parts?.[1]) ? questionOf(call, { now: asker.now, zone: 'UTC' }) : undefined
   // Only the call has the names of a system's parts.
-  const question = told
-    ? { ...told, facts: { ...told.facts, ...called?.facts } }
-    : called && awaiting(called, '', thread.question)
+  const question = fromWords
+    ? { ...fromWords, facts: { ...fromWords.facts, ...fromCall?.facts } }
+    : fromCall && awaiting(fromCall, '', thread.question)
   // Times that can't be placed are asked about, and replace nothing until they're answered.
   if (thread.question && question?.facts.outages?.some(({ written, from }) => written && from === undefined)) return {}
   if (question)
@@ -87,8 +87,8 @@ export function changesOf(candidate: Candidate, context: Context, message?: Mess
       question,
     }
   if (ask || !isCalculation(commands, call)) return next
-  const own = withoutText(call, context)
+  const bare = withoutText(call, context)
   const old = thread.calculation?.call.form === call.form ? thread.calculation.call.raw : undefined
-  const [option, other] = Object.keys(own?.raw ?? {}).filter((name) => old && old[name] !== own?.raw[name])
-  return { ...next, calculation: own && { call: own, option: other ? undefined : option } }
+  const [option, other] = Object.keys(bare?.raw ?? {}).filter((name) => old && old[name] !== bare?.raw[name])
+  return { ...next, calculation: bare && { call: bare, option: other ? undefined : option } }
 }

@@ -14,7 +14,7 @@ import type { Lookups } from '../pipeline/read/lookups.ts'
 import { parseThread, printThread } from './row.ts'
 import { closed, mergedWaiting } from './waiting.ts'
 
-export const keyOf = (
+export const threadKey = (
   { workspace, place, channel = place }: Pick<Asker, 'workspace' | 'place' | 'channel'>,
   thread: string,
 ): ThreadKey => ({
@@ -36,7 +36,7 @@ function parsed(row: string | undefined, asker: Asker): Thread | undefined {
 export async function loadThread({ read }: Lookups, asker: Asker): Promise<Thread> {
   const { conversation, now } = asker
   if (!conversation) return {}
-  const key = keyOf(asker, conversation.before ?? conversation.id)
+  const key = threadKey(asker, conversation.before ?? conversation.id)
   const found = await read(async (store) => {
     const thread = parsed(await store.threads.find(key, now.epochMilliseconds), asker)
     const subject = thread?.subject
@@ -52,19 +52,22 @@ const NEW_REVIEW_MS = 12_000
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
-/** Each field as this turn left it if it changed it, and else as it's stored by now. */
-function merged<T extends object>(before: T, own: T, stored: T): T {
-  const names = Object.keys({ ...before, ...own }) as (keyof T)[]
-  const changed = names.filter((name) => !isDeepStrictEqual(before[name], own[name]))
-  return { ...stored, ...Object.fromEntries(changed.map((name) => [name, own[name]])) }
+/** A three-way merge: the fields that this turn changed, over what is stored by now. */
+function merged<T extends object>(before: T, changedTo: T, stored: T): T {
+  const names = Object.keys({ ...before, ...changedTo }) as (keyof T)[]
+  const changed = names.filter((name) => !isDeepStrictEqual(before[name], changedTo[name]))
+  return { ...stored, ...Object.fromEntries(changed.map((name) => [name, changedTo[name]])) }
 }
 
 /** Two people may change a review's terms at once: one its service, and the other its target. */
-function mergedSubject(before?: Subject, own?: Subject, stored?: Subject): Subject | undefined {
+function mergedSubject(before?: Subject, changedTo?: Subject, stored?: Subject): Subject | undefined {
   // The first correction gives a review its key, which is the same for both.
-  const isSameReview = own?.review && stored?.review === own.review && (before?.review ?? own.review) === own.review
-  const subject = isSameReview && before ? merged(before, own, stored) : own
-  // A review's outages are rows. Only a mere calculation keeps its own.
+  const isSameReview =
+    changedTo?.review &&
+    stored?.review === changedTo.review &&
+    (before?.review ?? changedTo.review) === changedTo.review
+  const subject = isSameReview && before ? merged(before, changedTo, stored) : changedTo
+  // A review's outages are stored as rows, so the thread only keeps those of a plain calculation.
   return subject?.review === undefined ? subject : { ...subject, told: [], saved: undefined, toldOfOthers: undefined }
 }
 
@@ -97,22 +100,22 @@ export async function saveThread(
   if (Object.keys(before).length + Object.keys(known).length === 0) return
   // Each link of a reply chain passes the thread on, even one that changes nothing.
   if (changed.length === 0 && !conversation.before) return
-  const key = keyOf(asker, conversation.id)
-  // Not through the circuit breaker: a thread that misses its new incident would send the next line to another one.
+  const key = threadKey(asker, conversation.id)
+  // This skips the circuit breaker, because a thread that misses its new incident would send the next line to another incident.
   const saved = store().then(async (opened) => {
     const { threads } = opened
-    const { subject: mine } = known
-    if (mine?.review !== undefined && isUnsaved(mine))
-      await saveTold(opened, { ...key, review: mine.review }, mine, now)
+    const { subject: ownSubject } = known
+    if (ownSubject?.review !== undefined && isUnsaved(ownSubject))
+      await saveTold(opened, { ...key, review: ownSubject.review }, ownSubject, now)
     for (;;) {
       const row = await threads.find(key, now.epochMilliseconds)
       const latest = parsed(row, asker) ?? before
-      const own = changed.filter(
+      const toWrite = changed.filter(
         ([part]) => !isLate || isSame(latest[part as keyof Thread], before[part as keyof Thread]),
       )
       const waiting = mergedWaiting(before, { ...before, ...changes }, latest)
       const settled = isLate && withoutRivalQuestions(before, changes, latest, waiting)
-      const next: Thread = { ...latest, ...Object.fromEntries(own), waiting, ...settled }
+      const next: Thread = { ...latest, ...Object.fromEntries(toWrite), waiting, ...settled }
       const subject = mergedSubject(before.subject, next.subject, latest.subject)
       if (await threads.swap(key, row, printThread({ ...next, subject }), now.epochMilliseconds)) return
     }
@@ -121,7 +124,7 @@ export async function saveThread(
   await within(isNewReview ? NEW_REVIEW_MS : STORE_TIMEOUT_MS, saved)
 }
 
-/** In a chain of replies each message has its own copy of the thread. A review stays one, so what goes on with it joins its conversation. */
+/** In a chain of replies each message has its own copy of the thread. A review mustn't fork, so a message that continues one joins its conversation. */
 export async function joiningReview(asker: Asker, before: Thread, changes: Thread): Promise<Asker> {
   const { before: id, join } = asker.conversation ?? {}
   const review = before.subject?.review

@@ -1,7 +1,7 @@
 // Finds the review of a message that isn't in one yet: a mention in the channel, or in a thread that has no review.
 //
-// Each would otherwise have a review of its own. A mention in the channel joins the one that goes on there. A thread may be about another
-// incident, and would stay joined for good, so it's asked.
+// Each would otherwise start a review of its own. A mention in the channel joins the review that is going on there. In a thread the bot
+// asks first, because the thread may be about another incident and would stay joined for good.
 
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
@@ -27,7 +27,7 @@ import { findStoredCall } from '../pipeline/reply/stored-calls.ts'
 import { type Answered, type CallRequest, type Turn, withNote } from '../pipeline/run/turn.ts'
 import { loadThread, saveThread } from './conversation.ts'
 
-/** Whoever changed the latest review this recently is still at it. */
+/** Somebody who changed the latest review this recently is taken to be still working on it. */
 const STILL_AT_IT_MS = 10 * 60_000
 const MOST_LOOKED_AT = 20
 const MOST_OFFERED = 3
@@ -56,7 +56,7 @@ export interface JoinParts {
 interface Joined {
   readonly input: Input
   readonly asker: Asker
-  /** Of the review that was joined without being asked for. */
+  /** The title of the review, if it was joined without asking. */
   readonly title?: string | undefined
   /** The reviews that it may be for, if there are several. */
   readonly choices?: readonly Choice[]
@@ -128,21 +128,21 @@ async function findReview(input: Input, asker: Asker, pressed: Call | undefined,
   checkLength(input)
 
   const { repliesTo: ref, isInThread } = conversation?.inChannel ?? {}
-  const own = await loadThread(lookups, asker)
-  if (isInThread && (isReview(own) || own.subject?.told[0])) return unchanged
+  const ownThread = await loadThread(lookups, asker)
+  if (isInThread && (isReview(ownThread) || ownThread.subject?.told[0])) return unchanged
   const repliedTo = ref && (await findCards((cards) => cards.inChannel(workspace, place, { ref })))
   if (repliedTo) return { input, asker: await join(repliedTo, asker, parts) }
 
   const recent = (await findCards((cards) => cards.recent(workspace, place, MOST_LOOKED_AT))) ?? []
   const current = recent.filter((card) => !card.privateTo && card.ref && card.at > now.epochMilliseconds - GOING_ON_MS)
   if (current.length === 0) return unchanged
-  // A reply to one of its answers is in a review already, and so is somebody who was at one minutes ago.
-  if (isReview(own)) {
+  // The message is in a review already if it replies to one of its answers, or if its author worked on it minutes ago.
+  if (isReview(ownThread)) {
     const theirs = ref ? [] : current.filter(({ thread }) => thread === conversation?.before)
     return { ...unchanged, title: (await parts.cards.describe(theirs, now))[0]?.title }
   }
-  if (await typedPress(parts.turnOf(input, asker, own))) return unchanged
-  return { ...unchanged, ...(await chooseAmong(current.slice(0, MOST_OFFERED), input.say, asker, own, parts)) }
+  if (await typedPress(parts.turnOf(input, asker, ownThread))) return unchanged
+  return { ...unchanged, ...(await chooseAmong(current.slice(0, MOST_OFFERED), input.say, asker, ownThread, parts)) }
 }
 
 /** Joins a message to one of the reviews that go on, or offers them. Undefined if it stands by itself. */
@@ -150,7 +150,7 @@ async function chooseAmong(
   cards: readonly ReviewCard[],
   say: string,
   asker: Asker,
-  own: Thread,
+  ownThread: Thread,
   parts: JoinParts,
 ): Promise<Partial<Joined> | undefined> {
   const reviews = await parts.cards.describe(cards, asker.now)
@@ -158,8 +158,8 @@ async function chooseAmong(
   if (!latest) return undefined
   const { card, title } = latest
   const { thread } = await conversationOf(card, asker, parts)
-  const relation = await relationTo(thread, say, asker, own, parts)
-  // An incident that was only logged by a command doesn't make the next outage doubtful.
+  const relation = await relationTo(thread, say, asker, ownThread, parts)
+  // After an incident that was only logged by a command, the next outage is a new one, so there's no need to ask.
   if (relation === 'none' || (relation === 'outage' && card.thread === null)) return undefined
   const isStillAtIt = isLastChangeBy(card.lastChange, asker) && card.at > asker.now.epochMilliseconds - STILL_AT_IT_MS
   const isClear = relation === 'part' && !asker.conversation?.inChannel?.isInThread && (!reviews[1] || isStillAtIt)
@@ -191,7 +191,13 @@ async function join(card: ReviewCard, asker: Asker, parts: JoinParts): Promise<A
 type Relation = 'part' | 'outage' | 'none'
 
 /** What a message is to a review. It's read by itself, in the review, and after its author's last one. */
-async function relationTo(review: Thread, say: string, asker: Asker, own: Thread, parts: JoinParts): Promise<Relation> {
+async function relationTo(
+  review: Thread,
+  say: string,
+  asker: Asker,
+  ownThread: Thread,
+  parts: JoinParts,
+): Promise<Relation> {
   const { commands } = parts.turnOf({ say }, asker).context
   async function readIn(thread: Thread): Promise<CallRequest | undefined> {
     const { context, lookups } = parts.turnOf({ say }, asker, thread)
@@ -204,7 +210,8 @@ async function relationTo(review: Thread, say: string, asker: Asker, own: Thread
   const isInThread = asker.conversation?.inChannel?.isInThread
   // A typed command keeps its defaults wherever it has a thread to go by.
   if (!alone.message && (isInThread || asker.thread !== undefined)) return 'none'
-  const isFollowUp = Object.keys(own).length > 0 && !isDeepStrictEqual((await readIn(own))?.call, alone.call)
+  const isFollowUp =
+    Object.keys(ownThread).length > 0 && !isDeepStrictEqual((await readIn(ownThread))?.call, alone.call)
   if (isFollowUp) return 'none'
   if (beginsReview(say, alone.call)) return alone.message ? 'outage' : 'none'
   if (alone.call.raw.outages !== undefined) {

@@ -5,7 +5,7 @@ import type { Asker } from '../../declarations/context.ts'
 import { createStoreBreaker } from '../../store/lazy-store.ts'
 import type { Store } from '../../store/store.ts'
 import type { ThreadKey } from '../../store/threads.ts'
-import { keyOf as threadKey } from './conversation.ts'
+import { threadKey } from './conversation.ts'
 
 type Where = Pick<Asker, 'workspace' | 'place' | 'channel' | 'now'>
 
@@ -17,28 +17,28 @@ export interface ThreadLinks {
 }
 
 const TIMEOUT_MS = 400
-/** A link stays once it's made. But another replica may join a thread without one to a review. */
+/** How long the lack of a link is cached. A link never changes, but another replica may add one by joining the thread to a review. */
 const UNLINKED_MS = 2000
 
 export function createThreadLinks(store: (() => Promise<Store>) | undefined): ThreadLinks {
   const cache = new LRUCache<string, string>({ max: 5000, ttl: 3_600_000, allowStale: true, noDeleteOnStaleGet: true })
-  const stored = store && createStoreBreaker(store, () => {})
+  const withStore = store && createStoreBreaker(store, () => {})
   // Links are stored as threads, so they expire and are deleted with them.
-  const keyOf = (where: Where, message: string): ThreadKey => threadKey(where, `link/${message}`)
+  const linkKey = (where: Where, message: string): ThreadKey => threadKey(where, `link/${message}`)
 
   return {
     async link(where, message, conversation) {
-      const key = keyOf(where, message)
+      const key = linkKey(where, message)
       cache.set(JSON.stringify(key), conversation)
       const at = where.now.epochMilliseconds
-      await stored?.(TIMEOUT_MS, ({ threads }) => threads.keep(key, conversation, at)).catch(() => {})
+      await withStore?.(TIMEOUT_MS, ({ threads }) => threads.keep(key, conversation, at)).catch(() => {})
     },
 
     async resolve(where, message) {
-      const key = keyOf(where, message)
+      const key = linkKey(where, message)
       const id = JSON.stringify(key)
       if (!cache.has(id))
-        await stored?.(TIMEOUT_MS, async ({ threads }) => {
+        await withStore?.(TIMEOUT_MS, async ({ threads }) => {
           const linked = await threads.find(key, where.now.epochMilliseconds)
           // Its message may have been linked in the meantime.
           if (!cache.has(id)) cache.set(id, linked ?? message, linked ? {} : { ttl: UNLINKED_MS })

@@ -1,4 +1,4 @@
-// With a language model a message takes seconds, and the next one of its thread has to be read against what it did. So they take turns.
+// Queues the messages of a thread. With a language model a message takes seconds, and the next one has to see what it changed.
 
 import { createQueue } from '../../runtime/queue.ts'
 

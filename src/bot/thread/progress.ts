@@ -20,7 +20,7 @@ export interface Progress {
   meaning?: Meaning | undefined
   /** The calls that were made so far. */
   readonly results: Result[]
-  /** The asker in the conversation that the thread was saved under, which may be that of a review. */
+  /** The asker, with the conversation that the thread was saved under. That changes if the message joins a review. */
   readonly keeper: Asker
   /** Saves the thread as it is by now, and lets its next messages pass. */
   beforeWaiting(thread: Thread): Promise<void>
@@ -28,7 +28,7 @@ export interface Progress {
   finish(changes: Thread, outcome: Outcome): Promise<boolean>
 }
 
-/** The model's words are taken as they were before people's names went in, and a reply that only its asker saw isn't kept. */
+/** The reply as it's kept for the model: without people's names, and empty if only its asker saw it. */
 function publicReply({ to, reply }: Outcome, results: readonly Result[]): string {
   if (to !== 'place') return ''
   const words = results.flatMap((result) => (!result.reply.private && result.reply.remembered) || [])
@@ -97,7 +97,7 @@ export function createProgress(
       const { reply } = outcome
       const isSaved = await save(changes).then(() => true, onStoreProblem)
       if (key && results.some(startsOver)) await useMessages((messages) => messages.remove(key))
-      // Such as "delete my data", which mustn't be the first thing that is kept again.
+      // A message with a personal reply isn't kept. Otherwise "delete my data" would be the first thing that is stored again.
       const isPersonal = reply.private && !NOT_PERSONAL.has(reply.answer.type)
       const isEdit = 'edited' in input
       const keepsOldReply = isEdit && reply.answer.type === 'refusal'

@@ -30,13 +30,13 @@ export function createAutocomplete(
     },
 
     suggest(call, option, given, asker) {
-      // For the next keystroke.
+      // Loads the team's terms for the next keystroke. This one doesn't wait for them.
       void termCache.load(asker.workspace)
       const command = findCommand(commands, call.command)
       const found = findForm(commands, call)?.options[option]
       try {
         const typed = clean(given.slice(0, LONGEST_TEXT))
-        if (command?.picks === option) return picks(command, typed)
+        if (command?.picks === option) return matchingForms(command, typed)
         if (command?.picks !== undefined && option === VALUES) return exampleValues(command, call.form, typed)
         return found?.kind.suggest?.(typed, { library: libraryOf(asker), asker }).slice(0, 25) ?? []
       } catch (error) {
@@ -47,8 +47,8 @@ export function createAutocomplete(
   }
 }
 
-/** The forms of a command that has many, those whose name begins so first. */
-function picks(command: Command, given: string): Suggestion[] {
+/** The forms of a command that match what was typed. Those whose name starts with it come first. */
+function matchingForms(command: Command, given: string): Suggestion[] {
   const low = given.trim().toLowerCase()
   const rank = ([name, { about }]: [string, Form]): number =>
     name.startsWith(low) ? 0 : name.includes(low) ? 1 : about.toLowerCase().includes(low) ? 2 : 3
@@ -59,14 +59,14 @@ function picks(command: Command, given: string): Suggestion[] {
     .map(([name, { about }]) => ({ label: cutWords(`${name}: ${about}`, LONGEST_LABEL), value: name }))
 }
 
-/** The longest that any platform shows of a completion. */
+/** The longest completion that every platform can show. */
 const LONGEST_LABEL = 100
 
 /** A text cut between two words. */
 const cutWords = (text: string, most: number): string =>
   text.length <= most ? text : `${cut(text, most - 1).replace(/[\s,;:]+\S*$/, '')}…`
 
-/** The values of the examples of a form; what is typed already comes first, so that it can be sent as it is. */
+/** The values from a form's examples. What was typed comes first, so that it can be sent as it is. */
 function exampleValues(command: Command, form: string, given: string): Suggestion[] {
   const begin = `/${command.name} ${form} `
   const values = command.examples.flatMap((line) => (line.startsWith(begin) ? line.slice(begin.length) : []))

@@ -42,28 +42,28 @@ export function meaningOf(say: string, request: Request): Meaning | undefined {
 export const meaningAfter = (meaning: Meaning, { answer }: Reply): Meaning =>
   'words' in answer ? { ...meaning, calls: meaning.words } : meaning
 
-/** Reads it. Throws a Refusal if it means the same as before, would save something, or means something else without the thread. */
+/** Reads an edited message. Throws a Refusal if it means the same as before, would save something, or means something else without the thread. */
 export async function readEdited(
   { say, answeredAs }: Extract<Input, { say: string }>,
   context: Context,
   readIn: (context: Context) => Promise<Request>,
 ): Promise<Request> {
   if (answeredAs?.words === hash('sha256', bareWords(say))) throw unchanged()
-  const callOf = (reading: Promise<Request>): Promise<Call | undefined> =>
+  const readCall = (reading: Promise<Request>): Promise<Call | undefined> =>
     reading.then(
       (request) => ('call' in request ? request.call : undefined),
       (error: unknown) => (error instanceof Refusal ? error.understood?.call : undefined),
     )
   const { commands } = context
   const reading = readIn(context)
-  const call = await callOf(reading)
+  const call = await readCall(reading)
   if (!call) return reading
   const request = await reading.catch(() => undefined)
   if (answeredAs && request && answeredAs.calls === meaningOf(say, request)?.calls) throw unchanged()
   const translation = request && 'call' in request && request.translation
   const { conversation: _, ...alone } = context.asker
-  const readAlone = () => callOf(readIn({ ...context, asker: alone, thread: {}, model: undefined }))
-  // The model isn't paid twice, since the guards have seen which values came from the thread.
+  const readAlone = () => readCall(readIn({ ...context, asker: alone, thread: {}, model: undefined }))
+  // A translation needn't be repeated without the thread, because it says which of its values came from there.
   const isSafe = translation
     ? translation.candidates.every(({ call, carried = [] }) => !findForm(commands, call)?.changes && !carried[0])
     : findForm(commands, call)?.timeless ||

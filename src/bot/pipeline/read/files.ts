@@ -18,7 +18,7 @@ const unreadFiles = ({ files = [] }: Input): readonly UnreadFile[] => files.filt
 const unreadText = (files: readonly UnreadFile[]): string =>
   files.map(({ name, problem }) => `I didn't read ${quoted(name)}, because ${problem}.`).join(' ')
 
-/** Moves the text of files that no form takes into the message, where it may be a timeline or a list of numbers. A transcript goes the other way. */
+/** Moves the text of files that no form takes into the message, where it may be a timeline or a list of numbers. A pasted transcript becomes a file. */
 export function withFilesPasted(input: Input): Input {
   if (!('say' in input)) return input
   const [first = '', ...pasted] = input.say.split('\n')
@@ -28,7 +28,7 @@ export function withFilesPasted(input: Input): Input {
   }
   if (!input.files) return input
   const files = readableFiles(input)
-  const isTaken = (said: string) => files.some((file) => isForImport(file, said))
+  const isTaken = (words: string) => files.some((file) => isForImport(file, words))
   if (isTaken(input.say)) return input
   const say = [input.say, ...files.map((file) => file.text.replace(/\r\n/g, '\n'))].join('\n').trim()
   if (say.length <= LONGEST_PASTE) return { ...input, say, files: unreadFiles(input) }
@@ -47,7 +47,7 @@ export function checkFiles(input: Input): void {
     throw new Refusal('unread-file', unreadText(unread), '/slo import')
 }
 
-/** Adds that remark. */
+/** Adds a line that names the files which weren't read. */
 export function namingUnread(outcome: Outcome, input: Input): Outcome {
   const unread = unreadFiles(input)
   const { reply } = outcome

@@ -27,7 +27,7 @@ export const unformatted = (text: string, struck: RegExp): string =>
     )
     .join('')
 
-/** A message to the bot without the colon or comma after its name, and without backticks around all of it. */
+/** Returns a message to the bot without the colon or comma after its name, and without backticks around all of it. */
 export const addressed = (text: string): string =>
   text
     .replace(/^(?:,|:(?![\w+-]+:|[()]))\s*/, '')

@@ -93,7 +93,7 @@ const clockFor = async (text: string, context: Context): Promise<Clock> =>
     : { now: context.asker.now, zone: 'UTC', isAssumed: true }
 
 /** Loads what a text is read against. Without the store, it's read as if nothing were saved. */
-async function sceneOf(text: string, context: Context, { read }: Lookups): Promise<Scene> {
+async function loadScene(text: string, context: Context, { read }: Lookups): Promise<Scene> {
   const { thread, asker, library } = context
   // A question about a term doesn't wait for the store.
   const isTerm = !thread.about && !openQuestion(context) && library.asksMeaning(text)
@@ -103,7 +103,7 @@ async function sceneOf(text: string, context: Context, { read }: Lookups): Promi
 
 /** The scene with all that a language model may need. Undefined if any of it couldn't be read. */
 async function wholeScene(context: Context, lookups: Lookups): Promise<Scene | undefined> {
-  const scene = { ...(await sceneOf('', context, lookups)), clock: await clockOf(context) }
+  const scene = { ...(await loadScene('', context, lookups)), clock: await clockOf(context) }
   return lookups.failure ? undefined : scene
 }
 
@@ -128,7 +128,7 @@ async function completed(typed: Candidate, context: Context, lookups: Lookups): 
   const form = findForm(context.commands, typed.call)
   if (typed.ask || !form || missingOf(form, typed.call.raw).length === 0)
     return { act: 'call', ...typed, call: withTeamTerms(typed.call, context.library) }
-  const scene = await sceneOf('', context, lookups)
+  const scene = await loadScene('', context, lookups)
   const candidate = await check({ ...typed, steps: [] }, 'typed', analyse('', scene), scene)
   return { act: 'call', ...candidate }
 }
@@ -160,12 +160,12 @@ export async function readInput(input: Input, context: Context, lookups: Lookups
   if (isCommand) return completed(typed, context, lookups)
   // A sentence may follow /nines.
   const text = line.replace(/^\/\S+\s+/, '')
-  const scene = await sceneOf(text, context, lookups)
+  const scene = await loadScene(text, context, lookups)
   const message = analyse(text, scene, { hasGaps: 'hasGaps' in input, isCommand: 'command' in input })
   const candidate = await understand(message, scene, () => wholeScene(context, lookups), 'isPasted' in input)
   const asReply =
     asker.repliedTo &&
     !('translation' in candidate) &&
-    (await readAsReply(message, candidate, context, (both) => sceneOf(both, context, lookups)))
+    (await readAsReply(message, candidate, context, (both) => loadScene(both, context, lookups)))
   return { act: 'call', ...(asReply || { ...candidate, message, scene }) }
 }

@@ -21,7 +21,7 @@ export async function readMentioning(
   const request = await read(input).catch((error: unknown) => {
     if (!(error instanceof Refusal) || error.choices.some(({ call }) => keeps(call))) throw error
   })
-  // The language model has seen them as @1 and @2, and isn't asked twice.
+  // The language model has seen the mentions as @1 and @2, so its reading stands and it isn't asked again.
   if (request && 'call' in request && request.translation) return request
   if (
     request &&

@@ -13,12 +13,12 @@ import { withoutMentions } from '../../../format/mentions.ts'
 import { clean, LONGEST_TEXT } from '../../../format/text.ts'
 import { valuesIn } from '../../../values/values.ts'
 
-/** The second is a calculation with a saved SLO. */
+/** Whether a reading only calculates. `slo would` does that with a saved SLO. */
 const calculates = ({ call }: Candidate, { commands }: Context): boolean =>
   isCalculation(commands, call) || (call.command === 'slo' && call.form === 'would')
 
 /** Without an outage, "what did this cost?" is taken for a question about money, and "are we within budget?" for the saved SLOs. */
-const FOR_WANT_OF_NUMBERS = ['no-money', 'show', 'review']
+const READINGS_WITHOUT_NUMBERS = ['no-money', 'show', 'review']
 
 /**
  * The question as it's read after the message that it replies to. Undefined unless it lacks numbers that the other has.
@@ -33,7 +33,7 @@ export async function readAsReply(
   const { text = '', forwarded } = context.asker.repliedTo ?? {}
   const before = withoutMentions(clean(text || forwarded || ''))
   if (!before || before.length > LONGEST_TEXT || !message.asks || isReview(context.thread)) return undefined
-  const isAboutNumbers = calculates(alone, context) || FOR_WANT_OF_NUMBERS.includes(alone.call.form)
+  const isAboutNumbers = calculates(alone, context) || READINGS_WITHOUT_NUMBERS.includes(alone.call.form)
   const lacksNumbers = alone.ask !== undefined || (isAboutNumbers && valuesIn(message.text).length === 0)
   if (!lacksNumbers || valuesIn(before).length === 0) return undefined
   const both = `${before}\n${message.text}`

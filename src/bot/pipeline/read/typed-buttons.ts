@@ -63,7 +63,7 @@ const fixedTokens = (calls: Readonly<Record<string, Call>>): Record<string, stri
   )
 
 const HELP_TOKENS = fixedTokens(HELP_BUTTONS)
-/** The card's other labels are sentences that the reader knows. */
+/** The card's other labels need no entry, because the reader understands them as sentences. */
 const CARD_TOKENS = fixedTokens({ Edit: sloCall('record'), Add: sloCall('add') })
 
 /** Whether a button changes something, publishes something or answers a question. One that has expired counts too. */
@@ -107,7 +107,7 @@ function hasRefusedValue(token: string, context: Context): boolean {
 
 const expired = (shown: ShownButtons | undefined): ShownButtons | undefined => shown && { ...shown, waitsUntil: 0 }
 
-/** The buttons that the thread remembers after a turn. Help's work anyway. */
+/** The buttons that the thread remembers after a turn. It leaves out those of help, whose labels always work. */
 export function buttonsAfter({ outcome: { reply, to }, event, writes }: Answered, context: Context): Thread {
   const { asker, thread } = context
   if (!asker.conversation || reply.answer.type === 'quiet') return {}

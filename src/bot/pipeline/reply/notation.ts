@@ -14,12 +14,12 @@ import type { Notation } from '../../../declarations/context.ts'
 import { menuName, readLine, UNREAD } from '../../../typed/command-line.ts'
 import { ANY_TIME } from '../../../values/time.ts'
 
-/** Lines of ours come again and again, in help above all. */
+/** How many lines are cached. The same examples come up again and again, mostly in help. */
 const REMEMBERED = 300
 
-/** A function that writes a line of ours in the notation that is wanted. Text that is no command stays as it is. */
+/** Returns a function that writes a command line in a notation. Text that isn't a command stays as it is. */
 export function createNotation(commands: Commands, prefix: string): (line: string, notation?: Notation) => string {
-  const known = new LRUCache<string, string>({ max: REMEMBERED })
+  const cache = new LRUCache<string, string>({ max: REMEMBERED })
   const plain = (line: string): string =>
     line.replace(/^\/([a-z0-9-]+)/, (whole, name: string) =>
       findCommand(commands, name) ? `/${menuName(name, prefix)}` : whole,
@@ -36,8 +36,8 @@ export function createNotation(commands: Commands, prefix: string): (line: strin
   }
   return (line, notation = 'plain') => {
     if (notation === 'plain') return plain(line)
-    const written = known.get(line) ?? named(line)
-    known.set(line, written)
+    const written = cache.get(line) ?? named(line)
+    cache.set(line, written)
     return written
   }
 }

@@ -13,7 +13,7 @@ import { unpinned } from '../../../values/unpinned.ts'
 import type { MakeButton } from '../../delivery/delivery.ts'
 import type { ButtonMaker } from './stored-calls.ts'
 
-/** The smallest limit of any platform. */
+/** The most fields that a form can have on every platform. */
 const MOST_FIELDS = 5
 const LONGEST_VALUE = 3000
 
@@ -22,7 +22,7 @@ const ABOUT_VALUES =
   /^(?:which|missing|confirm|mixed|not-understood|unplaced-number|left-over|no-unit|no-total|bad-when|bad-share)$/
 
 /** The options to show, in the order of the declaration. Those that are needed or have a value are never crowded out by empty ones. */
-function fieldsOf(call: Call, commands: Commands): readonly string[] {
+function shownOptions(call: Call, commands: Commands): readonly string[] {
   const { options = {}, fields } = findForm(commands, call) ?? {}
   if (fields || !isCalculation(commands, call)) return fields ?? []
   const names = Object.keys(options)
@@ -32,19 +32,19 @@ function fieldsOf(call: Call, commands: Commands): readonly string[] {
 }
 
 export const changeButton = (call: Call, commands: Commands, toButton: MakeButton): Button | undefined =>
-  fieldsOf(call, commands).length > 0 ? toButton('Change the numbers', { act: 'edit', call }) : undefined
+  shownOptions(call, commands).length > 0 ? toButton('Change the numbers', { act: 'edit', call }) : undefined
 
 export function fillButton(refusal: Refusal, call: Call, commands: Commands, toButton: MakeButton): Button | undefined {
-  // Whatever is wrong with the values of a calculation, its form can put it right. The meanings of a time need all the buttons.
-  const isSettled =
+  // A form can fix any value of a calculation. But a question on what a time means needs all buttons for its choices.
+  const canFix =
     ABOUT_VALUES.test(refusal.code) ||
     (isCalculation(commands, call) && hasExample(refusal) && !['ambiguous-time', 'which-outage'].includes(refusal.code))
-  return isSettled && fieldsOf(call, commands).length > 0 ? toButton('Fill it in', { act: 'edit', call }) : undefined
+  return canFix && shownOptions(call, commands).length > 0 ? toButton('Fill it in', { act: 'edit', call }) : undefined
 }
 
 export async function numbersForm(call: Call, context: Context, { token }: ButtonMaker): Promise<Reply> {
   const form = findForm(context.commands, call)
-  const names = fieldsOf(call, context.commands)
+  const names = shownOptions(call, context.commands)
   if (!form || names.length === 0) throw badButton()
   const clock = await clockOf(context)
   const fields = names.map((name): Field => {

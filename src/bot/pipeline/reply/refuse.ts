@@ -23,7 +23,7 @@ import { questionBack } from './brief.ts'
 import { withLikelyEntries } from './likely-entries.ts'
 import { fillButton } from './numbers-form.ts'
 
-/** Options that have another name in `asks`. */
+/** Options that go by another name in the JSON field `asks`. */
 const ASKS: Readonly<Record<string, string>> = { system: 'parts', list: 'outages' }
 
 /** How many of the likely values are offered to press. */
@@ -31,7 +31,7 @@ const LIKELY_SHOWN = 4
 /** Longer input isn't repeated as the line to try: it would bury the question. In characters. */
 const LONGEST_REPEATED = 300
 
-/** The line of a call with all that it needs: where a value is missing still, a likely one stands in. */
+/** A call as a complete command line. A likely value stands in for any that is still missing. */
 function wholeLine(call: Call, commands: Commands): string | undefined {
   const raw: Record<string, string> = { ...call.raw }
   const form = findForm(commands, call)
@@ -125,20 +125,21 @@ export async function refuse(
   if (!(error instanceof Refusal)) return bug(error, input, logged(commands, read))
   const { code, option, message, understood } = error
   const call = understood?.call ?? read
-  const talks = ('say' in input && asker.conversation !== undefined) || (request?.act === 'answer' && 'press' in input)
+  const isInChat =
+    ('say' in input && asker.conversation !== undefined) || (request?.act === 'answer' && 'press' in input)
   const toButton: MakeButton = (label, press) =>
     buttons.button(
       label,
-      (talks || request?.act === 'answer') && press.act === 'call' ? { ...press, act: 'answer' } : press,
+      (isInChat || request?.act === 'answer') && press.act === 'call' ? { ...press, act: 'answer' } : press,
     )
   const fill = call && fillButton(error, cleanCall(call), commands, buttons.button)
   const whole = await refused(error, call && cleanCall(call), context, toButton, fill)
-  const asksBack = talks && whole.blocks.some(isRow)
+  const asksBack = isInChat && whole.blocks.some(isRow)
   const short = await withNoteWarning(asksBack ? questionBack(whole, asker.direct, fill) : whole, error.choices, turn)
   const calculates = call !== undefined && isCalculation(commands, call)
   const isOutage = code === 'confirm' && call?.command === 'slo' && ['log', 'once'].includes(call.form)
-  const said = (calculates || isOutage) && request && 'message' in request ? request.message : undefined
-  const reply = await buttons.keep(withLikelyEntries(short, said, context))
+  const words = (calculates || isOutage) && request && 'message' in request ? request.message : undefined
+  const reply = await buttons.keep(withLikelyEntries(short, words, context))
   const { question, calculation } = changes
   return {
     outcome: asksBack
@@ -158,7 +159,7 @@ export async function refuse(
   }
 }
 
-/** A fault of ours: the reply has a reference under which the log tells of it. */
+/** The reply to a bug. It has a reference, by which the operator finds the error in the log. */
 export const bug = (error: unknown, input: Input, names: Pick<Event, 'command' | 'form'> = {}): Answered => ({
   outcome: privately(input, failed(error)),
   event: { ...names, outcome: 'bug', reference: referenceOf(error), error: error as Error },
@@ -173,7 +174,7 @@ export function failed(error: unknown): Reply {
   }
 }
 
-/** The same fault has the same reference, so that reports of it meet. */
+/** A hash of the stack trace, so that all reports of one bug have the same reference. */
 export function referenceOf(error: unknown): string {
   const trace = error instanceof Error ? (error.stack ?? error.message) : String(error)
   return createHash('sha256').update(trace).digest('hex').slice(0, 8)

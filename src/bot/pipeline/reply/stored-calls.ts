@@ -1,5 +1,5 @@
-// The buttons of one reply. A call that is too long for a token is kept in the store before the reply goes out; where that can't be
-// done, its button is left out, and the rest is said all the same.
+// Makes the buttons of one reply. A call that is too long for a token is stored before the reply goes out. If that fails, the reply goes
+// out without that button.
 
 import { type CallPress, decodePress, encodePress, encodeStored, type Press } from '../../../declarations/buttons.ts'
 import type { Call } from '../../../declarations/call.ts'
@@ -10,10 +10,10 @@ import { hasMention } from '../../../format/mentions.ts'
 import type { StoreBreaker } from '../../../store/lazy-store.ts'
 import type { Lookups } from '../read/lookups.ts'
 
-/** Whose call it is, and when it is made. */
+/** The workspace that a stored call belongs to, and the time at which it's stored or read. */
 type Where = Pick<Asker, 'workspace' | 'now'>
 
-/** Nobody waits longer than this for a button, in milliseconds. */
+/** How long a reply waits for its buttons to be stored. */
 const PATIENCE_MS = 500
 
 export interface ButtonMaker {
@@ -21,7 +21,7 @@ export interface ButtonMaker {
   token(press: CallPress): string
   /** Whether a call was too long for its token. */
   hasLong(): boolean
-  /** Keeps what the buttons of a reply stand for. The same reply, or one without the buttons that could not be kept. */
+  /** Stores the long calls of a reply's buttons. Returns the reply, without those buttons if the store fails. */
   keep(reply: Reply): Promise<Reply>
 }
 
@@ -44,7 +44,7 @@ export function createButtonMaker(storeBreaker: StoreBreaker, asker: Where): But
     },
     hasLong: () => long.size > 0,
     async keep(reply) {
-      const shown = new Set(long.size === 0 ? [] : reply.blocks.flatMap(tokensOf))
+      const shown = new Set(long.size === 0 ? [] : reply.blocks.flatMap(blockTokens))
       const needed = new Map([...long].filter(([each]) => shown.has(each)))
       if (needed.size === 0) return reply
       try {
@@ -60,13 +60,13 @@ export function createButtonMaker(storeBreaker: StoreBreaker, asker: Where): But
   }
 }
 
-const tokensOf = (block: Block): string[] =>
+const blockTokens = (block: Block): string[] =>
   block.kind === 'buttons'
     ? block.buttons.map(({ token }) => token)
     : block.kind === 'form'
       ? [block.submit, block.open]
       : block.kind === 'file'
-        ? (block.instead ?? []).flatMap(tokensOf)
+        ? (block.instead ?? []).flatMap(blockTokens)
         : []
 
 function withoutTokens(block: Block, lost: ReadonlyMap<string, unknown>): Block[] {
@@ -76,7 +76,7 @@ function withoutTokens(block: Block, lost: ReadonlyMap<string, unknown>): Block[
   return buttons.length > 0 ? [{ ...block, buttons }] : []
 }
 
-/** The call that is kept under a hash. Throws a Refusal where there is none any more, or where it can't be looked up in time. */
+/** The call that is stored under a hash. Throws a Refusal if it has expired, or if the store doesn't answer in time. */
 export async function findStoredCall(lookups: Lookups, { workspace, now }: Where, hash: string): Promise<Call> {
   const text = await lookups.read(({ calls }) => calls.find(workspace, hash, now.epochMilliseconds))
   if (text === undefined && lookups.failure)

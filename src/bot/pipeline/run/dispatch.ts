@@ -1,4 +1,4 @@
-// Runs a call: finds its form, pins what depends on when and by whom it is read, runs it within a time limit.
+// Runs a call within a time limit, and pins the values that depend on the time or the asker, such as "yesterday" and "me".
 
 import type { Event } from '../../../declarations/adapter.ts'
 import type { Call } from '../../../declarations/call.ts'
@@ -12,18 +12,18 @@ import { TimeoutError, within } from '../../../runtime/timeout.ts'
 import type { Attempt } from '../../../store/attempt.ts'
 import { truthfully } from './writes.ts'
 
-/** What looks things up ends before the platforms hang up after three seconds, so that there is time left to say that it was in vain. */
+/** Platforms hang up after three seconds. A call times out before that, so that there's still time to say so. */
 const PATIENCE_MS = 2500
 const FILE_PATIENCE_MS = 60_000
 
-/** A call that writes or asks Prometheus is acknowledged first and answered later. Few enough may wait that the others always find room. */
+/** A call that writes or asks Prometheus is acknowledged first and answered later. `atOnce` keeps these from crowding out the other calls. */
 export const SLOW = { moreMs: 27_000, atOnce: 100 }
 let slowCalls = 0
 
 /** For each write that waits for a slow database, the function that ends its wait. */
 const waitingWrites = new Set<(error: Error) => void>()
 
-/** Before the process stops, so that everybody still hears whether their change was stored. */
+/** Called before the process stops, so that everybody still hears whether their change was stored. */
 export function stopWaitingForWrites(): void {
   for (const reject of waitingWrites) reject(new TimeoutError('the process is stopping'))
 }
@@ -31,7 +31,7 @@ export function stopWaitingForWrites(): void {
 /** Posts in the asker's channel without waiting for it. */
 type Post = (reply: Reply) => void
 
-function inTime(form: Form, call: Call, context: Context, tell: Post): Promise<Reply> {
+function runWithTimeout(form: Form, call: Call, context: Context, tell: Post): Promise<Reply> {
   const { prometheus, asker } = context
   let isSlow = false
   const watched: Context['prometheus'] =
@@ -63,13 +63,13 @@ function inTime(form: Form, call: Call, context: Context, tell: Post): Promise<R
 }
 
 /**
- * Throws a Refusal, or a TimeoutError where what it looks up takes too long.
+ * Throws a Refusal, or a TimeoutError if a lookup takes too long.
  * @param tell says how a write ended, if that wasn't known in time for its reply
  */
 export async function dispatch(call: Call, context: Context, tell: Post = () => {}): Promise<Reply> {
   const form = findForm(context.commands, call)
   if (!form) throw new Refusal('unknown-command', "I don't have that command any more. Ask again in your own words.")
-  return form.timeless || form.waits ? form.call(call.raw, context) : inTime(form, call, context, tell)
+  return form.timeless || form.waits ? form.call(call.raw, context) : runWithTimeout(form, call, context, tell)
 }
 
 /** The call as it means the same at any time, or why it can't be read. A write is checked before anybody is asked to confirm it. */
@@ -87,11 +87,11 @@ export async function pinnedIfAsked({ call, ask }: Candidate, context: Context):
   }
 }
 
-/** For the log: names of ours alone, since a button may carry any other. */
+/** A call's command and form for the log. Undeclared names are left out, since a button's token could hold any text. */
 export const logged = (commands: Commands, call?: Pick<Call, 'command' | 'form'>): Pick<Event, 'command' | 'form'> =>
   call && findForm(commands, call) ? { command: call.command, form: call.form } : {}
 
-/** The call with its texts made safe to work with; what is blank is as if it were not given. */
+/** Cleans and trims a call's values, and drops the blank ones. */
 export function cleanCall(call: Call): Call {
   const raw = Object.entries(call.raw).map(([name, value]) => [clean(name).trim(), clean(value).trim()] as const)
   return { ...call, raw: Object.fromEntries(raw.filter(([, value]) => value !== '')) }

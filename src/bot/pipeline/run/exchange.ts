@@ -1,6 +1,6 @@
 // Reads an input, makes its call, and works out what that changes in the thread.
 
-import { isDeclined } from '../../../declarations/call.ts'
+import { type Call, isDeclined } from '../../../declarations/call.ts'
 import { findForm } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal, storeIsDown } from '../../../declarations/refusal.ts'
@@ -8,7 +8,7 @@ import type { Thread } from '../../../declarations/thread.ts'
 import { TimeoutError } from '../../../runtime/timeout.ts'
 import { isStoreDown, lastingProblem } from '../../../store/errors.ts'
 import { askAwaited, withDetails } from '../../thread/ask-back.ts'
-import { changesOf } from '../../thread/changes.ts'
+import { threadChanges } from '../../thread/changes.ts'
 import { meaningOf, readEdited } from '../read/edits.ts'
 import { checkFiles } from '../read/files.ts'
 import { checkLength, type Request, readInput } from '../read/input.ts'
@@ -26,14 +26,14 @@ interface Parts {
   onStoreProblem(error: Error): void
 }
 
-/** With a language model, "write the postmortem" means its draft, whoever has read the words. */
+/** With a language model, "write the postmortem" means its draft, whether the model or the built-in reader read the words. */
 function asMeantInWords(request: CallRequest, context: Context): CallRequest {
   const { call, message, ask } = request
   const meant = message && !ask && findForm(context.commands, call)?.inWords?.(call.raw, context)
   return meant ? { ...request, call: meant } : request
 }
 
-/** After the message's first changes were stored, "try this again" would have those made twice. */
+/** If the message's first changes are stored, "try this again" would make them twice. So the refusal only asks for the rest. */
 function afterEarlierChanges(error: unknown, { progress, context }: Turn): unknown {
   const isOutage = error instanceof Refusal && error.message === storeIsDown().message
   const hasStored = progress?.results.some(
@@ -44,65 +44,91 @@ function afterEarlierChanges(error: unknown, { progress, context }: Turn): unkno
   return isOutage && hasStored ? new Refusal('not-now', message) : error
 }
 
-/** @param given what the input asks for, if that has been read already */
-export async function exchange(
+/** Throws a Refusal for input that can't be read. */
+async function readRequest({ input, context, lookups }: Turn, prefix: string): Promise<Request> {
+  const read = (inContext: Context) =>
+    readMentioning(input, context.commands, (each) => readInput(each, inContext, lookups, prefix))
+  return 'edited' in input ? readEdited(input, context, read) : read(context)
+}
+
+/** Throws a Refusal if the asker may not write, or if the call needs something that the store couldn't give. */
+async function checkAccess({ call, message, ask }: CallRequest, { context, lookups }: Turn): Promise<void> {
+  const { asker, commands } = context
+  const writes = findForm(commands, call)?.changes
+  // This comes before any question back, which would be of no use to them.
+  if (writes && asker.readOnly) throw new Refusal('not-yours', asker.readOnly)
+  // A write may look up the zone halfway through, so a failure has to show before it starts.
+  if (writes) await lookups.zones.get()
+  // The reader may only be silent or unsure because it couldn't see the thread.
+  const mayLackThread = asker.conversation && message && (ask || isDeclined(call))
+  if (lookups.failure && (writes || mayLackThread)) throw storeIsDown(lastingProblem(lookups.failure))
+}
+
+/** Throws the question that has to be answered before the call is made, if there is one. */
+async function askFirst(request: CallRequest, pinned: Call, changes: Thread, { input, context }: Turn): Promise<void> {
+  const { act, call, message, ask, wasHeld } = request
+  if (ask) {
+    const isPlainYes = ask.code === 'confirm' && !ask.choices[1]
+    const choices = ask.choices.map((each) => ({ ...each, call: pinned }))
+    throw isPlainYes ? ask.offering(choices, ask.understood) : ask
+  }
+  if (message || wasHeld) await guardWrite({ ...request, call: pinned }, context)
+  const question = act === 'answer' && 'press' in input ? changes.question : request.next?.question
+  if (question) askAwaited(question, call, context.asker.conversation !== undefined)
+}
+
+/** @param changes what the request changes in the thread before its call is made */
+async function makeCall(request: CallRequest, pinned: Call, changes: Thread, turn: Turn, replies: ReplyCache) {
+  const { context, progress } = turn
+  const after = context.asker.conversation ? { ...context, thread: { ...context.thread, ...changes } } : context
+  if (findForm(context.commands, pinned)?.waits) await progress?.beforeWaiting(after.thread)
+  const answered = await replies.run({ ...request, call: pinned, next: changes }, { ...turn, context: after })
+  progress?.results.push({ call: pinned, reply: answered.whole ?? answered.outcome.reply })
+  const awaits = withDetails(answered.awaits, request)
+  return { ...answered, awaits, request, changes: { ...changes, ...answered.changes } }
+}
+
+/** The reply to anything that was thrown: a refusal, a failure of the store, or a bug. */
+async function replyToError(
+  thrown: unknown,
+  request: Request | undefined,
+  changes: Thread,
   turn: Turn,
-  { prefix, replies, onStoreProblem }: Parts,
-  isAfterPaste: boolean,
-  given?: Request,
+  { onStoreProblem }: Parts,
 ): Promise<Answered> {
-  const { input, context, lookups } = turn
-  const { asker, thread, commands } = context
+  const isDown = isStoreDown(thrown) || thrown instanceof TimeoutError
+  if (isDown) onStoreProblem(thrown as Error)
+  const error = isDown ? storeIsDown(lastingProblem(thrown)) : thrown
+  const refused = await refuse(afterEarlierChanges(error, turn), request, changes, turn)
+  const read = request?.act === 'take-back' ? undefined : request
+  if (read) turn.progress?.results.push({ call: read.call, reply: refused.outcome.reply })
+  return { ...refused, awaits: read && withDetails(refused.awaits, read), request: read }
+}
+
+/** @param given what the input asks for, if that has been read already */
+export async function exchange(turn: Turn, parts: Parts, isAfterPaste: boolean, given?: Request): Promise<Answered> {
+  const { input, context, progress } = turn
   let request = given
   let changes: Thread = {}
   try {
     checkFiles(input)
     checkLength(input)
-    const read = (own: Context) => readMentioning(input, commands, (each) => readInput(each, own, lookups, prefix))
-    request ??= await ('edited' in input ? readEdited(input, context, read) : read(context))
-    if (request.act === 'take-back') return takeBack(request.person, asker)
-    if ('say' in input && turn.progress) turn.progress.meaning ??= meaningOf(input.say, request)
+    request ??= await readRequest(turn, parts.prefix)
+    if (request.act === 'take-back') return takeBack(request.person, context.asker)
+    if ('say' in input && progress) progress.meaning ??= meaningOf(input.say, request)
     const pressed = request.call
     request = asMeantInWords(unpacked(request), context)
     // What came with the same message isn't "from earlier".
     if (isAfterPaste) request = { ...request, carried: [] }
-    const { act, call, message, ask } = request
-    if (act === 'edit') return await openNumbers(cleanCall(call), turn)
+    if (request.act === 'edit') return await openNumbers(cleanCall(request.call), turn)
     const pinned = await pinnedIfAsked(request, context)
-    const writes = findForm(commands, call)?.changes
-    // Before any question back, which would be of no use to them.
-    if (writes && asker.readOnly) throw new Refusal('not-yours', asker.readOnly)
-    // A write may look up the zone halfway through.
-    if (writes) await lookups.zones.get()
-    // Silence or a question back may only be for want of the thread.
-    if (lookups.failure && (writes || (asker.conversation && message && (ask || isDeclined(call)))))
-      throw storeIsDown(lastingProblem(lookups.failure))
-    if (asker.conversation)
-      changes = changesOf({ ...request, call: pinned instanceof Refusal ? call : pinned }, context, message)
+    await checkAccess(request, turn)
+    const call = pinned instanceof Refusal ? request.call : pinned
+    if (context.asker.conversation) changes = threadChanges({ ...request, call }, context, request.message)
     if (pinned instanceof Refusal) throw pinned
-    if (ask)
-      throw ask.code === 'confirm' && !ask.choices[1]
-        ? ask.offering(
-            ask.choices.map((each) => ({ ...each, call: pinned })),
-            ask.understood,
-          )
-        : ask
-    if (message || request.wasHeld) await guardWrite({ ...request, call: pinned }, context)
-    const question = act === 'answer' && 'press' in input ? changes.question : request.next?.question
-    if (question) askAwaited(question, call, asker.conversation !== undefined)
-    const after = asker.conversation ? { ...context, thread: { ...thread, ...changes } } : context
-    if (findForm(commands, pinned)?.waits) await turn.progress?.beforeWaiting(after.thread)
-    const answered = await replies.run({ ...request, call: pinned, next: changes }, { ...turn, context: after })
-    turn.progress?.results.push({ call: pinned, reply: answered.whole ?? answered.outcome.reply })
-    const awaits = withDetails(answered.awaits, request)
-    return { ...answered, awaits, request, ...(!given && { pressed }), changes: { ...changes, ...answered.changes } }
+    await askFirst(request, pinned, changes, turn)
+    return { ...(await makeCall(request, pinned, changes, turn, parts.replies)), ...(!given && { pressed }) }
   } catch (thrown) {
-    const isDown = isStoreDown(thrown) || thrown instanceof TimeoutError
-    if (isDown) onStoreProblem(thrown as Error)
-    const error = isDown ? storeIsDown(lastingProblem(thrown)) : thrown
-    const refused = await refuse(afterEarlierChanges(error, turn), request, changes, turn)
-    const read = request?.act === 'take-back' ? undefined : request
-    if (read) turn.progress?.results.push({ call: read.call, reply: refused.outcome.reply })
-    return { ...refused, awaits: read && withDetails(refused.awaits, read), request: read }
+    return replyToError(thrown, request, changes, turn, parts)
   }
 }

@@ -1,12 +1,12 @@
 // Says who else will read an incident's note, in the question before it's stored. Unlike a review's lines, a note goes with its SLO.
 
-import { type Choice, callsIn, isSeveral } from '../../../declarations/call.ts'
+import { type Choice, partsOf } from '../../../declarations/call.ts'
 import { type Reply, withLine } from '../../../declarations/reply.ts'
 import { findName, otherReaders, placeOf, readableBy } from '../../../values/slo-names.ts'
 import type { Turn } from './turn.ts'
 
 export async function withNoteWarning(question: Reply, choices: readonly Choice[], turn: Turn): Promise<Reply> {
-  const calls = choices.flatMap(({ call }) => (isSeveral(call) ? callsIn(call.raw.calls ?? '') : call))
+  const calls = choices.flatMap(({ call }) => partsOf(call))
   const withNotes = calls.filter(({ command, raw }) => command === 'slo' && raw.note)
   if (withNotes.length === 0) return question
   const { asker, thread } = turn.context

@@ -7,15 +7,15 @@ import { plural } from '../../../format/numbers.ts'
 import type { Bot } from '../../bot.ts'
 import type { Outcome } from '../../delivery/delivery.ts'
 
-/** Generous: whoever reads and clicks never meets these, a script that loops does. */
+/** People who read and click never reach these limits, but a script in a loop does. */
 export const LIMITS = {
-  /** `burst` calls at once, then so many a minute. A press is a call. */
+  /** It allows `burst` calls at once, and then `perMinute`. A press counts as a call. */
   person: { burst: 20, perMinute: 30 },
   /** A whole channel answers the question of the day within seconds, so a workspace has a minute's worth at once. */
   workspace: { burst: 600, perMinute: 600 },
   /**
-   * Calls that are worked on at once, and what waits beyond them. The platforms give three seconds to acknowledge: whoever has
-   * waited half of that is told so, while there is time left to tell.
+   * How many calls run at once, and how many more may wait. Platforms allow three seconds to acknowledge, so a call is turned away
+   * after half of that, while there's still time to say so.
    */
   work: { atOnce: 200, waiting: 1000, waitMs: 1500 },
 } as const
@@ -30,7 +30,7 @@ export interface Limits {
   readonly work: { readonly atOnce: number; readonly waiting: number; readonly waitMs: number }
 }
 
-/** More keys than this at once are an attack; the oldest is forgotten. */
+/** Only an attack needs more buckets than this. The oldest is then dropped. */
 const MOST_BUCKETS = 100_000
 
 /** Characters in the files of all calls that are at work or waiting. A table takes over ten times its size in memory. */
@@ -38,13 +38,13 @@ const MOST_UPLOADED = 8_000_000
 
 /** Token buckets in memory, one for each key. */
 interface Buckets {
-  /** Takes one token. 0 where there was one, else the seconds until there is, rounded up. */
+  /** Takes one token. Returns 0 if there was one, or else the seconds until there is, rounded up. */
   take(key: string): number
   /** How many keys are kept. */
   readonly size: number
 }
 
-/** `now` gives milliseconds that never run backwards, so that a clock which jumps opens and closes nothing. */
+/** `now` is a monotonic clock in milliseconds, so that a jump of the system's time doesn't fill or empty a bucket. */
 export function createBuckets({ burst, perMinute }: Rate, now: () => number): Buckets {
   const refillMs = 60_000 / perMinute
   const fillMs = burst * refillMs
@@ -71,11 +71,11 @@ export function createBuckets({ burst, perMinute }: Rate, now: () => number): Bu
   }
 }
 
-/** So much at once, so many waiting, and nobody waits beyond the time in which they can still be told that it was in vain. */
+/** Limits how much work runs at once, how much waits, and for how long. */
 interface Queue {
   /**
-   * Does the work when there is room. Undefined where there was none in time: then the work has not been begun, and never will be.
-   * `isLight` is asked only where there is no room: work that needs nothing others wait for goes past the queue.
+   * Runs the work when there's room. Resolves to undefined if there was none in time, and then the work never starts.
+   * `isLight` is only called if there's no room. Light work needs nothing that the others wait for, so it skips the queue.
    */
   run<T>(work: () => Promise<T>, isLight: () => boolean): Promise<T | undefined>
 }
@@ -123,13 +123,13 @@ export function createQueue({ atOnce, waiting, waitMs }: Limits['work']): Queue 
       return await work()
     } finally {
       const [next] = queue
-      // Whoever waits takes the room over, so nobody who came later gets in between.
+      // The first in the queue takes this slot directly, so that a later call can't get in between.
       if (next) next(true)
       else running--
     }
   }
 
-  /** True once there is room; false where it took too long. */
+  /** Resolves to true once there's room, or to false if that takes too long. */
   const room = (): Promise<boolean> =>
     new Promise((resolve) => {
       const leave = (hasRoom: boolean): void => {
@@ -157,11 +157,11 @@ export function createQueue({ atOnce, waiting, waitMs }: Limits['work']): Queue 
 interface RateLimitOptions {
   readonly onEvent: (event: Event) => void
   readonly limits?: Limits
-  /** Milliseconds that never run backwards. */
+  /** A monotonic clock in milliseconds. */
   readonly now?: () => number
 }
 
-/** The same bot, which answers no more than the limits allow. Completions are not counted: they come with every key that is pressed. */
+/** Wraps a bot in the limits. Completions aren't counted, because they come with every keystroke. */
 export function withRateLimits(
   bot: Bot,
   { onEvent, limits = LIMITS, now = () => performance.now() }: RateLimitOptions,
@@ -181,15 +181,19 @@ export function withRateLimits(
     ...bot,
 
     async answer(input, asker) {
-      const own = people.take(`${asker.workspace} ${asker.person}`)
-      if (own > 0)
-        return turnedAway('person', 'too-many', `Too many questions at once. Try again in ${plural(own, 'second')}.`)
-      const all = workspaces.take(asker.workspace)
-      if (all > 0)
+      const personWait = people.take(`${asker.workspace} ${asker.person}`)
+      if (personWait > 0)
+        return turnedAway(
+          'person',
+          'too-many',
+          `Too many questions at once. Try again in ${plural(personWait, 'second')}.`,
+        )
+      const workspaceWait = workspaces.take(asker.workspace)
+      if (workspaceWait > 0)
         return turnedAway(
           'workspace',
           'too-many',
-          `Your workspace is asking too many questions at once. Try again in ${plural(all, 'second')}.`,
+          `Your workspace is asking too many questions at once. Try again in ${plural(workspaceWait, 'second')}.`,
         )
       const size = (input.files ?? []).reduce((sum, file) => sum + ('text' in file ? file.text.length : 0), 0)
       if (size > 0 && uploaded > 0 && uploaded + size > MOST_UPLOADED)

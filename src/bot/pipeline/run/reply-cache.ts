@@ -10,7 +10,7 @@ import { openValuesIn } from '../../../typed/whole-values.ts'
 import type { Input } from '../read/input.ts'
 import { type Answered, runCall } from './turn.ts'
 
-/** Room for each card of the library on both platforms. Longer calls are stories, told once. */
+/** Room for each card of the library on both platforms. A longer call is unlikely to come again. */
 const LIMITS = { replies: 2000, longestKey: 300 }
 
 export interface ReplyCache {
@@ -21,7 +21,7 @@ export interface ReplyCache {
 }
 
 /** The call, and all else that decides where its reply goes, how much of it is shown, and whether it offers the model. */
-function keyOf(
+function cacheKey(
   { call, unread = [], carried, claims }: Candidate,
   isWords: boolean,
   input: Input,
@@ -29,18 +29,18 @@ function keyOf(
   model: Model | undefined,
 ): string {
   const { direct, notation, canWhisper, conversation, readOnly } = asker
-  const door = 'press' in input ? input.on : 'say' in input
-  const where = [door, direct, notation, canWhisper, !conversation, readOnly, model?.mayWrite]
+  const inputKind = 'press' in input ? input.on : 'say' in input
+  const where = [inputKind, direct, notation, canWhisper, !conversation, readOnly, model?.mayWrite]
   return JSON.stringify([call, unread, carried, claims, isWords, where])
 }
 
-/** It's emptied when the library is exchanged. */
+/** The cache is emptied when the library is reloaded. */
 export function createReplyCache(library: () => Services['library'], commands: Commands, prefix: string): ReplyCache {
   const cache = new LRUCache<string, Answered>({ max: LIMITS.replies })
-  let cachedOf = library()
+  let cachedLibrary = library()
   function get(key: string): Answered | undefined {
-    if (cachedOf !== library()) cache.clear()
-    cachedOf = library()
+    if (cachedLibrary !== library()) cache.clear()
+    cachedLibrary = library()
     return cache.get(key)
   }
   return {
@@ -50,7 +50,7 @@ export function createReplyCache(library: () => Services['library'], commands: C
       const read = 'call' in input ? input : isPlain && unlessRefused(() => readLine(input.command, commands, prefix))
       // The words of a typed calculation may still change its call.
       if (!read || isCalculation(commands, read.call)) return undefined
-      return get(keyOf(read, false, input, asker, model))
+      return get(cacheKey(read, false, input, asker, model))
     },
 
     async run(request, turn) {
@@ -65,7 +65,7 @@ export function createReplyCache(library: () => Services['library'], commands: C
       )
         return runCall(request, turn)
       const current = library()
-      const key = keyOf(request, request.message !== undefined, input, context.asker, context.model)
+      const key = cacheKey(request, request.message !== undefined, input, context.asker, context.model)
       const answered = get(key) ?? (await runCall(request, turn))
       // A call that's too long for its button is stored for one workspace.
       if (!buttons.hasLong() && key.length <= LIMITS.longestKey && current === library()) cache.set(key, answered)

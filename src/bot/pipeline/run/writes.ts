@@ -44,8 +44,8 @@ async function lateNotice(asker: Asker, isDone: boolean, attempt: Attempt): Prom
     : attempt.commits === 0
       ? "wasn't stored. Please send it again."
       : 'may be stored in part. Check before you send it again.'
-  const said = text(person(await nameOf(asker)), `, the change that my database held up ${ending}`)
-  return { blocks: [said], answer: { type: 'refusal' } }
+  const notice = text(person(await nameOf(asker)), `, the change that my database held up ${ending}`)
+  return { blocks: [notice], answer: { type: 'refusal' } }
 }
 
 interface Write {

@@ -5,7 +5,7 @@ import { quoted, unlessRefused } from '../../../declarations/refusal.ts'
 import type { Scanned } from '../../../declarations/values.ts'
 import { capitalized } from '../../../format/text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
-import type { Incident } from '../../../store/slos.ts'
+
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
 import { DAY_MS, dateTimeText, localOf, readTime } from '../../../values/time.ts'
 import { dayIn, daysLaterIn } from '../../../values/timeline/stamps.ts'
@@ -16,7 +16,7 @@ import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
 import { namingOf } from '../record/find.ts'
 import { momentText, timeBeside, utcText } from '../record/moments.ts'
-import { linesOf, nearest, type Review } from '../record/review.ts'
+import { linesOf, nearest, type Review, type ReviewedIncident } from '../record/review.ts'
 import { bestMatches, eventsOf, lineAt } from '../views/events.ts'
 import { withShiftedStep } from './offer-what-ifs.ts'
 import { choice, isMoment, MOMENTS, MOST_OFFERED, type Moment, type Remark } from './remark.ts'
@@ -38,13 +38,16 @@ interface MeantLine {
 }
 
 /** The line that the detection is taken from, as long as nobody has set the detection itself. */
-function detectionLine(incident: Incident, at: Ms, review: Review): ReviewLine | undefined {
+function detectionLine(incident: ReviewedIncident, at: Ms, review: Review): ReviewLine | undefined {
   const line = lineAt(eventsOf(review), detectedAt(review, incident) ?? null, 'detected')?.line
   if (line?.role !== 'detected' || incident.detected !== undefined) return undefined
   return [at, incident.startsAt].includes(line.happenedAt ?? 0) ? undefined : line
 }
 
-function meantLine({ at, others, remark: { text, hint, review } }: Time, incident: Incident | undefined): MeantLine {
+function meantLine(
+  { at, others, remark: { text, hint, review } }: Time,
+  incident: ReviewedIncident | undefined,
+): MeantLine {
   const named = bestMatches(linesOf(review, 'timeline'), text).filter(({ happenedAt }) => happenedAt !== at)
   const withOldTime = named.find(({ happenedAt }) => others.some((old) => old === happenedAt))
   const ofDetection = hint === 'detected' && incident ? detectionLine(incident, at, review) : undefined
@@ -61,7 +64,7 @@ function downSince({ at, remark: { text, review } }: Time, keep: Choice): Choice
 }
 
 /** An incident's moments as they are now. One that isn't known gets a stand-in, so that the nearest can be found. */
-function currentMoments(incident: Incident, at: Ms, review: Review): Record<Moment, Ms> {
+function currentMoments(incident: ReviewedIncident, at: Ms, review: Review): Record<Moment, Ms> {
   const { startsAt: start, endsAt } = incident
   const end = endsAt ?? at
   return { start, end, detected: detectedAt(review, incident) ?? (start + end) / 2 }
@@ -70,7 +73,7 @@ function currentMoments(incident: Incident, at: Ms, review: Review): Record<Mome
 const WHAT_IF_VERBS = { start: 'started', end: 'ended', detected: 'was detected' }
 
 /** A choice for each moment that the time could be. The one that the remark hints at comes first, and then the nearest. */
-function momentChoices({ at, remark: { hint, review } }: Time, incident: Incident): Choice[] {
+function momentChoices({ at, remark: { hint, review } }: Time, incident: ReviewedIncident): Choice[] {
   const { zone } = review.clock
   const { startsAt, endsAt, clocked } = incident
   const old = currentMoments(incident, at, review)
@@ -91,7 +94,13 @@ function momentChoices({ at, remark: { hint, review } }: Time, incident: Inciden
 }
 
 /** The choices for a time that may correct an incident, the likeliest first. */
-function corrections(time: Time, incident: Incident, meant: MeantLine, moves: Choice[], keep: Choice): Choice[] {
+function corrections(
+  time: Time,
+  incident: ReviewedIncident,
+  meant: MeantLine,
+  moves: Choice[],
+  keep: Choice,
+): Choice[] {
   const { at, others, remark } = time
   const { hint, review } = remark
   const { line } = meant
