@@ -15,6 +15,7 @@ import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { businessHoursIn } from '../../values/business-hours.ts'
 import { daysInMonths } from '../../values/period.ts'
+import { targetAnswer } from '../../values/slo-answers.ts'
 import { keyOf, LONGEST_NAME, placeOf } from '../../values/slo-names.ts'
 import { type Target, target } from '../../values/target.ts'
 import { eventsPerSecond, trafficText, usualTraffic } from '../../values/traffic.ts'
@@ -212,7 +213,10 @@ export const set = form({
   stakes: 'corrects',
   options: {
     name: needed(sloName, 'What the SLO is for, such as checkout', "What's the SLO for?"),
-    target: optional(target, 'Its target, such as 99.9. A saved SLO keeps its own by default'),
+    target: optional(
+      { ...target, answer: targetAnswer },
+      'Its target, such as 99.9. A saved SLO keeps its own by default',
+    ),
     window: optional(overKind, 'Such as 30d, or "calendar month"; 30 days by default'),
     shared: { ...optional(sharing, 'Let other channels read it, or log on it too'), needsPress: true },
     traffic: optional(usualTraffic, 'To count events: 2M a day'),
