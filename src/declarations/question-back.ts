@@ -79,6 +79,9 @@ export interface Waiting {
   readonly value?: string | undefined
 }
 
+/** An entry without its question. Nothing is left of one that no review lists. */
+export const closed = ({ question, ...entry }: Waiting): Waiting[] => (entry.calls.length > 0 ? [entry] : [])
+
 /** The calls that answer a question, the likeliest first. */
 export const answersTo = (question: QuestionBack): readonly Call[] =>
   question.kind === 'choose' ? question.choices.map(({ call }) => call) : [question.call]

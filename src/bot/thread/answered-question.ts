@@ -1,11 +1,11 @@
 // Works out which of a thread's open questions a call answers, whether it was typed, pressed, filled in or translated.
 
-import { crc32 } from 'node:zlib'
 import { type Call, HOME, partsOf, withArguments } from '../../declarations/call.ts'
-import { type Commands, findForm } from '../../declarations/command.ts'
+import type { Commands } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { answersTo, type OpenQuestion, openQuestions, type QuestionBack } from '../../declarations/question-back.ts'
 import type { Answered } from '../pipeline/run/turn.ts'
+import { offeredWrites, writeKeys } from './offered-writes.ts'
 
 /** After these refusals no other call of the message would fare better, and no question counts as answered. */
 const INTERRUPTIONS = ['not-now', 'unsettled', 'not-yours', 'over-limit', 'edited', 'unchanged']
@@ -14,22 +14,6 @@ export const isInterrupted = ({ event }: Answered): boolean =>
   event.outcome === 'bug' || INTERRUPTIONS.includes(event.code ?? '')
 
 export const isNo = (call: Call | undefined): boolean => call?.command === HOME && call.form === 'dropped'
-
-/** Writes share a key if one makes the other needless, because they keep the same words or set the same field. Threads store these. */
-export function writeKeys({ form, raw: { text, line, incident, name, nth, after, ...values } }: Call): number[] {
-  const subjects = text && !line ? [text] : Object.keys(values).map((option) => `${line} ${option}`)
-  return (subjects.length > 0 ? subjects : [form]).map((each) => crc32(each))
-}
-
-/** What the likeliest answer to a question would write. A value that it asks for stands as "?". */
-export function offeredWrites(question: QuestionBack, commands: Commands): Call[] {
-  const [likeliest] = answersTo(question)
-  const writes = likeliest ? partsOf(likeliest).filter((call) => findForm(commands, call)?.changes) : []
-  if (question.kind !== 'value') return writes
-  // A start or an end may also be given as a part of `when`.
-  const isEdge = ['start', 'end'].includes(question.option)
-  return writes.map((call) => withArguments(call, { [question.option]: '?', ...(isEdge && { when: '?' }) }))
-}
 
 /** The keys of all answers to a question. Empty unless the likeliest one writes. */
 export function questionKeys(question: QuestionBack, commands: Commands): number[] {

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Asker } from '../../declarations/context.ts'
 import { drop } from '../../declarations/question.ts'
 import type { Waiting } from '../../declarations/question-back.ts'
+import { closed } from '../../declarations/question-back.ts'
 import type { Subject, Thread } from '../../declarations/thread.ts'
 import { within } from '../../runtime/timeout.ts'
 import { STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
@@ -11,8 +12,8 @@ import type { Store } from '../../store/store.ts'
 import type { ThreadKey } from '../../store/threads.ts'
 import { isUnsaved, readUnlogged, saveTold, withTold } from '../../values/review/unlogged.ts'
 import type { Lookups } from '../pipeline/read/lookups.ts'
+import { mergedWaiting } from './merge-waiting.ts'
 import { parseThread, printThread } from './row.ts'
-import { closed, mergedWaiting } from './waiting.ts'
 
 export const threadKey = (
   { workspace, place, channel = place }: Pick<Asker, 'workspace' | 'place' | 'channel'>,

@@ -11,7 +11,7 @@ import type { Clock } from '../../declarations/values.ts'
 import { formOf } from '../../english/numbers/forms.ts'
 import { readOutages } from '../../values/outage/options.ts'
 import { readReport } from '../../values/outage/report.ts'
-import { writeKeys } from './answered-question.ts'
+import { writeKeys } from './offered-writes.ts'
 
 const VERSION = 3
 

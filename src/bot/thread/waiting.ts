@@ -3,13 +3,13 @@
 // A typed yes must never confirm something that its writer has stopped thinking about. So a question only stays open while it's the last
 // thing that they were asked, while it stands behind a newer question, or while each reply reminds them of it.
 
-import { isDeepStrictEqual } from 'node:util'
 import { type Call, partsOf } from '../../declarations/call.ts'
 import { findForm, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { drop } from '../../declarations/question.ts'
 import {
   answersTo,
+  closed,
   isExpired,
   type OpenQuestion,
   openQuestion,
@@ -17,10 +17,11 @@ import {
   type Waiting,
 } from '../../declarations/question-back.ts'
 import type { Thread } from '../../declarations/thread.ts'
-import { outline } from '../../features/review/record/waiting.ts'
+import { outline } from '../../replies/change-text.ts'
 import { leftOutText, reminderText } from '../pipeline/reply/waiting-text.ts'
 import { type Answered, isAside, type Turn, withLastLine } from '../pipeline/run/turn.ts'
-import { isAboutAnother, isInterrupted, isNo, offeredWrites, questionKeys, settlingKeys } from './answered-question.ts'
+import { isAboutAnother, isInterrupted, isNo, questionKeys, settlingKeys } from './answered-question.ts'
+import { offeredWrites } from './offered-writes.ts'
 
 /** How long somebody can confirm a write by typing. */
 export const WAIT_MS = 10 * 60_000
@@ -93,9 +94,6 @@ function staysOpen(question: OpenQuestion, { keys }: Waiting, effects: Effects):
   return !(isAboutNumbers && hasNewNumbers) && !(isExpiredNow && asked.length > 0)
 }
 
-/** An entry without its question. Nothing is left of one that no review lists. */
-export const closed = ({ question, ...entry }: Waiting): Waiting[] => (entry.calls.length > 0 ? [entry] : [])
-
 function effectsOf(answered: Answered, turn: Turn): Effects {
   const { context, progress, input } = turn
   const { asker, thread, commands } = context
@@ -139,19 +137,4 @@ export function withWaiting(answered: Answered, turn: Turn): { answered: Answere
     reminds && reminderText(open, commands),
   ]
   return { answered: withLastLine(answered, ...lines), waiting: waiting.length > 0 ? waiting : undefined }
-}
-
-/** A turn's changes to the list, made to the list as it's stored by now, since somebody else may have been asked meanwhile. */
-export function mergedWaiting(before: Thread, after: Thread, stored: Thread): Thread['waiting'] {
-  const has = ({ waiting = [] }: Thread, entry: Waiting): boolean =>
-    waiting.some((each) => isDeepStrictEqual(each, entry))
-  const lists = ({ waiting = [] }: Thread, entry: Waiting): boolean => has({ waiting: waiting.flatMap(closed) }, entry)
-  const kept = (stored.waiting ?? []).filter((entry) => has(after, entry) || !has(before, entry))
-  // An entry that this turn has only closed mustn't come back if the other turn has settled it.
-  const isSettledMeanwhile = (entry: Waiting): boolean => lists(before, entry) && !lists(stored, entry)
-  const added = (after.waiting ?? []).filter(
-    (entry) => !has(before, entry) && !has(stored, entry) && !isSettledMeanwhile(entry),
-  )
-  const waiting = [...kept, ...added]
-  return waiting.length > 0 ? waiting : undefined
 }

@@ -3,9 +3,9 @@
 import type { Call } from '../../../declarations/call.ts'
 import { type Commands, findForm } from '../../../declarations/command.ts'
 import type { QuestionBack } from '../../../declarations/question-back.ts'
-import { changeText, outline } from '../../../features/review/record/waiting.ts'
 import { listText } from '../../../format/text.ts'
-import { offeredWrites } from '../../thread/answered-question.ts'
+import { changeText, outline } from '../../../replies/change-text.ts'
+import { offeredWrites } from '../../thread/offered-writes.ts'
 
 type Calls = readonly { readonly call: Call }[]
 

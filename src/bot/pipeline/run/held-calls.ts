@@ -9,7 +9,7 @@ import { drop } from '../../../declarations/question.ts'
 import type { HeldCall, QuestionBack } from '../../../declarations/question-back.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { isReview, type Thread } from '../../../declarations/thread.ts'
-import { writeKeys } from '../../thread/answered-question.ts'
+import { writeKeys } from '../../thread/offered-writes.ts'
 
 /** A call that's still to be made. It `wasHeld` if it comes from an earlier message. */
 export type Queued = Candidate & { readonly wasHeld?: true }

@@ -1,35 +1,12 @@
 // Says what a review was offered and nobody has pressed. None of that is in the record, so no figure or text has it.
 
-import type { Call } from '../../../declarations/call.ts'
-import { drop } from '../../../declarations/question.ts'
 import type { CallOutline, Waiting } from '../../../declarations/question-back.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { listText } from '../../../format/text.ts'
-import { KINDS, LINE_KINDS } from '../../../values/review/kinds.ts'
+import { changeText, outline } from '../../../replies/change-text.ts'
 
 const SPENDING = ['when', 'start', 'end', 'length', 'share', 'phase', 'phases']
-
-const CHANGES: Readonly<Record<string, string>> = {
-  end: 'its end',
-  tell: 'an outage',
-  log: 'an outage',
-  once: 'an outage',
-  remove: 'a removal',
-  set: 'an SLO',
-  daily: "the quiz's schedule",
-}
-
-export const outline = ({ form, raw }: Call): CallOutline => drop({ form, kind: raw.kind, options: Object.keys(raw) })
-
-/** What a write would change, without anybody's words: "the cause", "a new share". */
-export function changeText({ form, kind, options }: CallOutline): string {
-  const line = LINE_KINDS.find((each) => each === kind)
-  const field = options.find((option) => !['incident', 'name', 'nth'].includes(option))
-  if (form === 'note') return line ? KINDS[line].said : 'a line'
-  if (form === 'edit' && field) return `a new ${{ when: 'time', detected: 'detection' }[field] ?? field}`
-  return CHANGES[form] ?? 'a change'
-}
 
 /** The writes that a question holds up. */
 const heldWrites = ({ question }: Waiting): CallOutline[] =>

@@ -1,0 +1,22 @@
+// Says what a question back would write, and gives writes the keys by which one is known to settle another.
+
+import { crc32 } from 'node:zlib'
+import { type Call, partsOf, withArguments } from '../../declarations/call.ts'
+import { type Commands, findForm } from '../../declarations/command.ts'
+import { answersTo, type QuestionBack } from '../../declarations/question-back.ts'
+
+/** Writes share a key if one makes the other needless, because they keep the same words or set the same field. Threads store these. */
+export function writeKeys({ form, raw: { text, line, incident, name, nth, after, ...values } }: Call): number[] {
+  const subjects = text && !line ? [text] : Object.keys(values).map((option) => `${line} ${option}`)
+  return (subjects.length > 0 ? subjects : [form]).map((each) => crc32(each))
+}
+
+/** What the likeliest answer to a question would write. A value that it asks for stands as "?". */
+export function offeredWrites(question: QuestionBack, commands: Commands): Call[] {
+  const [likeliest] = answersTo(question)
+  const writes = likeliest ? partsOf(likeliest).filter((call) => findForm(commands, call)?.changes) : []
+  if (question.kind !== 'value') return writes
+  // A start or an end may also be given as a part of `when`.
+  const isEdge = ['start', 'end'].includes(question.option)
+  return writes.map((call) => withArguments(call, { [question.option]: '?', ...(isEdge && { when: '?' }) }))
+}

@@ -1,0 +1,27 @@
+// Names what a write would change without quoting anybody, for the card and for replies about what's waiting.
+
+import type { Call } from '../declarations/call.ts'
+import { drop } from '../declarations/question.ts'
+import type { CallOutline } from '../declarations/question-back.ts'
+import { KINDS, LINE_KINDS } from '../values/review/kinds.ts'
+
+const CHANGES: Readonly<Record<string, string>> = {
+  end: 'its end',
+  tell: 'an outage',
+  log: 'an outage',
+  once: 'an outage',
+  remove: 'a removal',
+  set: 'an SLO',
+  daily: "the quiz's schedule",
+}
+
+export const outline = ({ form, raw }: Call): CallOutline => drop({ form, kind: raw.kind, options: Object.keys(raw) })
+
+/** What a write would change, without anybody's words: "the cause", "a new share". */
+export function changeText({ form, kind, options }: CallOutline): string {
+  const line = LINE_KINDS.find((each) => each === kind)
+  const field = options.find((option) => !['incident', 'name', 'nth'].includes(option))
+  if (form === 'note') return line ? KINDS[line].said : 'a line'
+  if (form === 'edit' && field) return `a new ${{ when: 'time', detected: 'detection' }[field] ?? field}`
+  return CHANGES[form] ?? 'a change'
+}
