@@ -147,34 +147,41 @@ export type WithForms<F> = Omit<Command, 'forms'> & { readonly forms: F }
 
 export type Commands = readonly Command[]
 
+const NAME = /^[a-z][a-z0-9-]{0,31}$/
+const LONGEST_DESCRIPTION = 100
+
 /** Checks what types can't: names, references between the parts, and that nothing is too long for a menu anywhere. */
 export function command<F extends Command['forms']>(declared: WithForms<F>): WithForms<F> {
-  const fault = (what: string): never => {
-    throw new Error(`command ${declared.name}: ${what}`)
-  }
-  const name = /^[a-z][a-z0-9-]{0,31}$/
-  if (!name.test(declared.name)) fault('a name is a lower-case word')
-  if (!(declared.usual in declared.forms)) fault(`the usual form "${declared.usual}" is not declared`)
-  for (const asked of Object.keys(declared.asked)) {
-    if (!(asked in declared.forms)) fault(`sentences for "${asked}", which is not a form`)
-  }
-  if (declared.examples.length === 0) fault('no example')
-  for (const [formName, each] of Object.entries(declared.forms)) {
-    if (!name.test(formName)) fault(`form "${formName}": a name is a lower-case word`)
-    const options = Object.entries(each.options)
-    if (options.filter(([, option]) => option.kind.rest).length > 1)
-      fault(`form "${formName}": two options take the rest`)
-    let mayBeMissing = false
-    for (const [optionName, option] of options) {
-      if (!name.test(optionName)) fault(`option "${optionName}" of "${formName}": a name is a lower-case word`)
-      if (option.about.length > 100) fault(`option "${optionName}" of "${formName}": described in over 100 characters`)
-      if (option.needed && mayBeMissing) fault(`option "${optionName}" of "${formName}": needed options come first`)
-      if (!option.needed) mayBeMissing = true
-    }
-    if (each.about.length > 100) fault(`form "${formName}": described in over 100 characters`)
-  }
-  if (declared.about.length > 100) fault('described in over 100 characters')
+  const [fault] = commandFaults(declared)
+  if (fault) throw new Error(`command ${declared.name}: ${fault}`)
   return declared
+}
+
+function* commandFaults({ name, about, usual, asked, examples, forms }: Command): Generator<string> {
+  yield* menuFaults('', name, about)
+  if (!(usual in forms)) yield `the usual form "${usual}" is not declared`
+  for (const form of Object.keys(asked)) if (!(form in forms)) yield `sentences for "${form}", which is not a form`
+  if (examples.length === 0) yield 'no example'
+  for (const [formName, form] of Object.entries(forms)) yield* formFaults(formName, form)
+}
+
+function* formFaults(formName: string, form: Form): Generator<string> {
+  yield* menuFaults(`form "${formName}": `, formName, form.about)
+  const options = Object.entries(form.options)
+  if (options.filter(([, option]) => option.kind.rest).length > 1) yield `form "${formName}": two options take the rest`
+  let isAfterOptional = false
+  for (const [name, option] of options) {
+    const where = `option "${name}" of "${formName}": `
+    yield* menuFaults(where, name, option.about)
+    if (option.needed && isAfterOptional) yield `${where}needed options come first`
+    if (!option.needed) isAfterOptional = true
+  }
+}
+
+/** What a menu wouldn't accept in the name or the description of a command, a form or an option. */
+function* menuFaults(where: string, name: string, about: string): Generator<string> {
+  if (!NAME.test(name)) yield `${where}a name is a lower-case word`
+  if (about.length > LONGEST_DESCRIPTION) yield `${where}described in over ${LONGEST_DESCRIPTION} characters`
 }
 
 export const findCommand = (commands: Commands, wanted: string): Command | undefined =>
