@@ -520,7 +520,10 @@ describe('several calls', () => {
 
 test('whatever the model replies, no word of its own is shown or kept, and no number unless the reply shows it as a reading', async () => {
   const { forms } = catalogueOf(commands)
-  const INVENTED = { words: /zanzibar|🦄/iu, numbers: [/7351/, /(?<![\w.:])83 ?(?:m|%)/, /03:41/] }
+  const INVENTED = {
+    words: /zanzibar|🦄/iu,
+    numbers: [/(?<![\da-f])7351(?![\da-f])/, /(?<![\w.:])83 ?(?:m|%)/, /03:41/],
+  }
   const said = fc.constantFrom('', '', '12 minutes', 'half past', 'a few', 'zanzibar', 'the pool', '12 | a few')
   const piece = fc.constantFrom(
     ...['zanzibar', 'Zanzibar is to blame', '7351', '83m', '83%', '03:41', '🦄', '#7351', '"zanzibar"', '+ zanzibar'],

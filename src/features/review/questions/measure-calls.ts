@@ -21,7 +21,7 @@ import { leftText, runsOutText, secondsOf } from '../../slo/status.ts'
 import { budgetToday, costsOfReview } from '../cost.ts'
 import { isRunning, type Review } from '../record/review.ts'
 import { termsText } from '../views/cost-text.ts'
-import { answerOf, budgetLeftCall, firstLineOf } from '../views/state.ts'
+import { answerOf, budgetLeftCall } from '../views/state.ts'
 import { minutesText } from '../views/wording.ts'
 import { asMeasured, firstPage, totalOf, withCountedShare } from './budget.ts'
 import { noTarget } from './measure-budget.ts'
@@ -91,7 +91,7 @@ async function creditReply(tiers: string | undefined, review: Review, context: C
   const lines = months.flatMap(({ slo, period }, at) => {
     const [lead] = replies[at]?.blocks ?? []
     const name = months.some((other) => other.slo !== slo) ? `${slo.name} ${period.text}` : capitalized(period.text)
-    return [`${at > 0 ? ' ' : ''}${name}: `, ...(lead?.kind === 'text' ? firstLineOf(lead.text) : [])]
+    return [`${at > 0 ? '\n' : ''}${name}: `, ...(lead?.kind === 'text' ? lead.text : [])]
   })
   return { ...worst, blocks: [text(...lines), ...worst.blocks.slice(1)] }
 }

@@ -33,7 +33,7 @@ import { asOneOutage, onlyService, serviceNamed } from '../record/services.ts'
 import { threadAfter, threadOf, threadOfFacts } from '../record/thread.ts'
 import { unconfirmedText } from '../record/waiting.ts'
 import { bestMatches, eventOf, eventsOf, type TimelineEvent, timeToDetect } from '../views/events.ts'
-import { answerOf, firstLineOf } from '../views/state.ts'
+import { answerOf } from '../views/state.ts'
 import { fromToText, minutesText, shortened, storyText, withStop, zoneLabel } from '../views/wording.ts'
 import { asMeasured, totalOf } from './budget.ts'
 import { BUDGET_MEASURES, budgetMeasure, type Measured, type measureAnswer, noTarget } from './measure-budget.ts'
@@ -297,7 +297,7 @@ async function measureServices(review: Review, args: Args<typeof OPTIONS>, conte
   )
   const lines = services.flatMap(({ name }, at) => {
     const [first] = replies[at]?.blocks ?? []
-    return [at > 0 && '\n', `${name}: `, ...(first?.kind === 'text' ? firstLineOf(first.text) : ['It has no SLO yet.'])]
+    return [at > 0 && '\n', `${name}: `, ...(first?.kind === 'text' ? first.text : ['It has no SLO yet.'])]
   })
   const unconfirmed = unconfirmedText(context.thread)
   lines.push(unconfirmed && `\n${unconfirmed}`)

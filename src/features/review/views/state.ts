@@ -5,7 +5,7 @@ import { type Form, findForm } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { pinRaw } from '../../../declarations/form.ts'
 import type { Outage } from '../../../declarations/outage.ts'
-import { type Button, buttons, type Receipt, type Reply, spans, type Text } from '../../../declarations/reply.ts'
+import { type Button, buttons, type Receipt, type Reply, spans } from '../../../declarations/reply.ts'
 import { outagesText, printOutages } from '../../../values/outage/print.ts'
 import { balanceText, outsideText } from '../../slo/edit.ts'
 import { budgetToday, costsOfReview } from '../cost.ts'
@@ -36,12 +36,6 @@ export function budgetLeftCall(
   const { target = subject.target?.toString(), period: window = subject.window, recovery } = more
   if (target === undefined) return undefined
   return budgetCall('left', { target, window, outages: outagesText(outages), show: recovery && 'recovery' })
-}
-
-export function firstLineOf(all: Text): Text {
-  const last = all.findIndex((span) => span.kind === 'plain' && span.text.includes('\n'))
-  const span = all[last]
-  return span?.kind === 'plain' ? spans(...all.slice(0, last), span.text.split('\n', 1)[0] ?? '') : all
 }
 
 /** A reply without text, and the figures that its receipt gets. */
