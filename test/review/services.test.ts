@@ -49,6 +49,12 @@ test('the card has a row for each, and one detection', async () => {
   expect((await say('/slo postmortem')).text).toContain('Detected at 14:40, 50 minutes after it started')
 })
 
+test('each service gets one line for its budget, and a credit keeps its warning', async () => {
+  const { say } = await open()
+  expect((await say('/slo measure what=left')).text).toMatch(/^api: [^\n]*\nweb: [^\n]*$/)
+  expect((await say('/slo measure what=credit')).text).toContain('I used example tiers')
+})
+
 test('a service without an SLO stays unlogged until it has one', async () => {
   const { say, spent } = await open()
   await say('/slo tell service=search when=13:50-14:30')

@@ -185,7 +185,9 @@ async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloSt
   const { args, raw, slo, clock } = whatIf
   const { name, incident, recovery, deploy } = args
   const missing = incident && !supposition.changed && `#${incident} isn't in this window.`
-  const assumed = [supposedText(supposition, clock), missing].filter(Boolean).join(' ')
+  // In a review of several services, each gets one line, and its outages are the review's own.
+  const isServiceLine = context.thread.subject?.hasOthers && raw.apart === 'yes' && !raw.imagined && !raw.target
+  const assumed = [!isServiceLine && supposedText(supposition, clock), missing].filter(Boolean).join(' ')
   const numbers = [
     recovery === 'yes' ? `${recoveryText(status, deploy === 'yes')}\n` : '',
     raw.uptime ? `${achievedText(status.availability, targetOf(status.target))} ${status.period.text}. ` : '',
