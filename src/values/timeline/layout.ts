@@ -19,8 +19,6 @@ import {
 } from './lines.ts'
 import { dayIn, daysLaterIn, type Stamp, stampsIn, zoneNamesIn } from './stamps.ts'
 
-export { withoutStamp }
-
 export interface Entry {
   readonly stamp: Stamp
   text: string

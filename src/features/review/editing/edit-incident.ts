@@ -1,4 +1,4 @@
-// /slo edit, /slo remove and /slo join: the calls that change a review's incidents and its own fields, logged or not.
+// Implements /slo edit, /slo remove and /slo join, which change a review's fields and its incidents, logged or not.
 
 import { allOf, type Call, type Choice, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Effect, Form } from '../../../declarations/command.ts'
@@ -51,13 +51,13 @@ const OPTIONS = {
 interface Plan {
   readonly review: Review
   readonly edits: readonly Edit[]
-  /** The same call, whenever it's made. */
+  /** The call with its incident spelled out, so that it still means the same when a button makes it later. */
   readonly call: Call
   readonly incident?: ReviewedIncident
   readonly remark?: string
 }
 
-/** Asks which incident is meant. Of all values, only a share or a detail may be that of both. */
+/** Asks which incident is meant. Of two incidents, it also offers "Both" if the call only sets a share or details. */
 function whichOrBoth(review: Review, call: Call): Refusal {
   const which = whichOutage(review, call)
   const mayBeBoth =
@@ -68,14 +68,14 @@ function whichOrBoth(review: Review, call: Call): Refusal {
   return new Refusal('which-outage', which.message, which.example).offering([...which.choices, both])
 }
 
-/** In a review of several services, a name or a target is that of one of them. */
-async function termEdits(
+/** Builds the edits that rename one service of a review with several, or set that service's target. */
+async function serviceOrTargetEdits(
   { service, target }: ReviewFields,
-  of: ReviewedIncident,
+  incident: ReviewedIncident,
   review: Review,
   context: Context,
 ): Promise<Edit[]> {
-  const { incidents, ...old } = serviceNamed(serviceOf(review, of).name, review) as ReviewedService
+  const { incidents, ...old } = serviceNamed(serviceOf(review, incident).name, review) as ReviewedService
   if (service && loggedOf({ incidents }).length > 0)
     throw new Refusal(
       'has-slo',
@@ -86,51 +86,60 @@ async function termEdits(
   if (slo && target)
     throw new Refusal('has-slo', `${slo.name} counts against its saved SLO.`, `/slo set ${slo.name} ${target}`)
   const name = slo?.name ?? service ?? old.name
-  const isFirst = keyOf(name) === keyOf(serviceOf(review).name)
-  if (isFirst && !service) return [{ op: 'set', set: { target } }]
+  const isFirstService = keyOf(name) === keyOf(serviceOf(review).name)
+  if (isFirstService && !service) return [{ op: 'set', set: { target } }]
   const next = { name, slo, target: slo ? undefined : target === undefined ? old.target : (target ?? undefined) }
-  return incidents.map(({ id }) => ({ op: 'change-incident', id, set: { service: isFirst ? undefined : next } }))
+  return incidents.map(({ id }) => ({ op: 'change-incident', id, set: { service: isFirstService ? undefined : next } }))
 }
 
-/** An outage has one detection, one severity and one lead, however many services it hit. */
-const OF_THE_OUTAGE = ['detected', 'severity', 'lead']
+/** These options apply to the whole outage, however many services it hit. */
+const OUTAGE_WIDE_OPTIONS = ['detected', 'severity', 'lead']
 
-async function planForServices(args: Args<typeof OPTIONS>, found: Found, context: Context, raw: Raw): Promise<Plan> {
+async function planForServices(
+  args: Args<typeof OPTIONS>,
+  found: FoundOutage,
+  context: Context,
+  raw: Raw,
+): Promise<Plan> {
   const { review, incident } = found
   const { service, target, ...set } = givenOf(REVIEW_FIELDS, args)
-  const { detected, severity, lead, ...own } = args
-  const hasTerms = service !== undefined || target !== undefined
-  const isOfOne = hasTerms || Object.keys(raw).some((name) => isOfIncident(name) && !OF_THE_OUTAGE.includes(name))
-  if (isOfOne && !incident) throw whichOrBoth(review, sloCall('edit', raw))
+  const { detected, severity, lead, ...incidentArgs } = args
+  const setsServiceOrTarget = service !== undefined || target !== undefined
+  const needsIncident =
+    setsServiceOrTarget ||
+    Object.keys(raw).some((name) => isIncidentOption(name) && !OUTAGE_WIDE_OPTIONS.includes(name))
+  if (needsIncident && !incident) throw whichOrBoth(review, sloCall('edit', raw))
   const call = sloCall('edit', { ...raw, ...(incident && namingOf(incident, review)) })
   const editsBy = (clock: Clock): Edit[] => [
-    ...(incident ? incidentEdits(own, incident, review, clock, call) : []),
+    ...(incident ? incidentEdits(incidentArgs, incident, review, clock, call) : []),
     ...incidentEdits({ severity, lead, detected }, review.incidents[0] as ReviewedIncident, review, clock, call),
   ]
   const { clock, remark } = await clockForOptions(TIME_OPTIONS, call, review, context, editsBy)
-  const terms = hasTerms && incident ? await termEdits({ service, target }, incident, review, context) : []
+  const serviceEdits =
+    setsServiceOrTarget && incident ? await serviceOrTargetEdits({ service, target }, incident, review, context) : []
   return {
     review,
-    edits: [...editsBy(clock), ...terms, { op: 'set', set }],
+    edits: [...editsBy(clock), ...serviceEdits, { op: 'set', set }],
     call,
     remark,
     ...(incident && { incident }),
   }
 }
 
-type Found = Awaited<ReturnType<typeof findOutage>>
+type FoundOutage = Awaited<ReturnType<typeof findOutage>>
 
-const isOfIncident = (option: string): boolean =>
+const isIncidentOption = (option: string): boolean =>
   !(option in WHICH || option in REVIEW_FIELDS || option === 'nth' || option === 'move')
 
 async function planEdit(args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Plan> {
   const set = givenOf(REVIEW_FIELDS, args)
-  const ofReview: Edit[] = Object.keys(set).length > 0 ? [{ op: 'set', set }] : []
-  const hasValues = Object.keys(raw).some(isOfIncident)
+  const reviewEdits: Edit[] = Object.keys(set).length > 0 ? [{ op: 'set', set }] : []
+  const hasIncidentValues = Object.keys(raw).some(isIncidentOption)
   // A service or a target may be the first thing that a thread says about its review.
-  const found = await findOutage(args, context, !hasValues && (set.service ?? set.target) !== undefined)
+  const found = await findOutage(args, context, !hasIncidentValues && (set.service ?? set.target) !== undefined)
   const { review, incident } = found
-  if (!hasValues && ofReview.length === 0) throw new Refusal('missing', 'What should I change?', '/slo edit last 57m')
+  if (!hasIncidentValues && reviewEdits.length === 0)
+    throw new Refusal('missing', 'What should I change?', '/slo edit last 57m')
   if (incident)
     checkFailed(
       args.failed,
@@ -138,20 +147,20 @@ async function planEdit(args: Args<typeof OPTIONS>, context: Context, raw: Raw):
       sloCall('edit', { ...raw, ...namingOf(incident, review) }),
     )
   if (hasSeveralServices(review)) return planForServices(args, found, context, raw)
-  if (!hasValues) return { review, edits: ofReview, call: sloCall('edit', raw) }
+  if (!hasIncidentValues) return { review, edits: reviewEdits, call: sloCall('edit', raw) }
   if (!incident) throw whichOrBoth(review, sloCall('edit', raw))
   const call = sloCall('edit', { ...raw, ...namingOf(incident, review) })
   const editsBy = (clock: Clock): Edit[] => incidentEdits(args, incident, review, clock, call)
-  const { clock, remark } = await clockForOptions(TIME_OPTIONS, call, applyEdits(review, ofReview), context, editsBy)
-  return { review, edits: [...editsBy(clock), ...ofReview], call, incident, remark }
+  const { clock, remark } = await clockForOptions(TIME_OPTIONS, call, applyEdits(review, reviewEdits), context, editsBy)
+  return { review, edits: [...editsBy(clock), ...reviewEdits], call, incident, remark }
 }
 
-const editedOf = ({ review, edits, incident }: Plan): ReviewedIncident | undefined =>
+const incidentAfterEdits = ({ review, edits, incident }: Plan): ReviewedIncident | undefined =>
   applyEdits(review, edits).incidents.find(({ id }) => id === incident?.id)
 
-/** One of two times may only have been named to say what it isn't. */
-function oneTimeOnly(plan: Plan): Choice[] {
-  const [{ call, incident: old }, next] = [plan, editedOf(plan)]
+/** Offers to change only the start or only the end, because the writer may have named the other time just to rule it out. */
+function singleTimeChoices(plan: Plan): Choice[] {
+  const [{ call, incident: old }, next] = [plan, incidentAfterEdits(plan)]
   if (!call.raw.start || !call.raw.end || !old || !next) return []
   return [
     ...((next.endsAt ?? 0) > old.startsAt
@@ -163,12 +172,12 @@ function oneTimeOnly(plan: Plan): Choice[] {
   ]
 }
 
-/** A new length moves the end, but it may have been the start that was wrong. This call keeps the end. */
-function keepingTheEnd(plan: Plan): Call | undefined {
-  const [{ call, review, incident: old }, next] = [plan, editedOf(plan)]
+/** Builds the call that applies a new length by moving the start. By default the end moves, but the start may be what was wrong. */
+function moveStartCall(plan: Plan): Call | undefined {
+  const [{ call, review, incident: old }, next] = [plan, incidentAfterEdits(plan)]
   const { start, end, phase, phases, when = '', length = when } = call.raw
-  if (start || end || phase || phases || length.includes(';') || !old?.clocked || !old.endsAt || !next?.endsAt)
-    return undefined
+  const setsTimesOrPhases = start || end || phase || phases || length.includes(';')
+  if (setsTimesOrPhases || !old?.clocked || !old.endsAt || !next?.endsAt) return undefined
   const isOnlyLength = Object.keys(readChange(length, review.clock)).join() === 'seconds'
   if (!isOnlyLength || next.endsAt === old.endsAt) return undefined
   const times = { start: utcText(old.startsAt - (next.endsAt - old.endsAt)), end: utcText(old.endsAt) }
@@ -208,7 +217,7 @@ export const editIncident: Form<typeof OPTIONS> = form({
     const plan = await planEdit(args, context, raw)
     const effect = effectOf(plan.review, plan.edits, plan.call)
     if (!effect) return { question: `Should I set ${valuesText(raw)}?`, isSummary: true }
-    return { ...effect, others: oneTimeOnly(plan) }
+    return { ...effect, others: singleTimeChoices(plan) }
   },
   async run(args, context, raw): Promise<Reply> {
     if (args.move !== undefined) {
@@ -218,17 +227,14 @@ export const editIncident: Form<typeof OPTIONS> = form({
     }
     const plan = await planEdit(args, context, raw)
     const { review, edits, remark = '' } = plan
-    const other = keepingTheEnd(plan)
-    // An outage that has only just ended can't have gone on for longer, so it began earlier.
-    if (
-      other &&
-      (editedOf(plan)?.endsAt ?? 0) > context.asker.now.epochMilliseconds + 60_000 &&
-      !plan.incident?.planned
-    )
-      return editIncident.call(other.raw, context)
+    const moveStart = moveStartCall(plan)
+    const wouldEndInFuture =
+      moveStart && (incidentAfterEdits(plan)?.endsAt ?? 0) > context.asker.now.epochMilliseconds + 60_000
+    // Only planned work can end in the future, so any other outage must have begun earlier instead.
+    if (wouldEndInFuture && !plan.incident?.planned) return editIncident.call(moveStart.raw, context)
     return editReply(review, edits, context, {
       remark,
-      instead: other && { label: 'Move the start instead', call: other },
+      instead: moveStart && { label: 'Move the start instead', call: moveStart },
     })
   },
 })

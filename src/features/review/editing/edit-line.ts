@@ -16,7 +16,7 @@ import { isCommonWord } from '../../../values/outage/vocabulary.ts'
 import { kindOfLabel, LINE_KINDS, type LineKind } from '../../../values/review/kinds.ts'
 import { readLineName } from '../../../values/review/line-name.ts'
 import { isTicket } from '../../../values/review/ticket.ts'
-import { withoutStamp } from '../../../values/timeline/layout.ts'
+import { withoutStamp } from '../../../values/timeline/lines.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { withStore } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
@@ -34,75 +34,77 @@ import { clockForOptions } from './zones.ts'
 
 const EXAMPLE = '/slo line action 1 done'
 
-/** The lines that a name can mean. `all` if it means each of them. */
+/** Finds the lines that a name such as "action 2" can mean. `all` is set if it means all of them rather than one of them. */
 export function findLines(
   name: string,
   review: Review,
-  usual?: LineKind,
+  expectedKind?: LineKind,
 ): { readonly lines: readonly ReviewLine[]; readonly all?: true } {
   const id = /^id(\d+)$/.exec(name)?.[1]
   if (id) return { lines: review.lines.filter((line) => line.id === Number(id)), all: true }
   if (stampsIn(name).length > 0) {
     const { at } = timedLine(name, review, review.clock.zone)
     const [, exact] = / "(.+)"$/.exec(name) ?? []
-    const there = linesOf(review, 'timeline').filter(({ happenedAt }) => Math.abs((happenedAt ?? 0) - at) < 60_000)
-    return { lines: there.filter(({ text }) => text === (exact ?? text)) }
+    const linesAtTime = linesOf(review, 'timeline').filter(
+      ({ happenedAt }) => Math.abs((happenedAt ?? 0) - at) < 60_000,
+    )
+    return { lines: linesAtTime.filter(({ text }) => text === (exact ?? text)) }
   }
-  const { kind: named, numbers, words, which } = readLineName(name)
-  const kind = usual ?? named
-  const among = kind ? linesOf(review, kind) : review.lines
-  if (words) return { lines: bestMatches(among, words) }
+  const { kind: namedKind, numbers, words, which } = readLineName(name)
+  const kind = expectedKind ?? namedKind
+  const candidates = kind ? linesOf(review, kind) : review.lines
+  if (words) return { lines: bestMatches(candidates, words) }
   if (numbers.length > 0) {
     const lines = linesOf(review, kind ?? 'action').filter(({ number }) => numbers.includes(number))
     return lines.length === numbers.length
       ? { lines, all: true }
       : { lines: lines.length > numbers.length ? lines : [] }
   }
-  if (kind === 'action' && which === 'all') return { lines: among, all: true }
-  return { lines: which === 'last' ? among.slice(-1) : among }
+  if (kind === 'action' && which === 'all') return { lines: candidates, all: true }
+  return { lines: which === 'last' ? candidates.slice(-1) : candidates }
 }
 
 export interface LineValues {
   readonly state?: 'done' | 'open' | 'drop' | undefined
-  /** Each further line of it becomes a line of its own. */
+  /** If the text has several lines, each one after the first becomes a new line of the review. */
   readonly text?: string | undefined
   readonly time?: string | undefined
   readonly kind?: LineKind | undefined
-  /** Of an action. The empty text takes one away. */
+  /** Only an action has an owner, a due day and a ticket. An empty string removes the value. */
   readonly owner?: string | undefined
   readonly due?: string | undefined
   readonly ticket?: string | undefined
 }
 
-/** A line that starts with the label of a kind is moved there. */
+/** Splits off a leading label such as "cause:", which moves the line to that kind. */
 export function labelOf(typed: string): { readonly kind: LineKind; readonly text: string } | undefined {
   const [, label = '', text = ''] = /^([^:\n]{2,30}): ([\s\S]+)$/.exec(typed) ?? []
   const kind = LINE_KINDS.find((each) => each === kindOfLabel(label))
   return kind && { kind, text }
 }
 
-/** "It was over at 15:40" mustn't stand at 15:25, so a line's own time moves with it. */
-function movedText({ text, happenedAt }: ReviewLine, at: Ms, review: Review): string {
+/** Updates the time inside a moved line's text, so that "It was over at 15:40" isn't listed at 15:25. */
+function textWithNewTime({ text, happenedAt }: ReviewLine, at: Ms, review: Review): string {
   const { zone } = review.clock
-  const [own, other] = stampsIn(text)
+  const [stamp, secondStamp] = stampsIn(text)
   const isStale =
-    own &&
-    !other &&
-    !own.day &&
+    stamp &&
+    !secondStamp &&
+    !stamp.day &&
     timedLine(text, review, zone).at === happenedAt &&
     clockText(at, zone) !== clockText(happenedAt, zone)
-  return isStale && !own.zoneName
-    ? text.slice(0, own.from) + text.slice(own.from).replace(own.time, clockText(at, zone))
+  return isStale && !stamp.zoneName
+    ? text.slice(0, stamp.from) + text.slice(stamp.from).replace(stamp.time, clockText(at, zone))
     : text
 }
 
-/** "Add fencing till Wednesday" mustn't go on saying that once its due day has moved. */
-function withoutOldDay({ text, due }: ReviewLine, newDue: string | null, { clock }: Review): LineChange {
+/** Takes the old due day out of a text such as "Add fencing till Wednesday" when the due day changes. */
+function staleDueDayChange({ text, due }: ReviewLine, newDue: string | null, { clock }: Review): LineChange {
   const shorter = due && due !== newDue ? withoutDueDay(text, due, clock) : text
   return shorter === text ? {} : { text: shorter }
 }
 
-/** The edits of one line. None of them touches the incident. */
+/** Builds the edits for one line. None of them changes the incident. */
 export function lineEdits(
   line: ReviewLine,
   values: LineValues,
@@ -110,10 +112,10 @@ export function lineEdits(
   context: Context,
   clock = review.clock,
 ): Edit[] {
-  const { state, text = line.text, time, kind = line.kind, ...ofAction } = values
+  const { state, text = line.text, time, kind = line.kind, ...actionValues } = values
   const { id, author, link } = line
   if (state === 'drop') return [{ op: 'drop-line', id }]
-  const action = givenOf(ACTION_FIELDS, ofAction)
+  const action = givenOf(ACTION_FIELDS, actionValues)
   if (Object.keys(action).length > 0 && kind !== 'action')
     throw new Refusal('no-line', 'Only an action has an owner, a due day and a ticket.', '/slo actions')
   if (state && kind !== 'action') throw new Refusal('no-line', 'Only an action can be done or open.', '/slo actions')
@@ -134,9 +136,9 @@ export function lineEdits(
     ]
   const set: LineChange = {
     ...action,
-    ...(action.due !== undefined && withoutOldDay(line, action.due, review)),
+    ...(action.due !== undefined && staleDueDayChange(line, action.due, review)),
     ...(state && { done: state === 'done' ? 1 : 0 }),
-    ...(at !== null && at !== line.happenedAt && { happenedAt: at, text: movedText(line, at, review) }),
+    ...(at !== null && at !== line.happenedAt && { happenedAt: at, text: textWithNewTime(line, at, review) }),
     ...(first !== line.text && { text: first }),
   }
   return [{ op: 'change-line', id, set }, ...added(others)]
@@ -154,19 +156,19 @@ const OPTIONS = {
   ...WHICH,
 }
 
-/** A typed line and released buttons have the new text, the new time or "+ words to add" in `to`. */
-function valuesFor(line: ReviewLine, { to, text, time, kind }: Args<typeof OPTIONS>): LineValues {
+/** Reads a line's new values. Typed commands and buttons of earlier releases put the new text, time or "+ words to add" in `to`. */
+function readLineValues(line: ReviewLine, { to, text, time, kind }: Args<typeof OPTIONS>): LineValues {
   const state = STATES.find((each) => each === to?.toLowerCase())
   if (state || to === undefined) return { state, text, time, kind }
   if (text !== undefined) throw new Refusal('no-line', 'That has two new texts. Tell me one.', EXAMPLE)
   if (to.startsWith('+ ')) return { text: `${line.text.replace(/\.$/, '')} (${to.slice(2)})`, time, kind }
   // The sentence may have gone on after the closing quote.
-  const own = to.replace(/^([^"]*)"[.!]$/, '$1')
-  return { time, kind, ...(line.kind === 'timeline' ? timeAndText(own) : { text: own }) }
+  const unquoted = to.replace(/^([^"]*)"[.!]$/, '$1')
+  return { time, kind, ...(line.kind === 'timeline' ? timeAndText(unquoted) : { text: unquoted }) }
 }
 
-/** In "change action 2 to Monday" "to Priya" or "to OPS-412", nobody means its whole text. */
-function ofAction(args: Args<typeof OPTIONS>, { clock }: Review, context: Context): Args<typeof OPTIONS> {
+/** Reads "change action 2 to Monday", "to Priya" or "to OPS-412" as a new due day, owner or ticket rather than a new text. */
+function withActionField(args: Args<typeof OPTIONS>, { clock }: Review, context: Context): Args<typeof OPTIONS> {
   const { to = '' } = args
   if (isTicket(to)) return { ...args, to: undefined, ticket: to }
   if (isTicket(args.owner ?? '')) return { ...args, owner: undefined, ticket: args.owner }
@@ -175,7 +177,7 @@ function ofAction(args: Args<typeof OPTIONS>, { clock }: Review, context: Contex
   return isName || to === to.match(MENTION)?.[0] ? { ...args, to: undefined, owner: owner.read(to, context) } : args
 }
 
-/** A timeline's line as it's typed: "14:22 rollback started". */
+/** Splits a typed timeline line, such as "14:22 rollback started", into its time and its text. */
 export function timeAndText(typed: string): LineValues {
   const [stamp] = stampsIn(typed.split('\n', 1)[0] ?? '')
   if (stamp?.from !== 0) return { text: typed }
@@ -187,25 +189,26 @@ export function timeAndText(typed: string): LineValues {
 async function planEdits(args: Args<typeof OPTIONS>, context: Context, raw: Raw) {
   const { line: name, to, text, time, kind } = args
   const review = await findReview(args, context, sloCall('line', raw))
-  const isOfAction = Object.keys(givenOf(ACTION_FIELDS, args)).length > 0
-  if ((to ?? text ?? time ?? kind) === undefined && !isOfAction)
+  const setsActionField = Object.keys(givenOf(ACTION_FIELDS, args)).length > 0
+  if ((to ?? text ?? time ?? kind) === undefined && !setsActionField)
     throw new Refusal('missing', 'What should I do with it?', EXAMPLE, STATES, 'to')
   const state = STATES.find((each) => each === to?.toLowerCase())
-  const isAction = !kind && ((state && state !== 'drop') || isOfAction)
+  const isAction = !kind && ((state && state !== 'drop') || setsActionField)
   const { lines, all } = findLines(name, review, isAction ? 'action' : time && !kind ? 'timeline' : undefined)
   const callFor = ({ id }: ReviewLine): Call => sloCall('line', { ...raw, ...whichOf(review), line: `id${id}` })
   const [first] = lines
   if (!first) throw new Refusal('no-line', `I can't find ${quoted(name)} in this review.`, '/slo review actions')
-  if (lines.length > 1 && !(all && state))
+  const setsStateOfAll = all && state
+  if (lines.length > 1 && !setsStateOfAll)
     throw new Refusal('which', 'Which one do you mean?', EXAMPLE).offering(
       lines.slice(-3).map((line) => ({ label: shortened(line.text, 60), call: callFor(line) })),
     )
   const call: Call = lines.length > 1 ? sloCall('line', raw) : callFor(first)
   const { clock, remark } = await clockForOptions(['time'], call, review, context)
   const edits = lines.flatMap((line) => {
-    const own = line.kind === 'action' ? ofAction(args, review, context) : args
-    const { owner, due, ticket } = own
-    const values = valuesFor(line, own)
+    const lineArgs = line.kind === 'action' ? withActionField(args, review, context) : args
+    const { owner, due, ticket } = lineArgs
+    const values = readLineValues(line, lineArgs)
     checkTimesAreClear([values.time], call, { ...review, clock })
     return lineEdits(line, { ...values, owner, due, ticket }, review, context, clock)
   })
@@ -224,12 +227,12 @@ export const editLine: Form<typeof OPTIONS> = form({
   },
   async run(args, context, raw) {
     const { review, edits, remark } = await planEdits(args, context, raw)
-    const edges = review.incidents.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt])
-    const leavesEdge = edits.some((edit) => {
+    const startsAndEnds = review.incidents.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt])
+    const movesStartOrEndLine = edits.some((edit) => {
       const old = edit.op === 'change-line' && edit.set.happenedAt && review.lines.find(({ id }) => id === edit.id)
-      return old && edges.includes(old.happenedAt)
+      return old && startsAndEnds.includes(old.happenedAt)
     })
-    const remarks = [remark, leavesEdge && "The outage's start and end stay as they are."]
+    const remarks = [remark, movesStartOrEndLine && "The outage's start and end stay as they are."]
     return editReply(review, edits, context, { remark: remarks.filter(Boolean).join(' ') })
   },
 })
@@ -248,7 +251,7 @@ export const moveLines = form({
     const incident = review.incidents.find(({ startsAt, endsAt }) => `${startsAt}-${endsAt}` === times)
     if (!incident) throw changedSince()
     const moves = [...lines.matchAll(/(\d{1,9})\.(\d{1,9})\.(\d{1,13})\b/g)].map((found) => found.slice(1).map(Number))
-    // Released buttons have the id of the detection's row.
+    // Buttons of earlier releases name the detection by the id of its row instead of 0.
     const rows = await withStore(context, ({ reviews }) =>
       reviews.find(
         audienceOf(context.asker),
@@ -260,7 +263,7 @@ export const moveLines = form({
       if (id === 0 || line?.kind === 'detected')
         return { op: 'change-incident', id: incident.id, set: { detected: incident.detected === null ? null : at } }
       if (!line?.happenedAt) throw changedSince()
-      return { op: 'change-line', id: line.id, set: { happenedAt: at, text: movedText(line, at, review) } }
+      return { op: 'change-line', id: line.id, set: { happenedAt: at, text: textWithNewTime(line, at, review) } }
     })
     return editReply(review, edits, context)
   },

@@ -1,4 +1,4 @@
-// /slo end: ends what is running, in the thread's review or else in the ledger.
+// Implements /slo end, which ends the running incidents of the thread's review, or else those in the ledger.
 
 import { allOf, type Call, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -26,14 +26,17 @@ import { phaseEdits } from './incident-edits.ts'
 import { editReply } from './reply.ts'
 import { clockForOptions } from './zones.ts'
 
-async function runningOn({ workspace, place, key }: SloRow, context: Context): Promise<number[]> {
+async function runningIncidentNumbers({ workspace, place, key }: SloRow, context: Context): Promise<number[]> {
   const now = context.asker.now.epochMilliseconds
   const rows = await withStore(context, ({ slos }) => slos.incidents(workspace, place, key, now, now + 1))
   return rows.flatMap(({ number, endsAt }) => (endsAt === null ? number : []))
 }
 
-/** The running incidents of one of a review's several services. Throws a Refusal that asks which, if that's open. */
-function runningIn(review: Review, name: string | undefined, call: Call): Review['incidents'] {
+/**
+ * Picks the incidents of the service that is back. Throws a Refusal that asks which service, if several are down and
+ * none is named.
+ */
+function incidentsToEnd(review: Review, name: string | undefined, call: Call): Review['incidents'] {
   if (!hasSeveralServices(review)) return review.incidents
   const running = byService(review).filter(isRunning)
   const named = serviceNamed(name, review)
@@ -46,43 +49,45 @@ function runningIn(review: Review, name: string | undefined, call: Call): Review
   ])
 }
 
-/** A review with all that is running on the SLO that is meant. Throws a Refusal if nothing is. */
+/** Finds a review that has all running incidents of the SLO that is meant. Throws a Refusal if none is running. */
 async function runningReview(name: string | undefined, context: Context): Promise<Review> {
-  const own = await threadReview(context)
-  const services = name === undefined ? own : serviceNamed(name, own)
-  if (hasSeveralServices(own) && services && isRunning(services)) return own
-  if (hasSeveralServices(own) && name === undefined)
+  const current = await threadReview(context)
+  const services = name === undefined ? current : serviceNamed(name, current)
+  if (hasSeveralServices(current) && services && isRunning(services)) return current
+  if (hasSeveralServices(current) && name === undefined)
     throw new Refusal(
       'not-running',
       'Every service of this review is back. To end another outage, name its SLO.',
       '/slo end checkout',
     )
-  const isMeant = name === undefined || keyOf(name) === keyOf(own.slo?.name ?? own.service ?? name)
-  if (isMeant && !hasSeveralServices(own) && unloggedOf(own).some(({ endsAt }) => endsAt === null)) return own
+  const meansThreadSlo = name === undefined || keyOf(name) === keyOf(current.slo?.name ?? current.service ?? name)
+  if (meansThreadSlo && !hasSeveralServices(current) && unloggedOf(current).some(({ endsAt }) => endsAt === null))
+    return current
   const slos = await slosMeant(name, context)
-  const running = await Promise.all(slos.map((slo) => runningOn(slo, context)))
-  const down = slos.filter((_, at) => running[at]?.length)
-  if (down.length === 0)
+  const running = await Promise.all(slos.map((slo) => runningIncidentNumbers(slo, context)))
+  const slosDown = slos.filter((_, at) => running[at]?.length)
+  if (slosDown.length === 0)
     throw new Refusal(
       'not-running',
       `I have no running incident ${name === undefined ? 'here' : `on ${slos[0]?.name}`}. To log one that's over, tell me its times.`,
       '/slo log checkout 14:02-14:49',
     )
-  const slo = chooseSlo(undefined, down)
+  const slo = chooseSlo(undefined, slosDown)
   const incidents = running[slos.indexOf(slo)] ?? []
-  const isOwn = own.slo?.name === slo.name && incidents.every((number) => own.subject.incidents.includes(number))
-  return isOwn ? own : reviewOf({ slo: slo.name, incidents, told: [] }, context)
+  const isCoveredByThread =
+    current.slo?.name === slo.name && incidents.every((number) => current.subject.incidents.includes(number))
+  return isCoveredByThread ? current : reviewOf({ slo: slo.name, incidents, told: [] }, context)
 }
 
-/** When it was back, from a time or from how long it took. */
-function endOf(words: string, incident: Incident, clock: Clock): Ms {
+/** Reads when the service was back, from a time or from the outage's length. */
+function readEndTime(words: string, incident: Incident, clock: Clock): Ms {
   const { startsAt } = incident
   const { seconds, day, ...times } = readChange(words, clock)
   const [time] = valuesIn(times.end ?? times.at ?? times.start ?? '')
   // With several phases, a length may be that of the last one or of all.
   if (!time && seconds !== undefined && !incident.phases) return startsAt + Math.round(seconds * 1000)
   if (!time) throw badWhen('At what time was it back?', ['now'])
-  // After a start within the last 12 hours, "2:40" has only one reading.
+  // If the incident began within the last 12 hours, "2:40" can only mean one time.
   const now = clock.now.epochMilliseconds
   const near = now - startsAt < DAY_MS / 2 ? now : undefined
   const end =
@@ -94,7 +99,8 @@ function endOf(words: string, incident: Incident, clock: Clock): Ms {
     throw badWhen(`Its last phase began ${timeText(last.startsAt, clock)}. At what time was it back after that?`, [
       'now',
     ])
-  if (end - startsAt <= DAY_MS || !/^(?:until |since )?[\d:]+ ?(?:[ap]m)?$/i.test(words)) return end
+  const isBareTime = /^(?:until |since )?[\d:]+ ?(?:[ap]m)?$/i.test(words)
+  if (end - startsAt <= DAY_MS || !isBareTime) return end
   const first = localOf(end, clock.zone).subtract({ days: Math.floor((end - startsAt) / DAY_MS) })
   throw badWhen(
     'On which day was it back?',
@@ -117,7 +123,7 @@ export const end = form({
   async run({ name, when: words = 'now' }, context, raw): Promise<Reply> {
     const call = sloCall('end', raw)
     const review = await runningReview(name, context)
-    const incidents = runningIn(
+    const incidents = incidentsToEnd(
       review,
       name ?? (context.thread.subject?.hasOthers ? undefined : review.slo?.name),
       call,
@@ -126,7 +132,7 @@ export const end = form({
     const editsBy = (clock: Clock) =>
       incidents
         .filter(({ endsAt }) => endsAt === null)
-        .flatMap((incident) => phaseEdits({ end: utcText(endOf(words, incident, clock)) }, incident, clock, call))
+        .flatMap((incident) => phaseEdits({ end: utcText(readEndTime(words, incident, clock)) }, incident, clock, call))
     const { clock, remark } = await clockForOptions(['when'], call, review, context, (each) =>
       applyEdits(review, editsBy(each)),
     )

@@ -1,4 +1,6 @@
-// Turns new values for an incident into edits. Corrections, the form and what-ifs all use it, so a what-if is what the correction would be.
+// Turns new values for an incident into edits.
+//
+// Corrections, the form and what-ifs all use it, so a what-if shows exactly what the correction would do.
 
 import { type Call, type Choice, withArguments } from '../../../declarations/call.ts'
 import { optional } from '../../../declarations/option.ts'
@@ -47,7 +49,7 @@ export const TIME_OPTIONS = ['when', 'start', 'detected', 'end', 'length', 'phas
 
 const ALL = 'all'
 
-/** The change that the values make to an incident or one of its phases. */
+/** Works out how the values change an incident or one of its phases. */
 export function changeOf(values: NewValues, incident: Incident, clock: Clock): Change {
   const { startsAt, endsAt, clocked } = incident
   const now = clock.now.epochMilliseconds
@@ -57,22 +59,23 @@ export function changeOf(values: NewValues, incident: Incident, clock: Clock): C
     const day = clocked ? undefined : outageOf(incident, clock).day
     return utcText(readMoment(given, option, clocked ? old : undefined, clock, day))
   }
-  const told = { ...readCorrection(values.when ?? '', clock), ...readChange(values.length ?? '', clock) }
+  const parsed = { ...readCorrection(values.when ?? '', clock), ...readChange(values.length ?? '', clock) }
   const start = read('start', startsAt)
-  // One that isn't logged and has been running for days was told long after it began, and ended on that day.
+  // An unlogged incident that seems to have run for days was reported late, so its end is read on the day it began.
   const isForgotten = incident.number === 0 && now - startsAt > 2 * DAY_MS
-  const keepsEnd = start && clocked && endsAt !== null && Object.keys(told).length === 0
+  const keepsEnd = start && clocked && endsAt !== null && Object.keys(parsed).length === 0
   const end =
     read('end', endsAt ?? (isForgotten ? startsAt + DAY_MS / 2 : now)) ?? (keepsEnd ? utcText(endsAt) : undefined)
-  return { ...told, ...drop({ start, end }), ...(values.share !== undefined && readImpact(values.share, clock)) }
+  return { ...parsed, ...drop({ start, end }), ...(values.share !== undefined && readImpact(values.share, clock)) }
 }
 
 const TIMES = ['when', 'start', 'end', 'length'] as const
 
-/** Whether the incident would have each of these times. A difference, such as "5m longer", fits any. */
+/** Checks that the given times can all be true at once. A relative change, such as "5m longer", always agrees. */
 function timesAgree(values: NewValues, old: Incident, clock: Clock): boolean {
   const whole = changeOf(values, old, clock)
-  if ((whole.startBy ?? whole.endBy ?? whole.factor) !== undefined || meansRunning(values.end ?? '')) return true
+  const isRelative = (whole.startBy ?? whole.endBy ?? whole.factor) !== undefined
+  if (isRelative || meansRunning(values.end ?? '')) return true
   const next = changed(old, whole, clock)
   return TIMES.every((name) => {
     const again = values[name] ? changed(next, changeOf({ [name]: values[name] }, next, clock), clock) : next
@@ -80,11 +83,11 @@ function timesAgree(values: NewValues, old: Incident, clock: Clock): boolean {
   })
 }
 
-/** Throws a Refusal for times that can't all be true. It offers the call without each one that may be the wrong one. */
+/** Throws a Refusal if the times contradict each other. Each of its buttons leaves out one time that may be the wrong one. */
 function refuseContradiction(values: NewValues, old: Incident, clock: Clock, call: Call): void {
   const given = TIMES.filter((name) => values[name])
   if (given.length < 2 || timesAgree(values, old, clock)) return
-  // A thread has room for two of them, and the start is the least likely to be wrong.
+  // A reply in a thread has room for only two buttons. The start comes last, because it's the least likely to be wrong.
   const choices = given.toReversed().flatMap((name): Choice[] => {
     const others = { ...values, [name]: undefined }
     const next = unlessRefused(
@@ -100,7 +103,7 @@ function refuseContradiction(values: NewValues, old: Incident, clock: Clock, cal
   throw new Refusal('bad-when', message, '/slo edit start=14:02 end=14:49').offering(choices)
 }
 
-/** Its index. Throws a Refusal if the incident has no such phase. */
+/** Turns a phase's number or "last" into its index. Throws a Refusal if the incident has no such phase. */
 export function phaseIndex(given: string, incident: Incident): number {
   const { length } = phasesOf(incident)
   const index = given.toLowerCase() === 'last' ? length - 1 : Number(given) - 1
@@ -114,9 +117,9 @@ export function phaseIndex(given: string, incident: Incident): number {
   )
 }
 
-function whichPhase(incident: Incident, isOfLength: boolean, { zone }: Clock, call: Call): Refusal {
+function whichPhase(incident: Incident, changesLength: boolean, { zone }: Clock, call: Call): Refusal {
   // A correction of the whole length would drop phases that really happened, so only a what-if offers it.
-  const allLabel = isOfLength ? call.form === 'what-if' && 'The whole outage' : 'All of them'
+  const allLabel = changesLength ? call.form === 'what-if' && 'The whole outage' : 'All of them'
   const choice = (label: string, phase: string): Choice => ({ label, call: withArguments(call, { phase }) })
   return new Refusal('which-phase', 'Which phase do you mean?', '/slo edit phase=2 share=50%').offering([
     ...phasesOf(incident)
@@ -126,27 +129,27 @@ function whichPhase(incident: Incident, isOfLength: boolean, { zone }: Clock, ca
   ])
 }
 
-/** Only the fields that differ are set. */
+/** Builds an edit that sets only the fields of the phase that differ. */
 function changePhase(id: number, index: number, old: Phase, next: Phase): Edit {
   const before = barePhase(old)
   const set = Object.entries(barePhase(next)).filter(([name, value]) => value !== before[name as keyof Phase])
   return { op: 'change-phase', id, index, set: Object.fromEntries(set) }
 }
 
-/** Phases from an option's text. `share` is that of those that name none. */
-function phasesIn(
+/** Parses phases from an option's text. `share` applies to each phase that doesn't name a share. */
+function parsePhases(
   text: string,
   share: string | undefined,
   near: Ms | undefined,
   clock: Clock,
-  usualStart?: Ms,
+  defaultStart?: Ms,
 ): readonly Phase[] {
-  const usual = share === undefined ? {} : readImpact(share, clock)
-  return readPhases(text, clock, near, usualStart).map((outage) => incidentOf({ ...usual, ...outage }, clock))
+  const defaultImpact = share === undefined ? {} : readImpact(share, clock)
+  return readPhases(text, clock, near, defaultStart).map((outage) => incidentOf({ ...defaultImpact, ...outage }, clock))
 }
 
-/** Makes a question back about this option, so that its answer takes that option's place. */
-function blaming<T>(option: string, read: () => T): T {
+/** Runs `read` and points any Refusal at this option, so that the person's answer replaces the option's value. */
+function blameOption<T>(option: string, read: () => T): T {
   try {
     return read()
   } catch (error) {
@@ -155,42 +158,43 @@ function blaming<T>(option: string, read: () => T): T {
   }
 }
 
-/** The edits of an incident's times and shares. `call` is offered for each phase, if it isn't clear which one is meant. */
+/** Builds the edits for an incident's times and shares. If it isn't clear which phase is meant, it offers `call` for each one. */
 export function phaseEdits(values: NewValues, incident: ReviewedIncident, clock: Clock, call: Call): Edit[] {
   const { id, startsAt, clocked } = incident
   const { when = '', start, end, length, share } = values
   const list = values.phases ?? (when.includes(';') ? when : undefined)
-  // On several phases, a range with a share of its own can only be one of them.
+  // If the incident has several phases, a range that comes with a share can only mean a single phase.
   const isStretch =
     phasesOf(incident).length > 1 && share !== undefined && valuesIn(when).some(({ kind }) => kind === 'range')
   const which = values.phase ?? (isStretch ? when : undefined)
   const stretch = which !== undefined && !namesPhase(which) ? which : undefined
-  const whole = list ?? stretch
-  if (whole !== undefined && [start, end, length, when, which].some((each) => each && each !== whole))
+  const newPhasesText = list ?? stretch
+  const hasOtherTimes = [start, end, length, when, which].some((each) => each && each !== newPhasesText)
+  if (newPhasesText !== undefined && hasOtherTimes)
     throw badWhen('Tell me either its phases, or a new start, end or length.')
   const knownStart = clocked ? startsAt : undefined
-  if (list) return [{ op: 'set-phases', id, phases: phasesIn(list, share, knownStart, clock, knownStart) }]
+  if (list) return [{ op: 'set-phases', id, phases: parsePhases(list, share, knownStart, clock, knownStart) }]
   if (stretch) return addedPhases(stretch, values, incident, clock)
   if ([when, start, end, length, share].some(Boolean)) return correctedPhases(which, values, incident, clock, call)
   if (which === undefined) return []
   throw new Refusal('missing', 'What should I change about that phase?', '/slo edit phase=2 share=50%')
 }
 
-/** A stretch of time with a share of its own, or a relapse. */
+/** Builds the edits that add a relapse, or a stretch of time with a different share. */
 function addedPhases(
   stretch: string,
   { phase, share }: NewValues,
   { id, endsAt }: ReviewedIncident,
   clock: Clock,
 ): Edit[] {
-  // A relapse that is still going began the last time that the clock showed its start.
-  const latest = blaming(phase ? 'phase' : 'when', () => phasesIn(stretch, share, undefined, clock))
+  // If a relapse is still running, its start is the most recent occurrence of that time of day.
+  const latest = blameOption(phase ? 'phase' : 'when', () => parsePhases(stretch, share, undefined, clock))
   const isLive = endsAt === null || latest.some((each) => each.endsAt === null)
-  const added = isLive ? latest : phasesIn(stretch, share, endsAt, clock)
+  const added = isLive ? latest : parsePhases(stretch, share, endsAt, clock)
   return added.map((each) => ({ op: 'add-phase', id, phase: each }))
 }
 
-/** New times or a new share, for one phase or for the whole incident. */
+/** Builds the edits that give one phase, or the whole incident, new times or a new share. */
 function correctedPhases(
   which: string | undefined,
   values: NewValues,
@@ -214,12 +218,12 @@ function correctedPhases(
   refuseContradiction(values, old, clock, call)
   const corrected = phasesOf(changed(old, change, clock)).map(barePhase)
   const next = meansRunning(values.end ?? '') ? reopened(corrected) : corrected
-  if (index !== undefined) return withNeighbours(id, phases, index, next[0] as Phase)
+  if (index !== undefined) return changePhaseAndNeighbours(id, phases, index, next[0] as Phase)
   if (next.length !== phases.length) return [{ op: 'set-phases', id, phases: next }]
   return phases.map((phase, at) => changePhase(id, at, phase, next[at] as Phase))
 }
 
-/** The phases as they went, until they add up to this length. If they're too short for that, the last one goes on. */
+/** Cuts the phases off once they add up to this length. If they're shorter than that, it extends the last one. */
 function phasesLasting(phases: readonly Phase[], length: Ms): Phase[] {
   let left = Math.round(length)
   return phases.flatMap((phase, at) => {
@@ -236,8 +240,8 @@ function reopened(phases: readonly Phase[]): Phase[] {
   return phases.with(-1, { ...last, endsAt: null })
 }
 
-/** A phase that began when the one before it ended goes on doing so. */
-function withNeighbours(id: number, phases: readonly Phase[], index: number, next: Phase): Edit[] {
+/** Changes one phase, and adjusts the neighbours that touched it so that they still do. */
+function changePhaseAndNeighbours(id: number, phases: readonly Phase[], index: number, next: Phase): Edit[] {
   const [earlier, old, later] = [phases[index - 1], phases[index] as Phase, phases[index + 1]]
   return [
     changePhase(id, index, old, next),
@@ -250,8 +254,8 @@ function withNeighbours(id: number, phases: readonly Phase[], index: number, nex
   ]
 }
 
-/** When the incident was noticed, and null if nobody knows. */
-function detectionOf(given: string, incident: ReviewedIncident, review: Review, clock: Clock): Ms | null {
+/** Reads when the incident was noticed. Returns null for "none", which means that nobody knows. */
+function readDetectedTime(given: string, incident: ReviewedIncident, review: Review, clock: Clock): Ms | null {
   if (given === 'none') return null
   const at = readDetection(given, incident, detectedAt(review, incident), clock)
   const refuse = (why: string): Refusal =>
@@ -265,12 +269,13 @@ function detectionOf(given: string, incident: ReviewedIncident, review: Review, 
   return at
 }
 
-/** A whole incident that is off by this much was told in the wrong zone or hour, and so was its detection. */
+/** If a whole incident moves by at least this much, it was reported in the wrong zone or hour, and so was its detection. */
 const WRONG_HOUR_MS = 1_800_000
 
 /**
- * An incident that moves to another day or hour was detected there. A small correction may be of its own times alone.
- * @param isWhole its whole time was given anew, and not a start or an end
+ * Moves the detection along with an incident that moves to another day or hour. A small correction may only be about
+ * the incident's times, so it usually leaves the detection alone.
+ * @param isWhole whether the incident's whole time was replaced, rather than only its start or its end
  */
 function movedDetection(
   old: ReviewedIncident,
@@ -278,20 +283,20 @@ function movedDetection(
   review: Review,
   isWhole: boolean,
 ): { detected?: Ms } {
-  const [at, by] = [detectedAt(review, old), next.startsAt - old.startsAt]
-  if (at === undefined || old.endsAt === null || next.endsAt === null || by === 0) return {}
-  if (Math.abs(by) < DAY_MS / 2) {
+  const [at, shift] = [detectedAt(review, old), next.startsAt - old.startsAt]
+  if (at === undefined || old.endsAt === null || next.endsAt === null || shift === 0) return {}
+  if (Math.abs(shift) < DAY_MS / 2) {
     const isLeftOutside = distanceTo(old, at) === 0 && distanceTo(next, at) > 0
-    const isShifted = next.endsAt - old.endsAt === by && Math.abs(by) >= WRONG_HOUR_MS
-    const isMoved = isShifted || (isLeftOutside && distanceTo(next, at + by) === 0 && next.endsAt !== old.endsAt)
-    const isPast = at + by <= review.clock.now.epochMilliseconds
-    return isWhole && next.clocked && isMoved && isPast ? { detected: at + by } : {}
+    const isShifted = next.endsAt - old.endsAt === shift && Math.abs(shift) >= WRONG_HOUR_MS
+    const isMoved = isShifted || (isLeftOutside && distanceTo(next, at + shift) === 0 && next.endsAt !== old.endsAt)
+    const isPast = at + shift <= review.clock.now.epochMilliseconds
+    return isWhole && next.clocked && isMoved && isPast ? { detected: at + shift } : {}
   }
   // If only the start has moved, it may well have gone unnoticed for that long.
-  if (Math.abs(next.endsAt - old.endsAt - by) >= DAY_MS / 2) return {}
-  // By whole days, so that it keeps its time on the clock if the start was corrected too.
-  const detected = localOf(at, review.clock.zone).add({ days: Math.round(by / DAY_MS) }).epochMilliseconds
-  return { detected: distanceTo(old, at) === 0 && distanceTo(next, detected) > 0 ? at + by : detected }
+  if (Math.abs(next.endsAt - old.endsAt - shift) >= DAY_MS / 2) return {}
+  // Move it by whole days, so that it keeps its time of day even if the start's time was corrected too.
+  const detected = localOf(at, review.clock.zone).add({ days: Math.round(shift / DAY_MS) }).epochMilliseconds
+  return { detected: distanceTo(old, at) === 0 && distanceTo(next, detected) > 0 ? at + shift : detected }
 }
 
 /** Throws a Refusal if only a part of an incident is to be planned or unplanned. */
@@ -310,7 +315,7 @@ function refusePlannedPhase({ phase, planned }: NewValues, incident: Incident, c
   ])
 }
 
-/** All edits of one incident. Throws a Refusal for values that it can't have. */
+/** Builds all edits for one incident. Throws a Refusal for values that the incident can't have. */
 export function incidentEdits(
   values: NewValues,
   incident: ReviewedIncident,
@@ -321,20 +326,20 @@ export function incidentEdits(
   const { id, number } = incident
   const { detected, planned, note } = values
   refusePlannedPhase(values, incident, call)
-  const ofPhases = phaseEdits(values, incident, clock, call)
-  const after = applyEdits(review, ofPhases)
+  const timeAndShareEdits = phaseEdits(values, incident, clock, call)
+  const after = applyEdits(review, timeAndShareEdits)
   const next = after.incidents.find((each) => each.id === id) as ReviewedIncident
   const set = {
     ...givenOf(INCIDENT_FIELDS, values),
     ...movedDetection(incident, next, review, values.when !== undefined),
-    ...(detected !== undefined && { detected: detectionOf(detected, next, after, clock) }),
+    ...(detected !== undefined && { detected: readDetectedTime(detected, next, after, clock) }),
     ...(planned !== undefined && { planned: planned === 'yes' ? (1 as const) : (0 as const) }),
     ...(note !== undefined && number > 0 && { note: wholeNote(note) }),
   }
   return [
-    ...ofPhases,
+    ...timeAndShareEdits,
     ...(Object.keys(set).length > 0 ? [{ op: 'change-incident', id, set } as const] : []),
-    // A thread holds nobody's sentences, so the note of an incident that isn't logged is a line.
+    // A thread's state never stores people's text, so the note of an unlogged incident is saved as a line of the review.
     ...(note && number === 0 ? [addLine({ kind: 'note', text: note })] : []),
   ]
 }

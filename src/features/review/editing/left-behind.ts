@@ -1,4 +1,6 @@
-// Finds the lines that a new start, end or day leaves behind. They never move unasked, so they get a button.
+// Finds the lines that stay at the old time when an incident's start, end or day changes.
+//
+// Lines never move unless somebody asks, so the reply offers a button.
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import { quoted } from '../../../declarations/refusal.ts'
@@ -11,34 +13,37 @@ import { eventsOf, lineAt } from '../views/events.ts'
 
 type Times = Pick<Incident, 'startsAt' | 'endsAt'>
 
-/** The button that takes them along: all of them if the whole incident has moved, and else the line that told of its start or end. */
+/**
+ * Builds the button that moves the lines too. It moves all of them if the whole incident has moved, and otherwise only
+ * the lines at the old start or end.
+ */
 export function linesLeftBehind(
   before: Incident & Pick<ReviewedIncident, 'detected'>,
   after: Times & Pick<ReviewedIncident, 'detected'>,
   review: Review,
 ): Choice | undefined {
   const events = eventsOf(review)
-  const by = after.startsAt - before.startsAt
-  const isWhole = by !== 0 && after.endsAt === (before.endsAt && before.endsAt + by)
-  const ofEdge = (role: 'start' | 'end', old: Ms | null, at: Ms | null): (readonly [ReviewLine, Ms])[] => {
+  const shift = after.startsAt - before.startsAt
+  const hasMovedWhole = shift !== 0 && after.endsAt === (before.endsAt && before.endsAt + shift)
+  const edgeMove = (role: 'start' | 'end', old: Ms | null, at: Ms | null): (readonly [ReviewLine, Ms])[] => {
     const { line } = lineAt(events, old, role) ?? {}
     return line && at && !lineAt(events, at, role) ? [[line, at]] : []
   }
-  const moves = isWhole
+  const moves = hasMovedWhole
     ? review.lines.flatMap((line) =>
         line.happenedAt && nearest(review.incidents, line.happenedAt) === before
-          ? [[line, line.happenedAt + by] as const]
+          ? [[line, line.happenedAt + shift] as const]
           : [],
       )
-    : [...ofEdge('start', before.startsAt, after.startsAt), ...ofEdge('end', before.endsAt, after.endsAt)]
+    : [...edgeMove('start', before.startsAt, after.startsAt), ...edgeMove('end', before.endsAt, after.endsAt)]
   const [first, second] = moves
   const detection =
-    isWhole && before.detected && after.detected === before.detected ? [`0.0.${before.detected + by}`] : []
+    hasMovedWhole && before.detected && after.detected === before.detected ? [`0.0.${before.detected + shift}`] : []
   const lines = [...moves.map(([{ id, revision }, at]) => `${id}.${revision}.${at}`), ...detection].join(' ')
   if (lines === '' || !before.clocked) return undefined
-  const one = first ? quoted(first[0].text, 30) : 'the detection'
+  const singleLabel = first ? quoted(first[0].text, 30) : 'the detection'
   return {
-    label: `Move ${second ? (isWhole ? 'the timeline' : 'their lines') : one}`,
+    label: `Move ${second ? (hasMovedWhole ? 'the timeline' : 'their lines') : singleLabel}`,
     call: sloCall('move-lines', { ...pointerTo(review), lines, times: `${after.startsAt}-${after.endsAt}` }),
   }
 }

@@ -33,20 +33,24 @@ import {
 import { undoCall } from '../record/undo.ts'
 import { withReceipt } from './reply.ts'
 
-/** Times to log on one SLO. */
-interface Part {
+/** The times to log on one SLO. */
+interface SloTimes {
   readonly slo: SloRow
   readonly words: string
 }
 
-/** The services of a review that have something to log, and an SLO that takes it. */
-export const loggableParts = (review: Review, { asker }: Context): Part[] =>
+/** Lists the unlogged times of each service in the review that has an SLO on which the asker may log. */
+export const loggableParts = (review: Review, { asker }: Context): SloTimes[] =>
   byService(review).flatMap((service) => {
     const words = printOutages(unloggedOf(service).flatMap(({ told = [] }) => told))
     return service.slo && words && mayLog(service.slo, asker) ? { slo: service.slo, words } : []
   })
 
-async function partsOf({ name, when, phases }: Raw, review: Review | undefined, context: Context): Promise<Part[]> {
+async function timesToLog(
+  { name, when, phases }: Raw,
+  review: Review | undefined,
+  context: Context,
+): Promise<SloTimes[]> {
   if (when && phases) throw badWhen('Tell me either when it was, or its phases.')
   const all = !when && !phases && review && hasSeveralServices(review) ? loggableParts(review, context) : []
   if (all[0] && name === undefined) return all
@@ -54,23 +58,26 @@ async function partsOf({ name, when, phases }: Raw, review: Review | undefined, 
   return [{ slo, words: when ?? phases ?? all.find((part) => part.slo.name === slo.name)?.words ?? '' }]
 }
 
-const isSameOutage = (told: ReviewedIncident, logged: Incident, { zone }: Clock): boolean =>
-  isAlike(logged, told, zone) || (!told.told?.[0]?.day && lengthOf(told, 0) === lengthOf(logged, 0))
+const isSameOutage = (unlogged: ReviewedIncident, logged: Incident, { zone }: Clock): boolean =>
+  isAlike(logged, unlogged, zone) || (!unlogged.told?.[0]?.day && lengthOf(unlogged, 0) === lengthOf(logged, 0))
 
-/** The incidents that logging on this SLO may move. Until something is logged, a review's only service may be any. */
-function movable(review: Review | undefined, slo: SloRow): ReviewedIncident[] {
+/**
+ * Lists the unlogged incidents that logging on this SLO may move to the ledger. If the review has one service and
+ * nothing is logged yet, any SLO may take them.
+ */
+function movableIncidents(review: Review | undefined, slo: SloRow): ReviewedIncident[] {
   if (!review) return []
-  const isOpen = !hasSeveralServices(review) && review.subject.incidents.length === 0
-  return unloggedOf(review).filter((each) => isOpen || serviceOf(review, each).name === slo.name)
+  const fitsAnySlo = !hasSeveralServices(review) && review.subject.incidents.length === 0
+  return unloggedOf(review).filter((each) => fitsAnySlo || serviceOf(review, each).name === slo.name)
 }
 
-/** A call has only the times and shares of what a review was told, so the details come from there. */
-function entriesOf({ slo, words }: Part, values: Raw, review: Review | undefined, clock: Clock): Entry[] {
+/** Builds the entries to log. A call has only times and shares, so the details come from the review's matching incident. */
+function ledgerEntries({ slo, words }: SloTimes, values: Raw, review: Review | undefined, clock: Clock): Entry[] {
   const { name, when, phases, note = '', after, joins, ...others } = values
-  let left = movable(review, slo)
+  let unmatched = movableIncidents(review, slo)
   return readIncidents(words, phases !== undefined, others, clock).map(({ told, ...incident }) => {
-    const was = left.find((each) => isSameOutage(each, incident, clock))
-    left = left.filter((each) => each !== was)
+    const was = unmatched.find((each) => isSameOutage(each, incident, clock))
+    unmatched = unmatched.filter((each) => each !== was)
     return {
       slo,
       was: was?.id,
@@ -82,8 +89,11 @@ function entriesOf({ slo, words }: Part, values: Raw, review: Review | undefined
 const isWithinADay = (a: Incident, b: Incident): boolean =>
   a.startsAt - (b.endsAt ?? a.startsAt) <= DAY_MS && b.startsAt - (a.endsAt ?? b.startsAt) <= DAY_MS
 
-/** Incidents join the thread's review if it was told of them, they're within a day of it, or they're said to. Otherwise they're background. */
-function belongTo(review: Review | undefined, entries: readonly Entry[], joins: boolean): boolean {
+/**
+ * Decides whether logged incidents join the thread's review. They do if the review already has them, or if they're on
+ * its SLO and either within a day of it or marked with `joins`. Otherwise they're only background.
+ */
+function belongToReview(review: Review | undefined, entries: readonly Entry[], joins: boolean): boolean {
   if (!review?.incidents[0] || entries.some(({ was }) => was)) return true
   const { name } = (entries[0] as Entry).slo
   const isItsSlo = (review.subject.slo ?? name) === name || byService(review).some((service) => service.name === name)
@@ -94,17 +104,27 @@ function belongTo(review: Review | undefined, entries: readonly Entry[], joins: 
 function subjectAfter(before: Subject, review: Review | undefined, { logged }: Moved): Subject {
   const isSeveral = review && hasSeveralServices(review)
   const { name } = isSeveral ? serviceOf(review) : (logged[0] as Entry).slo
-  const own = review?.incidents.filter(({ service }) => !service) ?? []
+  const firstServiceIncidents = review?.incidents.filter(({ service }) => !service) ?? []
   const added = logged.flatMap(({ slo, incident }) => (slo.name === name ? incident : []))
-  const incidents = [...new Set([...own, ...added].flatMap(({ number }) => number || []))]
-  const left = unloggedOf({ incidents: own }).filter(({ id }) => !logged.some(({ was }) => was === id))
-  const told = left.flatMap((each) => each.told ?? [])
-  if (isSeveral) return { ...review.subject, incidents, told, saved: told }
+  const incidents = [...new Set([...firstServiceIncidents, ...added].flatMap(({ number }) => number || []))]
+  const stillUnlogged = unloggedOf({ incidents: firstServiceIncidents }).filter(
+    ({ id }) => !logged.some(({ was }) => was === id),
+  )
+  const outages = stillUnlogged.flatMap((each) => each.told ?? [])
+  if (isSeveral) return { ...review.subject, incidents, told: outages, saved: outages }
   const { zone, firstZone } = before
-  return { review: before.review, zone, firstZone, slo: name, incidents, told, ...(before.review && { saved: told }) }
+  return {
+    review: before.review,
+    zone,
+    firstZone,
+    slo: name,
+    incidents,
+    told: outages,
+    ...(before.review && { saved: outages }),
+  }
 }
 
-/** Names the services that stay unlogged, because they have no SLO that takes it. */
+/** Names the services that stay unlogged because they have no SLO on which the asker may log. */
 export function leftOutText(review: Review | undefined, context: Context): string {
   const services = review && hasSeveralServices(review) ? byService(review) : []
   const left = services.filter((each) => unloggedOf(each)[0] && !(each.slo && mayLog(each.slo, context.asker)))
@@ -112,26 +132,26 @@ export function leftOutText(review: Review | undefined, context: Context): strin
   return left[0] ? `I can't log ${names} without an SLO in this channel. Save one, and say “log it” again.` : ''
 }
 
-/** All outages are checked before the first is stored. */
+/** Logs the outages. It checks all of them before it stores the first. */
 export async function logIncident(values: Raw, context: Context): Promise<Reply> {
   const { subject: before = NO_SUBJECT } = context.thread
-  const known = hasOutage(before) || before.review ? await reviewOf(before, context) : undefined
-  const parts = await partsOf(values, known, context)
+  const existingReview = hasOutage(before) || before.review ? await reviewOf(before, context) : undefined
+  const parts = await timesToLog(values, existingReview, context)
   if (values.failed && parts.length > 1)
     throw badWhen('A count of failed events belongs to one service. Tell me which.')
   checkFailed(values.failed, parts[0]?.slo, sloCall('log', values))
   const clock = await clockForTimes(parts.map(({ words }) => words).join(';'), sloCall('log', values), context)
-  const entries = parts.flatMap((part) => entriesOf(part, values, known, clock))
-  const belongs = belongTo(known, entries, values.joins === 'yes')
-  // What the thread was told may have been logged elsewhere since.
+  const entries = parts.flatMap((part) => ledgerEntries(part, values, existingReview, clock))
+  const belongs = belongToReview(existingReview, entries, values.joins === 'yes')
+  // Somebody may have logged the thread's outage elsewhere in the meantime. An `after` of 0 checks the whole ledger for it.
   const wasTimed =
     before.told.some(({ from }) => from !== undefined) || entries.some(({ was }) => was && before.hasOthers)
   const after = values.after === undefined ? (wasTimed ? 0 : undefined) : Number(values.after)
-  // A mere calculation has no rows to move.
-  const review = belongs && before.review ? known : undefined
+  // A thread that has only calculated a budget has no stored review, so there are no rows to move.
+  const review = belongs && before.review ? existingReview : undefined
   const moved = await addToLedger({ entries, after, zone: clock.zone, review }, context)
 
-  const subject = belongs ? subjectAfter(before, known, moved) : before
+  const subject = belongs ? subjectAfter(before, existingReview, moved) : before
   const isMove = review && moved.added.length > 0 && moved.unlogged.length > 0
   const saved = isMove && {
     before: { ...review, subject: { ...subject, incidents: review.subject.incidents } },
@@ -154,12 +174,12 @@ export async function logIncident(values: Raw, context: Context): Promise<Reply>
   }
   const key = { ...placeKey(context.asker), review: '' }
   const empty = { key, subject: NO_SUBJECT, slo: parts[0]?.slo, incidents: [], lines: [], clock }
-  const record = belongs && known && (isNew || hasSeveralServices(known)) ? known : empty
+  const record = belongs && existingReview && (isNew || hasSeveralServices(existingReview)) ? existingReview : empty
   const receipt = { before: record, after: recordAfter(record, moved), lead: isNew ? undefined : 'I already have' }
   return withReceipt(figures, { ...receipt, remark: leftOutText(review, context) }, context)
 }
 
-/** The record with the logged incidents in place of those that they were. */
+/** Returns the record with each newly logged incident in place of its unlogged version. */
 function recordAfter(before: Snapshot, { logged }: Moved): Snapshot {
   const slo = hasSeveralServices(before) ? before.slo : logged[0]?.slo
   const added = logged.map((entry): ReviewedIncident => {

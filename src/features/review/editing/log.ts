@@ -1,4 +1,4 @@
-// Logs the outages of a review. If its service has no SLO yet, it asks for the name and the target, and saves that on the way.
+// Logs the outages of a review. If its service has no SLO yet, it asks for the name and the target, and saves the SLO first.
 
 import { type Call, defined, homeCall, printJson, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -67,7 +67,7 @@ const log = form({
   },
 })
 
-/** The button "Log it". However many people press it, the incident is logged once. */
+/** Handles the "Log it" button. However many people press it, the incident is logged once. */
 const once = form({
   about: 'Log an incident unless somebody just did',
   hidden: 'plumbing',
@@ -81,10 +81,10 @@ const once = form({
   run: (values, context) => logIncident(defined(values), context),
 })
 
-/** A period is kept in hours, and a window is in days. */
+/** Converts a period, which is stored in hours, to the days that an SLO's window uses. */
 export const inDays = (period: string): string => period.replace(/^(\d+)h$/, (_, hours) => `${hours / 24}d`)
 
-/** Whether there's an SLO to log on: that of the review's service if it names one, and else any. */
+/** Checks that there's an SLO to log on. If the review names a service, it must be that service's SLO. */
 async function hasSlo(context: Context): Promise<boolean> {
   const [slos, service] = [await slosOf(context), context.thread.subject?.service]
   return service === undefined ? slos.length > 0 : findName(service, slos) !== undefined
@@ -106,11 +106,11 @@ export const logFirst = form({
   async run({ name }, context, { target, window, ...values }): Promise<Reply> {
     const when = values.when ?? printOutages(context.thread.subject?.told ?? [])
     if (!when) throw new Refusal('changed-since', "There's nothing to log any more.", '/slo incidents')
-    // Whoever presses second mustn't change the target that the first has saved.
+    // If two people press the button, the second mustn't change the target that the first has saved.
     const saved = (await hasSlo(context)) ? undefined : await set.call(defined({ name, target, window }), context)
     const logged = await once.call({ ...values, name, when, after: '0' }, context)
     if (!saved) return logged
-    // Without its SLO the thread has no target, so that's told again.
+    // Undo removes the SLO and with it the thread's target, so it also gives that target back to the thread.
     const undos = [
       sloCall('tell', { when: values.when, share: values.share, target, window }),
       saved.thread?.undo,
@@ -126,7 +126,7 @@ export const logFirst = form({
   },
 })
 
-/** The button "Log it" under a question back. */
+/** Handles the "Log it" button under a question from the bot. It saves an SLO first if there's none. */
 export const logOnce: typeof once = {
   ...once,
   async call(raw, context) {
@@ -135,16 +135,17 @@ export const logOnce: typeof once = {
   },
 }
 
-/** The call that saves the thread's target and logs, and that target in words if the thread has one. */
-function firstSlo(values: Raw, { thread }: Context): { readonly call: Call; readonly promise?: string } {
-  const { target: percent, window: asked = '30d', told = [] } = thread.subject ?? {}
-  // Whoever asked about December holds their SLO over calendar months.
-  const over = /^\d{4}-\d\d\b/.test(asked) || monthOf(asked) > 0 ? 'calendar month' : inDays(asked)
-  const held = unlessRefused(() => readWindow(over))
-  // The thread's outage may be corrected before the answer comes.
-  const when = values.when === printOutages(told) ? undefined : values.when
-  const call = sloCall('log-first', { ...values, when, target: percent?.toString(), window: held && over })
-  return { call, ...(percent && { promise: promiseText({ target: String(percent), window: held ?? '30d' }) }) }
+/** Builds the call that saves the thread's target as an SLO and logs on it. `promise` is that target in words, if there is one. */
+function firstSloCall(values: Raw, { thread }: Context): { readonly call: Call; readonly promise?: string } {
+  const { target: percent, window: threadWindow = '30d', told: outages = [] } = thread.subject ?? {}
+  const namesMonth = /^\d{4}-\d\d\b/.test(threadWindow) || monthOf(threadWindow) > 0
+  // Somebody who asked about a month, such as December, measures their SLO over calendar months.
+  const windowText = namesMonth ? 'calendar month' : inDays(threadWindow)
+  const validWindow = unlessRefused(() => readWindow(windowText))
+  // Leave the thread's times out of the call, because somebody may correct them before the answer comes.
+  const when = values.when === printOutages(outages) ? undefined : values.when
+  const call = sloCall('log-first', { ...values, when, target: percent?.toString(), window: validWindow && windowText })
+  return { call, ...(percent && { promise: promiseText({ target: String(percent), window: validWindow ?? '30d' }) }) }
 }
 
 /**
@@ -155,7 +156,7 @@ async function logOnFirstSlo(given: Raw, context: Context): Promise<Reply | unde
   const { subject, service } = context.thread
   const values = defined({ name: subject?.service ?? service, ...given })
   if (!subject?.told[0] || (await hasSlo(context))) return undefined
-  const { call, promise } = firstSlo(values, context)
+  const { call, promise } = firstSloCall(values, context)
   const isStated = promise && call.raw.window && values.name && values.name === subject.service
   if (isStated) return logFirst.call(call.raw, context)
   const why = `I log incidents under an SLO, and none is saved ${subject.service ? 'for it' : 'here'}.`
@@ -170,7 +171,7 @@ async function logOnFirstSlo(given: Raw, context: Context): Promise<Reply | unde
 const noSlo = (review: Review, context: Context): Refusal =>
   new Refusal('no-slo', leftOutText(review, context), SET_EXAMPLE)
 
-/** Without a time, it logs what the thread was told. */
+/** Implements /slo log. Without a time, it logs the thread's unlogged outages. */
 export const logOutage: typeof log = {
   ...log,
   about: "Log an incident. Without a time, the outage of this thread's review",
@@ -207,11 +208,13 @@ export const logReview = form({
       name: args.name ?? subject.slo ?? subject.service,
       when: printOutages(subject.told),
     })
-    const own = { ...context, thread: { ...context.thread, subject } }
+    const reviewContext = { ...context, thread: { ...context.thread, subject } }
     const isSeveral = hasSeveralServices(review) && loggableParts(review, context)[0]
-    const reply = await (isSeveral ? once.call({ after: '0' }, own) : logOnce.call({ ...raw, after: '0' }, own))
+    const reply = await (isSeveral
+      ? once.call({ after: '0' }, reviewContext)
+      : logOnce.call({ ...raw, after: '0' }, reviewContext))
     const { changed } = reply
-    // The card has counted this outage all along.
+    // The card counted this outage before it was logged, so logging it isn't a major change.
     return changed ? { ...reply, changed: { ...changed, what: `logged as ${changed.what}`, isMajor: false } } : reply
   },
 })

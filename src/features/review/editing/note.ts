@@ -35,14 +35,14 @@ import { addedReply } from './reply.ts'
 import { checkTimesAreClear, draftsOf, liveTimeOf, timedLine, timeOfLine } from './timed-line.ts'
 import { clockForOptions, type Reading } from './zones.ts'
 
-/** A note with one time of day, during the incident, belongs in its timeline. */
-function isDuring(note: string, review: Review, zone: string): boolean {
+/** Checks whether a note has exactly one time of day and it falls within an incident. Such a note belongs in the timeline. */
+function isDuringIncident(note: string, review: Review, zone: string): boolean {
   const [stamp, other] = stampsIn(note)
   const at = stamp && !other && !stamp.until ? timedLine(note, review, zone).at : undefined
   return at !== undefined && review.incidents.some((incident) => incident.clocked && distanceTo(incident, at) === 0)
 }
 
-/** When a timeline that counts from "T+0" began, or when one line happened. */
+/** Reads the `time` option, which says when one line happened, or when a timeline that counts from "T+0" began. */
 const time: Kind<string> = {
   ...freeText,
   expects: 'a time such as 14:22',
@@ -52,12 +52,12 @@ const time: Kind<string> = {
       text,
       (words) => meansNow(words) || stampsIn(words).some(({ from, to }) => to - from === words.length),
     ),
-  answer: ({ text: said, asks }) => {
-    const [stamp, other] = stampsIn(said)
-    if (!stamp && meansNow(said)) return 'now'
-    return stamp && !other && !asks && foreignWords(said.replace(/\bT\d?\b/i, '').replace(JUST_NOW, '')).length === 0
-      ? said.slice(stamp.from, stamp.to)
-      : undefined
+  answer: ({ text, asks }) => {
+    const [stamp, other] = stampsIn(text)
+    if (!stamp && meansNow(text)) return 'now'
+    if (!stamp || other || asks) return undefined
+    const isOnlyTime = foreignWords(text.replace(/\bT\d?\b/i, '').replace(JUST_NOW, '')).length === 0
+    return isOnlyTime ? text.slice(stamp.from, stamp.to) : undefined
   },
 }
 
@@ -93,37 +93,40 @@ export const noteForm = form({
   },
 })
 
-interface Kept extends Pick<Draft, 'author' | 'link' | 'owner' | 'due' | 'ticket'> {
+interface TextToKeep extends Pick<Draft, 'author' | 'link' | 'owner' | 'due' | 'ticket'> {
   readonly text: string
   readonly kind: LineKind | undefined
   readonly time: string | undefined
 }
 
-/** "Okay, todos! …" and "one task for me, …" are labels that lack their colon. "Create a task, …" is an action itself. */
-const afterLeadIn = (text: string): readonly LineToKeep[] =>
+/**
+ * Finds the actions after a label that lacks its colon, such as "Okay, todos! …" or "one task for me, …". In "Create a
+ * task, …" the first words aren't a label but part of the action.
+ */
+const actionsAfterLeadIn = (text: string): readonly LineToKeep[] =>
   [...text.matchAll(/[,!] /g)]
     .slice(0, 2)
     .map(({ index }) => linesToKeep(`${text.slice(0, index)}:${text.slice(index + 1)}`))
     .find((lines) => lines[0] && lines.every(({ kind, isLoose }) => kind === 'action' && !isLoose)) ?? []
 
-/** Without a kind, the text's labels say what its lines are. */
-function linesIn({ text, kind, time }: Kept): readonly LineToKeep[] {
-  const labelled = kind === 'action' && !beginsWithVerb(text) ? afterLeadIn(text) : kind ? [] : linesToKeep(text)
+/** Splits the text into lines to keep. If no kind is given, the labels in the text decide each line's kind. */
+function splitIntoLines({ text, kind, time }: TextToKeep): readonly LineToKeep[] {
+  const labelled = kind === 'action' && !beginsWithVerb(text) ? actionsAfterLeadIn(text) : kind ? [] : linesToKeep(text)
   if (labelled.length > 0) return labelled
-  const usual = kind ?? (time !== undefined || stampsIn(text)[0]?.from === 0 ? 'timeline' : 'note')
+  const defaultKind = kind ?? (time !== undefined || stampsIn(text)[0]?.from === 0 ? 'timeline' : 'note')
   const lines = text.split('\n').filter((each) => each.trim() !== '')
   // A list's heading isn't one of its items. But "Affected regions:" says something, so it stays.
   const [first = '', second = ''] = lines
   const isHeading =
-    first.endsWith(':') && BULLET.test(second) && (usual === 'action' || first.split(/\W+/).some(kindOfLabel))
+    first.endsWith(':') && BULLET.test(second) && (defaultKind === 'action' || first.split(/\W+/).some(kindOfLabel))
   const parts = isHeading ? lines.slice(1) : lines
-  const isList = usual === 'action' || parts.every((each) => BULLET.test(each) || stampsIn(each)[0]?.from === 0)
+  const isList = defaultKind === 'action' || parts.every((each) => BULLET.test(each) || stampsIn(each)[0]?.from === 0)
   return isList && lines[1]
-    ? parts.map((each) => ({ kind: usual, text: each.replace(BULLET, '') }))
-    : [{ kind: usual, text: parts.join(' ') }]
+    ? parts.map((each) => ({ kind: defaultKind, text: each.replace(BULLET, '') }))
+    : [{ kind: defaultKind, text: parts.join(' ') }]
 }
 
-/** The clock of a single line's time. If that has to be asked about, the answer comes back in `time`. */
+/** Picks the clock for reading a single line's time. If the bot has to ask for the zone, the answer comes back in `time`. */
 async function clockForLines(
   lines: readonly LineToKeep[],
   time: string | undefined,
@@ -133,20 +136,20 @@ async function clockForLines(
 ): Promise<Reading> {
   const [only, ...others] = lines
   const [stamp] = only?.kind === 'timeline' && others.length === 0 ? stampsIn(only.text) : []
-  const own = stamp && only?.text.slice(stamp.from, stamp.to)
-  const answered = own && time?.startsWith(`${own} `) && zoneNamed(time.slice(own.length + 1))
-  if (answered) return { clock: { now: review.clock.now, zone: answered }, remark: '' }
-  // A line is kept even if nobody has told their zone, because it spends nothing.
+  const timeInText = stamp && only?.text.slice(stamp.from, stamp.to)
+  const answeredZone = timeInText && time?.startsWith(`${timeInText} `) && zoneNamed(time.slice(timeInText.length + 1))
+  if (answeredZone) return { clock: { now: review.clock.now, zone: answeredZone }, remark: '' }
+  // A line spends no budget, so it's kept even if nobody has set a zone.
   if (review.clock.isAssumed) return { clock: review.clock, remark: '' }
-  return clockForOptions(['time'], withArguments(call, { time: time ?? own }), review, context)
+  return clockForOptions(['time'], withArguments(call, { time: time ?? timeInText }), review, context)
 }
 
-/** @param call is offered for each incident, if it isn't clear which one is meant */
-export async function keepText(given: Kept, which: Which, context: Context, call: Call): Promise<Reply> {
+/** Adds a text to the review. If it isn't clear which incident is meant, it offers `call` for each one. */
+export async function keepText(given: TextToKeep, which: Which, context: Context, call: Call): Promise<Reply> {
   const { text: typed, kind, time, ...more } = given
   const postmortem = !kind || kind === 'timeline' ? readPostmortem(typed) : undefined
   if (postmortem?.timeline) return keepPostmortem(postmortem, findTimeline(typed)?.request ?? '', which, context)
-  const lines = linesIn(given)
+  const lines = splitIntoLines(given)
   const isTimeline = kind
     ? kind === 'timeline'
     : linesToKeep(typed).every((line) => line.kind === 'timeline') && !typed.includes('\ntimeline: ')
@@ -168,19 +171,19 @@ export async function keepText(given: Kept, which: Which, context: Context, call
   checkTimesAreClear([time, ...timed], call, { ...review, clock })
   const at = time === undefined ? undefined : timeOfLine(time, { ...review, clock }, zone)
   const source = { link: more.link ?? (await context.asker.link?.()), author: more.author }
-  // The first zone of its lines is the review's, so the writer's mustn't be stored.
-  const shown = clock !== review.clock && { zone: review.clock.zone }
-  const editsOf = (given: LineToKeep): Edit[] => {
+  // A review takes its zone from the first line that has one, so store the review's zone and not the writer's.
+  const reviewZone = clock !== review.clock && { zone: review.clock.zone }
+  const editsForLine = (given: LineToKeep): Edit[] => {
     const old = given.replaces && linesOf(review, given.kind).at(-1)
     if (old) return [{ op: 'change-line', id: old.id, set: { text: given.text } }]
-    const isEvent = given.kind === 'note' && !kind && isDuring(given.text, review, zone)
+    const isEvent = given.kind === 'note' && !kind && isDuringIncident(given.text, review, zone)
     const line = isEvent ? { ...given, kind: 'timeline' as const } : given
-    const ofAction = line.kind === 'action' && drop({ owner: more.owner, due: more.due, ticket: more.ticket })
+    const actionFields = line.kind === 'action' && drop({ owner: more.owner, due: more.due, ticket: more.ticket })
     return draftsOf(line, { ...review, clock }, context, at ?? liveTimeOf(line, review), zone).map((draft) =>
-      addLine({ ...draft, ...source, ...ofAction, ...shown }),
+      addLine({ ...draft, ...source, ...actionFields, ...reviewZone }),
     )
   }
-  const saved = await saveEdits(review, lines.flatMap(editsOf), context)
+  const saved = await saveEdits(review, lines.flatMap(editsForLine), context)
   return keptReply(saved, remark, context)
 }
 

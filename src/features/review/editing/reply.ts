@@ -1,4 +1,4 @@
-// Saves edits, and replies with a receipt and one Undo. Also says what edits would do, for the question before a drastic one.
+// Saves edits, and replies with a receipt and one Undo. It also previews edits, so that the bot can ask before a drastic one.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
@@ -42,23 +42,23 @@ import { changesUnlogged, undoCall } from '../record/undo.ts'
 import { type Figures, figuresOf } from '../views/state.ts'
 import { linesLeftBehind } from './left-behind.ts'
 
-/** What became of logged incidents in a word, for the channel that owns them. */
-function leadOf({ before, review, changes }: Saved): string {
+/** Picks the verb that tells the SLO's channel what happened to its logged incidents. */
+function leadVerb({ before, review, changes }: Saved): string {
   if (!changes.some(({ spends }) => spends)) return 'Noted for'
   if (isRunning(before)) return isRunning(review) ? 'Updated' : 'Ended'
   return isRunning(review) ? 'Reopened' : 'Corrected'
 }
 
 interface Extras extends Pick<Receipt, 'lead'> {
-  /** What the record doesn't show, such as how a time was read. */
+  /** A sentence about something that the record doesn't show, such as how a time was read. */
   readonly remark?: string
-  /** Another reading of the same words, or a next step. */
+  /** A button that offers another reading of the same words, or a next step. */
   readonly instead?: Choice | undefined
-  /** Throws a Refusal if the review, as it's stored by now, mustn't get these edits. */
+  /** Gets the review as it's stored now, and throws a Refusal if the edits mustn't be applied to it. */
   readonly check?: (stored: Review) => void
   /** The SLO's name as it was typed. */
   readonly name?: string | undefined
-  /** The service and the target that the thread had, if the call has given the review new ones before its edits. */
+  /** The thread's previous service and target, if the call replaced them before making its edits. */
   readonly oldTerms?: Pick<Review, 'service' | 'target'>
 }
 
@@ -72,11 +72,11 @@ export async function editReply(
   const figures = await figuresAfter(saved, edits, extras, context)
   const before = { ...saved.before, ...extras.oldTerms }
   const reply = withChanged(withReceipt(figures, { ...extras, before, after: saved.review }, context), saved, context)
-  const next = extras.instead ?? leftBehind(saved)
+  const next = extras.instead ?? moveLinesChoice(saved)
   return next ? withFirstButton(reply, context.button(next.label, next.call)) : reply
 }
 
-/** The reply with the receipt that its text is drawn from, once all calls of the message are made. */
+/** Attaches a receipt to the reply. The text is rendered from the receipts once all calls of the message have run. */
 export function withReceipt(
   { reply, balances }: Figures,
   { before, after, lead, remark }: Pick<Receipt, 'before' | 'after' | 'lead'> & Pick<Extras, 'remark'>,
@@ -86,13 +86,13 @@ export function withReceipt(
   return { ...reply, receipts: [{ before, after, isDetour, lead, balances, remarks: present([remark]) }] }
 }
 
-function leftBehind({ before, review: { incidents }, lines }: Saved): Choice | undefined {
+function moveLinesChoice({ before, review: { incidents }, lines }: Saved): Choice | undefined {
   if (incidents.length !== before.incidents.length || lines.some(({ kind }) => kind === 'timeline')) return undefined
   const [move] = before.incidents.flatMap((old, nth) => linesLeftBehind(old, incidents[nth] ?? old, before) ?? [])
   return move && { ...move, label: `${move.label} too` }
 }
 
-/** The incidents that these edits named and left as they were. After a join that's the one that had the others inside it. */
+/** Lists the incidents that the edits named but didn't change. After a join, that's an incident that already covered the others. */
 function unchangedBy(edits: readonly Edit[], { review, changes, incidents }: Saved): readonly ReviewedIncident[] {
   const isNamed = (id: number) => (edit: Edit) =>
     edit.op === 'join-incidents'
@@ -104,7 +104,7 @@ function unchangedBy(edits: readonly Edit[], { review, changes, incidents }: Sav
 const changesBudget = ({ before, review, changes }: Saved): boolean =>
   changes.some(({ spends }) => spends) || before.slo?.key !== review.slo?.key || before.target !== review.target
 
-/** Only a change to the budget shows the budget. The JSON of any other change has it all the same. */
+/** Shows the budget only if the edits changed it. The JSON answer has the budget either way. */
 async function figuresAfter(saved: Saved, edits: readonly Edit[], extras: Extras, context: Context): Promise<Figures> {
   const figures = await allFigures(saved, edits, extras, context)
   if (extras.lead || extras.oldTerms || changesBudget(saved)) return figures
@@ -114,8 +114,8 @@ async function figuresAfter(saved: Saved, edits: readonly Edit[], extras: Extras
 
 const withoutBudget = (reply: Reply): Figures => ({ reply, balances: new Map() })
 
-/** The services whose incidents now spend something else. */
-function servicesHit({ before, review }: Saved): string[] {
+/** Names the services whose incidents now spend a different amount of budget. */
+function affectedServices({ before, review }: Saved): string[] {
   return pairedIncidents(before, review).flatMap(({ old, next }) => {
     const [from, to] = [old && serviceOf(before, old), next && serviceOf(review, next)]
     const isSame = old && next && !differenceText(old, next, review.clock) && isDeepStrictEqual(from, to)
@@ -129,11 +129,12 @@ async function allFigures(saved: Saved, edits: readonly Edit[], extras: Extras, 
   const thread = { ...threadAfter(review, context), undo }
   const unchanged = unchangedBy(edits, saved)
   const rows = [...incidents, ...loggedOf({ incidents: unchanged }).map((each) => ({ ...each, revision: undefined }))]
-  const isOfUnlogged = changesUnlogged(saved) || unchanged.length > 0 || extras.oldTerms !== undefined
-  if ((hasSeveralServices(review) || hasSeveralServices(before)) && (rows.length > 0 || isOfUnlogged))
-    return figuresOf(review, undo, context, extras.lead ? undefined : servicesHit(saved))
+  const touchesUnlogged = changesUnlogged(saved) || unchanged.length > 0 || extras.oldTerms !== undefined
+  const involvesSeveralServices = hasSeveralServices(review) || hasSeveralServices(before)
+  if (involvesSeveralServices && (rows.length > 0 || touchesUnlogged))
+    return figuresOf(review, undo, context, extras.lead ? undefined : affectedServices(saved))
   if (review.slo && rows.length > 0) return loggedFigures(rows, review.slo, saved, thread, extras, context)
-  if (isOfUnlogged) return figuresOf(review, undo, context)
+  if (touchesUnlogged) return figuresOf(review, undo, context)
   const change = changes.length === 0 ? 'none' : lines.every(({ removed }) => removed) ? 'dropped' : 'changed'
   return withoutBudget(linesReply('', change, lines, thread, context))
 }
@@ -154,7 +155,7 @@ async function loggedFigures(
     clock: review.clock,
     name,
   }
-  const [lead, shown] = kept.length > 0 ? [leadOf(saved), kept] : ['Removed', rows]
+  const [lead, shown] = kept.length > 0 ? [leadVerb(saved), kept] : ['Removed', rows]
   const { reply, balance } = await ledgerChange(lead, shown, slo, context, more)
   const isStillReviewed = review.incidents.length > 0 && subject
   return {
@@ -164,7 +165,7 @@ async function loggedFigures(
 }
 
 /** Tells the SLO's channel of the logged incidents that have changed. */
-function noticesOf({ before, incidents }: Saved): NonNullable<Reply['notices']> {
+function channelNotices({ before, incidents }: Saved): NonNullable<Reply['notices']> {
   return byService(before).flatMap(({ slo }) => {
     const all = incidents
       .filter((row) => row.place === slo?.place && row.slo === slo.key)
@@ -173,7 +174,7 @@ function noticesOf({ before, incidents }: Saved): NonNullable<Reply['notices']> 
   })
 }
 
-/** The reply, with who changed what for the review's card. */
+/** Adds who changed what to the reply, for the review's card to show. */
 export function withChanged(reply: Reply, saved: Saved, { asker }: Context): Reply {
   const { changes } = saved
   const what = [...new Set(changes.map((change) => change.what))]
@@ -184,12 +185,12 @@ export function withChanged(reply: Reply, saved: Saved, { asker }: Context): Rep
     isMajor: changes.some(({ spends, removes }) => spends || removes),
     undo: reply.thread?.undo,
   }
-  return { notices: noticesOf(saved), ...reply, changed }
+  return { notices: channelNotices(saved), ...reply, changed }
 }
 
-/** Tells the channel what became of some lines. It has an Undo if the thread has one. */
+/** Tells the channel what happened to some lines. The reply has an Undo button if `thread.undo` is set. */
 export function linesReply(
-  said: string,
+  message: string,
   change: z.infer<typeof linesAnswer>['change'],
   lines: readonly ReviewLine[],
   thread: Thread,
@@ -200,13 +201,13 @@ export function linesReply(
   const answer: z.infer<typeof linesAnswer> = { type: 'review-lines', change, lines: lines.map(fieldsOfLine) }
   return {
     public: true,
-    blocks: [...present([said && text(said)]), ...buttons([next, undo && context.button('Undo', undo)])],
+    blocks: [...present([message && text(message)]), ...buttons([next, undo && context.button('Undo', undo)])],
     answer,
     thread: { ...thread, undo },
   }
 }
 
-/** The reply to lines that were just added. `thread` has what else the thread should remember. */
+/** Builds the reply for lines that were just added. `thread` has anything else that the thread should remember. */
 export function addedReply(
   saved: Saved,
   context: Context,
@@ -222,10 +223,10 @@ export function addedReply(
   return withChanged(withReceipt(withoutBudget(reply), { before, after, remark }, context), saved, context)
 }
 
-/** An incident that has been over for longer isn't reopened without a question. */
+/** The bot asks before it reopens an incident that ended longer ago than this. */
 const LIVE_MS = 4 * 3_600_000
 
-/** What these edits would remove or change. Undefined if they do nothing. */
+/** Describes what the edits would remove or change. Returns undefined if they do nothing. */
 export function effectOf(before: Review, edits: readonly Edit[], call: Call): Effect | undefined {
   const after = applyEdits(before, edits)
   const { clock } = before
@@ -238,7 +239,7 @@ export function effectOf(before: Review, edits: readonly Edit[], call: Call): Ef
   }
   const old = before.incidents.find((incident) => !after.incidents.includes(incident))
   const changes = changesBetween(before, after)
-    .map(({ said }) => said)
+    .map((change) => change.said)
     .join(' ')
   if (!old) return changes ? { question: `Should I make this change? ${changes}`, call } : undefined
   const next = after.incidents.find(({ id }) => id === old.id)
@@ -247,9 +248,9 @@ export function effectOf(before: Review, edits: readonly Edit[], call: Call): Ef
   const isGone = ({ startsAt, endsAt }: Incident): boolean =>
     phasesBetween(phasesOf(next), startsAt, endsAt ?? now).length === 0
   // A new start or end may cut a whole phase off.
-  if (old.phases && phasesOf(next).length < old.phases.length && phasesOf(old).some(isGone))
-    return { question, call, removes: true }
-  // How long it has been running so far says nothing yet.
+  const losesPhase = old.phases && phasesOf(next).length < old.phases.length && phasesOf(old).some(isGone)
+  if (losesPhase) return { question, call, removes: true }
+  // The length of a running incident isn't final, so it can't show how drastic the change is.
   const isLive = old.endsAt === null || (next.endsAt === null && now - old.endsAt < LIVE_MS)
   const extent = (each: Incident) => ({
     length: isLive ? 1 : lengthOf(each, now),

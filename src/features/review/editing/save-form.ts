@@ -1,4 +1,6 @@
-// Saves the form of a review. It writes only the fields that were changed, so two people can edit at once, and asks if both changed the same.
+// Saves a review's form.
+//
+// It writes only the fields that changed, so two people can edit at once. It asks if both changed the same field.
 
 import { defined, sloCall } from '../../../declarations/call.ts'
 import type { Form } from '../../../declarations/command.ts'
@@ -34,10 +36,10 @@ import { editReply } from './reply.ts'
 import { askIfStale } from './stale-form.ts'
 import { draftsOf } from './timed-line.ts'
 
-type Changed = ReadonlyMap<string, string>
+type ChangedFields = ReadonlyMap<string, string>
 
-/** Says at which field a value is wrong. */
-function at<T>(field: string | ((option?: string) => string), make: () => T): T {
+/** Runs `make` and points any Refusal at this field, so that the form shows the error there. */
+function blameField<T>(field: string | ((option?: string) => string), make: () => T): T {
   try {
     return make()
   } catch (error) {
@@ -52,22 +54,24 @@ function at<T>(field: string | ((option?: string) => string), make: () => T): T 
   }
 }
 
-/** The values of these declared fields, for those that were changed. `nameOf` gives a field's name in the form. */
+/** Reads the values of those declared fields that changed. `formFieldName` gives a field's name in the form. */
 function changedValues<Name extends string>(
   fields: Readonly<Record<Name, FieldDeclaration>>,
-  nameOf: (name: Name) => string,
-  changed: Changed,
+  formFieldName: (name: Name) => string,
+  changed: ChangedFields,
   context: Context,
 ): { [N in Name]?: string } {
   const values = entriesOf(fields).flatMap(([name, { kind }]) => {
-    const typed = changed.get(nameOf(name))
-    return typed === undefined ? [] : [[name, typed && at(nameOf(name), () => kind.read(typed, context))]]
+    const typed = changed.get(formFieldName(name))
+    return typed === undefined
+      ? []
+      : [[name, typed && blameField(formFieldName(name), () => kind.read(typed, context))]]
   })
   return Object.fromEntries(values)
 }
 
-/** The first outage of a review that has none. */
-function firstIncident(changed: Changed, review: Review): Edit[] {
+/** Builds the edits that add the first outage to a review that has none. */
+function firstIncident(changed: ChangedFields, review: Review): Edit[] {
   const { clock } = review
   if (!['start', 'end', 'phases'].some((name) => changed.has(name))) return []
   const moment = (name: string): string => {
@@ -80,13 +84,13 @@ function firstIncident(changed: Changed, review: Review): Edit[] {
     phases ||
     (meansRunning(changed.get('end') ?? '') ? `since ${moment('start')}` : `${moment('start')} to ${moment('end')}`)
   const share = changed.get('share') || undefined
-  return at(
+  return blameField(
     (option) => (option === 'share' ? option : phases ? 'phases' : 'end'),
     () => readIncidents(times, true, { share }, clock).map((incident) => ({ op: 'add-incident', incident })),
   )
 }
 
-function incidentChanges(changed: Changed, given: Review, context: Context): Edit[] {
+function incidentChanges(changed: ChangedFields, given: Review, context: Context): Edit[] {
   const added = given.incidents.length === 0 ? firstIncident(changed, given) : []
   const review = applyEdits(given, added)
   const edits = review.incidents.flatMap((incident, nth): Edit[] => {
@@ -108,25 +112,25 @@ function incidentChanges(changed: Changed, given: Review, context: Context): Edi
       note: value('note', ''),
       ...changedValues(INCIDENT_FIELDS, (name) => name + suffix, changed, context),
     }
-    const blamed = (option = ''): string =>
+    const fieldToBlame = (option = ''): string =>
       (option in values ? option : (['phases', 'end', 'start', 'share'].find((name) => value(name)) ?? 'start')) +
       suffix
-    return at(blamed, () => {
-      const own = incidentEdits(
+    return blameField(fieldToBlame, () => {
+      const editsForIncident = incidentEdits(
         values,
         incident,
         review,
         review.clock,
         sloCall('edit', { ...drop(values), ...namingOf(incident, review) }),
       )
-      checkTimes(review, applyEdits(review, own))
-      return own
+      checkTimes(review, applyEdits(review, editsForIncident))
+      return editsForIncident
     })
   })
   return [...added, ...edits]
 }
 
-function lineChanges(line: ReviewLine, changed: Changed, review: Review, context: Context): Edit[] {
+function lineChanges(line: ReviewLine, changed: ChangedFields, review: Review, context: Context): Edit[] {
   const [typed, state] = [changed.get(`line-${line.id}`), changed.get(`state-${line.id}`)]
   const action = changedValues(ACTION_FIELDS, (name) => `${name}-${line.id}`, changed, context)
   if (typed === '') return [{ op: 'drop-line', id: line.id }]
@@ -139,12 +143,14 @@ function lineChanges(line: ReviewLine, changed: Changed, review: Review, context
     ...action,
     ...(state && { state: state === 'done' ? ('done' as const) : ('open' as const) }),
   }
-  return at(`${typed === undefined ? 'due' : 'line'}-${line.id}`, () => lineEdits(line, values, review, context))
+  return blameField(`${typed === undefined ? 'due' : 'line'}-${line.id}`, () =>
+    lineEdits(line, values, review, context),
+  )
 }
 
 const RECORDED_OPTIONS = { ...POINTER, shown: optional(freeText, "The form's zone, and a hash of each of its fields") }
 
-/** Its fields are as many as the review has lines, so it reads them by itself. */
+/** Saves the form. Its fields depend on the review's lines, so they can't be declared as options and are read here. */
 export const recorded: Form<typeof RECORDED_OPTIONS> = {
   about: 'Save the changes to a review',
   hidden: 'plumbing',
@@ -190,9 +196,12 @@ export const recorded: Form<typeof RECORDED_OPTIONS> = {
       const current = fields.map((each) => (each.name === 'zone' ? { ...each, value: zoneNow } : each))
       askIfStale({ pointer: defined(pointer), zone, hashes, changed }, current)
     }
-    const own = { ...context, thread: { ...context.thread, subject: context.thread.subject ?? found.subject } }
+    const reviewContext = {
+      ...context,
+      thread: { ...context.thread, subject: context.thread.subject ?? found.subject },
+    }
     if (edits.length === 0)
       return { private: true, blocks: [text('Nothing changed.')], answer: { type: 'review-form' } }
-    return editReply(found, edits, own, { check })
+    return editReply(found, edits, reviewContext, { check })
   },
 }

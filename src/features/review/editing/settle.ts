@@ -1,4 +1,4 @@
-// Answers the buttons under a correction that an earlier release asked about. Each has its whole change in its key.
+// Handles the buttons with which an earlier release asked to confirm a correction. Each button's key has the whole change.
 
 import { defined } from '../../../declarations/call.ts'
 import { form } from '../../../declarations/form.ts'

@@ -1,4 +1,6 @@
-// Shows a review's lines to the channel of its SLO, after a question that names that channel. Nothing else lets a line leave its place.
+// Shares a review's lines with the channel of its SLO, after a confirmation that names the channel.
+//
+// This is the only way that a line becomes visible outside the channel where it was written.
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Asker } from '../../../declarations/context.ts'
@@ -23,7 +25,7 @@ import { linesReply } from './reply.ts'
 const isShareable = (line: ReviewLine, { workspace, place }: SloRow, { key }: Review): boolean =>
   line.place === key.place && line.incident !== null && !mayRead({ workspace, place }, line)
 
-/** The card's button, if the review has lines that its SLO's channel can't read. */
+/** Builds the card's "Share lines" button, if the review has lines that its SLO's channel can't read. */
 export function shareChoice(review: Review, asker: Asker): Choice | undefined {
   const { slo, lines } = review
   if (!slo || !mayLog(slo, asker) || !lines.some((line) => isShareable(line, slo, review))) return undefined
@@ -65,7 +67,7 @@ export const shareLines = form({
     const others = rows.filter((line) => mayRead(slo, line))
     if (!(await withStore(context, ({ reviews }) => reviews.share(renumbered(lines, others), slo.place))))
       throw changedSince()
-    const said = `Everybody in ${channel} can now read ${count} of this review. New lines stay in here.`
-    return linesReply(said, 'none', [], threadAfter(review, context), context)
+    const message = `Everybody in ${channel} can now read ${count} of this review. New lines stay in here.`
+    return linesReply(message, 'none', [], threadAfter(review, context), context)
   },
 })

@@ -7,11 +7,11 @@ import { changedSince } from '../record/edits.ts'
 import { fieldsReplacedBy, hashOf, NEW_LINES, UNTOUCHED } from '../views/record-form.ts'
 
 export interface SentForm {
-  /** The options that say which review it's for. */
+  /** The options that identify the form's review. */
   readonly pointer: Raw
-  /** The zone in which it showed its times. */
+  /** The zone in which the form showed its times. */
   readonly zone: string
-  /** The hash of each field's value when it was opened. */
+  /** The hash of each field's value when the form was opened. */
   readonly hashes: ReadonlyMap<string, string>
   /** The fields that its sender changed, with their new values. */
   readonly changed: ReadonlyMap<string, string>
@@ -23,7 +23,7 @@ const GONE = '-'
 
 const valueText = (value: string | undefined): string => (value ? quoted(value, 100) : 'empty')
 
-/** Throws a Refusal that offers both versions if the form changes a field that isn't as the form showed it any more. */
+/** Throws a Refusal that offers both versions if the sender changed a field that somebody else has changed in the meantime. */
 export function askIfStale(sent: SentForm, current: readonly Field[]): void {
   const fields = new Map(current.map((field) => [field.name, field]))
   const hashNow = (name: string): string => (fields.has(name) ? hashOf(fields.get(name)?.value) : GONE)
@@ -32,15 +32,15 @@ export function askIfStale(sent: SentForm, current: readonly Field[]): void {
     const isOnlyAdded = NEW_LINES.some((kind) => kind === name)
     const outdated = [name, ...fieldsReplacedBy(name)].find(isOutdated)
     if (isOnlyAdded || outdated === undefined || hashOf(value) === hashNow(name)) return []
-    // An outage that has got phases shows those in place of its start, end and share.
+    // Once an outage has phases, the form shows those in place of its start, end and share.
     const theirs = fields.get(outdated) ?? current.find((field) => fieldsReplacedBy(field.name).includes(name))
     if (!theirs) throw changedSince()
     return { name, text: `${theirs.label}: it's now ${valueText(theirs.value)}, and yours is ${valueText(value)}.` }
   })
   if (conflicts.length === 0) return
 
-  /** Saves these of the changed fields, unless somebody changes one yet again. */
-  function saving(names: readonly string[]): Call {
+  /** Builds the call that saves these changed fields. It asks again if somebody changes one of them once more. */
+  function saveCall(names: readonly string[]): Call {
     const watched = [...new Set(names.flatMap((name) => [name, ...fieldsReplacedBy(name)]))]
     const shown = [sent.zone, ...watched.map((name) => `${name}:${hashNow(name)}`)].join(' ')
     const values = watched.map((name) => [name, names.includes(name) ? sent.changed.get(name) : UNTOUCHED])
@@ -54,7 +54,7 @@ export function askIfStale(sent: SentForm, current: readonly Field[]): void {
     ...(conflicts.length > MOST_LISTED ? [`${conflicts.length} fields differ in all.`] : []),
   ]
   throw new Refusal('changed-since', lines.join('\n'), '/slo review').offering([
-    { label: 'Use mine', call: saving(all) },
-    { label: undisputed.length > 0 ? 'Keep theirs, save the rest' : 'Keep theirs', call: saving(undisputed) },
+    { label: 'Use mine', call: saveCall(all) },
+    { label: undisputed.length > 0 ? 'Keep theirs, save the rest' : 'Keep theirs', call: saveCall(undisputed) },
   ])
 }

@@ -1,4 +1,4 @@
-// Tells the review of an outage without logging it, and starts a thread over.
+// Adds an outage to the thread's review without logging it. It also has the form that starts a thread over.
 
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Effect } from '../../../declarations/command.ts'
@@ -65,35 +65,38 @@ export const tell = form({
     const { when: words, phases, share } = args
     const times = [words, phases].filter(Boolean).join(' ')
     const call = sloCall('tell', raw)
-    const beside = await serviceBeside(args, times, call, context)
-    const review = beside?.review ?? (await reviewOf(await subjectFor(args, times, context), context))
-    if (beside && times === '') return editIncident.call(defined({ ...raw, name: beside.name, service: '' }), context)
-    if (times === '' && (share !== undefined || (review.incidents.length === 0 && !args.service)))
-      throw badWhen('When was it down, or for how long?')
-    checkFailed(args.failed, serviceOf(review, beside).slo, call)
+    const oneOfSeveral = await serviceAmongSeveral(args, times, call, context)
+    const review = oneOfSeveral?.review ?? (await reviewOf(await subjectWithTerms(args, times, context), context))
+    if (oneOfSeveral && times === '')
+      return editIncident.call(defined({ ...raw, name: oneOfSeveral.name, service: '' }), context)
+    const needsTimes = share !== undefined || (review.incidents.length === 0 && !args.service)
+    if (times === '' && needsTimes) throw badWhen('When was it down, or for how long?')
+    checkFailed(args.failed, serviceOf(review, oneOfSeveral).slo, call)
     const { clock, remark } = review.clock.isAssumed
       ? { clock: await clockForTimes(times, call, context), remark: '' }
       : await clockForOptions(['when', 'phases'], call, review, context)
-    // A further outage without a day is on that of the review.
+    // If a further outage names no day, it's on the same day as the review's last one.
     const last = review.incidents.findLast(({ clocked }) => clocked)
     const day = last && !valuesIn(times).some(namesDay) ? `${outageOf(last, clock).day} ` : ''
     const details = detailsOf(args)
-    const told = times === '' ? [] : readIncidents(day + times, phases !== undefined, { share, ...details }, clock)
-    const edits = told.flatMap((incident): Edit[] => {
-      const twin = (beside ?? review).incidents.find((known) => isTwin(known, incident, clock))
-      if (!twin) return [{ op: 'add-incident', incident: { ...incident, service: beside?.service } }]
-      if (told.length > 1 || !incident.clocked) return []
-      // Telling it again with another end, share or phases corrects it. A repeat that names no share keeps the old one.
+    const reported = times === '' ? [] : readIncidents(day + times, phases !== undefined, { share, ...details }, clock)
+    const edits = reported.flatMap((incident): Edit[] => {
+      const existing = (oneOfSeveral ?? review).incidents.find((known) => isSameIncident(known, incident, clock))
+      if (!existing) return [{ op: 'add-incident', incident: { ...incident, service: oneOfSeveral?.service } }]
+      if (reported.length > 1 || !incident.clocked) return []
+      // Reporting an outage again with another end, share or phases corrects it. A repeat without a share keeps the old share.
       const values =
-        phases === undefined ? { when: day + times, phase: phaseLike(incident, twin) } : { phases: day + times }
-      return incidentEdits({ ...values, share, ...details }, twin, review, clock, call)
+        phases === undefined
+          ? { when: day + times, phase: repeatedPhaseNumber(incident, existing) }
+          : { phases: day + times }
+      return incidentEdits({ ...values, share, ...details }, existing, review, clock, call)
     })
-    if (beside) return editReply(review, edits, context, { remark })
+    if (oneOfSeveral) return editReply(review, edits, context, { remark })
     return onlyServiceReply(review, edits, args, remark, raw, context)
   },
 })
 
-/** Saves and answers a call on a review of one service, which may only name its terms or its details. */
+/** Saves and answers a call on a review with one service. The call may have no times, and only name an SLO, a target or details. */
 async function onlyServiceReply(
   review: Review,
   edits: readonly Edit[],
@@ -109,11 +112,12 @@ async function onlyServiceReply(
   const oldTerms = { service: subject?.service ?? subject?.slo, target: subject?.target?.toString() }
   const isChanged = changesBetween(named, applyEdits(named, edits)).length > 0
   if (isChanged) return editReply(named, edits, context, { remark, oldTerms })
-  // What is said about an incident that the review has already is a correction.
+  // Details about an incident that the review already has are a correction.
   const [only, other] = review.incidents
   const hasDetails = Object.keys(details).length > 0
   const hasTerms = (args.target ?? args.window ?? args.name ?? (review.slo && args.service)) !== undefined
-  if (hasTerms ? hasDetails && other : hasDetails || (only && service))
+  const isCorrection = hasTerms ? hasDetails && other : hasDetails || (only && service)
+  if (isCorrection)
     return editIncident.call(defined({ ...details, service, target: review.slo ? undefined : raw.target }), context)
   if (only && hasDetails)
     return editReply(named, [{ op: 'change-incident', id: only.id, set: details }], context, { remark, oldTerms })
@@ -121,13 +125,13 @@ async function onlyServiceReply(
   return withReceipt(await figuresOf(named, undefined, context), receipt, context)
 }
 
-const isTwin = (known: Incident, told: Incident, { zone }: Clock): boolean =>
+const isSameIncident = (known: Incident, reported: Incident, { zone }: Clock): boolean =>
   known.clocked === 1 &&
-  (isAlike(known, told, zone) ||
-    (told.clocked === 1 && phasesOf(known).some(({ startsAt }) => startsAt === told.startsAt)))
+  (isAlike(known, reported, zone) ||
+    (reported.clocked === 1 && phasesOf(known).some(({ startsAt }) => startsAt === reported.startsAt)))
 
-/** The number of the phase that was told again. Undefined if it was the whole incident. */
-function phaseLike({ startsAt, endsAt }: Incident, { phases }: Incident): string | undefined {
+/** Finds the number of the phase that was reported again. Returns undefined if the report was about the whole incident. */
+function repeatedPhaseNumber({ startsAt, endsAt }: Incident, { phases }: Incident): string | undefined {
   const index = phases?.findIndex((phase) => phase.startsAt === startsAt) ?? -1
   const next = phases?.[index + 1]
   return index > 0 || (index === 0 && endsAt && endsAt <= (next?.startsAt ?? 0)) ? String(index + 1) : undefined
@@ -140,18 +144,20 @@ interface Terms {
   readonly window: string | undefined
 }
 
-/** Past this many, a card no longer fits a phone, and a question back no longer fits its buttons. */
+/** With more services than this, a card no longer fits on a phone, and a question can't offer a button for each. */
 const MOST_SERVICES = 10
 
 /**
- * The service that a call is about, if the review has several or gets a second one by it. `service` is undefined for its first one.
- * A name without times moves a review's only outage instead.
+ * Finds the service that a call is about, if the review has several or the call adds a second one. The result's
+ * `service` is undefined for the review's first service.
+ * A name without times adds no service. It moves the review's only outage to that name instead.
  */
-async function serviceBeside({ name, service, target }: Terms, times: string, call: Call, context: Context) {
+async function serviceAmongSeveral({ name, service, target }: Terms, times: string, call: Call, context: Context) {
   const { subject } = context.thread
   const given = service || name
   const isNamed = (subject?.slo ?? subject?.service) !== undefined
-  if (!subject || !hasOutage(subject) || !isNamed || !(subject.hasOthers || (given && times))) return undefined
+  const mayHaveSeveral = subject?.hasOthers || (given && times)
+  if (!subject || !hasOutage(subject) || !isNamed || !mayHaveSeveral) return undefined
   const review = await reviewOf(subject, context)
   const services = byService(review)
   const known = serviceNamed(given, review)
@@ -166,28 +172,33 @@ async function serviceBeside({ name, service, target }: Terms, times: string, ca
   return { name: added.name, review, service: added, incidents: [] }
 }
 
-/** The thread's subject with the SLO, or the service and the target, that a call names. */
-async function subjectFor({ name, service, target, window }: Terms, times: string, context: Context): Promise<Subject> {
+/** Returns the thread's subject with the SLO, or the service and the target, that the call names. */
+async function subjectWithTerms(
+  { name, service, target, window }: Terms,
+  times: string,
+  context: Context,
+): Promise<Subject> {
   const { subject = NO_SUBJECT } = context.thread
   const slos = await slosOf(context)
-  // The thread's SLO may have been taken back.
-  const known = subject.slo && findName(subject.slo, slos) ? subject.slo : undefined
-  const unsaved = service || (slos.length === 0 ? name : undefined)
-  const slo = unsaved
-    ? findName(unsaved, slos)?.name
+  // Somebody may have undone the saving of the thread's SLO.
+  const threadSlo = subject.slo && findName(subject.slo, slos) ? subject.slo : undefined
+  const unsavedService = service || (slos.length === 0 ? name : undefined)
+  const slo = unsavedService
+    ? findName(unsavedService, slos)?.name
     : name === undefined
-      ? known
+      ? threadSlo
       : (await sloMeant(name, context)).name
-  if (known && subject.incidents.length > 0 && slo !== known)
+  if (threadSlo && subject.incidents.length > 0 && slo !== threadSlo)
     throw new Refusal(
       'which',
-      `This review is about ${known}. To add ${slo ?? unsaved}, tell me when that was down.`,
+      `This review is about ${threadSlo}. To add ${slo ?? unsavedService}, tell me when that was down.`,
       '/slo incidents',
     )
-  const terms = slo === undefined ? drop({ service: unsaved, target: target && Number(percentOf(target)), window }) : {}
-  // A review begins in the zone that its first times were told in. A button has them in UTC whatever that was.
-  const isFirst = !hasOutage(subject) && !context.asker.direct && !isPrinted(times)
-  const zone = isFirst ? readReport(times, await clockOf(context)).outages[0]?.zone : undefined
+  const terms =
+    slo === undefined ? drop({ service: unsavedService, target: target && Number(percentOf(target)), window }) : {}
+  // A new review takes the zone in which its first times were written. A button's times are always in UTC, so they don't count.
+  const setsZone = !hasOutage(subject) && !context.asker.direct && !isPrinted(times)
+  const zone = setsZone ? readReport(times, await clockOf(context)).outages[0]?.zone : undefined
   // Without a thread, each command is a review of its own.
   const round = context.asker.conversation ? undefined : context.asker.now.epochMilliseconds
   return { ...subject, slo, ...terms, ...drop({ zone, round }) }

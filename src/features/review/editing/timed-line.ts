@@ -1,4 +1,4 @@
-// A line that is added by itself: when it happened, and what it's stored as.
+// Works out when a single new line of a review happened, and how it's stored.
 
 import { type Call, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -13,7 +13,8 @@ import { JUST_NOW, meansNow } from '../../../values/review/words.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { withIanaName, zoneFor } from '../../../values/time-zones.ts'
 import { placeInTime, type TimedLine } from '../../../values/timeline/instants.ts'
-import { AWAITS_TIME, withoutStamp } from '../../../values/timeline/layout.ts'
+import { AWAITS_TIME } from '../../../values/timeline/layout.ts'
+import { withoutStamp } from '../../../values/timeline/lines.ts'
 import { openQuestions } from '../../../values/timeline/questions.ts'
 import { type Role, roleOf } from '../../../values/timeline/roles.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
@@ -25,9 +26,9 @@ import { eventsOf } from '../views/events.ts'
 /** Reads a time of day on the day of the incident. Throws a Refusal if the text has none. */
 export function timedLine(line: string, review: Review, askerZone: string): TimedLine & { readonly zone: string } {
   const [stamp] = stampsIn(line)
-  // A sentence would break without a time in its middle.
+  // A time in the middle of a sentence stays in the text, because the sentence would break without it.
   const [before, after] = [line.slice(0, stamp?.from), line.slice(stamp?.to)]
-  const isInside = AWAITS_TIME.test(before) || [before, after].every((part) => /\p{L}/u.test(part))
+  const isMidSentence = AWAITS_TIME.test(before) || [before, after].every((part) => /\p{L}/u.test(part))
   const { incidents, clock } = review
   const days = [
     ...incidents.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt ?? startsAt]),
@@ -35,8 +36,9 @@ export function timedLine(line: string, review: Review, askerZone: string): Time
       .slice(0, 1)
       .map(({ at }) => at),
   ]
-  const away = ({ at }: TimedLine): Ms => Math.min(DAY_MS, ...incidents.map((incident) => distanceTo(incident, at)))
-  const inZone = (zone: string) => {
+  const distanceToIncident = ({ at }: TimedLine): Ms =>
+    Math.min(DAY_MS, ...incidents.map((incident) => distanceTo(incident, at)))
+  const readInZone = (zone: string) => {
     if (!stamp) return []
     // "4:48" may be in the afternoon.
     const times = /^(?:[1-9]|1[01]):\d\d$/.test(stamp.time) ? [stamp.time, `${stamp.time}pm`] : [stamp.time]
@@ -45,22 +47,22 @@ export function timedLine(line: string, review: Review, askerZone: string): Time
         placeInTime(
           {
             entries: [
-              { stamp: { ...stamp, time }, text: isInside ? line : withoutStamp(line, stamp), heading: undefined },
+              { stamp: { ...stamp, time }, text: isMidSentence ? line : withoutStamp(line, stamp), heading: undefined },
             ],
           },
           { now: clock.now, zone, near },
         ),
       ),
     )
-    // An outage of several days has each time more than once, and is noticed early.
-    const isEarly = roleOf(line) === 'detected'
+    // In an outage of several days, each time of day occurs more than once. A detection most likely means the earliest.
+    const prefersEarliest = roleOf(line) === 'detected'
     return readings
-      .sort((a, b) => away(a) - away(b) || (isEarly ? a.at - b.at : 0))
+      .sort((a, b) => distanceToIncident(a) - distanceToIncident(b) || (prefersEarliest ? a.at - b.at : 0))
       .slice(0, 1)
       .map((reading) => ({ ...reading, zone: withIanaName(zoneFor(stamp.zoneName, zone)) }))
   }
-  const [usual] = inZone(clock.zone)
-  if (!usual)
+  const [inReviewZone] = readInZone(clock.zone)
+  if (!inReviewZone)
     throw new Refusal(
       'bad-when',
       'At what time was that? Say it like “timeline: 14:22 rollback started”.',
@@ -68,13 +70,17 @@ export function timedLine(line: string, review: Review, askerZone: string): Time
       ['now'],
       'time',
     )
-  // Nobody is paged an hour before or after the outage, so then the time is on another clock.
-  const isOff = away(usual) > 20 * 60_000 && roleOf(usual.text) === 'detected'
-  return (isOff && [askerZone, 'UTC'].flatMap(inZone).find((reading) => away(reading) === 0)) || usual
+  // Nobody is paged long before or after the outage, so such a detection time was probably written in another zone.
+  const isImplausible = distanceToIncident(inReviewZone) > 20 * 60_000 && roleOf(inReviewZone.text) === 'detected'
+  return (
+    (isImplausible && [askerZone, 'UTC'].flatMap(readInZone).find((reading) => distanceToIncident(reading) === 0)) ||
+    inReviewZone
+  )
 }
 
 /**
- * Throws a Refusal that asks, if the time of one of these lines can be read in two ways. `timedLine` would take the likelier.
+ * Throws a Refusal that asks which time is meant, if a line's time can be read in two ways. Without this check,
+ * `timedLine` would take the likelier one.
  * @param call is offered with each reading written out in its options
  */
 export function checkTimesAreClear(lines: readonly (string | undefined)[], call: Call, review: Review): void {
@@ -82,29 +88,34 @@ export function checkTimesAreClear(lines: readonly (string | undefined)[], call:
   const near = review.incidents[0]?.startsAt ?? eventsOf(review)[0]?.at
   for (const stamp of lines.flatMap((line) => stampsIn(line ?? '')[0] ?? [])) {
     const entries = [{ stamp, text: '', heading: undefined }]
-    const [open] = openQuestions({ entries, zoneName: undefined }, { now, zone, near })
-    if (!open) continue
-    const choices = open.readings
+    const [ambiguity] = openQuestions({ entries, zoneName: undefined }, { now, zone, near })
+    if (!ambiguity) continue
+    const choices = ambiguity.readings
       .filter(({ secondPassFrom }) => secondPassFrom === undefined)
       .map(({ label, rewrite }) => {
         const options = Object.entries(call.raw).map(([name, value]) => [name, rewrite(value)])
         return { label, call: withArguments(call, Object.fromEntries(options)) }
       })
-    throw new Refusal('bad-when', open.question, '/slo note timeline: 14:22 UTC rollback started').offering(choices)
+    throw new Refusal('bad-when', ambiguity.question, '/slo note timeline: 14:22 UTC rollback started').offering(
+      choices,
+    )
   }
 }
 
-/** The instant of an option that says when a line happened. */
+/** Turns an option that says when a line happened, such as 14:22 or "now", into an instant. */
 export const timeOfLine = (given: string, review: Review, askerZone: string): Ms =>
   meansNow(given) ? review.clock.now.epochMilliseconds : timedLine(given, review, askerZone).at
 
-/** The time of its message, for a line that tells what is going on, has no time of its own, and comes during the incident or "just now". */
+/**
+ * Returns the current time for a line that reports an event without naming a time, if the incident is still running or
+ * the line says "just now".
+ */
 export function liveTimeOf({ kind, text }: LineToKeep, review: Review): Ms | undefined {
   const isLive = (isRunning(review) || JUST_NOW.test(text)) && kind !== 'action' && !LESSONS.includes(kind)
   return isLive && stampsIn(text).length === 0 ? review.clock.now.epochMilliseconds : undefined
 }
 
-/** A range keeps its end in its text. */
+/** Builds a timeline line. A line stores only one time, so the end of a range goes into its text. */
 export const timelineDraft = ({ at, until, text }: TimedLine, zone: string, role: Role | null): Draft => ({
   kind: 'timeline',
   text: `${text}${until === undefined ? '' : ` (until ${clockText(until, zone)})`}`,
@@ -114,11 +125,11 @@ export const timelineDraft = ({ at, until, text }: TimedLine, zone: string, role
 })
 
 /**
- * What a line is stored as. A list of actions becomes several, and a line of the timeline needs a time.
- * @param at when it happened, unless it begins with another time
+ * Turns a line into the drafts to store. A list of actions becomes several drafts, and a timeline line needs a time.
+ * @param at when the line happened, unless its text begins with another time
  */
 export function draftsOf(
-  { kind, text, owner: named, due: day, done = 0 }: LineToKeep,
+  { kind, text, owner: labelOwner, due: day, done = 0 }: LineToKeep,
   review: Review,
   context: Context,
   at?: Ms | null,
@@ -130,10 +141,11 @@ export function draftsOf(
       kind,
       ...action,
       done,
-      // The "I" of a forwarded message isn't who forwards it.
+      // In a forwarded message, "I" doesn't mean the person who forwarded it.
       ...(action.owner === mention(person) && forwarded?.includes(text) && { owner: null }),
-      // The label's owner doesn't take over a further action that names its own.
-      ...(named && !(nth > 0 && action.owner) && { owner: unlessRefused(() => owner.read(named, context)) || null }),
+      // The owner in the label doesn't replace the owner that a later action in the list names.
+      ...(labelOwner &&
+        !(nth > 0 && action.owner) && { owner: unlessRefused(() => owner.read(labelOwner, context)) || null }),
       ...(day && { due: dueDayIn(day, review.clock) ?? null }),
     }))
   if (kind !== 'timeline') return [{ kind, text, happenedAt: at ?? null }]

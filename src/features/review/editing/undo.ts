@@ -46,14 +46,14 @@ const OPTIONS = {
 }
 type Values = Args<typeof OPTIONS>
 
-/** Reads "12.1 13.2" as the revision of each id. */
-const revisionsIn = (text = ''): Map<number, number> =>
+/** Parses "12.1 13.2" into a map from each id to its revision. */
+const parseRevisions = (text = ''): Map<number, number> =>
   new Map([...text.matchAll(/\b(\d{1,9})\.(\d+)/g)].slice(0, MOST_LINES).map(([, id, at]) => [Number(id), Number(at)]))
 
-// Each of the next four gives a part of the review as it was before, and throws a Refusal if that part has changed since.
+// Each of the next four functions returns one part of the review as it was, and throws a Refusal if that part has changed since.
 
 async function earlierLines(values: Values, context: Context): Promise<ReviewLine[]> {
-  const revisions = revisionsIn(values.lines)
+  const revisions = parseRevisions(values.lines)
   const found = await withStore(context, ({ reviews }) =>
     reviews.find(audienceOf(context.asker), [...revisions.keys()]),
   )
@@ -67,7 +67,7 @@ async function earlierUnlogged({ review, unlogged }: Values, context: Context): 
   if (unlogged === undefined) return []
   const key = { ...placeKey(context.asker), review }
   const rows = await withStore(context, (store) => readUnlogged(store, key, NO_SUBJECT, context.asker.now))
-  return [...revisionsIn(unlogged)].map(([nth, revision]) => {
+  return [...parseRevisions(unlogged)].map(([nth, revision]) => {
     const row = rows.find(({ number }) => number === -nth)
     if (!row || !isAsLeftBy(row, revision)) throw changedSince()
     return earlier(row)
@@ -85,21 +85,24 @@ async function earlierLogged(
   return (await Promise.all(all)).flat()
 }
 
-/** Undefined if the thread is about another review. A released button carries outages, which are told to the review again. */
+/**
+ * Returns undefined if the thread is about another review. A button of an earlier release carries the old outages,
+ * which are put back into the review.
+ */
 async function earlierSubject(values: Values, context: Context): Promise<Subject | undefined> {
-  const { review, told, before, after, target } = values
-  const held = parsedAs(heldSchema, values.held ?? '')
-  const own = context.thread.subject?.review === review ? context.thread.subject : undefined
-  const subject = held && own ? withTermsRestored(own, held) : own
+  const { review, told: addedStarts, before, after, target } = values
+  const terms = parsedAs(heldSchema, values.held ?? '')
+  const threadSubject = context.thread.subject?.review === review ? context.thread.subject : undefined
+  const subject = terms && threadSubject ? withTermsRestored(threadSubject, terms) : threadSubject
   if (!subject) {
-    if (own || after !== undefined || (held && !values.unlogged)) throw changedSince()
+    if (threadSubject || after !== undefined || (terms && !values.unlogged)) throw changedSince()
     return undefined
   }
   if (after === undefined)
-    return { ...subject, told: subject.told.filter(({ from }) => !told?.split(' ').includes(String(from))) }
+    return { ...subject, told: subject.told.filter(({ from }) => !addedStarts?.split(' ').includes(String(from))) }
   if (after !== toldText(subject.told)) throw changedSince()
   const outages = before ? readOutages(before, await clockOf(context)) : []
-  const withDetails = outages.map((outage, nth) => ({ ...outage, ...held?.details?.[nth] }))
+  const withDetails = outages.map((outage, nth) => ({ ...outage, ...terms?.details?.[nth] }))
   return { ...subject, told: withDetails, ...(target && { target: Number(target) }) }
 }
 
@@ -149,15 +152,17 @@ export const undoLines = form({
 
     const hasOutages = (values.after ?? values.unlogged ?? values.held) !== undefined
     const hadZone = lines.some(({ kind }) => kind === 'zone')
-    const isShown = subject && (hasOutages || hadZone || values.told || values.names)
-    const review = isShown ? await reviewOf({ ...subject, ...(hadZone && { zone: undefined }) }, context) : undefined
+    const needsReview = subject && (hasOutages || hadZone || values.told || values.names)
+    const review = needsReview
+      ? await reviewOf({ ...subject, ...(hadZone && { zone: undefined }) }, context)
+      : undefined
     if (logged.length > 0) return ledgerReply(logged, isUnlogging, review, context)
     if (review?.incidents[0] && hasOutages) {
       const figures = await figuresOf(review, undefined, context)
       return withReceipt(figures, { before: review, after: review, lead: 'Restored' }, context)
     }
     const isOutageBack = lines.length === 0 && unlogged.some(({ removed }) => !removed)
-    const said = `Undone. I ${isOutageBack ? 'restored the outage' : linesText(lines)}.`
-    return linesReply(said, 'undone', lines, review ? threadOf(review) : {}, context)
+    const message = `Undone. I ${isOutageBack ? 'restored the outage' : linesText(lines)}.`
+    return linesReply(message, 'undone', lines, review ? threadOf(review) : {}, context)
   },
 })

@@ -1,4 +1,6 @@
-// Decides which zone a bare time is in, if the writer's isn't the review's. People read a time off the card as often as off their own clock.
+// Decides whether a time without a zone is in the writer's zone or the review's, if the two differ.
+//
+// People read a time off the review's card as often as off their own clock.
 
 import { type Call, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -14,12 +16,12 @@ import { distanceTo, loggedOf, type Review } from '../record/review.ts'
 import { isSameMinute, timelineItems } from '../views/events.ts'
 import { zoneLabel } from '../views/wording.ts'
 
-/** Both readings fit if neither is this much further from the incident than the other. */
+/** One reading only wins if the other is at least this much further from the incident. */
 const TOO_CLOSE_MS = 30 * 60_000
 
-/** How well some times fit an incident by one clock. */
+/** How well the given times fit the incident when they're read in one zone. */
 interface Fit {
-  /** How many of them the record has to the minute, as an edge or a line. */
+  /** How many of the times match a start, an end or a line of the review to the minute. */
   readonly marks: number
   /** How far the nearest and the furthest of them are from the incident. */
   readonly best: Ms
@@ -28,19 +30,19 @@ interface Fit {
 
 const NO_FIT: Fit = { marks: 0, best: 2 * DAY_MS, worst: 2 * DAY_MS }
 
-function beats(own: Fit, other: Fit): boolean {
-  if (own.marks !== other.marks) return own.marks > other.marks
-  // A range that reaches beyond the incident by both clocks is no likelier for sticking out less.
-  const isOpen = own.worst >= TOO_CLOSE_MS && other.best < TOO_CLOSE_MS
-  return other.worst - own.worst >= TOO_CLOSE_MS && !isOpen
+function beats(fit: Fit, other: Fit): boolean {
+  if (fit.marks !== other.marks) return fit.marks > other.marks
+  // If a range reaches beyond the incident in both zones, sticking out less doesn't make one zone likelier.
+  const isUndecided = fit.worst >= TOO_CLOSE_MS && other.best < TOO_CLOSE_MS
+  return other.worst - fit.worst >= TOO_CLOSE_MS && !isUndecided
 }
 
-const bareTimesIn = (text: string): readonly Scanned[] => valuesIn(text).filter((value) => !isAbsolute(value))
+const findBareTimes = (text: string): readonly Scanned[] => valuesIn(text).filter((value) => !isAbsolute(value))
 
 const withZone = (text: string, zone: string): string =>
-  bareTimesIn(text).reduceRight((all, { to }) => `${all.slice(0, to)} ${zone}${all.slice(to)}`, text)
+  findBareTimes(text).reduceRight((all, { to }) => `${all.slice(0, to)} ${zone}${all.slice(to)}`, text)
 
-/** Whether a time or a range needs a question by this clock, as one in the hour that repeats does. */
+/** Checks whether a time or a range is ambiguous in this zone, as it is in the hour that repeats when clocks go back. */
 function isAmbiguousBy({ kind, parts = {} }: Scanned, clock: Clock, near: Ms): boolean {
   try {
     if (kind === 'range') readRange(parts, clock, { near })
@@ -54,13 +56,14 @@ function isAmbiguousBy({ kind, parts = {} }: Scanned, clock: Clock, near: Ms): b
 
 export interface Reading {
   readonly clock: Clock
-  /** Says which zone was taken. Empty if there was no choice. */
+  /** A sentence that says which zone was used. It's empty if there was no choice. */
   readonly remark: string
 }
 
 /**
- * The clock by which these options of a call fit the incident. Throws a Refusal that asks if both do. A logged time is never read in a zone
- * that's only assumed.
+ * Picks the clock, the writer's or the review's, by which the times in these options fit the incident. Throws a Refusal
+ * that asks if both fit.
+ * The times of a logged incident are never read in a zone that's only assumed.
  * @param check throws a Refusal for a clock by which the call makes no sense
  */
 export async function clockForOptions(
@@ -72,18 +75,20 @@ export async function clockForOptions(
 ): Promise<Reading> {
   const given = options.filter((name) => name in call.raw)
   const texts = given.map((name) => call.raw[name] ?? '')
-  const isOpen = review.clock.isAssumed && loggedOf(review).length > 0
-  const writer = await (isOpen ? clockForTimes(texts.join(' '), call, context) : clockOf({ ...context, thread: {} }))
+  const needsKnownZone = review.clock.isAssumed && loggedOf(review).length > 0
+  const writer = await (needsKnownZone
+    ? clockForTimes(texts.join(' '), call, context)
+    : clockOf({ ...context, thread: {} }))
   const times = texts
-    .flatMap(bareTimesIn)
+    .flatMap(findBareTimes)
     .flatMap(({ parts = {} }) => [parts.time, parts.fromTime, parts.toTime].flatMap((time) => time ?? []))
   const incidents = review.incidents.filter(({ clocked }) => clocked)
   const [[time], [first]] = [times, incidents]
   const offset = ({ zone }: Clock): string => localOf(first?.startsAt ?? 0, zone).offset
   if (!time || !first || writer.isAssumed) return { clock: review.clock, remark: '' }
-  // A time that happened twice by one clock may fit by that clock too, so the other one doesn't win by default.
+  // A time that occurred twice in one zone may still fit that zone, so the other zone doesn't win by default.
   const isAmbiguous = texts
-    .flatMap(bareTimesIn)
+    .flatMap(findBareTimes)
     .some((each) => isAmbiguousBy(each, writer, first.startsAt) !== isAmbiguousBy(each, review.clock, first.startsAt))
   if (!isAmbiguous && offset(writer) === offset(review.clock)) return { clock: review.clock, remark: '' }
 
@@ -97,26 +102,26 @@ export async function clockForOptions(
         const ago = now - read(each, clock, now)
         return [
           ...[incident.startsAt, endsAt].map((near) => distanceTo({ ...incident, endsAt }, read(each, clock, near))),
-          // Soon after an incident, people also tell what has only just happened.
+          // Soon after an incident, people also report things that have only just happened.
           ...(ago >= 0 && now - endsAt < DAY_MS ? [ago] : []),
         ]
       }),
     )
   const marks = timelineItems(review).map(({ event }) => event.at)
-  const fitOf = (clock: Clock): Fit => {
+  const measureFit = (clock: Clock): Fit => {
     if (unlessRefused(() => check(clock)) === undefined) return NO_FIT
     const distances = times.map((each) => distance(each, clock))
     const isMark = (each: string): boolean => marks.some((at) => isSameMinute(at, read(each, clock, at)))
     return { marks: new Set(times.filter(isMark)).size, best: Math.min(...distances), worst: Math.max(...distances) }
   }
-  const [ofReview, ofWriter] = [fitOf(review.clock), fitOf(writer)]
-  const isOfWriter = beats(ofWriter, ofReview)
-  const isTie = !isOfWriter && !beats(ofReview, ofWriter) && ofReview !== NO_FIT
+  const [reviewFit, writerFit] = [measureFit(review.clock), measureFit(writer)]
+  const writerWins = beats(writerFit, reviewFit)
+  const isTie = !writerWins && !beats(reviewFit, writerFit) && reviewFit !== NO_FIT
   if (isTie || isAmbiguous) {
-    const [shown, own] = [zoneLabel(review.clock.zone), zoneLabel(writer.zone)]
+    const [shown, writerZone] = [zoneLabel(review.clock.zone), zoneLabel(writer.zone)]
     throw new Refusal(
       'which-zone',
-      `Is ${time} in ${shown}, like the review, or in ${own}, like you?`,
+      `Is ${time} in ${shown}, like the review, or in ${writerZone}, like you?`,
       '/slo review',
     ).offering(
       [review.clock, writer].map(({ zone }) => ({
@@ -128,7 +133,7 @@ export async function clockForOptions(
       })),
     )
   }
-  if (!isOfWriter) return { clock: review.clock, remark: `I took ${time} as ${zoneLabel(review.clock.zone)}.` }
+  if (!writerWins) return { clock: review.clock, remark: `I took ${time} as ${zoneLabel(review.clock.zone)}.` }
   const shown = `${clockText(read(time, writer, first.startsAt), review.clock.zone)} ${zoneLabel(review.clock.zone)}`
   return { clock: writer, remark: `I took ${time} as ${zoneLabel(writer.zone)}, which is ${shown}.` }
 }

@@ -7,7 +7,7 @@ import { shareOfAlert, stateOfAlert, titleOfAlert } from '../../../values/review
 import type { LineKind } from '../../../values/review/kinds.ts'
 import { BULLET, type LineToKeep, linesToKeep } from '../../../values/review/labels.ts'
 import { placeInTime } from '../../../values/timeline/instants.ts'
-import { withoutStamp } from '../../../values/timeline/layout.ts'
+import { withoutStamp } from '../../../values/timeline/lines.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 
 export interface Proposal extends ThreadMessage {
