@@ -41,6 +41,7 @@ import { exchange } from './pipeline/run/exchange.ts'
 import { createReplyCache } from './pipeline/run/reply-cache.ts'
 import { lastCalls, withOtherCalls, withReadings } from './pipeline/run/several-calls.ts'
 import { type Answered, keptOf, type Tell, type Turn, unsaved, withHint, withoutThread } from './pipeline/run/turn.ts'
+import { withoutQuestions } from './thread/answered-question.ts'
 import { loadThread } from './thread/conversation.ts'
 import { answerInReview } from './thread/join-review.ts'
 import { createThreadOrder } from './thread/order.ts'
@@ -182,6 +183,18 @@ export function createBot(options: BotOptions): Bot {
     return { ...answered, asked, answered: made.answered, changes }
   }
 
+  /** Answers the words that came with a paste as the next message, and joins the two replies. */
+  async function withWordsAfterPaste(paste: Answered, words: string, turn: Turn): Promise<Answered> {
+    const { context, lookups, progress } = turn
+    const { answered = [] } = paste
+    const after = withoutQuestions({ ...context.thread, ...paste.changes }, answered)
+    const next = await exchangeAll(
+      turnOf({ say: words, isPasted: true }, context.asker, after, lookups, progress),
+      true,
+    )
+    return { ...together(paste, next), answered: [...answered, ...(next.answered ?? [])] }
+  }
+
   async function answerInThread(input: Input, asker: Asker, model?: Model, letPass = () => {}): Promise<Answered> {
     const known = (await termCache.load(asker.workspace)).length === 0 && replies.find(input, asker, model)
     if (known) return known
@@ -194,11 +207,7 @@ export function createBot(options: BotOptions): Bot {
     const isBlind = lookups.failure !== undefined
     let answered = await exchangeAll(turn)
     if (answered.event.code === UNCHANGED) return progress.finish({}, answered.outcome).then(() => answered)
-    if (answered.rest) {
-      const after = { ...thread, ...answered.changes }
-      const next = turnOf({ say: answered.rest, isPasted: true }, asker, after, lookups, progress)
-      answered = together(answered, await exchangeAll(next, true))
-    }
+    if (answered.rest) answered = await withWordsAfterPaste(answered, answered.rest, turn)
     if (isBlind && 'say' in input) return withoutThread(answered)
     if (!model) answered = withHint(answered, thread)
     const listed = withWaiting(answered, turn)

@@ -215,12 +215,14 @@ test('a whole number answers the question for a target, also beside another SLO'
   expect(answer).toMatchObject({ type: 'slo', name: 'shop', target: 0.99 })
 })
 
-test("logging an outage doesn't settle the offer to correct its times", async () => {
+const LOGGING = ['/slo log name=api when=06:05-06:45', "Please log this morning's incident and write the postmortem."]
+
+test.each(LOGGING)("an offer to correct an outage's times isn't settled by: %s", async (logging) => {
   const chat = openChat()
   await chat.say('/slo set api 99.9 || /slo tell name=api when=06:05-06:45 || timeline: 06:45 Clean')
   const offer = await chat.say('you have robbed us of four minutes. The last failure was at 06:41, not 06:45.')
   expect(offer.row[0]).toContain('End 06:41')
-  await chat.say('/slo log name=api when=06:05-06:45')
+  await chat.agree(logging)
 
   expect((await chat.say('/slo review card')).text).toContain('Not counted: “06:41”')
 })

@@ -4,6 +4,7 @@ import { type Call, HOME, partsOf, withArguments } from '../../declarations/call
 import type { Commands } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { answersTo, type OpenQuestion, openQuestions, type QuestionBack } from '../../declarations/question-back.ts'
+import type { Thread } from '../../declarations/thread.ts'
 import type { Answered } from '../pipeline/run/turn.ts'
 import { offeredWrites, writeKeys } from './offered-writes.ts'
 
@@ -73,4 +74,10 @@ export function questionAnsweredBy(made: Answered, context: Context): OpenQuesti
     return questionKeys(question, commands).some((key) => keys.includes(key))
   }
   return open.find((question) => isAnswerTo(question, request.call)) ?? open.find(isAboutTheSame)
+}
+
+/** The thread for the next call of the same input, which mustn't answer these questions again. */
+export function withoutQuestions(thread: Thread, answered: readonly OpenQuestion[]): Thread {
+  const waiting = thread.waiting?.filter(({ question }) => !question || !answered.includes(question))
+  return waiting ? { ...thread, waiting } : thread
 }

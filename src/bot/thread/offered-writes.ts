@@ -7,7 +7,9 @@ import { answersTo, type QuestionBack } from '../../declarations/question-back.t
 
 /** Writes share a key if one makes the other needless, because they keep the same words or set the same field. Threads store these. */
 export function writeKeys({ form, raw: { text, line, incident, name, nth, after, ...values } }: Call): number[] {
-  const subjects = text && !line ? [text] : Object.keys(values).map((option) => `${line} ${option}`)
+  // `review` only says where a write goes, like `incident`.
+  const options = Object.keys(values).filter((option, _, all) => option !== 'review' || all.length === 1)
+  const subjects = text && !line ? [text] : options.map((option) => `${line} ${option}`)
   return (subjects.length > 0 ? subjects : [form]).map((each) => crc32(each))
 }
 

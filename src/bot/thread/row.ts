@@ -1,6 +1,5 @@
 // Writes a thread as a row and reads it back, also from the two formats of earlier releases.
 
-import { isDeepStrictEqual } from 'node:util'
 import { type Call, partsOf, sloCall } from '../../declarations/call.ts'
 import type { Asker } from '../../declarations/context.ts'
 import { drop, type Question } from '../../declarations/question.ts'
@@ -56,7 +55,7 @@ function fromSecondFormat({ pending, offered, proposedZone: zone, ...thread }: S
   if (pending) {
     // The list already had an entry for an open offer to change a review.
     const keys = answersTo(pending).flatMap(partsOf).flatMap(writeKeys)
-    const entry = isDeepStrictEqual(waiting.at(-1)?.keys, keys) ? waiting.pop() : undefined
+    const entry = keys[0] && keys.every((key) => waiting.at(-1)?.keys.includes(key)) ? waiting.pop() : undefined
     waiting.push({ calls: [], keys, ...entry, question: drop({ ...pending, zone, value }) as OpenQuestion })
   }
   return drop({

@@ -10,7 +10,7 @@ import type { OpenQuestion } from '../../../declarations/question-back.ts'
 import { hasExample } from '../../../declarations/refusal.ts'
 import { buttonsOf } from '../../../declarations/reply.ts'
 import type { Thread } from '../../../declarations/thread.ts'
-import { isInterrupted, isNo, questionAnsweredBy } from '../../thread/answered-question.ts'
+import { isInterrupted, isNo, questionAnsweredBy, withoutQuestions } from '../../thread/answered-question.ts'
 import type { Request } from '../read/input.ts'
 import { heldUpText, leftOutText } from '../reply/waiting-text.ts'
 import { withWords } from './answering.ts'
@@ -98,8 +98,7 @@ function record(made: Answered, run: Run): void {
   if (made.request && (asks || isRefused(made)))
     run.obstacles.push({ call: made.request.call, reason: asks ? 'answer' : 'failure' })
   const thread = { ...run.context.thread, ...(!isRefused(made) && made.changes) }
-  const waiting = thread.waiting?.filter(({ question }) => !question || !run.answered.includes(question))
-  run.context = { ...run.context, thread: { ...thread, ...(waiting && { waiting }) } }
+  run.context = { ...run.context, thread: withoutQuestions(thread, run.answered) }
 }
 
 /** The refusals and then the question go last, above their buttons. Their changes to the thread give way to those of later calls. */
