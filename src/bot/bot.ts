@@ -1,4 +1,4 @@
-// The bot as the adapters hold it: `answer` takes in what somebody typed, said or pressed and gives a reply and where it goes.
+// The bot's interface for adapters. `answer` takes what somebody typed, said or pressed, and returns a reply and where it goes.
 
 import { randomUUID } from 'node:crypto'
 import type { Event } from '../declarations/adapter.ts'
@@ -40,7 +40,15 @@ import { dispatch, logged } from './pipeline/run/dispatch.ts'
 import { exchange } from './pipeline/run/exchange.ts'
 import { createReplyCache } from './pipeline/run/reply-cache.ts'
 import { lastCalls, withOtherCalls, withReadings } from './pipeline/run/several-calls.ts'
-import { type Answered, keptOf, type Tell, type Turn, unsaved, withHint, withoutThread } from './pipeline/run/turn.ts'
+import {
+  type Answered,
+  keptByThread,
+  type Tell,
+  type Turn,
+  unsaved,
+  withHint,
+  withoutThread,
+} from './pipeline/run/turn.ts'
 import { withoutQuestions } from './thread/answered-question.ts'
 import { loadThread } from './thread/conversation.ts'
 import { answerInReview } from './thread/join-review.ts'
@@ -57,23 +65,23 @@ export interface Bot extends Autocomplete {
   answer(input: Input, asker: Asker): Promise<Outcome>
   /** How a message would be read. It changes nothing. */
   explain(say: string, asker: Asker): Promise<string>
-  /** Whether this needs nothing but the library and arithmetic: then it is answered however slow the store is. */
+  /** Whether an input only needs the library and arithmetic, so that it can be answered however slow the store is. */
   fromMemory(input: Input): boolean
   /** The reviews that were changed last, of those that the asker can read. */
   recentReviews(asker: Asker): Promise<readonly Described[]>
-  /** These messages were deleted, or are no longer addressed to the bot, so it keeps them no longer. */
+  /** Removes the kept copies of messages that were deleted, or that no longer mention the bot. */
   forgetMessages(where: Pick<Asker, 'workspace' | 'place'>, ids: readonly string[]): Promise<void>
-  /** Brings the cards up to date that a restart or a failure has left behind. */
+  /** Updates the cards that a restart or a failure has left out of date. */
   tick(now: Temporal.Instant): Promise<void>
 }
 
 export interface BotOptions {
   readonly commands: Commands
-  /** The library as it is now: it may be exchanged while the bot runs. */
+  /** Returns the current library, which may be reloaded while the bot runs. */
   readonly library: () => Services['library']
-  /** What outlives a restart, opened when it is first needed. */
+  /** The database, which is opened on first use. */
   readonly store: Services['store'] & { isEmpty?(): boolean }
-  /** What asks questions and remembers the answers, likewise. */
+  /** The quiz, which is also opened on first use. */
   readonly quiz: Services['quiz']
   readonly prometheus?: Services['prometheus']
   readonly withModel?: WithModel | undefined
@@ -86,7 +94,10 @@ export interface BotOptions {
   readonly onEvent?: ((event: Event) => void) | undefined
 }
 
-/** One input may need its thread twice, and a platform may only allow a few reads a minute. Its own kept message is known by its id. */
+/**
+ * Caches the thread's history for one input, which may need it twice, since a platform may only allow a few reads a minute. It also gives
+ * the message an id, by which its kept copy is recognized.
+ */
 function readingOnce(asker: Asker): Asker {
   const { recent, messageId = randomUUID() } = asker
   let read: Promise<Recent> | undefined
@@ -109,7 +120,7 @@ export function createBot(options: BotOptions): Bot {
   const termCache = createTermCache(async (workspace) =>
     store.isEmpty?.() ? [] : (await store()).terms.ofWorkspace(workspace),
   )
-  const libraryOf = ({ workspace, isOutsider }: Asker): Services['library'] =>
+  const libraryFor = ({ workspace, isOutsider }: Asker): Services['library'] =>
     library().withTerms(isOutsider ? [] : termCache.peek(workspace))
 
   const replies = createReplyCache(library, commands, prefix)
@@ -117,7 +128,7 @@ export function createBot(options: BotOptions): Bot {
   const worked = createWorked(commands)
   const typed = createNotation(commands, prefix)
 
-  function turnOf(input: Input, asker: Asker, thread: Thread, lookups: Lookups, progress?: Progress): Turn {
+  function createTurn(input: Input, asker: Asker, thread: Thread, lookups: Lookups, progress?: Progress): Turn {
     const buttons = createButtonMaker(storeBreaker, asker)
     /** Nobody is offered a change that they may not make. */
     const isBarred = (call: Call): boolean => asker.readOnly !== undefined && findForm(commands, call)?.changes === true
@@ -125,7 +136,7 @@ export function createBot(options: BotOptions): Bot {
       files: readableFiles(input),
       asker,
       thread,
-      library: libraryOf(asker),
+      library: libraryFor(asker),
       termCache,
       readsThreads,
       overhears,
@@ -154,7 +165,7 @@ export function createBot(options: BotOptions): Bot {
   /** A turn in the asker's thread as it's stored now. */
   async function loadTurn(input: Input, asker: Asker, model?: Model): Promise<Turn> {
     const lookups = createLookups(store, storeBreaker, asker, model)
-    return turnOf(input, asker, await loadThread(lookups, asker), lookups)
+    return createTurn(input, asker, await loadThread(lookups, asker), lookups)
   }
 
   async function render(call: Call, asker: Asker, finish?: (reply: Reply, context: Context) => Reply): Promise<Reply> {
@@ -175,7 +186,7 @@ export function createBot(options: BotOptions): Bot {
     const isAlone = !lookups.model && !first.request?.translation && !first.awaits && !context.thread.waiting
     if (isAlone) return first
     const made = await withOtherCalls(first, context, (request, after) =>
-      exchange(turnOf(input, context.asker, after, lookups, progress), parts, isAfterPaste, request),
+      exchange(createTurn(input, context.asker, after, lookups, progress), parts, isAfterPaste, request),
     )
     const answered = withReadings(await joined(made, buttons, context), made.shown)
     const asked = made.shown.flatMap(({ awaits }) => awaits ?? [])
@@ -189,31 +200,31 @@ export function createBot(options: BotOptions): Bot {
     const { answered = [] } = paste
     const after = withoutQuestions({ ...context.thread, ...paste.changes }, answered)
     const next = await exchangeAll(
-      turnOf({ say: words, isPasted: true }, context.asker, after, lookups, progress),
+      createTurn({ say: words, isPasted: true }, context.asker, after, lookups, progress),
       true,
     )
     return { ...together(paste, next), answered: [...answered, ...(next.answered ?? [])] }
   }
 
   async function answerInThread(input: Input, asker: Asker, model?: Model, letPass = () => {}): Promise<Answered> {
-    const known = (await termCache.load(asker.workspace)).length === 0 && replies.find(input, asker, model)
-    if (known) return known
+    const cached = (await termCache.load(asker.workspace)).length === 0 && replies.find(input, asker, model)
+    if (cached) return cached
     const loaded = await loadTurn(input, asker, model)
     const { lookups, context } = loaded
     const { thread } = context
     const progress = createProgress(input, context, letPass, onStoreProblem)
     const meant = (await typedPress(loaded)) ?? input
     const turn = { ...loaded, input: meant, context: { ...context, exchange: progress }, progress }
-    const isBlind = lookups.failure !== undefined
+    const lacksThread = lookups.failure !== undefined
     let answered = await exchangeAll(turn)
     if (answered.event.code === UNCHANGED) return progress.finish({}, answered.outcome).then(() => answered)
     if (answered.rest) answered = await withWordsAfterPaste(answered, answered.rest, turn)
-    if (isBlind && 'say' in input) return withoutThread(answered)
+    if (lacksThread && 'say' in input) return withoutThread(answered)
     if (!model) answered = withHint(answered, thread)
     const listed = withWaiting(answered, turn)
     answered = inReviewLayout(listed.answered, input, thread)
     const kept = {
-      ...keptOf(answered, turn.input, asker, thread),
+      ...keptByThread(answered, turn.input, asker, thread),
       waiting: listed.waiting,
       ...buttonsAfter(answered, context),
     }
@@ -243,7 +254,7 @@ export function createBot(options: BotOptions): Bot {
     if (!cards) return answerInOrder(input, asker, hasFiles)
     return answerInReview(input, asker, {
       ...{ cards, prefix, store, render, hasModel: withModel !== undefined, onProblem: onStoreProblem },
-      turnOf: (given, who, thread = {}) => turnOf(given, who, thread, createLookups(store, storeBreaker, who)),
+      createTurn: (given, who, thread = {}) => createTurn(given, who, thread, createLookups(store, storeBreaker, who)),
       answer: (given, who) => answerInOrder(given, who, hasFiles),
     })
   }
@@ -313,7 +324,7 @@ export function createBot(options: BotOptions): Bot {
 
     tick: async (now) => cards?.tick(now),
 
-    ...createAutocomplete({ commands, store, termCache }, libraryOf, (error, call) =>
+    ...createAutocomplete({ commands, store, termCache }, libraryFor, (error, call) =>
       onEvent(bug(error, { command: '' }, logged(commands, call)).event),
     ),
   }

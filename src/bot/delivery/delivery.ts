@@ -20,22 +20,23 @@ import { listText } from '../../format/text.ts'
 import { checked } from '../../replies/claims.ts'
 import type { Input, Meaning } from '../pipeline/read/input.ts'
 
-/**
- * A reply and where it goes. `asker`: seen by nobody else; `place`: where it was asked, in the thread. `replace` puts it in place
- * of the message whose button was pressed; `share` posts it for all and removes the private copy; `retract` removes the
- * message whose button was pressed.
- */
+/** A reply and where it goes. */
 export interface Outcome {
+  /** `asker` is seen by nobody else. `place` is where it was asked, in the thread. */
   readonly to: 'asker' | 'place'
+  /**
+   * `replace` and `retract` replace or remove the message whose button was pressed. `share` posts the reply for everybody, and removes
+   * the private copy.
+   */
   readonly act: 'post' | 'replace' | 'share' | 'retract'
   readonly reply: Reply
-  /** Of a form that was filled in: the field whose value can't be used, and why. A platform that can says so beside the field. */
+  /** The field of a submitted form whose value can't be used, and why. Some platforms show that beside the field. */
   readonly wrong?: { readonly field: string; readonly message: string }
   /** To be called once the reply is out. Resolves to whether the review's card was sent, and never rejects. */
   readonly updateCards?: () => Promise<boolean>
   /** The reply is the card, so it's only sent if the card isn't. */
   readonly isCard?: true
-  /** Of a message, so that an edit that means the same isn't answered twice. */
+  /** What the message meant, so that an edit that means the same isn't answered again. */
   readonly meaning?: Meaning
   /** It has changed something. */
   readonly writes?: boolean
@@ -47,23 +48,23 @@ export interface Outcome {
   readonly isMinor?: boolean
   /** The reply asks something, and has nothing else that is worth keeping. */
   readonly isQuestion?: boolean
-  /** It has taken a change back, which is what the other buttons of its message were about. */
+  /** It has undone a change, so the other buttons of its message no longer apply. */
   readonly isUndo?: boolean
   /** Its button works again and again, like the one in the greeting that starts a review. */
   readonly keepsButton?: boolean
-  /** It takes a no for an answer. */
+  /** The asker said no to a question. */
   readonly isDropped?: boolean
   /** Keys of the question that the reply asks, and of the one that the message has answered in words. */
   readonly asks?: string | undefined
   readonly answers?: string | undefined
 }
 
-/** Makes the button of a press; undefined where it can't be one. */
+/** Makes a button. Undefined if the press doesn't fit a token. */
 export type MakeButton = (label: string, press: Press) => Button | undefined
 
 /**
- * Where a reply goes. What was asked by a command or a shortcut is the asker's until they share it; what was said in a
- * place is answered there; a button on a private message replaces it, on a public one it answers the presser alone.
+ * Decides where a reply goes. A message is answered where it was said. The reply to a command or a shortcut is private until it's shared.
+ * A button replaces its message if that's private, and otherwise only whoever pressed it gets the reply.
  */
 export function deliver(
   input: Input,
@@ -74,32 +75,32 @@ export function deliver(
   toButton: MakeButton,
 ): Outcome {
   const again = reply.again ?? call
-  const own: Reply = {
+  const visible: Reply = {
     ...(reply.private && { private: true }),
     blocks: withoutRepeats(reply.blocks),
     answer: reply.answer,
   }
   if (act === 'share' && !reply.private) {
     const back = toButton('Take back', { act: 'take-back', person: asker.person })
-    const shared = [...own.blocks, text('Shared by ', person(asker.name), '.'), ...buttons([back])]
-    return { to: 'place', act: 'share', reply: { ...own, blocks: shared } }
+    const shared = [...visible.blocks, text('Shared by ', person(asker.name), '.'), ...buttons([back])]
+    return { to: 'place', act: 'share', reply: { ...visible, blocks: shared } }
   }
   if ('say' in input || act === 'answer' || reply.public)
-    return { to: reply.private ? 'asker' : 'place', act: 'post', reply: own }
+    return { to: reply.private ? 'asker' : 'place', act: 'post', reply: visible }
   const isSeenAnyway = asker.direct || asker.canWhisper === false
   const share =
-    reply.private || reply.answer.type === 'unknown' || isSeenAnyway || formOf(own)
+    reply.private || reply.answer.type === 'unknown' || isSeenAnyway || formOf(visible)
       ? undefined
       : toButton('Share', { act: 'share', call: again })
-  return privately(input, share ? { ...own, blocks: withButton(own.blocks, share) } : own)
+  return privately(input, share ? { ...visible, blocks: withButton(visible.blocks, share) } : visible)
 }
 
 /** Private replies that hold nothing personal, so they can be shown in public. */
 export const NOT_PERSONAL: ReadonlySet<string> = new Set(['refusal', 'bug', 'quiet', 'cannot'])
 
 /**
- * A reply for a place where nobody can be answered alone. What somebody has told there is confirmed there; what is known of them stands
- * behind a button, which shows everybody their own.
+ * Adapts a reply to a place that has no private messages. A reply to values that the asker gave in public stays as it is. Stored personal
+ * data goes behind a button, which shows everybody their own.
  */
 export function aloud(reply: Reply, call: Call, toButton: MakeButton): Reply {
   if (!reply.private || NOT_PERSONAL.has(reply.answer.type) || Object.keys(call.raw).length > 0) return reply
@@ -119,8 +120,8 @@ export function withoutRepeats(blocks: readonly Block[]): readonly Block[] {
   }
   return blocks.flatMap((block): readonly Block[] => {
     if (block.kind !== 'buttons') return [block]
-    const own = block.buttons.filter(first)
-    return own.length > 0 ? [{ ...block, buttons: own }] : []
+    const unique = block.buttons.filter(first)
+    return unique.length > 0 ? [{ ...block, buttons: unique }] : []
   })
 }
 
@@ -162,14 +163,14 @@ export function withAlso(reply: Reply, { also }: Candidate, toButton: MakeButton
   return { ...withFirstButton(withLine(reply, question), button), awaits: { kind: 'confirm', call } }
 }
 
-/** To whoever asked alone. */
+/** Sends a reply only to the asker. */
 export const privately = (input: Input, reply: Reply): Outcome => ({
   to: 'asker',
   act: 'press' in input && input.on === 'private' ? 'replace' : 'post',
   reply,
 })
 
-/** For whoever asked, if the bot may not post in the place: with the answer, unless they have it already. */
+/** Tells the asker that the bot may not post here. It includes the answer, unless they have that already. */
 export function notAllowedToPost(answer?: Reply): Reply {
   const rest = answer ? 'so only you can see this.' : 'so nothing was shared.'
   return {

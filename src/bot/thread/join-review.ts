@@ -47,7 +47,7 @@ export interface JoinParts {
   readonly hasModel: boolean
   store(): Promise<Store>
   /** A turn in a given thread, without a language model. */
-  turnOf(input: Input, asker: Asker, thread?: Thread): Turn
+  createTurn(input: Input, asker: Asker, thread?: Thread): Turn
   render(call: Call, asker: Asker): Promise<Reply>
   answer(input: Input, asker: Asker): Promise<Answered>
   onProblem(error: Error): void
@@ -66,7 +66,7 @@ interface Joined {
 export async function answerInReview(sent: Input, sender: Asker, parts: JoinParts): Promise<Answered> {
   const { conversation } = sender
   if (conversation ? !conversation.inChannel : !('press' in sent || 'fill' in sent)) return parts.answer(sent, sender)
-  const pressed = await pressedCall(parts.turnOf(sent, sender)).catch(unlessRefusal)
+  const pressed = await pressedCall(parts.createTurn(sent, sender)).catch(unlessRefusal)
   if (!conversation) return pressed?.form === 'tell' ? startReview(sent, sender, parts) : parts.answer(sent, sender)
 
   const found = await within(TIMEOUT_MS, findReview(sent, sender, pressed, parts)).catch((error: Error): Joined => {
@@ -76,7 +76,7 @@ export async function answerInReview(sent: Input, sender: Asker, parts: JoinPart
     return { input: sent, asker: { ...sender, readOnly: storeIsDown().message } }
   })
   const { input, asker, title, choices } = found
-  if (choices) return askWhich(choices, parts.turnOf(input, asker))
+  if (choices) return askWhich(choices, parts.createTurn(input, asker))
   const answered = await parts.answer(input, asker)
   const { outcome, writes, event } = answered
   const isAboutIt = outcome.to === 'place' && !outcome.isCard && (writes || event.command === 'slo')
@@ -110,7 +110,7 @@ async function findReview(input: Input, asker: Asker, pressed: Call | undefined,
   const { workspace, conversation, now } = asker
   const place = placeOf(asker)
   const unchanged = { input, asker }
-  const { lookups } = parts.turnOf(input, asker)
+  const { lookups } = parts.createTurn(input, asker)
   async function findCards<T>(query: (cards: Store['reviewCards']) => Promise<T>): Promise<T | undefined> {
     const found = await lookups.read(({ reviewCards }) => query(reviewCards))
     if (lookups.failure) throw storeIsDown()
@@ -141,7 +141,7 @@ async function findReview(input: Input, asker: Asker, pressed: Call | undefined,
     const theirs = ref ? [] : current.filter(({ thread }) => thread === conversation?.before)
     return { ...unchanged, title: (await parts.cards.describe(theirs, now))[0]?.title }
   }
-  if (await typedPress(parts.turnOf(input, asker, ownThread))) return unchanged
+  if (await typedPress(parts.createTurn(input, asker, ownThread))) return unchanged
   return { ...unchanged, ...(await chooseAmong(current.slice(0, MOST_OFFERED), input.say, asker, ownThread, parts)) }
 }
 
@@ -157,7 +157,7 @@ async function chooseAmong(
   const [latest] = reviews
   if (!latest) return undefined
   const { card, title } = latest
-  const { thread } = await conversationOf(card, asker, parts)
+  const { thread } = await loadConversation(card, asker, parts)
   const relation = await relationTo(thread, say, asker, ownThread, parts)
   // After an incident that was only logged by a command, the next outage is a new one, so there's no need to ask.
   if (relation === 'none' || (relation === 'outage' && card.thread === null)) return undefined
@@ -166,22 +166,22 @@ async function chooseAmong(
   if (isClear) return { asker: await join(card, asker, parts), title }
   const choice = (label: string, id: string) => ({ label, call: homeCall('in-review', { card: id, text: say }) })
   return {
-    choices: [...reviews.map((each) => choice(labelOf(each.title), each.card.id)), choice('A new one', ANOTHER)],
+    choices: [...reviews.map((each) => choice(titleLabel(each.title), each.card.id)), choice('A new one', ANOTHER)],
   }
 }
 
 /** A card's conversation, and what that knows. A review that was run by commands has none, so it gets the message's. */
-async function conversationOf(card: ReviewCard, asker: Asker, parts: JoinParts) {
+async function loadConversation(card: ReviewCard, asker: Asker, parts: JoinParts) {
   const id = card.thread ?? asker.conversation?.id ?? ''
   const member = inConversation(asker, id)
   const call = withArguments(JSON.parse(card.call) as Call, { again: 'yes' })
-  const stored = card.thread === null ? {} : await loadThread(parts.turnOf({ call }, member).lookups, member)
+  const stored = card.thread === null ? {} : await loadThread(parts.createTurn({ call }, member).lookups, member)
   if (isReview(stored)) return { id, member, thread: stored, isStored: true }
   return { id, member, thread: (await parts.render(call, member)).thread ?? {}, isStored: false }
 }
 
 async function join(card: ReviewCard, asker: Asker, parts: JoinParts): Promise<Asker> {
-  const { id, member, thread, isStored } = await conversationOf(card, asker, parts)
+  const { id, member, thread, isStored } = await loadConversation(card, asker, parts)
   if (!isStored) await saveThread(parts.store, member, {}, thread)
   await asker.conversation?.inChannel?.join(id)
   return member
@@ -198,9 +198,9 @@ async function relationTo(
   ownThread: Thread,
   parts: JoinParts,
 ): Promise<Relation> {
-  const { commands } = parts.turnOf({ say }, asker).context
+  const { commands } = parts.createTurn({ say }, asker).context
   async function readIn(thread: Thread): Promise<CallRequest | undefined> {
-    const { context, lookups } = parts.turnOf({ say }, asker, thread)
+    const { context, lookups } = parts.createTurn({ say }, asker, thread)
     const read = (input: Input) => readInput(input, context, lookups, parts.prefix)
     const request = await readMentioning({ say }, commands, read).catch(unlessRefusal)
     return request && 'call' in request ? request : undefined
@@ -237,7 +237,7 @@ function beginsReview(say: string, { form, raw }: Call): boolean {
 }
 
 /** A title's end tells reviews apart, so a long one loses its middle. */
-const labelOf = (title: string): string =>
+const titleLabel = (title: string): string =>
   title.length > 70 ? `${cut(title, 38)} ${title.slice(title.lastIndexOf('('))}` : title
 
 /** The buttons carry the message, so nothing waits in a thread. */

@@ -15,7 +15,7 @@ export interface Autocomplete {
 
 export function createAutocomplete(
   { commands, store, termCache }: Pick<Context, 'commands' | 'store' | 'termCache'>,
-  libraryOf: (asker: Asker) => Context['library'],
+  libraryFor: (asker: Asker) => Context['library'],
   onBug: (error: unknown, call: Pick<Call, 'command' | 'form'>) => void,
 ): Autocomplete {
   return {
@@ -38,7 +38,7 @@ export function createAutocomplete(
         const typed = clean(given.slice(0, LONGEST_TEXT))
         if (command?.picks === option) return matchingForms(command, typed)
         if (command?.picks !== undefined && option === VALUES) return exampleValues(command, call.form, typed)
-        return found?.kind.suggest?.(typed, { library: libraryOf(asker), asker }).slice(0, 25) ?? []
+        return found?.kind.suggest?.(typed, { library: libraryFor(asker), asker }).slice(0, 25) ?? []
       } catch (error) {
         onBug(error, call)
         return []

@@ -18,7 +18,7 @@ import type { MakeButton } from '../../delivery/delivery.ts'
 export const MOST_BUTTONS = 3
 const MOST_IN_MENU = 5
 
-/** What stays of a reply beside its first line. A card has its number and its trap, a question back all that can be chosen. */
+/** How much of a reply stays besides its first line. A concept's card keeps its number and its trap, and a question back keeps all its choices. */
 const KEPT: Readonly<Record<string, readonly Block['kind'][]>> = {
   concept: ['facts'],
   choice: ['list'],
@@ -70,7 +70,7 @@ export function brief(reply: Reply, call: Call, toButton: MakeButton, change?: B
   const label = type !== 'topic' && rest.some(({ kind }) => kind === 'formula') ? 'Show the working' : 'More'
   const hasMore = rest.some((block) => block.kind !== 'buttons' && !kept.includes(block))
   const whole = isCard || !hasMore ? undefined : toButton(label, { act: 'call', call: reply.again ?? call })
-  // A card's first button is its next page; a second row has what else may have been meant.
+  // A concept's first button leads to its next page. A second row has the other terms that may have been meant.
   const others: readonly Button[] =
     isCard && rows.length > 1 ? [...(rows[0]?.slice(0, 1) ?? []), ...(rows.at(-1) ?? [])] : (rows[0] ?? [])
   return {

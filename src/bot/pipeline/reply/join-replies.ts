@@ -15,7 +15,7 @@ import type { ButtonMaker } from './stored-calls.ts'
 
 const isForDraft = ({ request, event }: Answered): boolean => request?.call.form === 'write' && !event.code
 
-/** A draft can't be had again, so its buttons stay under it. One that only becomes private beside another reply gets Share. */
+/** A draft comes out differently each time, so its buttons stay under it. One that only becomes private beside another reply gets Share. */
 function draftButtons(answered: Answered, isPublic: boolean, maker: ButtonMaker): readonly (Button | undefined)[] {
   if (!isForDraft(answered)) return []
   const { outcome, again } = answered
@@ -38,7 +38,7 @@ function budgetStatedBy(answered: Answered): string[] {
  * The texts of all replies, with one for all their receipts. That stands where the budget changed last, so that no older figure follows it.
  * @param rowUnder buttons that stay under the text of their own reply
  */
-function bodyOf(all: readonly Answered[], rowUnder: (each: Answered) => Block[], context: Context) {
+function joinedBody(all: readonly Answered[], rowUnder: (each: Answered) => Block[], context: Context) {
   const receipts = all.flatMap(receiptsOf)
   const lastBudget = all.findLastIndex((each) => receiptsOf(each).some(({ balances }) => balances.size > 0))
   const place = Math.max(
@@ -71,7 +71,7 @@ export async function joined({ shown: all }: Made, maker: ButtonMaker, context: 
   const asking = ('words' in last.outcome.reply.answer && all.findLast(asksBack)) || last
   const rows = isForDraft(asking) ? [] : asking.outcome.reply.blocks.filter(isRow)
   const theirs = rows.flatMap((each) => (each.menu ? [] : each.buttons))
-  const body = bodyOf(
+  const body = joinedBody(
     all,
     (each) => buttons(present(draftButtons(each, isPublic, maker)).slice(0, MOST_BUTTONS)),
     context,
@@ -111,18 +111,18 @@ const isNamed = ({ answer }: Reply): boolean => 'matched' in answer && answer.ma
 
 /** A paste and the question that came with it, as one reply. The paste stands alone if the words were no question about it. */
 export function together(paste: Answered, asked: Answered): Answered {
-  const [own, other] = [paste.outcome.reply, asked.outcome.reply]
+  const [ofPaste, other] = [paste.outcome.reply, asked.outcome.reply]
   if (other.answer.type === 'quiet' || (asked.event.command === 'concept' && !isNamed(other))) return paste
   if (other.private && 'draft' in other.answer)
     return withNote(paste, 'Ask for the draft in a message of its own, because only you should see it.')
   // What couldn't be done is said too, or "log this" would look done.
   if (other.private) return 'message' in other.answer ? withNote(paste, String(other.answer.message)) : paste
   const theirs = buttonsOf(other)
-  const row = asked.writes || asked.awaits ? theirs : [...theirs.slice(0, 1), ...buttonsOf(own)]
+  const row = asked.writes || asked.awaits ? theirs : [...theirs.slice(0, 1), ...buttonsOf(ofPaste)]
   const once = row.filter(({ label }, at) => row.findIndex((each) => each.label === label) === at)
   const blocks = [
     ...other.blocks.filter((each) => !isRow(each)),
-    ...own.blocks.slice(0, 1),
+    ...ofPaste.blocks.slice(0, 1),
     ...buttons(once.slice(0, 3)),
   ]
   return {

@@ -1,4 +1,4 @@
-// Decides when the language model answers in its own words though nobody made that call, and which replies its answer takes the place of.
+// Decides when the language model adds an answer in its own words to a message's calls, and which of their replies that answer replaces.
 
 import { type Call, partsOf, sloCall } from '../../../declarations/call.ts'
 import { type Candidate, findForm } from '../../../declarations/command.ts'
@@ -13,12 +13,12 @@ const NO_ANSWER = /^(?:slo (?:cannot|prevent)|nines (?:quiet|unable|unsure|no-(?
 /** Refusals that nothing in the thread can settle. */
 const FINAL = /^(?:confirm|not-yours|not-here|not-now|over-limit|edited)$/
 
-const nameOf = ({ request }: Answered): string => `${request?.call.command} ${request?.call.form}`
-const isAsk = (answered: Answered): boolean => nameOf(answered) === 'slo ask'
+const callName = ({ request }: Answered): string => `${request?.call.command} ${request?.call.form}`
+const isAsk = (answered: Answered): boolean => callName(answered) === 'slo ask'
 const hasWords = ({ outcome }: Answered): boolean => 'words' in outcome.reply.answer
 const isRefused = ({ event }: Answered): boolean => event.code !== undefined
 
-/** Whether its reply is only a figure or a fact, which the model has seen and uses as far as it answers the question. */
+/** Whether a reply only gives a figure or a fact. The model has seen it, so its answer can replace that reply. */
 function onlyReads({ request, outcome: { reply }, awaits, event }: Answered, { commands }: Context): boolean {
   const form = request && findForm(commands, request.call)
   const isPersonal = reply.private && !NOT_PERSONAL.has(reply.answer.type)
@@ -26,15 +26,15 @@ function onlyReads({ request, outcome: { reply }, awaits, event }: Answered, { c
   return form !== undefined && !form.changes && !form.waits && !isPersonal && !offersChange && event.outcome !== 'bug'
 }
 
-/** The search for similar incidents goes by words, and its "Yes" is wrong for "was this the first time?". */
+/** Whether a reply answers its question by itself. That of `slo similar` doesn't: it only matches words, and says "Yes" to "was this the first time?". */
 const answersWholly = (answered: Answered): boolean =>
-  !NO_ANSWER.test(nameOf(answered)) && nameOf(answered) !== 'slo similar' && !answered.request?.unread?.length
+  !NO_ANSWER.test(callName(answered)) && callName(answered) !== 'slo similar' && !answered.request?.unread?.length
 
 async function hasOverheard({ asker, overhears }: Context): Promise<boolean> {
   return asker.repliedTo !== undefined || (overhears && ((await asker.recent?.())?.messages.length ?? 0) > 0)
 }
 
-/** One call that answers wholly is the answer. A question back isn't, if the thread may hold what's missing. */
+/** The model is needed unless one call answers the whole question. After a question back it's needed if the thread may hold what's missing. */
 async function needsWords(made: readonly Answered[], undone: readonly Candidate[], context: Context): Promise<boolean> {
   const last = made.at(-1) as Answered
   const { message, translation } = last.request ?? {}
@@ -50,7 +50,7 @@ async function needsWords(made: readonly Answered[], undone: readonly Candidate[
 
 const proposedBy = ({ awaits }: Answered): readonly Call[] => (awaits?.kind === 'confirm' ? partsOf(awaits.call) : [])
 
-/** The model may choose another of these than the translation did, to record the same. */
+/** These forms can record the same outage, so a proposal with one stands in for a call of another. */
 const OUTAGE_FORMS = ['log', 'tell', 'edit', 'end']
 
 /** Whether a call changes or drafts something that no proposed call stands in for. */
@@ -96,7 +96,7 @@ export async function withWords(
     return isRefused(each) ? 'open' : 'done'
   })
   // A script still gets the figures of the call that the words rest on, and a follow-up still has its what-if.
-  const figures = read.findLast((each) => !NO_ANSWER.test(nameOf(each))) ?? done.at(-1)
+  const figures = read.findLast((each) => !NO_ANSWER.test(callName(each))) ?? done.at(-1)
   const { reply } = asked.outcome
   const answer = {
     ...(figures?.outcome.reply.answer ?? reply.answer),

@@ -49,7 +49,7 @@ export interface Turn {
   readonly progress?: Progress | undefined
 }
 
-/** What became of an input, and the line of the log that tells of it. */
+/** The result of an input, and its event for the log. */
 export interface Answered {
   readonly outcome: Outcome
   readonly event: Event
@@ -66,7 +66,7 @@ export interface Answered {
   readonly request?: CallRequest | undefined
   /** The call as it was pressed or confirmed, if that stands for several. */
   readonly pressed?: Call | undefined
-  /** It's a calculation, or it wrote something. */
+  /** Whether it was a calculation, and whether it wrote something. */
   readonly calculates?: boolean
   readonly writes?: boolean
   readonly card?: Card | undefined
@@ -98,7 +98,7 @@ function withCommandLine(reply: Reply, call: Call, { typed, commands }: Context)
   return /@|\dT\d/.test(line) ? reply : withLine(reply, 'Try your own numbers: ', code(line))
 }
 
-/** As much of a reply as its place has room for. */
+/** Shortens a reply to what suits the place where it was asked. */
 function shortened(reply: Reply, { act, call, message }: CallRequest, calculates: boolean, turn: Turn): Reply {
   const { input, context, buttons } = turn
   if (reply.receipts?.length) return reply
@@ -119,7 +119,7 @@ function shortened(reply: Reply, { act, call, message }: CallRequest, calculates
     : withoutWorking(reply, call, buttons.button, change)
 }
 
-/** A calculation doesn't know that its outage is only imagined, but its thread does. */
+/** Marks a calculation as a what-if. Only the thread knows that its outage is imagined. */
 function asWhatIf(reply: Reply, { call, message }: CallRequest, { scenario, subject }: Thread): Reply {
   if (!message || !scenario || !subject?.review || call.command !== 'budget' || reply.answer.type !== 'error-budget')
     return reply
@@ -132,7 +132,7 @@ function unlessBug(error: unknown): undefined {
   if (!(error instanceof Refusal || error instanceof TimeoutError || isStoreDown(error))) throw error
 }
 
-/** The call has been made by now, so a store that fails mustn't hide its reply. */
+/** Lets each command add to the reply to a change. The change is stored by now, so a failure here mustn't hide its reply. */
 async function afterChange(reply: Reply, { call, next }: CallRequest, { context }: Turn): Promise<Reply> {
   const hasSubject = context.asker.conversation && (reply.thread?.subject ?? next?.subject)
   if (!hasSubject && !findForm(context.commands, call)?.changes) return reply
@@ -170,7 +170,7 @@ async function tellOwners({ notices = [], answer }: Reply, { context: { asker },
 const asksToWrite = ({ answer, awaits }: Reply, { commands }: Context): boolean =>
   answer.type === 'review-offer' && (awaits?.kind !== 'confirm' || findForm(commands, awaits.call)?.changes === true)
 
-/** Throws what keeps the call from being made. */
+/** Makes a call and prepares its reply. Throws a Refusal or an error of the store if the call can't be made. */
 export async function runCall(request: CallRequest, turn: Turn): Promise<Answered> {
   const { input, context, buttons } = turn
   const { asker } = context
@@ -229,7 +229,7 @@ const UNREAD = ['unsure', 'unable', 'remark', 'cannot']
 const HINT =
   'In a review I can always read a pasted timeline, and a line with a label such as “cause:”, “fix:”, “lesson:” or “action:”. The buttons on the card do the rest.'
 
-/** Without a language model, the first message in a review that can't be read is told what can. */
+/** Without a language model, the first message in a review that isn't understood gets a hint on what always works. */
 export function withHint(answered: Answered, thread: Thread): Answered {
   const { request, changes } = answered
   const isUnread = request?.message !== undefined && UNREAD.includes(request.call.form)
@@ -257,7 +257,7 @@ export function isAside({ outcome, writes }: Answered, input: Input, asker: Aske
 }
 
 /** What the thread keeps of a turn, besides what's waiting. */
-export function keptOf(answered: Answered, input: Input, asker: Asker, before: Thread): Thread {
+export function keptByThread(answered: Answered, input: Input, asker: Asker, before: Thread): Thread {
   const { outcome, changes = {}, calculates } = answered
   const { type } = outcome.reply.answer
   if (isAside(answered, input, asker, before)) {
