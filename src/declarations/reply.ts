@@ -138,6 +138,8 @@ export interface Reply<A extends Answer = Answer> {
   readonly notices?: readonly { readonly place: string; readonly blocks: readonly Block[] }[]
   /** The bot draws these above the blocks, as one text for all writes of a message. */
   readonly receipts?: readonly Receipt[]
+  /** For an Undo that affects a budget: what it did, to be said in place of its text if a later Undo outdates its figures. */
+  readonly withoutFigures?: string | undefined
   readonly blocks: readonly Block[]
   readonly answer: A
   /** The parts of the thread that change with this reply. Names and numbers only. */

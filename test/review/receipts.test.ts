@@ -85,6 +85,63 @@ describe('one reply for all calls of a message', () => {
   })
 })
 
+describe('one Undo for several calls', () => {
+  const undone = async (chat: Awaited<ReturnType<typeof openReview>>, message: string, written: string) =>
+    (await chat.press((await chat.tell(message, written)).tokenOf('Undo'))).text
+
+  test('gives no figure from halfway', async () => {
+    const chat = await openReview(SLO, '/slo log api 14:00-14:30')
+    expect(
+      await undone(chat, 'wibble over at 14:35, SEV2', 'slo edit end=14:35<14:35>; slo edit severity=SEV2<SEV2>'),
+    ).toBe('Restored #1 on api: 30 minutes, today 14:00. 13 minutes left (99.9% over 30 days).')
+  })
+
+  test('names each incident, and the budget once', async () => {
+    const chat = await openReview(SLO, '/slo log api 14:00-14:30')
+    const written = 'slo edit end=14:35<14:35>; slo log name=api when=10:00-10:05<10:00-10:05>'
+    expect(await undone(chat, 'wibble over at 14:35, and log 10:00-10:05', written)).toBe(
+      'Removed #2 on api.\nRestored #1 on api: 30 minutes, today 14:00. 13 minutes left (99.9% over 30 days).',
+    )
+  })
+
+  test('says of no outage that is gone that it is restored, or still in the review', async () => {
+    const chat = await openReview(SLO, '/slo set web 99.5 30d')
+    const written =
+      'slo tell name=api when=14:00-14:30<14:00-14:30>; slo tell name=web when=14:10-14:50<14:10-14:50>; slo log'
+    const text = await undone(chat, 'wibble api 14:00-14:30 and web 14:10-14:50, log them', written)
+    expect(text).toMatch(/#1 on api.*#2 on web.*I removed the outage/s)
+    expect(text).not.toMatch(/Restored|still in|left/)
+  })
+
+  test('gives no budget of an SLO that it forgets', async () => {
+    const chat = await openReview()
+    const written =
+      'slo set name=api target=99.9<99.9> window=30d<30 days>; slo log name=api when=14:00-14:30<14:00-14:30>'
+    expect(await undone(chat, 'wibble save api as 99.9 over 30 days and log 14:00-14:30', written)).toBe(
+      'Removed #1 on api.\nForgotten: api.',
+    )
+  })
+})
+
+test('a budget is left out if the same message goes on to change its target', async () => {
+  const chat = await openReview(SLO, '/slo log api 14:00-14:30')
+  const reply = await chat.tell(
+    'wibble over at 14:35, and api target is 99.5 now',
+    'slo edit end=14:35<14:35>; slo set name=api target=99.5<99.5>',
+  )
+  expect(reply.text).toMatch(/End 14:30 → 14:35.*api is 99.5%/s)
+  expect(reply.text).not.toContain('8 minutes left')
+})
+
+test.each([
+  ['start', 'When did it start?'],
+  ['detected', 'When did somebody notice it?'],
+  ['end', 'When was it over?'],
+])('the question for a missing %s says what it is about', async (option, question) => {
+  const chat = await openReview(SLO, '/slo log api 14:00-14:30')
+  expect((await chat.tell('wibble, that was later', `slo edit ${option}=?`)).text).toContain(question)
+})
+
 /** Something that a message may say, the call for it, and what shows that it wasn't met. */
 interface Clause {
   readonly words: string

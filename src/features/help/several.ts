@@ -36,6 +36,16 @@ export const inReview = form({
   },
 })
 
+/** Only the last Undo that affects a budget has true figures. Earlier ones just say what they did, unless a later one says the same. */
+function withoutOutdatedFigures(done: readonly Reply[]): Reply[] {
+  return done.flatMap((reply, at) => {
+    const { withoutFigures } = reply
+    const later = done.slice(at + 1).flatMap((each) => each.withoutFigures ?? [])
+    if (withoutFigures === undefined || later.length === 0) return reply
+    return later.includes(withoutFigures) ? [] : { blocks: [text(withoutFigures)], answer: reply.answer }
+  })
+}
+
 export const undoAll = form({
   about: 'Takes back several changes, the last one first',
   hidden: 'plumbing',
@@ -60,17 +70,18 @@ export const undoAll = form({
           rest = homeCall('undo-all', { calls: printJson(all.slice(0, at + 1)), sure: 'yes' })
         if (!last) throw rest ? confirmation(error.message, rest) : error
         // What has been undone so far has to be said too.
-        return { ...last, receipts: [], blocks: [text(error.message)] }
+        return { ...last, receipts: [], withoutFigures: undefined, blocks: [text(error.message)] }
       })
       if (reply) done.push(reply)
       if (rest) break
     }
     if (!done[0]) throw new Refusal('bad-button', "I can't read this button.", '/nines help')
+    const shown = withoutOutdatedFigures(done)
     // In one block, because a reply in a conversation is cut after its first.
-    const said = done.flatMap(({ blocks }) => blocks.flatMap((block) => (block.kind === 'text' ? [block.text] : [])))
+    const said = shown.flatMap(({ blocks }) => blocks.flatMap((block) => (block.kind === 'text' ? [block.text] : [])))
     return {
       ...Object.assign({}, ...done),
-      receipts: done.flatMap(({ receipts = [] }) => receipts),
+      receipts: shown.flatMap(({ receipts = [] }) => receipts),
       blocks: [
         ...(said.length > 0 ? [text(...said.flatMap((each, at) => [at > 0 && '\n', ...each]))] : []),
         ...buttons([rest && context.answerButton('Yes', rest)]),

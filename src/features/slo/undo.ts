@@ -6,6 +6,7 @@ import { form } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { bold, type Reply, text } from '../../declarations/reply.ts'
+import { listText } from '../../format/text.ts'
 import type { IncidentRow, SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { MOST_OUTAGES } from '../../values/outage/report.ts'
@@ -128,11 +129,16 @@ export const STILL_IN_REVIEW = "It's still in this review, but it isn't logged."
 
 /** Says how the incidents stand after an Undo, with a line for each SLO and `note` under them. */
 export async function undoneReply(all: readonly Undone[], note: string, context: Context): Promise<Reply> {
-  const changes = [...Map.groupBy(all, ({ slo }) => slo.name).values()].map((ofSlo) => {
+  const groups = [...Map.groupBy(all, ({ slo }) => slo.name).values()].map((ofSlo) => {
     const rows = ofSlo.map(({ next: { revision, ...row } }) => row)
-    return ledgerChange(rows[0]?.removed ? 'Removed' : 'Restored', rows, ofSlo[0]?.slo as SloRow, context)
+    return { lead: rows[0]?.removed ? 'Removed' : 'Restored', rows, slo: ofSlo[0]?.slo as SloRow }
   })
-  return ledgerReply(await Promise.all(changes), note, context)
+  const changes = await Promise.all(groups.map(({ lead, rows, slo }) => ledgerChange(lead, rows, slo, context)))
+  const sentences = groups.map(({ lead, rows, slo }) => {
+    const named = `${listText(rows.map(({ number }) => `#${number}`))} on ${slo.name}`
+    return note === STILL_IN_REVIEW ? `Removed ${named} from the log.` : `${lead} ${named}.`
+  })
+  return { ...ledgerReply(changes, note, context), withoutFigures: sentences.join(' ') }
 }
 
 /**
@@ -159,6 +165,7 @@ async function undoSlo(row: SloRow, revision: number, context: Context): Promise
   const source = next.indicator ? ', measured by Prometheus' : row.indicator ? ', going by logged incidents' : ''
   return {
     public: true,
+    withoutFigures: next.removed ? `Forgotten: ${next.name}.` : `Restored ${next.name}.`,
     blocks: [
       next.removed
         ? text('Forgotten: ', bold(next.name), '.')

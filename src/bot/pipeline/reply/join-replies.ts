@@ -27,11 +27,12 @@ const asksBack = ({ event, awaits }: Answered): boolean => event.code !== undefi
 
 const receiptsOf = ({ whole }: Answered) => whole?.receipts ?? []
 
-/** The SLO whose real budget this reply gives, if there is one. */
-function budgetStatedBy(answered: Answered): string[] {
+/** The SLO whose real budget this reply gives, or whose terms it changes. An earlier figure of it would be needless or out of date. */
+function budgetReplacedBy(answered: Answered): string[] {
   const { answer } = answered.outcome.reply
   const isRealBudget = answer.type === 'error-budget' && !('hypothetical' in answer) && !answered.writes
-  return isRealBudget && 'name' in answer ? [String(answer.name)] : []
+  const hasNewTerms = answer.type === 'slo' && 'saved' in answer && answer.saved !== 'asked'
+  return (isRealBudget || hasNewTerms) && 'name' in answer ? [String(answer.name)] : []
 }
 
 /**
@@ -45,7 +46,7 @@ function joinedBody(all: readonly Answered[], rowUnder: (each: Answered) => Bloc
     lastBudget,
     all.findIndex((each) => receiptsOf(each).length > 0),
   )
-  const stated = all.slice(place + 1).flatMap(budgetStatedBy)
+  const stated = all.slice(place + 1).flatMap(budgetReplacedBy)
   const drawn = receipts.length > 0 ? drawReceipts(receipts, stated, context) : []
   const blocks = all.flatMap((each, at) => {
     const others = each.outcome.reply.blocks.slice(receiptsOf(each).length > 0 ? 1 : 0)

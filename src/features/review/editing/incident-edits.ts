@@ -3,7 +3,7 @@
 // Corrections, the form and what-ifs all use it, so a what-if shows exactly what the correction would do.
 
 import { type Call, type Choice, withArguments } from '../../../declarations/call.ts'
-import { optional } from '../../../declarations/option.ts'
+import { type Kind, optional } from '../../../declarations/option.ts'
 import type { Change } from '../../../declarations/outage.ts'
 import { drop } from '../../../declarations/question.ts'
 import { quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
@@ -30,10 +30,12 @@ import { readDetection, readMoment, utcText } from '../record/moments.ts'
 import { freeText } from '../record/options.ts'
 import { distanceTo, type Review, type ReviewedIncident } from '../record/review.ts'
 
+const momentAskedBy = (question: string): Kind<string> => ({ ...freeText, question })
+
 export const NEW_VALUES = {
-  start: optional(freeText, 'When it started, such as 14:02; its end stays'),
-  detected: optional(freeText, 'When somebody noticed it'),
-  end: optional(freeText, 'When it was over, or "running" to reopen it; its start stays'),
+  start: optional(momentAskedBy('When did it start?'), 'When it started, such as 14:02; its end stays'),
+  detected: optional(momentAskedBy('When did somebody notice it?'), 'When somebody noticed it'),
+  end: optional(momentAskedBy('When was it over?'), 'When it was over, or "running" to reopen it; its start stays'),
   length: optional(when, 'Such as 57m, "5m longer" or "half as long"'),
   share: optional(impact, 'Share of users, such as 30%'),
   phases: optional(when, 'All its phases anew, such as "19:02-23:20; since 23:20 50%"'),

@@ -159,10 +159,12 @@ export const undoLines = form({
     if (logged.length > 0) return ledgerReply(logged, isUnlogging, review, context)
     if (review?.incidents[0] && hasOutages) {
       const figures = await figuresOf(review, undefined, context)
-      return withReceipt(figures, { before: review, after: review, lead: 'Restored' }, context)
+      const reply = withReceipt(figures, { before: review, after: review, lead: 'Restored' }, context)
+      return { ...reply, withoutFigures: 'I took back a change to the outage.' }
     }
     const isOutageBack = lines.length === 0 && unlogged.some(({ removed }) => !removed)
     const message = `Undone. I ${isOutageBack ? 'restored the outage' : linesText(lines)}.`
-    return linesReply(message, 'undone', lines, review ? threadOf(review) : {}, context)
+    const reply = linesReply(message, 'undone', lines, review ? threadOf(review) : {}, context)
+    return { ...reply, withoutFigures: hasOutages ? message : undefined }
   },
 })
