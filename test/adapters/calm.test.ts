@@ -37,7 +37,7 @@ async function edit(team: Team, values: Record<string, string>): Promise<Seen[]>
 }
 
 describe.each(PLATFORMS)('on %s', (_, open) => {
-  test('a small review takes at most 11 messages, and leaves at most 12 controls', async () => {
+  test('a small review takes at most 11 messages, and leaves at most 13 controls', async () => {
     await using team = await open()
     const { say, screen } = team
     const press = (label: string) => team.press(having(screen(), label), label)
@@ -59,7 +59,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     const thread = screen().slice(before)
     const labels = thread.flatMap(labelsOf)
     expect(thread.length).toBeLessThanOrEqual(11)
-    expect(labels.length).toBeLessThanOrEqual(12)
+    expect(labels.length).toBeLessThanOrEqual(13)
     expect(labels.filter((label) => ['Undo', 'Log it', 'Done'].includes(label))).toEqual(['Undo'])
     expect(cardIn(thread)?.text).toMatch(
       /^Checkout failed\n.*#1.*Action 3: write the runbook.*Last change: action 1, by @ada/is,
@@ -111,7 +111,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
       [],
     )
     expect(team.screen().at(-1)).toMatchObject({
-      buttons: [],
+      buttons: [{ label: 'Show lines' }],
       text: expect.stringMatching(/^Kept action 1.*Changed by ada/is),
     })
   })
@@ -175,7 +175,8 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     const [receipt] = await team.say(
       `cause: see ${url}, https://bank.example@evil.example and ![p](https://evil.example/p.png)`,
     )
-    const sent = JSON.stringify(receipt?.handle)
+    const [shown] = await team.press(receipt, 'Show lines')
+    const sent = JSON.stringify(shown?.handle)
     expect(
       [`{"type":"link","url":"${url}","text":"${url}"}`, `<${url}>`].filter((each) => sent.includes(each)),
     ).toHaveLength(1)
@@ -229,7 +230,7 @@ test("on Discord the postmortem's button goes once its form is saved, and the fi
   const [postmortem] = await team.say('write the postmortem')
   const [form] = await team.press(postmortem, "Fill in what's missing")
   const [amended] = await team.fill(form, { cause: 'a bad config push' })
-  expect(amended).toMatchObject({ how: 'replaced', buttons: [], text: expect.stringContaining('config push') })
+  expect(amended).toMatchObject({ how: 'replaced', buttons: [], text: expect.stringContaining('Kept the cause') })
   expect(String((amended?.handle as Handle | undefined)?.message?.uploads[0]?.data)).toContain('on-call paged')
 })
 

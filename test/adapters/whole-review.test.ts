@@ -122,7 +122,7 @@ test.each([
   expect(await menu('Add to review', 'root cause: two primaries took writes', at('15:10'))).toContain('cause')
   expect(await say('what is a split brain?')).toMatch(/split.brain/i)
   expect(await say('what did that cost us?')).toMatch(/over budget by 4 minutes/i)
-  expect(await say('action item: add fencing, db team, by Friday')).toContain('Action 1')
+  expect(await say('action item: add fencing, db team, by Friday')).toContain('action 1 (db team')
   expect(await say('it actually ended at 14:55')).toContain('53 minutes')
   await say('write the postmortem')
 

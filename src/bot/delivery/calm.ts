@@ -106,7 +106,7 @@ export function placed(outcome: Outcome, { on, token }: Used): Placed {
     return { sent: { ...outcome, reply }, ...(isAmended && { amendment: { isSpent, blocks: [] } }) }
 
   // A receipt with a further line or a next step still has something to tell whoever pressed.
-  const receipt = without(outcome.reply, [...(outcome.onCard ?? []), 'Show the working'])
+  const receipt = without(outcome.reply, [...(outcome.onCard ?? []), 'Show the working', 'Show lines'])
   const toPresser: Outcome = { ...outcome, to: 'asker', act: on === 'private' ? 'replace' : 'post' }
   if (!isAmended) return on === 'card' && receipt.blocks.length === 1 ? {} : { sent: toPresser }
   const amendment = { isSpent, blocks: withoutButtons(reply).blocks }
