@@ -147,7 +147,7 @@ function balanced(lessons: readonly Lesson[], count: number): Float64Array {
  */
 function createCorrector(starts: Int32Array, keys: Int32Array, weights: Float64Array, count: number) {
   const scores = new Float64Array(count)
-  // These loops stay in one function, because as three they made training a quarter slower.
+  // biome-ignore lint/complexity/noExcessiveCognitiveComplexity: as three functions, these loops made training a quarter slower.
   return ({ numbers, values }: FeatureVector, key: number, step: number, weight: number): void => {
     // Score each entry.
     scores.fill(0)

@@ -58,6 +58,7 @@ const USUAL_WINDOWS = [7, 14, 28, 30, 31, 90, 365].map((days) => days * DAY)
  * "1h30m", "2 hours 10", "an hour and a half". Units must shrink, and a window beside an outage ("30d 47m") is two lengths.
  * @param before the text that stands before it
  */
+// biome-ignore lint/complexity/noExcessiveCognitiveComplexity: one pass, in which each part depends on the sum and the unit before it.
 export function readLength(text: string, before: string): [seconds: Ratio, length: number] {
   let [seconds, last, end] = [ZERO, Number.POSITIVE_INFINITY, 0]
   for (const match of text.matchAll(EACH)) {

@@ -77,6 +77,7 @@ export function numberOf(text: string): number {
   return amount ? exact(toNumber(amount) * (isThousands(text) ? 1000 : 1)) : Number.NaN
 }
 
+// biome-ignore lint/complexity/noExcessiveCognitiveComplexity: a small state machine with one line for each kind of word.
 function inWords(text: string): number {
   let sum = 0
   let last = Number.NaN
