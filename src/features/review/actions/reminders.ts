@@ -28,7 +28,7 @@ const LATEST_DAYS = 3
 /** No reminder goes out for this long after an action was written, because people still remember it. */
 const QUIET_MS = 3_600_000
 
-/** Where a reminder goes. Without `call`, its buttons can't find the review. */
+/** Where a reminder goes. Without `call`, the reminder gets no buttons, because they couldn't find the review. */
 type Target = Pick<ReviewCard, 'room' | 'thread' | 'zone' | 'at'> & { readonly call?: string }
 
 /**
@@ -52,8 +52,8 @@ async function remind(action: ReviewLine, card: Target, store: Store, poster: Po
   const person = personOf(owner)
   const home = action.privateTo ?? place
   const isWanted = !(await store.actions.isMuted(workspace, home))
-  // A mention may invite somebody in, so check that they're a member. If the platform can't tell, it's a direct message, where that can't
-  // happen.
+  // A mention may invite somebody into the conversation, so check that the owner is a member. The platform can't tell
+  // only in a direct message, where a mention invites nobody.
   const isAway = isWanted && person !== undefined && (await poster.isIn?.(workspace, home, person)) === false
   async function button(label: string, raw: Raw) {
     // A review that isn't logged is found through its thread.
@@ -86,7 +86,7 @@ async function remind(action: ReviewLine, card: Target, store: Store, poster: Po
   if (posted.outcome === 'later') await store.actions.unclaim(action)
 }
 
-/** An action is claimed before its reminder is posted, so that goes out at most once. */
+/** Sends the reminders that are due. An action is claimed in the store first, so its reminder goes out at most once. */
 export async function sendReminders(
   store: Store,
   poster: Poster,
@@ -124,7 +124,7 @@ async function whyNoReminder({ owner, due, number }: z.infer<typeof lineFields>,
   return isIn === false ? `${owner} can't read this, so my reminder won't reach them.` : undefined
 }
 
-/** Says at once which of the actions that a reply has added or changed won't be reminded of. */
+/** Warns right away if an action that the reply added or changed won't get a reminder. */
 export async function reminderCaveat({ answer }: Reply, clock: Clock, context: Context): Promise<string> {
   const { change, lines = [] } = answer as Partial<z.infer<typeof linesAnswer>>
   if (change !== 'added' && change !== 'changed') return ''

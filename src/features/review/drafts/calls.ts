@@ -1,4 +1,4 @@
-// The calls that lead from Nines' own texts to a draft, and back.
+// Builds the calls that switch between a language model's draft and the text that Nines writes without a model.
 
 import { type Call, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -10,13 +10,16 @@ export const POSTMORTEM = 'postmortem'
 export const MANAGERS = 'managers'
 export const CUSTOMERS = 'customers'
 
-/** Anybody outside the company, such as "our users in Germany" or "the status page", but not "customer support". */
+/**
+ * Whether the reader is outside the company, such as "our users in Germany" or "the status page". "Customer support" is
+ * inside.
+ */
 export const isForCustomers = (reader: string): boolean =>
   /\b(?:(?:customer|client|user|merchant|partner|subscriber)s?|public|external|press|status ?page)\b(?![ -](?:support|success|service|care|team))/i.test(
     reader,
   )
 
-/** Undefined if no model may write here. */
+/** Returns the call that drafts a text for this reader, or undefined if no model may write here. */
 export const draftCall = (reader: string, { name, incident }: Which | Raw, context: Context): Call | undefined =>
   writerOf(context) && sloCall('write', { for: reader, name, incident })
 
@@ -25,7 +28,7 @@ export function draftButton(reader: string, which: Which, context: Context, labe
   return call && context.button(label, call)
 }
 
-/** What Nines itself has for a reader, without a model. */
+/** Returns the call for the text that Nines writes for this reader without a model. */
 export const ownWordsCall = (reader: string, which: Which): Call =>
   reader === POSTMORTEM
     ? sloCall('postmortem', { ...which })

@@ -42,7 +42,7 @@ import { assumedText, reviewAnswerOf } from '../views/summary.ts'
 import { numbersText } from '../views/wording.ts'
 import { CUSTOMERS, draftButton, isForCustomers, MANAGERS, ownWordsCall, POSTMORTEM } from './calls.ts'
 
-/** What a follow-up such as "shorter" needs. */
+/** What the thread remembers of the last draft, for a follow-up such as "shorter". */
 interface LastDraft {
   readonly reader: string
   readonly wishes: readonly string[]
@@ -77,7 +77,7 @@ const TASKS = {
   outside: `Write a text of 3 to 5 sentences on this incident for people outside the company, as "we": what they saw, when and in which zone, whether it's fixed, what they should do if anything, and a short apology. Leave out internals, people, and systems or vendors that they don't know. ${WISHES}`,
 }
 
-/** The file has this mark too, since people pass it on without its message. */
+/** The file also says that a model drafted it, because people pass the file on without the chat message. */
 const FILE_MARK = "Drafted by a language model from the team's review."
 
 const WHY_NOT = {
@@ -89,7 +89,7 @@ const WHY_NOT = {
 const unconfirmedText = ({ waiting }: Review): string =>
   waiting.length > 0 ? `Not in the record, because nobody has confirmed it yet: ${listText(waiting)}.` : ''
 
-/** A text for customers is only the asker's until they share it. */
+/** Whether only the asker should see the draft. A text for customers stays private until the asker shares it. */
 const isPrivateFor = (name: string, { asker }: Context): boolean => isForCustomers(name) && !asker.direct
 
 async function inOwnWords(why: keyof typeof WHY_NOT, name: string, which: Which, context: Context): Promise<Reply> {
@@ -103,7 +103,10 @@ async function inOwnWords(why: keyof typeof WHY_NOT, name: string, which: Which,
   return { ...reply, ...(isPrivate && { private: true }), blocks: [...lead, ...rest, ...share], again: call }
 }
 
-/** People stand in a draft by their bare names, which no platform takes for a mention. That can't be done once the text is escaped. */
+/**
+ * Replaces the mentions in a draft with bare names, which no platform treats as a mention. This has to happen before
+ * the text is escaped.
+ */
 async function withBareNames(blocks: readonly Block[], { asker }: Context): Promise<Block[]> {
   const whole = JSON.stringify(blocks)
   const names = await namesOf(asker, mentionsIn(whole))
@@ -112,7 +115,7 @@ async function withBareNames(blocks: readonly Block[], { asker }: Context): Prom
   return JSON.parse(whole, (_, value: unknown) => (typeof value === 'string' ? named(value) : value))
 }
 
-/** A draft as it's shown, with the answer that Nines' own text has. */
+/** A draft as it's shown. Its JSON answer is that of the text without a model, plus the draft. */
 interface Shown extends Pick<ModelWords, 'title' | 'text' | 'file'> {
   readonly answer: Answer & { readonly draft: string }
 }
@@ -150,7 +153,10 @@ function taskFor(name: string, wishes: readonly string[], last: LastDraft | unde
   return { kind: 'text', instructions: isPublic ? TASKS.outside : TASKS.inside, request, which, isPublic }
 }
 
-/** The wishes so far, so that "shorter" doesn't bring back the vendor's name that an earlier one took out. */
+/**
+ * Adds a wish to the earlier ones. They're kept so that, for example, "shorter" doesn't bring back a vendor's name that
+ * an earlier wish took out.
+ */
 function withWish(wish: string | undefined, earlier: readonly string[] = []): string[] {
   const added = wish?.split(BETWEEN_WISHES) ?? []
   return [...earlier.filter((each) => !added.includes(each)), ...added].slice(-Math.max(MOST_WISHES, added.length))
@@ -180,7 +186,8 @@ export const writeForm = form({
   example: '/slo write managers',
   async run({ for: given, wish, ...asked }, context, raw): Promise<Reply> {
     const { asker, thread } = context
-    // The thread's last call shows the model "…" for a reader in somebody's own words, and it may repeat that.
+    // When the model is shown the thread's last call, a reader that somebody typed appears as "…", and the model may
+    // copy that.
     const name = (given === '…' ? undefined : given) ?? thread.drafted?.reader ?? POSTMORTEM
     const meant = { ...asked, incident: asked.incident ?? (asker.conversation ? undefined : 'last') }
     const writer = writerOf(context)

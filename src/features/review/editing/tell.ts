@@ -1,4 +1,5 @@
-// Adds an outage to the thread's review without logging it. It also has the form that starts a thread over.
+// Adds an outage to the thread's review without logging the outage. This file also has the form that starts a thread
+// over.
 
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Effect } from '../../../declarations/command.ts'
@@ -148,20 +149,24 @@ interface Terms {
 const MOST_SERVICES = 10
 
 /**
- * Finds the service that a call is about, if the review has several or the call adds a second one. The result's
- * `service` is undefined for the review's first service.
- * A name without times adds no service. It moves the review's only outage to that name instead.
+ * Finds the service that a call is about, if the review has several services or the call adds a second one. The
+ * result's `service` is undefined for the review's first service.
+ * Returns undefined if the review stays a review of one service, which the caller then handles. That includes a name
+ * without times, which the caller takes as the new name for the review's only service.
  */
 async function serviceAmongSeveral({ name, service, target }: Terms, times: string, call: Call, context: Context) {
   const { subject } = context.thread
   const given = service || name
   const isNamed = (subject?.slo ?? subject?.service) !== undefined
   const mayHaveSeveral = subject?.hasOthers || (given && times)
+  // There can't be a second service until the review has an outage on a named service.
   if (!subject || !hasOutage(subject) || !isNamed || !mayHaveSeveral) return undefined
   const review = await reviewOf(subject, context)
   const services = byService(review)
   const known = serviceNamed(given, review)
+  // Naming the review's only service doesn't make it a review of several.
   if (known) return services[1] && { ...known, review, service: known.incidents[0]?.service }
+  // If the first service has no name yet, the call names that service rather than adding another.
   if (services.length === 0 || services[0]?.name === '') return undefined
   if (!given || !times) throw whichService(services, withArguments(call, { service: undefined }))
   if (services.length >= MOST_SERVICES)

@@ -18,10 +18,13 @@ export interface Spread {
 
 export interface Figures {
   readonly period: Period
-  /** The unplanned incidents that began in the period, with only one for an outage of several services. `impacts` has all of them. */
+  /**
+   * The unplanned incidents that began in the period, with only one incident for an outage of several services.
+   * `impacts` keeps every service's incident.
+   */
   readonly began: readonly PastIncident[]
   readonly impacts: readonly PastIncident[]
-  /** An outage that hit several SLOs is several incidents, but its times count once. */
+  /** The number of outages. An outage that hit several SLOs is several incidents, but its times count once. */
   readonly outages: number
   /** How long anything was down. An incident that began earlier adds to this, but its times belong to the period before. */
   readonly downtime: Ms
@@ -42,7 +45,10 @@ function summarizeTimes(times: readonly Ms[]): Spread | undefined {
   }
 }
 
-/** @param incidents those that touch the period, in the order of their starts */
+/**
+ * Works out a period's counts, its downtime, and its times to detect and repair.
+ * @param incidents the incidents that touch the period, the earliest first
+ */
 export function figuresOf(incidents: readonly PastIncident[], period: Period, now: Ms): Figures {
   const impacts = incidents.filter(({ startsAt, planned }) => startsAt >= period.from && !planned)
   const outages = byOutage(impacts)
@@ -101,7 +107,7 @@ const LEAST_CHANGE = 0.1
 export const trendAnswer = z.enum(['faster', 'slower', 'same', 'mixed', 'too-few'])
 type Trend = z.infer<typeof trendAnswer>
 
-/** One long incident can move the mean alone, so the median has to agree. */
+/** Says whether times got faster or slower. One long incident can move the mean alone, so the median has to agree. */
 export function trendOf(now: Spread | undefined, before: Spread | undefined): Trend {
   if (!now || !before || Math.min(now.count, before.count) < LEAST_FOR_TREND) return 'too-few'
   const change = (part: 'mean' | 'median'): number =>
@@ -129,11 +135,14 @@ export const outagesText = ({ began, impacts, outages }: Figures): string =>
 export const TIMES = ['repair', 'detect'] as const
 export type Time = (typeof TIMES)[number]
 
-/** "9 minutes in November 2026 (3 incidents)" */
+/** Describes a mean time, as in "9 minutes in November 2026 (3 incidents)". */
 const meanText = ({ mean, count }: Spread, period: Period | false): string =>
   `${tookText(mean)}${period ? ` ${period.text}` : ''} (${plural(count, 'incident')})`
 
-/** "Mean time to detect: 9 minutes (6 incidents), against 14 minutes (8 incidents). That's faster." As a reply's first line it names the periods. */
+/**
+ * Compares a mean time with that of the period before, as in "Mean time to detect: 9 minutes (6 incidents), against 14
+ * minutes (8 incidents). That's faster." With `isFirst`, for a reply's first line, the text also names the periods.
+ */
 export function comparedText(time: Time, now: Figures, before: Figures, isFirst = false): string {
   const [own, other] = [now[time], before[time]]
   if (!own)

@@ -49,7 +49,10 @@ function mentions(incident: PastIncident, { choices }: Topic): boolean {
 const hasSeverity = ({ severity }: PastIncident, wanted: readonly string[]): boolean =>
   wanted.some((each) => each.toLowerCase() === (severity ?? NO_SEVERITY).toLowerCase())
 
-/** "Tom" is also "Tom Baker". The empty text picks those without a lead. */
+/**
+ * Whether the wanted person led the incident. "Tom" also matches "Tom Baker", and an empty name matches incidents
+ * without a lead.
+ */
 function hasLead({ lead }: PastIncident, wanted: string): boolean {
   const [own = '', name = ''] = [lead ?? '', wanted].map((each) => keyOf(each).replace(/^@/, ''))
   return own === name || (name !== '' && own.startsWith(`${name} `))
@@ -61,7 +64,7 @@ export const passes = (incident: PastIncident, { severity, about, missing, lead 
   (!missing || lacks(incident, missing)) &&
   (!about || mentions(incident, about))
 
-/** "with severity SEV1 and without a cause". Empty if there's no filter. */
+/** Describes the filter, as in "with severity SEV1 and without a cause". Empty if there's no filter. */
 export const filterText = ({ severity, about, missing, lead }: Filter): string =>
   listText(
     present([
@@ -73,7 +76,7 @@ export const filterText = ({ severity, about, missing, lead }: Filter): string =
     ]),
   )
 
-/** Says whose reviews can't be read here. Empty if all can. */
+/** Names the SLOs that may have reviews which this channel can't read. Empty if there are none. */
 export function hiddenText(incidents: readonly PastIncident[]): string {
   const names = new Set(incidents.filter(({ isHidden }) => isHidden).map(({ owner }) => owner.name))
   return names.size > 0
@@ -83,7 +86,7 @@ export function hiddenText(incidents: readonly PastIncident[]): string {
 
 const MOST_LISTED = 6
 
-/** What the filter couldn't judge among all incidents of the period, as sentences. */
+/** Returns sentences on what the filter may have missed, such as incidents that have no severity or no lead. */
 export function unjudgedText(all: readonly PastIncident[], { severity, about, missing, lead }: Filter): string[] {
   const leads = [...new Set(all.flatMap((each) => each.lead ?? []))]
   const unled = all.filter((each) => !each.lead).length

@@ -40,7 +40,10 @@ import { periodBefore, soFarText } from './periods.ts'
 export const incidentsAnswer = figuresAnswer.extend({
   type: z.literal('incident-list'),
   name: z.string().optional(),
-  /** With a filter, all figures are of the incidents that pass it. `among` counts those of the period that it was tried on. */
+  /**
+   * With a filter, all figures are for the incidents that pass the filter. `among` counts the period's incidents before
+   * filtering.
+   */
   filter: z
     .strictObject({
       severity: z.array(z.string()).optional(),
@@ -79,7 +82,10 @@ export function worstIncidents(incidents: readonly PastIncident[], now: Ms): Pas
     .map(({ each }) => each)
 }
 
-/** "#4: 17 minutes, 15 Dec 11:00 UTC (SEV2) – a bad deploy". The cause follows the note. */
+/**
+ * Describes an incident with its note and then its causes, as in "#4: 17 minutes, 15 Dec 11:00 UTC (SEV2) – a bad
+ * deploy".
+ */
 export function pastLine(incident: PastIncident, clock: Clock, name: string | undefined): string {
   const line = incidentLine({ ...incident, note: '' }, clock, name)
   const reasons = new Set(present([incident.note, ...textsOf(incident, CAUSES).slice(0, 2)]))
@@ -93,7 +99,10 @@ export function outageLine([first, ...others]: Outage, clock: Clock): string {
   return `${pastLine(first, clock, first.owner.name)}. The same outage was ${rest.join('; ')}`
 }
 
-/** "Time to repair: mean 30 minutes, median 20 minutes, longest 1 hour (3 incidents)." */
+/**
+ * Sums up the times to detect or repair, as in "Time to repair: mean 30 minutes, median 20 minutes, longest 1 hour (3
+ * incidents)."
+ */
 function timeText(time: Time, figures: Figures): string {
   const spread = figures[time]
   if (!spread)
@@ -138,14 +147,14 @@ interface Listing {
   readonly filter: Filter
   /** The filter in words. Empty if there's none. */
   readonly filtered: string
-  /** The time that was asked about, which then comes first. */
+  /** The time (to detect or to repair) that was asked about. The answer starts with that time. */
   readonly mainTime: Time | undefined
-  /** Those that pass the filter, planned work too. */
+  /** The incidents that pass the filter, including planned work. */
   readonly rows: readonly PastIncident[]
   /** The unplanned incidents that began in the period, whether or not they pass the filter. */
   readonly among: readonly PastIncident[]
   readonly figures: Figures
-  /** Of the period before, if a comparison was asked for. */
+  /** The figures for the period before, if a comparison was asked for. */
   readonly before: Figures | undefined
 }
 
@@ -182,13 +191,13 @@ async function loadListing(args: Args<typeof OPTIONS>, context: Context): Promis
 const listedLine = (incident: PastIncident, { clock, only }: Listing): string =>
   pastLine(incident, clock, only ? undefined : incident.owner.name)
 
-/** "Three incidents logged for api in November 2026" */
+/** Words the answer's headline, as in "Three incidents logged for api in November 2026". */
 function headline({ figures: { began, period }, before, filtered, only, clock }: Listing): string {
   const when = before ? soFarText(period, clock.now.epochMilliseconds) : period.text
   return `${incidentsText(began.length)} ${filtered || 'logged'}${only ? ` for ${only.name}` : ''} ${when}`
 }
 
-/** ", against 4 (2 hours down) in October 2026" */
+/** Words the comparison with the period before, as in ", against 4 (2 hours down) in October 2026". */
 const againstText = ({ began, downtime, period }: Figures): string =>
   `, against ${began.length > 0 ? countText(began.length) : 'none'}${downtime > 0 ? ` (${tookText(downtime)} down)` : ''} ${period.text}`
 
@@ -251,7 +260,10 @@ function summaryBlock(listing: Listing, named: readonly string[], typedName: str
   )
 }
 
-/** The latest incidents as a list. There's none if the summary has already named the only one, or all that a filter picked. */
+/**
+ * Lists the latest incidents. The list is left out if the summary has already named the only incident, or every
+ * incident that a filter picked.
+ */
 function listBlocks(listing: Listing, named: readonly string[]): Block[] {
   const { rows, figures } = listing
   const alreadyShown = named.length > 0 ? Math.min(figures.began.length, 1) : 0

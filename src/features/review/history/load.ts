@@ -1,4 +1,4 @@
-// Loads the incidents of a period, each with what its review says, as far as the channel may read that.
+// Loads the incidents of a period, each with the review lines that the channel may read.
 
 import type { Context } from '../../../declarations/context.ts'
 import { audienceOf } from '../../../store/audience.ts'
@@ -19,18 +19,19 @@ export interface PastIncident extends Incident {
   readonly owner: SloRow
   /** The lines of its review. Incidents that were reviewed together have the same array. */
   readonly lines: readonly PastLine[]
-  /** It may have a review that this channel can't read, so don't report anything as missing. */
+  /** Whether the incident may have a review that this channel can't read. If so, don't report anything as missing. */
   readonly isHidden: boolean
-  /** Undefined if nobody recorded it, or if the start is only known from the detection. */
+  /** Undefined if nobody recorded the detection, or if the start is only known from the detection. */
   readonly timeToDetect: Ms | undefined
 }
 
-/** How far apart the incidents of one review are looked for. */
+/** Incidents are loaded this far beyond the period on each side, to find others that share a review. */
 const REVIEW_SPAN_MS = 7 * DAY_MS
 
 /**
- * A review of several outages keeps its causes and actions with the first. Another incident belongs to it if it has none of its own,
- * and its timeline was written in that review or that review's timeline has its start.
+ * Groups the incidents that were reviewed together. A review of several outages stores its causes and actions with the
+ * first incident. An incident without causes or actions joins that group if its timeline was written in the same
+ * review, or if the review's timeline has a line for its start.
  */
 function groupByReview(incidents: readonly Incident[], lines: readonly PastLine[]) {
   const byNumber = Map.groupBy(lines, ({ incident }) => incident)
@@ -78,7 +79,10 @@ function timeToDetect(record: Parameters<typeof detectedAt>[0], incident: Review
   return isKnown ? Math.max(0, at - incident.startsAt) : undefined
 }
 
-/** The incidents that touch the period, the earliest first. One without a time of day only belongs to the period that has its start. */
+/**
+ * Loads the incidents that touch the period, the earliest first. An incident without a time of day belongs only to the
+ * period in which it starts.
+ */
 export async function loadHistory(slos: readonly SloRow[], period: Period, context: Context): Promise<PastIncident[]> {
   const audience = audienceOf(context.asker)
   const [from, to] = [period.from - REVIEW_SPAN_MS, endOf(period) + REVIEW_SPAN_MS]
@@ -106,7 +110,8 @@ export async function loadHistory(slos: readonly SloRow[], period: Period, conte
       }))
     })
   }
-  // One query after the other, because each has a time limit, and on SQLite that would include its wait for the rest.
+  // The queries run one after the other, because each has a time limit, and on SQLite the time spent waiting for other
+  // queries would count towards that limit.
   const all: PastIncident[][] = []
   for (const slo of slos) all.push(await load(slo))
   return (await withSharedReviews(all.flat(), context)).sort((a, b) => a.startsAt - b.startsAt || a.number - b.number)

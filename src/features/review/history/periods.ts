@@ -1,4 +1,4 @@
-// The period before a period, and what periods are called beside each other.
+// Finds the period before a given period, and names periods for a comparison.
 
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Ms } from '../../../store/schema.ts'
@@ -14,14 +14,17 @@ function calendarAround(at: Ms, unit: string, zone: string, back: number) {
   return readCalendar(`${calendarName(unit, localOf(at, zone).toPlainDate(), back)}@${zone}`)
 }
 
-/** Whether the period is a whole week, month, quarter or year in this zone. Undefined if it's none of them. */
+/** Returns the unit if the period is a whole week, month, quarter or year in this zone, and otherwise undefined. */
 export const unitOf = ({ from, to }: Period, zone: string): (typeof UNITS)[number] | undefined =>
   UNITS.find((unit) => {
     const whole = calendarAround(from, unit, zone, 0)
     return whole?.from === from && whole.to === to
   })
 
-/** The month before a month, the day before a day, and for a rolling period one as long. Throws a Refusal for "all". */
+/**
+ * Returns the period to compare with, such as the previous month or day, or an equally long stretch before a rolling
+ * period. Throws a Refusal for "all".
+ */
 export function periodBefore(period: Period, zone: string): Period {
   if (period.from === 0)
     throw new Refusal(
@@ -48,5 +51,5 @@ export function periodBefore(period: Period, zone: string): Period {
   return { from: dayBefore(period.from), to: dayBefore(period.to), kind: 'calendar', text: 'a day earlier' }
 }
 
-/** "in December 2026 so far" */
+/** Names a period and adds "so far" if it hasn't ended, as in "in December 2026 so far". */
 export const soFarText = ({ text, to }: Period, now: Ms): string => (to > now ? `${text} so far` : text)

@@ -9,11 +9,11 @@ import { searchWords } from '../questions/similar.ts'
 import { type PastIncident, textsOf } from './load.ts'
 
 export interface Recurring {
-  /** The library's name for the failure, or the words that they share. */
+  /** The library's name for the failure, or the wording that the causes share. */
   readonly name: string
   /** The causes are worded differently and were matched by their kind of failure, so the report quotes them. */
   readonly isAlike: boolean
-  /** None has a recorded cause, so only their notes agree. */
+  /** Whether none of the incidents has a recorded cause, so that only their notes agree. */
   readonly isOfNotes: boolean
   readonly incidents: readonly PastIncident[]
   /** The incidents with this cause in the period before. */
@@ -22,7 +22,7 @@ export interface Recurring {
 
 export const recordedCauses = (incident: PastIncident): readonly string[] => textsOf(incident, ['cause', 'trigger'])
 
-/** What the review says, or else what was noted when it was logged. */
+/** Returns the causes in the incident's review, or else the note that the incident was logged with. */
 export function causesOf(incident: PastIncident): readonly string[] {
   const causes = recordedCauses(incident)
   return causes.length > 0 ? causes : [incident.note].filter(Boolean)
@@ -50,7 +50,10 @@ async function readCauses(causes: readonly string[], context: Pick<Context, 'lib
   return readings
 }
 
-/** The most frequent first. Each has an incident in `now`, and a second there or in `before`. */
+/**
+ * Finds the causes that came back, the most frequent first. A cause needs one incident in `now`, and a second in `now`
+ * or `before`.
+ */
 export async function recurringCauses(
   now: readonly PastIncident[],
   before: readonly PastIncident[],

@@ -35,7 +35,7 @@ import { soFarText } from './periods.ts'
 import { causesOf, type Recurring, recordedCauses } from './recurring.ts'
 
 export interface Report {
-  /** "2026-11" or "2026-Q4" */
+  /** The period's name, such as "2026-11" or "2026-Q4". */
   readonly id: string
   readonly unit: 'month' | 'quarter'
   readonly clock: Clock
@@ -45,7 +45,7 @@ export interface Report {
   readonly before: Figures
   readonly planned: number
   readonly recurring: readonly Recurring[]
-  /** Actions as they are today, whatever the period. */
+  /** The actions that are open today, whichever period the report is for. */
   readonly open: readonly ReviewLine[]
   readonly overdue: readonly ReviewLine[]
   readonly unreviewed: readonly PastIncident[]
@@ -61,7 +61,7 @@ const periodName = ({ period }: Figures): string => period.text.replace(/^in /, 
 const reportTime = ({ clock }: Report): Ms => clock.now.epochMilliseconds
 const isRunning = (report: Report): boolean => report.figures.period.to > reportTime(report)
 
-/** Words that teams use, the worst first. Numbered ones sort themselves. */
+/** The severity words that teams use, the worst first. Numbered severities such as SEV1 are sorted by name. */
 const SEVERITY_WORDS = ['critical', 'major', 'high', 'medium', 'moderate', 'minor', 'low']
 
 /** Groups incidents by severity, the worst first. Those without one come last, under null. */
@@ -81,11 +81,14 @@ function fewText(names: readonly string[]): string {
   return listText(more > 1 ? [...names.slice(0, MOST.names), `${more} more`] : names)
 }
 
-/** Whether the SLO was only saved after the period and has no incidents in it. That doesn't show that all went well. */
+/**
+ * Whether the SLO was only saved after the period and has no incidents in the period. In that case an empty ledger
+ * doesn't mean that all went well.
+ */
 const isUntracked = ({ slo, period, incidents }: Standing): boolean =>
   !slo.indicator && incidents.length === 0 && termsAt(slo, 0).since >= period.to
 
-/** "November 2026: checkout went over budget, and 2 of 3 SLOs were met." */
+/** Words the report's headline, as in "November 2026: checkout was over budget; search was within budget." */
 export function headline(report: Report): string {
   const { standings, figures } = report
   const names = (own: readonly Standing[]): string => fewText(own.map(({ slo }) => slo.name))
@@ -153,7 +156,10 @@ const outageList = (outages: ReturnType<typeof byOutage>, { clock, standings }: 
     }),
   )
 
-/** The ledger counts the rest of a running period as up, which would flatter. So this goes by the time that has passed. */
+/**
+ * Gives the availability over the time that has passed so far. The ledger counts the rest of a running period as
+ * uptime, which would make the figure look too good.
+ */
 function achievedSoFar(status: SloStatus, now: Ms): string {
   const { target, period, spent, availability } = status
   const isWhole = isMeasured(status) || period.to <= now
@@ -278,7 +284,10 @@ function timeBlocks({ figures, before }: Report): Maybe<Block>[] {
   ]
 }
 
-/** "1 of 3 incidents has", "All 3 incidents have", "No incident has" */
+/**
+ * Words a count out of a total with its verb, as in "1 of 3 incidents has", "All 3 incidents have" or "No incident
+ * has".
+ */
 function shareText(count: number, all: number, noun: string, [one, several]: readonly [string, string]): string {
   if (count === 0) return `No ${noun} ${one}`
   if (count < all) return `${countText(count)} of ${plural(all, noun)} ${count > 1 ? several : one}`

@@ -33,7 +33,7 @@ import { bySeverity, headline, type Report, reportPage, summaryLines } from './r
 
 export const reportAnswer = figuresAnswer.extend({
   type: z.literal('slo-report'),
-  /** "2026-11" or "2026-Q4" */
+  /** The period's name, such as "2026-11" or "2026-Q4". */
   period: z.string(),
   from: z.string(),
   to: z.string(),
@@ -79,7 +79,7 @@ async function gather(name: string | undefined, asked: string, context: Context)
     throw new Refusal('bad-window', "That hasn't begun yet. Which period do you mean?", EXAMPLE, LIKELY, 'period')
   const earlier = periodBefore(period, zone)
   const id = calendarName(unit, localOf(period.from, zone).toPlainDate())
-  // A calendar SLO's month begins at its own midnight, whoever asks.
+  // A calendar SLO's month begins at midnight in the SLO's time zone, whatever the asker's zone is.
   const periodInSloZone = async (slo: SloRow) =>
     isCalendar(slo.window) && slo.zone !== zone ? readPeriod(id, context, slo.zone) : period
   const standings = await Promise.all(

@@ -1,4 +1,4 @@
-// The reply to a request in a review that wasn't understood or can't be met. It offers all that a review can do.
+// Replies to a request in a review that wasn't understood or can't be met, and offers everything that a review can do.
 
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
@@ -20,7 +20,7 @@ const REPLIES = {
 
 const EDIT = { label: 'Edit the review', call: sloCall('record') }
 
-/** What people ask of a review, by how often. */
+/** The usual requests in a review, the most common first. */
 export const REQUESTS = {
   prevent: { label: 'How to prevent it', call: sloCall('prevent') },
   cost: { label: 'What did it cost?', call: sloCall('measure', { what: 'cost' }) },
@@ -54,7 +54,8 @@ export const cannot = form({
   async run({ what, zone: named, text: request = '', first }, context): Promise<Reply> {
     if (what === 'part') return { private: true, blocks: [text(REPLIES.part)], answer: { type: 'cannot' } }
     const review = await threadReview(context)
-    // What I can't do, somebody else may have to. And what has no question mark may have been a statement.
+    // Offer to keep the message as a line, because a request that the bot can't meet may be a task for a person, and a
+    // message without a question mark may be a statement.
     const keeps = (request && (what === 'do' || !request.includes('?')) ? KEPT_AS : []).map((kind) => ({
       label: `Keep as ${KINDS[kind].said}`,
       call: sloCall('note', { text: request, kind }),
@@ -73,7 +74,7 @@ export const cannot = form({
     return {
       private: true,
       blocks: [
-        // A question may well end on words in quotes.
+        // A question may well end with words in quotes, so don't ask whether those words are a new title.
         text(parts[0] && !(what === 'know' && parts[0].call.raw.title) ? meantText(parts[0]) : REPLIES[what]),
         ...buttons(all.slice(0, MOST_BUTTONS)),
         ...menu('Something else', all.slice(MOST_BUTTONS)),

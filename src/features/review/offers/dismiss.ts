@@ -1,4 +1,4 @@
-// Lets a team say that the offers which still wait for a press don't belong in its review.
+// Lets a team dismiss the suggested changes to its review that nobody has confirmed yet.
 
 import { form } from '../../../declarations/form.ts'
 import type { Reply } from '../../../declarations/reply.ts'

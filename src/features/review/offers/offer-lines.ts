@@ -19,12 +19,14 @@ export const zoneChoice = (zone: string): Choice => ({
 
 const QUOTED = /(?<![\p{L}\d])["“'‘`](.+?)["”'’`](?![\p{L}\d])/gu
 
-/** Of two phrases in quotes, the one that a line has may give way to the other. */
+/**
+ * If a remark has exactly two phrases in quotes, offers to replace one with the other in each line that contains one.
+ */
 export function swapsIn(remark: string, { lines }: Review): Choice[] {
   const [a = '', b, third] = matchesOf(remark, QUOTED).map(([, words]) => words)
   if (!b || third) return []
   return lines.flatMap(({ id, text }) => {
-    // The longer one may hold the other.
+    // If the line has both phrases, the longer one is replaced, because it may contain the shorter one.
     const [old, next] = text.includes(b) && (!text.includes(a) || b.length > a.length) ? [b, a] : [a, b]
     const call = sloCall('line', { line: `id${id}`, text: text.replace(old, () => next) })
     return text.includes(old) ? { label: `Change ${quoted(old, 28)} to ${quoted(next, 28)}`, call } : []
@@ -37,7 +39,10 @@ export const otherZones = (remark: string, { clock }: Review): Choice[] =>
     .flatMap((each) => zoneNamed(each) ?? [])
     .flatMap((zone) => (zone === clock.zone ? [] : zoneChoice(zone)))
 
-/** New values for a part that the remark names. Words in quotes at its end may be the title. */
+/**
+ * Offers the changes that a remark may ask for: new words in a line, a new title, or another time zone. Words in quotes
+ * at the end of the remark may be the title.
+ */
 export function ofParts(remark: string, review: Review, isRequest = false): Choice[] {
   const named = new Set(remark.split(/\W+/).map((word) => kindOfLabel(word)))
   const title = (isRequest || named.has('title')) && /["“]([^"”]+)["”]\W*$/.exec(remark)?.[1]
@@ -60,21 +65,22 @@ export const otherKeeps = (remark: string, offered: readonly Choice[]): Choice[]
     .map((kind) => keptAs(kind, remark))
 
 /**
- * The fields that its values could be, and the kinds of line that it could be kept as.
- * @param kind what it most likely is. Without one it may be a correction, so that leaves room for **Edit**.
+ * Combines the field corrections in `fields` with offers to keep the remark as a line, the likeliest first.
+ * @param kind the likeliest kind of line. Without a kind the remark may be a correction, so room is left for **Edit**.
  */
 export function withKeeps(fields: readonly Choice[], remark: string, review: Review, kind?: LineKind): Choice[] {
   const keeps = (...kinds: readonly LineKind[]): Choice[] => [...new Set(kinds)].map((as) => keptAs(as, remark))
   if (!fields[0]) {
-    // A review is mostly told in this order, so what it lacks comes next.
+    // People usually give the cause and then the fix, so whichever the review lacks is likely to come next.
     const lacking = (['cause', 'fix'] as const).filter((each) => linesOf(review, each).length === 0)
-    // While it runs, most remarks tell what's going on.
+    // During an outage, most remarks report what's going on.
     if (isRunning(review) && (kind ?? 'note') === 'note') return keeps('timeline', 'cause', 'fix', 'guess')
     if (kind === undefined) return keeps(...lacking, 'action', 'lesson', 'note').slice(0, 3)
     if (kind === 'note') return keeps(...lacking, 'action', 'note', 'lesson', 'cause')
     return keeps(kind, ...lacking, 'action', 'lesson', 'note', 'cause')
   }
-  // In these a number is mostly only mentioned: "add an alarm at 80% memory".
+  // An action, fix or lesson usually only mentions a number, as in "add an alarm at 80% memory", so keeping the line
+  // comes first.
   if (kind === 'action' || kind === 'fix' || kind === 'lesson') return [...keeps(kind), ...fields.slice(0, 3)]
   if (fields.some(({ call }) => call.form === 'note') && (kind ?? 'note') === 'note') return [...fields]
   const isOfShare = fields.some(({ call }) => call.raw.share && !call.raw.when)

@@ -56,14 +56,20 @@ function meantLine(
   return { line, isNamed: line !== undefined && named.includes(line), hasOldTime: withOldTime !== undefined }
 }
 
-/** Opens the review's first outage. A sentence that tells more than the time also opens the timeline. */
+/**
+ * Offers to start the review's first outage at this time. If the remark says more than the time, the same choice also
+ * adds the remark to the timeline.
+ */
 function downSince({ at, remark: { text, review } }: Time, keep: Choice): Choice {
   const { zone } = review.clock
   const down = choice(`Down since ${clockText(at, zone)}`, sloCall('tell', { when: `since ${dateTimeText(at, zone)}` }))
   return foreignWords(text).length > 2 ? choice(`${down.label}, with this line`, allOf([down.call, keep.call])) : down
 }
 
-/** An incident's moments as they are now. One that isn't known gets a stand-in, so that the nearest can be found. */
+/**
+ * Returns an incident's current start, end and detection. An unknown one gets an estimate, so that the nearest to `at`
+ * can be found.
+ */
 function currentMoments(incident: ReviewedIncident, at: Ms, review: Review): Record<Moment, Ms> {
   const { startsAt: start, endsAt } = incident
   const end = endsAt ?? at
@@ -114,12 +120,13 @@ function corrections(
   const moveAlong = mentionsOld && linesLeftBehind(incident, corrected, review)
   if (likeliest && moveAlong) {
     const both = choice(`${likeliest.label}, with its line`, allOf([likeliest.call, moveAlong.call]))
-    // The line about a page rather stays where it is, even if the outage was counted from it.
+    // The line about a page should usually keep its time, even if the outage's start was taken from that line.
     const first = line?.role === 'detected' ? [likeliest, both] : [both, likeliest]
     return [...first, ...moves, keep, ...moments.slice(1)]
   }
   const shown = moments.slice(0, MOST_OFFERED - 1 - moves.length)
-  // A tweet before the page changes the detection, and leaves the page's line where it was.
+  // An earlier sign of trouble, such as a tweet before the page, changes the detection but doesn't move the page's
+  // line.
   if (line && !meant.isNamed) return [...shown.slice(0, 1), ...moves, ...shown.slice(1), keep]
   if (hint === 'timeline' && !meant.hasOldTime && !mentionsOld) return [keep, ...moves, ...shown]
   // People mostly name the line about the start or the end to correct that moment.
@@ -129,7 +136,7 @@ function corrections(
 
 function readTimes(value: Scanned, others: readonly Scanned[], remark: Remark): Time {
   const { text, review, clocks } = remark
-  // "On Monday … at 15:39" has its day apart from its time.
+  // The day may be written apart from the time, as in "On Monday … at 15:39".
   const day = review.incidents[0] || namesDay(value) ? '' : (dayIn(text) ?? '')
   const instant = (each: Scanned): Ms => timedLine(`${day} ${each.text}`.trim(), review, clocks[1].zone).at
   const [near, days] = [review.incidents[0]?.startsAt, others[0] ? 0 : daysLaterIn(text)]
@@ -139,7 +146,7 @@ function readTimes(value: Scanned, others: readonly Scanned[], remark: Remark): 
   return { at, others: others.flatMap((each) => unlessRefused(() => instant(each)) ?? []), remark }
 }
 
-/** Throws a Refusal if the time can't be placed. */
+/** Offers what one time in a remark could mean, the likeliest first. Throws a Refusal if the time can't be placed. */
 export function timeChoices(value: Scanned, others: readonly Scanned[], remark: Remark): Choice[] {
   const { text, typed, hint, review } = remark
   const { zone, now } = review.clock

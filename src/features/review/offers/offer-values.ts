@@ -31,7 +31,7 @@ import { choice, type Hint, isMoment, MOMENTS, MOST_OFFERED, type Remark } from 
 /** Anything longer is a due day or a window. */
 const LONGEST_SECONDS = 7 * 86_400
 
-/** "Set it to 40%", and the same as a what-if. */
+/** Offers a share as a correction ("Set it to 40%") and as a what-if. */
 function shareChoices(value: Scanned, { text, hint, review }: Remark): Choice[] {
   const isThisValue = ({ percent }: Change): boolean =>
     percent !== undefined && [value.value, 1 - value.value].some((each) => Math.abs(100 * each - percent) < 1e-6)
@@ -40,12 +40,15 @@ function shareChoices(value: Scanned, { text, hint, review }: Remark): Choice[] 
   const share = printImpact(readings.find(isThisValue) ?? { percent: exact(100 * value.value) })
   const imagined = choice(`What if ${share}?`, sloCall('what-if', { share }))
   if (hint !== 'what-if') return [choice(`Set it to ${share}`, sloCall('edit', { share })), imagined]
-  // "In half the time"
+  // A half may be about the length rather than the share, as in "in half the time".
   const isHalf = value.kind === 'part' && value.value === 0.5
   return isHalf ? [choice('Half as long', sloCall('what-if', { length: 'half as long' })), imagined] : [imagined]
 }
 
-/** @param shift the seconds by which the remark moves something, as in "5 minutes earlier" */
+/**
+ * Offers a length as the time from the start to the detection, and as a shift of the current detection.
+ * @param shift the seconds by which the remark moves something, as in "5 minutes earlier"
+ */
 function detectionChoices(afterStart: string, shift: number | undefined, review: Review): Choice[] {
   const [old] = review.incidents.flatMap((each) => detectedAt(review, each) ?? [])
   const at = old && shift !== undefined && old + 1000 * shift
@@ -75,7 +78,7 @@ function imaginedLengthChoices(value: Scanned, { text, review }: Remark): Choice
   ]
 }
 
-/** A length may be the incident's, a difference to it, another outage, or only imagined. */
+/** Offers a length as the incident's new length, a change to its length, another outage, or a what-if. */
 function lengthChoices(value: Scanned, remark: Remark): Choice[] {
   const { text, hint, review } = remark
   const { endBy = 0 } = readReport(text, review.clock).change
@@ -102,7 +105,8 @@ function lengthChoices(value: Scanned, remark: Remark): Choice[] {
 function outageTimes(values: readonly Scanned[]): string | undefined {
   const texts = (kind: string): string[] => values.filter((each) => each.kind === kind).map((each) => each.text)
   const [[range], times, [length]] = [texts('range'), texts('time'), texts('length')]
-  // "It fell over at 2am, paged 2:07, back by 3:15" began before its range.
+  // The first time may come before the range and be the real start, as in "It fell over at 2am, paged 2:07, back by
+  // 3:15".
   const end =
     values[0]?.kind === 'time' && range
       ? range.split(/[ –-]/).findLast((word) => /\d[:.h]\d|\d[ap]m/i.test(word))
@@ -125,7 +129,10 @@ function firstOutageChoices(when: string, label: string, { text, review: { clock
   return [...new Set(shares)].map((share) => choice(`Down ${label}`, sloCall('tell', { when, share })))
 }
 
-/** A whole outage may be the review's first, another one, a correction, or a phase of an incident. */
+/**
+ * Offers the times of a whole outage as the review's first outage, another outage, a correction, or a phase of an
+ * incident.
+ */
 function outageChoices(values: readonly Scanned[], remark: Remark): Choice[] {
   const { text, hint, review } = remark
   const { clock } = review
@@ -143,7 +150,7 @@ function outageChoices(values: readonly Scanned[], remark: Remark): Choice[] {
   const share = printImpact(readReport(text, clock).change)
   const another = choice(`Another outage, ${label}`, sloCall('tell', { when, share }))
   const corrected = choice(`Set it to ${label}`, sloCall('edit', { when }))
-  // Without a day it's today, so only the time of day says whether it overlaps.
+  // Times without a day are read as today's, so only the time of day can show whether they overlap an incident.
   const middle = timedLine(clockText(from + ms / 2, clock.zone), review, clock.zone).at
   const during = day ? undefined : review.incidents.find((each) => each.clocked && distanceTo(each, middle) === 0)
   if (!during) return [another, corrected]
@@ -155,10 +162,14 @@ function outageChoices(values: readonly Scanned[], remark: Remark): Choice[] {
   return [...(part ? [phase] : []), corrected, another]
 }
 
-/** Whether the review has this value already, so that it's the old one. */
+/**
+ * Whether the review already has this value, in which case the remark is quoting the old value rather than giving a new
+ * one.
+ */
 function isOld(value: Scanned, { review, hint }: Remark): boolean {
   const at = value.kind === 'time' && unlessRefused(() => timedLine(value.text, review, review.clock.zone).at)
-  // It may well have started at the time of the page.
+  // If the remark hints at one moment, compare only with that moment, since a new start may well equal the time of the
+  // page.
   const moments = isMoment(hint) ? [hint] : MOMENTS
   return review.incidents.some((each) =>
     at
@@ -175,7 +186,10 @@ function isOld(value: Scanned, { review, hint }: Remark): boolean {
 const asShare = (value: Scanned): Scanned =>
   value.kind === 'length' && /quarter$/i.test(value.text) ? { ...value, kind: 'part', value: 0.25 } : value
 
-/** "0949" or "9h49" is a time if that lies within an hour of the outage, and nothing is counted as in "1420 orders". */
+/**
+ * Rewrites "0949" or "9h49" with a colon if that time is within an hour of the outage. A count such as "1420 orders" is
+ * left alone.
+ */
 export const withColons = (text: string, review: Review): string =>
   text.replace(
     /(?<![\w.,:/#-])([01]\d|2[0-3]|\d(?=h))h?([0-5]\d)(?![\w%:/-]|[.,]\d| \w{3,}s\b)/g,
@@ -187,14 +201,17 @@ export const withColons = (text: string, review: Review): string =>
     },
   )
 
-/** Of several times, each goes by the words of its own clause. */
+/** Works out which moment a time refers to from the words of its own clause, for a remark with several times. */
 function hintBeside({ text: time }: Scanned, { text, hint }: Remark): Hint {
   const clauses = clausesIn(text).map(({ from, to }) => text.slice(from, to))
   const { role } = momentIn(clauses.find((clause) => clause.includes(time)) ?? '')
   return hint === 'what-if' ? hint : (MOMENTS.find((each) => each === role) ?? hint)
 }
 
-/** All choices for a remark's values, the likeliest first, and the value that the first would write. */
+/**
+ * Returns all choices for a remark's values, the likeliest first. If the first choice would change the record, `value`
+ * is the text of the remark's last new value.
+ */
 export function valueChoices(remark: Remark): { readonly choices: readonly Choice[]; readonly value?: string } {
   // Beside a time such as 19:00, 1.24 is a version and not a time.
   const isVersion = ({ text }: Scanned): boolean => /\b\d\.\d\d\b/.test(text) && /\d:\d\d/.test(remark.text)

@@ -1,4 +1,4 @@
-// The what-ifs to offer for one that isn't of the start or the end: of a step of the timeline, or without any value.
+// Builds the choices for a what-if that moves a step of the timeline, or that gives no value at all.
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -22,7 +22,10 @@ import { shortened } from '../views/wording.ts'
 
 const whatIf = (label: string, raw: Parameters<typeof sloCall>[1]): Choice => ({ label, call: sloCall('what-if', raw) })
 
-/** What people imagine most, for the review's incidents and the others of that day, or else for the latest ones. */
+/**
+ * Offers the most common what-ifs. They cover the review's incidents and others within half a day, or the latest logged
+ * incidents if the review has none.
+ */
 export async function usualWhatIfs(review: Review, context: Context): Promise<Choice[]> {
   const {
     slo,
@@ -54,7 +57,10 @@ export async function usualWhatIfs(review: Review, context: Context): Promise<Ch
   ]
 }
 
-/** "What if the first restore had worked?" ends it at that line. */
+/**
+ * Offers to end the outage at each timeline line during it, for questions such as "What if the first restore had
+ * worked?"
+ */
 export const earlierEnds = (review: Review): Choice[] =>
   eventsOf(review).flatMap((event) => {
     const incident = review.incidents.find(({ startsAt, endsAt }) => startsAt < event.at && event.at < (endsAt ?? 0))
@@ -62,7 +68,7 @@ export const earlierEnds = (review: Review): Choice[] =>
     return incident ? whatIf(label, { ...namingOf(incident, review), end: utcText(event.at) }) : []
   })
 
-/** A step "at 14:20 instead of 14:30" brings all later ones with it. */
+/** Offers to move a step, as in "at 14:20 instead of 14:30". All later steps move by the same amount. */
 function movedStep(text: string, review: Review): Choice[] {
   const [all = [], [imagined, other] = []] = [text, withoutDenied(text)].map((each) =>
     valuesIn(each).filter(({ kind }) => kind === 'time'),
@@ -73,13 +79,17 @@ function movedStep(text: string, review: Review): Choice[] {
     unlessRefused(() => timedLine(each.text, review, review.clock.zone).at),
   )
   if (!at || !old || at === old) return []
-  // An earlier start makes it longer, and a new end has a button of its own.
+  // Only a step inside the outage is moved here. A time before the start would make the outage longer, and a new end
+  // has its own button.
   const incident = review.incidents.find(({ startsAt, endsAt }) => startsAt < Math.min(at, old) && old < (endsAt ?? 0))
   const label = `What if ${printChange({ endBy: (at - old) / 1000 })}?`
   return incident ? [whatIf(label, { ...namingOf(incident, review), step: utcText(old), at: utcText(at) })] : []
 }
 
-/** "In 10 minutes instead of 40", or "at 14:20 instead of 14:30". */
+/**
+ * Offers the what-if for a remark that sets an imagined value against the real one, as in "in 10 minutes instead of 40"
+ * or "at 14:20 instead of 14:30".
+ */
 export function inPlaceOfReal(text: string, values: readonly Scanned[], review: Review): Choice[] {
   const standing = withoutDenied(text)
   const [lengths = [], [imagined, other] = []] = [values, valuesIn(standing)].map((each) =>
@@ -94,7 +104,10 @@ export function inPlaceOfReal(text: string, values: readonly Scanned[], review: 
   return length ? [whatIf(`What if ${length}?`, { length })] : []
 }
 
-/** The what-ifs of the fields that a time could be, and that of the step that it names, which brings all later ones with it. */
+/**
+ * Adds a choice to the what-ifs in `fields` that moves the timeline step which the remark names, along with all later
+ * steps.
+ */
 export function withShiftedStep(
   fields: readonly Choice[],
   at: Ms,
@@ -117,6 +130,6 @@ export function withShiftedStep(
     step: utcText(step.happenedAt ?? at),
     at: utcText(at),
   })
-  // People rarely imagine that it had gone worse.
+  // People rarely imagine a worse outage, so moving the step comes first only if that shortens the outage.
   return endBy < 0 ? [shifted, ...ends] : [...ends, shifted]
 }

@@ -1,4 +1,4 @@
-// When a reader is unsure, this offers what the values or the words of a message could be. Nothing changes until somebody picks.
+// Offers what a message's values or words could mean when the bot is unsure. Nothing changes until somebody picks.
 
 import { z } from 'zod'
 import { type Choice, sloCall } from '../../../declarations/call.ts'
@@ -21,7 +21,7 @@ import { offerReply } from './reply.ts'
 
 export const offerAnswer = z.strictObject({ type: z.literal('review-offer') })
 
-/** The likeliest, and five others. */
+/** An offer has at most the likeliest choice and five others. */
 const MOST_CHOICES = 6
 
 const withoutRepeats = (choices: readonly Choice[]): Choice[] =>
@@ -36,7 +36,8 @@ async function offerWhatIfs(remark: Remark, context: Context): Promise<Reply> {
   const lead = found[0] ? 'Which do you mean?' : "I can't tell how that would have changed the outage."
   const question = `${lead} Pick one, or give me a length, an end or a share.`
   const reply = offerReply({ question, likely, others }, review, context)
-  // The value that comes next is imagined too, and must not change the record.
+  // Mark the thread as a what-if, so that a value typed in reply is also treated as imagined and doesn't change the
+  // record.
   return { ...reply, thread: { ...reply.thread, scenario: { change: {} } } }
 }
 

@@ -31,16 +31,19 @@ import { type Picked as PickedTimes, timesCall, timesOf, timesReply } from '../v
 
 const MOMENTS = { start: 'Start', detected: 'Detection', end: 'End' } as const
 type Moment = keyof typeof MOMENTS
-/** The most that a menu holds everywhere. */
+/** The most options that a menu can hold on every platform. */
 const MOST_IN_MENU = 25
 
-/** With what else the paste said, which waits for its times. */
+/** The picked times, plus the lead and summary from the paste, which are carried along until the times are known. */
 type Picked = PickedTimes & { readonly lead?: string | undefined; readonly summary?: string | undefined }
 
 const pickCall = (review: Review, { lead, summary, ...times }: Picked): Call =>
   withArguments(timesCall(review, times), { lead, summary })
 
-/** A question back that still starts the review, which a thrown Refusal couldn't. */
+/**
+ * Asks at which line the outage started or ended. The question is returned as a reply, because a thrown Refusal
+ * couldn't also start the review.
+ */
 export function askForLine(
   { about, choices, from }: Doubt,
   picked: Picked,
@@ -66,7 +69,8 @@ export function askForLine(
     thread: threadOf(review),
     awaits: {
       kind: 'choose',
-      // The choices tell a typed time what was asked, so there has to be one.
+      // A typed time is matched to the question through the choices' `asked` option, so there must be at least one
+      // choice.
       choices: (offered[0] ? offered : [{ label: '', call: pickCall(review, picked) }]).map((each) => ({
         ...each,
         call: withArguments(each.call, { asked: about }),
@@ -75,7 +79,9 @@ export function askForLine(
   }
 }
 
-/** A long timeline offers the lines around the one that was taken. */
+/**
+ * Builds the menu of lines for one moment. For a long timeline, the menu has only the lines around the current pick.
+ */
 function menuOf(moment: Moment, picked: Picked, review: Review, context: Context): Block {
   const events = eventsOf(review)
   const taken = events.findIndex(({ role }) => role === moment)
@@ -198,7 +204,10 @@ export const timesForm = form({
   },
 })
 
-/** @param unended the start of a later outage whose end nobody has said */
+/**
+ * Saves the picked stretches as the review's outages and replies with their times.
+ * @param unended the start of a later outage whose end nobody has given
+ */
 async function countPicked(
   stretches: readonly Stretch[],
   unended: Ms | undefined,

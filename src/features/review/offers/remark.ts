@@ -1,4 +1,4 @@
-// A remark in a review whose values may mean several things, as the offers for them see it.
+// The types and helpers that the offers share for a remark whose values could mean several things.
 
 import type { Call, Choice } from '../../../declarations/call.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -9,11 +9,13 @@ export const MOST_OFFERED = 4
 export const MOMENTS = ['start', 'end', 'detected'] as const
 export type Moment = (typeof MOMENTS)[number]
 
-/** What a reader takes the remark to be about. */
+/** What the code or model that read the remark thinks it's about. */
 export type Hint = LineKind | Moment | 'what-if' | 'question'
 
 export interface Remark {
-  /** It has its times spelled out, so it's only for reading. What is kept is `typed`. */
+  /**
+   * The remark with times such as "0949" rewritten as "09:49". It's only for parsing, and `typed` is what gets stored.
+   */
   readonly text: string
   readonly typed: string
   readonly hint: Hint

@@ -10,15 +10,18 @@ import type { Review } from '../record/review.ts'
 
 export interface Offer {
   readonly question: string
-  /** What the first button does, if it's several things. */
+  /** The steps that the first button takes, if there are several. */
   readonly steps?: readonly string[]
-  /** These are buttons, and a typed answer can pick one. */
+  /** The choices that are shown as buttons. A typed answer can pick one too. */
   readonly likely: readonly Choice[]
-  /** These are a menu. */
+  /** The choices that are shown in a menu. */
   readonly others: readonly Choice[]
 }
 
-/** A live update keeps the time of its message, however much later its button is pressed. */
+/**
+ * Adds the current time to a call that keeps a live update, so that the line has the time of its message however late
+ * the button is pressed.
+ */
 function stamped(call: Call, review: Review): Call {
   if (isSeveral(call)) return allOf(callsIn(call.raw.calls ?? '').map((each) => stamped(each, review)))
   const { text: words = '', time } = call.raw
@@ -53,7 +56,7 @@ export function offerReply(
     ],
     answer: { type: 'review-offer' },
     awaits: { kind: 'choose', choices: likely },
-    // With its subject the reply updates the card, which says what's waiting.
+    // Passing the subject on makes the reply update the review's card, which shows what's still unconfirmed.
     thread: context.thread.subject?.review ? { subject: context.thread.subject } : {},
   }
 }

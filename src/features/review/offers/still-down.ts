@@ -17,7 +17,10 @@ import { freeText } from '../record/options.ts'
 const ASK_AFTER_MS = 4 * 3_600_000
 const BATCH = 20
 
-/** An incident is claimed before its question is posted, so the question goes out at most once. */
+/**
+ * Posts the question for each long-running incident. An incident is claimed in the store first, so its question goes
+ * out at most once.
+ */
 export async function askStillDown(store: Store, poster: Poster, instant: Temporal.Instant): Promise<void> {
   const now = instant.epochMilliseconds
   for (const row of await store.slos.claimRunning(now - ASK_AFTER_MS, now, BATCH)) {

@@ -12,7 +12,7 @@ import { offerReply } from './reply.ts'
 const choices = z.array(z.object({ label: z.string().min(1).max(75), call: callSchema }))
 const schema = z.object({
   question: z.string(),
-  /** What the first button does, if it's several things. */
+  /** The steps that the first button takes, if there are several. */
   steps: z.array(z.string()),
   likely: choices.max(4),
   others: choices.max(25),

@@ -1,4 +1,4 @@
-// Has the language model answer a question in its own words, and shows them with their mark and any changes that it proposes.
+// Has the language model answer a question, and shows the answer, marked as a model's, with any changes it proposes.
 
 import { allOf, type Call, conceptCall, homeCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -41,7 +41,7 @@ const VERBS: Readonly<Record<string, string>> = {
   write: 'Draft a text',
 }
 
-/** Every value of the call is shown, since a yes is to all of them. */
+/** Describes a proposed call with every one of its values, because a yes approves them all. */
 function proposalText({ form, raw: { kind, ...raw } }: Call, clock: Clock): Text {
   const lineKind = form === 'note' ? LINE_KINDS.find((each) => each === kind) : undefined
   const { text: words, ...others } = lineKind ? raw : { ...raw, ...(kind && { kind }) }
@@ -67,7 +67,10 @@ export interface Question extends Which {
   readonly term?: string | undefined
 }
 
-/** `failed` if the model did, and `silent` if it had nothing to add. Throws a Refusal if a named incident can't be found. */
+/**
+ * Asks the model and builds the reply. Returns `failed` if the model failed, and `silent` if it had nothing to add.
+ * Throws a Refusal if a named incident can't be found.
+ */
 export async function answerInWords(
   { question, term = '', ...which }: Question,
   writer: Model,

@@ -12,7 +12,10 @@ import { phasesOf, shareOf, withPhases } from '../../slo/phases.ts'
 import { type Costs, knownCosts } from '../cost.ts'
 import type { Review } from '../record/review.ts'
 
-/** The incident with a share, worked out from its failed events and the usual traffic. Burn rates and alerts need a share. */
+/**
+ * Gives the incident a share of failed traffic, worked out from its failed events and the usual traffic, because burn
+ * rates and alerts need a share. Without those two figures, the incident is returned unchanged.
+ */
 export function withCountedShare(incident: Incident, { traffic, clock }: SloPeriod): Incident {
   const events = traffic ? (toNumber(traffic) * lengthOf(incident, clock.now.epochMilliseconds)) / 1000 : 0
   if (!incident.failed || events === 0) return incident
@@ -20,7 +23,9 @@ export function withCountedShare(incident: Incident, { traffic, clock }: SloPeri
   return { ...incident, share, phases: incident.phases?.map((phase) => ({ ...phase, share })) }
 }
 
-/** How long after its start the first burn rate alert would have paged; undefined if none would. */
+/**
+ * Returns how long after the incident's start the first burn rate alert would have paged, or undefined if none would.
+ */
 export function firstPage(recorded: Incident, window: SloPeriod): Ms | undefined {
   const { target, period, clock } = window
   const now = clock.now.epochMilliseconds
@@ -34,7 +39,10 @@ export function firstPage(recorded: Incident, window: SloPeriod): Ms | undefined
   return after && toNumber(after) * 1000
 }
 
-/** The review with the shares that Prometheus counted, for its wording. An incident that it didn't see stays as it was told. */
+/**
+ * Puts the shares of failed requests that Prometheus counted into the review, for use in replies. An incident that
+ * Prometheus didn't see keeps the share that people gave.
+ */
 export function asMeasured(review: Review, costs: Costs): Review {
   const windows = knownCosts(costs).flatMap(({ window }) =>
     isMeasured(window) && countsRequests(window) && failedText(window) === 'failed' ? window : [],

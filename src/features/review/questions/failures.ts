@@ -13,17 +13,23 @@ export const CAUSE_WEIGHTS = join(REVIEW_TRAINING, 'causes/weights.bin')
 /** Only this many characters of a cause are read, since it has named its failure by then. */
 const LONGEST = 1000
 
-/** After a change, run `npm run learn -- causes`. */
+/** Turns a cause into the hashed keywords that the model reads. After changing this, run `npm run learn -- causes`. */
 export function causeFeatures(cause: string): number[] {
   return [...new Set(['', ...keywords(cause.slice(0, LONGEST))])].map((each) => crc32(each))
 }
 
-/** What a failure's score gains if the cause names it. A team's own entry has no learned weights, so that's its whole score. */
+/**
+ * A failure's score gains this much if the cause names the failure. A team's own entry has no learned weights, so this
+ * bonus is its whole score.
+ */
 const NAMED = { ours: 0.3, teams: 1 }
-/** From this score on, a failure is taken for the cause's without asking. */
+/** If one of the library's failures scores at least this, we assume without asking that the cause describes it. */
 export const LIKELY = 0.5
 
-/** The likeliest first. A part that the cause only mentions, such as backups, isn't what went wrong. */
+/**
+ * Ranks the library's failures by how well they fit a cause, the likeliest first. Other kinds of entry are left out,
+ * because a component that the cause only mentions, such as backups, isn't what went wrong.
+ */
 export function failuresIn(
   cause: string,
   { library }: Pick<Context, 'library'>,
@@ -46,8 +52,8 @@ export function entryFor(cause: string, context: Pick<Context, 'library'>): Conc
 }
 
 /**
- * Like `entryFor`, for thousands of causes. The library's search takes milliseconds for each, so this only looks for all words of a
- * failure's name, and else goes by the learned weights.
+ * Returns a faster `entryFor`, for thousands of causes. The library's search takes milliseconds per cause, so the
+ * finder only checks whether a cause has all the words of a failure's name, and falls back on the learned weights.
  */
 export function createFailureFinder({ library }: Pick<Context, 'library'>): (cause: string) => Concept | undefined {
   const { head, models } = openModels(CAUSE_WEIGHTS)

@@ -34,7 +34,10 @@ import { freeText, oneOf } from '../record/options.ts'
 import { distanceTo, type Review, type ReviewedIncident } from '../record/review.ts'
 import { eventFor } from './named-events.ts'
 
-/** The phases if a step had come at another time. Every later step takes as long as it did, so it moves along. */
+/**
+ * Builds the edit that moves a step from its real time to an imagined one. Every later step takes as long as it really
+ * did, so later phases shift by the same amount.
+ */
 function withStepAt(incident: ReviewedIncident, real: Ms, imagined: Ms, now: Ms): Edit {
   const { id, startsAt } = incident
   const [from, to] = [Math.max(real, startsAt), Math.max(imagined, startsAt)]
@@ -46,7 +49,7 @@ function withStepAt(incident: ReviewedIncident, real: Ms, imagined: Ms, now: Ms)
   }
 }
 
-/** When the step really was, and when it's imagined. Undefined if the call moves none. */
+/** Returns the real and the imagined time of the step that a what-if moves, or undefined if no step is moved. */
 function movedStep(
   { step, at, detected }: Imagined,
   incident: ReviewedIncident,
@@ -75,7 +78,10 @@ function movedStep(
   return [event.at, readMoment(at, 'at', event.at, clock)]
 }
 
-/** An outage of over half a day may pass the same time of day twice. People rarely imagine a worse one, so this takes the earlier. */
+/**
+ * Reads the imagined end of a past outage. An outage of over half a day may pass the same time of day twice. People
+ * rarely imagine a longer outage, so the earlier of the two times is taken.
+ */
 function earliestEnd(given: string, { startsAt, endsAt, clocked }: Incident, clock: Clock): string {
   const at = clocked && endsAt && endsAt - startsAt > DAY_MS / 2 ? readMoment(given, 'end', endsAt, clock) : 0
   const early = at && readMoment(given, 'end', at - DAY_MS, clock)
@@ -112,13 +118,19 @@ export type Imagined = Args<typeof OPTIONS>
 
 const INCIDENT_OPTIONS = [...Object.keys(NEW_VALUES), 'step', 'at', 'times']
 
-/** Whether a what-if is about an incident, and doesn't only add an outage or try other terms. */
+/**
+ * Whether a what-if changes or repeats an existing incident, rather than only adding an outage or trying another target
+ * or window.
+ */
 export const changesIncident = (raw: Raw): boolean =>
   INCIDENT_OPTIONS.some((name) => name in raw) || ((raw.on ?? raw.failed) !== undefined && !raw.another)
 
 export type Found = Awaited<ReturnType<typeof findOutage>>
 
-/** The incident without one of its phases, or without a stretch of time. */
+/**
+ * Builds the edits that remove a phase or a stretch of time from the incident. If nothing is left, they drop the
+ * incident.
+ */
 function withoutPhase(phase: string, incident: ReviewedIncident, clock: Clock, call: Call): Edit[] {
   const { id } = incident
   const gaps = namesPhase(phase)
@@ -131,7 +143,10 @@ function withoutPhase(phase: string, incident: ReviewedIncident, clock: Clock, c
   return [phases.length > 0 ? { op: 'set-phases', id, phases } : { op: 'drop-incident', id }]
 }
 
-/** The edits that turn the incident into the imagined one. `change` says the same in a form that a follow-up can go on from. */
+/**
+ * Builds the edits that turn the real incident into the imagined one. `change` describes the same difference in a form
+ * that a follow-up question can build on, and `shift` is how far a moved step shifts the end, in milliseconds.
+ */
 function imagine(args: Imagined, incident: ReviewedIncident, review: Review, clock: Clock, call: Call) {
   const now = clock.now.epochMilliseconds
   const isRecent = incident.endsAt === null || (incident.clocked && now - incident.startsAt < DAY_MS / 2)
@@ -144,26 +159,29 @@ function imagine(args: Imagined, incident: ReviewedIncident, review: Review, clo
     return { edits: [{ op: 'drop-incident', id: incident.id } as const], change: { factor: 0 }, shift: 0 }
   const corrections = phaseEdits(values, incident, clock, call)
   const edited = applyEdits(review, corrections).incidents.find(({ id }) => id === incident.id) as ReviewedIncident
-  // A phase that is imagined for the time to come is the last one, or the outage would only count up to now.
+  // An open-ended phase that starts in the future is cut off, so that the outage ends there. Otherwise the outage would
+  // only count up to now.
   const index = phasesOf(edited).findIndex(({ startsAt, endsAt }) => endsAt === null && startsAt > now)
   const edits: Edit[] =
     index > 0 ? [{ op: 'set-phases', id: incident.id, phases: phasesOf(edited).slice(0, index) }] : corrections
   const step = movedStep(args, incident, review, clock)
-  // An end that was named already has the step's delay in it.
+  // If the what-if gives an end or all the phases, those times already include the step's delay.
   if (!step || args.end || args.phases) return { edits, change, shift: 0 }
   const shift = Math.max(step[1], incident.startsAt) - Math.max(step[0], incident.startsAt)
   const moved = withStepAt(edited, ...step, now)
   return { edits: [...edits, moved], change: { ...change, endBy: shift / 1000 }, shift }
 }
 
-/** The same incident at the same time of day, on another day. */
+/** Copies the incident to the same time of day on another day. */
 function repeatOn(words: string, incident: Incident, clock: Clock): Incident {
   if (incident.endsAt === null) throw badWhen("It's still running, so I can't tell what it would cost again.")
   const day = dueDayIn(words, clock) ?? readDay(words, clock).toString()
   return { ...changed(incident, { day }, clock), number: 0 }
 }
 
-/** The review with the count of failed events that was named for its imagined incident, or else with the real one scaled. */
+/**
+ * Sets the imagined incident's count of failed events to the count in the what-if, or else to the real count, scaled.
+ */
 function withCount(imagined: Review, real: ReviewedIncident | undefined, failed: string | undefined): Review {
   const next = imagined.incidents.find(({ id }) => id === real?.id)
   if (!real || !next) return imagined
@@ -174,10 +192,10 @@ function withCount(imagined: Review, real: ReviewedIncident | undefined, failed:
 /** The review as it's imagined. */
 export interface Changed extends Omit<ReturnType<typeof imagine>, 'edits'> {
   readonly imagined: Review
-  /** What has become of the incident. Undefined if it never happened, or the what-if is about none. */
+  /** The imagined version of the incident. Undefined if the what-if removes the incident or isn't about one. */
   readonly next: ReviewedIncident | undefined
   readonly hasEdits: boolean
-  /** Says which zone its times were read in, if that needs saying. */
+  /** Says which time zone the what-if's times were read in, if that needs saying. */
   readonly remark: string | undefined
 }
 
@@ -198,13 +216,18 @@ export async function changedReview(
   return { imagined, next, change, shift, hasEdits: edits.length > 0, remark }
 }
 
-/** The further outage. A count belongs to all its parts together, so the first has it. */
+/**
+ * Reads the extra outage in the option `another`. A count of failed events covers all parts of that outage together, so
+ * the first part gets the whole count.
+ */
 export const furtherOutages = ({ another, failed }: Imagined, clock: Clock): readonly Outage[] =>
   another
     ? readOutages(another, clock).map((each, at) => (failed ? { ...each, failed: at === 0 ? failed : '0' } : each))
     : []
 
-/** The further outage, or else the incident once more, on the day that was named. Empty without a day. */
+/**
+ * Places the extra outage, or else a repeat of the incident, on the day in the option `on`. Returns none without a day.
+ */
 export function datedIncidents(args: Imagined, next: Incident | undefined, clock: Clock): readonly Incident[] {
   const { on, another } = args
   if (!on) return []
@@ -212,7 +235,10 @@ export function datedIncidents(args: Imagined, next: Incident | undefined, clock
   return movable.map((each) => repeatOn(on, each, clock))
 }
 
-/** The incident as often again as `times` says, without a day. */
+/**
+ * Returns the repeats of the incident that `times` asks for, as outages without a date. A repeat on a given day is left
+ * to `datedIncidents`.
+ */
 export function repeatedOutages(
   { times, on, another }: Imagined,
   next: Incident | undefined,

@@ -68,6 +68,7 @@ async function loadKnownCosts(review: Review, context: Context, asked: Asked): P
 
 const tookAll = (costs: readonly Cost[]): string => listText(costs.map((cost) => costText(cost, costs)))
 
+/** Compares what each incident cost, the most expensive first, or what each phase cost if there's only one incident. */
 async function compared(review: Review, context: Context, asked: Asked): Promise<Measured> {
   const [only, other] = review.incidents
   if (only?.phases && only.failed && review.slo?.traffic && !other)
@@ -119,6 +120,7 @@ function burned(review: Review, cost: Cost): Measured {
   }
 }
 
+/** Says when the review's last incident stops counting against the budget. */
 function leaves({ incidents, clock }: Review, { period }: Cost): Measured {
   const last = incidents.at(-1) as Incident
   if (last.endsAt === null) return { sentence: ["I can't tell while it's running."] }
@@ -134,7 +136,7 @@ function leaves({ incidents, clock }: Review, { period }: Cost): Measured {
   }
 }
 
-/** A period that was asked for may have only a part of the incident. */
+/** Says how much of the downtime lies outside the period that was asked about, if that's at least a minute. */
 function outsideText(review: Review, costs: readonly Cost[]): string {
   const [{ period, end }] = costs as [Cost]
   const all = review.incidents.map((incident) => ({ ...incident, planned: 0 as const }))
@@ -148,7 +150,10 @@ export const noTarget = (): Refusal =>
 
 const todayText = (today: SloStatus): string => ` ${leftText(today)} (${termsText(today)}).${runsOutText(today)}`
 
-/** What it took, and then what's left: today if that's the same window, and else right after it. */
+/**
+ * Says how much budget the incident took and how much is left. The balance is today's if the incident is in today's
+ * window, and otherwise the balance right after the incident.
+ */
 function spentOn(review: Review, costs: readonly Cost[], today: Standing): Measured {
   const last = costs.at(-1) as Cost
   const lead = [
@@ -173,7 +178,7 @@ const balancesBefore = (costs: readonly Cost[]): Measured => ({
 
 type Verdict = 'availability' | 'breach' | 'met' | 'verdict'
 
-/** "Did we breach?" and "are we within it?" get opposite answers. */
+/** Words the verdict to fit the question, since "did we breach?" and "are we within the SLO?" get opposite answers. */
 function verdictText(what: Verdict, { met, target, period, clock }: SloStatus, where: string): string {
   const now = clock.now.epochMilliseconds
   const isOpen = period.to > now
@@ -183,7 +188,7 @@ function verdictText(what: Verdict, { met, target, period, clock }: SloStatus, w
   return `${met ? within : over}, ${stands}`
 }
 
-/** Whether one window met the target. `where` names the window, unless it's today's. */
+/** Says whether one window met the target. `where` names the window, and is empty for today's window. */
 function judged(what: Verdict, status: SloStatus, where: string, hasTarget: boolean, review: Review): Measured {
   const { met, availability, target, period } = status
   const isOpen = period.to > review.clock.now.epochMilliseconds
@@ -202,7 +207,10 @@ function judged(what: Verdict, status: SloStatus, where: string, hasTarget: bool
   return { ...fields, sentence: [bold(verdictText(what, status, where)), figures] }
 }
 
-/** The verdict on the worst of the incident's own windows. The others follow, and today's balance if it says otherwise. */
+/**
+ * Says whether the target was met in the worst of the windows that the incident touched. The other windows follow, and
+ * then today's balance if today's verdict is different.
+ */
 function verdictOn(
   what: Verdict,
   costs: readonly Cost[],
@@ -212,6 +220,8 @@ function verdictOn(
 ): Measured {
   const [worst, ...others] = worstFirst(costs.map(({ window }) => window)) as [SloStatus, ...SloStatus[]]
   const differs = 'met' in today && today.met !== worst.met
+  // If the incident is in today's window, today's figures answer the question, unless their verdict differs from the
+  // worst window's. A question about availability asks for no verdict, so a difference doesn't matter there.
   if (isOfToday(costs, today) && (!differs || what === 'availability'))
     return judged(what, known(today), '', hasTarget, review)
   const service = others.some(({ slo }) => slo.key !== worst.slo.key) ? ` on ${worst.slo.name}` : ''
@@ -228,6 +238,10 @@ function verdictOn(
   return { ...first, sentence: [...first.sentence, ...rest, since] }
 }
 
+/**
+ * Answers one of the `BUDGET_MEASURES` questions. Throws a Refusal that asks for the target if one is needed and
+ * missing.
+ */
 export async function budgetMeasure(
   what: (typeof BUDGET_MEASURES)[number],
   { target, period }: Asked,

@@ -43,7 +43,7 @@ async function pagedReply(target: string, review: Review, context: Context): Pro
   const costs = await costsOfReview(review, context, { target })
   const standing = costs[0] as SloPeriod
   const incident = withCountedShare(asMeasured(review, costs).incidents[0] as Incident, standing)
-  // The calculator takes one error rate.
+  // The calculator takes only one error rate, so an incident with phases is worked out here.
   if (incident.phases) {
     const after = firstPage(incident, standing)
     const verdict = after === undefined ? "It wouldn't have paged" : `It would have paged after ${tookText(after)}`
@@ -60,7 +60,10 @@ async function pagedReply(target: string, review: Review, context: Context): Pro
   return answerOf(budgetCall('paged', raw), context)
 }
 
-/** An SLA's credit is for all downtime in a month, so this has each month of the incident, the worst first. */
+/**
+ * Loads each month that the incident touched, the worst first, because an SLA credit is for all the downtime in a
+ * month.
+ */
 async function loadMonths(review: Review, context: Context): Promise<readonly SloStatus[]> {
   // What was spent is the same whatever the target is.
   const costs = await costsOfReview(review, context, { target: '99', period: 'month' })
@@ -80,7 +83,9 @@ export async function monthOf(review: Review, context: Context): Promise<Raw> {
   return worst ? creditValues(worst) : {}
 }
 
-/** With a sentence for each month. The working and the JSON are those of the worst. */
+/**
+ * Works out the SLA credit, with a sentence for each month. The working and the JSON answer are for the worst month.
+ */
 async function creditReply(tiers: string | undefined, review: Review, context: Context): Promise<Reply> {
   const months = await loadMonths(review, context)
   const replies = await Promise.all(
@@ -99,7 +104,7 @@ async function creditReply(tiers: string | undefined, review: Review, context: C
 /** Whether the outage was over within a limit. */
 function withinReply(limit: string | undefined, review: Review): Reply {
   const [only, other] = review.incidents
-  // A relapse means that it hadn't recovered, so the gap counts too.
+  // A relapse means that the service hadn't recovered, so the gap between phases counts too.
   const total = only?.phases && !other ? timeToRecover(only, review.clock.now.epochMilliseconds) : totalOf(review)
   const longest = readLimit(limit, review)
   const met = total <= longest
@@ -124,7 +129,7 @@ async function budgetReply(
   const reply = await answerOf(call as Call, context)
   const [first, ...rest] = reply.blocks
   if (first?.kind !== 'text') return reply
-  // Only a saved SLO's answer has a verdict of its own.
+  // Only the answer for a saved SLO already says whether to deploy, so the verdict is added here for a plain target.
   const needsVerdict = what === 'deploy' && !review.slo
   const verdict = 'met' in reply.answer && reply.answer.met ? "Yes, there's budget for it. " : 'No, hold releases. '
   const outlook = isRunning(review) && runsOutText(await budgetToday(review, context, terms))

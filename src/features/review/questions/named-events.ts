@@ -12,6 +12,7 @@ import { nearest, type Review } from '../record/review.ts'
 import { bestMatches, eventsOf, sharedWords, type TimelineEvent } from '../views/events.ts'
 import { searchWords } from './similar.ts'
 
+/** Narrows a review to one incident and the lines that are nearest to that incident in time. */
 export const onlyWith = (incident: ReviewedIncident, review: Review): Review => ({
   ...review,
   incidents: [incident],
@@ -53,13 +54,16 @@ export function eventsFor(phrase: string, review: Review): readonly TimelineEven
   return ofRole && isRole(phrase, review) ? [...new Set([ofRole, ...later])] : []
 }
 
-/** "The start of the rollback" isn't the start of the outage. */
+/**
+ * Whether the phrase can mean the outage's own event with that role. For example, "the start of the rollback" doesn't
+ * mean the start of the outage.
+ */
 function isRole(phrase: string, { slo }: Review): boolean {
   const { role, rest } = momentIn(phrase)
   return role !== 'start' || searchWords(rest, slo ? [slo] : []).length === 0
 }
 
-/** The likeliest of them, or else what's missing. */
+/** Returns the event that a phrase most likely means, or else a sentence that says what the timeline lacks. */
 export function eventFor(phrase: string, review: Review): TimelineEvent | string {
   const { role, said } = momentIn(phrase)
   return (
@@ -68,7 +72,7 @@ export function eventFor(phrase: string, review: Review): TimelineEvent | string
   )
 }
 
-/** The pairs of lines that two phrases may mean, if they're in that order. */
+/** Returns the pairs of events that two phrases may mean, keeping only pairs in which `from` comes before `to`. */
 export function pairsFor(from: string, to: string, review: Review): (readonly [TimelineEvent, TimelineEvent])[] {
   const ends = eventsFor(to, review)
   return eventsFor(from, review).flatMap((first) =>

@@ -51,7 +51,7 @@ export const prevent = form({
     const rank = (text = '') => failuresIn(text, context).filter(({ entry }) => entry.prevent.length > 0)
     // A question that says what to prevent counts for more than the cause.
     const questionNamesFailure = (rank(question)[0]?.score ?? 0) >= LIKELY
-    // A failure that the thread has just talked about is among the first.
+    // A failure that the thread has just talked about is ranked right after the best match.
     const isTopic = ({ entry }: { entry: Concept }): boolean => !!context.thread.term?.ids.includes(entry.id)
     const all = rank(questionNamesFailure ? question : descriptions.join(' '))
     const ranked = [...new Set([...all.slice(0, 1), ...all.filter(isTopic), ...all])]

@@ -36,7 +36,10 @@ const MOST = { quotes: 5, quote: 400, forModel: 300 }
 
 const idOf = ({ kind, number }: ReviewLine): string => `${kind} ${number}`
 
-/** Undefined unless each id names a line, so that a wrong id doesn't pass for "nobody has told me". */
+/**
+ * Finds the lines with these ids. Returns undefined if any id is unknown, so that a wrong id doesn't lead to the answer
+ * "nobody has told me".
+ */
 function linesNamed(ids: string, { lines }: Review): readonly ReviewLine[] | undefined {
   if (ids.toLowerCase() === 'none') return []
   const found = ids.split(/[;,]/).map((id) => lines.find((line) => idOf(line) === id.trim().toLowerCase()))
@@ -48,7 +51,7 @@ function lineLabel({ kind, happenedAt }: ReviewLine, { incidents, clock }: Revie
   return [kind !== 'timeline' && lineTitle(kind), time].filter(Boolean).join(', ')
 }
 
-/** Undefined without a model, or if it fails. */
+/** Has the model pick the lines that answer the question. Returns undefined if there's no model or the model fails. */
 async function linesPicked(
   question: string,
   review: Review,
@@ -77,7 +80,10 @@ function quote(line: ReviewLine, review: Review): Text {
   )
 }
 
-/** @param ids of the lines that a model has picked already, if it has */
+/**
+ * Answers a question by quoting lines of the review.
+ * @param ids the ids of the lines that a model has already picked, if any
+ */
 async function quotesReply(
   question: string | undefined,
   ids: string | undefined,
@@ -86,7 +92,7 @@ async function quotesReply(
   raw: Raw,
 ): Promise<Reply> {
   const review = await findReview(which, context, sloCall('ask', raw))
-  // A model that translates only sees the lines of the thread's own review.
+  // The model that translates messages only sees the thread's own review, so its ids don't apply to another review.
   const isSeen = question === undefined || (await threadReview(context)).key.review === review.key.review
   const named = ids !== undefined && isSeen ? linesNamed(ids, review) : undefined
   if (!named && question === undefined)

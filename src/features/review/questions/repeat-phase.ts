@@ -15,13 +15,15 @@ import { changeOf, phaseEdits, phaseIndex } from '../editing/incident-edits.ts'
 import type { ReviewedIncident } from '../record/review.ts'
 import type { Found, Imagined } from './imagine.ts'
 
-/** As the option `another` takes them. */
+/** Prints the length and share of each phase in the form that the option `another` takes. */
 function lengthsAndShares(phases: readonly Incident[], clock: Clock): string {
   const outages = phases.map((phase) => outageOf(phase, clock))
   return printOutages(outages.map(({ seconds, percent, of }) => drop({ seconds, percent, of })))
 }
 
-/** The phases with that number or those times. Times without a share have the share that they really had. */
+/**
+ * Finds the phases that a number or a range of times refers to. A range without a share keeps the real phases' shares.
+ */
 function phasesNamed(phase: string, incident: ReviewedIncident, clock: Clock, call: Call): readonly Incident[] {
   const all = phasesOf(incident)
   if (namesPhase(phase)) return all.filter((_, at) => at === phaseIndex(phase, incident))
@@ -35,7 +37,10 @@ function phasesNamed(phase: string, incident: ReviewedIncident, clock: Clock, ca
   })
 }
 
-/** A further outage with the very times of a real phase is that phase once more. */
+/**
+ * Strips the times from an extra outage that has exactly the times of a real phase, because it means a repeat of that
+ * phase.
+ */
 function withoutRealTimes(another: string, incidents: readonly Incident[], clock: Clock): string {
   const further = readOutages(another, clock).map((outage) => incidentOf(outage, clock))
   const real = incidents.flatMap(phasesOf)
@@ -44,7 +49,10 @@ function withoutRealTimes(another: string, incidents: readonly Incident[], clock
   return further.every(isRepeat) ? lengthsAndShares(further, clock) : another
 }
 
-/** The options with a repeated phase as a further outage. A length or a share beside the phase is that of the repeat. */
+/**
+ * Rewrites the options so that a repeated phase becomes an extra outage. A length or share that is given with the phase
+ * applies to the repeat.
+ */
 export function withRepeatedPhase(args: Imagined, { review, incident }: Found, call: Call): Imagined {
   const { phase, times, on, another, length, share } = args
   const { clock } = review

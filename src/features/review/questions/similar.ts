@@ -25,12 +25,13 @@ import { entryFor } from './failures.ts'
 export interface Similar {
   readonly slo: SloRow
   readonly incident: Incident
-  /** Its note or line that fits best. */
+  /** The incident's note or review line that best fits the query. */
   readonly text: string
+  /** The incident's actions that are still open. */
   readonly open: readonly ReviewLine[]
-  /** It names the same failure, or has most of the words. */
+  /** Whether the incident names the same failure as the query, or has most of the query's words. */
   readonly isClose: boolean
-  /** How many of the words it has. */
+  /** How many of the query's words the incident has. */
   readonly shared: number
 }
 
@@ -66,7 +67,7 @@ function findEntries(text: string, context: Context): readonly { entry: Concept;
   }))
 }
 
-/** The best few, without the incidents in `except`. */
+/** Finds the few incidents that best fit the query, leaving out those in `except`. */
 export async function findSimilar(
   query: string,
   slos: readonly SloRow[],
@@ -93,7 +94,9 @@ export async function findSimilar(
   )
 
   const incidentId = (key: IncidentKey): string => `${key.place} ${key.number}`
-  /** Its keywords, and a word for each entry that it names. */
+  /**
+   * Returns the text to index for a passage, which is its keywords plus a token for each library entry that it names.
+   */
   const indexed = (passage: string): string => {
     // "Autovacuum" is found by "vacuum".
     const words = keywords(passage).map((word) => wanted.find((each) => each.length > 4 && word.endsWith(each)) ?? word)
@@ -162,13 +165,15 @@ export async function findSimilar(
   })
 }
 
-/** What a review says of why it happened. */
+/** Joins a review's cause lines and its incidents' notes into one text. */
 export const causeOf = (review: Review): string =>
   [...linesOf(review, ...CAUSES).map((line) => line.text), ...review.incidents.map((incident) => incident.note)]
     .filter(Boolean)
     .join('. ')
 
-/** "20 Aug: 18 minutes on web (#1), connection saturation." */
+/**
+ * Describes an earlier incident and its open actions, as in "20 Aug: 18 minutes on web (#1), connection saturation."
+ */
 export function similarText(
   { slo, incident, text, open }: Omit<Similar, 'isClose' | 'shared'>,
   clock: Clock,

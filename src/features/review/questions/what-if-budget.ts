@@ -1,4 +1,5 @@
-// The budget in a what-if: today's, or that of the incident's own windows if today's doesn't have it.
+// Works out a what-if's budget in today's window, or in the incident's own windows if the incident lies outside
+// today's.
 
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -21,7 +22,9 @@ import { type Review, unloggedOf } from '../record/review.ts'
 import { termsText, windowText } from '../views/cost-text.ts'
 
 export interface WhatIf extends Asked, Pick<Supposition, 'extra' | 'isImagined' | 'changed'> {
-  /** The incidents whose windows it's about, as they were and as they're imagined. None if it's about today. */
+  /**
+   * The real and imagined incidents whose windows the what-if is about. Empty if the what-if is about today's window.
+   */
   readonly concerned: readonly Incident[]
   readonly asksSaving: boolean
   readonly asksDeploy: boolean
@@ -73,8 +76,9 @@ export async function savedSloWhatIf(slo: SloRow, whatIf: WhatIf, review: Review
 }
 
 /**
- * The what-if for a review with a target but no saved SLO, if an incident is older than today's rolling window. A plain calculation would
- * count none of it, so this goes by the incidents' own windows, as their cost does. Undefined in any other case.
+ * Answers a what-if for a review with a target but no saved SLO, when an incident started before today's rolling
+ * window. A plain calculation would miss that downtime, so this uses the incidents' own windows, as their cost does.
+ * Returns undefined in any other case.
  */
 export async function pastTargetWhatIf(
   review: Review,

@@ -57,7 +57,10 @@ async function findSubject(args: Imagined, isOfIncident: boolean, context: Conte
   return { review: await reviewOf({ ...NO_SUBJECT, ...context.thread.subject, ...slo }, context), incident: undefined }
 }
 
-/** A what-if is about one budget, so of several services it takes the one that is meant. Throws a Refusal that asks which. */
+/**
+ * Narrows a review of several services to the one that is meant, because a what-if is about one budget. Throws a
+ * Refusal that asks which service if that isn't clear.
+ */
 function withOneService(found: Found, call: Call): Found {
   const { review: whole, incident } = found
   if (!hasSeveralServices(whole)) return found
@@ -100,7 +103,7 @@ async function budgetAhead(
 
 const spentSeconds = (reply: Reply): number => Number(Reflect.get(reply.answer, 'spentSeconds'))
 
-/** Without a saved SLO there's no ledger, so it's a plain calculation. */
+/** Answers a what-if without a saved SLO. There's no ledger then, so the answer is a plain calculation. */
 async function targetWhatIf(
   outages: readonly Outage[],
   asksSaving: boolean,
@@ -125,27 +128,27 @@ async function targetWhatIf(
   return withLead(reply, 'As a what-if: ', saved > 0 ? savingText(minutesText(saved)) : '')
 }
 
-/** The reply with words before and after its first block's. */
+/** Adds text before and after the text of the reply's first block. */
 function withLead(reply: Reply, before: string, after: string): Reply {
   const [first, ...rest] = reply.blocks
   return { ...reply, blocks: [text(before, ...(first?.kind === 'text' ? first.text : []), after), ...rest] }
 }
 
-/** A what-if with all that its options say worked out. */
+/** A what-if whose options have been resolved into incidents and outages. */
 interface Supposed extends Changed, Found {
   readonly args: Imagined
   readonly raw: Raw
-  /** It changes an incident, and doesn't only add an outage or try other terms. */
+  /** Whether the what-if changes an incident, rather than only adding an outage or trying another target or window. */
   readonly isOfIncident: boolean
   /** Further outages and repeats. */
   readonly added: readonly Outage[]
-  /** All that count beside the logged incidents. */
+  /** All the outages that count in addition to the logged incidents. */
   readonly outages: readonly Outage[]
 }
 
 const hasOtherOutages = ({ outages, review }: Supposed): boolean => toldText(outages) !== toldText(review.subject.told)
 
-/** The logged incident that is imagined otherwise, and what counts in its place. */
+/** If the what-if changes a logged incident, returns that incident's number and the version that counts instead. */
 const changedLogged = ({ incident, next }: Supposed) =>
   incident && incident.number > 0 && next !== incident ? { number: incident.number, instead: next } : undefined
 
@@ -183,7 +186,7 @@ function assumedText({ shift, remark }: Supposed, thread: Thread): string {
 }
 
 /**
- * What a follow-up goes on from.
+ * Builds the thread state that a follow-up question continues from.
  * @param whole the review with all its services
  */
 function followUp(supposed: Supposed, whole: Found, reply: Reply, context: Context): Thread {
@@ -206,7 +209,7 @@ function followUp(supposed: Supposed, whole: Found, reply: Reply, context: Conte
   return {
     question: { wanted: 'budget', facts },
     ...reply.thread,
-    // The subject stays what it was, whichever incident was imagined.
+    // The thread's subject doesn't change, whichever incident was imagined.
     subject: threadAfter(whole.review, context).subject ?? context.thread.subject,
     scenario: { ...reply.thread?.scenario, ...scenario },
   }
@@ -230,7 +233,7 @@ export const whatIf = form({
     const changed = await changedReview(args, found, asked, context)
     askIfPhaseIsReal(args, found.incident, changed.next, asked)
     const dated = datedIncidents(args, changed.next, clock)
-    // Prometheus has no data for that day, so there it's charged to today's budget.
+    // Prometheus has no data for a future day, so for a measured SLO the outage is charged to today's budget.
     const isAhead = dated.some(({ startsAt }) => startsAt > clock.now.epochMilliseconds) && !slo?.indicator
     if (isAhead && !changed.hasEdits && !(another && times)) return budgetAhead(changed.imagined, dated, args, context)
 

@@ -1,4 +1,4 @@
-// /slo would in a review of several services, where it has to start from the outages of the service that it names.
+// Runs /slo would in a review of several services, starting from the outages of the service that the call names.
 
 import { sloCall } from '../../../declarations/call.ts'
 import { withFirstButton } from '../../../declarations/reply.ts'
@@ -18,7 +18,8 @@ export const wouldInReview: typeof would = {
     const { subject } = onlyService(review, service)
     const reply = await would.call(raw, { ...context, thread: { ...context.thread, subject } })
     const inWholeReview = { ...reply, thread: { ...reply.thread, subject: review.subject } }
-    // A calculation only changes the outages of a review's first service, so a new one of this service takes a press.
+    // A calculation only changes the outages of a review's first service, so a new outage of any other service is added
+    // with a button.
     const when = printOutages(reply.thread?.subject?.told.slice(subject.told.length) ?? [])
     const add = sloCall('tell', { name: service.name, when })
     return when ? withFirstButton(inWholeReview, context.answerButton('Add to the review', add)) : inWholeReview
