@@ -26,14 +26,17 @@ import { heldForModel, modelFailed } from './read-file.ts'
 
 declare module '../../../declarations/thread.ts' {
   interface Thread {
-    /** Where reading stopped, if the thread was too long or its platform too slow to read it at once. */
+    /** The time at which reading stopped, if the thread was too long or the platform too slow to read it at once. */
     readonly readUntil?: Ms | undefined
     /** Where the language model stopped reading an attached transcript. */
     readonly modelUntil?: Ms | undefined
   }
 }
 
-/** @param after nothing up to this time has to be read */
+/**
+ * Loads the messages to read, from a transcript or else from the thread. Throws a Refusal if neither is available.
+ * @param after messages up to this time may be skipped
+ */
 async function loadMessages({ files, asker, readsThreads }: Context, clock: Clock, after: Ms): Promise<History> {
   if (files.length > 0 || !asker.history) {
     const transcripts = files.map((file) => readTranscript(file.text, clock))
@@ -62,7 +65,10 @@ interface Reading extends Pick<Offer, 'facts' | 'proposals'> {
   readonly unread?: ThreadMessage | undefined
 }
 
-/** If the model fails, the rules pick. It gets old messages too while there's room, because a new one may take one of them back. */
+/**
+ * Picks lines and facts from the messages, with the model if there is one that answers, and otherwise by rules. The
+ * model also gets old messages while there's room, because a new message may retract one of them.
+ */
 async function read({ messages, since }: Stretch, review: Review, model: Model | undefined): Promise<Reading> {
   const size = (message: ThreadMessage): number => sizeForModel(itemsOf(message))
   const room = model ? roomForItems(model) : FOR_MODEL.request
@@ -78,9 +84,11 @@ async function read({ messages, since }: Stretch, review: Review, model: Model |
 
 /** The messages that are read in one pass. */
 interface Stretch extends History {
-  /** `held`: an attached transcript that has waited for a press on Read with the model. */
+  /**
+   * Where the messages come from. `held` is an attached transcript, stored until somebody pressed Read with the model.
+   */
   readonly source: 'thread' | 'transcript' | 'held'
-  /** Where an earlier go stopped, or 0. */
+  /** The time at which an earlier pass stopped, or 0. */
   readonly after: Ms
   /** Nothing up to this time is proposed. */
   readonly since: Ms
@@ -92,6 +100,10 @@ const AGAIN: Readonly<Record<Stretch['source'], string>> = {
   held: `Send it again and press ${READ_WITH_MODEL}`,
 }
 
+/**
+ * Offers what a pass found that the review lacks, or says that there was nothing. It also records where the pass
+ * stopped, so that the next one can go on from there.
+ */
 async function replyTo(stretch: Stretch, reading: Reading, review: Review, context: Context): Promise<Reply> {
   const { source, messages, cutAt, after, since, taken = [] } = stretch
   const { by, unread, ...picked } = reading
@@ -142,7 +154,7 @@ async function replyTo(stretch: Stretch, reading: Reading, review: Review, conte
   }
 }
 
-/** Holds an attached transcript for the model, from where that stopped the last time. */
+/** Stores an attached transcript from where the model last stopped, and returns the offer to let the model read it. */
 async function modelOffer(review: Review, context: Context): Promise<Block[]> {
   const { modelUntil = 0 } = context.thread
   const history = await loadMessages(context, review.clock, modelUntil)

@@ -1,4 +1,5 @@
-// A second opinion on a timeline's start, detection and end, learned from `training/reviews/timelines`.
+// Checks the lines that the rules picked as a timeline's start, detection and end (its "edges"), with models learned
+// from `training/reviews/timelines`.
 
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
@@ -15,7 +16,9 @@ export const EDGES = ['start', 'detected', 'end'] as const
 type Edge = (typeof EDGES)[number]
 /** The most characters of a line, and the most lines of a timeline. The models weren't trained on longer ones. */
 const [LONGEST, MOST_LINES] = [300, 40]
-/** How likely another line has to be, and how many times likelier than the one that the rules took. */
+/**
+ * To challenge the rules' pick, another line needs a chance above `LEAST` and above `RIVAL` times the pick's chance.
+ */
 const [LEAST, RIVAL] = [0.1, 2]
 
 /** The features of each line, for the learned models. After a change, run `npm run learn -- timelines`. */
@@ -42,7 +45,7 @@ export function lineFeatures(lines: readonly string[]): number[][] {
   })
 }
 
-/** The lines that may be an edge, the likeliest first. */
+/** Ranks the lines by their chance of being this edge. The last line can't be the start, nor the first line the end. */
 export function rankedAs<Line extends { readonly text: string }>(
   edge: Edge,
   lines: readonly Line[],
@@ -54,7 +57,10 @@ export function rankedAs<Line extends { readonly text: string }>(
     .sort((a, b) => b.chance - a.chance)
 }
 
-/** The line that is much likelier to be an edge than any that the rules took for it. */
+/**
+ * Finds a line that is much likelier to be this edge than the rules' picks, whose times are in `taken`. Timelines with
+ * several starts, several outages or a time range aren't checked.
+ */
 function findLikelierLine(
   edge: Edge,
   taken: readonly (number | undefined)[],
@@ -63,7 +69,8 @@ function findLikelierLine(
   const isUnusual = lines.filter(({ role }) => role === 'start')[1] || stretches[1] || lines.some(({ until }) => until)
   const ranked = isUnusual ? [] : rankedAs(edge, lines)
   const own = ranked.find(({ line }) => taken.includes(line.at))?.chance ?? 0
-  // Another line for the detection needs a higher chance, because many timelines have none and it's changed without a question.
+  // A rival for the detection needs a higher chance, because many timelines have no detection and the rival is accepted
+  // without a question.
   const least = edge === 'detected' ? 0.5 : LEAST
   return ranked.find(({ chance }) => chance > Math.max(least, RIVAL * own))?.line
 }
@@ -93,7 +100,10 @@ export function doubtsIn(roles: Roles): readonly Doubt[] {
   })
 }
 
-/** The roles to keep: none for an edge that is asked about, and the detection at the likelier line. */
+/**
+ * Applies the models' opinion to the rules' result. An edge in doubt loses its role until somebody answers, and the
+ * detection moves to a much likelier line if there is one.
+ */
 export function withSecondOpinion<T extends Roles>(roles: T): T {
   const doubts = doubtsIn(roles)
   const old = roles.lines.find(({ role }) => role === 'detected')

@@ -1,4 +1,4 @@
-// What a thread or a document says about the incident itself, such as its phases or its severity, and the edits that follow from it.
+// Turns facts that a thread or a document states about an incident, such as its phases or severity, into edits.
 
 import { isDeepStrictEqual } from 'node:util'
 import { unlessRefused } from '../../../declarations/refusal.ts'
@@ -16,11 +16,14 @@ export type Fact = (
   | { readonly what: 'detected'; readonly at: Ms }
   | { readonly what: 'severity' | 'lead' | 'service'; readonly value: string }
 ) & {
-  /** It has a time or a share that the text doesn't name, so the model worked it out. */
+  /** True if the fact has a time or a share that the text doesn't name, so the model worked it out. */
   readonly isInferred?: boolean
 }
 
-/** The phases take the place of the incidents that lie within a day of them. Any other is a different incident, and stays. */
+/**
+ * Returns the edits that replace the incidents within a day of these phases, and any without times of day. Other
+ * incidents stay. If there's none to replace, the phases become a new incident.
+ */
 function timesEdits(phases: readonly Phase[], { incidents }: Review): Edit[] {
   const [first] = phases as [Phase]
   const [from, to] = [first.startsAt, phases.at(-1)?.endsAt ?? Number.POSITIVE_INFINITY]
@@ -35,6 +38,7 @@ function timesEdits(phases: readonly Phase[], { incidents }: Review): Edit[] {
   return [...join, { op: 'set-phases', id: kept.id, phases }]
 }
 
+/** Returns the edits for one fact. A service only fills a gap, and a detail needs an incident to belong to. */
 function factEdits(fact: Fact, review: Review): Edit[] {
   if (fact.what === 'times') return timesEdits(fact.phases, review)
   if (fact.what === 'service') return review.slo || review.service ? [] : [{ op: 'set', set: { service: fact.value } }]
@@ -48,11 +52,14 @@ function factEdits(fact: Fact, review: Review): Edit[] {
 export interface Step {
   readonly fact: Fact
   readonly edits: readonly Edit[]
-  /** The change in words, from the old value to the new one. Empty if it changes nothing, or can't be made. */
+  /** The change in words, from the old value to the new one. It's empty if the fact changes nothing or is refused. */
   readonly said: string
 }
 
-/** What each fact does to the review, after those before it: a detection needs the incident that the times have added. */
+/**
+ * Works out each fact's edits and their description. Facts are applied in order, because a detection needs the incident
+ * that the times have added.
+ */
 export function stepsOf(facts: readonly Fact[], review: Review): Step[] {
   let before = review
   return facts.map((fact) => {

@@ -22,15 +22,15 @@ import type { Review } from '../record/review.ts'
 import type { Fact } from './facts.ts'
 import { type Item, type Proposal, proposalOf, saidAt } from './proposals.ts'
 
-/** In characters: what the model reads of one item, and of all. */
+/** The most characters that the model reads of one item, and of all items in one request. */
 export const FOR_MODEL = { item: 900, request: 60_000 }
 const TIMEOUT_MS = 180_000
-/** The reply takes this share of the context, up to so many tokens. */
+/** The model's reply may use this share of the context, up to this many tokens. */
 const REPLY = { share: 0.3, tokens: 8000 }
 const INSTRUCTION_TOKENS = 800
 /** Chat with many times in it takes more tokens than prose does. */
 const CHARACTERS_A_TOKEN = 2.6
-/** Takes the place of the translator's instructions, which would fill most of a small context. */
+/** This system prompt replaces the translator's instructions, which would fill most of a small context. */
 const SYSTEM = 'You read what people wrote about an incident for Nines, a bot for incident reviews. Do what TASK says.'
 
 const replyTokens = ({ contextTokens }: Model): number =>
@@ -70,10 +70,10 @@ phases: when users were affected, in order, with the percent that was affected (
 fields: detected (when the team first learned of it), severity, lead (who led the response) and service (what failed, in the items' own word).
 Write a time as YYYY-MM-DD HH:MM, followed by its zone only if the items name one for it. Never guess a value.`
 
-/** A name from a transcript is hidden from the model like any other. */
+/** Wraps a transcript's plain name as a mention, so that it's hidden from the model like any other person's name. */
 const pseudonym = (author: string): string => (hasMention(author) ? author : mention(author))
 
-/** In characters, with room for their numbers, times and authors. */
+/** Estimates how many characters the items take in a request, including their numbers, times and authors. */
 export const sizeForModel = (items: readonly Item[]): number =>
   items.reduce((sum, { text }) => sum + Math.min(text.length, FOR_MODEL.item) + 30, 0)
 
@@ -104,7 +104,7 @@ function pickedPart(text: string, part: string, kind: string): string {
   return (from >= 0 && excerpt(text, { from, to: from + part.length }, { kind })) || text
 }
 
-/** What the model's values are read against. */
+/** The material that the model's values are checked against. */
 interface Source {
   readonly items: readonly Item[]
   /** The text of all items, in lower case. */
@@ -118,7 +118,7 @@ interface ReadTime {
   readonly isInferred: boolean
 }
 
-/** Undefined if it's no time, or one that hasn't come yet. */
+/** Parses a time that the model wrote. Returns undefined if the time is invalid or in the future. */
 function readTime(written: string, { items, words, review: { clock } }: Source): ReadTime | undefined {
   const [, day, hour = '', minute, zoneName] =
     /^(\d{4}-\d\d-\d\d)[ T](\d\d):(\d\d)(?::\d\d)? ?(.*)$/.exec(written.trim()) ?? []
@@ -138,17 +138,18 @@ function readTime(written: string, { items, words, review: { clock } }: Source):
   return at > clock.now.epochMilliseconds ? undefined : { at, isInferred: !isNamed && !isWrittenThen }
 }
 
-/** Whether the items have it whole. "Ed" isn't in "failed", nor OPS-1 in OPS-12. */
+/** Whether the items contain `part` as a whole word. "Ed" isn't in "failed", nor OPS-1 in OPS-12. */
 const hasWhole = ({ words }: Source, part: string): boolean =>
   part !== '' && new RegExp(`(?<![\\p{L}\\d])${RegExp.escape(part.toLowerCase())}(?![\\p{L}\\d])`, 'u').test(words)
 
-/** An author, or somebody whom the items mention or name. Undefined for anybody else. */
+/** Resolves a name that the model wrote. Returns undefined unless it's an item's author or appears in the items. */
 function readPerson(written: string, source: Source): string | undefined {
   const name = written.trim()
   const author = source.items.find((item) => item.author !== '' && pseudonym(item.author) === name)?.author
   return author ?? (name.length <= 80 && hasWhole(source, name) ? name : undefined)
 }
 
+/** Turns a line that the model picked into a proposal. A line with an unknown item or kind is dropped. */
 function readLine(line: Reading['lines'][number], source: Source): Proposal[] {
   const { zone } = source.review.clock
   const item = source.items[line.item - 1]
@@ -166,10 +167,10 @@ function readLine(line: Reading['lines'][number], source: Source): Proposal[] {
     ]
   }
   const time = readTime(line.time, source)
-  // An alert that was edited to "resolved" didn't say so when it was written.
+  // Use the model's time, unless it dates an alert's later edit to "resolved" back to when the alert was posted.
   if (time && !(saidAt(item) > item.at && time.at <= item.at))
     return [{ ...quote, happenedAt: time.at, isInferred: time.isInferred }]
-  // A document's line has no time of writing to fall back on.
+  // A document's line has no time of writing to fall back on, so a timeline line without a time becomes a note.
   return [item.author === '' && kind === 'timeline' ? { ...quote, kind: 'note', happenedAt: null } : quote]
 }
 
@@ -189,6 +190,7 @@ function readPhases(written: Reading['phases'], source: Source): Fact[] {
   return phases.length > 0 ? [{ what: 'times', phases, isInferred }] : []
 }
 
+/** Turns a field that the model found into a fact. A severity or a name that the items don't contain is dropped. */
 function readField({ name, value }: Reading['fields'][number], source: Source): Fact[] {
   if (name === 'detected') {
     const time = readTime(value, source)
@@ -203,7 +205,10 @@ function readField({ name, value }: Reading['fields'][number], source: Source): 
   return named && (name === 'lead' || (name === 'service' && !hasMention(named))) ? [{ what: name, value: named }] : []
 }
 
-/** The lines in the order of their items, each once. Undefined if the model fails. */
+/**
+ * Asks the model to read the items, and returns the facts and lines that it found. The lines come in the order of their
+ * items, each once. Returns undefined if the model fails.
+ */
 export async function readWithModel(
   items: readonly Item[],
   review: Review,

@@ -19,10 +19,11 @@ import type { Timeline } from '../../../values/timeline/timeline.ts'
 import { leftOverInStory } from './story.ts'
 
 export interface Checked {
-  /** The share that a postmortem states, which counts. */
+  /** The share that a postmortem states, which is applied to the outage. */
   readonly share: Share | undefined
+  // The times, shares and names that the text mentions but that weren't counted.
   readonly left: readonly LeftOver[]
-  /** The outage waits for an answer. */
+  /** True if the outage mustn't be counted until somebody has answered a question about it. */
   readonly mustAsk: boolean
 }
 
@@ -36,7 +37,7 @@ const LONGEST_HEADER = 6
 
 const wordsIn = (text: string): string[] => text.match(/\p{L}{2,}/gu) ?? []
 
-/** The rows of a paste above and below its list. */
+/** Returns the rows of a paste above and below its list of timed lines. They count as its summary. */
 function passagesAround(story: string, { entries }: Layout): Passage[] {
   const rows = story.split('\n')
   const listed = Map.groupBy(
@@ -66,7 +67,10 @@ function passagesAround(story: string, { entries }: Layout): Passage[] {
 /** The most characters of a summary to keep, because every button of a question carries it. */
 const LONGEST_SUMMARY = 1000
 
-/** The sentences of its summary that the outage has to be checked against, once its start and end have been picked. */
+/**
+ * Picks the sentences of a paste's summary that mention a share, a time, a length or a count. Once somebody has picked
+ * the outage's start and end, these sentences are checked for values that weren't counted.
+ */
 export function summaryOf(story: string, layout: Layout, postmortem: Postmortem | undefined): string | undefined {
   const passages = postmortem?.passages ?? (layout.isProse ? [] : passagesAround(story, layout))
   const mentions = passages.flatMap(({ text, isSummary }) => (isSummary ? findMentions(text) : []))
@@ -78,7 +82,11 @@ export function summaryOf(story: string, layout: Layout, postmortem: Postmortem 
   return grouped([...sentences], LONGEST_SUMMARY, ({ length }) => length + 1)[0]?.join('\n')
 }
 
-/** @param isDocument its stated share counts, and any other is asked about, because it's about to be logged */
+/**
+ * Checks the counted outage against the passages, and returns the values in them that weren't counted.
+ * @param isDocument if true, the stated share is applied and any other share is asked about, because the outage is
+ * about to be logged
+ */
 export function checkOutage(
   counted: Counted,
   passages: readonly Passage[],
@@ -91,7 +99,10 @@ export function checkOutage(
   return { share, left, mustAsk: mustAsk(left, isDocument) }
 }
 
-/** @param story the paste without the request that came with it */
+/**
+ * Checks a paste for values that weren't counted, and decides whether to ask before counting its outage.
+ * @param story the paste without the request that came with it
+ */
 export function checkPaste(
   timeline: Timeline & Pick<Counted, 'others' | 'countsEvents'>,
   layout: Layout,
@@ -107,7 +118,7 @@ export function checkPaste(
   const passages = postmortem?.passages ?? passagesAround(story, layout)
   const { share, left: all } = checkOutage(timeline, passages, postmortem !== undefined, clock)
   const hasOwnShare = findMentions(layout.request).some(isStatedShare)
-  // A date above lines that only name their weekday has gone into their days.
+  // If the lines only name weekdays, the date above them has already been used to work out their days.
   const anchor = layout.entries.find(({ stamp }) => stamp.day && !/\d/.test(stamp.day))?.heading
   const isSettled = ({ kind, text }: LeftOver): boolean =>
     kind === 'date'

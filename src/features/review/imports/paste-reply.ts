@@ -26,7 +26,7 @@ import { namesRemark, offerReadings, shareRemark } from './readings.ts'
 export interface Kept {
   readonly saved: Awaited<ReturnType<typeof saveEdits>>
   readonly severity: string | undefined
-  /** The severity, if only its lines name it. The reply repeats that. */
+  /** The severity if it was found in a plain paste and not in a postmortem. The reply mentions such a severity. */
   readonly named: string | undefined
   readonly lead: string | undefined
   readonly service: string | undefined
@@ -53,13 +53,14 @@ function keptText({ before, timeline }: Plan, { saved, service, skipped }: Kept)
   return `${kept}${unread}`
 }
 
-/** What to answer once the outage is known. */
+/** Returns the request to answer once the outage is known, if there is one. */
 function followUpRequest({ layout }: Paste, { current }: Plan, { thread }: Context): string | undefined {
-  // "How long was it down?" is answered by a timeline, and then the question before it is due.
+  // If the paste answers the bot's "How long was it down?", the budget question that led there can now be answered.
   const isDue = thread.question?.open && thread.subject?.target && current.incidents.length === 0
   return layout.request || (isDue ? 'how much budget is left?' : undefined)
 }
 
+/** Builds the reply to a paste whose outage is in doubt. It asks for the start or end line, or offers ways to count. */
 export async function askAboutPaste(paste: Paste, plan: Plan, kept: Kept, context: Context): Promise<Reply> {
   const { layout, postmortem } = paste
   const { apart, checked, doubt, story } = plan
@@ -67,7 +68,8 @@ export async function askAboutPaste(paste: Paste, plan: Plan, kept: Kept, contex
   const { review } = saved
   const [undo, request] = [undoCall(saved, context), followUpRequest(paste, plan, context)]
   const [remarks, details] = [keptText(plan, kept), { severity, lead }]
-  // A story's target isn't lost, but nothing of it is logged on one press.
+  // For a story in prose, only pass on a request that names a target. The target then isn't lost, but a single press
+  // doesn't log the story.
   const then = layout.isProse && !postmortem && !targetsIn(request ?? '')[0] ? undefined : request
   const read = { stretches: apart, share: checked?.share }
   const asked = doubt
@@ -83,7 +85,7 @@ export async function askAboutPaste(paste: Paste, plan: Plan, kept: Kept, contex
   return withChanged({ ...asked, blocks, thread: { ...asked.thread, undo } }, saved, context)
 }
 
-/** What was taken for granted in reading the timeline. */
+/** Lists warnings about what was assumed in reading the timeline. */
 function assumptions({ lines, stretches, guessed }: Timeline): readonly (string | false | undefined)[] {
   return [
     guessed.length > 0 &&
@@ -94,6 +96,7 @@ function assumptions({ lines, stretches, guessed }: Timeline): readonly (string 
   ]
 }
 
+/** Builds the reply to a paste that needs no question: the outage's times, remarks on the reading, and buttons. */
 export function pasteReply(paste: Paste, plan: Plan, kept: Kept, context: Context): Reply {
   const { current, timeline, fixed, further, edges, checked, hasZone, tellsOutage, isOnItsClock } = plan
   const { saved, named, lead } = kept
@@ -122,7 +125,7 @@ export function pasteReply(paste: Paste, plan: Plan, kept: Kept, context: Contex
   ]
   const reply = timesReply(review, { remarks: remarks.filter(Boolean).join(' '), request }, context, [
     differs && context.button('Use these times', timesCall(review, { start: differs.from, end: differs.to })),
-    // One share for several stretches would have to be asked about anyway.
+    // After a relapse, offer the join instead of a share, because one share for several outages would need a question.
     isRelapse ? context.button("It's one incident", sloCall('join')) : part?.button,
     undo && context.button('Undo', undo),
   ])

@@ -43,7 +43,10 @@ export interface Paste extends Extras {
 const overlaps = ({ startsAt, endsAt }: Incident, { from, to }: Stretch): boolean =>
   startsAt <= to && from <= (endsAt ?? to)
 
-/** The thread's review if the timeline is within a day of it, else that of a logged incident at the same time, else a new one. */
+/**
+ * Finds the review that a pasted timeline belongs to. That's the thread's review if the timeline is within a day of its
+ * incidents, else the review of a logged incident at the same time, else a new review.
+ */
 async function reviewFor(timeline: Timeline, current: Review, pasted: string, context: Context): Promise<Review> {
   const { lines, stretches } = timeline
   if (
@@ -64,7 +67,7 @@ async function reviewFor(timeline: Timeline, current: Review, pasted: string, co
     .filter(({ incident }) => incident.clocked)
     .map(({ incident }) => incident.number)
     .slice(0, 10)
-  // Lines that were kept before the thread had an outage stay with it.
+  // Reuse the key if the thread has no outage yet, so that the lines kept so far stay in the review.
   const review =
     current.incidents.length === 0 && context.asker.conversation
       ? current.key.review
@@ -85,7 +88,7 @@ function whichDay(postmortem: Postmortem, others: readonly Temporal.PlainDate[],
   )
 }
 
-/** Throws a Refusal if its zone, its day or one of its times is in doubt. */
+/** Reads a paste's timeline. Throws a Refusal if the zone, the day or one of the times is in doubt. */
 async function readTimes(
   { layout, pasted, which, postmortem, secondPassFrom, ...names }: Paste,
   current: Review,
@@ -132,7 +135,10 @@ async function readTimes(
   return read
 }
 
-/** Throws a Refusal that asks what has to be known before a line is kept. */
+/**
+ * Decides which review a paste belongs to and which of its outages count. Throws a Refusal with a question if something
+ * has to be settled before any line is kept.
+ */
 export async function planPaste(paste: Paste, context: Context) {
   const { layout, pasted, which, postmortem } = paste
   const { subject = NO_SUBJECT } = context.thread
@@ -146,7 +152,8 @@ export async function planPaste(paste: Paste, context: Context) {
   const hasZone = zoneNameOf(layout) !== undefined
   const before = which.incident === undefined ? await reviewFor(read, current, pasted, context) : current
 
-  // The times that the review has stay. Only a stretch that is apart from all of them is a further outage.
+  // The review's existing times stay. A stretch of downtime only counts as a further outage if it overlaps none of
+  // them.
   const fixed = before.incidents.filter(({ number, clocked }) => number > 0 || clocked)
   const second = layout.isProse || layout.picks ? read : withSecondOpinion(read)
   const timeline = fixed[0] ? { ...read, lines: second.lines } : second
@@ -191,5 +198,8 @@ export async function planPaste(paste: Paste, context: Context) {
   }
 }
 
-/** `fixed` are the outages that its review has, `apart` the stretches that are none of them, and `further` those that count at once. */
+/**
+ * What to do with a paste. `fixed` are the review's existing outages, `apart` are the paste's stretches of downtime
+ * that are separate from those, and `further` are the ones in `apart` that count without a question.
+ */
 export type Plan = Awaited<ReturnType<typeof planPaste>>

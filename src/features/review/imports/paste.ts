@@ -27,7 +27,10 @@ const inParts = (draft: Draft): Draft[] =>
     : (draft.text.match(PART) ?? []).map((text, at) => ({ ...draft, text: text.trim(), ...(at > 0 && { role: null }) }))
 const PART = new RegExp(`.{1,${LONGEST_LINE - 1}}(?:[.!?] |$)|.{1,${LONGEST_LINE - 1}} |.{1,${LONGEST_LINE}}`, 'gs')
 
-/** Keeps a whole postmortem. `request` is answered in the same reply. */
+/**
+ * Saves a whole postmortem with its review, and answers `request` in the same reply. If the postmortem has no readable
+ * timeline, only its other lines are saved.
+ */
 export async function keepPostmortem(
   postmortem: Postmortem,
   request: string,
@@ -49,6 +52,7 @@ export async function keepPostmortem(
   return addedReply(saved, context, { remark: `${skippedText(postmortem.skipped)}${next}`.trim() })
 }
 
+/** Builds the lines to save from a paste: its timeline, and its labelled lines or the postmortem's other lines. */
 function linesOf({ pasted, postmortem }: Paste, { before, timeline, fixed, edges }: Plan, context: Context): Draft[] {
   const drafts = timeline.lines.map((line) => {
     const isOtherEdge = fixed.length > 0 && (line.role === 'start' || line.role === 'end') && !edges.includes(line.at)
@@ -83,6 +87,7 @@ function filledFields(
   return { severity: severity?.text ?? named, named, lead, service, skipped }
 }
 
+/** Saves a pasted timeline with its review, and replies with the outage's times or with a question about them. */
 export async function keepPaste(
   layout: Layout,
   pasted: string,

@@ -1,4 +1,5 @@
-// Keeps a pasted timeline with what was picked for it: its start, detection and end by a language model, or a reading of its times by a press.
+// Saves a pasted timeline once a choice has been made for it. Either a language model has picked its start, detection
+// and end, or somebody has pressed a button to say how its times are meant.
 
 import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'

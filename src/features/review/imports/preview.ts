@@ -43,7 +43,7 @@ import type { Proposal } from './proposals.ts'
 
 declare module '../../../declarations/thread.ts' {
   interface Thread {
-    /** When the last message was written that people have been offered and have decided on, in epoch milliseconds. */
+    /** The time of the last message whose proposals people have decided on, in epoch milliseconds. */
     readonly caughtUp?: Ms | undefined
   }
 }
@@ -64,20 +64,20 @@ export const catchUpAnswer = z.strictObject({
       due: z.string().optional(),
     }),
   ),
-  /** What it would change besides its lines, in words. */
+  /** Descriptions of what the offer would change apart from adding lines. */
   changes: z.array(z.string()),
 })
 
-/** The facts are numbered first, then the lines. */
+/** The facts and lines that people are asked to keep. The preview numbers the facts first, then the lines. */
 export interface Offer {
   readonly facts?: readonly Fact[]
   readonly proposals: readonly Proposal[]
-  /** For a thread: when the last message that it covers was written, and whether more came after that. */
+  /** For a thread, `until` is the time of the last message covered, and `hasMore` says whether others follow. */
   readonly until?: Ms
   readonly hasMore?: boolean
 }
 
-/** The smallest form has five groups of ten ticks. */
+/** The names of the form's groups of checkboxes. The smallest platform's form fits five groups of ten. */
 const GROUPS = ['first', 'second', 'third', 'fourth', 'fifth'] as const
 const IN_GROUP = 10
 export const MOST_TICKS = GROUPS.length * IN_GROUP
@@ -110,7 +110,7 @@ function draftsOf(
     link: link ?? null,
   }
   if (kind !== 'action' || action) return [{ ...draft, ...action }]
-  // "I" is whoever wrote it, and "Friday" is the one after that.
+  // In an action, "I" is the message's author, and "Friday" is the Friday after the message was written.
   const speaker = personOf(author) ?? author
   const actions = actionsIn(text, speaker, { now: Temporal.Instant.fromEpochMilliseconds(at), zone })
   return actions.map((each) => ({ ...draft, ...each, ...(each.owner === mention(speaker) && { owner: author }) }))
@@ -119,7 +119,10 @@ function draftsOf(
 /** A text needs this many characters to match a line of another kind. A shorter one, such as "dns", may match by chance. */
 const DISTINCT_TEXT = 25
 
-/** The line that has these words already. Of a timeline, the same words at another time are another event. */
+/**
+ * Finds the review's line that already has a proposal's words. In the timeline, the same words at another time are
+ * another event.
+ */
 function findSameLine({ kind, text, link, happenedAt }: Proposal, { lines }: Review): ReviewLine | undefined {
   return lines.find((line) => {
     const hasWords = text.includes(line.text) || line.text.includes(text)
@@ -130,7 +133,10 @@ function findSameLine({ kind, text, link, happenedAt }: Proposal, { lines }: Rev
   })
 }
 
-/** Adds the line. An action that the review has already only gets the owner, day or ticket that it lacks. */
+/**
+ * Returns the edits that add a proposal. An action that the review already has only gets the owner, due day or ticket
+ * that it lacks.
+ */
 function proposalEdits(proposal: Proposal, review: Review): Edit[] {
   const twin = findSameLine(proposal, review)
   if (!twin) return draftsOf(proposal, review).map(addLine)
@@ -153,7 +159,7 @@ const titleOf = ({ kind, happenedAt }: Proposal, zone: string): string =>
     .filter(Boolean)
     .join(', ')
 
-/** Who does an action by when. Empty for any other line, and for a list of several. */
+/** Says who owns a proposed action and when it's due. Returns '' for any other line, and for a list of actions. */
 function assignmentText(proposal: Proposal, review: Review): string {
   const [action, ...others] = proposal.kind === 'action' ? draftsOf(proposal, review) : []
   if (!action || others.length > 0) return ''
@@ -176,7 +182,7 @@ function quote(proposal: Proposal, review: Review): Text {
 const factTexts = ({ facts = [] }: Offer, review: Review): string[] =>
   stepsOf(facts, review).map(({ fact, said }) => `${said || 'No change any more.'}${fact.isInferred ? INFERRED : ''}`)
 
-/** The numbers of what is ticked at first. */
+/** Returns the numbers of the facts and lines that are ticked by default. */
 const tickedNumbers = ({ facts = [], proposals }: Offer): number[] =>
   [...facts.map(() => true), ...proposals.map(({ isTicked }) => isTicked)].flatMap((isTicked, at) =>
     isTicked ? at + 1 : [],
@@ -197,7 +203,10 @@ export function offerAnswerOf(
   return { type: 'catch-up', read, by, proposals, changes: factTexts(offer, review) }
 }
 
-/** Holds the offer for a day, and asks about it. `lead` says what was read, and `remark` follows the question. */
+/**
+ * Stores the offer for a day, and builds the preview that asks what to keep. `lead` says what was read, and `remark`
+ * follows the question.
+ */
 export async function previewBlocks(
   offer: Offer,
   review: Review,
@@ -286,6 +295,10 @@ export const chooseQuotes = form({
   },
 })
 
+/**
+ * Saves the ticked edits and builds the reply. If timeline lines were added to a review without an incident, the reply
+ * offers to work out the start and the end.
+ */
 async function keptReply(
   ofFacts: readonly Edit[],
   ofLines: readonly Edit[],

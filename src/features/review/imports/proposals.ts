@@ -12,9 +12,9 @@ import { stampsIn } from '../../../values/timeline/stamps.ts'
 
 export interface Proposal extends ThreadMessage {
   readonly kind: LineKind
-  /** For the timeline: the time that its text names, or else when it was written. */
+  /** For a timeline line, this is the time that the text names, or else the time when the message was written. */
   readonly happenedAt: Ms | null
-  /** The text doesn't name that time, so the model worked it out. */
+  /** True if the text doesn't name `happenedAt`, so the model worked it out. */
   readonly isInferred?: boolean | undefined
   /** An action's owner, day, ticket and state as the model read them. Without this, they're read from the text. */
   readonly action?: Pick<ReviewLine, 'owner' | 'due' | 'ticket' | 'done'>
@@ -40,18 +40,22 @@ function gistOfAlert(text: string): string {
   const title = titleOfAlert(text)
   const at = lines.findIndex((line) => line.replaceAll('*', '').includes(title))
   const [head = text, ...body] = lines.slice(at)
-  // On one line, so that two alerts under the same bare title are told apart.
+  // Join the title and the next line into one, so that two alerts with the same bare title can be told apart.
   if (isBare(title)) return [head, body[0] ?? []].flat().join(' – ')
   return [head, (shareOfAlert(head) ? undefined : body.find(shareOfAlert)) ?? []].flat().join('\n')
 }
 
-/** When a message got its current text. Monitoring edits an alert once it's resolved, so then it's the time of that edit. */
+/**
+ * Returns when a message was written. For a resolved alert it returns the time of the last edit, because monitoring
+ * tools edit an alert when it resolves.
+ */
 export const saidAt = ({ isApp, text, at, editedAt = at }: ThreadMessage): Ms =>
   isApp && stateOfAlert(text) === 'resolved' ? editedAt : at
 
+/** Splits a message into items that can be quoted separately, such as list entries and labelled lines. */
 export function itemsOf({ forwarded, ...message }: ThreadMessage): readonly Item[] {
   const { text, isApp, hasPicture } = message
-  // Nobody knows whose words were forwarded, so their "I" is nobody.
+  // Forwarded text has no known author, so an "I" in it refers to nobody.
   if (forwarded) return [...itemsOf(message), ...itemsOf({ ...message, author: '', isApp: false, text: forwarded })]
   if (text === '') return hasPicture ? [message] : []
   if (isApp) return [{ ...message, text: gistOfAlert(text) }]
@@ -69,6 +73,7 @@ export function itemsOf({ forwarded, ...message }: ThreadMessage): readonly Item
   ]
 }
 
+/** Turns an item into a proposed line of this kind. A timeline line also gets its time. */
 export function proposalOf({ label: _, ...item }: Item, kind: LineKind, zone: string): Proposal {
   const isTimeline = kind === 'timeline'
   const [stamp, other] = isTimeline && !item.isApp ? stampsIn(item.text) : []
@@ -88,7 +93,10 @@ export function proposalOf({ label: _, ...item }: Item, kind: LineKind, zone: st
   }
 }
 
-/** Labelled lines, those that start with a time, and each alert when it first fires and when it's last resolved. */
+/**
+ * Picks proposals without a model: labelled lines, lines that start with a time, and each alert when it first fires and
+ * when it's last resolved.
+ */
 export function byRules(items: readonly Item[], zone: string): readonly Proposal[] {
   return items.flatMap((item, at) => {
     const { label, text, isApp, author } = item

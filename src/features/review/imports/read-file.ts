@@ -28,7 +28,10 @@ import { newIn, offerAnswerOf, previewBlocks, reviewHere } from './preview.ts'
 import type { Item } from './proposals.ts'
 import { leftOverText } from './readings.ts'
 
-/** Where a paragraph, a heading, an item, a row or a line with a time or a label begins. Any other break only wraps a line. */
+/**
+ * Matches the line break before a paragraph, a heading, a list item, a table row, or a line with a time or a label. Any
+ * other break only wraps a line.
+ */
 const BLOCK_START = /\n\s*\n|\n(?=\s*(?:[-*•+>|#[]|\d|[A-Z][\w ]{0,30}:))|(?<=^#.*|[.!?:|])\s*\n/m
 const SENTENCES = new RegExp(`.{1,${FOR_MODEL.item - 1}}(?:[.!?] |$)|.{1,${FOR_MODEL.item}}`, 'gs')
 
@@ -52,18 +55,24 @@ const cannot = (why: string): Refusal => new Refusal('unread-file', why, '/slo i
 export const modelFailed = (): Refusal =>
   cannot("I couldn't get an answer from the language model, so nothing has changed. Try again later.")
 
-/** The file that has waited for this press, and the model to read it. Throws a Refusal if either is gone. */
+/**
+ * Returns the file that was stored for a press on Read with the model, and the model that will read it. Throws a
+ * Refusal if either is gone.
+ */
 export async function heldForModel(id: string, context: Context): Promise<{ model: Model; held: string }> {
   const { asker, model } = context
   if (!model) throw cannot('I have no language model here any more.')
-  // Under the thread's own place, so a private thread's file can't be read from its channel.
+  // The key uses the thread's own place, so that a private thread's file can't be read from its channel.
   const key = { workspace: asker.workspace, place: asker.place, id }
   const held = await withStore(context, ({ imports }) => imports.held(key, asker.now.epochMilliseconds))
   if (held === undefined) throw cannot('I only keep a file for a day. Upload it again.')
   return { model, held }
 }
 
-/** Holds a pasted postmortem, and offers it to the model. Empty without one. An uploaded file gets this offer in `bot/pipeline/reply/file-offer.ts`. */
+/**
+ * Stores a pasted postmortem, and returns a button that lets the model read it. There's no button without a model or
+ * outside a conversation. An uploaded file gets this offer in `bot/pipeline/reply/file-offer.ts`.
+ */
 export async function offerToModel(document: string, context: Context): Promise<Block[]> {
   const { workspace, place, now, conversation } = context.asker
   if (!context.model || !conversation) return []
@@ -74,7 +83,10 @@ export async function offerToModel(document: string, context: Context): Promise<
   return buttons([context.button(READ_WITH_MODEL, sloCall('read-file', { upload: id }))])
 }
 
-/** What the document says besides the times that the model found in it, as a sentence. Empty if all adds up. */
+/**
+ * Warns about values in the document, such as times or shares, that the phases found by the model don't account for.
+ * Returns '' if there are none, or if there's nothing to compare.
+ */
 function checkText(document: string, facts: readonly Fact[], { clock }: Review): string {
   const phases = facts.flatMap((fact) => (fact.what === 'times' ? fact.phases : []))
   const postmortem = readPostmortem(clean(document), true)
@@ -92,7 +104,7 @@ function checkText(document: string, facts: readonly Fact[], { clock }: Review):
   return left.length > 0 ? ` ${leftOverText(left)} Check the times and shares before you keep them.` : ''
 }
 
-/** Phases without a gap between them are one stretch. */
+/** Merges phases that follow each other without a gap into stretches of downtime. */
 function joinedStretches(phases: readonly Phase[], now: Ms): Stretch[] {
   const stretches: Stretch[] = []
   for (const { startsAt, endsAt } of phases.toSorted((a, b) => a.startsAt - b.startsAt)) {

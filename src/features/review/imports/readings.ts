@@ -1,4 +1,5 @@
-// Asks about what a paste or a document says besides the outage that was read from it, with a button for each likely reading.
+// Asks how to count an outage when a paste or a document mentions values that don't fit it. Each likely way of counting
+// (a "reading") gets a button.
 
 import { type Choice, defined, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -37,14 +38,14 @@ const MOST_QUOTED = 3
 const MOST_READINGS = 3
 const MOST_RANGES = 3
 
-/** "I can't tell how “25% of requests” fits in." */
+/** Names the values that weren't counted, such as "I can't tell how “25% of requests” fits in." */
 export function leftOverText(left: readonly LeftOver[]): string {
   const named = left.slice(0, MOST_QUOTED).map((each) => quoted(each.text))
   const more = left.length > MOST_QUOTED ? ['others'] : []
   return `I can't tell how ${listText([...named, ...more])} ${left[1] ? 'fit' : 'fits'} in.`
 }
 
-/** The stretches with others in place of those that they overlap. */
+/** Adds `others` to the stretches, and removes the stretches that they overlap. */
 const replaced = (stretches: readonly Stretch[], others: readonly Stretch[]): Stretch[] =>
   [...stretches.filter(({ from, to }) => !others.some((each) => each.from < to && from < each.to)), ...others].sort(
     (a, b) => a.from - b.from,
@@ -52,7 +53,7 @@ const replaced = (stretches: readonly Stretch[], others: readonly Stretch[]): St
 
 /** The likely ways to count the outage: one or two for each value that wasn't counted, and always the original reading. */
 function likelyReadings(read: Reading, left: readonly LeftOver[], now: number): Reading[] {
-  // Other times don't settle the share, so they come with the only one that is likely.
+  // A reading with other times still needs a share, so it gets the likely share if there's exactly one.
   const [likely, otherShare] = left.flatMap(({ share, instead, isUnlikely }) =>
     share && !instead && !isUnlikely ? share : [],
   )
@@ -88,7 +89,9 @@ function readingLabel({ stretches, share, failed }: Reading, zone: string): stri
   return `Down ${when} (${[minutesText(length), share && printImpact({ ...share, percent: rounded(share.percent) }), failed && `${countText(failed)} failed`].filter(Boolean).join(', ')})`
 }
 
-/** A stretch that begins as the one before it ends is a further phase of that incident. */
+/**
+ * Converts a reading to outages. A stretch that begins as the previous one ends is a further phase of that incident.
+ */
 const readingOutages = ({ stretches, share }: Reading, zone: string): Outage[] =>
   stretches.map(({ from, to, ...own }, at) => ({
     ...timedAs(undefined, { from, to }, zone),
@@ -97,7 +100,10 @@ const readingOutages = ({ stretches, share }: Reading, zone: string): Outage[] =
     ...(stretches[at - 1]?.to === from && { continues: true as const }),
   }))
 
-/** What to say and offer under a full outage if its lines name a share. That may be the share of one moment, so it's only offered. */
+/**
+ * Builds a remark and a button for a paste that was counted as a full outage but mentions a share. The share may only
+ * hold for one moment, so it's offered and not applied. Returns undefined if no share is mentioned.
+ */
 export function shareRemark(left: readonly LeftOver[], context: Context) {
   const [first, ...others] = left.filter(({ kind }) => kind === 'share' || kind === 'some')
   if (!first) return undefined
@@ -121,13 +127,16 @@ export function namesRemark(left: readonly LeftOver[], review: Review): string {
 export interface Waiting {
   /** Says which of the paste's lines were kept. */
   readonly remarks: string
-  /** What to answer once the outage is known. */
+  /** The request to answer once the outage is known. */
   readonly request: string | undefined
   readonly severity?: string | undefined
   readonly lead?: string | undefined
 }
 
-/** Nothing is counted until a reading is picked. Without anything left over, it's the start or the end that was guessed. */
+/**
+ * Asks how to count the outage, with a button for each likely reading. Nothing is counted until one is picked. If
+ * `left` is empty, the reason for asking is that the start or the end was guessed.
+ */
 export function offerReadings(
   read: Reading,
   left: readonly LeftOver[],
@@ -191,7 +200,7 @@ export const pickedReading = form({
     const review = await reviewOf(reply.thread?.subject ?? subject, context)
     const undo = reply.thread?.undo
     const times = timesReply(review, { request }, context, [undo && context.button('Undo', undo)])
-    // `times` says how the outage stands, in place of the receipt.
+    // Drop the usual confirmation of the change, because `times` already describes the outage.
     return { ...reply, ...times, receipts: [], thread: { ...reply.thread, ...times.thread } }
   },
 })

@@ -1,4 +1,5 @@
-// A story in prose only suggests when it was down, so it's checked more strictly than a list of timed lines.
+// Checks a story in prose for values that weren't counted. Prose only suggests when a service was down, so it's checked
+// more strictly than a list of timed lines.
 
 import type { Clock } from '../../../declarations/values.ts'
 import { findMentions, type Mention, percentHit } from '../../../values/mentions.ts'
@@ -7,7 +8,10 @@ import type { LeftOver } from '../../../values/timeline/left-over.ts'
 import type { Timeline } from '../../../values/timeline/timeline.ts'
 import { fromToText } from '../views/wording.ts'
 
-/** The ranges that it names and that weren't counted, its shares, and the lengths that aren't the time between two of its moments. */
+/**
+ * Lists what a story mentions beyond the counted outage: other time ranges, shares, and lengths that don't match the
+ * gap between any two of its times.
+ */
 export function leftOverInStory(
   story: string,
   { lines, stretches, zone }: Timeline,
@@ -20,7 +24,8 @@ export function leftOverInStory(
       ? []
       : [{ kind: 'time', text: fromToText(at, until, zone), instead: [{ from: at, to: until }] }],
   )
-  // "At 16:41 we failed over, and two minutes later we were back."
+  // A length that matches no gap may extend the outage, as in "At 16:41 we failed over, and two minutes later we were
+  // back."
   function ofLength({ text, value }: Mention): LeftOver[] {
     const length = (value?.value ?? 0) * 1000
     if (moments.values().some((at) => moments.has(at + length))) return []

@@ -1,4 +1,4 @@
-// Makes the stretches of a timeline the incidents of a review.
+// Turns a timeline's stretches of downtime into incidents of a review.
 
 import type { Outage } from '../../../declarations/outage.ts'
 import type { Details } from '../../../store/schema.ts'
@@ -16,7 +16,10 @@ export const timedAs = (outage: Outage | undefined, { from, to }: Stretch, zone:
   day: localOf(from, zone).toPlainDate().toString(),
 })
 
-/** The edits that add these stretches. An outage that the review has without times gets them, and keeps its share. */
+/**
+ * Returns the edits that add these stretches as incidents. If the review's only unlogged outage has no times of day,
+ * the stretches replace it and keep its share.
+ */
 export function stretchEdits(
   review: Review,
   stretches: readonly Stretch[],
@@ -29,7 +32,7 @@ export function stretchEdits(
   const added = stretches.map((stretch): Edit => {
     const outage = { ...timedAs(untimed?.told?.[0], stretch, zone), ...share }
     const incident = incidentOf(outage, review.clock)
-    // What was told has no severity or lead, and would replace the incident's.
+    // Leave out `told` if there are details, because it holds no severity or lead and would override the incident's.
     return {
       op: 'add-incident',
       incident: Object.keys(details).length > 0 ? { ...incident, ...details } : { ...incident, told: [outage] },

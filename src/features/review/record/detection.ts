@@ -1,4 +1,4 @@
-// When an incident was detected: as somebody has set it, or else as its timeline says.
+// Works out when an incident was detected, from a time that somebody set or else from the timeline.
 
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
@@ -7,14 +7,18 @@ import { detectedIn, type Review, type ReviewedIncident } from './review.ts'
 /** An alert may fire up to this long before users are affected. An earlier one is probably written in another time zone. */
 const EARLIEST_WARNING_MS = 3_600_000
 
-/** When an incident was detected. Unless somebody has set that, it's the time of the first timeline line that tells of noticing it. */
+/**
+ * Returns when an incident was detected. Unless somebody has set that time, the first timeline line that marks a
+ * detection supplies it. Returns undefined if the time is unknown.
+ */
 export function detectedAt(
   review: Pick<Review, 'incidents'> & { readonly lines: readonly Pick<ReviewLine, 'kind' | 'role' | 'happenedAt'>[] },
   incident: Incident & Pick<ReviewedIncident, 'detected'>,
 ): Ms | undefined {
   if (incident.detected !== undefined) return incident.detected ?? undefined
   const timeline = review.lines.filter(({ kind }) => kind === 'timeline')
-  // If the incident has moved to an earlier day without its timeline, that has a start of its own.
+  // An incident may have been moved to an earlier day while its timeline stayed. The timeline then has a start line
+  // after the incident's end, and detections from that line on are ignored.
   const isLeftBehind = (at: Ms): boolean =>
     timeline.some(
       ({ role, happenedAt: start }) => role === 'start' && start && start > (incident.endsAt ?? start) && start <= at,

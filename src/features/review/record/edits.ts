@@ -35,7 +35,10 @@ export type Draft = Pick<ReviewLine, 'kind' | 'text'> &
   LineChange &
   Partial<Pick<ReviewLine, 'zone' | 'role' | 'author' | 'link'>>
 
-/** An `id` is that of an incident or a line. A `set` has only what changes, so that edits of different fields never undo each other. */
+/**
+ * One change to a review. An `id` identifies an incident or a line. A `set` holds only the fields that change, so that
+ * edits of different fields never undo each other.
+ */
 export type Edit =
   | { readonly op: 'set'; readonly set: ReviewFields }
   | { readonly op: 'add-incident'; readonly incident: Omit<ReviewedIncident, 'id'> }
@@ -52,14 +55,17 @@ export type Edit =
   | { readonly op: 'change-line'; readonly id: number; readonly set: LineChange }
   | { readonly op: 'drop-line'; readonly id: number }
 
-/** People label a title like any line, but a review has only one. */
+/** Returns the edit that adds a line. A line labelled as a title sets the title, because a review has only one. */
 export const addLine = (line: Draft): Edit =>
   line.kind === 'title' ? { op: 'set', set: { title: line.text } } : { op: 'add-line', line }
 
 export const changedSince = (): Refusal =>
   new Refusal('changed-since', "I can't do that, because the review has changed since.", '/slo review')
 
-/** The review after these edits. Throws a Refusal if it can't be like that, or if an edit names something that is gone. */
+/**
+ * Returns the review after these edits. Throws a Refusal if the result is invalid, or if an edit refers to something
+ * that no longer exists.
+ */
 export function applyEdits(before: Review, edits: readonly Edit[]): Review {
   const after = edits.reduce(applyEdit, before)
   if (after.lines.length > Math.max(MOST_LINES, before.lines.length))
@@ -133,7 +139,7 @@ function applyEdit(review: Review, edit: Edit): Review {
   }
 }
 
-/** An outage has one severity and one lead, however many services it hit. */
+/** Copies a severity or a lead to all incidents of a review with several services, because they're one outage. */
 function withSharedDetails(review: Review, { severity, lead }: IncidentChange): Review {
   if (!hasSeveralServices(review)) return review
   const shared = drop({ severity, lead })
@@ -163,9 +169,10 @@ function replaced<T extends Identified>(all: readonly T[], id: number, by: (old:
   return all.flatMap((each) => (each === old ? by(old) : each))
 }
 
-/** What isn't stored yet has a negative id. */
+/** Returns a free id for a new incident or line. Ids are negative until the item is stored. */
 const unusedId = (all: readonly Identified[]): number => Math.min(0, ...all.map(({ id }) => id)) - 1
 
+/** Sets the review's own fields. Refuses a target or a service that would conflict with its saved SLO. */
 function withFields(review: Review, set: ReviewFields): Review {
   const { slo } = review
   checkLength(set.title)
@@ -188,7 +195,10 @@ function withFields(review: Review, set: ReviewFields): Review {
   return { ...review, ...set }
 }
 
-/** One incident with the phases of all. It keeps the first number. Where they overlap, the worse share counts, as in the ledger. */
+/**
+ * Merges incidents into one, which keeps the number of the first logged incident. Where phases overlap, the larger
+ * share counts, as in the ledger. Throws a Refusal if the incidents can't be joined.
+ */
 function joined(all: readonly ReviewedIncident[]): ReviewedIncident {
   const [kept] = [...loggedOf({ incidents: all }), ...all] as [ReviewedIncident]
   if (byService({ incidents: all, slo: undefined }).length > 1)
@@ -210,13 +220,17 @@ function joined(all: readonly ReviewedIncident[]): ReviewedIncident {
   }
 }
 
-/** An edited incident with its phases in order. If it isn't logged, its row gets it back as outages. */
+/**
+ * Puts an edited incident's phases in order. For an unlogged incident it also rebuilds `told`, the list of outages that
+ * the incident is stored as.
+ */
 function settled(edited: ReviewedIncident, { incidents, clock }: Review): ReviewedIncident {
   const incident = withPhases(edited, phasesOf(edited))
   const old = incidents.find(({ id }) => id === incident.id)
+  // A logged incident needs no `told`, and a new incident of the first service may have brought its own.
   if (incident.number > 0 || (!old && incident.told && !incident.service)) return incident
   const { day, written } = (old ?? incident).told?.[0] ?? {}
-  // Nobody has told its day or its zone, and an edit of something else mustn't make one up.
+  // If nobody has given the incident's day or zone, an edit of something else mustn't make one up.
   const isUndated =
     !incident.clocked && day === undefined && incident.startsAt === (old ?? (incident.told && incident))?.startsAt
   const isZoneOpen = written !== undefined && clock.isAssumed === true
@@ -240,7 +254,10 @@ const isRepeat = ({ kind, text, happenedAt, owner }: Draft, line: ReviewLine): b
   (kind !== 'timeline' || line.happenedAt === happenedAt) &&
   (!owner || line.owner === owner)
 
-/** Saving gives it its id, its incident and its author, and a higher number if one was dropped. */
+/**
+ * Builds a line from a draft. Saving later sets the line's final id, its incident and who wrote it, and raises its
+ * number if a dropped line has used that number.
+ */
 export function newLine(draft: Draft, { key, lines }: Review): ReviewLine {
   checkLength(draft.text)
   const number = Math.max(0, ...lines.map((line) => (line.kind === draft.kind ? line.number : 0))) + 1

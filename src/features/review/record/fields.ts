@@ -23,17 +23,17 @@ import { ownWords } from './options.ts'
 import type { ReviewFields } from './review.ts'
 
 export interface FieldDeclaration extends Pick<Field, 'label' | 'placeholder' | 'picks'> {
-  /** Describes its option, in menus and to a language model. */
+  /** The description of the field's option, shown in menus and to a language model. */
   readonly about: string
-  /** Reads its value. The empty text means that it has none. */
+  /** Parses the field's value. An empty result means that the field has no value. */
   readonly kind: Kind<string>
-  /** Its value in a sentence, if that isn't the value as it stands. */
+  /** Formats the value for a sentence. By default the value is shown unchanged. */
   shown?(value: string): string
 }
 
 type Declarations<Name extends string> = Readonly<Record<Name, FieldDeclaration>>
 
-/** A kind of short text. The value "none" clears the field. */
+/** Builds an option kind for a short text, where the value "none" clears the field. */
 const clearable = (name: string, read: Kind<string>['read']): Kind<string> => ({
   name,
   expects: 'a word or two',
@@ -119,7 +119,7 @@ export const givenOf = <Name extends string>(
     entriesOf(fields).flatMap(([name]) => (values[name] === undefined ? [] : [[name, values[name] || null]])),
   ) as { [N in Name]?: string | null }
 
-/** ["Severity: SEV1", "Lead: @Mia"] */
+/** Lists the details that an incident has, each with its label, such as "Severity: SEV1" and "Lead: @Mia". */
 export const detailTexts = (incident: Details): string[] =>
   DETAILS.flatMap((name) => {
     const [{ label, shown = String }, value] = [INCIDENT_FIELDS[name], incident[name]]

@@ -34,26 +34,29 @@ import {
 import { MOST_CHOICES, OTHER_SERVICES, serviceNamed } from './services.ts'
 
 export interface Which {
-  /** "last", numbers, a day, or `NEW` for one that isn't logged. */
+  /** Selects the incident: "last", one or more numbers, a day, or `NEW` for an incident that isn't logged. */
   readonly incident?: string | undefined
   readonly name?: string | undefined
 }
 
 export const NEW = 'new'
-/** If a thread hasn't said which incident it's about, those of this many days are offered. */
+/** If a thread hasn't said which incident it's about, incidents from this many days back are offered. */
 const RECENT_DAYS = 14
 
 export const hasOwnReview = ({ thread: { subject }, asker }: Context): boolean =>
   hasOutage(subject) || subject?.review !== undefined || asker.conversation?.isNewReview === true
 
-/** The thread's review, if it has several services and this is one of them. */
+/** Returns the thread's review if it covers several services and `name` is one of them. */
 async function reviewWith(name: string | undefined, context: Context): Promise<Review | undefined> {
   const { subject } = context.thread
   const review = subject?.hasOthers && name !== undefined ? await reviewOf(subject, context) : undefined
   return review && serviceNamed(name, review) ? review : undefined
 }
 
-/** The thread's review if it has several services and this incident, and else the incident's own. */
+/**
+ * Returns the review of these logged incidents. That's the thread's review if it covers several services and includes
+ * all of the incidents, and otherwise a review of these incidents alone.
+ */
 async function reviewWithLogged(slo: SloRow, numbers: readonly number[], context: Context): Promise<Review> {
   const review = await reviewWith(slo.name, context)
   const logged = review && serviceNamed(slo.name, review)?.incidents.map(({ number }) => number)
@@ -62,8 +65,9 @@ async function reviewWithLogged(slo: SloRow, numbers: readonly number[], context
 }
 
 /**
- * The review of the incident that is named, else the thread's, else that of the only recent incident.
- * Throws a Refusal that offers `call` for each incident if there are several.
+ * Finds the review that a call is about. It tries the incident that the call names, the thread's review, the only
+ * recent incident, and then the last logged incident. A note in a thread starts a new review instead of that last step.
+ * If several incidents are recent, it throws a Refusal that offers `call` for each.
  */
 export async function findReview({ incident, name }: Which, context: Context, call: Call): Promise<Review> {
   const { asker, thread } = context
@@ -96,7 +100,7 @@ export async function findReview({ incident, name }: Which, context: Context, ca
   const slos = (await slosOf(context)).length > 0 ? await slosMeant(name ?? subject.slo, context) : []
   const recent = (await incidentsOf(slos, now - RECENT_DAYS * DAY_MS, now + 1, context)).toReversed()
   const mayBeNew = call.form === 'note' && asker.conversation !== undefined
-  // A thread that has just been asked about an outage of its own doesn't mean an earlier one.
+  // If the bot has just asked about this thread's own outage, the note isn't about an earlier incident.
   if (mayBeNew && openQuestions(context).some(({ kind }) => kind !== 'choose')) return reviewOf(subject, context)
   if (recent.length > 1) throw whichIncident(recent, call, clock, mayBeNew)
   if (recent[0]) return reviewOf({ slo: recent[0].slo.name, incidents: [recent[0].incident.number], told: [] }, context)
@@ -105,7 +109,7 @@ export async function findReview({ incident, name }: Which, context: Context, ca
   throw noIncident("I don't know of an incident here, and I only see messages that mention me.", context)
 }
 
-/** Offers a call for the first few incidents, and for one that isn't logged if it `mayBeNew`. */
+/** Asks which incident is meant, with buttons for the first few. `mayBeNew` adds a "Not logged yet" button. */
 export function whichIncident(
   incidents: readonly { readonly slo: SloRow; readonly incident: Incident }[],
   call: Call,
@@ -121,7 +125,7 @@ export function whichIncident(
   return question.offering([...choices, ...unlogged])
 }
 
-/** Says how to begin a review. */
+/** Builds the refusal for when no incident was found, which says how to begin a review. */
 const noIncident = (why: string, { asker: { conversation, thread, channel }, readsThreads }: Context): Refusal =>
   new Refusal('no-incident', `${why} Tell me when it was down, or paste its timeline.`, SET_EXAMPLE).offering([
     ...(conversation ? [{ label: 'Fill in the times', call: sloCall('record', { incident: NEW }) }] : []),
@@ -133,9 +137,9 @@ const noIncident = (why: string, { asker: { conversation, thread, channel }, rea
 export const NTH = optional(freeText, "Which of the review's outages, from 1")
 
 /**
- * The review that a change or a what-if is about, and the incident in it if the call leaves no doubt. Outside a review, that's the
- * incident that was logged last.
- * @param mayBegin a thread that has no review gets an empty one instead
+ * Finds the review that a change or a what-if is about, and also the incident if the call leaves no doubt. Outside a
+ * review, the default is the incident that was logged last.
+ * @param mayBegin if true, a thread that has no review gets an empty one instead of that default
  */
 export async function findOutage(
   { incident: which, name, nth }: Which & { readonly nth?: string | undefined },
@@ -194,7 +198,10 @@ export function whichOutage(review: Review, call: Call): Refusal {
   )
 }
 
-/** What a button needs to find this review again. One that isn't logged is found through its thread. */
+/**
+ * Returns the options by which a button finds a logged review again. They're empty if an incident isn't logged, because
+ * such a review is found through its thread.
+ */
 export const whichOf = ({ subject, slo, incidents }: Snapshot): Which =>
   unloggedOf({ incidents }).length === 0 && subject.incidents.length > 0
     ? { name: slo?.name, incident: subject.incidents.join(',') }
@@ -210,6 +217,10 @@ export const carried = ({ subject, key }: Snapshot): Record<string, string | und
   incident: subject.incidents.join(','),
 })
 
+/**
+ * Loads the review that a button's `CARRIED` options describe. If it's the thread's own review, the thread's subject is
+ * used instead of the options.
+ */
 export async function carriedReview(
   { review, told, name, incident }: Args<typeof CARRIED>,
   context: Context,

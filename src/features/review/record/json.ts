@@ -1,4 +1,4 @@
-// A review's lines and incidents as the `answer` of a reply has them.
+// Converts a review's lines and incidents to the JSON in a reply's `answer`.
 
 import { z } from 'zod'
 import type { ReviewLine } from '../../../store/schema.ts'

@@ -1,7 +1,8 @@
 // Loads a review's record from where its parts are stored.
 //
-// Every incident is a row: of the ledger if it's logged, and else of its review. Lines, the title, the zone and the times of detection are
-// rows of `reviewLines`. The thread's subject has the review's key, and says which service and target it's about.
+// A logged incident is a row of the ledger, and an unlogged one is a row of its review. Lines, the title, the zone and
+// the times of detection are rows of `reviewLines`. The thread's `subject` holds the review's key, its service and its
+// target.
 
 import { createHash } from 'node:crypto'
 import type { Asker, Context } from '../../../declarations/context.ts'
@@ -24,13 +25,13 @@ import { waitingIn } from './waiting.ts'
 
 export const isShown = (line: NewLine, asker: Asker): boolean => !line.removed && mayRead(audienceOf(asker), line)
 
-/** The key isn't random, so that two replicas that start a thread's review at once agree on it. */
+/** Derives a new review's key. It isn't random, so that two replicas that start the same review at once agree. */
 function keyFor({ incidents, told, round }: Subject, { conversation, person }: Asker): string {
   const seed = JSON.stringify([conversation?.id ?? person, incidents, told, ...(round ? [round] : [])])
   return createHash('sha256').update(seed).digest('base64url').slice(0, 10)
 }
 
-/** An unlogged incident is the same outage as a logged one if at least this share of its time lies within that. */
+/** An unlogged incident counts as the same outage as a logged one if at least this share of its time overlaps. */
 const SAME_OUTAGE = 0.8
 
 /** Finds the logged incident that is the same outage as an unlogged one. */
@@ -42,6 +43,7 @@ async function findLoggedTwin(
   store: Store,
 ) {
   const [own] = incidentsOfOutages(row.outages, clock)
+  // Only unplanned incidents with times of day are matched.
   if (!own?.clocked || own.planned) return undefined
   const [from, to] = [own.startsAt, own.endsAt ?? clock.now.epochMilliseconds]
   const twin = (await store.slos.incidents(workspace, place, key, from, to)).find(
@@ -112,8 +114,8 @@ export async function readRows(store: Store, source: Source, slos: readonly SloR
     const twin = hit && !row.removed && (await findLoggedTwin(row, hit, incidents, clock, store))
     if (!twin) continue
     incidents.push(twin)
-    // The subject only lists incidents of the first service. So another service's row is kept, and finds its logged twin again on each
-    // load.
+    // The subject only lists incidents of the first service. So another service's row is kept, and is matched with its
+    // logged incident again on each load.
     unlogged[at] = isFirst ? revisedUnlogged(row, { removed: 1 }) : { ...row, outages: [] }
   }
   return { incidents, unlogged, lines: await store.reviews.lines(key, incidents), slos }
@@ -121,18 +123,21 @@ export async function readRows(store: Store, source: Source, slos: readonly SloR
 
 type Row = Pick<ReviewLine, 'kind' | 'text' | 'happenedAt' | 'incident'>
 
-/** The row of a title or a zone. If two people set one at once, the later counts. */
+/** Finds the row that holds the title or the zone. If two people set one at once, the later row counts. */
 export const fieldRow = <T extends Row>(rows: readonly T[], kind: LineKind): T | undefined =>
   rows.findLast((row) => row.kind === kind)
 
-/** The row that says when one of these incidents was detected. Its text is `UNKNOWN` if nobody knows. */
+/** Finds the row that says when `incident` was detected. The row's text is `UNKNOWN` if nobody knows the time. */
 export const detectionRow = <T extends Row>(
   rows: readonly T[],
   incidents: readonly Incident[],
   incident: Incident,
 ): T | undefined => rows.findLast((row) => row.kind === 'detected' && detectedIncident(row, incidents) === incident)
 
-/** Incidents that were reviewed apart may overlap. A detection that fits both stays with the one that it was told of. */
+/**
+ * Finds the incident that a detection row belongs to. Incidents that were reviewed separately may overlap, so a row
+ * that fits two equally well stays with the incident that it was saved for.
+ */
 function detectedIncident({ happenedAt, incident }: Row, incidents: readonly Incident[]): Incident | undefined {
   const at = happenedAt ?? 0
   const [found, own] = [detectedIn(incidents, at), incidents.find(({ number }) => number === incident)]
@@ -142,7 +147,7 @@ function detectedIncident({ happenedAt, incident }: Row, incidents: readonly Inc
 
 export const UNKNOWN = 'none'
 
-/** What these incidents and the rows of their lines say together. The rows are those that may be shown. */
+/** Combines incidents and line rows into a review's record. Pass only the rows that the reader may see. */
 export function recordOf<T extends Row>(
   incidents: readonly (Incident & Partial<ReviewedIncident>)[],
   rows: readonly T[],
@@ -172,7 +177,7 @@ export function recordIn(rows: Rows, { slo: first, subject, clock }: Omit<Source
     const [incident] = row.removed ? [] : incidentsOfOutages(row.outages, clock)
     return incident ? { ...incident, id: row.number, ...(!isOfSubject(row, subject) && { service }) } : []
   })
-  // Services that start together are in the same order, whichever of them the review was opened by.
+  // Sort by name, so that services that start together keep their order whichever of them opened the review.
   const serviceName = ({ service }: Partial<ReviewedIncident>): string =>
     service?.name ?? first?.name ?? subject.service ?? ''
   return recordOf(
@@ -189,6 +194,7 @@ function updatedSubject(rows: Rows, { slo, subject }: Source): Subject {
   return withTold({ ...subject, ...named }, rows.unlogged)
 }
 
+/** Loads the review that a subject describes, with its incidents, lines, SLO and time zone. */
 export async function reviewOf(given: Subject, context: Context): Promise<Review> {
   const { asker, thread } = context
   const [slos, clock] = await Promise.all([slosOf(context), clockOf(context)])
@@ -201,6 +207,7 @@ export async function reviewOf(given: Subject, context: Context): Promise<Review
   if (slo && twin) await withStore(context, ({ reviews }) => reviews.attach(key, { place: slo.place, number: twin }))
   const record = recordIn(rows, source, asker)
   const next = withNextService(subject, { ...record, slo })
+  // The first service has no incident left, so load the review again with the next service in its place.
   if (next !== subject) return reviewOf({ ...next, review: key.review }, context)
   const hasOthers = record.incidents.some(({ service }) => service) || undefined
   const zone = record.zone ?? record.lines.find((line) => line.zone)?.zone ?? subject.zone ?? subject.firstZone
@@ -227,11 +234,11 @@ export async function reviewOf(given: Subject, context: Context): Promise<Review
   }
 }
 
-/** The review of the thread, which is empty if it has none. */
+/** Loads the thread's review. A thread without one gets an empty review. */
 export const threadReview = (context: Context): Promise<Review> =>
   reviewOf(context.thread.subject ?? NO_SUBJECT, context)
 
-/** The incidents of some SLOs that touch a time, the earliest first. */
+/** Loads the unplanned incidents of these SLOs that overlap the time from `from` to `to`, earliest first. */
 export async function incidentsOf(
   slos: readonly SloRow[],
   from: Ms,

@@ -16,16 +16,16 @@ import { hasSeveralServices, loggedOf, type Review, serviceOf } from './review.t
 export interface Entry {
   readonly slo: SloRow
   readonly incident: Incident
-  /** Its id in the review, if it's one of those that aren't logged. */
+  /** The incident's id in the review, if it was one of the review's unlogged incidents. */
   readonly was?: number | undefined
 }
 
 interface Plan {
   readonly entries: readonly Entry[]
-  /** If a similar incident with a number above this is logged, it's taken for the same one and not added again. */
+  /** A similar logged incident with a number above this counts as the same incident, which isn't added again. */
   readonly after: number | undefined
   readonly zone: string
-  /** The review that they belong to. */
+  /** The review that the entries belong to. */
   readonly review: Review | undefined
 }
 
@@ -44,12 +44,13 @@ async function findSame(
   now: number,
   store: Store,
 ) {
+  // An incident that has ended is only checked for duplicates if the plan sets `after`.
   if (incident.endsAt !== null && after === undefined) return undefined
   const [from, to] = [incident.startsAt - DAY_MS, (incident.endsAt ?? now) + DAY_MS]
   return (await store.slos.incidents(slo.workspace, slo.place, slo.key, from, to)).find(
     (other) =>
       (incident.endsAt === null || other.number > (after ?? 0)) &&
-      // "3 x 10 minutes" are three incidents, and no repeats of the first.
+      // Skip incidents that earlier entries have taken, because "3 x 10 minutes" means three separate incidents.
       !taken.some((each) => each.slo === slo && each.incident.number === other.number) &&
       other.share === incident.share &&
       other.planned === incident.planned &&
@@ -57,9 +58,9 @@ async function findSame(
   )
 }
 
-/** Gives each entry its number. */
+/** Gives each entry the next free incident number, or the number of the same incident if it's logged already. */
 async function numbered(plan: Plan, { asker }: Context, store: Store): Promise<Omit<Moved, 'unlogged'>> {
-  // Read first: if somebody adds an incident after this, its number is taken and we look again.
+  // Read the last numbers first. If somebody logs an incident after this, our commit fails and we try again.
   const last = new Map<string, number>()
   for (const { slo } of plan.entries) last.set(slo.place, last.get(slo.place) ?? (await store.slos.lastNumber(slo)))
   const [logged, added]: [Entry[], IncidentRow[]] = [[], []]
@@ -83,6 +84,7 @@ function links(review: Review, logged: readonly Entry[], { asker }: Context) {
   )
 }
 
+/** Logs the plan's incidents and moves the review's lines to them. Retries if somebody else writes first. */
 export async function addToLedger(plan: Plan, context: Context): Promise<Moved> {
   const { review } = plan
   const slos = review ? await slosOf(context) : []

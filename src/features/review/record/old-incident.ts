@@ -1,5 +1,5 @@
-// Keeps a sentence from changing an old incident that it doesn't name, or from imagining it otherwise. A typed command means the last
-// one, but a sentence in a thread without a review may well be about an outage that nobody has told of yet.
+// Asks before a sentence edits, or runs a what-if on, an old incident that it doesn't name. A typed command means the
+// last incident, but a sentence in a thread without a review may be about an outage that nobody has reported yet.
 
 import type { Call } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -12,7 +12,10 @@ import { changesIncident } from '../questions/imagine.ts'
 import { findOutage, findReview, hasOwnReview, whichIncident } from './find.ts'
 import { loggedOf, type Review } from './review.ts'
 
-/** The review that a call would change, for the forms that pick one by themselves. A paste begins its own. */
+/**
+ * Returns the review that a call would pick by default. Returns undefined for a call that picks none, such as a pasted
+ * timeline, which begins its own review.
+ */
 async function defaultReview(call: Call, context: Context): Promise<Review | undefined> {
   const { form, raw } = call
   const { name, text = '', service, target } = raw
@@ -22,11 +25,14 @@ async function defaultReview(call: Call, context: Context): Promise<Review | und
   return isLine ? findReview({ name }, context, call) : undefined
 }
 
-/** Throws a Refusal that asks which incident is meant. */
+/**
+ * Throws a Refusal that asks which incident is meant, if the call would fall back on a logged incident. Outside a
+ * private thread, an incident that is still running or was changed recently needs no question.
+ */
 export async function askIfOldIncident(call: Call, context: Context): Promise<void> {
   const { conversation, isPrivateThread, now } = context.asker
   if (!conversation || call.raw.incident !== undefined || hasOwnReview(context)) return
-  // The call itself says what's wrong with it.
+  // Ignore a refusal here, because the call reports the same problem when it runs.
   const review = await defaultReview(call, context).catch((error: unknown) => {
     if (!(error instanceof Refusal)) throw error
   })

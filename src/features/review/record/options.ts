@@ -21,7 +21,7 @@ export const freeText: Kind<string> = {
 /** Text that is kept with the review. */
 export const ownWords: Kind<string> = { ...freeText, prose: true }
 
-/** In epoch milliseconds. Only buttons and menus send one. */
+/** A point in time in epoch milliseconds. Only buttons and menus send such a value. */
 export const instant: Kind<Ms> = {
   ...freeText,
   name: 'instant',

@@ -1,6 +1,6 @@
 // The record of a review: one value, whether its incidents are logged or not. Every figure and view is a function of it.
 //
-// `load.ts` reads it, `edits.ts` changes it, `changes.ts` says what differs, and `save.ts` stores that.
+// `load.ts` reads the record, `edits.ts` changes it, `changes.ts` describes the changes, and `save.ts` stores them.
 
 import type { Outage } from '../../../declarations/outage.ts'
 import type { Subject } from '../../../declarations/thread.ts'
@@ -12,34 +12,37 @@ import { keywords } from '../../../values/review/keywords.ts'
 import { CAUSES, type LineKind } from '../../../values/review/kinds.ts'
 import { keyOf } from '../../../values/slo-names.ts'
 
-/** What an incident hit. */
+/** The service that an incident affected. */
 export interface Service {
-  /** Empty if nobody has said. */
+  /** The service's name, which is empty if nobody has given one. */
   readonly name: string
   readonly slo?: SloRow | undefined
-  /** In percent, if no SLO is saved. */
+  /** The target in percent, if no SLO is saved. */
   readonly target?: string | undefined
 }
 
 export interface ReviewedIncident extends Incident {
   /** Identifies the incident in an edit. It's negative if the incident isn't logged. */
   readonly id: number
-  /** The service that it hit. Undefined for the review's first service, which the subject names. */
+  /** The service that the incident affected. It's undefined for the review's first service, which the subject names. */
   readonly service?: Service | undefined
-  /** When it was detected, if somebody set that, or null if they said that nobody knows. `detectedAt` also looks at the timeline. */
+  /**
+   * The time of detection that somebody set, or null if they said that nobody knows. Use `detectedAt` to take the
+   * timeline into account too.
+   */
   readonly detected?: Ms | null | undefined
-  /** Its phases as they were told, if it isn't logged. */
+  /** An unlogged incident's phases, in the form in which people described them. */
   readonly told?: readonly Outage[] | undefined
 }
 
 /** The fields that a review has only once. Each is declared in `fields.ts`. */
 export interface ReviewFields {
   readonly title?: string | null | undefined
-  /** The zone that somebody chose to show it in. */
+  /** The time zone that somebody chose for the review. */
   readonly zone?: string | null | undefined
-  /** What it's about, if that has no saved SLO. */
+  /** The name of the affected service, if that service has no saved SLO. */
   readonly service?: string | null | undefined
-  /** In percent, if no SLO is saved. */
+  /** The target in percent, if no SLO is saved. */
   readonly target?: string | null | undefined
 }
 
@@ -48,17 +51,17 @@ export interface Review extends ReviewFields {
   /** What the thread stores to find this review again. */
   readonly subject: Subject
   readonly slo: SloRow | undefined
-  /** In the order of their starts. One that isn't logged has the number 0. */
+  /** The incidents, sorted by start. An incident that isn't logged has the number 0. */
   readonly incidents: readonly ReviewedIncident[]
   /** The lines that this channel may read, the oldest first. */
   readonly lines: readonly ReviewLine[]
-  /** What was offered and still waits for a press, in words. None of it is in the record. */
+  /** Descriptions of the changes that the bot offered and nobody has confirmed. None of them is in the record. */
   readonly waiting: readonly string[]
-  /** In the zone that the review is shown in. */
+  /** The current time, and the zone that the review is shown in. */
   readonly clock: Clock
 }
 
-/** What is compared to say what has changed. */
+/** The parts of a review that are compared to describe a change. */
 export type Snapshot = Omit<Review, 'waiting'>
 
 export const NO_SUBJECT: Subject = { incidents: [], told: [] }
@@ -69,7 +72,7 @@ export const hasOutage = (subject: Subject | undefined): boolean =>
 export const loggedOf = ({ incidents }: Pick<Review, 'incidents'>): readonly ReviewedIncident[] =>
   incidents.filter(({ number }) => number > 0)
 
-/** The incidents that aren't logged, in the order in which they were added. */
+/** Returns the unlogged incidents in the order in which they were added. Their ids count down from -1. */
 export const unloggedOf = ({ incidents }: Pick<Review, 'incidents'>): readonly ReviewedIncident[] =>
   incidents.filter(({ number }) => number === 0).sort((a, b) => b.id - a.id)
 
@@ -90,7 +93,10 @@ export const hasSeveralServices = (review: Services): boolean => byService(revie
 export const incidentKeys = (review: Services): readonly IncidentKey[] =>
   loggedOf(review).map((incident) => ({ place: serviceOf(review, incident).slo?.place ?? '', number: incident.number }))
 
-/** The subject once the first service has no incident left, and another one takes its place. */
+/**
+ * Makes the next service the subject's first service if the first has no incident left. Otherwise returns the subject
+ * unchanged.
+ */
 export function withNextService(subject: Subject, review: Services): Subject {
   const [next] = byService(review)
   if (!next || review.incidents.some(({ service }) => !service)) return subject
@@ -117,7 +123,10 @@ export const isRunning = ({ incidents }: Pick<Review, 'incidents'>): boolean =>
 export const distanceTo = ({ startsAt, endsAt }: Incident, at: Ms): Ms =>
   Math.max(0, startsAt - at, at - (endsAt ?? at))
 
-/** The incident that a detection at this time is of. An outage of several services is detected once, counted from its first start. */
+/**
+ * Finds the incident that a detection at this time belongs to, which is normally the nearest. An outage of several
+ * services is detected only once, so there it's the incident that started first.
+ */
 export function detectedIn<T extends Incident & Pick<ReviewedIncident, 'service'>>(
   incidents: readonly T[],
   at: Ms,

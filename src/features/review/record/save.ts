@@ -1,6 +1,7 @@
 // Saves edits: applies them to the review as it's stored by now, and writes the rows that differ in one transaction.
 //
-// If somebody else was faster, it starts again from what they made of it. So edits of different fields lose nothing, on any replicas.
+// If somebody else saves first, the edits are applied again to their result. So edits of different fields never
+// overwrite each other, even across replicas.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Asker, Context } from '../../../declarations/context.ts'
@@ -52,8 +53,8 @@ export interface Saved {
 const inTurn = createQueue()
 
 /**
- * Saves all of them, or throws a Refusal and saves none.
- * @param check gets the review that they're about to change, and may throw that Refusal
+ * Saves all of the edits, or throws a Refusal and saves none.
+ * @param check gets the stored review just before the edits are applied, and may throw a Refusal
  */
 export async function saveEdits(
   review: Review,
@@ -121,6 +122,7 @@ export function checkTimes(before: Review, { incidents, clock }: Review): void {
 const differing = <T>(old: T, next: T, columns: readonly (keyof T)[]): (keyof T)[] =>
   columns.filter((column) => !isDeepStrictEqual(old[column] ?? null, next[column] ?? null))
 
+/** Returns the changed rows of logged incidents. Throws a Refusal if the asker may not write to their SLO. */
 const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] =>
   rows.incidents.flatMap((row) => {
     const incident = after.incidents.find(({ id }) => id === idOf(row, rows, after.slo))
@@ -131,7 +133,7 @@ const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] 
     return { ...next, ...changedBy(asker), ...revised(row, INCIDENT_COLUMNS) }
   })
 
-/** All rows of the incidents that aren't logged. One that the edits haven't changed is the same object. */
+/** Returns the rows of all unlogged incidents after the edits. An unchanged row stays the same object. */
 function unloggedAfter(rows: Rows, before: Review, after: Review): Unlogged[] {
   const rowValues = (incident: ReviewedIncident) => {
     const { name = null, target = null } = hasSeveralServices(after) ? serviceOf(after, incident) : {}
@@ -168,7 +170,8 @@ function fieldRows(shown: readonly ReviewLine[], before: Review, after: Review):
   const detections = after.incidents.flatMap((incident) => {
     const { id, detected, startsAt } = incident
     const old = detectionRow(shown, after.incidents, incident)
-    // A row belongs to the incident that is nearest to it, so after a join it may be another one's.
+    // A detection row belongs to the nearest incident. After a join, the row found may come from another of the joined
+    // incidents, so write it again.
     const isNew = detected !== before.incidents.find((each) => each.id === id)?.detected
     const isOutvoted = detected && old && after.incidents.length < before.incidents.length
     if (detected === undefined || !(isNew || isOutvoted)) return []
@@ -183,6 +186,10 @@ const writtenElsewhere = (): Refusal =>
     "That line was written in another channel, which would see your words, so I've changed nothing. Correct it there, or add a line of your own.",
   )
 
+/**
+ * Works out which line rows to update and which to add. Throws a Refusal if an edit rewords a line that was written in
+ * another channel.
+ */
 function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly Edit[], asker: Asker) {
   const logged = loggedOf(after)
   const shown = rows.lines.filter((row) => isShown(row, asker))
@@ -194,7 +201,7 @@ function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly E
   ]
   const joins = edits.flatMap((edit) => (edit.op === 'join-incidents' ? [edit.ids] : []))
   const lines = rows.lines.flatMap((row) => {
-    // The lines of an incident that was joined to another go along, also those that can't be read here.
+    // When incidents are joined, their lines move to the joined incident, even lines that this channel can't read.
     const joined = joins.find((ids) =>
       ids.includes(idOf({ place: row.incidentPlace, number: row.incident }, rows, after.slo)),
     )

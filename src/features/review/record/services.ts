@@ -1,4 +1,4 @@
-// A review of several services: which of them a call means, and the review as one of them sees it.
+// Finds the service that a call means in a review of several, and narrows the review to one service or outage.
 
 import { type Call, withArguments } from '../../../declarations/call.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
@@ -12,7 +12,7 @@ export function serviceNamed(name: string | undefined, review: Review): Reviewed
   return name === undefined ? undefined : findName(name, services)
 }
 
-/** The review as if it had only this service. It's for questions, and never becomes a thread's subject. */
+/** Narrows the review to one service. The result is only for answering, and never becomes a thread's subject. */
 export function onlyService(review: Review, service: ReviewedService): Review {
   const { name, slo, target } = service
   const terms = { slo: slo?.name, service: slo ? undefined : name, target: target ? Number(target) : undefined }
@@ -33,7 +33,10 @@ export function onlyService(review: Review, service: ReviewedService): Review {
   }
 }
 
-/** The review with one incident, from the first start to the last end. It's for questions about times, and has no cost. */
+/**
+ * Collapses the review into one incident from the first start to the last end. The result is only for questions about
+ * times, and has no cost.
+ */
 export function asOneOutage(review: Review): Review {
   const [first] = review.incidents as [ReviewedIncident]
   const endsAt = isRunning(review) ? null : Math.max(...review.incidents.map((each) => each.endsAt ?? 0))

@@ -5,7 +5,7 @@ import type { Thread } from '../../../declarations/thread.ts'
 import { topicOf } from '../../slo/incident.ts'
 import { hasOutage, type Review } from './review.ts'
 
-/** The thread once it's about this review, so that questions about the budget go on from its outages. */
+/** Returns the thread state that makes this review the topic, so that later budget questions use its outages. */
 export function threadOf({ subject, slo, incidents }: Review): Thread {
   const { target, window, told } = subject
   if (slo && subject.slo) return { ...topicOf(slo, sloCall('would', { name: slo.name }), incidents.at(-1)), subject }
@@ -19,7 +19,10 @@ export function threadOf({ subject, slo, incidents }: Review): Thread {
   }
 }
 
-/** The thread after an answer about a review. Looking at another incident is a detour, and leaves the subject alone. */
+/**
+ * Returns the thread state to save after an answer about a review. An answer about another incident than the thread's
+ * own leaves the thread's subject unchanged.
+ */
 export function threadAfter(review: Review, { thread: { subject } }: Context): Thread {
   if (!hasOutage(subject)) return review.incidents.length > 0 ? threadOf(review) : { subject: review.subject }
   const isSame =
@@ -27,7 +30,7 @@ export function threadAfter(review: Review, { thread: { subject } }: Context): T
   return isSame && (subject?.review ?? review.key.review) === review.key.review ? { subject: review.subject } : {}
 }
 
-/** Like `threadAfter`, for an answer about the real figures. That also ends a what-if. */
+/** Works like `threadAfter` for an answer about the real figures, and also ends a what-if on the same incidents. */
 export const threadOfFacts = (review: Review, context: Context): Thread =>
   context.thread.scenario && String(context.thread.subject?.incidents) === String(review.subject.incidents)
     ? threadOf(review)

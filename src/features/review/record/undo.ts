@@ -1,4 +1,5 @@
-// The call that takes a saved change back. Each row goes back one revision, and the call itself carries the subject's terms from before.
+// Builds the call that undoes a saved change. Each row goes back one revision. The call itself carries the subject's
+// earlier terms, which are its incident numbers, SLO, service and target.
 
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
@@ -18,7 +19,10 @@ const termsSchema = z.object({
   target: z.number().optional(),
 })
 
-/** A subject's terms before a change, and in `left` after it. Only released buttons have `details`. */
+/**
+ * A subject's terms before a change, with the terms after the change in `left`. Only buttons from earlier releases have
+ * `details`.
+ */
 export const heldSchema = termsSchema.extend({
   details: z.array(z.partialRecord(z.enum(DETAILS), z.string())).optional(),
   left: termsSchema,
@@ -26,7 +30,7 @@ export const heldSchema = termsSchema.extend({
 
 const termsIn = ({ incidents, slo, service, target }: Subject) => ({ incidents, slo, service, target })
 
-/** The subject with the terms that a change has touched as they were before. Undefined if one of those has changed again. */
+/** Restores the terms that a change touched. Returns undefined if one of them has changed again since. */
 export function withTermsRestored(subject: Subject, held: z.infer<typeof heldSchema>): Subject | undefined {
   const touched = termsSchema.keyof().options.filter((name) => !isDeepStrictEqual(held[name], held.left[name]))
   if (touched.some((name) => !isDeepStrictEqual(subject[name], held.left[name]))) return undefined
@@ -42,7 +46,10 @@ export const changesUnlogged = ({ before, review, unlogged }: Omit<Saved, 'chang
 const findSloName = (row: Saved['incidents'][number], ...reviews: readonly Review[]): string | undefined =>
   reviews.flatMap(byService).find(({ slo }) => slo?.place === row.place && slo.key === row.slo)?.name
 
-/** Undefined if only one logged incident has changed, or nothing. Ids of lines are given out again after they have expired, so the call names the review too. */
+/**
+ * Builds the Undo call for a saved change. Returns undefined if nothing changed, or only one logged incident. The call
+ * names the review too, because the ids of expired lines are reused.
+ */
 export function undoCall(saved: Omit<Saved, 'changes'>, context: Context): Call | undefined {
   const { before, review, incidents, unlogged, lines } = saved
   const [old, left] = [termsIn(before.subject), termsIn(review.subject)]

@@ -1,4 +1,5 @@
-// Says what a review was offered and nobody has pressed. None of that is in the record, so no figure or text has it.
+// Describes the changes that the bot offered for a review and nobody has confirmed. They aren't in the record, so no
+// figure or text includes them.
 
 import type { CallOutline, Waiting } from '../../../declarations/question-back.ts'
 import { quoted } from '../../../declarations/refusal.ts'
@@ -8,13 +9,13 @@ import { changeText, outline } from '../../../replies/change-text.ts'
 
 const SPENDING = ['when', 'start', 'end', 'length', 'share', 'phase', 'phases']
 
-/** The writes that a question holds up. */
+/** Lists the `slo` calls that will write something once this entry's question is answered. */
 const heldWrites = ({ question }: Waiting): CallOutline[] =>
   (question?.heldUp ?? [])
     .filter(({ writes, call }) => writes && call.command === 'slo')
     .map(({ call }) => outline(call))
 
-/** ["“14:55”", "the cause"] */
+/** Returns a short label for each unconfirmed value or change in the thread, such as “14:55” or "the cause". */
 export const waitingIn = ({ waiting = [] }: Thread): readonly string[] => [
   ...new Set(
     waiting.flatMap((entry) => [
@@ -24,13 +25,13 @@ export const waitingIn = ({ waiting = [] }: Thread): readonly string[] => [
   ),
 ]
 
-/** Lists a value that a timeline mentions and that wasn't counted, in place of an earlier one. */
+/** Remembers a value that a timeline mentions but that wasn't counted. It replaces any earlier such value. */
 export function withUncounted(value: string | undefined, { waiting = [] }: Thread): Thread {
   const others = waiting.filter(({ question, keys }) => question || keys.length > 0)
   return { waiting: value ? [...others, { calls: [], keys: [], value }] : others }
 }
 
-/** For under a figure. Empty unless something waits that would change it. */
+/** Builds the caveat that is shown under a figure when unconfirmed edits would change it. Returns '' if none would. */
 export function unconfirmedText({ waiting = [] }: Thread): string {
   const spends = ({ form, options }: CallOutline): boolean =>
     form === 'end' || (form === 'edit' && options.some((option) => SPENDING.includes(option)))

@@ -1,5 +1,5 @@
-// **Add** on the card, and "Add to review" on a message, which fills the form with its text and its time.
-// Nothing is kept until it's submitted.
+// The form that adds a line to a review. It opens from **Add** on the card, or from "Add to review" on a message, which
+// prefills the message's text and time. Nothing is saved until the form is submitted.
 
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'

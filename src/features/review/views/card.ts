@@ -46,7 +46,10 @@ function phasesText(incident: Incident, first: Ms, zone: string): string {
   return present([...shown, shown.length < all.length && `and ${all.length - shown.length} more`]).join(' · ')
 }
 
-/** "17:05 started · 17:25 detected · 18:46 ended · 101 minutes, 78% of requests" */
+/**
+ * Sums up an incident, such as "17:05 started · 17:25 detected · 18:46 ended · 101 minutes, 78% of requests".
+ * @param isOfSeveral leaves out the detection, severity and lead, which several services share
+ */
 function timesLine(incident: Incident, review: Review, isOfSeveral = false): string {
   const { startsAt, endsAt, clocked, share, phases, planned } = incident
   const { zone, now } = review.clock
@@ -104,7 +107,7 @@ function incidentLines(review: Review, costs: Costs): (string | false)[] {
   ]
 }
 
-/** What holds for the whole outage, and then a row for each service. */
+/** Renders one line with the details that all services share, and then a line for each service. */
 function serviceRows(review: Review, costs: Costs): string[] {
   const [first] = review.incidents as [ReviewedIncident]
   const detected = detectedAt(review, first)
@@ -121,7 +124,7 @@ function serviceRows(review: Review, costs: Costs): string[] {
   return [shared.join(' · '), ...rows]
 }
 
-/** "#2", "2 Nov, UTC" */
+/** Lists the incident numbers and the date for the card's header, such as "#2" and "2 Nov, UTC". */
 function headerFacts(review: Review): string[] {
   const [first] = review.incidents
   const { zone } = review.clock
@@ -138,7 +141,7 @@ function headerFacts(review: Review): string[] {
   ])
 }
 
-/** The card's buttons, and whether the whole thread sees what comes of each. */
+/** Lists the card's buttons. `isPublic` marks those whose reply the whole thread sees. */
 async function cardChoices(review: Review, context: Context): Promise<readonly (Choice & { isPublic?: true })[]> {
   const { thread, channel } = context.asker
   const own = pointerTo(review)
@@ -220,7 +223,7 @@ export const card = form({
 const isAbout = ({ answer, thread }: Reply, { incidents }: Review): boolean =>
   'id' in answer ? incidents.some(({ number }) => number === answer.id) : thread?.subject !== undefined
 
-/** Gives a reply the card of the thread's review. A thread that only calculates with an outage has none. */
+/** Attaches the card of the thread's review to a reply. A thread that only calculates with an outage gets no card. */
 export async function withCard(reply: Reply, context: Context): Promise<Reply> {
   const { subject } = context.thread
   if (reply.card || !subject || !isReview(context.thread)) return reply
@@ -231,7 +234,7 @@ export async function withCard(reply: Reply, context: Context): Promise<Reply> {
   return {
     ...reply,
     card: buildCard(review, await cardChoices(review, context)),
-    // Only show the reply's change as the card's last one if it was made to this review.
+    // The card shows its latest change, so only pass on a change that was made to this review.
     changed: isAbout(reply, review) ? reply.changed : undefined,
     caveat: await reminderCaveat(reply, review.clock, context),
     thread: { ...reply.thread, subject: review.subject },

@@ -1,4 +1,4 @@
-// Words what an incident cost, the same way on the card, in answers and in documents.
+// Describes what an incident cost, in the same words on the card, in answers and in documents.
 
 import { aboutShare, countText } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
@@ -19,7 +19,7 @@ import { asOpening } from './wording.ts'
 
 export const termsText = ({ target, period }: SloPeriod): string => `${target}% ${period.text}`
 
-/** The target and the window, after the SLO's name if `all` has several SLOs. */
+/** Formats the target and the window. The SLO's name comes first if there are several services or SLOs. */
 export const namedTerms = (cost: SloPeriod & OfService, all: readonly SloPeriod[]): string =>
   `${cost.isOneOfSeveral || all.some(({ slo }) => slo.name !== cost.slo.name) ? `${cost.slo.name}, ` : ''}${termsText(cost)}`
 
@@ -28,17 +28,17 @@ export const costShare = (cost: Cost): string =>
     ? 'all'
     : `${isEstimated(cost) ? 'an estimated ' : ''}${aboutShare(div(cost.spent, cost.end.budget))}`
 
-/** Says so if a count of failed events has no part in a budget. */
+/** Explains that a count of failed events was ignored, if the SLO can only count time. Otherwise returns ''. */
 export function uncountedText(slo: SloRow | undefined, incidents: readonly Incident[]): string {
   if (slo?.traffic || slo?.indicator || !incidents.some(({ failed }) => failed)) return ''
   return ` That's by time, because I can only count failed events for a saved SLO with a traffic.`
 }
 
-/** "in October 2026", "in the window that ended on 3 Nov" */
+/** Names an SLO's window, such as "in October 2026" or "in the window that ended on 3 Nov". */
 export const windowText = ({ period, clock }: SloPeriod): string =>
   period.kind === 'calendar' ? period.text : `in the window that ended on ${dateText(period.to, clock.zone)}`
 
-/** "the budget", with the service and the window if `all` has others. */
+/** Names a budget. That's "the budget", with the service or the window added if there are several to tell apart. */
 export function budgetName(cost: SloPeriod & OfService, all: Costs, noun = 'budget'): string {
   const ofSlo = all.filter(({ slo }) => slo.key === cost.slo.key && slo.name === cost.slo.name)
   // Name the service even if there's only one cost, because the review's other services may have no target.
@@ -47,7 +47,7 @@ export function budgetName(cost: SloPeriod & OfService, all: Costs, noun = 'budg
   return ofSlo.length > 1 ? `${name} ${windowText(cost)}` : name
 }
 
-/** "139% of the budget (60 of 43 minutes)" */
+/** Describes a cost as a share of the budget, such as "139% of the budget (60 of 43 minutes)". */
 export function costText(cost: Cost, all: Costs, precision: Precision = 'chat'): string {
   const { spent, end } = cost
   if (sign(end.budget) === 0) return `${amountText(end, spent, precision)}, with no budget`
@@ -63,11 +63,14 @@ export function formerTermsText(cost: Cost): string {
   return isSame ? '' : ` The SLO was ${termsText(cost)} then.`
 }
 
-/** "Took 23% of the budget. 34 minutes left after it." */
+/** Describes a cost for the card, such as "Took 23% of the budget. 34 minutes left after it." */
 export const cardCostText = (cost: Cost, all: Costs): string =>
   `Took ${costShare(cost)} of ${budgetName(cost, all)}. ${leftText(cost.end)} after it.${formerTermsText(cost)}${uncountedText(cost.slo, cost.incidents)}`
 
-/** Says why an incident took less than its length: the time that an earlier one had already counted. Empty if there's none. */
+/**
+ * Explains that an incident cost less than its length because earlier incidents had already counted part of that time.
+ * Returns '' if none overlaps, or if the budget is measured.
+ */
 export function overlapText({ incidents, end, traffic, clock }: Cost): string {
   if (isMeasured(end)) return ''
   const goesByTime = ({ planned, failed }: Incident): boolean => !planned && !(traffic && failed)
@@ -84,7 +87,7 @@ export function overlapText({ incidents, end, traffic, clock }: Cost): string {
   return numbers.length > 0 ? ` That leaves out what ${listText(numbers.slice(0, 5))} spent at the same time.` : ''
 }
 
-/** What else changed the balance while it lasted, so that the figures add up. */
+/** Says what else changed the balance during the incident, so that the figures before and after add up. */
 function meanwhileText({ spent, traffic, start, end }: Cost): string {
   const others = sub(sub(end.spent, start.spent), spent)
   // A smaller difference disappears when a document rounds its figures.
@@ -105,7 +108,7 @@ function methodText(cost: Cost): string {
   return countsRequests(end) || incidents.every(isFullOutage) ? '' : ', with each minute weighted by its share'
 }
 
-/** A document's items on the budget. `label` stands before the target. */
+/** Builds a document's bullet points about the error budget. `label` introduces the target. */
 export function costItems(costs: Costs, label: string): readonly string[] {
   return costs.flatMap((cost) => {
     if ('problem' in cost) return `${asOpening(budgetName(cost, costs, 'error budget'))} is unknown. ${cost.problem}`
@@ -120,6 +123,9 @@ export function costItems(costs: Costs, label: string): readonly string[] {
   })
 }
 
-/** "134% of the error budget in October 2026 and 23% of the error budget in November 2026" */
+/**
+ * Lists the share of each budget that was spent, such as "134% of the error budget in October 2026 and 23% of the error
+ * budget in November 2026".
+ */
 export const sharesText = (costs: Costs): string =>
   listText(knownCosts(costs).map((cost) => `${costShare(cost)} of ${budgetName(cost, costs, 'error budget')}`))

@@ -61,6 +61,7 @@ export const draft = form({
         )
       : []
     const [down] = running
+    // A resolved alert is about the incident that is still running, so offer the form that ends it.
     if (down && running.every((each) => each.slo === down.slo))
       return ended.call(
         { name: down.slo.name, incident: String(down.incident.number), when: localText(end, clock.zone) },

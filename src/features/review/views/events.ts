@@ -20,7 +20,7 @@ import {
 import { effectText } from './wording.ts'
 
 export interface TimelineEvent extends TimelineLine {
-  /** Undefined for a start or an end that no line tells of. */
+  /** The stored line behind the event. It's undefined for an event that is derived from the incident's own times. */
   readonly line?: ReviewLine
 }
 
@@ -60,13 +60,13 @@ export function eventsOf(review: Review, lines = linesOf(review, 'timeline')): r
   return events.sort((a, b) => a.at - b.at)
 }
 
-/** The kept line that stands at a time, if there are several the one with this role. */
+/** Finds the event of a stored line at exactly this time. Among several, the one with this role wins. */
 export function lineAt(events: readonly TimelineEvent[], at: Ms | null, role: Role): TimelineEvent | undefined {
   const there = events.filter((event) => event.line && event.at === at)
   return there.find((event) => event.role === role) ?? there[0]
 }
 
-/** The first line with this role since an incident began. */
+/** Finds an incident's first event with this role, from its start on. An incident without times of day has none. */
 export const eventOf = (review: Review, incident: Incident, role: Role): TimelineEvent | undefined =>
   incident.clocked
     ? eventsOf(review).find(
@@ -75,19 +75,25 @@ export const eventOf = (review: Review, incident: Incident, role: Role): Timelin
       )
     : undefined
 
-/** How long it took to detect. Undefined if no line says so, or if the start is only known from the detection. */
+/**
+ * Returns how long an incident took to detect. Returns undefined if the detection is unknown or isn't after the start,
+ * as when the start is only known from the detection.
+ */
 export function timeToDetect(review: Review, incident: Incident): Ms | undefined {
   const at = detectedAt(review, incident) ?? 0
   return at > incident.startsAt ? at - incident.startsAt : undefined
 }
 
-/** The mark in brackets after a line, such as "start". It also flags a line whose words claim a role that it no longer has. */
+/**
+ * Returns the mark shown in brackets after a line, such as "start". A line that reads like the start or the end, but no
+ * longer counts as such, gets a mark that says so.
+ */
 export function markOf({ line, role }: TimelineEvent): string | undefined {
   if (line && (role === 'start' || role === 'detected' || role === 'end')) return role
   return !role && (line?.role === 'start' || line?.role === 'end') ? `not the ${line.role} of the impact` : undefined
 }
 
-/** Where one phase of an incident ends or the next begins. */
+/** Builds an event for each point within an incident where one phase ends or the next begins. */
 function phaseEvents(review: Review): TimelineEvent[] {
   return review.incidents.flatMap((incident) =>
     phasesOf(incident).flatMap((phase, at, all) => {
@@ -108,7 +114,10 @@ function phaseEvents(review: Review): TimelineEvent[] {
   )
 }
 
-/** The events and the changes of phase that no line tells of, each with its time. That has the day too if there are several. */
+/**
+ * Lists the events to show, plus any change of phase that has no event in the same minute. Each comes with its
+ * formatted time, which includes the day if the timeline spans several days.
+ */
 export function timelineItems(
   review: Review,
   told = eventsOf(review),
@@ -126,7 +135,7 @@ export function timelineItems(
 export const sharedWords = (a: string, b: string): number =>
   new Set(keywords(a)).intersection(new Set(keywords(b))).size
 
-/** The items whose text has the most words of a phrase. Empty if none has any. */
+/** Returns the items that share the most keywords with a phrase, or none if no item shares any. */
 export function bestMatches<T extends { readonly text: string }>(items: readonly T[], phrase: string): readonly T[] {
   const counts = items.map((item) => sharedWords(item.text, phrase))
   const most = Math.max(1, ...counts)

@@ -1,4 +1,4 @@
-// What every postmortem has, drafted or not: its figures, its tables, and how people's text is written into it.
+// Builds the parts that plain and model-drafted postmortems share: figures, tables and people's own text.
 
 import {
   type Block,
@@ -48,11 +48,11 @@ export interface Postmortem {
   /** The review, with the shares that Prometheus measured. It has at least one incident. */
   readonly review: Review
   readonly costs: Costs
-  /** Earlier incidents that may be related, each in a line. */
+  /** One line of text for each earlier incident that may be related. */
   readonly earlier: readonly Text[]
 }
 
-/** Somebody's text as they wrote it. What they put in backticks stays code, and an address stays a link. */
+/** Converts somebody's text to spans, keeping their inline code, bold text and links. */
 export const written = (line: string): Span[] =>
   line.split(/(`[^`]+`|(?<![\w/])\*\*\w[^*]*\*\*|\[[^\]]+\]\(https?:\/\/[^\s)]+\))/).flatMap((part, at): Text => {
     if (at % 2 === 0) return part === '' ? [] : withLinks([plain(part)])
@@ -72,7 +72,7 @@ export const bullets = (items: readonly (string | Text | false)[]): Block[] => {
 export const section = (title: string, blocks: readonly Block[]): Block[] =>
   blocks.length > 0 ? [heading(title), ...blocks] : []
 
-/** The first heading is the title, one level above the others. */
+/** Renders blocks as Markdown. Dropping the first "#" puts the title one level above the other headings. */
 export const documentText = (blocks: readonly Block[]): string => markdownReply({ blocks }).slice(1)
 
 export const fileName = ({ incidents: [first], clock }: Review, kind: string): string =>
@@ -99,7 +99,10 @@ export function factsLine(review: Review): Block {
   return text(facts.filter(Boolean).join(' · '))
 }
 
-/** How much was affected. A count of failed events is shown in place of 100%, which is only the default share and may contradict it. */
+/**
+ * Says how much a phase affected. A count of failed events replaces 100%, because 100% is only the default share and
+ * may contradict the count.
+ */
 function affectedText(phase: Incident, { failed, phases }: Incident): string {
   const isCounted = failed && !phases && phase.share === '1/1'
   return isCounted ? failedEventsText(failed) : extentText(phase).replace(' affected', '')
@@ -132,13 +135,15 @@ function phaseTable(review: Review): Block[] {
   return [{ kind: 'table', caption: isSeveral ? 'Services' : 'Phases', head, rows }]
 }
 
-/** The duration and the extent, then `more` items, then the phases. */
+/**
+ * Builds the Impact section: the duration and extent, then the `more` items, then a table if there are several phases.
+ */
 export function impactBlocks(review: Review, more: readonly (string | Text)[]): Block[] {
   const phases = allPhasesOf(review.incidents)
   const [first] = phases as [Incident]
   const soFar = phases.some(({ endsAt }) => endsAt === null) ? ' so far' : ''
   const duration = `Duration: ${minutesText(totalOf(review))}${soFar}`
-  // The team's own words may say that it was only slow, so nothing here calls that a full outage.
+  // The team's own words may say that the service was only slow, so don't call it a full outage then.
   const extent = first.share === '1/1' ? !hasOwnImpact(review) && 'a full outage' : extentText(first)
   const parts = hasSeveralServices(review)
     ? `across ${byService(review).length} services`

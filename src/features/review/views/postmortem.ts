@@ -86,11 +86,10 @@ const wordsOf = (said: string): string =>
     .trim()
 
 /**
- * The review with each event in one place. A guess that was ruled out is no longer one, and a note with a time belongs in the timeline.
- * A timeline's line that is also kept as something else, such as the fix, stands there with its time, unless it marks the start, the
- * detection or the end.
+ * Removes repeated lines, so that the postmortem mentions each event once. A note with a time moves to the timeline.
  */
 function withoutRepeats(review: Review): Review {
+  // Drop a guess if a ruled-out line has the same words.
   const ruledOut = new Set(linesOf(review, 'ruled-out').map((line) => wordsOf(line.text)))
   const all = review.lines
     .filter((line) => line.kind !== 'guess' || !ruledOut.has(wordsOf(line.text)))
@@ -100,7 +99,10 @@ function withoutRepeats(review: Review): Review {
   const { timeline = [], others = [] } = Object.groupBy(all, ({ kind }) =>
     kind === 'timeline' ? 'timeline' : 'others',
   )
+  // These timeline lines carry a mark such as "start", "detected" or "end", so they never move to another section.
   const marked = new Set(eventsOf(review, timeline).flatMap((event) => (markOf(event) ? event.line?.id : [])))
+  // If exactly one timeline line has the same words as another line, such as the fix, the other line takes over its
+  // time and the timeline line is dropped. Actions are exempt.
   const twins = Map.groupBy(timeline, (line) => wordsOf(line.text))
   const moved = new Set<ReviewLine>()
   const timed = others.map((line) => {
@@ -109,12 +111,13 @@ function withoutRepeats(review: Review): Review {
     moved.add(twin)
     return { ...line, happenedAt: twin.happenedAt }
   })
+  // Of timeline lines with the same words in the same minute, keep one, and prefer a marked one.
   const events = Map.groupBy(timeline, (line) => `${Math.floor((line.happenedAt ?? 0) / 60_000)} ${wordsOf(line.text)}`)
   const once = [...events.values()].map((same) => same.find(({ id }) => marked.has(id)) ?? (same[0] as ReviewLine))
   return { ...review, lines: [...once.filter((line) => !moved.has(line)), ...timed] }
 }
 
-/** Outside the timeline, a line that has a time ends with it. */
+/** Renders a line for a section other than the timeline, followed by its time if it has one. */
 function timedText(line: ReviewLine, { incidents: [first], clock }: Review): Span[] {
   const { happenedAt: at } = line
   const time = at === null ? [] : spans(` (${timeBeside(at, first?.startsAt ?? at, clock.zone)})`)
@@ -124,7 +127,7 @@ function timedText(line: ReviewLine, { incidents: [first], clock }: Review): Spa
 const itemsOf = (review: Review, kind: LineKind): Span[][] =>
   linesOf(review, kind).map((line) => timedText(line, review))
 
-/** One line is a paragraph, and several are a list. */
+/** Renders a single line as a paragraph, and several lines as a list. */
 const linesBlock = (items: readonly Span[][]): Block[] =>
   items.length > 1 ? bullets(items) : items.map((item) => text(...item))
 
@@ -192,7 +195,7 @@ export const waitingText = ({ waiting }: Review): string =>
 
 const missingIn = (review: Review): string[] => (hiddenText(review) ? [] : gapsOf(review)).map(({ what }) => what)
 
-/** What a reader of the postmortem won't find in it. Empty if it's whole. */
+/** Says what the postmortem still lacks or leaves out. Returns '' if it's complete. */
 export function gapsText(review: Review): string {
   const missing = missingIn(review)
   const gaps = missing.length > 0 ? `Still missing: ${listText(missing)}.` : hiddenText(review)
@@ -241,7 +244,10 @@ async function withNames(review: Review, { asker }: Context): Promise<Review> {
   return { ...review, lines: review.lines.map(shown), title: review.title && named(review.title), incidents }
 }
 
-/** The postmortem of a review, and its answer, which has the document. Throws a Refusal if the review has no incident. */
+/**
+ * Builds a review's postmortem and the JSON answer that holds its Markdown. Throws a Refusal if the review has no
+ * incident.
+ */
 export async function loadPostmortem(
   told: Review,
   context: Context,

@@ -1,4 +1,4 @@
-// **Edit** on the card: the whole review as a form. Where a form holds few fields, a menu picks the part.
+// The form behind **Edit** on the card. If the review has too many fields for one form, a menu picks a part.
 
 import { crc32 } from 'node:zlib'
 import { sloCall } from '../../../declarations/call.ts'
@@ -45,7 +45,10 @@ const field = (name: string, label: string, value: string | null | undefined, mo
 
 export const suffixOf = (nth: number): string => (nth === 0 ? '' : String(nth + 1))
 
-/** The form's fields for these declared ones. `suffix` and `of` tell those of one incident or action from another's. */
+/**
+ * Turns field declarations into form fields. `suffix` is appended to each name and `of` to each label, to tell one
+ * incident or action from another.
+ */
 const declaredFields = <Name extends string>(
   fields: Readonly<Record<Name, FieldDeclaration>>,
   values: NoInfer<{ readonly [N in Name]?: string | null | undefined }>,
@@ -56,7 +59,10 @@ const declaredFields = <Name extends string>(
     field(name + suffix, label + of, values[name], drop({ placeholder, picks })),
   )
 
-/** "outage 2", or its service if the review has several. A label has room for 45 characters. */
+/**
+ * Names an outage in a label, as "outage 2" or by its service if the review has several. The name is kept short because
+ * a label has room for 45 characters.
+ */
 function outageName(review: Review, at: number): string {
   if (!hasSeveralServices(review)) return `outage ${at + 1}`
   const { name } = serviceOf(review, review.incidents[at])
@@ -64,7 +70,10 @@ function outageName(review: Review, at: number): string {
   return `${cut(name, 20)}${isOnly ? '' : ` (${at + 1})`}`
 }
 
-/** An incident's times and share, and then its phases and details. With several phases, those are its times. */
+/**
+ * Returns an incident's form fields in two groups: its times and share, and then its phases and details. If the
+ * incident has several phases, their list replaces the start, end and share in the first group.
+ */
 function incidentFormFields(incident: ReviewedIncident | undefined, at: number, review: Review): [Field[], Field[]] {
   const { clock } = review
   const [suffix, of] = [suffixOf(at), review.incidents.length > 1 ? `, ${outageName(review, at)}` : '']
@@ -127,7 +136,10 @@ function lineFormFields(line: ReviewLine, review: Review): Field[] {
 
 export const NEW_LINES: readonly LineKind[] = ['cause', 'fix', 'lesson', 'action']
 
-/** The fields in the order of the postmortem, in groups of which each fits the smallest form. */
+/**
+ * Returns all form fields in labelled groups, in the order of the postmortem. The groups are kept small for the
+ * smallest form, and the caller splits any that is still too large.
+ */
 function fieldGroups(review: Review): readonly Group[] {
   const gaps = gapsOf(review).map((gap) => gap.field)
   const [[times, details] = [[], []], ...others] = (review.incidents.length > 0 ? review.incidents : [undefined]).map(
@@ -180,7 +192,7 @@ function fieldGroups(review: Review): readonly Group[] {
 /** Every field of the review, with its value. */
 export const allFields = (review: Review): Field[] => fieldGroups(review).flatMap((group) => group.fields)
 
-/** New phases replace their outage's start, end and share. */
+/** Names the fields that an edit of this field overrides. New phases replace their outage's start, end and share. */
 export const fieldsReplacedBy = (name: string): string[] =>
   name.startsWith('phases') ? ['start', 'end', 'share'].map((each) => name.replace('phases', each)) : []
 

@@ -1,4 +1,4 @@
-// Works out where a review stands, whether its SLO is saved, only told, or unknown.
+// Works out a review's budget figures, whether its SLO is saved, only mentioned in the thread, or unknown.
 
 import { budgetCall, type Call, sloCall } from '../../../declarations/call.ts'
 import { type Form, findForm } from '../../../declarations/command.ts'
@@ -16,7 +16,7 @@ import { termsText, uncountedText } from './cost-text.ts'
 import { serviceCostText } from './services.ts'
 import { timesOf } from './times.ts'
 
-/** Another command's answer. Its working is shown by that call, and not by the one that led here. */
+/** Runs another call and returns its reply. Show the working then repeats that call, and not the one that led here. */
 export async function answerOf(call: Call, context: Context): Promise<Reply> {
   const form = findForm(context.commands, call) as Form
   const raw = await pinRaw(form.options, call.raw, context)
@@ -24,8 +24,9 @@ export async function answerOf(call: Call, context: Context): Promise<Reply> {
 }
 
 /**
- * The budget with `outages` in place of those that aren't logged. Undefined if no target is known.
- * @param more options of `slo would`, of which a calculation takes the target and the period
+ * Builds the call that works out the budget left, with `outages` in place of the review's unlogged incidents. Returns
+ * undefined if no target is known.
+ * @param more further options of `slo would`. Without a saved SLO, only `target`, `period` and `recovery` are used.
  */
 export function budgetLeftCall(
   { slo, subject }: Review,
@@ -38,7 +39,7 @@ export function budgetLeftCall(
   return budgetCall('left', { target, window, outages: outagesText(outages), show: recovery && 'recovery' })
 }
 
-/** A reply without text, and the figures that its receipt gets. */
+/** A reply that has buttons but no text yet, and the budget balances to show with the confirmation of a change. */
 export interface Figures extends Pick<Receipt, 'balances'> {
   readonly reply: Reply
 }
@@ -48,7 +49,10 @@ const logButton = (review: Review, context: Context): Button | undefined =>
     ? context.answerButton('Log it', sloCall('log-review', carried(review)))
     : undefined
 
-/** @param names the services whose balance is wanted, if the review has several. All of them by default. */
+/**
+ * Works out the buttons and the budget balances that follow a change to a review.
+ * @param names the services whose balance is wanted, if the review has several. All of them by default.
+ */
 export async function figuresOf(
   review: Review,
   undo: Call | undefined,

@@ -80,7 +80,7 @@ export const openActionsOf = (review: Review): readonly ReviewLine[] =>
 export const notesOf = ({ incidents }: Review): string =>
   [...new Set(incidents.map(({ note }) => note))].filter(Boolean).join('; ')
 
-/** What a review should have and this one lacks, each with its field of the form and a way to say it. */
+/** Lists what the review still lacks. Each gap has its form field and an example of a message that would fill it. */
 export function gapsOf(
   review: Review,
 ): readonly { readonly what: string; readonly field: string; readonly say: string }[] {
@@ -103,13 +103,16 @@ export function gapsOf(
   return gaps.flatMap(([isMissing, what, field, say]) => (isMissing ? { what, field, say } : []))
 }
 
-/** Another channel that reads a shared SLO doesn't see the lines that its own channel wrote. */
+/**
+ * Explains why a review shows no lines when its SLO belongs to another channel, which keeps its lines to itself.
+ * Returns '' in any other case.
+ */
 export const hiddenText = ({ slo, key, lines, subject }: Review): string =>
   slo && slo.place !== key.place && lines.length === 0 && subject.incidents.length > 0
     ? `The lines of its review stay with the channel of ${slo.name}.`
     : ''
 
-/** Opens one form for all that's missing. */
+/** Builds the button that opens one form for everything that's missing. Returns undefined if nothing is. */
 export const fillButton = (review: Review, context: Context): Button | undefined =>
   gapsOf(review).length > 0
     ? context.button("Fill in what's missing", sloCall('record', { ...pointerTo(review), part: 'missing' }))
@@ -126,6 +129,10 @@ export function detectionText(review: Review): string {
 const joinedText = (lines: readonly ReviewLine[], most: number): string =>
   withStop(lines.map((line) => shortened(line.text.replace(/\.$/, ''), Math.max(60, most / lines.length))).join('; '))
 
+/**
+ * States the cause in about `most` characters. Without a cause it falls back on the incidents' notes, or says that none
+ * is recorded. Returns '' if the cause may be hidden in another channel.
+ */
 export function causeText(review: Review, most: number): string {
   const kind = CAUSES.find((each) => linesOf(review, each).length > 0)
   const said = kind && joinedText(linesOf(review, kind).slice(0, 4), most)
@@ -155,7 +162,7 @@ function actionsText(review: Review): string {
 
 const NO_OUTAGE = "I don't know yet when it was down."
 
-/** A long list is a file, so that none of it is cut off. */
+/** Renders items as a list, or as a file if they're long, so that nothing is cut off. */
 export const listed = (name: string, items: readonly string[]): Block =>
   items.join('').length > 2500
     ? { kind: 'file', name: `${name}.txt`, text: items.join('\n') }
@@ -166,7 +173,10 @@ function keptLines(review: Review, kinds: readonly LineKind[], none: string): Bl
   return [lines.length > 1 ? listed('review', lines) : text(withStop(lines[0] ?? (hiddenText(review) || none)))]
 }
 
-/** Today's balance if that has the incidents in it, and else the one after them in each of their windows. */
+/**
+ * Returns today's balance if the review has one service and today's window includes its whole cost. Otherwise returns
+ * the balance after the incidents in each window that they touch.
+ */
 async function loadBalances(review: Review, costs: Costs, context: Context): Promise<readonly Standing[]> {
   const today = await budgetToday(review, context)
   return today && !hasSeveralServices(review) && isOfToday(costs, today) ? [today] : costs.map(balanceAfter)
@@ -175,7 +185,7 @@ async function loadBalances(review: Review, costs: Costs, context: Context): Pro
 const balanceAfter = (cost: Costs[number]): Standing =>
   'problem' in cost ? cost : { ...cost.end, ...drop({ isOneOfSeveral: cost.isOneOfSeveral }) }
 
-/** Words a balance, with the day that it's of unless the incident has only just happened. */
+/** Describes a balance, and says as of when unless the incident ended less than a day ago. */
 function balanceSpans(balance: Standing, all: readonly Standing[], { incidents, clock }: Review): Text {
   const now = clock.now.epochMilliseconds
   const isRecent = incidents.length === 0 || now - overAt(incidents, now) < DAY_MS
@@ -259,7 +269,7 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
   },
 }
 
-/** Says which incident it is, if neither the thread nor the asker did. */
+/** Says which incident the bot assumed, if neither the thread nor the asker named one. */
 export function assumedText(review: Review, { incident }: Which, { thread: { subject }, asker }: Context): Block[] {
   const [taken] = loggedOf(review)
   return taken && asker.conversation && incident === undefined && !hasOutage(subject)
@@ -267,7 +277,7 @@ export function assumedText(review: Review, { incident }: Which, { thread: { sub
     : []
 }
 
-/** Outside a review, the open actions of all incidents. */
+/** Lists the open actions of all incidents, which is the default outside a review. */
 async function allActions(name: string | undefined, context: Context): Promise<Reply> {
   const { blocks, answer } = await answerOf(sloCall('actions', { incident: 'all', name }), context)
   const { actions: lines } = answer as z.infer<typeof actionsAnswer>

@@ -32,7 +32,7 @@ export const timesAnswer = z.strictObject({
 const LONGEST_QUOTE = 45
 const MOST_RANGES = 4
 
-/** Times in epoch milliseconds, and the request that waits for them. */
+/** The times that somebody has picked, in epoch milliseconds, and the request to answer once they're settled. */
 export type Picked = Partial<Record<'start' | 'detected' | 'end', Ms | undefined>> & {
   readonly request?: string | undefined
   /** The ends that were picked for earlier outages of the timeline. */
@@ -67,13 +67,14 @@ function takenText(review: Review, { startsAt, endsAt }: Incident): string {
   return from ? `I counted from ${said(from)}.` : to ? `I counted up to ${said(to)}.` : ''
 }
 
-/** A line that is less likely to be the start, the detection or the end isn't worth a place in the menu. */
+/** A line needs at least this chance of being the start, the detection or the end to appear in the menu. */
 const LEAST_LIKELY = 0.002
 const MOST_RUNNERS_UP = 3
 
 /** A menu of the next likeliest lines for the start, the detection and the end, so that one pick corrects a wrong choice. */
 function runnersUp(review: Review, context: Context): Block[] {
   const [incident, other] = review.incidents
+  // The menu is only offered for a single incident that has times of day and has ended.
   if (!incident?.clocked || !incident.endsAt || other) return []
   const taken = { start: incident.startsAt, detected: detectedAt(review, incident), end: incident.endsAt }
   const events = eventsOf(review)
@@ -94,8 +95,9 @@ function runnersUp(review: Review, context: Context): Block[] {
 }
 
 /**
- * "Down 14:02 to 14:49 UTC on 3 Nov (47 minutes), detected after 8 minutes."
- * @param request is answered in the same reply, above this
+ * Builds the reply that states the outage's times, such as "Down 14:02 to 14:49 UTC on 3 Nov (47 minutes), detected
+ * after 8 minutes."
+ * @param request a further request, whose answer is shown above the times in the same reply
  */
 export function timesReply(
   review: Review,

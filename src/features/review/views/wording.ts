@@ -13,11 +13,11 @@ import { allPhasesOf, shareOf } from '../../slo/phases.ts'
 import { byService, hasSeveralServices, linesOf, loggedOf, type Review, serviceOf } from '../record/review.ts'
 import { onlyService } from '../record/services.ts'
 
-/** "api", or "api and web" */
+/** Names the review's services, such as "api" or "api and web". */
 export const nameOf = (review: Review): string =>
   listText(byService(review).map(({ name }) => name)) || serviceOf(review).name || 'the service'
 
-/** "#3 and #4 on api". Empty if nothing is logged. */
+/** Lists the logged incidents, such as "#3 and #4 on api". Returns '' if nothing is logged. */
 export function numbersText(review: Review): string {
   const parts = byService(review).flatMap((service) => {
     const numbers = listText(loggedOf(service).map(({ number }) => `#${number}`))
@@ -39,11 +39,11 @@ export const withStop = (sentence: string): string => (/[.!?…]$/.test(sentence
 export const shortened = (line: string, most: number): string =>
   line.length > most ? `${cut(line, most).replace(/\s+\S*$/, '')}…` : line
 
-/** People compare the minutes of a review with those of its budget, so up to three hours they stay minutes. */
+/** Formats a length of time. Up to three hours it stays in minutes, because people compare it with their budget. */
 export const minutesText = (length: Ms): string =>
   length >= 3_600_000 && length < 3 * 3_600_000 ? plural(Math.round(length / 60_000), 'minute') : tookText(length)
 
-/** "8 minutes after the start". Empty within the minute of the start. */
+/** Says how far a time is from the start, such as "8 minutes after the start". Returns '' for less than a minute. */
 export const sinceStartText = (at: Ms, { startsAt }: Incident): string =>
   Math.abs(at - startsAt) < 60_000
     ? ''
@@ -55,7 +55,10 @@ const VERBS = {
   over: { down: 'was', failed: 'failed' },
 }
 
-/** "30% of requests to api failed". A share is of requests or of users only if somebody said so. */
+/**
+ * Describes an incident's effect, such as "30% of requests to api failed". It only mentions requests or users if
+ * somebody said what the share is of.
+ */
 export function effectText(incident: Incident, name: string, tense: keyof typeof VERBS, down = 'down'): string {
   const verbs = VERBS[tense]
   const share = shareText(shareOf(incident))
@@ -67,7 +70,7 @@ export function effectText(incident: Incident, name: string, tense: keyof typeof
     : `${name} ${verbs.down} partly ${down} (${share})`
 }
 
-/** "14:02 to 14:49", with the day of the end if it's another. */
+/** Formats a range such as "14:02 to 14:49", and adds the end's day if the range ends on another day. */
 export function fromToText(from: Ms, to: Ms, zone: string): string {
   const day = dateText(to, zone) === dateText(from, zone) ? '' : `${dateText(to, zone)} `
   return `${clockText(from, zone)} to ${day}${clockText(to, zone)}`
@@ -80,11 +83,17 @@ export const longDate = (at: Ms, zone: string): string =>
 export const isUndated = ({ subject }: Review): boolean =>
   subject.told.some(({ from, day }) => from === undefined && day === undefined)
 
-/** An impact in the team's own words, or a count of failed events, may mean that it wasn't down at all, but slow or read-only. */
+/**
+ * Whether the review has an impact line or a count of failed events. Either may mean that the service wasn't down at
+ * all, but slow or read-only.
+ */
 export const hasOwnImpact = (review: Review): boolean =>
   linesOf(review, 'impact').length > 0 || review.incidents.some(({ failed }) => failed)
 
-/** "On 10 July 2026, api was down from 16:35 to 17:02 UTC (27 minutes) and again from 21:14 to 22:47 (93 minutes)." */
+/**
+ * Tells what happened to each service, such as "On 10 July 2026, api was down from 16:35 to 17:02 UTC (27 minutes) and
+ * again from 21:14 to 22:47 (93 minutes)."
+ */
 export function storyText(review: Review, usual = 'down'): string {
   if (!hasSeveralServices(review)) return serviceStory(review, usual)
   const { zone } = review.clock
@@ -97,7 +106,10 @@ export function storyText(review: Review, usual = 'down'): string {
   return stories.join(' ')
 }
 
-/** @param knownDay the day that the sentence before has named, which isn't repeated */
+/**
+ * Tells what happened to one service, phase by phase.
+ * @param knownDay the day that the previous sentence named, which isn't repeated
+ */
 function serviceStory(review: Review, usual: string, knownDay?: string): string {
   const down = hasOwnImpact(review) ? 'disrupted' : usual
   const { zone, now } = review.clock
