@@ -59,11 +59,11 @@ import { withWaiting } from './thread/waiting.ts'
 export interface Bot extends Autocomplete {
   readonly commands: Commands
   readonly readsThreads: boolean
-  /** How a line such as "/concept cap" is typed here. */
+  /** Writes a command line such as "/concept cap" the way it has to be typed on this platform. */
   typed(line: string): string
-  /** Never throws: what goes wrong is a reply too. */
+  /** Answers an input. It never throws, because an error becomes a reply too. */
   answer(input: Input, asker: Asker): Promise<Outcome>
-  /** How a message would be read. It changes nothing. */
+  /** Explains how a message would be read, without changing anything. */
   explain(say: string, asker: Asker): Promise<string>
   /** Whether an input only needs the library and arithmetic, so that it can be answered however slow the store is. */
   fromMemory(input: Input): boolean
@@ -86,7 +86,7 @@ export interface BotOptions {
   readonly prometheus?: Services['prometheus']
   readonly withModel?: WithModel | undefined
   readonly tell?: Tell
-  /** Without it, a review's card is only shown on request. */
+  /** Without these options, a review's card is only shown on request. */
   readonly cards?: CardOptions | undefined
   readonly prefix?: string
   readonly readsThreads?: boolean
@@ -162,7 +162,7 @@ export function createBot(options: BotOptions): Bot {
     return { input, context, buttons, lookups, tell, progress }
   }
 
-  /** A turn in the asker's thread as it's stored now. */
+  /** Loads the asker's thread from the store, and creates a turn in that thread. */
   async function loadTurn(input: Input, asker: Asker, model?: Model): Promise<Turn> {
     const lookups = createLookups(store, storeBreaker, asker, model)
     return createTurn(input, asker, await loadThread(lookups, asker), lookups)
@@ -172,7 +172,7 @@ export function createBot(options: BotOptions): Bot {
     const { context, buttons, lookups } = await loadTurn({ call }, asker)
     if (lookups.failure) throw storeIsDown()
     const reply = await dispatch(call, context)
-    // Without its zone, the card would be in UTC, and so would its reminders.
+    // If the zone couldn't be loaded, the card and its reminders would be in UTC.
     if (lookups.failure) throw storeIsDown()
     return buttons.keep(finish?.(reply, context) ?? reply)
   }
@@ -206,6 +206,7 @@ export function createBot(options: BotOptions): Bot {
     return { ...together(paste, next), answered: [...answered, ...(next.answered ?? [])] }
   }
 
+  /** Answers an input from the cache, or else loads its thread, makes its calls and saves what they changed. */
   async function answerInThread(input: Input, asker: Asker, model?: Model, letPass = () => {}): Promise<Answered> {
     const cached = (await termCache.load(asker.workspace)).length === 0 && replies.find(input, asker, model)
     if (cached) return cached
@@ -217,6 +218,7 @@ export function createBot(options: BotOptions): Bot {
     const turn = { ...loaded, input: meant, context: { ...context, exchange: progress }, progress }
     const lacksThread = lookups.failure !== undefined
     let answered = await exchangeAll(turn)
+    // An edited message that means the same as before changes nothing in the thread.
     if (answered.event.code === UNCHANGED) return progress.finish({}, answered.outcome).then(() => answered)
     if (answered.rest) answered = await withWordsAfterPaste(answered, answered.rest, turn)
     if (lacksThread && 'say' in input) return withoutThread(answered)
@@ -236,7 +238,10 @@ export function createBot(options: BotOptions): Bot {
     return cards ? { ...answered, outcome: await cards.follow(answered, input, progress.keeper) } : answered
   }
 
-  /** A message that has a file's text in it is read without the model, which only gets a file after a press. */
+  /**
+   * Answers an input, after its thread's earlier messages if a language model is in use. A message that holds a file's
+   * text is read without the model, which only gets a file after somebody presses a button.
+   */
   function answerInOrder(input: Input, asker: Asker, hasFiles: boolean): Promise<Answered> {
     if (!withModel) return answerInThread(input, asker)
     const { workspace, place, channel = place, conversation } = asker
@@ -249,7 +254,7 @@ export function createBot(options: BotOptions): Bot {
     })
   }
 
-  /** Outside a thread, an input first has to find its review. That takes cards. */
+  /** Answers an input. One from outside a review is first matched to its review, which only works if cards are on. */
   function answerAnywhere(input: Input, asker: Asker, hasFiles: boolean): Promise<Answered> {
     if (!cards) return answerInOrder(input, asker, hasFiles)
     return answerInReview(input, asker, {
@@ -285,7 +290,7 @@ export function createBot(options: BotOptions): Bot {
         // A calculation is answered even if what it looks up, such as a time zone, is unavailable.
         return findForm(commands, press.call)?.timeless === true || isCalculation(commands, press.call)
       } catch {
-        // What can't be read is refused, which needs nothing.
+        // Input that can't be read is refused, and a refusal doesn't need the store.
         return true
       }
     },

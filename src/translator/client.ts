@@ -15,7 +15,7 @@ import { ANSWER_TIMEOUTS, type ModelConfig } from './config.ts'
 
 export interface Tokens {
   readonly input: number
-  /** Those of the input that the server had cached, if it says so. */
+  /** The input tokens that the server had cached, if the server reports them. */
   readonly cached: number
   readonly output: number
 }
@@ -27,17 +27,23 @@ export type Completion<T> =
   /** `reason` is an HTTP status or a system's error code. The server's `message` may quote the request, so it must never be logged. */
   | { readonly outcome: 'timeout' | 'error'; readonly reason: string; readonly message?: string }
 
-/** Never rejects. */
+/** Sends one request to the model. It never rejects, because a failure is an outcome too. */
 export type Client = <T>(request: ModelRequest<T>, signal: AbortSignal) => Promise<Completion<T>>
 
-/** A list of 20 actions fits, and a local model that repeats itself stops early. Reasoning counts as output, so it gets room on top. */
+/**
+ * The limits on output. A list of 20 actions fits, and a local model that repeats itself stops early. Reasoning counts
+ * as output, so it gets room on top.
+ */
 const OUTPUT_TOKENS = { reply: 2000, reasoning: 4000 }
-/** How a connection fails that the server closed while it was idle. */
+/** Matches the error codes of a connection that the server closed while it was idle. */
 const STALE_CONNECTION = /^(?:ECONNRESET|EPIPE|UND_ERR_SOCKET)$/
 /** Node's own `fetch` gives up after five minutes without an answer. */
 const FETCH_TIMEOUT_MS = 300_000
 
-/** It follows no redirect, so the key and the chat go only where the settings say. */
+/**
+ * Returns a `fetch` that follows no redirect, so the key and the chat go only where the settings say. For a timeout
+ * longer than Node's own, it uses undici.
+ */
 async function fetchFor({ timeoutMs }: ModelConfig): Promise<typeof fetch> {
   if (timeoutMs * ANSWER_TIMEOUTS <= FETCH_TIMEOUT_MS) return (url, init) => fetch(url, { ...init, redirect: 'error' })
   const undici = await import('undici')
@@ -45,7 +51,10 @@ async function fetchFor({ timeoutMs }: ModelConfig): Promise<typeof fetch> {
   return (url, init) => undici.fetch(String(url), { ...(init as object), redirect: 'error', dispatcher }) as never
 }
 
-/** The address and the key are always passed, or the providers would take them from ANTHROPIC_* and OPENAI_*. */
+/**
+ * Creates the provider's model. The address and the key are always passed, or the providers would take them from
+ * ANTHROPIC_* and OPENAI_*.
+ */
 async function connect(config: ModelConfig) {
   const { provider, name, url: baseURL, key } = config
   const settings = { baseURL, apiKey: key ?? '', fetch: await fetchFor(config) }
@@ -61,7 +70,7 @@ async function connect(config: ModelConfig) {
  * breakpoint, so a name that doesn't show its version gets none.
  */
 function needsCacheBreakpoint({ provider, name }: ModelConfig): boolean {
-  // One digit, because Azure calls GPT-3.5 "gpt-35-turbo".
+  // The major version has one digit, because Azure calls GPT-3.5 "gpt-35-turbo".
   const [, major = 0, minor = 0] = /^gpt-(\d)(?:\.(\d+))?(?!\d)/.exec(name)?.map((part) => Number(part ?? 0)) ?? []
   return provider === 'openai' && (major > 5 || (major === 5 && minor >= 6))
 }
@@ -78,7 +87,10 @@ function failureReason(error: unknown): string {
   return typeof code === 'string' ? code : cause ? failureReason(cause) : 'no connection'
 }
 
-/** The instructions of a task come after those that every request starts with, because Ollama only caches one prefix. */
+/**
+ * Turns a request into chat messages. A task's instructions come after those that every request starts with, because
+ * Ollama only caches one prefix.
+ */
 function messagesFor({ instructions, turns }: ModelRequest<unknown>) {
   return turns.map((turn, at) => ({
     role: at % 2 === 0 ? ('user' as const) : ('assistant' as const),
@@ -86,7 +98,10 @@ function messagesFor({ instructions, turns }: ModelRequest<unknown>) {
   }))
 }
 
-/** @param shared the system prompt of every request that has none of its own */
+/**
+ * Creates the client for the configured model.
+ * @param shared the system prompt of every request that has none of its own
+ */
 export async function createClient(config: ModelConfig, shared: string): Promise<Client> {
   // The SDK would print a warning for each request to a model that takes no temperature.
   globalThis.AI_SDK_LOG_WARNINGS = false
@@ -149,7 +164,7 @@ export async function createClient(config: ModelConfig, shared: string): Promise
     const sentWith = reasoning
     const done = await send(request, signal)
     if (done.outcome !== 'error') return done
-    // Some servers refuse to be told about reasoning at all. Unless the operator asked for it, they aren't told again.
+    // Some servers refuse any reasoning setting. Unless the operator set one, it's left out from then on.
     const refusesSetting = /^HTTP (?:400|422)$/.test(done.reason) && /reasoning|think/i.test(done.message ?? '')
     const dropsSetting = refusesSetting && !config.reasoning && sentWith === 'none'
     if (dropsSetting) reasoning = 'default'

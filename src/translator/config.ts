@@ -6,18 +6,21 @@ import { part, workspaceList } from '../runtime/config.ts'
 export interface ModelConfig {
   readonly provider: 'anthropic' | 'openai' | 'compatible'
   readonly name: string
-  /** Up to /v1, without a slash at the end. */
+  /** The server's address up to /v1, without a slash at the end. */
   readonly url: string
   readonly key: string | undefined
-  /** For all requests that translate one message. An answer has `ANSWER_TIMEOUTS` times that. */
+  /** The time limit for all requests that translate one message. An answer has `ANSWER_TIMEOUTS` times as long. */
   readonly timeoutMs: number
-  /** Undefined turns it off if the server allows that. `default` leaves it to the server. */
+  /**
+   * How much the model reasons. Undefined turns reasoning off if the server allows that, and `default` leaves the
+   * choice to the server.
+   */
   readonly reasoning: (typeof REASONING)[number] | undefined
   readonly mayWrite: boolean
   readonly keepsMessages: boolean
   readonly contextTokens: number
   readonly dailyLimit: number
-  /** As `isListed` reads them. */
+  /** The workspaces that may use the model, in the format that `isListed` reads. */
   readonly workspaces: readonly string[]
 }
 
@@ -25,7 +28,10 @@ const HOSTED = { anthropic: 'https://api.anthropic.com/v1', openai: 'https://api
 const REASONING = ['none', 'minimal', 'low', 'medium', 'high', 'default'] as const
 const SECONDS = 'must be a number of seconds, at most 3600'
 const COUNT = 'must be a whole number, at least 1'
-/** A server of one's own often has the least, and Ollama cuts a longer request without saying so. */
+/**
+ * Context sizes in tokens. A self-hosted server often has the smallest, and Ollama cuts a longer request without saying
+ * so.
+ */
 const CONTEXT = { least: 8192, hosted: 32_000, most: 200_000 }
 const TOKENS = `must be a number of tokens, from ${CONTEXT.least} to ${CONTEXT.most}`
 

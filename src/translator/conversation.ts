@@ -9,7 +9,7 @@ import type { KeptMessage } from '../store/schema.ts'
 
 /** This many short messages, with their replies, fill a context of 32,000 tokens. */
 const MOST_KEPT = 400
-/** Always the same array, because the library is cached by it. */
+/** The library is cached by its array of terms, so the empty array always has to be the same one. */
 const NO_TERMS = [] as const
 
 export interface ConversationMessage extends ThreadMessage {
@@ -21,15 +21,18 @@ export interface ConversationMessage extends ThreadMessage {
 }
 
 export interface Conversation {
-  /** The oldest first, without the one that is being answered. */
+  /** The messages, oldest first, without the one that is being answered. */
   readonly messages: readonly ConversationMessage[]
-  /** Whether it has what people said to each other, and why not. */
+  /** `all` if the messages include what people said to each other, or else the reason why some of that is missing. */
   readonly others: 'all' | 'off' | 'part' | 'slow' | 'refused'
   /** Older messages to Nines weren't loaded. */
   readonly isCut: boolean
 }
 
-/** The context in which to load what goes to the model. If another company reads along, that's only what its people may read. */
+/**
+ * Returns the context in which to load what goes to the model. If people of another company read along, the context is
+ * limited to what they may read.
+ */
 export async function forAllReaders(context: Context): Promise<Context> {
   const { asker, library } = context
   if (asker.isOutsider || !(await asker.hasOutsiders?.().catch(() => true))) return context
@@ -45,7 +48,10 @@ export async function keptMessages(context: Context): Promise<readonly KeptMessa
   return all.filter(({ id }) => id !== asker.messageId)
 }
 
-/** Throws if the store fails. A platform that fails only leaves a gap. */
+/**
+ * Loads a thread's messages from the store and the platform. Throws if the store fails, but a platform that fails only
+ * leaves a gap.
+ */
 export async function loadConversation(context: Context): Promise<Conversation> {
   const { asker, overhears } = context
   const [kept, recent] = await Promise.all([keptMessages(context), overhears ? asker.recent?.() : undefined])

@@ -36,8 +36,8 @@ const SYNTAX = new Set(
 )
 
 /**
- * The words that a value may take from its option's description. If the value is stored, that's only the choices and the quoted
- * keywords, because an example such as "checkout" mustn't be stored.
+ * Returns the words that a value may take from its option's description. A value that gets stored may only take the
+ * choices and the quoted keywords, because an example such as "checkout" mustn't be stored.
  */
 function optionVocabulary({ about, kind }: Option<unknown>, { changes, stakes }: Form): string {
   const choices = (kind.choices ?? []).map(({ value }) => value)
@@ -60,7 +60,10 @@ export function findFreeWords(value: string, option: Option<unknown>, form: Form
   ]
 }
 
-/** A search term may be the singular of a word that was said, or have its typo corrected. */
+/**
+ * Whether a word of a value comes from the message or the state. It may also be the singular of such a word, or have a
+ * typo corrected, as search terms do.
+ */
 function isKnownWord(word: string, { message, words }: Sources): boolean {
   if (words.has(word) || words.has(`${word}s`) || words.has(`${word}li`)) return true
   if (!/^\p{L}+$/u.test(word)) return message.includes(word)
@@ -68,8 +71,9 @@ function isKnownWord(word: string, { message, words }: Sources): boolean {
 }
 
 /**
- * Checks the numbers, times and days of a value. It passes if our parsers find them all. If only the model can read them from its
- * quote, it passes with that reading shown. Otherwise somebody has to confirm it.
+ * Checks the numbers, times and days of a value. The value passes if our parsers find them all. If only the model can
+ * read them from its quote, the value passes and the reply shows that reading. Otherwise somebody has to confirm the
+ * value.
  */
 function checkFigures(name: string, { raw, quotedWords }: Proposal, form: Form, sources: Sources): Checked {
   const { clock, clocks, message } = sources
@@ -103,12 +107,13 @@ function checkFigures(name: string, { raw, quotedWords }: Proposal, form: Form, 
       value,
       doubt: quote ? `I'm not sure that ${quoted(quote)} means ${meant}.` : `I'm not sure about ${meant}.`,
     }
-  // For "ten min ago", the reply says which time that is. If the quote has a time, or has no length, it shows the sum instead.
+  // For "ten min ago", the reply says which time that is. If the quote has a time or has no length, the reply shows the
+  // sum instead.
   const kinds = findFigures(quote ?? '', clock).map(({ kind }) => kind)
   const isOfQuote = quote && (read.length > 0 || (kinds.includes('length') && !kinds.includes('time')))
   const reading = [
     isOfQuote ? meant && `I took ${quoted(quote)} as ${meant}.` : sums.join(' '),
-    // Only a write needs this, because a calculation's reply already names what it carries over.
+    // Only a write needs this sentence, because a calculation's reply already names what it carries over.
     form.changes && carried.length > 0 && `From earlier: ${readingText(carried, [], clock)}.`,
   ]
   return { value, reading: reading.filter(Boolean).join(' ') }
@@ -155,13 +160,13 @@ function checkValue(name: string, proposal: Proposal, form: Form, sources: Sourc
 }
 
 export interface Verdict {
-  /** Kept text is in people's own words, and offsets are worked out. A value at fault is left out. */
+  /** The checked call, with kept text in people's own words and offsets worked out. A value at fault is left out. */
   readonly call: Call
-  /** What's wrong with each option, for the model. Never shown, since it quotes the model. */
+  /** What's wrong with each option, for the model. People never see these texts, since they quote the model. */
   readonly faults: Readonly<Record<string, string>>
-  /** Sentences for the reply: how the model read what our parsers can't. */
+  /** Sentences for the reply, which say how the model read what our parsers can't. */
   readonly readings: readonly string[]
-  /** Sentences for a question: what somebody has to say yes to first. */
+  /** Sentences for a question, which say what somebody has to confirm first. */
   readonly doubts: readonly string[]
 }
 
@@ -187,7 +192,9 @@ export function check(proposal: Proposal, form: Form, sources: Sources): Verdict
 export const opensWithYes = (message: string): boolean =>
   /^\W*(?:yes|yep|yeah|yup|sure|do it|go ahead)\b(?!\W*(?:but|no|nah)\b)/i.test(message)
 
-/** A write needs the asker's press unless its form says that less is at stake. */
+/**
+ * Whether the asker has to confirm a call first. A write needs confirming unless its form says that less is at stake.
+ */
 export function needsPress({ raw }: Call, { changes, stakes, options }: Form, isPasted: boolean): boolean {
   if (Object.keys(raw).some((name) => options[name]?.needsPress)) return true
   return stakes === 'corrects' ? isPasted : changes === true && stakes === undefined
@@ -206,7 +213,10 @@ export function carriedOverValues(call: Call, sources: Sources): string[] {
   return [...new Set(earlier.map(({ of }) => of.text))]
 }
 
-/** The new lengths, times and shares of a message that no call uses. They only matter to a calculation, or to calls that have such values. */
+/**
+ * Finds the new lengths, times and shares of a message that no call uses. They only matter if the calls calculate or
+ * have such values, so otherwise the list is empty.
+ */
 export function unusedValues(calls: readonly Call[], shown: string, sources: Sources, calculates: boolean): string[] {
   const { message, messageFigures, clock } = sources
   const used = callFigures(calls, clock)

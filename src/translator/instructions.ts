@@ -27,7 +27,7 @@ REVIEWS
 CALLS
 * is needed, "Whether" takes yes or no, and an option is described only where it first appears.`
 
-/** For calls whose declaration doesn't tell a model when to use them. */
+/** Extra hints for the calls whose declaration doesn't tell a model when to use them. */
 export const HINTS: Readonly<Record<string, string>> = {
   'slo measure':
     'breach answers "did we breach?", met "are we within it?", verdict "where do we stand?", and left also how long a running outage can go on',
@@ -44,7 +44,9 @@ export const HINTS: Readonly<Record<string, string>> = {
   'nines no-weights': 'weighted SLOs',
 }
 
-/** One thread. The calls are written short, with what was `said` in angle brackets. */
+/**
+ * Example messages from one thread. Their calls are written short, with the quoted words (`said`) in angle brackets.
+ */
 export const EXAMPLES = [
   {
     at: '2026-03-10 09:14',

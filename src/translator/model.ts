@@ -24,18 +24,20 @@ export interface ModelOptions {
   readonly commands: Commands
   readonly store: () => Promise<Pick<Store, 'claims'>>
   readonly onEvent?: ((event: Event) => void) | undefined
-  /** Gets what people typed, so it's only for `ask --explain`. */
+  /** Receives what people typed, so it's only for `ask --explain`. */
   readonly onExplain?: ((line: string) => void) | undefined
   /** Ends every request, so that people get Nines' own replies before the program stops. */
   readonly giveUp?: AbortSignal | undefined
-  /** Milliseconds that never run backwards. */
+  /** A monotonic clock in milliseconds. */
   readonly now?: () => number
 }
 
 const BREAKER = { failures: 3, pauseMs: 60_000 }
-/** So many inputs may wait for the model. It's half of what the bot works on at once, so commands always find room. */
+/**
+ * This many inputs may wait for the model. That's half of what the bot works on at once, so commands always find room.
+ */
 const MOST_WAITING = 100
-/** In tokens. A request has to leave at least so many for its reply. */
+/** A request has to leave at least this many tokens for its reply. */
 const LEAST_REPLY = 300
 /** These errors may be the fault of a single request, so they don't pause the model for everybody. */
 const BAD_REQUEST = /^HTTP (?:400|413|422)$/
@@ -69,7 +71,7 @@ function pickRequest({
   }
 }
 
-/** People are "@1" and "@2" to the model. The asker comes first. */
+/** Hides people from the model as "@1" and "@2", and restores them in its reply. The asker is "@1". */
 function createPseudonyms(asker: string) {
   const people = [asker]
   const withMentions = (text: string): string =>
@@ -93,7 +95,10 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
   /** The day on which a workspace reached its limit. */
   const usedUp = new Map<string, string>()
 
-  /** Each request leaves a claim before it counts them, so replicas together can't pass the limit. */
+  /**
+   * Whether the workspace is within its daily limit. Each request stores a claim before it counts the day's claims, so
+   * replicas together can't pass the limit.
+   */
   async function isWithinLimit({ workspace, now: at }: Asker): Promise<boolean> {
     const day = `model/${at.toString().slice(0, 10)}/`
     if (usedUp.get(workspace) === day) return false
@@ -103,7 +108,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
     return usedUp.get(workspace) !== day
   }
 
-  /** Why an input can't have the model now, if that's so. */
+  /** Returns why an input can't use the model now, or undefined if it can. */
   async function obstacleFor(asker: Asker): Promise<string | undefined> {
     if (failures >= BREAKER.failures && now() - failedAt < BREAKER.pauseMs) return 'paused'
     if (waiting > MOST_WAITING) return 'busy'
@@ -113,7 +118,10 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
     )
   }
 
-  /** Whether a request to read a message fits. Some servers would cut a longer one in silence. */
+  /**
+   * Whether a request to read a message fits the model's context. Some servers would cut a longer one without saying
+   * so.
+   */
   const fits = ({ instructions = '', turns }: ModelRequest<unknown>): boolean =>
     catalogueOf(commands).tokens + sizeOf([instructions, ...turns]) + LEAST_REPLY <= config.contextTokens
 
@@ -136,10 +144,14 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
     let isAdmitted = false
     let deadline: AbortSignal | undefined
     let fallback: string | undefined
-    /** One request didn't fit the context. Unlike `fallback`, that doesn't stop the input's other requests. */
+    /** Whether a request didn't fit the context. Unlike `fallback`, this doesn't stop the input's other requests. */
     let wasTooLong = false
     let stopWorking: (() => void) | undefined
 
+    /**
+     * Sends a request with people's ids hidden. Resolves to undefined if the request is too long, the model may not be
+     * used now, or this or an earlier request of the input failed.
+     */
     async function ask<T>(request: ModelRequest<T>): Promise<T | undefined> {
       if (!request.limits && !fits(request)) {
         wasTooLong = true

@@ -62,7 +62,7 @@ export function findFigures(text: string, clock: Clock): Figure[] {
   ]
 }
 
-/** The days that our own code puts a time on, such as both sides of midnight. */
+/** Lists the days that our own parsers put a time or a range on, such as both sides of midnight. */
 function possibleDays({ kind, parts = {} }: Scanned, clock: Clock): string[] {
   const instants = unlessRefused(() =>
     kind === 'range' ? Object.values(readRange(parts, clock)) : kind === 'time' ? [readTime(parts, clock)] : [],
@@ -70,7 +70,9 @@ function possibleDays({ kind, parts = {} }: Scanned, clock: Clock): string[] {
   return (instants ?? []).map((at) => localOf(at, clock.zone).toPlainDate().toString())
 }
 
-/** What else a figure of the message may be written as. */
+/**
+ * Lists the other ways in which a call may write a figure of the message, such as 14:00 for "2:00", or 25% for "75%".
+ */
 function otherReadings(figure: Figure, clock: Clock): Figure[] {
   const { kind, value, of } = figure
   const as = (other: string, ...values: (number | string)[]): Figure[] =>
@@ -108,12 +110,18 @@ export function figuresAllowedBy(text: string, clock: Clock): Figure[] {
 
 const isSame = (a: Figure, b: Figure): boolean => a.kind === b.kind && a.value === b.value
 
-/** Whether a call's figure is the message's. A bare number may be given a unit, or lose one. "47 minutes" can't become 47 hours or 47%. */
+/**
+ * Whether a call's figure matches one of the message. A bare number may be given a unit, or lose one. "47 minutes"
+ * can't become 47 hours or 47%.
+ */
 export const matchesMessageFigure = (figure: Figure, inMessage: Figure): boolean =>
   isSame(figure, inMessage) ||
   ((figure.kind === 'number' || inMessage.kind === 'number') && figure.written === (inMessage.written ?? Number.NaN))
 
-/** Whether a call's figure is one of the state. A target is written without its percent sign, and a day also gives its month. */
+/**
+ * Whether a call's figure matches one that the model was told besides the message. A target is written without its
+ * percent sign, and a day also gives its month.
+ */
 export const matchesStateFigure = (figure: Figure, known: Figure): boolean =>
   isSame(figure, known) ||
   (figure.kind === 'number' && known.kind === 'share' && figure.value === known.value) ||

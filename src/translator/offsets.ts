@@ -20,7 +20,10 @@ const parseMinutes = (length: string): number =>
     0,
   )
 
-/** Works out the rest of a total, such as "35m-15m" or "100%-97.5%". "10m-15m" has no rest, so it stays for its option to refuse. */
+/**
+ * Works out the rest of a total, such as "35m-15m" or "100%-97.5%". "10m-15m" has no rest, so it stays for its option
+ * to refuse.
+ */
 export function resolveRests(value: string): { value: string; sums: string[] } {
   const sums: string[] = []
   const resolved = value.replace(REST, (whole, total: string, part: string) => {
@@ -38,7 +41,7 @@ export function resolveRests(value: string): { value: string; sums: string[] } {
   return { value: withShares, sums }
 }
 
-/** The value with each offset as a time and a length of their own, which the guards can check. */
+/** Splits each offset in a value into a separate time and length, which the guards can check. */
 export const withOffsetsApart = (value: string): string =>
   value
     .replace(REST, '$1; $2')
@@ -49,14 +52,20 @@ export const withOffsetsApart = (value: string): string =>
       (whole, _day, _hour, _minute, sign, length) => `${whole.slice(0, whole.lastIndexOf(sign))}; ${length};`,
     )
 
-/** Works out "2026-11-13+7d". The call's reply shows the resulting day, so no sentence explains the sum. */
+/**
+ * Works out a day with an offset, such as "2026-11-13+7d". The call's reply shows the resulting day, so no sentence
+ * explains the sum.
+ */
 const withDaysAdded = (value: string): string =>
   value.replace(DAY_OFFSET, (whole, day: string, sign: string, length: string) => {
     const days = ((sign === '-' ? -1 : 1) * parseMinutes(length)) / 1440
     return isoDay(day)?.add({ days }).toString() ?? whole
   })
 
-/** The times that a value's offsets come to, and a sentence on how for each. What isn't a real day stays as it is, for its option to refuse. */
+/**
+ * Works out a value's offsets. Returns the new value, the resulting times, and a sentence that explains each sum. An
+ * offset from a day that doesn't exist stays as it is, for its option to refuse.
+ */
 export function resolveOffsets(
   value: string,
   { now, zone }: Clock,

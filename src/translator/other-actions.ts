@@ -13,14 +13,17 @@ import { lineName, lineText } from './record-text.ts'
 const LONGEST_ACTION = 160
 
 export interface OtherAction {
-  /** Such as "#3 action 1". */
+  /** The name by which a call refers to the action, such as "#3 action 1". */
   readonly name: string
   readonly text: string
-  /** Its line in the request. */
+  /** The action's line in the request to the model. */
   readonly printed: string
 }
 
-/** Those that the message has words of come first, then the writer's own, then the newest. Throws if the store fails. */
+/**
+ * Loads the open actions of other incidents. Those that share words with the message come first, then the writer's own,
+ * then the newest. Throws if the store fails.
+ */
 export async function loadOtherActions(
   message: string,
   review: Review,

@@ -30,7 +30,10 @@ function stampText({ time, later, until }: Stamp): string {
   return until ? `${start} to ${stampText(until)}` : start
 }
 
-/** Has the model pick a timeline's start, detection and end. Our parsers have already read its times. Undefined if the model fails. */
+/**
+ * Has the model pick a timeline's start, detection and end. Our parsers have already read the timeline's times. Returns
+ * undefined if the model fails.
+ */
 export async function pickLines(
   text: string,
   { entries, title }: Layout,
@@ -54,7 +57,7 @@ export async function pickLines(
   if (!picked) return undefined
   const lines = printPicks(picked)
   model.explain(`picked the lines for start;detected;end, counting from 0: ${lines}`)
-  /** The paste's own spelling, if it has the name and the field takes it. */
+  /** Returns a name as the paste spells it, if the paste has that name and the field accepts it. */
   const nameFor = (given: string, { kind }: FieldDeclaration): string | undefined => {
     const place = given.trim() ? findExactly(given.trim(), text) : undefined
     const spelling = place && text.slice(place.from, place.to)
@@ -64,7 +67,10 @@ export async function pickLines(
   return sloCall('paste', { text, lines, service, lead: nameFor(picked.lead, INCIDENT_FIELDS.lead) })
 }
 
-/** Searches the library with the model's queries, which are never shown, and has it pick the best passages. Undefined if it fails. */
+/**
+ * Searches the library with the model's queries, which are never shown, and has the model pick the best passages.
+ * Returns undefined if the model fails.
+ */
 export async function pickPassages(
   message: string,
   asked: readonly Call[],

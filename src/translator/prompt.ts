@@ -7,26 +7,32 @@ import { terms } from '../values/scan/words.ts'
 import { EXAMPLES, HINTS, RULES } from './instructions.ts'
 import { fitting } from './size.ts'
 
-/** A request has room to describe only the common forms. Any other is named, and described if a message seems to be about it. */
+/**
+ * A request has room to describe only the common forms. Any other form is only named, unless a message seems to be
+ * about it.
+ */
 const COMMON =
   /^(?:availability (?:table|observed|compose)|budget (?:left|burn)|concept answer|slo (?!cannot|prevent|join|start-review|export|report|discover|burns|freeze|catch-up|.*actions))/
 const isCommon = (id: string, { changes, stakes }: Form): boolean =>
   COMMON.test(id) && (!changes || stakes !== undefined)
-/** This holds for our instructions, which take fewer tokens than chat does. */
+/** This ratio holds for our instructions, which take fewer tokens than chat does. */
 const CHARACTERS_A_TOKEN = 3.2
 const MOST_FOUND = { forms: 3, tokens: 320 }
 
 export interface Catalogue {
-  /** By "command form". Button plumbing isn't among them. */
+  /** The forms, keyed by names such as "slo note". Forms that only a button or another form calls are left out. */
   readonly forms: ReadonlyMap<string, Form>
   readonly instructions: string
-  /** About how many tokens they take. */
+  /** About how many tokens the instructions take. */
   readonly tokens: number
-  /** Full descriptions of the forms that the instructions only name, if a text has their words. */
+  /** Returns the full descriptions of forms that match a text's words and that the instructions only name. */
   describe(text: string): readonly string[]
 }
 
-/** Strict schemas need every field, but a server that doesn't enforce one may leave out `said`, or give a number. */
+/**
+ * One argument of a call. Strict schemas need every field, but a server that doesn't enforce the schema may leave out
+ * `said`, or give a number as the value.
+ */
 const ARGUMENT = z.preprocess(
   (given: { value?: unknown; said?: unknown } | null) => ({
     ...given,
@@ -42,7 +48,10 @@ export const CALLS = z.object({
 })
 export type Calls = z.infer<typeof CALLS>
 
-/** @param seen the option descriptions that earlier calls have printed, which are left out. This call adds its own to the set. */
+/**
+ * Describes a form and its options in one line for the model.
+ * @param seen the option descriptions that were printed earlier, which are left out. New ones are added to the set.
+ */
 export function described(name: string, { about, options }: Form, seen = new Set<string>()): string {
   const once = (key: string, text: string): string[] => (seen.has(key) || !seen.add(key) || !text ? [] : [text])
   const listed = Object.entries(options).map(([option, { about: hint, kind, needed }]) => {

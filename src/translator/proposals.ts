@@ -7,7 +7,7 @@ import type { Proposal } from './sources.ts'
 
 export const callName = ({ command, form }: Call): string => `${command} ${form}`
 
-/** If the model gives an option twice, its values are joined. */
+/** Reads the calls of a model's reply. If the model gives an option twice, the values are joined. */
 export function parseProposals({ calls }: Calls): Proposal[] {
   return calls.map(({ call, args }) => {
     const [command = '', form = ''] = call.replace('/', '').trim().split(' ')

@@ -28,7 +28,10 @@ const QUANTITY_WORD =
   pair both twice once again doubl\w+ tripl\w+ percent all every\w* nobody none noon midday midnight o'?clock past now ago before
   after later earlier sooner secs? seconds mins? minutes? h(?:ou)?rs? days? weeks? fortnight months? years?`)
 
-/** The message's own words for a quote. Pieces are joined by "|". Undefined unless all of them are there. */
+/**
+ * Finds a model's quote in the message, and returns the message's own words. A quote may have pieces with "|" between
+ * them. Returns undefined unless the message has them all.
+ */
 export function findQuote(quote: string, message: string): string | undefined {
   const pieces = quote.split(/\||…|\.{3}/).flatMap((each) => each.trim() || [])
   const found = pieces.map((piece) => findExactly(piece, message))
@@ -47,7 +50,8 @@ function mayBeSameDay(one: Figure, other: Figure): boolean {
 }
 
 /**
- * Whether a quote may mean a figure: it has words that our parsers can't read, and they read nothing else of that kind in it.
+ * Whether a quote may mean a figure. It may if it has words that our parsers can't read, and the parsers find no other
+ * figure of that kind in it.
  * @param whole all figures of the value
  */
 export function mayMean(quote: string, figure: Figure, whole: readonly Figure[], clock: Clock): boolean {
@@ -67,7 +71,10 @@ export function mayMean(quote: string, figure: Figure, whole: readonly Figure[],
   return DAY_WORD.test(blanked(quote, others)) && rivals.every((rival) => mayBeSameDay(rival, figure))
 }
 
-/** Whether it's any day but today or yesterday. A wrong day moves an incident to another window, which is easy to overlook. */
+/**
+ * Whether a figure is a day other than today or yesterday. A wrong day moves an incident to another window, which is
+ * easy to overlook.
+ */
 export function isFarDay({ kind, value }: Figure, clock: Clock): boolean {
   const today = todayOf(clock)
   return kind === 'day' && ![today, today.subtract({ days: 1 })].some((day) => day.toString() === value)

@@ -14,7 +14,7 @@ import { sizeOf } from './size.ts'
 
 const joined = (parts: readonly unknown[]): string => parts.filter(Boolean).join(', ')
 
-/** Prints a time with its day, unless that's the day of `after`. */
+/** Prints a time with its day, unless `after` falls on the same day. */
 function timeText(at: Ms, { zone }: Clock, after?: Ms): string {
   const text = dateTimeText(at, zone)
   return after !== undefined && text.startsWith(dateTimeText(after, zone).slice(0, 10)) ? text.slice(11) : text
@@ -93,7 +93,10 @@ export function lineText(line: ReviewLine, { incidents, clock }: Review): string
   return `${lineName(line)}${details && ` (${details})`}: ${text.replace(/\s+/g, ' ')}`
 }
 
-/** All lines in full. If they take more than `room` tokens, the timeline's oldest go first, and open actions last. */
+/**
+ * Prints a review's lines in full. If they take more than `room` tokens, the oldest timeline lines are dropped first,
+ * and open actions last.
+ */
 export function linesWithin(review: Review, room: number): string[] {
   const worth = ({ kind, done }: ReviewLine): number => (kind === 'timeline' ? 0 : kind === 'action' && !done ? 2 : 1)
   const byWorth = review.lines.toSorted(

@@ -2,21 +2,24 @@
 
 import { replaceMentions } from '../format/mentions.ts'
 
-/** What a context keeps free for the calls that a message is translated into. */
+/** The tokens that a context keeps free for the calls that a message is translated into. */
 export const REPLY_TOKENS = 1692
 /** The most that a request takes if it's to fit the smallest context. */
 export const MOST_TOKENS = 8192 - REPLY_TOKENS
 
-/** Some tokenizers make a token of each digit, and other scripts take more tokens as they take more bytes. */
+/**
+ * Estimates the tokens of a line. Some tokenizers make a token of each digit, and non-Latin scripts take more tokens as
+ * they take more bytes.
+ */
 function estimateTokens(line: string): number {
   const sent = replaceMentions(line, () => '@1')
   return 1 + Buffer.byteLength(sent) / 3.4 + (sent.match(/\d/g)?.length ?? 0) * 0.7
 }
 
-/** In tokens, a little on the high side. */
+/** Estimates the tokens of several lines, a little on the high side. */
 export const sizeOf = (lines: readonly string[]): number => lines.reduce((sum, line) => sum + estimateTokens(line), 0)
 
-/** As many lines from the start as fit into so many tokens. */
+/** Returns as many lines from the start as fit into `room` tokens. */
 export function fitting(lines: readonly string[], room: number): string[] {
   let used = 0
   return lines.filter((line) => {

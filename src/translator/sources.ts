@@ -14,7 +14,7 @@ import { stemsIn } from './words.ts'
 
 /** A call as the model wrote it. */
 export interface Proposal extends Call {
-  /** For each option, the words of the message that it says the value comes from. */
+  /** For each option, the words of the message that the model quotes as the source of the value. */
   readonly quotedWords: Raw
 }
 
@@ -30,7 +30,7 @@ export interface State {
   readonly lines: ReadonlyMap<string, string>
   /** The texts that the open question would keep. */
   readonly offered: readonly string[]
-  /** The calls for which Nines is waiting for this writer's yes. */
+  /** The calls that Nines has asked this writer to confirm. */
   readonly awaited: readonly Call[]
   /** The review's clock, and the writer's. */
   readonly clocks: readonly [Clock, Clock]
@@ -48,7 +48,10 @@ export interface Sources extends State {
   readonly inMessages: { readonly figures: readonly Figure[]; readonly words: ReadonlySet<string> }
 }
 
-/** @param words further words that a call may use, such as a mention of the asker for "I" */
+/**
+ * Collects the figures and words that a model's calls may use.
+ * @param words further words that a call may use, such as a mention of the asker for "I"
+ */
 export function collectSources(message: string, state: State, words: string): Sources {
   const [clock] = state.clocks
   return {
@@ -77,7 +80,7 @@ export const isInLastExchange = (figure: Figure, { exchangeFigures }: Sources): 
 export const isInEarlierMessages = (figure: Figure, { inMessages }: Sources): boolean =>
   inMessages.figures.some((each) => matchesStateFigure(figure, each))
 
-/** Whether our parsers find the figure in the message or the record, or it goes without saying. */
+/** Whether our parsers find the figure in the message or the record, or the figure goes without saying. */
 export const isVerified = (figure: Figure, option: string, sources: Sources): boolean =>
   isInMessage(figure, sources) || isInRecord(figure, sources) || isImplied(figure, option, sources.clocks)
 

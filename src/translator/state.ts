@@ -1,7 +1,7 @@
 // What the model is told with a message: the time, the channel's SLOs and incidents, the whole review, and what Nines did and asked last.
 //
-// It's only what the asker may read in this channel. The calls that come of it write without a press, so it never has what was overheard
-// or pasted, the words of people who may not write, or Nines' own replies, which may repeat any of those.
+// The model only gets what the asker may read in this channel. Its calls write without a press, so it never gets what
+// was overheard or pasted, the words of people who may not write, or Nines' own replies, which may repeat any of those.
 
 import { type Call, partsOf } from '../declarations/call.ts'
 import { findForm, isCalculation } from '../declarations/command.ts'
@@ -33,7 +33,7 @@ const MOST = { note: 60, call: 200, slos: 8, incidents: 5 }
 const ROOM = { head: 500, question: 400, others: 200, messages: 1000 }
 const RECENT_MS = 120 * DAY_MS
 const NAMES_TIMEOUT_MS = 1000
-/** The open actions of other incidents get this share of the room, up to so many tokens. */
+/** The open actions of other incidents get this share of the room, up to `most` tokens. */
 const ACTIONS_ROOM = { share: 0.15, most: 600 }
 const OTHER_ACTIONS = 'Open actions of other incidents. To change one, give "slo line" its name and incident too:'
 const EARLIER = 'Earlier messages to Nines:'
@@ -61,7 +61,10 @@ function visibleQuestion(context: Context): OpenQuestion | undefined {
 const offeredCalls = (question: OpenQuestion | undefined): readonly Call[] =>
   !question || question.isOfModel ? [] : answersTo(question).flatMap(partsOf)
 
-/** Only their names, since they may come from words that were overheard. */
+/**
+ * Tells the model which calls wait for the answer. It only gets their names, since their values may come from words
+ * that were overheard.
+ */
 function heldUpLines({ heldUp = [] }: Partial<OpenQuestion> = {}): string[] {
   const names = heldUp.map(({ call: { command, form, raw } }) => [command, form, raw.kind].join(' ').trim())
   return names.length > 0 ? [`After the answer Nines goes on by itself, so don't repeat: ${names.join('; ')}`] : []
@@ -83,7 +86,10 @@ function questionLines(question: OpenQuestion | undefined, clock: Clock): string
   return [`${asked} to choose from`, ...question.choices.map(({ label, call }) => `${label || '-'}: ${shown(call)}`)]
 }
 
-/** "Give Travis's action to Mo" is about a person whom the model only knows by number. Only names that somebody typed are sent. */
+/**
+ * Tells the model which numbered person a typed name may mean, as in "Give Travis's action to Mo". Only names that
+ * somebody typed are sent.
+ */
 export async function peopleLines(text: string, { asker }: Context): Promise<string[]> {
   const others = mentionsIn(text).filter((id) => id !== asker.person)
   const fetched = others.length > 0 ? asker.names?.(others) : undefined
@@ -96,7 +102,7 @@ export async function peopleLines(text: string, { asker }: Context): Promise<str
   return typed.length > 0 ? [`People: ${typed.join(', ')}`] : []
 }
 
-/** What the model can't see or do here, since its choice of calls depends on that. */
+/** Tells the model what it can't see or do here, since its choice of calls depends on that. */
 function limitLines({ asker, overhears, model }: Context): string[] {
   if (!model?.mayWrite) return ['Here "slo ask" only quotes lines, so prefer any other call that fits.']
   const hasOthers = (overhears && asker.recent !== undefined) || asker.repliedTo !== undefined
@@ -132,9 +138,9 @@ async function loadChannel(message: string, review: Review, scene: Scene) {
 }
 
 /**
- * The text of a request, and what the guards need to know of it. Throws if the store fails.
+ * Builds the text of a request, and the state that the guards check the reply against. Throws if the store fails.
  * @param found descriptions of calls that may fit the message
- * @param most tokens for all of it. The review's lines get what the rest leaves.
+ * @param most the tokens that the whole text may take. The review's lines get what the other parts leave.
  */
 export async function loadState(
   message: string,
@@ -150,7 +156,7 @@ export async function loadState(
   const term = thread.term?.ids.flatMap((id) => context.library.entry(id)?.title ?? []) ?? []
   const asked = `Message from ${mention(context.asker.person)}:\n${message}`
   let room = most - sizeOf([asked, ...clockLines(clocks)])
-  /** The parts take their room in the order of how much they matter. */
+  /** Keeps the lines that fit, and deducts them from the room. The parts that matter most are taken first. */
   const take = (lines: readonly string[], limit = room): string[] => {
     const kept = fitting(lines, Math.min(limit, room))
     room -= sizeOf(kept)
@@ -202,8 +208,9 @@ export const callText = ({ command, form, raw }: Call): string =>
   [`${command} ${form}`, ...Object.entries(raw).map(([name, value]) => `${name}=${JSON.stringify(value)}`)].join(' ')
 
 /**
- * A call as its thread keeps it for the next request. A value that may hold somebody's words is left out, because those are only
- * kept in their message, where they can be deleted.
+ * Prints a call as its thread keeps it for the next request, or returns undefined for a fixed reply or a call that only
+ * buttons make. A value that may hold somebody's words is left out, because those words are only kept in their message,
+ * where they can be deleted.
  */
 export function remember(call: Call, context: Context): string | undefined {
   const form = findForm(context.commands, call)

@@ -14,7 +14,10 @@ export const hasShare = (text: string): boolean => findMentions(text).some((each
 const givesOutage = ({ call: { command, form, raw }, ask }: Candidate): boolean =>
   command === 'slo' && ['tell', 'log', 'edit'].includes(form) && (raw.phases ?? raw.when) !== undefined && !ask
 
-/** Undefined if the calls give no outage that counts at once. */
+/**
+ * Adds the call that keeps a timeline's lines to the model's calls. Returns undefined if those calls give no outage
+ * that counts without a question.
+ */
 export function withTimelineKept(
   { candidates }: Translation,
   message: string,
@@ -27,7 +30,8 @@ export function withTimelineKept(
   const labelled = text.split('\n').flatMap((line) => (stampsIn(line).length === 0 ? linesToKeep(line) : []))
   const isKeptByPaste = ({ call: { form, raw } }: Candidate): boolean =>
     form === 'note' && (raw.kind === 'timeline' || labelled.some((line) => line.text.includes(raw.text ?? '')))
-  // The paste comes after the outage, or it would add a full outage of its own. It keeps every time, so none was ignored.
+  // The paste comes after the outage, or it would add a full outage of its own. The paste keeps all the times, so none
+  // is reported as ignored.
   const all = candidates.toSpliced(after, 0, { call: sloCall('paste', { text }) })
   return {
     candidates: all.filter((each) => !isKeptByPaste(each)).map((each) => ({ ...each, unread: ignoredShares(each) })),

@@ -21,7 +21,7 @@ import { callText, loadState } from './state.ts'
 import { hasShare, withTimelineKept } from './timeline.ts'
 import { stemsIn } from './words.ts'
 
-/** The most calls in one reply. Only `others` of them may be something else than a line of a review. */
+/** The most calls in one reply. Only `others` of them may do anything but add or change a line of a review. */
 const MOST_CALLS = { all: 24, others: 6 }
 /** Tokens that a first request leaves free, so that a repair can follow it. */
 const REPAIR_TOKENS = 300
@@ -39,13 +39,16 @@ interface Reading {
   readonly isPasted: boolean
 }
 
-/** A call that can be made, or what's wrong with it. It has both if the fault can become a question back. */
+/** A call that can be made, or what's wrong with the call. Both are set if the fault can become a question back. */
 interface Checked {
   readonly candidate?: Candidate
   readonly fault?: string
 }
 
-/** Asks before the call is made. The question shows all of it. */
+/**
+ * Attaches a question that shows the whole call and has to be answered before the call is made. Returns a fault if a
+ * value can't be read.
+ */
 async function askFirst(
   call: Call,
   form: Form,
@@ -57,7 +60,7 @@ async function askFirst(
   try {
     const raw = await pinRaw(form.options, call.raw, context)
     readArgs(form.options, raw, context)
-    // The outage that it changes may come from an earlier call of the same message.
+    // The outage that the call changes may come from an earlier call of the same message.
     const effect = await form.effect?.(raw, context).catch((error: unknown) => {
       if (!(error instanceof Refusal && lead) || form.schedules) throw error
     })
@@ -68,14 +71,14 @@ async function askFirst(
     if (!(error instanceof Refusal)) throw error
     const { code, message, example, likely, option = '' } = error
     if (!mayLackValue || (code !== 'missing' && code !== 'which')) return { fault: message }
-    // The question shows the rest of the call, so its answer is the press.
+    // The question shows the rest of the call, so giving the missing value also confirms the call.
     const question = `${lead} ${message} Then I'll run ${typedLine(withArguments(call, { [option]: '' }))}.`.trim()
     const ask = new Refusal(code, question, example, likely, option)
     return { fault: call.raw[option]?.startsWith(UNSAID) ? '' : message, candidate: { call, ask } }
   }
 }
 
-/** The call of the open question that a proposal repeats, if the message says yes to it. */
+/** Returns the open question's call if the proposal repeats that call and the message says yes. */
 async function agreedTo(proposal: Proposal, form: Form | undefined, reading: Reading): Promise<Call | undefined> {
   const { sources, scene, isPasted } = reading
   const awaited = sources.awaited.filter((call) => callName(call) === callName(proposal))
@@ -89,6 +92,7 @@ async function agreedTo(proposal: Proposal, form: Form | undefined, reading: Rea
   return awaited.find((call) => spellings.some((each) => isDeepStrictEqual(each, defined(call.raw))))
 }
 
+/** Runs the guards on one proposal. The result passes, needs a confirmation or a value first, or is a fault. */
 async function checkCall(proposal: Proposal, form: Form | undefined, reading: Reading): Promise<Checked> {
   const agreed = await agreedTo(proposal, form, reading)
   if (agreed) return { candidate: { call: agreed, isCommand: true } }
@@ -96,7 +100,8 @@ async function checkCall(proposal: Proposal, form: Form | undefined, reading: Re
   const { call, faults, readings, doubts } = check(proposal, form, reading.sources)
   const fault = Object.values(faults).join('. ')
   const isGuarded = needsPress(proposal, form, reading.isPasted)
-  // What needs a press has to be whole, because the answer to a question back would be written without one.
+  // A call that needs confirming has to be complete, because the answer to a question back would be written without a
+  // confirmation.
   if (fault && (isGuarded || Object.keys(faults).some((name) => !Object.hasOwn(form.options, name)))) return { fault }
   const open = withArguments(call, Object.fromEntries(Object.keys(faults).map((name) => [name, UNSAID])))
   if (!isGuarded && doubts.length === 0) return { fault, candidate: { call: open, readings } }
@@ -129,7 +134,10 @@ function withNumbers(
   }))
 }
 
-/** "In Pacific time" is a wish for a draft, so it mustn't set the review's zone too. */
+/**
+ * Whether a change only repeats a wish for a draft. "In Pacific time" is such a wish, so it mustn't set the review's
+ * zone too.
+ */
 function isPartOfWish(proposal: Proposal, all: readonly Proposal[], forms: Catalogue['forms']): boolean {
   const wishes = all.flatMap((each) => (callName(each) === 'slo write' && each.raw.wish?.toLowerCase()) || [])
   const quotes = [proposal.raw.text ?? [], Object.values(proposal.quotedWords)]
@@ -139,7 +147,10 @@ function isPartOfWish(proposal: Proposal, all: readonly Proposal[], forms: Catal
   return forms.get(callName(proposal))?.changes === true && quotes.length > 0 && quotes.every(isWished)
 }
 
-/** The call gets the whole message as its question, because the model may have shortened or reworded it. Its terms are only searched for. */
+/**
+ * Builds the `slo ask` call with the whole message as its question, because the model may have shortened or reworded
+ * the message. The model's terms are only used to search the library.
+ */
 function askCall(ask: Call, terms: readonly Call[], { sources, model }: Reading): Call {
   const { incident, name, lines, term } = ask.raw
   const searches = [term, ...terms.map(({ raw }) => Object.values(raw).join(' '))].filter(Boolean)
@@ -153,14 +164,17 @@ function askCall(ask: Call, terms: readonly Call[], { sources, model }: Reading)
   })
 }
 
-/** One reply of the model, and what led to it. */
+/** One reply of the model, and the turns that led to that reply. */
 interface Round {
   /** The conversation with the model so far. More than one turn means that this reply is the repair. */
   readonly turns: readonly string[]
   readonly reply: Calls
 }
 
-/** The turns of a request to repair a call. Undefined if the message has had its repair, or there's no room for one. */
+/**
+ * Builds the turns of a request to repair a call. Returns undefined if the message has had its one repair, or the
+ * request wouldn't fit.
+ */
 function repairTurns(
   { turns, reply }: Round,
   call: Call,
@@ -181,7 +195,10 @@ function repairTurns(
   return [...before, request.join('\n')]
 }
 
-/** The proposals as candidates, or the turns of a repair if one is at fault. Undefined if the guards stop the whole reply. */
+/**
+ * Checks all proposals. Returns them as candidates, or the turns of a repair request if one is at fault. Returns
+ * undefined if the guards stop the whole reply.
+ */
 async function checkAll(
   proposals: readonly Proposal[],
   round: Round,
@@ -194,7 +211,7 @@ async function checkAll(
   for (const proposal of proposals) {
     const form = forms.get(callName(proposal))
     const { fault, candidate } = await checkCall(proposal, form, reading)
-    // The model can make such a call itself while it answers, so it's not worth a repair or a question.
+    // While it answers, the model can make a read-only call itself, so a faulty one isn't worth a repair or a question.
     const isLookup = isAnswered && !form?.changes && !form?.waits
     if (isLookup && (fault || candidate?.ask)) continue
     const repair = fault && repairTurns(round, proposal, fault, 'Give all calls again.', reading)
@@ -224,7 +241,10 @@ function areTooMany(proposals: readonly Proposal[]): boolean {
   return proposals.length > MOST_CALLS.all || besidesLines.length > MOST_CALLS.others
 }
 
-/** @param isWanted which of the reply's calls to make */
+/**
+ * Asks the model for calls, and checks them. Returns undefined if the model fails or the guards stop its reply.
+ * @param isWanted which of the reply's calls to make
+ */
 async function requestCalls(
   turns: readonly string[],
   reading: Reading,
@@ -253,7 +273,7 @@ async function requestCalls(
   if (needsPassages && !passages) return undefined
   const answers = [passages, ask && askCall(ask, terms, reading)].flatMap((call) => (call ? { call } : []))
   const candidates = [...withNumbers(checked.passed, others, reading, isAnswered), ...answers]
-  // What takes long comes last, because the thread's next messages don't wait for it.
+  // Slow calls come last, because the thread's next messages don't wait for them.
   const waits = ({ call }: Candidate): number => Number(forms.get(callName(call))?.waits ?? false)
   return {
     candidates: candidates.sort((a, b) => waits(a) - waits(b)),
@@ -266,7 +286,7 @@ function stopped(reason: string, model: Model): undefined {
   model.overrule('guards')
 }
 
-/** In tokens, what a request has left for the message and the state. */
+/** Returns the tokens that a request has left for the message and the state. */
 const roomFor = ({ context }: Scene, model: Model): number =>
   model.contextTokens - REPLY_TOKENS - catalogueOf(context.commands).tokens - REPAIR_TOKENS
 
@@ -282,7 +302,10 @@ async function readMessage(
   return requestCalls([text], { model, scene, sources, isPasted: isPasted || hasForeignText(message) })
 }
 
-/** Undefined if the built-in reader has to answer. Throws if the store fails. */
+/**
+ * Translates a message into calls. Returns undefined if the built-in reader has to answer, and throws if the store
+ * fails.
+ */
 export async function translate(
   message: string,
   scene: Scene,

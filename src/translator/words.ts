@@ -29,7 +29,9 @@ function locate(text: string, message: string): Place | undefined {
   return found.sort((a, b) => Number(b.opens) - Number(a.opens) || a.to - a.from - (b.to - b.from))[0]
 }
 
-/** Where a text stands letter for letter, and not inside a word. */
+/**
+ * Finds where the message has a text letter for letter, ignoring case and spacing. A match inside a word doesn't count.
+ */
 export function findExactly(text: string, message: string): Place | undefined {
   const pattern = text.split(/\s+/).map(RegExp.escape).join('\\s+')
   const found = new RegExp(`(?<![\\p{L}\\p{N}'’])${pattern}(?![\\p{L}\\p{N}'’])`, 'iu').exec(message)

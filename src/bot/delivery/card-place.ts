@@ -1,4 +1,4 @@
-// Decides whether a turn needs its review's card, where that card stands, and what the reply can leave to it.
+// Decides whether a turn needs its review's card, where the card is posted, and what the reply can leave to the card.
 
 import type { Asker } from '../../declarations/context.ts'
 import type { Card } from '../../declarations/reply.ts'
@@ -13,32 +13,38 @@ export const roomOf = ({ channel, place, thread = '' }: Asker): string => (chann
 /** Whether the asker is in the thread that begins with this card. Such a thread has the card's id. */
 export const isUnder = ({ ref }: ReviewCard, asker: Asker): boolean => ref?.split('/')[1] === roomOf(asker)
 
-/** The turn's card, if everybody should see it. A review that is neither logged nor in a thread couldn't be found again, so it gets none. */
+/**
+ * Returns the turn's card, if everybody should see it. A review that is neither logged nor in a thread couldn't be
+ * found again, so it gets no card.
+ */
 export function wantedCard({ card, writes, outcome }: Answered, isMessage: boolean, asker: Asker): Card | undefined {
   if (!card || asker.readOnly || !(asker.conversation || card.incidents[0])) return undefined
   const isPublic = card.again ? isMessage : writes || outcome.to === 'place'
   return isPublic ? card : undefined
 }
 
-/** Of a review's cards, the one in the asker's conversation, or else the last that they may read. */
+/** Picks the review's card in the asker's conversation, or else the last of its cards that the asker may read. */
 export function cardFor(asker: Asker, cards: readonly ReviewCard[]): ReviewCard | undefined {
   const readable = cards.filter((each) => mayRead(audienceOf(asker), each))
   return readable.find(({ thread }) => thread === asker.conversation?.id) ?? readable.at(-1)
 }
 
-/** A card that commands have put into the channel moves to the first thread that takes its review up. */
+/**
+ * Whether a card that commands posted in the channel should move. It moves to the first thread that continues its
+ * review.
+ */
 export function movesToThread(card: ReviewCard | undefined, asker: Asker): boolean {
   if (card?.thread !== null || asker.conversation === undefined) return false
   return (asker.direct || roomOf(asker) !== '') && !isUnder(card, asker)
 }
 
-/** Whether the asker sees the card from where they are. One that doesn't exist yet will be posted there. */
+/** Whether the asker sees the card from where they are. A card that doesn't exist yet will be posted there. */
 export function isInSight(card: ReviewCard | undefined, asker: Asker): boolean {
   if (!card || card.room === roomOf(asker) || isUnder(card, asker)) return true
   return card.room === '' && card.thread === (asker.conversation?.id ?? null)
 }
 
-/** What a reply needn't show, because the card does. */
+/** Works out what a reply can leave out because the card already shows it. */
 export function shownByCard(
   card: Card,
   existing: ReviewCard | undefined,

@@ -1,7 +1,7 @@
 // Posts the card of a review after its reply, and edits it after every change.
 //
 // A change only marks the card in the store. Whoever then claims it renders it from what is stored by then, so the last change always
-// shows, whichever replica made it. What a replica leaves undone, the next tick of any replica does.
+// shows, whichever replica made it. If a replica leaves an update undone, the next tick of any replica finishes it.
 
 import { hash } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -29,7 +29,7 @@ export interface CardOptions {
 
 interface Parts extends CardOptions {
   store(): Promise<Store>
-  /** Makes a call in the asker's thread, and keeps nothing but its buttons. */
+  /** Makes a call in the asker's thread, and stores nothing but the reply's buttons. */
   render(call: Call, asker: Asker, finish?: (reply: Reply, context: Context) => Reply): Promise<Reply>
   onProblem(error: Error): void
 }
@@ -53,12 +53,15 @@ export interface Cards {
 /** For this long only the replica that changed a card updates it, so that the card comes after the reply. */
 const OWN_MS = 15_000
 const RETRY_MS = 30_000
-/** A new target or another incident changes the budget on other cards too. This many are edited at once, and the rest by a tick. */
+/**
+ * A new target or another incident changes the budget on other cards too. This many cards are edited at once, and a
+ * tick edits the rest.
+ */
 const RECENT = 5
 const BATCH = 20
 /** How many cards are searched for a person's recent reviews. Each channel among them costs a request to the platform. */
 const LOOKED_AT = 30
-/** What `shown` begins with while a card waits to be posted again. */
+/** A card's `shown` column begins with this prefix while the card waits to be posted again. */
 const MOVED = 'moved '
 
 const dueTime = ({ now }: Asker): Ms => now.epochMilliseconds + OWN_MS
@@ -81,7 +84,7 @@ const columnsFor = (card: Card, before = '') => ({
 })
 
 export function createCards({ store, poster, settleMs, render, onProblem }: Parts): Cards {
-  /** Reports an error, and goes on with a stand-in. */
+  /** Makes an error handler that reports the error and returns a fallback value. */
   const failed =
     <T>(standIn: T) =>
     (error: Error): T => {
@@ -111,6 +114,9 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     }
   }
 
+  /**
+   * Edits the card's message. Posts a new message if the card is new, has moved, or was deleted and is wanted again.
+   */
   async function send(row: ReviewCard, reply: Reply): Promise<Posted> {
     const { workspace, place, id, room, thread, ref, shown, isWanted } = row
     const isMoved = shown?.startsWith(MOVED)
@@ -125,6 +131,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     return posted.outcome === 'unknown' && !poster.repeatable?.(workspace) ? { ...posted, outcome: 'refused' } : posted
   }
 
+  /** Renders a card and sends it if it looks different now. Returns the columns to update in the card's row. */
   async function show(row: ReviewCard, now: Temporal.Instant): Promise<Partial<ReviewCard>> {
     const reply = await renderCard(row, now)
     if (!reply) return {}
@@ -138,7 +145,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     return { dueAt: now.epochMilliseconds + (sent.outcome === 'later' ? sent.seconds * 1000 : RETRY_MS) }
   }
 
-  /** Resolves to whether it has posted or edited the card. */
+  /** Claims a card and brings it up to date. Resolves to whether the card was posted or edited. */
   async function update(key: CardKey, now: Temporal.Instant): Promise<boolean> {
     const { reviewCards } = await store()
     const row = await reviewCards.claim(key, now.epochMilliseconds)
@@ -180,7 +187,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
         claimedAt: null,
         at,
       })
-    // A card that commands have put into the channel stays where it is if mentions there go on with it.
+    // A card that commands posted in the channel stays there if mentions in the channel continue its review.
     const adopts =
       existing?.thread === null && (existing.room === where.room || isUnder(existing, asker)) && !asker.direct
     const { names, ...rest } = columnsFor(card, existing?.names)
@@ -198,7 +205,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     return key
   }
 
-  /** The reply with the card under it, if the bot can't post a card here by itself. */
+  /** Appends the card to the reply if the bot can't post a card here by itself. Otherwise it returns undefined. */
   async function withCardInline(outcome: Outcome, card: Card, asker: Asker): Promise<Outcome | undefined> {
     const barred = !asker.isGuest && (await asker.barred?.())
     if (!asker.isGuest && !barred) return undefined

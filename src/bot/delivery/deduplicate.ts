@@ -12,14 +12,20 @@ export interface Claims {
   claim(key: string, now: Temporal.Instant): boolean | Promise<boolean>
 }
 
-/** Claims in memory, which a restart forgets. An hour is enough, because platforms repeat a delivery within minutes. */
+/**
+ * Keeps claims in memory, so a restart forgets them. An hour is enough, because platforms repeat a delivery within
+ * minutes.
+ */
 export const createClaims = (): { claim(key: string): boolean } => ({ claim: createFirstSeen(100_000, CLAIMED_MS) })
 
 /** Stands in for the workspace, which isn't known yet when a delivery is claimed. */
 const DELIVERIES = 'deliveries'
 const PATIENCE_MS = 300
 
-/** Claims that are also stored until they expire, so they hold across replicas and restarts. If the store is slow, memory alone decides. */
+/**
+ * Keeps claims in memory and in the store until they expire, so they hold across replicas and restarts. If the store is
+ * slow, memory alone decides.
+ */
 export function createSharedClaims(
   store: () => Promise<Pick<Store, 'claims'>>,
   onProblem: (error: unknown) => void,

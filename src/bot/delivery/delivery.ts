@@ -1,4 +1,4 @@
-// Decides who sees a reply. The same on every platform.
+// Decides who sees a reply, in the same way on every platform.
 
 import type { Press } from '../../declarations/buttons.ts'
 import type { Call } from '../../declarations/call.ts'
@@ -22,7 +22,7 @@ import type { Input, Meaning } from '../pipeline/read/input.ts'
 
 /** A reply and where it goes. */
 export interface Outcome {
-  /** `asker` is seen by nobody else. `place` is where it was asked, in the thread. */
+  /** `asker` means that only the asker sees the reply. `place` posts it in the channel or thread where they asked. */
   readonly to: 'asker' | 'place'
   /**
    * `replace` and `retract` replace or remove the message whose button was pressed. `share` posts the reply for everybody, and removes
@@ -32,29 +32,32 @@ export interface Outcome {
   readonly reply: Reply
   /** The field of a submitted form whose value can't be used, and why. Some platforms show that beside the field. */
   readonly wrong?: { readonly field: string; readonly message: string }
-  /** To be called once the reply is out. Resolves to whether the review's card was sent, and never rejects. */
+  /**
+   * The adapter calls this once the reply is sent. It resolves to whether the review's card was sent, and never
+   * rejects.
+   */
   readonly updateCards?: () => Promise<boolean>
-  /** The reply is the card, so it's only sent if the card isn't. */
+  /** The reply is itself the review's card, so it's only sent if `updateCards` didn't send the card. */
   readonly isCard?: true
   /** What the message meant, so that an edit that means the same isn't answered again. */
   readonly meaning?: Meaning
-  /** It has changed something. */
+  /** Whether the input has changed stored data. */
   readonly writes?: boolean
   /** Who changed something by a button or a form, which a chat doesn't show by itself. */
   readonly by?: string
   /** The labels of the buttons that the review's card has too. */
   readonly onCard?: readonly string[]
-  /** The card shows this change, and it neither alters what was spent nor removes anything. */
+  /** The card shows this change, and the change neither alters the budget spent nor removes anything. */
   readonly isMinor?: boolean
   /** The reply asks something, and has nothing else that is worth keeping. */
   readonly isQuestion?: boolean
-  /** It has undone a change, so the other buttons of its message no longer apply. */
+  /** The input has undone a change, so the other buttons of the pressed message no longer apply. */
   readonly isUndo?: boolean
-  /** Its button works again and again, like the one in the greeting that starts a review. */
+  /** The pressed button stays because it can be used again, like the greeting's button that starts a review. */
   readonly keepsButton?: boolean
   /** The asker said no to a question. */
   readonly isDropped?: boolean
-  /** Keys of the question that the reply asks, and of the one that the message has answered in words. */
+  /** `asks` identifies the question that the reply asks, and `answers` the question that the input has answered. */
   readonly asks?: string | undefined
   readonly answers?: string | undefined
 }
@@ -95,7 +98,7 @@ export function deliver(
   return privately(input, share ? { ...visible, blocks: withButton(visible.blocks, share) } : visible)
 }
 
-/** Private replies that hold nothing personal, so they can be shown in public. */
+/** Private replies of these types hold nothing personal, so they can be shown in public. */
 export const NOT_PERSONAL: ReadonlySet<string> = new Set(['refusal', 'bug', 'quiet', 'cannot'])
 
 /**
@@ -133,7 +136,10 @@ function withButton(blocks: readonly Block[], button: Button): readonly Block[] 
   return blocks.with(at, { kind: 'buttons', buttons: [...row.buttons, button] })
 }
 
-/** Leads with the verdict on a figure to check. Adds a line on what was taken from earlier messages, and on what played no part. */
+/**
+ * Starts a reply with the verdict on a figure that the asker wanted checked. Also adds a line on which values came from
+ * earlier messages, and which were ignored.
+ */
 export function noted(reply: Reply, { carried = [], unread = [], claims = [] }: Candidate): Reply {
   const verdict = checked(claims, reply.answer)
   const ignored = unread.filter((word) => word !== verdict?.claim.text)
@@ -144,7 +150,7 @@ export function noted(reply: Reply, { carried = [], unread = [], claims = [] }: 
   if (note === '' && !verdict) return reply
   const [first, ...rest] = reply.blocks
   const lead = verdict ? `${verdict.sentence} ` : ''
-  // The text of a receipt is drawn anew if the message has more calls.
+  // A receipt's text is rendered again if the message has more calls, so the note gets a separate line.
   if (reply.receipts?.length) return withLine(reply, `${lead}${note}`.trim())
   const blocks =
     first?.kind === 'text'
@@ -153,7 +159,7 @@ export function noted(reply: Reply, { carried = [], unread = [], claims = [] }: 
   return { ...reply, blocks }
 }
 
-/** Says which part of the message is still undone, with its button before all others. */
+/** Adds a question about the part of the message that is still undone, and a button that does that part. */
 export function withAlso(reply: Reply, { also }: Candidate, toButton: MakeButton): Reply {
   if (!also) return reply
   const { question, label, call } = also
@@ -170,7 +176,7 @@ export const privately = (input: Input, reply: Reply): Outcome => ({
   reply,
 })
 
-/** Tells the asker that the bot may not post here. It includes the answer, unless they have that already. */
+/** Tells the asker that the bot may not post here. The notice includes the answer, unless they have it already. */
 export function notAllowedToPost(answer?: Reply): Reply {
   const rest = answer ? 'so only you can see this.' : 'so nothing was shared.'
   return {

@@ -16,7 +16,7 @@ export const TOO_LARGE = "it's over 5 MB"
 export const NOT_TEXT = 'I can only read text files'
 const ELSEWHERE = "it's stored somewhere else. Upload the file itself"
 const WEB_PAGE = "it's a web page or a canvas. Paste its text"
-/** The problems of pictures and documents, which often come with a question that doesn't need them. */
+/** Pictures and documents have these problems. Such files often come with a question that doesn't need them. */
 export const NO_DATA: readonly string[] = [NOT_TEXT, ELSEWHERE, WEB_PAGE]
 const FAILED = "I couldn't download it. Send it again, or paste its text"
 const TIMEOUT_MS = 20_000
@@ -51,7 +51,7 @@ export function decodeFile(name: string, bytes: Uint8Array): SentFile {
   return text.trim() === '' ? { name, problem: "it's empty" } : { name, text }
 }
 
-/** Reads no further than just past the limit, whatever size was announced. */
+/** Reads and decodes a file. It stops just past the size limit, whatever size was announced. */
 export async function readStream(name: string, stream: AsyncIterable<Uint8Array>): Promise<SentFile> {
   const chunks: Uint8Array[] = []
   let size = 0
@@ -75,11 +75,14 @@ interface Linked {
   readonly name: string
   readonly size: number
   readonly url: string
-  /** The platform says that it's one of its own documents, or HTML. */
+  /** The platform says that the file is one of the platform's own documents, or HTML. */
   readonly isPage?: boolean
 }
 
-/** Never rejects. Follows redirects only among the origins, so that neither the request nor its token goes anywhere else. */
+/**
+ * Downloads a file, and never rejects. It follows redirects only among the allowed origins, so that neither the request
+ * nor its token goes anywhere else.
+ */
 export async function download(
   { name, size, url, isPage = /\.html?$/i.test(name) }: Linked,
   { origins, headers = {}, denied = FAILED }: Source,

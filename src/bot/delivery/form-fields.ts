@@ -9,21 +9,24 @@ import { mention, mentionsIn, mentionText, personOf } from '../../format/mention
 /** The option in which a form's call remembers who its texts mention. No form declares it. */
 const MENTIONED = '@'
 
-/** A picker can't show a name or a day as somebody typed it, and would send it back empty. */
+/**
+ * Turns a person or date picker into a text field if its value is a typed name or day. The picker couldn't show that
+ * value, and would send it back empty.
+ */
 export function shownField({ picks, ...field }: Field): Field {
   const { value = '' } = field
   const fits = picks === 'person' ? personOf(value) : picks !== 'date' || /^\d{4}-\d\d-\d\d$/.test(value)
   return picks && (fits || value === '') ? { ...field, picks } : field
 }
 
-/** A text field shows mentions as names, so the form's call remembers whom they stand for. */
+/** Records in a form's call whom its text fields mention, because a text field shows mentions as plain names. */
 export function withMentioned(call: Call, fields: readonly Field[]): Call {
   const texts = fields.map(({ picks, value = '' }) => (picks ? '' : value))
   const ids = mentionsIn(texts.join(' '))
   return ids.length > 0 ? { ...call, raw: { ...call.raw, [MENTIONED]: ids.map(mention).join('') } } : call
 }
 
-/** The arguments of a form that was filled in, with the names that are still in its texts as mentions again. */
+/** Returns the arguments of a submitted form. Names that stood for mentions become mentions again. */
 export async function filledIn({ [MENTIONED]: mentioned = '', ...raw }: Raw, values: Raw, asker: Asker): Promise<Raw> {
   const names = await namesOf(asker, mentionsIn(mentioned))
   const ids = new Map(mentionsIn(mentioned).flatMap((id) => (names.has(id) ? [[mentionText(id, names), id]] : [])))

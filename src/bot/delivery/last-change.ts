@@ -13,7 +13,10 @@ interface LastChange {
   readonly undo?: Call | undefined
 }
 
-/** What the card says of a turn, and whether that's all the thread has to be told. Undefined if it hasn't changed the review. */
+/**
+ * Returns what the card should say about a turn's change, and whether that line is all that the thread has to be told.
+ * Returns undefined if the turn hasn't changed the review.
+ */
 export function lastChangeIn(
   { changed, outcome }: Answered,
   asker: Asker,

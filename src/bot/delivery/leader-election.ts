@@ -8,7 +8,9 @@ import { createTicker } from '../../runtime/ticker.ts'
 import { within } from '../../runtime/timeout.ts'
 
 interface ElectionOptions {
-  /** Takes or renews the lease, for `forMs` from when the store gets the request. Resolves to whether it's ours. */
+  /**
+   * Takes or renews the lease, for `forMs` from when the store gets the request. Resolves to whether the lease is ours.
+   */
   take(): Promise<boolean>
   release(): Promise<void>
   /** Called when we get the lease. If this throws, the lease is released. */
@@ -26,7 +28,7 @@ interface LeaderElection {
   start(): Promise<void>
   /** Whether we certainly hold the lease right now. */
   held(): boolean
-  /** Whether another replica is known to hold it. */
+  /** Whether another replica is known to hold the lease. */
   others(): boolean
   /** Calls `lost`, and then releases the lease. */
   stop(): Promise<void>
@@ -41,6 +43,7 @@ export function createLeaderElection(parts: ElectionOptions): LeaderElection {
   let until = 0
   let isStoreSilent = false
 
+  /** Tries once to take or renew the lease, and calls `gained` or `lost` if the holder has changed. */
   async function step(first: boolean): Promise<void> {
     const asked = performance.now()
     let ours: boolean
@@ -80,7 +83,7 @@ export function createLeaderElection(parts: ElectionOptions): LeaderElection {
     tick: () => step(false),
     onError: (error) => onError('a lease could not be kept', error),
     every: everyMs,
-    // Without jitter, which would delay a takeover.
+    // A fixed value turns off the jitter, which would delay a takeover.
     random: () => 0.5,
   })
   let isStopped = false

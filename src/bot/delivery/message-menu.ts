@@ -5,10 +5,10 @@ import type { Input } from '../pipeline/read/input.ts'
 
 /** The message whose menu is used. */
 export interface MenuTarget {
-  /** Its words alone, and the same with its mentions and the addresses of its links. */
+  /** `text` has only the message's words. `whole` also has its mentions and the addresses of its links. */
   readonly text: string
   readonly whole: string
-  /** In epoch milliseconds. */
+  /** When the message was sent, in epoch milliseconds. */
   readonly sent: number
   /** A mention, or the name of an app. */
   readonly author: string | undefined
@@ -20,12 +20,12 @@ export interface MenuItem {
   readonly id: string
   readonly name: string
   readonly about: string
-  /** Whether it belongs to the message's thread, even if nobody has started that yet. */
+  /** Whether the item's input belongs to the message's thread, even if nobody has started that thread yet. */
   readonly inThread: boolean
   input(message: MenuTarget): Input
 }
 
-/** "Log as incident" on a message that was sent at this time, in epoch milliseconds. */
+/** Builds the input for "Log as incident". `sent` is when the message was sent, in epoch milliseconds. */
 export const logAsIncident = (text: string, sent: number): Input => ({
   call: sloCall('draft', { text, sent: String(Math.round(sent)) }),
 })

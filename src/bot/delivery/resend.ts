@@ -14,7 +14,7 @@ const BACKOFF_SECONDS = [0.25, 0.5, 1]
 const SLOW_MS = 5000
 
 interface Platform<Message, Payload> {
-  /** The message as it should look, followed by plainer fallbacks. The last one is only text. */
+  /** Returns the message as it should look, followed by plainer fallbacks. The last fallback is only text. */
   formsOf(message: Message): readonly [Message, ...Message[]]
   toPayload(message: Message): Payload | Promise<Payload>
   /** Says whether a failed request was refused, can be tried later, or may have gone through. */
@@ -38,7 +38,10 @@ function createBackoff(patience: number): (failure: Failure, tookMs: number) => 
 
 /** Sends answers to one platform. `patience` is how many seconds may be waited in all: with 0, a message goes out now or not at all. */
 export function createSender<Message, Payload>({ formsOf, toPayload, failureOf }: Platform<Message, Payload>) {
-  /** Throws the last error if the platform doesn't take it. `simplify` says whether there's a plainer form to try. */
+  /**
+   * Retries a request until the platform accepts it, or else throws the last error. `simplify` switches to a plainer
+   * form of the message, and returns whether there was one.
+   */
   async function retried<Result>(
     call: () => Promise<Result>,
     patience = PATIENCE_SECONDS,
@@ -88,7 +91,7 @@ export function isConnectionError(error: unknown): boolean {
   return CONNECTION_ERRORS.has(String(code))
 }
 
-/** The same request function, which also calls `onLimited` at each 429, "Too Many Requests". */
+/** Wraps a request function so that it calls `onLimited` at each 429, "Too Many Requests". */
 export const reportingRateLimits =
   <Args extends unknown[], Result extends { readonly status: number }>(
     request: (...args: Args) => Promise<Result>,

@@ -33,9 +33,9 @@ export const GREET: Input = { call: homeCall('greeting') }
 export interface ChatMessage {
   readonly input: { readonly say: string }
   readonly asker: Pick<Asker, 'direct' | 'canWhisper' | 'now'>
-  /** The same however often the message is delivered or edited. */
+  /** Identifies the message, and stays the same however often the message is delivered or edited. */
   readonly key: string
-  /** If it was edited: how many milliseconds after it was posted. */
+  /** For an edited message, the milliseconds between its posting and the edit. */
   readonly editedAfter?: number | undefined
 }
 
@@ -43,7 +43,7 @@ export type Edit = (reply: Reply) => Promise<unknown>
 
 interface MessageActions {
   answer(input: Input): Promise<Outcome>
-  /** Resolves to a way to edit what it has posted, if that's one message. */
+  /** Posts a reply for everybody. Resolves to a function that edits the post, if the post is a single message. */
   toPlace(reply: Reply): Promise<Edit | undefined>
   toAsker(reply: Reply): Promise<unknown>
   failureOf(error: unknown): Failure
@@ -53,7 +53,7 @@ export type MessageHandler = (message: ChatMessage, actions: MessageActions) => 
 
 /** Answers each message once where it was asked, and again if an edit changes what it asks for. */
 export function createMessageHandler(claims: Claims): MessageHandler {
-  // What the latest messages meant, and hashes of their answers.
+  // This cache holds what the latest messages meant, and hashes of their answers.
   const answers = new LRUCache<string, { readonly meaning: Meaning | undefined; readonly hash: string }>({ max: 500 })
   // For each question, a function that removes its buttons once it's answered in words. After a restart or on another replica the buttons
   // stay, and still work.
@@ -118,7 +118,7 @@ export async function acknowledgingIfSlow(
   let acknowledged: Promise<unknown> | undefined
   const timer = setTimeout(() => {
     acknowledged = acknowledge()
-    // It may fail before the outcome is there, and is awaited only then.
+    // The acknowledgement may fail before it's awaited below, which would be an unhandled rejection.
     acknowledged.catch(() => {})
   }, ACKNOWLEDGE_MS)
   try {
@@ -129,7 +129,7 @@ export async function acknowledgingIfSlow(
   }
 }
 
-/** One line from an adapter about why it can't do something. */
+/** Builds a one-line reply in which an adapter says why it can't do something. */
 export const notice = (message: string): Reply => ({ blocks: [text(message)], answer: { type: 'refusal' } })
 
 interface ShareActions extends Pick<MessageActions, 'toAsker' | 'failureOf'> {

@@ -16,7 +16,7 @@ export const isInterrupted = ({ event }: Answered): boolean =>
 
 export const isNo = (call: Call | undefined): boolean => call?.command === HOME && call.form === 'dropped'
 
-/** The keys of all answers to a question. Empty unless the likeliest one writes. */
+/** Returns the `writeKeys` of all answers to a question. The list is empty unless the likeliest answer writes. */
 export function questionKeys(question: QuestionBack, commands: Commands): number[] {
   if (offeredWrites(question, commands).length === 0) return []
   return (question.kind === 'value' ? offeredWrites(question, commands) : answersTo(question))
@@ -26,7 +26,10 @@ export function questionKeys(question: QuestionBack, commands: Commands): number
 
 const LOGS = ['log', 'once', 'log-first']
 
-/** The keys by which writes make an earlier offer needless. Logging an outage has its times, but doesn't settle a correction of them. */
+/**
+ * Returns the `writeKeys` of new writes, which make an earlier offer with the same key needless. A call that logs an
+ * outage includes its times, but it doesn't count against an offer to correct those times.
+ */
 export function settlingKeys(writes: readonly Call[], offered: readonly { readonly form: string }[]): number[] {
   const isCorrection = offered.length > 0 && offered.every(({ form }) => form !== 'tell' && !LOGS.includes(form))
   return writes.filter(({ form }) => !(isCorrection && LOGS.includes(form))).flatMap(writeKeys)
@@ -42,7 +45,10 @@ export function isAnswerTo(question: QuestionBack, call: Call): boolean {
   })
 }
 
-/** Keys don't say which incident or SLO is meant. An outage under another name is mostly a correction, though. */
+/**
+ * Whether a call is about another incident or SLO than the question, which `writeKeys` can't tell. An outage that is
+ * given under another name is mostly a correction, so it doesn't count.
+ */
 export function isAboutAnother(question: QuestionBack, { raw }: Call): boolean {
   const offered = answersTo(question).flatMap(partsOf)
   const differs = (option: string): boolean =>
@@ -76,7 +82,7 @@ export function questionAnsweredBy(made: Answered, context: Context): OpenQuesti
   return open.find((question) => isAnswerTo(question, request.call)) ?? open.find(isAboutTheSame)
 }
 
-/** The thread for the next call of the same input, which mustn't answer these questions again. */
+/** Removes answered questions from the thread, so that the next call of the same input doesn't answer them again. */
 export function withoutQuestions(thread: Thread, answered: readonly OpenQuestion[]): Thread {
   const waiting = thread.waiting?.filter(({ question }) => !question || !answered.includes(question))
   return waiting ? { ...thread, waiting } : thread

@@ -18,7 +18,10 @@ export function unreadableOptions(call: Call, context: Context): string[] {
   )
 }
 
-/** What a refusal waits for. A value that can't be read could be anybody's words, so it's never kept. */
+/**
+ * Works out which value, choice or confirmation a refusal waits for. A value that can't be read could be anybody's
+ * words, so it's never stored.
+ */
 export function awaitedBy(
   { option, code, likely, choices, understood }: Refusal,
   call: Call | undefined,
@@ -28,7 +31,7 @@ export function awaitedBy(
   const form = call && findForm(commands, call)
   // Even if the built-in reader can't read a write's missing value, a button, a form or the language model can give it.
   const lacksValue = form?.changes && choices.length === 0 && (code === 'missing' || likely.length > 0)
-  // The values of a calculation are read by its follow-ups.
+  // A calculation doesn't wait for a value here, because the follow-up message is read for its values anyway.
   if (
     call &&
     option !== undefined &&
@@ -56,7 +59,10 @@ export function awaitedBy(
   return kept[1] ? { kind: 'choose', choices: kept } : { kind: 'confirm', call: kept[0].call }
 }
 
-/** Adds what the reader knows of a question. One about a value is kept even if it has no choices, since words can say whose value it is. */
+/**
+ * Adds what the reader knows about a question. A question about a value is kept even if it has no choices, since a
+ * typed answer can say what the value belongs to.
+ */
 export function withDetails(question: QuestionBack | undefined, { askedAbout }: Candidate): QuestionBack | undefined {
   if (question) return { ...question, ...askedAbout }
   return askedAbout?.value === undefined ? undefined : { kind: 'choose', choices: [], ...askedAbout }

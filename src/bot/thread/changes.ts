@@ -13,7 +13,10 @@ import { awaiting } from '../../english/numbers/untold.ts'
 import { withoutText } from '../../english/readers/recalculate.ts'
 import { triesTarget } from '../../english/thread/question.ts'
 
-/** Outages that really happened become the thread's subject, and imagined ones its scenario. */
+/**
+ * Returns the thread's changes for a question's outages. Outages that really happened become the thread's subject, and
+ * imagined ones its scenario.
+ */
 function withSubject(question: Question, thread: Thread, message: Message | undefined): Thread {
   const { subject, scenario } = thread
   const { outages = [], target, window } = knownIn(question)
@@ -31,7 +34,8 @@ function withSubject(question: Question, thread: Thread, message: Message | unde
     (target !== subject.target || window !== subject.window)
   if (isOtherSlo && message && triesTarget(message)) return { scenario: { outages } }
   const isChanged = !isDeepStrictEqual(outages, subject?.told ?? [])
-  // A button or a typed line only calculates, and leaves a review's record alone. A change to that would have to say so and have an Undo.
+  // A button or a typed line only calculates, and leaves a review's record alone. A change to the record would have to
+  // be announced and have an Undo.
   if (subject?.review !== undefined && subject.told[0] && !message && (isChanged || target === undefined))
     return { scenario: isChanged && target !== undefined ? { outages } : undefined }
   const isImagined =
@@ -53,7 +57,10 @@ function withSubject(question: Question, thread: Thread, message: Message | unde
   }
 }
 
-/** A button holds its times in UTC, so the yes to an outage brings back the zone that they were told in. */
+/**
+ * Restores the zone in which an outage was told when somebody confirms that outage, because a button holds its times in
+ * UTC.
+ */
 function withProposedZone({ call, ask, isAnswer }: Candidate, context: Context, message: Message | undefined): Thread {
   const { subject = { incidents: [], told: [] } } = context.thread
   if (ask || (message && !isAnswer) || subject.incidents.length > 0) return {}

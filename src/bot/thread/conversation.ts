@@ -24,7 +24,7 @@ export const threadKey = (
   thread,
 })
 
-/** Undefined for a damaged row too, so that the next message writes over it. */
+/** Parses a thread's row. Returns undefined for a missing or damaged row, so that the next message writes over it. */
 function parsed(row: string | undefined, asker: Asker): Thread | undefined {
   try {
     return row === undefined ? undefined : parseThread(row, asker)
@@ -33,7 +33,9 @@ function parsed(row: string | undefined, asker: Asker): Thread | undefined {
   }
 }
 
-/** Empty outside a conversation, and for a damaged row. Never rejects. */
+/**
+ * Loads the asker's thread, and never rejects. The thread is empty outside a conversation, and if its row is damaged.
+ */
 export async function loadThread({ read }: Lookups, asker: Asker): Promise<Thread> {
   const { conversation, now } = asker
   if (!conversation) return {}
@@ -48,7 +50,10 @@ export async function loadThread({ read }: Lookups, asker: Asker): Promise<Threa
   return found ?? {}
 }
 
-/** A new review is only found through its thread, so its reply waits until the database has stored that or given up itself. */
+/**
+ * A new review is only found through its thread, so the reply waits this long for the database to store the thread or
+ * give up.
+ */
 const NEW_REVIEW_MS = 12_000
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
@@ -60,9 +65,12 @@ function merged<T extends object>(before: T, changedTo: T, stored: T): T {
   return { ...stored, ...Object.fromEntries(changed.map((name) => [name, changedTo[name]])) }
 }
 
-/** Two people may change a review's terms at once: one its service, and the other its target. */
+/**
+ * Merges the subject field by field, because two people may change a review at once: one its service, and the other its
+ * target.
+ */
 function mergedSubject(before?: Subject, changedTo?: Subject, stored?: Subject): Subject | undefined {
-  // The first correction gives a review its key, which is the same for both.
+  // The first correction gives a review its key, which is the same for both people.
   const isSameReview =
     changedTo?.review &&
     stored?.review === changedTo.review &&
@@ -72,7 +80,10 @@ function mergedSubject(before?: Subject, changedTo?: Subject, stored?: Subject):
   return subject?.review === undefined ? subject : { ...subject, told: [], saved: undefined, toldOfOthers: undefined }
 }
 
-/** A slow reply and a later message may each have asked something. A typed yes could then mean either, so it takes a press. */
+/**
+ * Closes the open questions if a slow reply and a later message have each asked one. A typed yes could mean either
+ * question, so only a button can answer.
+ */
 function withoutRivalQuestions(before: Thread, changes: Thread, latest: Thread, all: Thread['waiting'] = []): Thread {
   const isNew = (entry: Waiting): boolean => !!entry.question && !before.waiting?.some((each) => isSame(each, entry))
   if (![changes, latest].every(({ waiting }) => waiting?.some(isNew))) return {}
@@ -125,7 +136,10 @@ export async function saveThread(
   await within(isNewReview ? NEW_REVIEW_MS : STORE_TIMEOUT_MS, saved)
 }
 
-/** In a chain of replies each message has its own copy of the thread. A review mustn't fork, so a message that continues one joins its conversation. */
+/**
+ * Moves a message that continues a review into the review's conversation. In a chain of replies each message otherwise
+ * has its own copy of the thread, and a review mustn't fork.
+ */
 export async function joiningReview(asker: Asker, before: Thread, changes: Thread): Promise<Asker> {
   const { before: id, join } = asker.conversation ?? {}
   const review = before.subject?.review

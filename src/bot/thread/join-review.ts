@@ -1,7 +1,8 @@
 // Finds the review of a message that isn't in one yet: a mention in the channel, or in a thread that has no review.
 //
-// Each would otherwise start a review of its own. A mention in the channel joins the review that is going on there. In a thread the bot
-// asks first, because the thread may be about another incident and would stay joined for good.
+// Each such message would otherwise start a review of its own. A mention in the channel joins the review that is going
+// on there. In a thread the bot asks first, because the thread may be about another incident and would stay joined for
+// good.
 
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
@@ -38,7 +39,7 @@ const ANOTHER = 'another'
 
 /** These forms are about the thread's review, though they have no option that names it. */
 const ON_THE_REVIEW = ['similar', 'prevent', 'measure', 'catch-up', 'cannot', 'remark', 'suggestion', 'several', 'undo']
-/** These bring an outage along, which begins a review. */
+/** These forms bring an outage along, which begins a review. */
 const WITH_OUTAGE = ['paste', 'read-postmortem']
 
 export interface JoinParts {
@@ -58,7 +59,7 @@ interface Joined {
   readonly asker: Asker
   /** The title of the review, if it was joined without asking. */
   readonly title?: string | undefined
-  /** The reviews that it may be for, if there are several. */
+  /** The reviews that the message may be for, if the bot has to ask. */
   readonly choices?: readonly Choice[]
 }
 
@@ -97,7 +98,10 @@ async function pressedCall({ input, context, lookups }: Turn): Promise<Call | un
 
 const inConversation = (asker: Asker, id: string): Asker => ({ ...asker, conversation: { id } })
 
-/** A review that begins with a form gets a conversation of its own, which its card leads to. */
+/**
+ * Answers a form that begins a review. The review gets a conversation of its own, which people join by replying to its
+ * card.
+ */
 async function startReview(input: Input, asker: Asker, parts: JoinParts): Promise<Answered> {
   const answered = await parts.answer(input, inConversation(asker, randomUUID()))
   const { outcome } = answered
@@ -106,6 +110,10 @@ async function startReview(input: Input, asker: Asker, parts: JoinParts): Promis
   return { ...answered, outcome: { ...outcome, reply, isMinor: true } }
 }
 
+/**
+ * Finds the review that an input belongs to, or the reviews to choose from. The input and the asker come back unchanged
+ * if the input needs no review or is in one already.
+ */
 async function findReview(input: Input, asker: Asker, pressed: Call | undefined, parts: JoinParts): Promise<Joined> {
   const { workspace, conversation, now } = asker
   const place = placeOf(asker)
@@ -145,7 +153,10 @@ async function findReview(input: Input, asker: Asker, pressed: Call | undefined,
   return { ...unchanged, ...(await chooseAmong(current.slice(0, MOST_OFFERED), input.say, asker, ownThread, parts)) }
 }
 
-/** Joins a message to one of the reviews that go on, or offers them. Undefined if it stands by itself. */
+/**
+ * Joins a message to one of the ongoing reviews, or offers them as choices. Returns undefined if the message stands by
+ * itself.
+ */
 async function chooseAmong(
   cards: readonly ReviewCard[],
   say: string,
@@ -170,7 +181,10 @@ async function chooseAmong(
   }
 }
 
-/** A card's conversation, and what that knows. A review that was run by commands has none, so it gets the message's. */
+/**
+ * Loads a card's conversation and its thread. A review that was run by commands has no conversation, so it gets the
+ * message's.
+ */
 async function loadConversation(card: ReviewCard, asker: Asker, parts: JoinParts) {
   const id = card.thread ?? asker.conversation?.id ?? ''
   const member = inConversation(asker, id)
@@ -187,10 +201,16 @@ async function join(card: ReviewCard, asker: Asker, parts: JoinParts): Promise<A
   return member
 }
 
-/** `part`: it only makes sense in a review. `outage`: it tells of one, which may be the same or a new one. */
+/**
+ * `part` means that a message only makes sense in a review. `outage` means that it tells of an outage, which may be the
+ * review's or a new one.
+ */
 type Relation = 'part' | 'outage' | 'none'
 
-/** What a message is to a review. It's read by itself, in the review, and after its author's last one. */
+/**
+ * Works out how a message relates to a review, by reading it three ways: alone, in the review, and after its author's
+ * last message.
+ */
 async function relationTo(
   review: Thread,
   say: string,
@@ -218,7 +238,7 @@ async function relationTo(
     const { incidents = [], told = [] } = review.subject ?? {}
     return incidents.length + told.length === 0 ? 'outage' : 'none'
   }
-  // The language model may make more of it than the built-in reader does.
+  // The language model may understand a message that the built-in reader declines.
   if (isDeclined(alone.call) && parts.hasModel && !isInThread) return 'part'
   return needsReview(alone, inReview.call, commands) ? 'part' : 'none'
 }
@@ -236,11 +256,11 @@ function beginsReview(say: string, { form, raw }: Call): boolean {
   return isTimeline || isTold || WITH_OUTAGE.includes(form)
 }
 
-/** A title's end tells reviews apart, so a long one loses its middle. */
+/** Shortens a title for a button. A long title loses its middle, because the end tells reviews apart. */
 const titleLabel = (title: string): string =>
   title.length > 70 ? `${cut(title, 38)} ${title.slice(title.lastIndexOf('('))}` : title
 
-/** The buttons carry the message, so nothing waits in a thread. */
+/** Asks which review a message is for. The buttons carry the message, so no thread has to store it. */
 async function askWhich(choices: readonly Choice[], { context, buttons: maker }: Turn): Promise<Answered> {
   const message = 'Which review is that for?'
   const row = choices.map(({ label, call }) => context.answerButton(label, call))

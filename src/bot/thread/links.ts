@@ -12,7 +12,7 @@ type Where = Pick<Asker, 'workspace' | 'place' | 'channel' | 'now'>
 /** Neither method rejects. Without its link, a thread starts afresh. */
 export interface ThreadLinks {
   link(where: Where, message: string, conversation: string): Promise<void>
-  /** The id of the conversation that a message belongs to: its own, unless it's linked. */
+  /** Returns the id of the conversation that a message is linked to, or else the message's own id. */
   resolve(where: Where, message: string): Promise<string>
 }
 
@@ -40,7 +40,7 @@ export function createThreadLinks(store: (() => Promise<Store>) | undefined): Th
       if (!cache.has(id))
         await withStore?.(TIMEOUT_MS, async ({ threads }) => {
           const linked = await threads.find(key, where.now.epochMilliseconds)
-          // Its message may have been linked in the meantime.
+          // The message may have been linked while the query ran.
           if (!cache.has(id)) cache.set(id, linked ?? message, linked ? {} : { ttl: UNLINKED_MS })
         }).catch(() => {})
       return cache.get(id) ?? message

@@ -4,7 +4,10 @@ import { isDeepStrictEqual } from 'node:util'
 import { closed, type Waiting } from '../../declarations/question-back.ts'
 import type { Thread } from '../../declarations/thread.ts'
 
-/** A turn's changes to the list, made to the list as it's stored by now, since somebody else may have been asked meanwhile. */
+/**
+ * Applies a turn's changes to the waiting list as it's stored by now, since somebody else may have been asked
+ * meanwhile.
+ */
 export function mergedWaiting(before: Thread, after: Thread, stored: Thread): Thread['waiting'] {
   const has = ({ waiting = [] }: Thread, entry: Waiting): boolean =>
     waiting.some((each) => isDeepStrictEqual(each, entry))

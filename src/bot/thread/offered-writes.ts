@@ -1,11 +1,14 @@
-// Says what a question back would write, and gives writes the keys by which one is known to settle another.
+// Says what a question back would write, and computes the keys that show when one write makes another needless.
 
 import { crc32 } from 'node:zlib'
 import { type Call, partsOf, withArguments } from '../../declarations/call.ts'
 import { type Commands, findForm } from '../../declarations/command.ts'
 import { answersTo, type QuestionBack } from '../../declarations/question-back.ts'
 
-/** Writes share a key if one makes the other needless, because they keep the same words or set the same field. Threads store these. */
+/**
+ * Hashes the words that a write keeps or the fields that it sets. Two writes share a key if one makes the other
+ * needless. Threads store these keys.
+ */
 export function writeKeys({ form, raw: { text, line, incident, name, nth, after, ...values } }: Call): number[] {
   // `review` only says where a write goes, like `incident`.
   const options = Object.keys(values).filter((option, _, all) => option !== 'review' || all.length === 1)

@@ -2,7 +2,10 @@
 
 import { createQueue } from '../../runtime/queue.ts'
 
-/** Answers the messages of a thread one after the other. One that has saved its changes and only waits may let the next ones pass. */
+/**
+ * Returns a queue that answers a thread's messages one after the other. A message that has saved its changes and only
+ * waits may call `letPass`, so that the next ones can start.
+ */
 export function createThreadOrder() {
   const inOrder = createQueue()
   return <T>(thread: string, answer: (letPass: () => void) => Promise<T>): Promise<T> =>

@@ -16,15 +16,15 @@ import { joiningReview, saveThread } from './conversation.ts'
 export interface Progress {
   /** The input's words, if it's a message. */
   readonly message: string | undefined
-  /** What it asks for, once that has been read. */
+  /** What the message asks for, once it has been read. */
   meaning?: Meaning | undefined
   /** The calls that were made so far. */
   readonly results: Result[]
   /** The asker, with the conversation that the thread was saved under. That changes if the message joins a review. */
   readonly keeper: Asker
-  /** Saves the thread as it is by now, and lets its next messages pass. */
+  /** Saves the thread as it is by now, and lets the thread's next messages be answered. */
   beforeWaiting(thread: Thread): Promise<void>
-  /** Saves the rest. False if the store failed. */
+  /** Saves the remaining changes. Resolves to false if the store failed. */
   finish(changes: Thread, outcome: Outcome): Promise<boolean>
 }
 
@@ -38,7 +38,10 @@ function publicReply({ to, reply }: Outcome, results: readonly Result[]): string
 
 const startsOver = ({ call, reply }: Result): boolean => call.form === 'start-over' && reply.answer.type !== 'refusal'
 
-/** @param context has the thread as it was loaded */
+/**
+ * Tracks one input's calls, and saves their changes to the thread.
+ * @param context has the thread as it was loaded
+ */
 export function createProgress(
   input: Input,
   context: Context,

@@ -65,7 +65,10 @@ function fromSecondFormat({ pending, offered, proposedZone: zone, ...thread }: S
   })
 }
 
-/** What a row of the first format waited for. A write of the ledger didn't say who was asked, so only its button can confirm it. */
+/**
+ * Returns the question that a row of the first format waited for. For a change to the logged incidents, the row didn't
+ * say who was asked, so only the button can confirm that change.
+ */
 function firstQuestionBack(row: FirstRow): OpenQuestion | undefined {
   const { about, pending, offered, unfinished = pending, waitsFor = '', waitsUntil = 0 } = row
   const sloToSave = about?.form === 'offer' ? sloCall('set', about.raw) : undefined
@@ -84,7 +87,7 @@ function firstScenario(about: Call | undefined, incident: string | undefined, cl
 }
 
 function fromFirstFormat(row: string, clock: Clock): SecondRow {
-  // An outage had its times as text: "2026-11-22 14:02-14:49 UTC".
+  // The first format stored an outage's times as text, such as "2026-11-22 14:02-14:49 UTC".
   const first: FirstRow = JSON.parse(row, (_, value) => {
     if (typeof value?.at !== 'string') return value
     const { at, ...outage } = value

@@ -1,4 +1,4 @@
-// Updates a thread's list of what's waiting after each turn.
+// Updates a thread's list of open questions and unconfirmed offers after each turn.
 //
 // A typed yes must never confirm something that its writer has stopped thinking about. So a question only stays open while it's the last
 // thing that they were asked, while it stands behind a newer question, or while each reply reminds them of it.
@@ -28,16 +28,16 @@ export const WAIT_MS = 10 * 60_000
 
 const MOST_WAITING = 10
 
-/** What a turn did, as far as the list cares. */
+/** The effects of a turn that matter to the waiting list. */
 interface Effects {
   readonly context: Context
-  /** The questions that it dealt with, and the entries for those that it asked. */
+  /** The open questions that the turn dealt with, and the entries for the questions that it asked. */
   readonly answered: readonly OpenQuestion[]
   readonly asked: readonly Waiting[]
   readonly written: readonly Call[]
   /** The thread's parts that changed. */
   readonly changes: Thread
-  /** Nothing came of it, because it was small talk or the store failed. */
+  /** The turn did nothing, because the message was small talk or the store failed. */
   readonly isIdle: boolean
 }
 
@@ -59,7 +59,8 @@ function isSettled(entry: Waiting, { context, answered, asked, written }: Effect
   const { question, keys } = entry
   if (question && answered.includes(question)) return true
   if (question?.heldUp) return false
-  // A bare value is one that an earlier paste left out. Any change to the review may have dealt with it.
+  // An entry with no question and no keys is a value that an earlier paste left out. Any change to the review may have
+  // dealt with that value.
   if (!question && keys.length === 0) return written.length > 0 && !!context.thread.waiting?.includes(entry)
   const proposed = asked.flatMap((each) => (each.question ? offeredWrites(each.question, context.commands) : []))
   const newKeys = question
@@ -71,7 +72,10 @@ function isSettled(entry: Waiting, { context, answered, asked, written }: Effect
   return keys.some((key) => newKeys.includes(key))
 }
 
-/** A question that holds up other calls stays open through anything, until its time is up or the thread turns to another review. */
+/**
+ * Whether a question that holds up other calls stays open. It does until its time is up or the thread turns to another
+ * review.
+ */
 function stillHoldsUp(question: OpenQuestion, { context: { asker, thread }, changes, isIdle }: Effects): boolean {
   const review = thread.subject?.review
   if (review !== undefined && 'subject' in changes && changes.subject?.review !== review) return false
@@ -88,7 +92,8 @@ function staysOpen(question: OpenQuestion, { keys }: Waiting, effects: Effects):
   const isExpiredNow = isExpired(question, asker.now)
   const offersWrite = keys.length > 0
   if (question.waitsFor === asker.person) return offersWrite && !isExpiredNow && asked.length + answered.length > 0
-  // Somebody else's message leaves it open, unless that has replaced the numbers that it's about.
+  // Somebody else's message leaves the question open, unless the message has replaced the numbers that the question is
+  // about.
   const isAboutNumbers = answersTo(question).every((call) => isCalculation(commands, call))
   const hasNewNumbers = changes.question !== undefined || changes.calculation !== undefined
   return !(isAboutNumbers && hasNewNumbers) && !(isExpiredNow && asked.length > 0)
@@ -121,7 +126,7 @@ export function withWaiting(answered: Answered, turn: Turn): { answered: Answere
 
   const effects = effectsOf(answered, turn)
   const leavesOpen = isAside(answered, input, asker, thread)
-  // A pressed No doesn't say what it's for. If no question is open any more, that's the last offer.
+  // A pressed No doesn't say what it declines. If no question is open any more, it declines the last offer.
   const declinesLast = isNo(answered.request?.call) && effects.answered.length === 0 && !before.at(-1)?.question
   const unsettled = (declinesLast ? before.slice(0, -1) : before).filter((entry) => !isSettled(entry, effects))
   const earlier = unsettled.flatMap((entry) =>

@@ -28,11 +28,14 @@ const plainWords = (blocks: readonly Block[]): string =>
     .map((line) => line.map((span) => ('text' in span ? span.text : '')).join(''))
     .join('\n')
 
-/** Cut between words, so that no figure loses its last digits. */
+/** Shortens a text between words, so that no figure loses its last digits. */
 const atMost = (text: string, most: number): string =>
   text.length > most ? `${cut(text, most).replace(/(?<!\S)\S*$/, '')}…` : text
 
-/** @param longest in characters */
+/**
+ * Turns a model's reply into blocks with its sums worked out, and lists the figures that `facts` doesn't back.
+ * @param longest the most characters that the text may have
+ */
 export function checkRound(round: Round, facts: string, calendar: Calendar, longest: number): Checked {
   const sums: Sum[] = []
   function parse(markdown: string, most: number): Block[] {
@@ -48,7 +51,7 @@ export function checkRound(round: Round, facts: string, calendar: Calendar, long
 
   const known = knownFigures(facts)
   const results = sums.flatMap(({ result }) => result ?? [])
-  // One sum may go on from the result of another, as long as that one is sound.
+  // A sum may use the result of an earlier sum, as long as all of that sum's operands are backed.
   const sound: string[] = []
   const invented: string[] = []
   for (const { operands, result } of sums) {

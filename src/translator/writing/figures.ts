@@ -16,7 +16,10 @@ const CLOCK = /noon|midday|midnight|\d{1,2}(?:[:.h]\d\d){0,2}(?:\s?[ap]\.?m)?/gi
 const DAYS = new RegExp(DAY, 'giu')
 const NUMERAL = /\p{N}+(?:[.,]\p{N}+)*/gu
 
-/** Numbers up to this one stand in any material, as the numbers of lines and phases. In words, they count things that it lists. */
+/**
+ * Numbers up to this one appear in any material, as the numbers of lines and phases. Written as words, they usually
+ * count things that the material lists.
+ */
 const SMALL = 12
 /** What a sum may use without a source: the units of time and of percent. */
 const CONSTANTS = ['1', '2', '7', '12', '24', '60', '100', '1,000', '1000', '1440', '3600', '100%']
@@ -27,7 +30,7 @@ interface Figure {
   readonly value: number
   /** How far the value may be off, going by its last digit. */
   readonly rounding: number
-  /** Of a day: "2026", "nov", "17" and "tue". */
+  /** The parts of a day, such as "2026", "nov", "17" and "tue". */
   readonly parts: readonly string[]
   readonly mayBeAfternoon?: boolean
 }
@@ -42,7 +45,7 @@ function dayFigure(text: string): Figure {
 }
 const WEEKDAY = { weekday: 'short' } as const
 
-/** People leave out the "pm", so "2:05" may be 14:05. "02:05" can't. */
+/** Reads a time of day. People leave out the "pm", so "2:05" may be 14:05, but "02:05" can't. */
 const timeFigure = (text: string): Figure => ({
   ...figure('time', Math.floor(minutesOf(text))),
   mayBeAfternoon: /^(?:[1-9]|1[0-2])[:.]\d\d$/.test(text),
@@ -76,7 +79,10 @@ function splitIntoFigures(amount: Scanned): Figure[] {
   ]
 }
 
-/** Words such as "half", "tomorrow" and "the second wave" aren't checked. "Ten minutes" and "forty customers" are. */
+/**
+ * Whether a value is a figure that has to be checked. "Ten minutes" and "forty customers" are, but "half", "tomorrow"
+ * and "the second wave" aren't.
+ */
 function isFigure({ kind, text, value }: Scanned): boolean {
   if (/\d/.test(text)) return true
   if (kind === 'number') return value > SMALL
@@ -85,6 +91,7 @@ function isFigure({ kind, text, value }: Scanned): boolean {
   )
 }
 
+/** Whether a figure of the material supports a figure of the model's text. */
 function backs(known: Figure, { unit, value, rounding, parts, mayBeAfternoon }: Figure): boolean {
   if (known.unit !== unit || !parts.every((part) => known.parts.includes(part))) return false
   const distance = Math.abs(known.value - value)
@@ -95,20 +102,31 @@ function backs(known: Figure, { unit, value, rounding, parts, mayBeAfternoon }: 
 const withoutNames = (text: string): string => text.replace(NAME, (name) => '_'.repeat(name.length))
 
 export interface Known {
-  /** The figures of a text that the material doesn't back, as they're written. `results` are those of its sums. */
+  /**
+   * Lists the figures of a text that the material doesn't back, as the text writes them. `results` are the results of
+   * the text's sums.
+   */
   missingFrom(text: string, results?: readonly string[]): string[]
   /** Whether a sum may use this number, length or time. */
   hasOperand(operand: string, results: readonly string[]): boolean
 }
 
-/** Reads the material once, for any number of texts. */
+/**
+ * Collects the figures in the material, so that any number of the model's texts can be checked for invented figures.
+ */
 export function knownFigures(material: string): Known {
   const lower = material.toLowerCase()
+  // `amounts` are the material's values as scanned, `all` their single figures, and `numerals` its plain runs of
+  // digits.
   const amounts = material.split('\n').flatMap((line) => (line.trim() === '' ? [] : scan(withoutNames(line))))
   const all = amounts.flatMap(splitIntoFigures)
   const numerals = new Set(lower.match(NUMERAL)?.map((each) => each.replaceAll(',', '')))
 
-  /** "22 of 43 minutes" backs both "22 minutes" and a bare "43", and "171,400" backs "171,400 webhooks a day". */
+  /**
+   * Whether the material has an amount's number with another unit or none. "22 of 43 minutes" backs both "22 minutes"
+   * and a bare "43", and "171,400" backs "171,400 webhooks a day".
+   * @param bare results of sums that back the amount's number whatever its unit is
+   */
   function isKnownWithOtherUnit(amount: Scanned, bare: readonly number[]): boolean {
     const numeral = Number(lastNumeral(amount.text))
     if (amount.text.match(NUMERAL)?.length !== 1 || ['time', 'range', 'day'].includes(amount.kind)) return false
@@ -118,6 +136,7 @@ export function knownFigures(material: string): Known {
     const isCounted = (value: number): boolean => all.some((known) => known.unit === 'number' && known.value === value)
     return numeral > SMALL && (isCounted(numeral) || isCounted(withoutUnit))
   }
+  // A number without a unit may repeat any number that the material writes outside its times and dates.
   const written = amounts.filter(({ kind }) => !['time', 'range', 'day', 'period'].includes(kind))
   const writtenValues = written.flatMap(({ text, value, kind }) => [
     ...(text.match(NUMERAL) ?? []).map((each) => Number(each.replaceAll(',', ''))),
@@ -128,7 +147,7 @@ export function knownFigures(material: string): Known {
 
   function missingFrom(text: string, results: readonly string[] = []): string[] {
     const backing = [...all, ...results.flatMap((result) => scan(result)).flatMap(splitIntoFigures)]
-    // The model gives a plain number its unit: "${= 400,000 * 10%}".
+    // The model may put a unit on a sum's plain result, as in "${= 400,000 * 10%}".
     const bare = results.flatMap((result) => (/^-?[\d,.]+$/.test(result) ? Number(lastNumeral(result)) : []))
     const numbers = results.map((result) => Number(lastNumeral(result)))
     const isBacked = (amount: Scanned): boolean =>
@@ -143,13 +162,16 @@ export function knownFigures(material: string): Known {
       ...(blanked(words, found).match(NUMERAL) ?? []).filter((each) => !numerals.has(each.replaceAll(',', ''))),
     ]
   }
-  /** Addresses have a check of their own. "S3" and "p99" are words, but "x9000" may hide a figure. */
+  /**
+   * Whether a name with digits may pass. Addresses have a check of their own. "S3" and "p99" are words, but "x9000" may
+   * hide a figure, so the material has to have it.
+   */
   const isKnownName = (name: string): boolean => name.includes('://') || lower.includes(name) || !/\d{3}/.test(name)
 
   function hasOperand(operand: string, results: readonly string[]): boolean {
     const isBackedWith = (more: readonly string[]): boolean =>
       missingFrom(operand.replace(/^([\d.]+)m$/, '$1'), more).length === 0
-    // Most operands need no result, and reading those again for each would take long.
+    // Most operands are backed without the results, and scanning the results again for each operand would be slow.
     return CONSTANTS.includes(operand) || isBackedWith([]) || isBackedWith([...new Set(results)])
   }
 

@@ -26,7 +26,10 @@ interface Past {
 
 const incidentId = (place: string | null, number: number | null): string => `${place} ${number}`
 
-/** Those that are like this one come first, then those with open actions, then the latest. */
+/**
+ * Lists the other incidents by relevance: those like the review's own first, then those with open actions, then the
+ * latest.
+ */
 async function ranked(query: string, review: Review, slos: readonly SloRow[], context: Context): Promise<Past[]> {
   const now = review.clock.now.epochMilliseconds
   const inReview = incidentKeys(review)
@@ -54,7 +57,8 @@ async function pastText({ slo, incident }: Past, { clock }: Review, context: Con
 }
 
 /**
- * One text for each incident, the most relevant first, and how many more the last year had. Only lines that may be read here are in it.
+ * Returns one text for each of the most relevant other incidents, and how many were found in all. The texts only have
+ * lines that may be read here.
  * @param words what is being talked about, for a review that has no cause yet
  */
 export async function loadHistory(
@@ -65,7 +69,8 @@ export async function loadHistory(
 ): Promise<{ readonly texts: readonly string[]; readonly count: number }> {
   const all = slos.length > 0 ? await ranked(causeOf(review) || words, review, slos, context) : []
   const texts: string[] = []
-  // One after the other, because each query has a time limit, and on SQLite that would include its wait for the rest.
+  // The incidents load one after the other, because each query has a time limit, and on SQLite that limit would include
+  // the wait for the other queries.
   for (const past of all.slice(0, MOST.incidents)) texts.push(await pastText(past, review, context))
   return { texts, count: all.length }
 }

@@ -15,8 +15,9 @@ import { checkProposals } from './propose.ts'
 import { lookUp, type Printed, printedText } from './results.ts'
 
 /**
- * `ms` is for all of a task's requests, and ends long before the platforms stop taking a reply, after 15 minutes. `tokens` are those of one
- * reply, and `characters` those of its text, so that an answer or a short text fits one message everywhere.
+ * The limits for each kind of task. `ms` covers all of a task's requests, and ends long before the platforms stop
+ * taking a reply, after 15 minutes. `tokens` limits one reply and `characters` its text, so that an answer or a short
+ * text fits one message everywhere.
  */
 const LIMITS: Readonly<Record<Task['kind'], { ms: number; tokens: number; characters: number }>> = {
   answer: { ms: 0, tokens: 2000, characters: 2000 },
@@ -26,7 +27,7 @@ const LIMITS: Readonly<Record<Task['kind'], { ms: number; tokens: number; charac
 const MOST = { rounds: 3, calls: 6, entries: 2 }
 /** Shares of the context: what a reply may take, and the results of one round. */
 const SHARE = { reply: 0.22, results: 0.08 }
-/** In tokens. With less room for the material, another request would make things worse. */
+/** With fewer tokens than this left for the material, another request would make things worse. */
 const LEAST_MATERIAL = 800
 
 const GAPS: Readonly<Record<Conversation['others'], string>> = {
@@ -44,9 +45,12 @@ interface Dialogue {
   readonly context: Context
   /** The results that the model has asked for. */
   readonly results: Printed[]
-  /** The material as the first request had it. Later ones may have room for less. */
+  /** The material as the first request had it. Later requests may have room for less. */
   readonly fitted: Fitted
-  /** Goes on after the model's last reply, if there's one. Undefined if it fails, or nothing more fits. */
+  /**
+   * Sends the next request, which follows the model's last reply if `after` is given. Resolves to undefined if the
+   * model fails, or nothing more fits.
+   */
   ask(after?: { readonly reply: Round; readonly message: string }): Promise<Round | undefined>
 }
 
@@ -117,7 +121,11 @@ async function checked(reply: Round, { task, material, context, fitted, results 
   return { written, faults: [...faults, ...proposed.faults] }
 }
 
-/** @param timeoutMs what a message may wait for its translation */
+/**
+ * Has the model write an answer or a draft, with one more try if the checks find faults. Returns undefined if the model
+ * fails.
+ * @param timeoutMs how long a message may wait for its translation
+ */
 export async function write(
   task: Task,
   context: Context,

@@ -1,6 +1,6 @@
 // Gathers what the model writes from, and fits it into its context: the review, its cost, the budgets, other incidents and the thread.
 //
-// It only has what everybody who sees the answer may read.
+// The material only has what everybody who sees the answer may read.
 
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
@@ -28,9 +28,12 @@ import { fieldsText, lookUp, type Printed, printedText, printResult } from './re
 
 /** The most that each part may take, as a share of the room that the parts before it have left. The conversation gets the rest. */
 const SHARE = { head: 0.3, results: 0.35, lines: 0.45, budgets: 0.25, history: 0.35, message: 0.3 }
-/** So many SLOs are given with their incidents. */
+/** The model gets this many SLOs with their incidents. */
 const MOST_BUDGETS = 4
-/** In characters. Nines' earlier replies are mostly receipts, but the last ones may be what a question is about. */
+/**
+ * Length limits in characters. Nines' older replies are mostly receipts and get cut, but the last ones stay whole
+ * because a question may be about them.
+ */
 const LONGEST = { oldReply: 500, query: 2000 }
 const WHOLE_REPLIES = 2
 /** Each message is printed with its weekday, so that the model can work out "by Friday". */
@@ -42,20 +45,20 @@ export interface Material {
   readonly conversation: Conversation
   /** The results that the model gets without asking. */
   readonly results: readonly Printed[]
-  /** As much of it as fits into so many tokens. */
+  /** Prints as much of the material as fits into `room` tokens. */
   within(room: number): Fitted
 }
 
 export interface Fitted {
   readonly text: string
-  /** The same without what the model or its instructions may have put in. Only this backs a figure or a link. */
+  /** The text without what the model or its instructions may have put in. Only these facts back a figure or a link. */
   readonly facts: string
-  /** The messages that are in it, the oldest first. */
+  /** The messages that the text includes, the oldest first. */
   readonly messages: readonly ConversationMessage[]
   readonly isThreadCut: boolean
 }
 
-/** A line break in a message mustn't look like the start of somebody else's. */
+/** Indents a message's later lines, so that none looks like the start of somebody else's message. */
 const indented = (text: string): string => text.trim().replace(/\n\s*/g, '\n  ')
 
 function messageText(message: ConversationMessage, zone: string, isLate: boolean): string {
@@ -73,11 +76,11 @@ function messageText(message: ConversationMessage, zone: string, isLate: boolean
   return reply ? `${line}\nNines: ${indented(isLate ? reply : shortened(reply, LONGEST.oldReply))}` : line
 }
 
-/** As much of a text's start as fits. */
+/** Returns as much of a text's start as fits into `room` tokens. */
 export function textWithin(text: string, room: number): string {
   if (sizeOf([text]) <= room) return text
   let start = text
-  // Its start may take more tokens for its length than the rest, so one cut isn't always enough.
+  // The start may take more tokens for its length than the rest, so one cut isn't always enough.
   while (start !== '' && sizeOf([`${start}…`]) > room)
     start = cut(start, Math.max(0, Math.floor((start.length * (room - 5)) / sizeOf([`${start}…`]))))
   return `${start}…`
@@ -91,7 +94,10 @@ const UNSEEN: Readonly<Record<Conversation['others'], string>> = {
   refused: 'What people said to each other could not be read.',
 }
 
-/** The first message always stays, since it's often the alert, and so does one that is replied to. After them the oldest go first. */
+/**
+ * Prints as much of the conversation as fits, dropping the oldest messages first. The first message always stays, since
+ * it's often the alert, and so does the one that is replied to.
+ */
 function conversationWithin({ messages, others, isCut }: Conversation, zone: string, room: number) {
   const late = messages.filter(({ reply }) => reply).slice(-WHOLE_REPLIES)
   const print = (message: ConversationMessage): string =>
@@ -135,7 +141,7 @@ async function costLines(review: Review, context: Context): Promise<string[]> {
   ])
 }
 
-/** The review's own SLO comes first. */
+/** Prints today's budgets of the channel's SLOs, with the review's own SLO first. */
 async function budgetLines(review: Review, slos: readonly SloRow[], context: Context): Promise<string[]> {
   const usual = usualSlos(slos, placeOf(context.asker)).map(({ name }) => name)
   const names = [...new Set([review.slo?.name ?? [], usual].flat())]
@@ -146,10 +152,10 @@ async function budgetLines(review: Review, slos: readonly SloRow[], context: Con
 }
 
 /**
- * Throws if the store fails.
- * @param context is that of all who will read the answer
- * @param hasOutsiders the message's earlier calls may have read what those can't
- * @param tokens the most that it will be asked to fit into
+ * Loads all that the model may write from. Throws if the store fails.
+ * @param context is limited to what all readers of the answer may read
+ * @param hasOutsiders people of another company read along, so the results of the message's earlier calls are left out
+ * @param tokens the most room that `within` will be given
  */
 export async function loadMaterial(
   task: Task,
@@ -197,7 +203,7 @@ export async function loadMaterial(
   function within(most: number): Fitted {
     const asked = ['\nTHE NEW MESSAGE', textWithin(message.join('\n'), most / 2)]
     let room = most - sizeOf([...start, ...asked, ...fittingCalls])
-    /** The parts take their room in the order of how much they matter. */
+    /** Prints one part within its share of the remaining room. The parts that matter most are taken first. */
     function take(title: string, lines: (limit: number) => readonly string[], share: number): string[] {
       const taken = titled(title, lines(room * share - sizeOf([title])))
       room -= sizeOf(taken)

@@ -1,6 +1,6 @@
 // The system prompt and the reply's schema for answers and drafts. Each task adds a few lines of its own.
 //
-// It's short on purpose: with the whole thread in sight, each further rule makes a model's writing worse.
+// The prompt is short on purpose: with the whole thread in sight, each further rule makes a model's writing worse.
 
 import { z } from 'zod'
 import type { Commands, Form } from '../../declarations/command.ts'
@@ -25,11 +25,14 @@ const PROPOSING = `An answer may also propose these beside its text, if somebody
 /** Forms that only read, but whose replies are files, forms or offers to a person. */
 const NOT_FOR_MODEL =
   /^(?:quiz|nines|concept) |^slo (?:export|discover|start-review|remark|postmortem|prevent|my-actions)$/
-/** A request has room to describe these. The others are named, and described if the task seems to be about them. */
+/** A request has room to describe these forms. The others are only named, unless the task seems to be about them. */
 const COMMON = /^(?:slo (?:show|deploy|incidents|what-if|review|similar|measure|actions)|budget left)$/
 const PROPOSALS = /^slo (?:set|log|tell|edit|end|note|line|write)$/
 
-/** The library's search. It's answered with passages, since the model can judge them better than our ranking can. */
+/**
+ * The call that searches the library. It's answered with passages, since the model can judge them better than our
+ * ranking can.
+ */
 export const SEARCH = 'library search'
 
 export const isReading = (id: string, { changes, waits, readsFiles, hidden }: Form): boolean =>
@@ -57,7 +60,10 @@ export function systemPrompt(commands: Commands): string {
   return prompt
 }
 
-/** Strict schemas need every field, but a server that doesn't enforce one may leave out the empty ones. */
+/**
+ * The schema of the model's reply. Strict schemas need every field, but a server that doesn't enforce the schema may
+ * leave out the empty ones.
+ */
 export const ROUND = z.preprocess(
   (given: object | null) => ({ calls: [], text: '', note: '', entries: [], ...given }),
   z.object({ calls: CALLS.shape.calls, text: z.string(), note: z.string(), entries: z.array(z.string()) }),

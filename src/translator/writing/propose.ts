@@ -19,10 +19,13 @@ import type { Fitted, Material } from './material.ts'
 
 /** One button can make this many calls. */
 const MOST_PROPOSED = 24
-/** A text is looked for in so many of the latest messages. */
+/** A proposed text is looked for in this many of the latest messages. */
 const MOST_MESSAGES = 200
 
-/** The call as it means the same whoever presses its button, or what's wrong with it. */
+/**
+ * Checks a proposal and pins its values, so that it means the same whoever presses its button. Returns the call, or a
+ * text on what's wrong.
+ */
 async function checked(proposal: Proposal, sources: Sources, context: Context): Promise<Call | string> {
   const form = catalogueOf(context.commands).forms.get(callName(proposal))
   if (!form) return "there's no such call"
@@ -40,7 +43,10 @@ async function checked(proposal: Proposal, sources: Sources, context: Context): 
   }
 }
 
-/** A fault if the call needs an SLO that isn't saved. It would ask back after the Yes, and hold up the calls that follow it. */
+/**
+ * Returns a fault if the call needs an SLO that isn't saved. Such a call would ask back after the Yes, and hold up the
+ * calls that follow.
+ */
 function lacksSlo(call: Call, earlier: readonly Call[], slos: readonly SloRow[]): string | undefined {
   const { name } = call.raw
   const saved = earlier.flatMap(({ form, raw }) => (form === 'set' && raw.name?.toLowerCase()) || [])
@@ -52,11 +58,11 @@ function lacksSlo(call: Call, earlier: readonly Call[], slos: readonly SloRow[])
 }
 
 interface Proposed {
-  /** Those that can be offered, a draft last. */
+  /** The calls that can be offered, with a draft last. */
   readonly calls: readonly Call[]
-  /** A sentence for the model on each of the others. */
+  /** One sentence for the model on each refused call. */
   readonly faults: readonly string[]
-  /** Their times, lengths and shares that nobody has written like that. */
+  /** The calls' times, lengths and shares that the material doesn't back. */
   readonly unchecked: readonly string[]
 }
 

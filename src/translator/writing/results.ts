@@ -16,7 +16,7 @@ import { callName } from '../proposals.ts'
 import { callText } from '../state.ts'
 import { isReading, SEARCH } from './prompt.ts'
 
-/** In characters. */
+/** Length limits in characters. */
 const LONGEST = { call: 200, reply: 1500, figures: 1500, query: 240, echo: 20 }
 const MOST_PASSAGES = 5
 const CALL_TIMEOUT_MS = 5000
@@ -25,9 +25,12 @@ export interface Printed {
   readonly call: Call
   /** The reply, or why there's none. */
   readonly text: string
-  /** What of it backs a figure or a link. The model may have made up the words of its call, and a reply may repeat them. */
+  /**
+   * The part of `text` that may back a figure or a link. The model may have made up the words of its call, and a reply
+   * may repeat them.
+   */
   readonly facts: string
-  /** The library's entries that it quotes. */
+  /** The library entries that the reply quotes. */
   readonly entries?: readonly string[]
 }
 
@@ -38,12 +41,17 @@ const failed = (call: Call, text: string): Printed => ({ call, text, facts: '' }
 const digits = (value: number): string =>
   value.toLocaleString('en', { maximumFractionDigits: Math.abs(value) < 1 ? 5 : 3, useGrouping: false })
 
-/** Of the strings, only those that say what a figure belongs to. The reply's text has the others. */
+/**
+ * The only string fields that are printed, because they say what a figure belongs to. The reply's text has the others.
+ */
 const LABELS = ['name', 'from', 'to', 'leaves', 'date']
 /** These fields only repeat the reply's text, or the figures beside them. */
 const SKIPPED = ['phases', 'lines', 'target', 'windowSeconds', 'remainingRatio']
 
-/** These fields are left out for a budget in events. There they're only an equivalent, which a model would quote as minutes of budget. */
+/**
+ * These fields are left out for a budget that is counted in events. For such a budget they're only an equivalent, which
+ * a model would quote as minutes of budget.
+ */
 const IN_TIME = ['budget', 'spent', 'remaining', 'remainingAtStart', 'remainingAtEnd'].map((name) => `${name}Seconds`)
 
 function fieldText(name: string, value: unknown, zone: string, isInEvents: boolean): string | undefined {
@@ -69,9 +77,12 @@ export function fieldsText(fields: object, zone: string, isInEvents = false): st
     .join(', ')
 }
 
-/** A reply rounds for people. Its JSON has the figures that a sum needs. */
+/**
+ * Prints a call's reply for the model, followed by the exact figures from its JSON. The reply rounds for people, but a
+ * sum needs exact figures.
+ */
 export function printResult({ call, reply }: Result, zone: string): Printed {
-  // Its working would take more room than it's worth.
+  // The reply's working would take more room than it's worth.
   const working = reply.blocks.findIndex(({ kind }) => kind === 'formula' || kind === 'chart')
   const blocks = working > 0 ? reply.blocks.slice(0, Math.min(working, 2)) : reply.blocks
   const replyText = cut(unnamedReply({ blocks }).replace(/\n+/g, '\n'), LONGEST.reply)
@@ -97,7 +108,10 @@ function search(call: Call, { library }: Context): Printed {
   return { call, text: text || 'Nothing found.', facts: text, entries: passages.map(({ key }) => entryId(key)) }
 }
 
-/** Whatever the call would change in the thread is dropped. Only rejects if the store fails, or for a bug. */
+/**
+ * Makes a read-only call for the model, and drops whatever the call would change in the thread. It only rejects if the
+ * store fails, or for a bug.
+ */
 export async function lookUp(call: Call, context: Context, zone: string): Promise<Printed> {
   const id = callName(call)
   if (id === SEARCH || call.command === 'concept') return search(call, context)

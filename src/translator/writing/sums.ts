@@ -10,21 +10,24 @@ import { zoneNamed } from '../../values/time-zones.ts'
 /** What a time without a day or a zone is read against. */
 export interface Calendar {
   readonly zone: string
-  /** Such as 2026-11-17. */
+  /** The day as an ISO date, such as 2026-11-17. */
   readonly day: string
 }
 
 export interface Sum {
-  /** As the model wrote it, with its braces. */
+  /** The sum as the model wrote it, with its braces. */
   readonly written: string
-  /** Undefined if it can't be worked out, and then `fault` says why. */
+  /** Undefined if the sum can't be worked out, and then `fault` says why. */
   readonly result?: string
   readonly fault?: string
-  /** The numbers, lengths and times that went into it, as they were written. */
+  /** The numbers, lengths and times that went into the sum, as they were written. */
   readonly operands: readonly string[]
 }
 
-/** `times` counts the instants in it: 1 for a time, and 0 for a number, a length or the difference of two times. */
+/**
+ * A value within a sum. `times` counts its instants: 1 for a time, and 0 for a number, a length or the difference of
+ * two times.
+ */
 interface Value {
   readonly amount: Ratio
   readonly times: number
@@ -32,7 +35,7 @@ interface Value {
 
 const SUM = /\{=([^{}\n]*)\}?/g
 const LONGEST_SUM = 300
-/** A sum may go on from any earlier result, so checking them takes time by the square of their number. */
+/** A sum may use any earlier result, so the time to check a text grows with the square of its number of sums. */
 const MOST_SUMS = 100
 const MINUTE_MS = 60_000n
 
@@ -74,7 +77,7 @@ function apply(sign: string, left: Value, right: Value): Value {
   return { amount: (sign === '*' ? exact.mul : exact.div)(left.amount, right.amount), times: 0 }
 }
 
-/** Throws a RangeError that tells the model what's wrong. */
+/** Evaluates a sum's tokens. Throws a RangeError that tells the model what's wrong. */
 function evaluate(tokens: readonly string[], calendar: Calendar): Value {
   const rest = [...tokens]
   function chain(signs: readonly string[], operand: () => Value): Value {
@@ -98,7 +101,10 @@ function evaluate(tokens: readonly string[], calendar: Calendar): Value {
 
 const withCommas = (digits: string): string => digits.replace(/\d+/, (whole) => BigInt(whole).toLocaleString('en'))
 
-/** With more places if fewer would turn it into `edge`: 99.96% isn't 100%, and 0.04 minutes aren't none. */
+/**
+ * Rounds an amount, with more places if fewer would turn it into zero or `edge`. 99.96% isn't 100%, and 0.04 minutes
+ * aren't 0.
+ */
 function rounded(amount: Ratio, places: number, edge = exact.ZERO): string {
   const digits = exact.toFixed(amount, places)
   const isOnEdge = [edge, exact.ZERO].some((each) => exact.equal(exact.decimal(digits), each))
@@ -109,7 +115,7 @@ function rounded(amount: Ratio, places: number, edge = exact.ZERO): string {
 function percentText(share: Ratio): string {
   const [percent, whole] = [exact.mul(share, ratio(100)), ratio(100)]
   const mayBeAvailability = exact.compare(percent, ratio(99)) > 0 && exact.compare(percent, whole) < 0
-  // Rounded down, so that a missed target never looks met.
+  // An availability is rounded down, so that a missed target never looks met.
   if (mayBeAvailability) return `${exact.toFixed(ratio(exact.floor(exact.mul(percent, ratio(1000))), 1000), 3)}%`
   return `${rounded(percent, 1, whole)}%`
 }

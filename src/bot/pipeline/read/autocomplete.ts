@@ -7,9 +7,9 @@ import type { Suggestion } from '../../../declarations/option.ts'
 import { clean, cut, LONGEST_TEXT } from '../../../format/text.ts'
 
 export interface Autocomplete {
-  /** Completions of one option, at most 25. */
+  /** Returns at most 25 completions of one option. */
   suggest(call: Pick<Call, 'command' | 'form'>, option: string, typed: string, asker: Asker): readonly Suggestion[]
-  /** The same for an option that names something stored. None if the store is down. */
+  /** Completes an option that names something stored. Returns no completions if the store is down. */
   suggestStored(...asked: Parameters<Autocomplete['suggest']>): Promise<readonly Suggestion[]>
 }
 
@@ -30,7 +30,7 @@ export function createAutocomplete(
     },
 
     suggest(call, option, given, asker) {
-      // Loads the team's terms for the next keystroke. This one doesn't wait for them.
+      // This loads the team's terms for the next keystroke. The current keystroke doesn't wait for them.
       void termCache.load(asker.workspace)
       const command = findCommand(commands, call.command)
       const found = findForm(commands, call)?.options[option]
@@ -62,11 +62,11 @@ function matchingForms(command: Command, given: string): Suggestion[] {
 /** The longest completion that every platform can show. */
 const LONGEST_LABEL = 100
 
-/** A text cut between two words. */
+/** Shortens a text to `most` characters, cutting between two words. */
 const cutWords = (text: string, most: number): string =>
   text.length <= most ? text : `${cut(text, most - 1).replace(/[\s,;:]+\S*$/, '')}…`
 
-/** The values from a form's examples. What was typed comes first, so that it can be sent as it is. */
+/** Suggests the values from a form's examples. What was typed comes first, so that it can be sent as it is. */
 function exampleValues(command: Command, form: string, given: string): Suggestion[] {
   const begin = `/${command.name} ${form} `
   const values = command.examples.flatMap((line) => (line.startsWith(begin) ? line.slice(begin.length) : []))

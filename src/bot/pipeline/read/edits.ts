@@ -18,7 +18,7 @@ const NOT_USED =
 export const UNCHANGED = 'unchanged'
 const unchanged = (): Refusal => new Refusal(UNCHANGED, 'Your edit means the same, so my answer stands.')
 
-/** Case, spaces and the marks at a sentence's end make no difference. A decimal point does. */
+/** Normalizes a message so that case, spaces and sentence punctuation make no difference. A decimal point is kept. */
 const bareWords = (text: string): string =>
   text
     .toLowerCase()
@@ -26,7 +26,10 @@ const bareWords = (text: string): string =>
     .replace(/\s+/g, ' ')
     .trim()
 
-/** A model words each answer anew, so two versions of a message are compared by what they ask for. */
+/**
+ * Hashes a message's words and calls, to compare it with an edited version. Comparing the answers wouldn't work,
+ * because a model words each answer anew.
+ */
 export function meaningOf(say: string, request: Request): Meaning | undefined {
   if (!('call' in request) || isDeclined(request.call)) return undefined
   const calls = (request.translation?.candidates ?? [request]).map(({ call: { command, form, raw }, ask }) => [
@@ -38,7 +41,10 @@ export function meaningOf(say: string, request: Request): Meaning | undefined {
   return { words: hash('sha256', bareWords(say)), calls: hash('sha256', JSON.stringify(calls)) }
 }
 
-/** The model's own words answer the whole message, so other words with the same calls are another question. */
+/**
+ * Makes the meaning depend on the exact words if the model wrote the answer. Such an answer covers the whole message,
+ * so different words are a different question even if they make the same calls.
+ */
 export const meaningAfter = (meaning: Meaning, { answer }: Reply): Meaning =>
   'words' in answer ? { ...meaning, calls: meaning.words } : meaning
 
@@ -63,7 +69,7 @@ export async function readEdited(
   const translation = request && 'call' in request && request.translation
   const { conversation: _, ...alone } = context.asker
   const readAlone = () => readCall(readIn({ ...context, asker: alone, thread: {}, model: undefined }))
-  // A translation needn't be repeated without the thread, because it says which of its values came from there.
+  // A translation needn't be repeated without the thread, because it says which of its values came from the thread.
   const isSafe = translation
     ? translation.candidates.every(({ call, carried = [] }) => !findForm(commands, call)?.changes && !carried[0])
     : findForm(commands, call)?.timeless ||

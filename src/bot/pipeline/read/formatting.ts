@@ -2,7 +2,10 @@
 
 const CODE = /(```[\s\S]*?```|`[^`\n]+`)/
 
-/** Marks count only around whole words: "*down*" is bold, "2*3*4", "http_requests_total" and "__name__" are not. */
+/**
+ * Matches bold and italics. Marks count only around whole words, so "*down*" is bold, but "2*3*4",
+ * "http_requests_total" and "__name__" are not.
+ */
 const EMPHASIS = /(?<=^|[\s(])(?!__name__)(\*{1,3}|_{1,2})(?=[^\s)])([^\n]{0,400}?[^\s(])\1(?=$|[\s.,;:!?)])/g
 
 /** An emoji whose name is a number, such as ":100:". The "02" of 14:02:11 isn't one. */
@@ -21,7 +24,7 @@ export const unformatted = (text: string, struck: RegExp): string =>
         : piece
             .replace(struck, '')
             .replace(EMPHASIS, '$2')
-            // Once more, for italics inside bold.
+            // The second pass removes italics inside bold.
             .replace(EMPHASIS, '$2')
             .replace(NUMBER_EMOJI, (_, name) => (name === '100' ? '💯' : '🔢')),
     )

@@ -43,7 +43,7 @@ export type Input = (
   | {
       readonly say: string
       readonly edited?: true
-      /** What it meant before its edit, if that's still known. */
+      /** What the message meant before its edit, if that's still known. */
       readonly answeredAs?: Meaning | undefined
       readonly isPasted?: true
       readonly hasGaps?: true
@@ -78,13 +78,16 @@ export type Request =
         readonly steps?: Decision['steps']
         readonly scene?: Scene
         readonly message?: Message
-        /** It's one of several calls: those that the language model made of the message, or those of one button. */
+        /** Set if the call is one of several that the language model made of a message, or that one button makes. */
         readonly translation?: Translation
-        /** It comes from an earlier message, and has waited for the answer to a question back. */
+        /** The call comes from an earlier message, and has waited until the bot's question was answered. */
         readonly wasHeld?: true
       })
 
-/** The asker's zone may have to be fetched, so that's only done for a text with a time or a day in it, or one that may repeat an outage's. */
+/**
+ * Returns the clock to read a text with. The asker's zone may have to be fetched, so it's only used if the text has a
+ * time or a day, or may repeat the times of the thread's outage.
+ */
 const clockFor = async (text: string, context: Context): Promise<Clock> =>
   context.thread.subject?.told[0]?.from !== undefined ||
   (/[a-z]{3}.*[a-z]{3}|\d[:ap]/is.test(text) &&
@@ -92,7 +95,10 @@ const clockFor = async (text: string, context: Context): Promise<Clock> =>
     ? clockOf(context)
     : { now: context.asker.now, zone: 'UTC', isAssumed: true }
 
-/** Loads what a text is read against. Without the store, it's read as if nothing were saved. */
+/**
+ * Loads the scene that a text is read in: the thread, the saved SLOs and the clock. Without the store, the text is read
+ * as if nothing were saved.
+ */
 async function loadScene(text: string, context: Context, { read }: Lookups): Promise<Scene> {
   const { thread, asker, library } = context
   // A question about a term doesn't wait for the store.
@@ -101,19 +107,25 @@ async function loadScene(text: string, context: Context, { read }: Lookups): Pro
   return { context, thread, slos: readableBy(asker, rows), clock: await clockFor(text, context) }
 }
 
-/** The scene with all that a language model may need. Undefined if any of it couldn't be read. */
+/** Loads the scene with all that a language model may need. Returns undefined if any part couldn't be read. */
 async function wholeScene(context: Context, lookups: Lookups): Promise<Scene | undefined> {
   const scene = { ...(await loadScene('', context, lookups)), clock: await clockOf(context) }
   return lookups.failure ? undefined : scene
 }
 
-/** "Availability of checkout this month?" only starts like a command, and "budget left" in a thread goes on with its numbers. */
+/**
+ * Whether a line that parses as a command is really a sentence. "Availability of checkout this month?" only starts like
+ * a command, and "budget left" in a thread follows up on the thread's numbers.
+ */
 const isSentence = (line: string, { call }: Candidate, { question }: Thread): boolean =>
   /^(?:budget|availability)\b/i.test(line) &&
   (/^\w+ (?:left )?(?:of|for|on) \D+$/i.test(line) ||
     (question !== undefined && Object.keys(call.raw).length < 2 && call.form !== 'compose'))
 
-/** What an input says without any words to read. Throws a Refusal for a button or a form that can't be read. */
+/**
+ * Turns a button, a form, named options or a menu item into a press. Throws a Refusal for a button or a form that can't
+ * be read.
+ */
 export function pressOf(input: Exclude<Input, { say: string } | { command: string }>): Press | StoredPress {
   if ('call' in input) return { act: 'call', call: input.call }
   if ('explain' in input) return { act: 'call', call: homeCall('explain', { text: input.explain }) }
@@ -133,7 +145,7 @@ async function completed(typed: Candidate, context: Context, lookups: Lookups): 
   return { act: 'call', ...candidate }
 }
 
-/** Throws a Refusal for what can't be read. */
+/** Works out which call an input asks for. Throws a Refusal if the input can't be read. */
 export async function readInput(input: Input, context: Context, lookups: Lookups, prefix: string): Promise<Request> {
   const { asker, commands, thread } = context
   if (!('say' in input || 'command' in input)) {

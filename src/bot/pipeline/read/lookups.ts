@@ -5,9 +5,12 @@ import type { Model } from '../../../declarations/model.ts'
 import { STORE_TIMEOUT_MS, type StoreBreaker } from '../../../store/lazy-store.ts'
 import type { Store } from '../../../store/store.ts'
 
-/** For one input. Terms and calculations can do without the store, but a write would land in the wrong place. */
+/**
+ * The store reads of one input. After a failed read, terms and calculations can still be answered, but a write would
+ * land in the wrong place.
+ */
 export interface Lookups {
-  /** Undefined if the store fails. */
+  /** Runs a query. Resolves to undefined if the store fails. */
   read<T>(query: (store: Store) => Promise<T>): Promise<T | undefined>
   /** Why a read has failed, if one has. */
   readonly failure: Error | undefined

@@ -6,7 +6,10 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import { hasMention, withoutMentions } from '../../../format/mentions.ts'
 import type { Input, Request } from './input.ts'
 
-/** "Quorum? cc @Mia" asks the same without Mia, so words are read again without their mentions unless a call keeps one. */
+/**
+ * Reads an input, and reads it again without its @-mentions unless a call keeps one. "Quorum? cc @Mia" asks the same
+ * without Mia.
+ */
 export async function readMentioning(
   input: Input,
   commands: Commands,

@@ -13,16 +13,20 @@ import { withoutMentions } from '../../../format/mentions.ts'
 import { clean, LONGEST_TEXT } from '../../../format/text.ts'
 import { valuesIn } from '../../../values/values.ts'
 
-/** Whether a reading only calculates. `slo would` does that with a saved SLO. */
+/** Whether a reading only calculates. `slo would` counts, because it only calculates with a saved SLO. */
 const calculates = ({ call }: Candidate, { commands }: Context): boolean =>
   isCalculation(commands, call) || (call.command === 'slo' && call.form === 'would')
 
-/** Without an outage, "what did this cost?" is taken for a question about money, and "are we within budget?" for the saved SLOs. */
+/**
+ * A question that lacks its outage may be read as one of these forms. "What did this cost?" is taken for a question
+ * about money, and "are we within budget?" for one about the saved SLOs.
+ */
 const READINGS_WITHOUT_NUMBERS = ['no-money', 'show', 'review']
 
 /**
- * The question as it's read after the message that it replies to. Undefined unless it lacks numbers that the other has.
- * @param alone what it means by itself
+ * Reads a question together with the message that it replies to. Returns undefined unless the question lacks numbers
+ * that the earlier message has, and the two together make a calculation.
+ * @param alone what the question means by itself
  */
 export async function readAsReply(
   message: Message,

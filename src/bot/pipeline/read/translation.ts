@@ -15,8 +15,9 @@ import { isStoreDown } from '../../../store/errors.ts'
 import { withOneQuestion } from '../run/one-question.ts'
 
 /**
- * The model goes first, since the built-in reader answers most of what it misreads with confidence.
- * @param whole loads all of the scene. The built-in reader's own leaves out what it won't need.
+ * Reads a message with the language model, or else with the built-in reader. The model goes first, because the built-in
+ * reader is usually confident even when it misreads.
+ * @param whole loads the complete scene, since `scene` leaves out what the built-in reader won't need
  */
 export async function understand(
   message: Message,

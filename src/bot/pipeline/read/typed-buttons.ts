@@ -21,7 +21,7 @@ interface ShownButtons {
   readonly tokens: Readonly<Record<string, string>>
   /** Who got the reply. The store blanks this field by name when that person's data is deleted. */
   readonly waitsFor: string
-  /** Until then they may also type a label that decides something. In epoch milliseconds. */
+  /** Until this time, in epoch milliseconds, that person may also type the label of a button that decides something. */
   readonly waitsUntil: number
 }
 
@@ -29,14 +29,14 @@ declare module '../../../declarations/thread.ts' {
   interface Thread {
     /** The buttons of the last reply that everybody saw. */
     readonly buttons?: ShownButtons | undefined
-    /** Those of a later reply that only one person saw. */
+    /** The buttons of a later reply that only one person saw. */
     readonly privateButtons?: ShownButtons | undefined
   }
 }
 
 const LONGEST_LABEL = 100
 
-/** Case, spaces, quotes, formatting, a "please" and the final punctuation make no difference. */
+/** Hashes a label so that case, spaces, quotes, formatting, a "please" and the final punctuation make no difference. */
 function labelKey(label: string): string {
   const words = label
     .toLowerCase()
@@ -47,7 +47,10 @@ function labelKey(label: string): string {
   return hash('sha256', bare, 'base64url').slice(0, 8)
 }
 
-/** "More: Quorum" may be typed as "more". A label that two buttons share is left out, since it could mean either. */
+/**
+ * Maps hashed labels to their buttons' tokens. "More: Quorum" may also be typed as "more". A label that two buttons
+ * share is left out, since it could mean either.
+ */
 function tokensByLabel(row: readonly Button[]): Record<string, string> {
   const named = row.flatMap(({ label, token }) =>
     [label, label.split(': ')[0] ?? label].map((each) => ({ key: labelKey(each), token })),
@@ -66,7 +69,7 @@ const HELP_TOKENS = fixedTokens(HELP_BUTTONS)
 /** The card's other labels need no entry, because the reader understands them as sentences. */
 const CARD_TOKENS = fixedTokens({ Edit: sloCall('record'), Add: sloCall('add') })
 
-/** Whether a button changes something, publishes something or answers a question. One that has expired counts too. */
+/** Whether a button changes something, publishes something or answers a question. An expired button counts too. */
 async function decides(token: string, { context, lookups }: Turn): Promise<boolean> {
   const press = decodePress(token)
   const act = press.act === 'kept' ? press.as : press.act
@@ -99,7 +102,10 @@ export async function typedPress(turn: Turn): Promise<Input | undefined> {
   return mayDecide || !(await decides(token, turn)) ? { press: token, on: 'public' } : undefined
 }
 
-/** A refused value could be anybody's words, so a button that carries one isn't kept. */
+/**
+ * Whether a button's call has a value that was refused. Such a value could be anybody's words, so the button isn't
+ * stored.
+ */
 function hasRefusedValue(token: string, context: Context): boolean {
   const press = decodePress(token)
   return 'call' in press && unreadableOptions(press.call, context).length > 0
@@ -107,7 +113,10 @@ function hasRefusedValue(token: string, context: Context): boolean {
 
 const expired = (shown: ShownButtons | undefined): ShownButtons | undefined => shown && { ...shown, waitsUntil: 0 }
 
-/** The buttons that the thread remembers after a turn. It leaves out those of help, whose labels always work. */
+/**
+ * Returns the buttons that the thread remembers after a turn. Help's buttons are left out, because their labels always
+ * work.
+ */
 export function buttonsAfter({ outcome: { reply, to }, event, writes }: Answered, context: Context): Thread {
   const { asker, thread } = context
   if (!asker.conversation || reply.answer.type === 'quiet') return {}

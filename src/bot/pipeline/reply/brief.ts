@@ -24,7 +24,7 @@ const KEPT: Readonly<Record<string, readonly Block['kind'][]>> = {
   choice: ['list'],
   slos: ['list'],
 }
-/** These are short, or are asked for whole. */
+/** Replies of these types aren't shortened, because they're short already or people ask for them in full. */
 const WHOLE: ReadonlySet<string> = new Set([
   'refusal',
   'quiet',
@@ -50,13 +50,15 @@ const WHOLE: ReadonlySet<string> = new Set([
   'timeline',
 ])
 
-/** The first buttons, with room for one that must be among them. */
+/** Builds a row from the first buttons that fit, and keeps its last place for `last` if that's given. */
 const withLast = (row: readonly Button[], last: Button | undefined): Block[] =>
   buttons([...row.slice(0, MOST_BUTTONS - (last ? 1 : 0)), last])
 
 /**
- * @param call shows the whole reply to whoever presses the button for it
- * @param change opens its numbers as a form
+ * Shortens a reply for a conversation to its first block, what `KEPT` allows, and a few buttons. Forms, files and most
+ * private replies stay whole.
+ * @param call shows the whole reply to whoever presses "More" or "Show the working"
+ * @param change the button that opens the call's numbers as a form
  */
 export function brief(reply: Reply, call: Call, toButton: MakeButton, change?: Button): Reply {
   const { type } = reply.answer
@@ -79,7 +81,7 @@ export function brief(reply: Reply, call: Call, toButton: MakeButton, change?: B
   }
 }
 
-/** A calculation outside a conversation: the answer and the one block after it. The working stays behind its button here too. */
+/** Shortens a calculation outside a conversation to its answer and the next block. The working goes behind a button. */
 export function withoutWorking(reply: Reply, call: Call, toButton: MakeButton, change?: Button): Reply {
   const working = reply.blocks.findIndex(({ kind }) => kind === 'formula' || kind === 'chart')
   if (working < 0) return reply
@@ -94,7 +96,7 @@ export function withoutWorking(reply: Reply, call: Call, toButton: MakeButton, c
   }
 }
 
-/** A question back in a conversation: one line where everybody sees it, and the likely answers to press. */
+/** Shortens a question back for a conversation to one line that everybody sees, with the likely answers as buttons. */
 export function questionBack(reply: Reply, direct: boolean, fill?: Button): Reply {
   const { private: _, ...open } = reply
   const [first] = reply.blocks
@@ -119,7 +121,10 @@ export function questionBack(reply: Reply, direct: boolean, fill?: Button): Repl
 const hasOwnLayout = ({ answer, look }: Reply): boolean =>
   look === 'card' || ['catch-up', 'slo-import'].includes(answer.type) || ('part' in answer && answer.part === 'card')
 
-/** At most three buttons and one menu, which takes in the buttons that don't fit. None is lost, since each may be the answer to a question. */
+/**
+ * Limits a reply to three buttons and one menu. Buttons that don't fit move into the menu, since each may be the answer
+ * to a question.
+ */
 export function withFewButtons(reply: Reply): Reply {
   const { rows = [], menus = [] } = Object.groupBy(reply.blocks.filter(isRow), (row) => (row.menu ? 'menus' : 'rows'))
   const surplus = buttonsOf({ blocks: rows }).slice(MOST_BUTTONS)

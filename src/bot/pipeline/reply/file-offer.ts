@@ -14,7 +14,7 @@ import { readableFiles } from '../read/files.ts'
 import type { Input } from '../read/input.ts'
 import type { Answered } from '../run/turn.ts'
 
-/** In characters. A shorter file tells no story, and a longer one doesn't fit a request. */
+/** A document's length limits in characters. A shorter file tells no story, and a longer one doesn't fit a request. */
 const DOCUMENT = { least: 200, most: 50_000 }
 
 const isDocument = (file: TextFile): boolean =>
@@ -22,7 +22,10 @@ const isDocument = (file: TextFile): boolean =>
   (isPostmortem(file) ||
     (/\.(?:md|markdown|txt)$/i.test(file.name) && file.text.length >= DOCUMENT.least && !isForImport(file, '')))
 
-/** The same answer if the input has no such file, or if the store can't hold it. */
+/**
+ * Stores an uploaded document or unknown table, and adds the button that lets the model read it. The answer stays
+ * unchanged if the input has no such file, or if the store fails.
+ */
 export async function offeringModel(
   answered: Answered,
   sent: Input,

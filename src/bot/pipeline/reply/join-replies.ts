@@ -15,7 +15,10 @@ import type { ButtonMaker } from './stored-calls.ts'
 
 const isForDraft = ({ request, event }: Answered): boolean => request?.call.form === 'write' && !event.code
 
-/** A draft comes out differently each time, so its buttons stay under it. One that only becomes private beside another reply gets Share. */
+/**
+ * Returns the buttons that stay under a draft, since a draft comes out differently each time. A draft that is only
+ * private because it's joined with a private reply also gets Share.
+ */
 function draftButtons(answered: Answered, isPublic: boolean, maker: ButtonMaker): readonly (Button | undefined)[] {
   if (!isForDraft(answered)) return []
   const { outcome, again } = answered
@@ -27,7 +30,10 @@ const asksBack = ({ event, awaits }: Answered): boolean => event.code !== undefi
 
 const receiptsOf = ({ whole }: Answered) => whole?.receipts ?? []
 
-/** The SLO whose real budget this reply gives, or whose terms it changes. An earlier figure of it would be needless or out of date. */
+/**
+ * Names the SLO whose real budget this reply gives, or whose terms it changes. An earlier figure for that SLO would be
+ * needless or out of date.
+ */
 function budgetReplacedBy(answered: Answered): string[] {
   const { answer } = answered.outcome.reply
   const isRealBudget = answer.type === 'error-budget' && !('hypothetical' in answer) && !answered.writes
@@ -36,7 +42,8 @@ function budgetReplacedBy(answered: Answered): string[] {
 }
 
 /**
- * The texts of all replies, with one for all their receipts. That stands where the budget changed last, so that no older figure follows it.
+ * Joins the texts of all replies, and merges their receipts into one text. The merged text stands where the budget
+ * changed last, so that no older figure follows it.
  * @param rowUnder buttons that stay under the text of their own reply
  */
 function joinedBody(all: readonly Answered[], rowUnder: (each: Answered) => Block[], context: Context) {
@@ -58,7 +65,10 @@ function joinedBody(all: readonly Answered[], rowUnder: (each: Answered) => Bloc
   return { blocks: blocks.filter((block, at) => !isRepeated(block, at)), shows: buttonsOf({ blocks: drawn }) }
 }
 
-/** The replies to the calls of one message as one, with the buttons of the last one and of each draft, and one Undo for all. */
+/**
+ * Joins the replies to one message's calls. The result has the buttons of the last reply and of each draft, and one
+ * Undo for all changes.
+ */
 export async function joined({ shown: all }: Made, maker: ButtonMaker, context: Context): Promise<Answered> {
   const last = all.at(-1) as Answered
   if (all.length === 1) return last
@@ -110,7 +120,10 @@ function changedByAll(all: readonly Answered[], undo: Call | undefined): Answere
 
 const isNamed = ({ answer }: Reply): boolean => 'matched' in answer && answer.matched !== 'search'
 
-/** A paste and the question that came with it, as one reply. The paste stands alone if the words were no question about it. */
+/**
+ * Joins the replies to a paste and to the question that came with it. The paste's reply stands alone if the words
+ * weren't a question about the paste.
+ */
 export function together(paste: Answered, asked: Answered): Answered {
   const [ofPaste, other] = [paste.outcome.reply, asked.outcome.reply]
   if (other.answer.type === 'quiet' || (asked.event.command === 'concept' && !isNamed(other))) return paste

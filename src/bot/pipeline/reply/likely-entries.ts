@@ -7,10 +7,13 @@ import { LONGEST, likelyEntries } from '../../../english/concepts.ts'
 import { opens } from '../../../replies/calls.ts'
 import { MOST_BUTTONS } from './brief.ts'
 
-/** A message that is this likely a sum gets no entries. */
+/** A message gets no entries if its probability of being a calculation is above this. */
 const SURE_SUM = 0.97
 
-/** The reply keeps its own buttons, and the entries take what room is left. */
+/**
+ * Adds buttons for the library entries that a message may be about. They only take the room that the reply's own
+ * buttons leave.
+ */
 export function withLikelyEntries(reply: Reply, message: Message | undefined, context: Context): Reply {
   const { library, thread } = context
   const row = reply.blocks.filter(isRow).find(({ menu }) => !menu)
@@ -18,6 +21,7 @@ export function withLikelyEntries(reply: Reply, message: Message | undefined, co
   // An offer isn't held to three buttons.
   const room = Math.max(MOST_BUTTONS - kept.length, reply.answer.type === 'review-offer' ? 1 : 0)
   const isInReview = thread.subject !== undefined || reply.thread?.subject?.review !== undefined
+  // A follow-up or a message in a review is about its thread, so it gets no entries.
   if (!message || thread.question || isInReview || room === 0) return reply
   const { own, speech, targets } = message
   if (own.length > LONGEST || targets.length > 0 || speech.numbers > SURE_SUM) return reply

@@ -42,7 +42,10 @@ export function createNotation(commands: Commands, prefix: string): (line: strin
   }
 }
 
-/** Undefined if no menu has the form, so that nobody can send it as a command. */
+/**
+ * Writes a call with named options. Returns undefined if no menu has the form, because then nobody can send it as a
+ * command.
+ */
 function namedLine({ command: name, form: formName, raw }: Call, line: string, commands: Commands, prefix: string) {
   const command = findCommand(commands, name)
   const form = findForm(commands, { command: name, form: formName })
@@ -56,7 +59,7 @@ function namedLine({ command: name, form: formName, raw }: Call, line: string, c
   }
   const options = Object.entries(form.options).flatMap(([option, { none }]) => {
     const value = raw[option] ?? none
-    // "until 2027-01-07" is the text of the option "until".
+    // The value of the option "until" may be "until 2027-01-07", so the repeated name is dropped.
     return value === undefined ? [] : `${option}:${value.replace(new RegExp(`^${option} | ${option}$`), '')}`
   })
   return [begin, ...(hasSubcommands(command) ? [formName] : []), ...options].join(' ')

@@ -17,11 +17,14 @@ import type { ButtonMaker } from './stored-calls.ts'
 const MOST_FIELDS = 5
 const LONGEST_VALUE = 3000
 
-/** Refusals that a form can settle. */
+/** Matches the codes of refusals that filling in a form can fix. */
 const ABOUT_VALUES =
   /^(?:which|missing|confirm|mixed|not-understood|unplaced-number|left-over|no-unit|no-total|bad-when|bad-share)$/
 
-/** The options to show, in the order of the declaration. Those that are needed or have a value are never crowded out by empty ones. */
+/**
+ * Picks the options to show, in the order of their declaration. Options that are needed or have a value are never
+ * crowded out by empty ones.
+ */
 function shownOptions(call: Call, commands: Commands): readonly string[] {
   const { options = {}, fields } = findForm(commands, call) ?? {}
   if (fields || !isCalculation(commands, call)) return fields ?? []

@@ -5,13 +5,13 @@ import { type Block, buttons, buttonsOf, isRow, type Receipt, type Reply } from 
 import { MOST_BUTTONS } from './brief.ts'
 
 /**
- * A text, and maybe a row with the button that shows what the text only names.
+ * Renders receipts as a text, and maybe a row with a button that shows in full what the text only names.
  * @param stated the SLOs whose budget another part of the reply gives
  */
 export const drawReceipts = (receipts: readonly Receipt[], stated: readonly string[], context: Context): Block[] =>
   context.commands.flatMap((command) => command.drawReceipts?.(receipts, stated, context) ?? [])
 
-/** The reply with the text of its receipts as its first block. Their button follows Undo. */
+/** Puts the text of a reply's receipts first in the reply, and the receipts' button after Undo. */
 export function withReceiptsDrawn(reply: Reply, context: Context): Reply {
   if (!reply.receipts?.length) return reply
   const drawn = { blocks: drawReceipts(reply.receipts, [], context) }

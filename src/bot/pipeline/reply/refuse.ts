@@ -31,7 +31,10 @@ const LIKELY_SHOWN = 4
 /** Longer input isn't repeated as the line to try: it would bury the question. In characters. */
 const LONGEST_REPEATED = 300
 
-/** A call as a complete command line. A likely value stands in for any that is still missing. */
+/**
+ * Writes a call as a complete command line, with a likely value for each missing one. Returns undefined if the line
+ * would still be incomplete.
+ */
 function wholeLine(call: Call, commands: Commands): string | undefined {
   const raw: Record<string, string> = { ...call.raw }
   const form = findForm(commands, call)
@@ -51,14 +54,17 @@ const exampleCall = (line: string, commands: Commands): Call | undefined =>
     return findCommand(commands, call.command)?.reads?.(call.raw.text ?? '', [], ANY_TIME)
   })
 
-/** An example of the whole form may leave out the option at fault, and then says nothing about how to fix it. */
+/** Whether the refusal's example leaves out the option at fault, and so doesn't show how to fix that option. */
 function missesOption({ option, example }: Refusal, call: Call | undefined, commands: Commands): boolean {
   if (option === undefined || !call?.raw[option]) return false
   const shown = exampleCall(example, commands)
   return shown?.form === call.form && shown.raw[option] === undefined
 }
 
-/** A value that works for the option at fault: the likeliest, or else one from the example of its kind. */
+/**
+ * Finds a value that works for the option at fault: the likeliest one, or else one from the example of the option's
+ * kind.
+ */
 function workingValue(refusal: Refusal, call: Call | undefined, commands: Commands): string | undefined {
   const { option = '', likely, code } = refusal
   if (likely[0] !== undefined) return likely[0]
@@ -67,7 +73,10 @@ function workingValue(refusal: Refusal, call: Call | undefined, commands: Comman
   return kind ? exampleCall(kind.example, commands)?.raw[option] : undefined
 }
 
-/** What is wrong, a line that works (the person's own, if it can be fixed), and the likely values as buttons. */
+/**
+ * Builds the reply to a refusal. It says what's wrong, shows a line that works (the person's own, if that can be
+ * fixed), and offers the likely values as buttons.
+ */
 async function refused(
   refusal: Refusal,
   call: Call | undefined,
@@ -111,7 +120,7 @@ async function refused(
   }
 }
 
-/** The reply to what couldn't be done. The thread keeps what was understood, for the answer to go on from. */
+/** Turns an error into a reply. The thread keeps what was understood, so that the person's answer can build on it. */
 export async function refuse(
   error: unknown,
   request: Request | undefined,

@@ -29,7 +29,8 @@ export function createButtonMaker(storeBreaker: StoreBreaker, asker: Where): But
   const long = new Map<string, { readonly hash: string; readonly text: string }>()
   const token = (press: CallPress): string => {
     const short = encodePress(press)
-    // A stored call can be deleted with the data of somebody whom it mentions. A token in a posted message can't.
+    // A call with a mention is always stored, so that it can be deleted with that person's data. A token in a posted
+    // message can't be deleted.
     if (short !== undefined && !hasMention(short)) return short
     const { token: made, hash, text } = encodeStored(press)
     long.set(made, { hash, text })

@@ -17,7 +17,7 @@ const DOCUMENTS: Readonly<Record<string, string>> = {
   export: 'the export',
 }
 
-/** "the cause, an action and 2 more" */
+/** Names calls in a short list, such as "the cause, an action and 2 more". */
 function callsText(calls: Calls, commands: Commands): string {
   const names = new Set(
     calls.map(({ call }) =>
@@ -32,7 +32,7 @@ export const heldUpText = (calls: Calls, commands: Commands): string =>
 
 export const leftOutText = (calls: Calls, commands: Commands): string => `I've left out ${callsText(calls, commands)}.`
 
-/** It's worded as a question, because a yes will answer it. */
+/** Reminds the asker of an open question. The reminder is worded as a question, because a yes will answer it. */
 export function reminderText(question: QuestionBack, commands: Commands): string {
   const writes = offeredWrites(question, commands).map((call) => ({ call }))
   const about = question.kind === 'value' ? `the ${question.option}` : writes[0] && callsText(writes, commands)

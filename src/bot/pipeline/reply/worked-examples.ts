@@ -23,7 +23,7 @@ export function createWorked(commands: Commands): Context['worked'] {
   }
 }
 
-/** An example without the names of its command and form. */
+/** Strips the names of the command and the form from an example line. */
 function exampleValues(example: string, form: string): string {
   const rest = example.replace(/^\/\S+\s*/, '')
   return rest.startsWith(`${form} `) ? rest.slice(form.length + 1) : rest

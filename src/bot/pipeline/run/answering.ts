@@ -10,7 +10,7 @@ import type { Answered } from './turn.ts'
 
 /** Replies that only say that Nines doesn't know, or that give a term's general signs and cures. */
 const NO_ANSWER = /^(?:slo (?:cannot|prevent)|nines (?:quiet|unable|unsure|no-(?:cause|money|forecast|team|systems)))$/
-/** Refusals that nothing in the thread can settle. */
+/** Matches the codes of refusals that nothing in the thread can resolve. */
 const FINAL = /^(?:confirm|not-yours|not-here|not-now|over-limit|edited)$/
 
 const callName = ({ request }: Answered): string => `${request?.call.command} ${request?.call.form}`
@@ -18,7 +18,7 @@ const isAsk = (answered: Answered): boolean => callName(answered) === 'slo ask'
 const hasWords = ({ outcome }: Answered): boolean => 'words' in outcome.reply.answer
 const isRefused = ({ event }: Answered): boolean => event.code !== undefined
 
-/** Whether a reply only gives a figure or a fact. The model has seen it, so its answer can replace that reply. */
+/** Whether a reply only gives a figure or a fact. The model sees such a reply, so the model's answer can replace it. */
 function onlyReads({ request, outcome: { reply }, awaits, event }: Answered, { commands }: Context): boolean {
   const form = request && findForm(commands, request.call)
   const isPersonal = reply.private && !NOT_PERSONAL.has(reply.answer.type)
@@ -26,7 +26,10 @@ function onlyReads({ request, outcome: { reply }, awaits, event }: Answered, { c
   return form !== undefined && !form.changes && !form.waits && !isPersonal && !offersChange && event.outcome !== 'bug'
 }
 
-/** Whether a reply answers its question by itself. That of `slo similar` doesn't: it only matches words, and says "Yes" to "was this the first time?". */
+/**
+ * Whether a reply answers its question by itself. The reply of `slo similar` doesn't, because it only matches words,
+ * and says "Yes" to "was this the first time?".
+ */
 const answersWholly = (answered: Answered): boolean =>
   !NO_ANSWER.test(callName(answered)) && callName(answered) !== 'slo similar' && !answered.request?.unread?.length
 
@@ -34,7 +37,10 @@ async function hasOverheard({ asker, overhears }: Context): Promise<boolean> {
   return asker.repliedTo !== undefined || (overhears && ((await asker.recent?.())?.messages.length ?? 0) > 0)
 }
 
-/** The model is needed unless one call answers the whole question. After a question back it's needed if the thread may hold what's missing. */
+/**
+ * Whether the model should answer in its own words. It should unless one call answers the whole question. After a
+ * question back, it should if the thread may hold what's missing.
+ */
 async function needsWords(made: readonly Answered[], undone: readonly Candidate[], context: Context): Promise<boolean> {
   const last = made.at(-1) as Answered
   const { message, translation } = last.request ?? {}
@@ -67,10 +73,11 @@ export interface Made {
 }
 
 /**
- * Returns the replies to show, and the calls that neither they nor the model's answer have dealt with.
+ * Adds the model's answer in its own words, if one is needed. Returns the replies to show, and the calls that neither
+ * those replies nor the model's answer have dealt with.
  * @param made the replies to the message's calls so far, with a question back last
- * @param undone its calls that weren't made
- * @param context has the thread as they have left it
+ * @param undone the message's calls that weren't made
+ * @param context has the thread as the calls so far have left it
  */
 export async function withWords(
   made: readonly Answered[],

@@ -28,9 +28,10 @@ export function stopWaitingForWrites(): void {
   for (const reject of waitingWrites) reject(new TimeoutError('the process is stopping'))
 }
 
-/** Posts in the asker's channel without waiting for it. */
+/** Posts in the asker's channel without waiting for the post to go out. */
 type Post = (reply: Reply) => void
 
+/** Runs a call within its time limit. A call that is writing or waiting for Prometheus gets more time. */
 function runWithTimeout(form: Form, call: Call, context: Context, tell: Post): Promise<Reply> {
   const { prometheus, asker } = context
   let isSlow = false
@@ -63,7 +64,7 @@ function runWithTimeout(form: Form, call: Call, context: Context, tell: Post): P
 }
 
 /**
- * Throws a Refusal, or a TimeoutError if a lookup takes too long.
+ * Runs a call and returns its reply. Throws a Refusal, or a TimeoutError if a lookup takes too long.
  * @param tell says how a write ended, if that wasn't known in time for its reply
  */
 export async function dispatch(call: Call, context: Context, tell: Post = () => {}): Promise<Reply> {
@@ -72,7 +73,11 @@ export async function dispatch(call: Call, context: Context, tell: Post = () => 
   return form.timeless || form.waits ? form.call(call.raw, context) : runWithTimeout(form, call, context, tell)
 }
 
-/** The call as it means the same at any time, or why it can't be read. A write is checked before anybody is asked to confirm it. */
+/**
+ * Pins a call's values, so that "yesterday" and "me" mean the same later, or returns the Refusal that says why they
+ * can't be read. A write is checked before anybody is asked to confirm it. A call that waits for any other answer stays
+ * as it is.
+ */
 export async function pinnedIfAsked({ call, ask }: Candidate, context: Context): Promise<Call | Refusal> {
   if (ask && ask.code !== 'confirm') return call
   const [form, cleaned] = [findForm(context.commands, call), cleanCall(call)]

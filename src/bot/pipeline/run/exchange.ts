@@ -26,14 +26,20 @@ interface Parts {
   onStoreProblem(error: Error): void
 }
 
-/** With a language model, "write the postmortem" means its draft, whether the model or the built-in reader read the words. */
+/**
+ * Swaps a call for the one that it means in plain words. With a language model, "write the postmortem" means a draft,
+ * whether the model or the built-in reader read the words.
+ */
 function asMeantInWords(request: CallRequest, context: Context): CallRequest {
   const { call, message, ask } = request
   const meant = message && !ask && findForm(context.commands, call)?.inWords?.(call.raw, context)
   return meant ? { ...request, call: meant } : request
 }
 
-/** If the message's first changes are stored, "try this again" would make them twice. So the refusal only asks for the rest. */
+/**
+ * Rewords a store failure to ask only for the rest of the message, if its first changes are already stored. Sending the
+ * whole message again would make those changes twice.
+ */
 function afterEarlierChanges(error: unknown, { progress, context }: Turn): unknown {
   const isOutage = error instanceof Refusal && error.message === storeIsDown().message
   const hasStored = progress?.results.some(
@@ -44,7 +50,7 @@ function afterEarlierChanges(error: unknown, { progress, context }: Turn): unkno
   return isOutage && hasStored ? new Refusal('not-now', message) : error
 }
 
-/** Throws a Refusal for input that can't be read. */
+/** Reads a turn's input into a request. Throws a Refusal for input that can't be read. */
 async function readRequest({ input, context, lookups }: Turn, prefix: string): Promise<Request> {
   const read = (inContext: Context) =>
     readMentioning(input, context.commands, (each) => readInput(each, inContext, lookups, prefix))
@@ -55,7 +61,7 @@ async function readRequest({ input, context, lookups }: Turn, prefix: string): P
 async function checkAccess({ call, message, ask }: CallRequest, { context, lookups }: Turn): Promise<void> {
   const { asker, commands } = context
   const writes = findForm(commands, call)?.changes
-  // This comes before any question back, which would be of no use to them.
+  // This check comes before any question back, which would be of no use to somebody who may not write.
   if (writes && asker.readOnly) throw new Refusal('not-yours', asker.readOnly)
   // A write may look up the zone halfway through, so a failure has to show before it starts.
   if (writes) await lookups.zones.get()
@@ -77,7 +83,10 @@ async function askFirst(request: CallRequest, pinned: Call, changes: Thread, { i
   if (question) askAwaited(question, call, context.asker.conversation !== undefined)
 }
 
-/** @param changes what the request changes in the thread before its call is made */
+/**
+ * Makes a request's call, and records the result in the turn's progress.
+ * @param changes what the request changes in the thread before its call is made
+ */
 async function makeCall(request: CallRequest, pinned: Call, changes: Thread, turn: Turn, replies: ReplyCache) {
   const { context, progress } = turn
   const after = context.asker.conversation ? { ...context, thread: { ...context.thread, ...changes } } : context
@@ -105,7 +114,10 @@ async function replyToError(
   return { ...refused, awaits: read && withDetails(refused.awaits, read), request: read }
 }
 
-/** @param given what the input asks for, if that has been read already */
+/**
+ * Reads an input, checks it and makes one call. Anything that is thrown becomes a reply.
+ * @param given what the input asks for, if that has been read already
+ */
 export async function exchange(turn: Turn, parts: Parts, isAfterPaste: boolean, given?: Request): Promise<Answered> {
   const { input, context, progress } = turn
   let request = given

@@ -39,7 +39,10 @@ export function dependsOn(later: Call, earlier: Call, context: Context): boolean
   return !isOneOf(later, 'note', 'line')
 }
 
-/** A call as the thread keeps it. Its values are pinned, so that "now" and "me" mean the same when somebody answers later. */
+/**
+ * Converts a call to the form in which the thread stores it. Its values are pinned, so that "now" and "me" mean the
+ * same when somebody answers later.
+ */
 export async function hold(candidate: Queued, needsAnswer: boolean, context: Context): Promise<HeldCall> {
   const { ask, isCommand, readings, unread } = candidate
   const form = findForm(context.commands, candidate.call)
@@ -56,7 +59,7 @@ function queued({ call, ask, isCommand, readings, unread }: HeldCall): Queued {
 }
 
 /**
- * The calls that go on once a question is answered.
+ * Returns the held calls that can be made now that their question is answered.
  * @param given the calls of the answer itself. A language model may repeat or correct a held call there.
  */
 export function released({ heldUp = [] }: QuestionBack, given: readonly Call[]): Queued[] {
@@ -70,10 +73,13 @@ export function released({ heldUp = [] }: QuestionBack, given: readonly Call[]):
   return heldUp.filter((each) => !isReplaced(each)).map(queued)
 }
 
-/** After a no: the calls that only waited for their turn, and those that go with the question. */
+/**
+ * Splits a question's held calls after a no. Calls that only waited for their turn are queued, and calls that needed
+ * the answer are left out.
+ */
 export function declined(question: QuestionBack): { queue: Queued[]; leftOut: Queued[] } {
   const { heldUp = [] } = question
-  // A Yes may have stood for the rest of its message too.
+  // The Yes button may also have carried the other calls of the same message.
   const isPacked = question.kind === 'confirm' && isSeveral(question.call) && !question.isOfModel
   const packed = isPacked ? partsOf(question.call).map((call) => ({ call })) : []
   return {

@@ -9,12 +9,12 @@ import { heldUpText } from '../reply/waiting-text.ts'
 import { dependsOn } from './held-calls.ts'
 import { guardWrite } from './write-guard.ts'
 
-/** The candidate as it means the same at any time, with the question that the write guard would ask. */
+/** Pins a candidate's values, and attaches the confirmation that the write guard would ask for. */
 async function previewed(candidate: Candidate, context: Context): Promise<Candidate> {
   const form = findForm(context.commands, candidate.call)
   const call = { ...candidate.call, raw: defined(await pinSome(form?.options ?? {}, candidate.call.raw, context)) }
   try {
-    // That the model repeats the open question doesn't make it a yes.
+    // The open question is hidden from the guard, so that the model's repeat of its call doesn't count as a yes.
     const unasked = { ...context, thread: { ...context.thread, waiting: undefined } }
     if (!candidate.ask && form?.changes) await guardWrite({ ...candidate, call }, unasked)
     return { ...candidate, call }
@@ -40,7 +40,10 @@ function withDependents(
   return stuck
 }
 
-/** First the calls that need nothing, then one Yes for all that need it, and then those that lack a value. */
+/**
+ * Orders a message's calls. Calls that need nothing come first, then one confirmation for all that need a yes, and then
+ * the calls that lack a value.
+ */
 export async function withOneQuestion(given: readonly Candidate[], context: Context): Promise<readonly Candidate[]> {
   const later = withDependents(given, lacksValue, context)
   const complete = given.filter((each) => !later.includes(each))

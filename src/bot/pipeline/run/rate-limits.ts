@@ -9,7 +9,7 @@ import type { Outcome } from '../../delivery/delivery.ts'
 
 /** People who read and click never reach these limits, but a script in a loop does. */
 export const LIMITS = {
-  /** It allows `burst` calls at once, and then `perMinute`. A press counts as a call. */
+  /** A person may make `burst` calls at once, and then `perMinute`. A press counts as a call. */
   person: { burst: 20, perMinute: 30 },
   /** A whole channel answers the question of the day within seconds, so a workspace has a minute's worth at once. */
   workspace: { burst: 600, perMinute: 600 },
@@ -33,7 +33,10 @@ export interface Limits {
 /** Only an attack needs more buckets than this. The oldest is then dropped. */
 const MOST_BUCKETS = 100_000
 
-/** Characters in the files of all calls that are at work or waiting. A table takes over ten times its size in memory. */
+/**
+ * The most characters that the files of all running and waiting calls may have together. A table takes over ten times
+ * its size in memory.
+ */
 const MOST_UPLOADED = 8_000_000
 
 /** Token buckets in memory, one for each key. */
@@ -44,7 +47,10 @@ interface Buckets {
   readonly size: number
 }
 
-/** `now` is a monotonic clock in milliseconds, so that a jump of the system's time doesn't fill or empty a bucket. */
+/**
+ * Creates token buckets for one rate. `now` is a monotonic clock in milliseconds, so that a jump of the system's time
+ * doesn't fill or empty a bucket.
+ */
 export function createBuckets({ burst, perMinute }: Rate, now: () => number): Buckets {
   const refillMs = 60_000 / perMinute
   const fillMs = burst * refillMs
@@ -56,7 +62,7 @@ export function createBuckets({ burst, perMinute }: Rate, now: () => number): Bu
       return fullAt.size
     },
     take(key) {
-      // In whole milliseconds, so that rounding can't cost a burst its last token.
+      // The time is in whole milliseconds, so that rounding can't cost a burst its last token.
       const at = Math.floor(now())
       if (at - sweptAt > fillMs) {
         for (const [each, full] of fullAt) if (full <= at) fullAt.delete(each)

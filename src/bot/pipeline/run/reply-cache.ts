@@ -10,17 +10,26 @@ import { openValuesIn } from '../../../typed/whole-values.ts'
 import type { Input } from '../read/input.ts'
 import { type Answered, runCall } from './turn.ts'
 
-/** Room for each card of the library on both platforms. A longer call is unlikely to come again. */
+/**
+ * The cache has room for each card of the library on both platforms. A call with a longer key is unlikely to come
+ * again.
+ */
 const LIMITS = { replies: 2000, longestKey: 300 }
 
 export interface ReplyCache {
-  /** `runCall`, unless its reply is known. */
+  /** Returns the cached reply if there is one, and otherwise calls `runCall`. */
   readonly run: typeof runCall
-  /** The known reply to a command outside a thread, which needs no further reading. Not for a workspace with terms of its own. */
+  /**
+   * Returns the cached reply to a command outside a thread, which needs no further reading. Don't use it for a
+   * workspace with terms of its own.
+   */
   find(input: Input, asker: Asker, model: Model | undefined): Answered | undefined
 }
 
-/** The call, and all else that decides where its reply goes, how much of it is shown, and whether it offers the model. */
+/**
+ * Builds the key from the call and all else that decides where the reply goes, how much of it is shown, and whether it
+ * offers the model.
+ */
 function cacheKey(
   { call, unread = [], carried, claims }: Candidate,
   isWords: boolean,
@@ -56,7 +65,7 @@ export function createReplyCache(library: () => Services['library'], commands: C
     async run(request, turn) {
       const { input, context, buttons } = turn
       // All workspaces share the cache, so one with terms of its own stays out of it.
-      // So does a thread with a term, because an answer may follow up on it.
+      // A thread that is about a term stays out too, because an answer may follow up on the term.
       if (
         request.act !== 'call' ||
         !findForm(commands, request.call)?.timeless ||
@@ -67,7 +76,8 @@ export function createReplyCache(library: () => Services['library'], commands: C
       const current = library()
       const key = cacheKey(request, request.message !== undefined, input, context.asker, context.model)
       const answered = get(key) ?? (await runCall(request, turn))
-      // A call that's too long for its button is stored for one workspace.
+      // A call that's too long for its button is stored for one workspace only, so a reply with such a button isn't
+      // cached.
       if (!buttons.hasLong() && key.length <= LIMITS.longestKey && current === library()) cache.set(key, answered)
       return answered
     },

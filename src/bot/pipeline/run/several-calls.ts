@@ -17,7 +17,7 @@ import { withWords } from './answering.ts'
 import { declined, dependsOn, hold, type Queued, released } from './held-calls.ts'
 import { type Answered, type CallRequest, withLastLine, withNote } from './turn.ts'
 
-/** These are questions for the asker, which the model can't answer either. */
+/** Refusals with these codes are questions for the asker, which the model can't answer either. */
 const FOR_THE_ASKER = /^(?:missing|which.*|ambiguous-time|no-incident|.*zone.*|not-known)$/
 
 const MOST_CALLS = 24
@@ -25,7 +25,10 @@ const MOST_CALLS = 24
 /** Makes the call of a request that has been read already. */
 type Make = (request: Request, thread: Thread) => Promise<Answered>
 
-/** A button with several calls is answered like a message that was translated into them. They were all shown, so nothing asks again. */
+/**
+ * Unpacks a button with several calls, so that it's answered like a message that was translated into them. The asker
+ * has seen all the calls, so none needs confirming again.
+ */
 export function unpacked(request: CallRequest): CallRequest {
   const calls =
     isSeveral(request.call) && !request.ask ? callsIn(request.call.raw.calls ?? '').slice(0, MOST_CALLS) : []
@@ -33,7 +36,7 @@ export function unpacked(request: CallRequest): CallRequest {
   return candidates[0] ? { ...request, ...candidates[0], translation: { candidates } } : request
 }
 
-/** A form refused one of the call's values, which the model may have written badly. */
+/** Whether a form refused one of the call's values, which the model may have written badly. */
 const isRepairable = ({ event: { code }, request }: Answered): boolean =>
   code !== undefined && !request?.ask && !FOR_THE_ASKER.test(code) && hasExample({ code })
 
@@ -42,20 +45,23 @@ const isRefused = ({ event }: Answered): boolean => event.code !== undefined
 const isQuestion = (made: Answered): boolean =>
   made.awaits !== undefined || (isRefused(made) && buttonsOf(made.outcome.reply).length > 0)
 
-/** Why a call isn't made now, the weightiest reason first: it needs a call that failed, it needs the answer, or it would ask too. */
+/**
+ * The reasons why a call isn't made now, the weightiest first: it needs a call that failed, it needs the answer to a
+ * question, or it would ask a second question.
+ */
 const REASONS = ['failure', 'answer', 'turn'] as const
 type Reason = (typeof REASONS)[number]
 
 /** The state of one input's calls. */
 interface Run {
-  /** Has the thread as the calls so far have left it. */
+  /** The context, with the thread as the calls so far have left it. */
   context: Context
   readonly queue: Queued[]
   readonly made: Answered[]
   /** The one call that asks back. */
   question?: Answered
   readonly notMade: Map<Queued, Reason>
-  /** The calls that aren't done, and what that means for any that depends on them. */
+  /** The calls that aren't done, each with the reason why a call that depends on it has to wait. */
   readonly obstacles: { readonly call: Call; readonly reason: Reason }[]
   /** The thread's open questions that were dealt with. */
   readonly answered: OpenQuestion[]
@@ -72,7 +78,7 @@ function putOff(candidate: Queued, reason: Reason, run: Run): void {
   run.obstacles.push({ call: candidate.call, reason })
 }
 
-/** If a call deals with an open question, the calls that this has held up join the queue. */
+/** If a call deals with an open question, queues the calls that the question has held up. */
 function resumeAfter(made: Answered, run: Run): void {
   const question = questionAnsweredBy(made, run.context)
   if (!question) return
@@ -85,7 +91,7 @@ function resumeAfter(made: Answered, run: Run): void {
   }
   const others = run.queue.filter(({ wasHeld }) => !wasHeld).map(({ call }) => call)
   run.queue.push(...released(question, others))
-  // What takes long comes last, because the thread's next messages don't wait for it.
+  // Slow calls come last, because the thread's next messages don't wait for them.
   const takesLong = ({ call }: Queued): number => Number(findForm(run.context.commands, call)?.waits ?? false)
   run.queue.sort((a, b) => takesLong(a) - takesLong(b))
 }
@@ -101,7 +107,10 @@ function record(made: Answered, run: Run): void {
   run.context = { ...run.context, thread: withoutQuestions(thread, run.answered) }
 }
 
-/** The refusals and then the question go last, above their buttons. Their changes to the thread give way to those of later calls. */
+/**
+ * Orders the replies for display, with refusals and then the question last, above their buttons. A reply that moves
+ * behind a call that ran later loses its changes to any part of the thread that the later call changed too.
+ */
 function inOrderShown({ made, question }: Run): Answered[] {
   const rank = (each: Answered): number => (each === question ? 2 : Number(isRefused(each)))
   const withoutOutdated = (each: Answered): Answered => {
@@ -113,7 +122,10 @@ function inOrderShown({ made, question }: Run): Answered[] {
   return made.toSorted((a, b) => rank(a) - rank(b)).map(withoutOutdated)
 }
 
-/** Keeps the waiting calls with the question, if it can be answered in this thread. The reply names them, and any that are left out. */
+/**
+ * Stores the waiting calls with the question, if the question can be answered in this thread. The reply names the
+ * waiting calls, and any that are left out.
+ */
 async function withCallsNotMade(shown: readonly Answered[], notMade: readonly Queued[], run: Run): Promise<Answered[]> {
   const { context } = run
   const { asker, commands } = context
@@ -131,14 +143,17 @@ async function withCallsNotMade(shown: readonly Answered[], notMade: readonly Qu
 }
 
 interface AllMade {
-  /** Every call that was made, and the replies to show. A question back is the last of those. */
+  /** `all` has every call that was made, and `shown` the replies to show, with a question back last. */
   readonly all: readonly Answered[]
   readonly shown: readonly Answered[]
   /** The thread's open questions that the calls have dealt with. */
   readonly answered: readonly OpenQuestion[]
 }
 
-/** Goes on after an input's first call. The model may repair one call that a form refuses, and add its words. */
+/**
+ * Makes the calls that follow an input's first call. The model may repair one call that a form refuses, and add an
+ * answer in its own words.
+ */
 export async function withOtherCalls(first: Answered, context: Context, make: Make): Promise<AllMade> {
   const { request } = first
   if (!request) return { all: [first], shown: [first], answered: [] }
@@ -147,7 +162,8 @@ export async function withOtherCalls(first: Answered, context: Context, make: Ma
   const run: Run = { context, queue, made: [], notMade: new Map(), obstacles: [], answered: [] }
   let repair = translation?.repair
 
-  // A held call is answered in the thread, where its message was. The words of the answer say nothing about it.
+  // A held call is answered in the thread, where its message was. It doesn't get the current message, which says
+  // nothing about it.
   const makeCall = (candidate: Queued): Promise<Answered> => {
     const source = candidate.wasHeld ? { act: 'answer' } : { act, message, scene, translation }
     return make(drop({ ...candidate, ...source }) as Request, run.context.thread)
@@ -163,7 +179,7 @@ export async function withOtherCalls(first: Answered, context: Context, make: Ma
   for (let next = queue.shift(); next; next = queue.shift()) {
     const reason = reasonToWait(next, run)
     const made = reason ? undefined : await repaired(await makeCall(next), next)
-    // A question that has changed nothing, and wasn't paid for, can just as well be asked later.
+    // A second question can be asked later, if its call changed nothing and isn't slow or costly to make again.
     const canWait = made && !made.writes && !findForm(context.commands, next.call)?.waits
     if (!made || (run.question && isQuestion(made) && canWait)) putOff(next, reason ?? 'turn', run)
     else record(made, run)
@@ -172,7 +188,10 @@ export async function withOtherCalls(first: Answered, context: Context, make: Ma
   return { all: run.made, shown: await withCallsNotMade(shown, notMade, run), answered: run.answered }
 }
 
-/** Says how the model read the words that our own parsers can't. A receipt needs none of that, since it shows the values. */
+/**
+ * Adds a note on how the model read the words that our own parsers can't. A receipt needs no note, since it shows the
+ * values.
+ */
 export function withReadings(answered: Answered, all: readonly Answered[]): Answered {
   const readings = new Set(
     all.flatMap(({ request, whole }) => (whole?.receipts && whole.changed ? [] : (request?.readings ?? []))),

@@ -36,7 +36,7 @@ import { withReceiptsDrawn } from '../reply/receipts.ts'
 import type { ButtonMaker } from '../reply/stored-calls.ts'
 import { dispatch, logged } from './dispatch.ts'
 
-/** Posts in another channel without waiting for it. */
+/** Posts in another channel without waiting for the post to go out. */
 export type Tell = (workspace: string, place: string, reply: Reply) => void
 
 export interface Turn {
@@ -45,7 +45,7 @@ export interface Turn {
   readonly buttons: ButtonMaker
   readonly lookups: Lookups
   readonly tell: Tell | undefined
-  /** Missing where nothing is saved, as for a card. */
+  /** Missing if the turn saves nothing, as when a card is rendered. */
   readonly progress?: Progress | undefined
 }
 
@@ -58,23 +58,26 @@ export interface Answered {
   /** The parts of the thread that change. */
   readonly changes?: Thread | undefined
   readonly awaits?: QuestionBack | undefined
-  /** Of a whole input: the questions that its calls asked, and the thread's open ones that they dealt with. */
+  /**
+   * `asked` has the questions that all of the input's calls asked, and `answered` the thread's open questions that they
+   * dealt with.
+   */
   readonly asked?: readonly QuestionBack[]
   readonly answered?: readonly OpenQuestion[]
   readonly rest?: string | undefined
-  /** What was read, if it makes a call. */
+  /** The request that the input was read as, if it makes a call. */
   readonly request?: CallRequest | undefined
   /** The call as it was pressed or confirmed, if that stands for several. */
   readonly pressed?: Call | undefined
-  /** Whether it was a calculation, and whether it wrote something. */
+  /** Whether the call was a calculation, and whether it wrote something. */
   readonly calculates?: boolean
   readonly writes?: boolean
   readonly card?: Card | undefined
   readonly changed?: Reply['changed']
   readonly copyTo?: readonly string[] | undefined
-  /** Its reply also answers earlier calls of the same message. */
+  /** The reply also answers earlier calls of the same message. */
   readonly hasAnswers?: boolean
-  /** The call that shows the same reply again, if that's not its own. */
+  /** The call that shows the same reply again, if that isn't the call that was made. */
   readonly again?: Call | undefined
 }
 
@@ -91,7 +94,10 @@ export async function openNumbers(call: Call, { input, context, buttons }: Turn)
   return { outcome: privately(input, reply), event: { ...logged(context.commands, call), outcome: reply.answer.type } }
 }
 
-/** A calculator that was opened by a button shows what to type for other numbers. Pinned dates ("2026-11@UTC") aren't for typing. */
+/**
+ * Adds the command line to a calculator that was opened by a button, so that people can type other numbers. A line with
+ * pinned dates ("2026-11@UTC") isn't meant for typing, so it's left out.
+ */
 function withCommandLine(reply: Reply, call: Call, { typed, commands }: Context): Reply {
   if (call.command !== 'calc' || Object.keys(call.raw).length === 0) return reply
   const line = typed(writeLine(call, commands))
@@ -142,7 +148,9 @@ async function afterChange(reply: Reply, { call, next }: CallRequest, { context 
   return whole
 }
 
-/** Says who else sees a change to an incident, if that's anybody who can't read this place. */
+/**
+ * Returns a sentence on who else sees a change to an incident, if anybody does who can't read this channel or thread.
+ */
 function seenOutside(reply: Reply, asker: Asker): string | undefined {
   const isGuest = reply.notices?.some(({ place }) => place !== placeOf(asker))
   if (!changesLedger(reply) || !(isGuest || asker.isPrivateThread)) return undefined
@@ -150,7 +158,7 @@ function seenOutside(reply: Reply, asker: Asker): string | undefined {
   return `${who} can see the incident's times, share, severity, lead and note. The review's lines stay in here.`
 }
 
-/** Whether it has logged, changed or imported an incident. */
+/** Whether the reply's call has logged, changed or imported an incident. */
 const changesLedger = ({ answer, thread, notices = [] }: Reply): boolean =>
   answer.type === 'incident' || notices.length > 0 || thread?.undo?.raw.incidents !== undefined
 
@@ -237,26 +245,32 @@ export function withHint(answered: Answered, thread: Thread): Answered {
   return { ...withNote(answered, HINT), changes: { ...changes, isHinted: true } }
 }
 
-/** A follow-up may look like a whole question, so the reply says that its thread couldn't be read. */
+/** Adds a note that the thread couldn't be loaded, because a follow-up may have been taken for a whole question. */
 export const withoutThread = (answered: Answered): Answered =>
   answered.event.code === 'not-now'
     ? answered
     : withNote(answered, "I couldn't load this thread, so I only used your last message.")
 
-/** A review that isn't logged is only found through its thread, so a new one is lost if the thread couldn't be saved. */
+/**
+ * Warns that a new review may be lost after its thread couldn't be saved. A review that isn't logged is only found
+ * through its thread.
+ */
 export function unsaved(answered: Answered, before: Thread, { subject }: Thread): Answered {
   if (!answered.writes || !subject?.told[0] || subject.review === before.subject?.review) return answered
   return withNote(answered, "I couldn't save that just now, so it may be lost. Tell me again in a minute.")
 }
 
-/** Whether a turn is a private look at something, such as "Show the working" under an old answer, which mustn't take the thread back there. */
+/**
+ * Whether a turn is only a private look at something, such as "Show the working" under an old answer. Such a turn
+ * mustn't take the thread back to that answer.
+ */
 export function isAside({ outcome, writes }: Answered, input: Input, asker: Asker, before: Thread): boolean {
   if (outcome.reply.answer.type === 'numbers-form') return true
   const isPressed = 'press' in input || 'fill' in input
   return isPressed && outcome.to === 'asker' && !asker.direct && !writes && before.question !== undefined
 }
 
-/** What the thread keeps of a turn, besides what's waiting. */
+/** Returns the changes that the thread stores after a turn, apart from its list of open questions and offers. */
 export function keptByThread(answered: Answered, input: Input, asker: Asker, before: Thread): Thread {
   const { outcome, changes = {}, calculates } = answered
   const { type } = outcome.reply.answer

@@ -8,7 +8,10 @@ import type { Context } from '../../../declarations/context.ts'
 import { openQuestion } from '../../../declarations/question-back.ts'
 import { confirmation } from '../../../declarations/refusal.ts'
 
-/** A misreading of this size would go into a postmortem, so it's worth a question. */
+/**
+ * Whether a write removes something, moves an outage to another day, or at least doubles or halves its length. A
+ * misreading of this size would go into a postmortem, so it's worth a question.
+ */
 function isDrastic({ removes, before, after }: Effect): boolean {
   if (!before || !after) return removes === true
   return before.day !== after.day || after.length >= 2 * before.length || 2 * after.length <= before.length
@@ -20,7 +23,10 @@ function isConfirmed(call: Call, context: Context): boolean {
   return asked?.kind === 'confirm' && asked.waitsFor === context.asker.person && isDeepStrictEqual(asked.call, call)
 }
 
-/** Throws a Refusal that asks first. A button, a form and a typed command say exactly what they want, so they don't come here. */
+/**
+ * Throws a Refusal that asks for confirmation if a write from plain words is drastic. A button, a form and a typed
+ * command say exactly what they want, so they aren't checked.
+ */
 export async function guardWrite({ call, isCommand }: Candidate, context: Context): Promise<void> {
   if (isCommand || isConfirmed(call, context)) return
   await findCommand(context.commands, call.command)?.checkSentence?.(call, context)

@@ -13,7 +13,10 @@ import { isStoreDown } from '../../../store/errors.ts'
 /** Whoever sends the same change again after waiting this long for its reply is retrying it. */
 const RETRY_AFTER_MS = 2500
 
-/** The changes that have no clear reply yet, by who made which call. It's `stored` if its asker may not have heard that. */
+/**
+ * The changes that have no clear reply yet, keyed by asker and call. An entry is `stored` if the change was stored but
+ * its asker may not have heard so.
+ */
 const unanswered = new LRUCache<string, { readonly since: number } | 'stored'>({ max: 5000, ttl: 2 * SETTLE_MS })
 
 const STILL_SAVING = "I'm still saving that, because my database is slow. You don't need to send it again."
@@ -37,7 +40,10 @@ function refuseRetry(key: string, call: Call): void {
   if (earlier && performance.now() - earlier.since > RETRY_AFTER_MS) throw unsettled(STILL_SAVING)
 }
 
-/** Everybody in the channel may read it, so it doesn't say what the change was. */
+/**
+ * Builds the notice on how a slow write ended. Everybody in the channel may read the notice, so it doesn't say what the
+ * change was.
+ */
 async function lateNotice(asker: Asker, isDone: boolean, attempt: Attempt): Promise<Reply> {
   const ending = isDone
     ? "is stored now. You don't need to send it again."
@@ -51,16 +57,22 @@ async function lateNotice(asker: Asker, isDone: boolean, attempt: Attempt): Prom
 interface Write {
   readonly call: Call
   readonly asker: Asker
-  /** Its form declares that it changes what others see. Any other may still write, such as a quiz answer. */
+  /**
+   * Whether the call's form declares that it changes what others see. Other calls may still write, such as a quiz
+   * answer.
+   */
   readonly isChange: boolean
   run(): Promise<Reply>
-  /** Rejects with a TimeoutError once its asker has waited long enough. */
+  /** Waits for the reply, and rejects with a TimeoutError once the asker has waited long enough. */
   wait(answered: Promise<Reply>, attempt: Attempt): Promise<Reply>
   /** Posts in the asker's channel. */
   tell(reply: Reply): void
 }
 
-/** Runs a call. If it throws a TimeoutError or an error of the store, nothing is stored or will be. */
+/**
+ * Runs a call, and tells the asker if it's unclear whether its write was stored. If this function throws a TimeoutError
+ * or an error of the store, nothing is stored or will be.
+ */
 export async function truthfully({ call, asker, isChange, run, wait, tell }: Write): Promise<Reply> {
   const key = isChange ? JSON.stringify([asker.workspace, asker.place, asker.person, call]) : undefined
   const pending = { since: performance.now() }
