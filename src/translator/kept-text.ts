@@ -82,7 +82,9 @@ export function checkText(name: string, { raw, quotedWords }: Proposal, sources:
   const hasInventedSigns = [...value].some(
     (sign) => !/[\w\s,.]/.test(sign) && ![sources.message, ...kept].join().includes(sign),
   )
+  // The question before a change quotes a short text itself.
+  const doubt = value.length > 200 ? `That would make it ${quoted(value, value.length)}.` : 'I had to reword that.'
   return isReworded && !hasInventedSigns
-    ? { value, doubt: `That would make it ${quoted(value, value.length)}.` }
+    ? { value, doubt }
     : { fault: `${name} must be copied word for word from the message, or from the line that it changes` }
 }

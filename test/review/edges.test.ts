@@ -82,7 +82,7 @@ describe('a timeline', () => {
       `${TIMELINE} || Our target for payments is 99.99% per quarter. How badly did we blow through it? || log it`,
       '99.99% over 90 days',
     ],
-    [`${TIMELINE} || fix: a restart || change the fix to a rollback`, 'Changed the fix to: a rollback'],
+    [`${TIMELINE} || fix: a restart || change the fix to a rollback`, 'Fix: a rollback'],
     [`${TIMELINE} || /slo edit detected=11:55`, '127 minutes before the start'],
     ['10 Nov\n06:00 errors start\n18:00 rollback\n05:00 recovered || what if it had ended at 14:00?', '8 hours'],
   ])('%j says %j', async (said, expected) => {

@@ -75,6 +75,16 @@ describe('one reply for all calls of a message', () => {
     expect((await chat.say('/slo line lesson drop')).text).toBe('Dropped the lesson: page sooner.')
   })
 
+  test("a line that moves with the outage's end doesn't claim that the end stays", async () => {
+    const chat = await openReview(SLO, '/slo log api 14:00-14:30', 'timeline: 14:30 recovered')
+    const both = await chat.tell(
+      'recovery was at 14:35, not 14:30',
+      'slo line line=14:30<14:30> time=14:35<14:35>; slo edit end=14:35<14:35>',
+    )
+    expect(both.text).toMatch(/^(?!.*stay as they are).*End 14:30 → 14:35/s)
+    expect((await chat.say('/slo line 14:35 time=14:40')).text).toContain('stay as they are')
+  })
+
   test('Show lines only shows what is still there, and nothing of another workspace', async () => {
     const chat = await openReview(SLO, '/slo log api 14:00-14:30')
     const reply = await chat.say('cause: a leaked key')

@@ -111,7 +111,7 @@ test.each([
   [
     "cause: someone dropped the braces || we do blameless here, can you change 'someone dropped' to 'a PR dropped' in the cause",
     'Change “someone dropped” to “a PR dropped”',
-    'to: a PR dropped the braces',
+    'Cause: a PR dropped the braces',
   ],
   [
     "todo: add an alert on table file size || todo: test restores || I'll own the file size one, by Tuesday.",

@@ -33,10 +33,10 @@ test.each([
 test.each([
   ['Monday || yes', 'add fencing (Mia, due Mon 23 Nov)'],
   ['Priya', 'add fencing (Priya, due Wed 25 Nov)'],
-  ['test the fencing', 'to: test the fencing'],
+  ['test the fencing', 'Action 1: test the fencing'],
 ])('an action that is changed to %j keeps the rest', async (to, reply) => {
   const said = `${REVIEW} || action: add fencing, Mia, by Wednesday || change action 1 to ${to}`
-  expect((await played(said)).reply.text).toContain(reply)
+  expect(await (await played(said)).reply.withLines()).toContain(reply)
 })
 
 describe('a line that is reworded', () => {

@@ -227,13 +227,7 @@ export const editLine: Form<typeof OPTIONS> = form({
   },
   async run(args, context, raw) {
     const { review, edits, remark } = await planEdits(args, context, raw)
-    const startsAndEnds = review.incidents.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt])
-    const movesStartOrEndLine = edits.some((edit) => {
-      const old = edit.op === 'change-line' && edit.set.happenedAt && review.lines.find(({ id }) => id === edit.id)
-      return old && startsAndEnds.includes(old.happenedAt)
-    })
-    const remarks = [remark, movesStartOrEndLine && "The outage's start and end stay as they are."]
-    return editReply(review, edits, context, { remark: remarks.filter(Boolean).join(' ') })
+    return editReply(review, edits, context, { remark })
   },
 })
 

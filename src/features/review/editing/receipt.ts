@@ -175,6 +175,16 @@ function detailsText({ before, after, isDetour }: Receipt, changes: readonly Cha
   return `${details} That's for${tagText([incident], after)} (${dayText(incident.startsAt, after.clock)}).`
 }
 
+/** Says so if a line has left the time at which an incident still starts or ends. People may expect the outage to move with it. */
+function leftBehindText({ before, after }: Receipt): string {
+  const edges = after.incidents.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt])
+  const hasLeftAnEdge = before.lines.some(({ id, happenedAt }) => {
+    const now = after.lines.find((line) => line.id === id)?.happenedAt
+    return now && happenedAt && now !== happenedAt && edges.includes(happenedAt)
+  })
+  return hasLeftAnEdge ? "The outage's start and end stay as they are." : ''
+}
+
 function isSameReview({ after }: Receipt, { before }: Receipt): boolean {
   const logged = incidentKeys(after).map(({ place, number }) => `${place} ${number}`)
   const sharesIncident = incidentKeys(before).some(({ place, number }) => logged.includes(`${place} ${number}`))
@@ -211,7 +221,7 @@ export function drawReceipts(receipts: readonly Receipt[], stated: readonly stri
     const details = detailsText(receipt, receipt.changes, figures.length > 0)
     return details ? [...figures, [details]] : figures
   })
-  const remarks = sentences(...new Set(reviews.flatMap((receipt) => receipt.remarks)))
+  const remarks = sentences(...new Set(reviews.flatMap((receipt) => [...receipt.remarks, leftBehindText(receipt)])))
   if (lines.length === 0) lines.push(['The review already has that, so nothing changed.'])
   if (remarks) lines.push([remarks])
   return [

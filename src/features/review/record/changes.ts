@@ -31,6 +31,8 @@ export interface Change {
   readonly what: string
   /** "End 14:49 → 14:55, so 47 → 53 minutes." */
   readonly said: string
+  /** The same without a line's new words, for whoever has just written them. */
+  readonly brief?: string
   /** The line as it is now, unless it was dropped. */
   readonly line?: ReviewLine
   readonly isNew?: true
@@ -274,13 +276,15 @@ function lineChanges(old: ReviewLine | undefined, next: ReviewLine | undefined, 
   }
   const fields = entriesOf(ACTION_FIELDS).flatMap(([name]) => ((old[name] || '') === (next[name] || '') ? [] : name))
   const [from, to] = [old.happenedAt ?? 0, next.happenedAt ?? 0]
-  const said = [
-    next.text !== old.text && `Changed ${what} to: ${words(next)} It was ${quoted(old.text, 120)}.`,
+  const others = [
     next.done !== old.done && `${capitalized(what)} is ${next.done ? 'done' : 'open again'}: ${words(next)}`,
     fields.length > 0 && `${capitalized(what)}: ${withStop(actionText(next, clock))}`,
     ...fields.map((name) => old[name] && was[name]),
     from !== to &&
       `Moved ${quoted(next.text)} ${timeBeside(from, to, clock.zone)} → ${timeBeside(to, from, clock.zone)}.`,
   ].filter(Boolean)
-  return said.length > 0 ? [{ topic: 'line', what, said: said.join(' '), line: next }] : []
+  const change = { topic: 'line', what, line: next } as const
+  if (next.text === old.text) return others.length > 0 ? [{ ...change, said: others.join(' ') }] : []
+  const rest = [`It was ${quoted(old.text, 120)}.`, ...others].join(' ')
+  return [{ ...change, said: `Changed ${what} to: ${words(next)} ${rest}`, brief: `Changed ${what}. ${rest}` }]
 }

@@ -74,7 +74,7 @@ export function linesText(changes: readonly Change[], before: Snapshot, after: S
   const rest = others.slice(MOST_NAMED)
   return present([
     names.length > 0 && `Kept ${listText(names)}.`,
-    ...[...dropped, ...others.slice(0, MOST_NAMED)].map(({ said }) => said),
+    ...[...dropped, ...others.slice(0, MOST_NAMED)].map(({ said, brief = said }) => brief),
     rest.length > 0 && `I also changed ${listText(rest.map(({ what }) => what))}.`,
   ]).join(' ')
 }
@@ -86,7 +86,7 @@ export function showLinesButton(
   { button }: Pick<Context, 'button'>,
 ): Button | undefined {
   const lines = changes.flatMap(({ line }) => line ?? [])
-  const isNeeded = lines.length > MOST_NAMED || changes.some(({ isNew, line }) => isNew && line)
+  const isNeeded = lines.length > MOST_NAMED || changes.some(({ isNew, line, brief }) => line && (isNew || brief))
   const ids = lines.map(({ id }) => id).join()
   return isNeeded ? button('Show lines', sloCall('show-lines', { ids, ...pointerTo(after) })) : undefined
 }
