@@ -27,30 +27,31 @@ import { hasSeveralServices, type ReviewedIncident, type Snapshot, serviceOf } f
 export interface Change {
   /** `terms` are the service and its target, and a `field` is any other single value, such as the severity. */
   readonly topic: 'outage' | 'detection' | 'terms' | 'field' | 'line'
-  /** What changed, without anybody's words: "the times", "action 2". */
+  /** Names what changed without quoting anybody's text, such as "the times" or "action 2". */
   readonly what: string
-  /** "End 14:49 → 14:55, so 47 → 53 minutes." */
+  /** The change as a sentence, such as "End 14:49 → 14:55, so 47 → 53 minutes." */
   readonly said: string
   /** The same without a line's new words, for whoever has just written them. */
   readonly brief?: string
-  /** The line as it is now, unless it was dropped. */
+  /** The line after the change. It's absent if the line was dropped. */
   readonly line?: ReviewLine
   readonly isNew?: true
   readonly removes?: true
-  /** It changes what was spent. */
+  /** True if the change affects how much error budget was spent. */
   readonly spends?: true
 }
 
 const { service: SERVICE, target: TARGET, ...OWN_FIELDS } = REVIEW_FIELDS
 const TERMS = { service: SERVICE, target: TARGET }
 
+/** Lists every difference between two versions of a review: in its incidents, its fields and its lines. */
 export function changesBetween(before: Snapshot, after: Snapshot): readonly Change[] {
   const shown = (review: Snapshot) => ({
     ...review,
     zone: review.clock.zone,
     service: review.service ?? review.slo?.name,
   })
-  // Among several services each has its own target, and a saved SLO has taken the place of a mere one.
+  // Don't report the review's target if each of several services has its own, or if a saved SLO now supplies it.
   const hasOwnTarget = !hasSeveralServices(before) && !after.slo
   const terms = fieldChanges(TERMS, shown(before), { ...shown(after), target: (hasOwnTarget ? after : before).target })
   return [
@@ -77,7 +78,10 @@ export interface IncidentPair {
   readonly next: ReviewedIncident | undefined
 }
 
-/** Logging gives an incident another id, but to people it's the same one. */
+/**
+ * Matches each incident before a change with the same incident after it. Logging gives an incident a new id, so an
+ * unlogged incident that is gone is matched with the nearest newly logged incident of the same service.
+ */
 export function pairedIncidents(before: Snapshot, after: Snapshot): IncidentPair[] {
   const pairs = paired(before.incidents, after.incidents)
   const logged = new Set(pairs.flatMap(([old, next]) => (!old && next?.number ? next : [])))
@@ -93,7 +97,10 @@ export function pairedIncidents(before: Snapshot, after: Snapshot): IncidentPair
     .filter(({ old, next }) => old || !next?.number || logged.has(next))
 }
 
-/** A line that gets another kind is stored anew, but to people it's the same line, also with a reason added. */
+/**
+ * Matches each line before a change with the same line after it. A line whose kind changes is stored under a new id, so
+ * it's matched by its text, which may have had a reason appended.
+ */
 function pairedLines(before: readonly ReviewLine[], after: readonly ReviewLine[]): Pair<ReviewLine>[] {
   const pairs = paired(before, after)
   const successorOf = ({ kind, text }: ReviewLine) =>
@@ -120,6 +127,7 @@ function fieldChanges<Name extends string>(
 
 const NOTE_FIELD = { note: { ...REVIEW_FIELDS.title, label: 'Note' } }
 
+/** Lists how one incident has changed. `old` is undefined for a new incident, and `next` for a removed one. */
 function incidentChanges(
   old: ReviewedIncident | undefined,
   next: ReviewedIncident | undefined,
@@ -131,7 +139,7 @@ function incidentChanges(
   const isSeveral = hasSeveralServices(before)
   const of = isSeveral ? ` for ${serviceOf(before, old).name}` : ''
   if (!next) return old ? [{ ...outage, said: `Removed${of}: ${incidentText(old, clock)}.`, removes: true }] : []
-  // Its count of failed events is part of how an incident is described.
+  // Leave the count of failed events out of the details, because the outage's own sentence already gives it.
   const details = fieldChanges({ ...INCIDENT_FIELDS, ...NOTE_FIELD }, { ...old, failed: next.failed }, next)
   if (!old) return [{ ...outage, said: `Down: ${incidentText(next, clock)}.`, isNew: true }, ...details]
   const [from, to] = [serviceOf(before, old), serviceOf(after, next)]
@@ -150,7 +158,7 @@ function incidentChanges(
   ])
 }
 
-/** A time beside the one that it replaces, with its seconds if only those differ. */
+/** Formats `at` for comparison with `other`. Seconds are shown if both times fall in the same minute. */
 function timeAgainst(at: Ms, other: Ms, zone: string): string {
   const isSameMinute = at !== other && Math.floor(at / 60_000) === Math.floor(other / 60_000)
   return isSameMinute
@@ -158,6 +166,7 @@ function timeAgainst(at: Ms, other: Ms, zone: string): string {
     : timeBeside(at, other, zone)
 }
 
+/** Says how the time of detection has changed, and how far from the incident's start it now is. */
 export function detectionText(was: Ms | undefined, is: Ms | undefined, incident: Incident, { zone }: Clock): string {
   const time = (at: Ms, other?: Ms): string =>
     other === undefined ? timeBeside(at, incident.startsAt, zone) : timeAgainst(at, other, zone)
@@ -169,25 +178,32 @@ export function detectionText(was: Ms | undefined, is: Ms | undefined, incident:
 const impactText = (phase: Incident): string =>
   `${shareText(shareOf(phase))}${phase.shareOf && phase.share !== '1/1' ? ` of ${phase.shareOf}` : ''}`
 
-/** "19:02–23:20 at 100%", or "since 01:00 at 10%". The day is named if it isn't that of `beside`. */
+/**
+ * Describes a phase, such as "19:02–23:20 at 100%" or "since 01:00 at 10%". The start's day is added if it differs from
+ * the day of `beside`.
+ */
 export function phaseText(phase: Incident, beside: Ms, zone: string): string {
   const start = timeBeside(phase.startsAt, beside, zone)
   const time = phase.endsAt === null ? `since ${start}` : `${start}–${timeBeside(phase.endsAt, phase.startsAt, zone)}`
   return `${time} at ${impactText(phase)}`
 }
 
-/** "47 → 53 minutes" */
+/** Joins an old and a new value with an arrow. If both are minutes, the unit appears once: "47 → 53 minutes". */
 function lengthsText(old: string, next: string): string {
   const areMinutes = [old, next].every((each) => each.split(' ').slice(1).join() === 'minutes')
   return `${areMinutes ? old.split(' ')[0] : old} → ${next}`
 }
 
-/** How what an incident spent differs: its times, its shares or its count of failed events. Empty if it doesn't. */
+/** Says how an incident's times, shares or count of failed events have changed. Returns '' if none of them has. */
 export function differenceText(before: Incident, after: Incident, clock: Clock): string {
   const [count] = fieldChanges({ failed: INCIDENT_FIELDS.failed }, before, after)
   return present([timesDifference(before, after, clock), count?.said]).join(' ')
 }
 
+/**
+ * Says how an incident's phases have changed, and whether it became planned or unplanned. An incident that has one
+ * phase, or that only moved or ended, is described as a whole. Otherwise the changed phases are listed.
+ */
 function timesDifference(before: Incident, after: Incident, clock: Clock): string {
   const [old, next] = [phasesOf(before), phasesOf(after)]
   const work = before.planned === after.planned ? '' : after.planned ? 'Unplanned → planned.' : 'Planned → unplanned.'
@@ -205,7 +221,7 @@ function timesDifference(before: Incident, after: Incident, clock: Clock): strin
     const minutes = Math.round((lengthOf(each, now) * toNumber(meanShareOf(each, now))) / 6000) / 10
     return `${minutes} ${minutes === 1 ? 'minute' : 'minutes'}`
   }
-  // Only the phases that the other lacks are named.
+  // Name only the phases that one version has and the other lacks.
   const only = (own: readonly Incident[], others: readonly Incident[]): string =>
     own
       .filter((phase) => !others.some((other) => haveSamePhases(phase, other)))
@@ -219,7 +235,7 @@ function timesDifference(before: Incident, after: Incident, clock: Clock): strin
   return [phases, cost, work].filter(Boolean).join(' ')
 }
 
-/** "End 18:46 → 18:50, so 101 → 105 minutes." */
+/** Says how an incident's times and share have changed, such as "End 18:46 → 18:50, so 101 → 105 minutes." */
 function phaseDifference(before: Incident, after: Incident, { now, zone }: Clock): string {
   const pair = (label: string, said: (own: Incident, other: Incident) => string): string[] => {
     const [old, next] = [said(before, after), said(after, before)]
@@ -238,7 +254,7 @@ function phaseDifference(before: Incident, after: Incident, { now, zone }: Clock
   const inAll = after.phases ? `${length(after)} in all` : `after ${length(after)}`
   const lengths = hasEnded ? [inAll] : pair(after.clocked && times.length > 0 ? 'so ' : '', length)
   const rounded = [[...times, ...lengths].join(', '), ...pair('share ', impactText)]
-  // A change that rounding hides is still a change.
+  // If the rounded values look the same, show the exact ones so that the change is still reported.
   const exact = [
     ...pair('length ', (each) => durationText(ratio(lengthOf(each, now.epochMilliseconds), 1000))),
     ...pair('share ', (each) => targetText(shareOf(each))),
@@ -249,7 +265,7 @@ function phaseDifference(before: Incident, after: Incident, { now, zone }: Clock
     .join(' ')
 }
 
-/** "action 2", "the cause", "the line at 14:22" */
+/** Names a line for use in a sentence, such as "action 2", "the cause" or "the line at 14:22". */
 export function lineTitle({ kind, number, happenedAt }: ReviewLine, { zone }: Clock): string {
   if (kind === 'action') return `action ${number}`
   return kind === 'timeline'
@@ -257,6 +273,7 @@ export function lineTitle({ kind, number, happenedAt }: ReviewLine, { zone }: Cl
     : KINDS[kind].said.replace(/^an? /, 'the ')
 }
 
+/** Says how one line was added, dropped or edited. Returns an empty list if nothing visible has changed. */
 function lineChanges(old: ReviewLine | undefined, next: ReviewLine | undefined, clock: Clock): Change[] {
   if (old === next) return []
   const line = (old ?? next) as ReviewLine

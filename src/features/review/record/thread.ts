@@ -1,3 +1,5 @@
+// Works out what a thread remembers after an answer about a review.
+
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { drop } from '../../../declarations/question.ts'

@@ -20,17 +20,20 @@ import { linesOf, nearest, type Snapshot } from '../record/review.ts'
 import { listed } from './summary.ts'
 import { zoneLabel } from './wording.ts'
 
-/** Up to so many lines of a kind are named one by one, and so many changed lines are spelled out. */
+/** A reply names at most this many new lines of one kind, and spells out at most this many edited lines. */
 const MOST_NAMED = 4
 
-/** "14:22", with its day if that isn't the incident's, and with its zone if that isn't the review's. */
+/**
+ * Formats a line's time, such as "14:22". The day is added if it differs from the incident's, and the zone if it
+ * differs from the review's.
+ */
 function timeText({ happenedAt, zone }: ReviewLine, { incidents, clock }: Snapshot): string {
   const at = happenedAt ?? 0
   const time = timeBeside(at, nearest(incidents, at)?.startsAt ?? clock.now.epochMilliseconds, zone ?? clock.zone)
   return zone && zone !== clock.zone ? `${time} ${zoneLabel(zone)}` : time
 }
 
-/** "action 2 (Mia, due Fri 27 Nov)" */
+/** Names an action with its details, such as "action 2 (Mia, due Fri 27 Nov)". */
 function actionName(action: ReviewLine, { clock }: Snapshot): string {
   const details = present([
     !action.owner && 'no owner',
@@ -51,6 +54,7 @@ const NOUNS: Partial<Record<LineKind, readonly [one: string, many?: string]>> = 
   note: ['note'],
 }
 
+/** Names the new lines of one kind for a reply. A few actions are named one by one, and other lines are counted. */
 function namesOfKind(kind: LineKind, lines: readonly ReviewLine[], before: Snapshot, after: Snapshot): string[] {
   const { length } = lines
   if (kind === 'action' && length <= MOST_NAMED) return lines.map((line) => actionName(line, after))
@@ -65,7 +69,10 @@ function namesOfKind(kind: LineKind, lines: readonly ReviewLine[], before: Snaps
   return [length === 1 ? name : `${name} (${length} lines)`]
 }
 
-/** "Kept the cause and action 1 (Mia, due Fri 27 Nov)." A line that was changed or dropped says what went. */
+/**
+ * Sums up the changes to lines, such as "Kept the cause and action 1 (Mia, due Fri 27 Nov)." For an edited or dropped
+ * line, the text also says what was there before.
+ */
 export function linesText(changes: readonly Change[], before: Snapshot, after: Snapshot): string {
   const added = changes.flatMap(({ isNew, line }) => (isNew && line) || [])
   const names = [...Map.groupBy(added, ({ kind }) => kind)].flatMap((kind) => namesOfKind(...kind, before, after))
@@ -79,7 +86,7 @@ export function linesText(changes: readonly Change[], before: Snapshot, after: S
   ]).join(' ')
 }
 
-/** Undefined if the reply itself has the words of every line that is new or different. */
+/** Builds the Show lines button. Returns undefined if the reply already spells out every new or edited line. */
 export function showLinesButton(
   changes: readonly Change[],
   after: Snapshot,
@@ -107,7 +114,7 @@ export const showLines = form({
     const wanted = ids.split(',').map(Number)
     const lines = review.lines.filter(({ id }) => wanted.includes(id))
     const answer: z.infer<typeof linesAnswer> = { type: 'review-lines', change: 'none', lines: lines.map(fieldsOfLine) }
-    // Whoever has checked the lines may want to say "undo that".
+    // Keep the thread's Undo, because somebody who has just checked the lines may want to say "undo that".
     const thread = { undo: context.thread.undo }
     const items = lines.map((line) => wholeText(line, review))
     const [first = 'Those lines are no longer in the review.', second] = items
