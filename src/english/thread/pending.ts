@@ -4,7 +4,7 @@
 
 import { type Call, type Choice, homeCall, isSeveral } from '../../declarations/call.ts'
 import { type Candidate, findForm } from '../../declarations/command.ts'
-import type { Asker, Scene } from '../../declarations/context.ts'
+import type { Context, Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isExpired, type OpenQuestion, openQuestion } from '../../declarations/question-back.ts'
 import { confirmation, Refusal } from '../../declarations/refusal.ts'
@@ -59,13 +59,20 @@ function accepted(call: Call, { agrees }: Message, { question }: Thread): Candid
   return { call, isAnswer: true, ...(isSettled && { next: { question: settled } }) }
 }
 
+/** "Ok, log it" agrees, but it also gives an order that makes sense without any question. */
+const isBareYes = ({ agrees, mood, text }: Message, { commands }: Context): boolean =>
+  agrees === true &&
+  mood !== 'order' &&
+  !words(text).some((word) => commands.some(({ forms }) => Object.hasOwn(forms, word)))
+
 /** What becomes of an answer that would write, but comes too late or from somebody else. Undefined if it may have been no answer at all. */
 function notAllowed(
   asked: OpenQuestion,
   { raw: { name } }: Call,
-  { agrees }: Message,
-  asker: Asker,
+  message: Message,
+  context: Context,
 ): Candidate | undefined {
+  const { asker } = context
   const isLate = isExpired(asked, asker.now)
   // Anybody may know the service's name, and gets a button for it.
   if (!isLate && name && asked.kind === 'value' && asked.call.form === 'log-first' && asked.option === 'name') {
@@ -74,7 +81,8 @@ function notAllowed(
   }
   // The id is empty once that person's data has been deleted.
   const mayBeTheirs = asked.waitsFor === asker.person || asked.waitsFor === ''
-  if (!agrees && !(isLate && mayBeTheirs)) return undefined
+  const isAnswer = mayBeTheirs ? isLate || message.agrees : isBareYes(message, context)
+  if (!isAnswer) return undefined
   const why = isLate ? 'That question has expired' : 'I asked somebody else'
   throw new Refusal('not-yours', `${why}, so I've changed nothing. Use its buttons, or tell me again.`, '/nines help')
 }
@@ -93,7 +101,7 @@ export const ANSWER: Intent = {
     if (!call) return message.agrees === false && isTheirs ? declined(scene.thread) : undefined
     const mayWrite = isTheirs && !isExpired(asked, asker.now)
     return findForm(commands, call)?.changes && !mayWrite
-      ? notAllowed(asked, call, message, asker)
+      ? notAllowed(asked, call, message, scene.context)
       : accepted(call, message, scene.thread)
   },
 }

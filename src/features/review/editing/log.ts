@@ -5,7 +5,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { confirmation, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
-import { buttons, buttonsOf, isRow, type Reply } from '../../../declarations/reply.ts'
+import { buttons, buttonsOf, present, type Reply, text } from '../../../declarations/reply.ts'
 import { monthOf } from '../../../values/day.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { targetAnswer } from '../../../values/slo-answers.ts'
@@ -27,7 +27,8 @@ import { promiseText, readWindow, set } from '../../slo/set.ts'
 import { INCIDENT_FIELDS, optionsOf } from '../record/fields.ts'
 import { CARRIED, carriedReview } from '../record/find.ts'
 import { reviewOf } from '../record/load.ts'
-import { hasOutage, hasSeveralServices, type Review, unloggedOf } from '../record/review.ts'
+import { byService, hasOutage, hasSeveralServices, type Review, unloggedOf } from '../record/review.ts'
+import { serviceNamed } from '../record/services.ts'
 import { leftOutText, loggableParts, logIncident } from './log-incident.ts'
 
 export const PHASES = optional(when, 'In place of when, one incident in phases: "19:02-23:20; 23:20-00:16 50%"')
@@ -111,20 +112,49 @@ export const logFirst = form({
     const logged = await once.call({ ...values, name, when, after: '0' }, context)
     if (!saved) return logged
     // Undo removes the SLO and with it the thread's target, so it also gives that target back to the thread.
-    const undos = [
-      sloCall('tell', { when: values.when, share: values.share, target, window }),
-      saved.thread?.undo,
-      logged.thread?.undo,
-    ]
-    const undo = homeCall('undo-all', { calls: printJson(undos.filter(Boolean)) })
-    const others = buttonsOf(logged).filter(({ label }) => label !== 'Undo')
-    return {
-      ...logged,
-      blocks: [...saved.blocks.filter((block) => !isRow(block)), ...buttons([context.button('Undo', undo), ...others])],
-      thread: { ...logged.thread, undo },
-    }
+    const retell = sloCall('tell', { when: values.when, share: values.share, target, window })
+    return withSavedSlos(logged, [saved], context, retell)
   },
 })
+
+/** Adds the SLOs that were saved first to the reply of a log, with one Undo for all. `restore` runs at the end of that Undo. */
+function withSavedSlos(logged: Reply, saved: readonly Reply[], context: Context, restore?: Call): Reply {
+  const undos = [restore, ...[...saved, logged].map(({ thread }) => thread?.undo)]
+  const undo = homeCall('undo-all', { calls: printJson(undos.filter(Boolean)) })
+  const others = buttonsOf(logged).filter(({ label }) => label !== 'Undo')
+  const lines = saved.flatMap(({ blocks }) => blocks.flatMap((block) => (block.kind === 'text' ? [block.text] : [])))
+  return {
+    ...logged,
+    blocks: [
+      text(...lines.flatMap((line, at) => [at > 0 && '\n', ...line])),
+      ...buttons([context.button('Undo', undo), ...others]),
+    ],
+    thread: { ...logged.thread, undo },
+  }
+}
+
+/**
+ * In a review of several services, saves each target that the thread has stated as an SLO, and then logs.
+ * Returns undefined if there's none to save.
+ */
+async function logOnStatedSlos(review: Review, values: Raw, context: Context): Promise<Reply | undefined> {
+  if (!hasSeveralServices(review)) return undefined
+  // The review's figures count every stated target over the thread's window.
+  const { window } = firstSloCall({}, context).call.raw
+  const services = values.name === undefined ? byService(review) : present([serviceNamed(values.name, review)])
+  const stated = services.filter((each) => window && each.name && each.target && !each.slo && unloggedOf(each)[0])
+  const saved: Reply[] = []
+  for (const { name, target } of stated) {
+    try {
+      saved.push(await set.call(defined({ name, target: `${target}%`, window }), context))
+    } catch (error) {
+      // A target such as 100% can't be saved. The reply names the services that stay unlogged.
+      if (!(error instanceof Refusal)) throw error
+    }
+  }
+  if (saved.length === 0) return undefined
+  return withSavedSlos(await once.call({ ...values, after: '0' }, context), saved, context)
+}
 
 /** Handles the "Log it" button under a question from the bot. It saves an SLO first if there's none. */
 export const logOnce: typeof once = {
@@ -180,6 +210,8 @@ export const logOutage: typeof log = {
     const review = !raw.when && !raw.phases && subject && hasOutage(subject) && (await reviewOf(subject, context))
     if (review && unloggedOf(review).length === 0)
       throw new Refusal('changed-since', "That's already logged.", '/slo incidents')
+    const onStated = review && (await logOnStatedSlos(review, raw, context))
+    if (onStated) return onStated
     if (review && hasSeveralServices(review) && loggableParts(review, context)[0]) return log.call(raw, context)
     if (review && review.subject.told.length === 0) throw noSlo(review, context)
     const values = review
@@ -203,16 +235,19 @@ export const logReview = form({
         subject.incidents.length > 0 ? "That's already logged." : "There's nothing to log any more.",
         '/slo incidents',
       )
-    if (subject.told.length === 0 && !loggableParts(review, context)[0]) throw noSlo(review, context)
+    const reviewContext = { ...context, thread: { ...context.thread, subject } }
+    const onStated = await logOnStatedSlos(review, {}, reviewContext)
+    if (!onStated && subject.told.length === 0 && !loggableParts(review, context)[0]) throw noSlo(review, context)
     const { raw } = sloCall('once', {
       name: args.name ?? subject.slo ?? subject.service,
       when: printOutages(subject.told),
     })
-    const reviewContext = { ...context, thread: { ...context.thread, subject } }
     const isSeveral = hasSeveralServices(review) && loggableParts(review, context)[0]
-    const reply = await (isSeveral
-      ? once.call({ after: '0' }, reviewContext)
-      : logOnce.call({ ...raw, after: '0' }, reviewContext))
+    const reply =
+      onStated ??
+      (await (isSeveral
+        ? once.call({ after: '0' }, reviewContext)
+        : logOnce.call({ ...raw, after: '0' }, reviewContext)))
     const { changed } = reply
     // The card counted this outage before it was logged, so logging it isn't a major change.
     return changed ? { ...reply, changed: { ...changed, what: `logged as ${changed.what}`, isMajor: false } } : reply

@@ -1,21 +1,23 @@
 // Adds lines to a review: /slo note, labelled lines in a thread, and Add to review on a message.
 
 import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
+import type { Effect } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { form } from '../../../declarations/form.ts'
 import { type Kind, needed, optional } from '../../../declarations/option.ts'
 import { drop } from '../../../declarations/question.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
-import type { Reply } from '../../../declarations/reply.ts'
+import { present, type Reply } from '../../../declarations/reply.ts'
 import { countText } from '../../../format/numbers.ts'
 import { clean } from '../../../format/text.ts'
+import { actionDetails } from '../../../replies/action-text.ts'
 import { beginsWithVerb } from '../../../values/actions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { dueDay } from '../../../values/due-day.ts'
 import { leadingWords } from '../../../values/leading.ts'
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
 import { readPostmortem } from '../../../values/review/document.ts'
-import { CAUSES, kindOfLabel, type LineKind } from '../../../values/review/kinds.ts'
+import { CAUSES, KINDS, kindOfLabel, type LineKind } from '../../../values/review/kinds.ts'
 import { BULLET, type LineToKeep, linesToKeep } from '../../../values/review/labels.ts'
 import { JUST_NOW, meansNow } from '../../../values/review/words.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
@@ -61,6 +63,9 @@ const time: Kind<string> = {
   },
 }
 
+/** A question quotes this many characters of a text. */
+const LONGEST_QUOTE = 600
+
 export const noteForm = form({
   about: "Add a cause, an action, a lesson or a timeline to an incident's review",
   changes: true,
@@ -73,7 +78,20 @@ export const noteForm = form({
     ...WHICH,
   },
   example: NOTE_EXAMPLE,
-  effect: ({ text }) => ({ question: `Should I add this to the review: ${quoted(text, 300)}?`, isSummary: true }),
+  async effect({ text, kind, time, owner, due: day, ticket }, context, { incident, name }): Promise<Effect> {
+    const clock = await clockOf(context)
+    const due = day ? dueDay(day, clock) : null
+    const details = present([
+      time && `time: ${time}`,
+      actionDetails({ text, owner: owner ?? null, due, ticket: ticket ?? null, done: 0 }, clock, 'due'),
+      incident && `incident: ${incident}`,
+      name && `on ${name}`,
+    ]).join(', ')
+    const line = quoted(text, LONGEST_QUOTE)
+    const what = kind ? `keep ${line} as ${KINDS[kind].said}` : `add this to the review: ${line}`
+    const question = `Should I ${what}${details && ` (${details})`}?`
+    return { question, ...(text.length > LONGEST_QUOTE && { isSummary: true }) }
+  },
   async run({ text, kind, time, owner: who, due: day, ticket, ...which }, context, raw): Promise<Reply> {
     const action = drop({
       owner: who || undefined,

@@ -5,9 +5,10 @@ import { calcCall, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { form } from '../../../declarations/form.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
-import { bold, buttons, present, type Reply, text } from '../../../declarations/reply.ts'
+import { type Block, bold, buttons, present, type Reply, text } from '../../../declarations/reply.ts'
 import { listText } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { zone as zoneKind } from '../../../values/asker-zone.ts'
 import { dateText } from '../../../values/day.ts'
 import { pointerIn } from '../../../values/pointer.ts'
@@ -120,21 +121,38 @@ function step(phrase: string, review: Review): Measured {
   }
 }
 
-/** The same answer as /calc incidents gives for these times. */
+/** The first detection and the first response that fall within an incident, in that order. */
+function milestones(review: Review, incident: Incident) {
+  const { startsAt, endsAt } = incident
+  const after = (role: Role, earliest: Ms): TimelineEvent | undefined =>
+    [eventOf(review, incident, role)].find((event) => event && event.at > earliest && event.at <= (endsAt ?? 0))
+  const detected = after('detected', startsAt)?.at
+  return { detected, response: after('responded', detected ?? startsAt) }
+}
+
+/** Nobody may have called the response's line an acknowledgement, so the sentence quotes it. */
+function metricsText(review: Review, incident: Incident): Block {
+  const { zone, now } = review.clock
+  const { startsAt, endsAt } = incident
+  const { detected, response } = milestones(review, incident)
+  const toDetect = detected ? `${minutesText(detected - startsAt)} to detect, ` : ''
+  return text(
+    bold(`${toDetect}${minutesText((endsAt ?? now.epochMilliseconds) - startsAt)} to recover`),
+    `, counted from the start at ${clockText(startsAt, zone)}.`,
+    !timeToDetect(review, incident) && " The timeline doesn't say how long it went unnoticed.",
+    detected !== undefined &&
+      response &&
+      ` If “${lineLabel(response, zone)}” was the first response, it came ${minutesText(response.at - detected)} after the detection.`,
+  )
+}
+
+/** The same figures as /calc incidents gives for these times. */
 async function metrics(review: Review, context: Context): Promise<Reply | undefined> {
   const { incidents } = review
   if (incidents.some(({ clocked, endsAt }) => !clocked || endsAt === null)) return undefined
   const rows = incidents.map((incident) => {
-    const { startsAt, endsAt } = incident
-    const after = (role: Role, earliest: Ms): Ms | undefined =>
-      [eventOf(review, incident, role)?.at].find((at = 0) => at > earliest && at <= (endsAt ?? 0))
-    const detected = after('detected', startsAt)
-    const times = {
-      started: startsAt,
-      detected,
-      acknowledged: after('responded', detected ?? startsAt),
-      resolved: endsAt,
-    }
+    const { detected, response } = milestones(review, incident)
+    const times = { started: incident.startsAt, detected, acknowledged: response?.at, resolved: incident.endsAt }
     return Object.entries(times)
       .flatMap(([moment, at]) => (at ? `${moment} ${isoText(at)}` : []))
       .join(' ')
@@ -143,17 +161,7 @@ async function metrics(review: Review, context: Context): Promise<Reply | undefi
   const [lead, ...rest] = reply.blocks
   const [only, other] = incidents
   if (!only || other || lead?.kind !== 'text') return reply
-  const unknown = timeToDetect(review, only) ? '' : " The timeline doesn't say how long it went unnoticed."
-  return {
-    ...reply,
-    blocks: [
-      text(
-        ...lead.text.slice(0, 1),
-        `, counted from the start at ${clockText(only.startsAt, review.clock.zone)}.${unknown}`,
-      ),
-      ...rest,
-    ],
-  }
+  return { ...reply, blocks: [metricsText(review, only), ...rest] }
 }
 
 const MEASURES = [
