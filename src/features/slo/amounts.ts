@@ -41,14 +41,20 @@ export const isEstimated = ({ traffic, incidents }: SloPeriod): boolean =>
 const isShareOfBudget = (status: SloStatus): boolean =>
   !status.traffic && countsRequests(status) && sign(status.budget) > 0
 
-/** Some of a budget, without its sign, for a sentence that names the budget itself: "12 minutes", "1,200 events", "28%". */
+/**
+ * Words an amount of budget without its sign, for a sentence that already names the budget: "12 minutes", "1,200
+ * events" or "28%".
+ */
 export function bareAmountText(status: SloStatus, seconds: Ratio, precision: Precision = 'chat'): string {
   if (status.traffic) return plural(round(mul(abs(seconds), status.traffic)), 'event')
   if (isShareOfBudget(status)) return aboutShare(div(abs(seconds), status.budget))
   return precision === 'document' ? decimalText(seconds, status.budget) : aboutText(seconds)
 }
 
-/** Some of a budget, without its sign: "12 minutes", "1,200 events", or "28% of the budget" if Prometheus counts requests. */
+/**
+ * Words an amount of budget without its sign: "12 minutes", "1,200 events", or "28% of the budget" if Prometheus counts
+ * requests.
+ */
 export const amountText = (status: SloStatus, seconds: Ratio, precision: Precision = 'chat'): string =>
   `${bareAmountText(status, seconds, precision)}${isShareOfBudget(status) ? ' of the budget' : ''}`
 
@@ -66,7 +72,7 @@ export function gapText(status: Spending | SloStatus, precision: Precision = 'ch
   return met ? amountText(status, left, precision) : bareAmountText(status, left, precision)
 }
 
-/** "12 minutes left", "31% of the budget left", "Over budget by 4 minutes" */
+/** Words the balance, as in "12 minutes left", "31% of the budget left" or "Over budget by 4 minutes". */
 export function leftText(status: Spending | Standing, precision: Precision = 'chat'): string {
   if ('problem' in status) return 'Budget unknown'
   const gap = gapText(status, precision)
@@ -74,7 +80,10 @@ export function leftText(status: Spending | Standing, precision: Precision = 'ch
   return `${'slo' in status && isEstimated(status) ? capitalized(gap) : gap} left`
 }
 
-/** "60 of 43 minutes". Empty if Prometheus counts requests, because then the share says it all. */
+/**
+ * Words a part of the budget, as in "60 of 43 minutes". Empty if Prometheus counts requests, because the share is
+ * enough then.
+ */
 export function partText(status: SloStatus, part: Ratio, precision: Precision = 'chat'): string {
   if (countsRequests(status)) return ''
   if (status.traffic) return `${eventCounts(status, part, status.traffic).join(' of ')} events`
@@ -102,7 +111,10 @@ export function balanceWords(status: SloStatus): { readonly spent: string; reado
   return { spent: `${spent} spent`, allowed }
 }
 
-/** Only for an SLO with a traffic. The fields in seconds are then the same budget, as the time of a full outage at that traffic. */
+/**
+ * The JSON fields for an SLO that counts events. The fields in seconds then give the same budget as the length of a
+ * full outage at the SLO's usual traffic.
+ */
 export const eventsAnswer = z
   .strictObject({
     basis: z.literal('events'),
@@ -110,7 +122,7 @@ export const eventsAnswer = z
     badEvents: z.number(),
     remainingEvents: z.number(),
     totalEvents: z.number(),
-    /** Some incident has no count. */
+    /** Set if some incident has no count of failed events, so that its failures were estimated. */
     estimated: z.literal(true),
   })
   .partial()

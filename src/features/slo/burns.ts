@@ -69,7 +69,10 @@ const PARTS_OF_DAY: Readonly<Record<string, readonly [number, number]>> = {
 }
 const HOUR_MS = 3_600_000
 
-/** Besides any period, it reads "yesterday afternoon", "14:00-16:00" and "around 14:30". */
+/**
+ * Reads the period to look for burns in. Besides the usual periods, it accepts "yesterday afternoon", "14:00-16:00" and
+ * "around 14:30".
+ */
 async function readTimes(given: string, context: Context, clock: Clock): Promise<Period> {
   const words = given.replace(/^overnight$/i, 'last night')
   const now = clock.now.epochMilliseconds
@@ -106,7 +109,10 @@ interface Found extends Burn {
   readonly logged: Incident | undefined
 }
 
-/** An SLO's burns in a period, and the logged incidents that match none. `during` is its status in that period. */
+/**
+ * Loads an SLO's burns in a period, and describes the logged incidents that match no burn. `during` is the SLO's status
+ * in that period.
+ */
 async function loadBurns(slo: SloRow, period: Period | undefined, context: Context, clock: Clock) {
   const now = clock.now.epochMilliseconds
   const own = periodAt(slo, clock.now)
@@ -156,7 +162,10 @@ function totalsText(status: MeasuredStatus): string {
   return ` In all, ${countsRequests(status) ? '' : 'it had '}${countsText(status, bad, total)}${rate}.`
 }
 
-/** A single burn becomes what "how long was it?" and "log it" mean, unless the thread is reviewing something else. */
+/**
+ * Makes a single burn the thread's subject, so that "how long was it?" and "log it" refer to that burn. A thread that
+ * is reviewing something else keeps its subject.
+ */
 function burnAsSubject([burn, second]: readonly Found[], { subject }: Thread): Thread {
   if (subject && (!subject.isBurn || subject.review || subject.told.length !== 1 || subject.incidents.length > 0))
     return {}

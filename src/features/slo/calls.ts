@@ -1,4 +1,4 @@
-// Turns what was read of an outage into the calls that log or correct it. Sentences and typed lines both end here.
+// Turns a parsed outage into the calls that log or correct it, whether it came from a sentence or a typed command.
 
 import { type Call, defined, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Report } from '../../declarations/message.ts'
@@ -27,7 +27,8 @@ export function logCall(name: string | undefined, report: Omit<Report, 'roles' |
   const { outages, note, problem, doubts } = report
   const [first, second] = outages
   const values = first ?? report.change
-  // A plain length is passed on as it was written. The option fixes its day later, as it does for any typed value.
+  // A plain length is passed on as it was written. The `when` option gives it a day later on, as it does for any typed
+  // value.
   const isAsTold = first?.from === undefined && !second && first?.seconds === report.change.seconds
   const call = sloCall('log', {
     name,
@@ -43,6 +44,6 @@ export function logCall(name: string | undefined, report: Omit<Report, 'roles' |
   throw confirmation(`${lead} Should I log this: ${outagesInWords(outages, clock)}?`, onlyOnce(call))
 }
 
-/** A change as the options of /slo edit. */
+/** Converts a change to the options of /slo edit. */
 export const editValues = ({ percent, of, planned, ...time }: Change): Raw =>
   defined({ when: printChange(time), share: printImpact(drop({ percent, of })), planned: yesOrNo(planned) })

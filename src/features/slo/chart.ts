@@ -27,7 +27,7 @@ type Steps = NonNullable<ChartData['stepped']>['steps']
 const inUnits = ({ traffic }: SloStatus, seconds: Ratio): number =>
   traffic ? toNumber(mul(seconds, traffic)) : toNumber(seconds) / 60
 
-/** A step down for each logged incident. `span` is the time that the chart shows, in milliseconds. */
+/** Builds a step down for each logged incident. `span` is the time that the chart shows, in milliseconds. */
 function loggedSteps(status: SloStatus, span: number): Steps {
   const { period, traffic, incidents, budget, clock } = status
   const { zone } = clock
@@ -40,7 +40,7 @@ function loggedSteps(status: SloStatus, span: number): Steps {
   for (let first = 0; first < counted.length; first += size) {
     const own = counted.slice(first, first + size)
     const start = Math.max(own[0]?.startsAt ?? 0, period.from)
-    // Keep the earlier incidents that are still running here, so that time which overlaps them isn't subtracted twice.
+    // Keep the earlier incidents that are still running at `start`, so that overlapping time isn't subtracted twice.
     open = open.filter(({ endsAt }) => (endsAt ?? now) > start)
     const drop = inUnits(
       status,

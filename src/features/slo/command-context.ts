@@ -39,7 +39,10 @@ const nothingSaved = (): Refusal =>
     SET_EXAMPLE,
   )
 
-/** What a question without a name is about: the channel's own SLOs, or the shared ones if it has none. */
+/**
+ * Returns the SLOs that a question without a name is about: the channel's own, or the shared ones if the channel has
+ * none.
+ */
 export function usualSlos(slos: readonly SloRow[], place: string): readonly SloRow[] {
   const own = slos.filter((slo) => slo.place === place)
   return own.length > 0 ? own : slos

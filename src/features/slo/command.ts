@@ -1,4 +1,4 @@
-// /slo: the team's SLOs and incidents, said once and remembered.
+// Defines /slo, which remembers a team's SLOs and incidents.
 
 import { z } from 'zod'
 import { command } from '../../declarations/command.ts'

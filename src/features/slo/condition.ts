@@ -48,7 +48,10 @@ function outcomeText({ known, status }: Condition, wantsUptime: boolean): string
   return `${status.met ? 'that leaves' : "you're over budget by"} ${gapText(status)}${uptime}`
 }
 
-/** @param raw the arguments of `slo would` */
+/**
+ * Answers with the known budget, and then with what would be left if the guessed outages are right.
+ * @param raw the arguments of `slo would`
+ */
 export function conditionalReply(condition: Condition, raw: Raw, context: Context): Reply {
   const { known, status, guessed, isInstead, ifSo, log } = condition
   const { unsure, alone, ...sure } = raw

@@ -72,7 +72,7 @@ async function discoveredIndicator(from: string, context: Context): Promise<Indi
   throw new Refusal('which', `I found no SLO of Sloth or Pyrra called ${quoted(from)}.`, '/slo discover', near, 'from')
 }
 
-/** Finds the indicator and tries it on the server. It changes nothing. */
+/** Finds the indicator and tries it against Prometheus, without saving anything. */
 async function tryIndicator(name: string | undefined, from: string | undefined, given: Selectors, context: Context) {
   if (from !== undefined && Object.values(given).some(Boolean)) throw whichSeries()
   const indicator = from === undefined ? await typedIndicator(given) : await discoveredIndicator(from, context)
@@ -109,7 +109,7 @@ export const connect = form({
   example: CONNECT_EXAMPLE,
   async run({ name, from, ...given }, context) {
     refuseOutsider(context)
-    // One deadline for all of it, so that nothing is saved after the asker was told that it failed.
+    // The whole check has one deadline, so that nothing is saved after the asker was told that connecting failed.
     const late = Promise.withResolvers<never>()
     const timer = setTimeout(() => late.reject(tooSlow()), LIMITS.answerMs)
     const { indicator, slo, hasSeries } = await Promise.race([

@@ -1,6 +1,7 @@
 // Works out what incidents cost: what they spent in each window of each SLO, and the balance at their start and at their end.
 //
-// Every view of an incident's cost comes from here. It goes by the SLO's own zone, and by the target and the window that held then.
+// Every view of an incident's cost comes from here. Costs use the SLO's own zone, and the target and window that
+// applied at the time.
 
 import type { Context } from '../../declarations/context.ts'
 import type { Clock } from '../../declarations/values.ts'
@@ -27,14 +28,20 @@ import { incidentsIn, standingOf } from './standing.ts'
 export interface Cost extends SloPeriod {
   /** In seconds of budget. Time that overlaps another incident belongs to the one that started first. */
   readonly spent: Ratio
-  /** The balances when they started and ended, with whatever else had been spent by then. */
+  /** The balances when the incidents started and ended, including whatever else had been spent by then. */
   readonly start: SloStatus
   readonly end: SloStatus
-  /** The whole window as it's known today. A rolling one ends with the incidents, and a calendar one has what came later too. */
+  /**
+   * The whole window as it's known today. A rolling window ends with the incidents, and a calendar window also includes
+   * what came later.
+   */
   readonly window: SloStatus
 }
 
-/** Terms to measure against in place of the SLO's own. A `window` is written as an SLO has it, or is one fixed period. */
+/**
+ * A target or window to use instead of the SLO's own. `window` is either in the SLO's format, such as "30d", or one
+ * fixed period.
+ */
 export interface OtherTerms {
   readonly target?: string | undefined
   readonly window?: string | Period | undefined
@@ -52,7 +59,10 @@ export const overAt = (incidents: readonly Incident[], now: Ms): Ms =>
     Math.max(0, ...incidents.map(({ startsAt, endsAt, clocked }) => (clocked ? (endsAt ?? now) : startsAt))),
   )
 
-/** The latest windows that these incidents touch, the earliest first. The incidents are in order. */
+/**
+ * Returns the latest windows that these incidents touch, the earliest first. The incidents must be sorted by their
+ * starts.
+ */
 export function windowsTouched(
   slo: SloRow,
   incidents: readonly Incident[],
@@ -90,7 +100,7 @@ export function windowsTouched(
   return windows
 }
 
-/** In the order of their starts. Of two that start together, the one that was logged first comes first. */
+/** Sorts incidents by their starts. Of two that start together, the one that was logged first comes first. */
 export const inOrder = (incidents: readonly Incident[]): Incident[] =>
   incidents.toSorted(
     (a, b) => a.startsAt - b.startsAt || (a.number || Number.MAX_SAFE_INTEGER) - (b.number || Number.MAX_SAFE_INTEGER),
@@ -153,8 +163,9 @@ async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unm
 }
 
 /**
- * One cost for each SLO and each window that its incidents touch, the earliest window first. The incidents of one SLO count together, and
- * nothing is added up across SLOs. If Prometheus has no numbers for a window, it says why instead.
+ * Returns one cost for each SLO and each window that its incidents touch, the earliest window first. The incidents of
+ * one SLO count together, and nothing is added up across SLOs. If Prometheus has no numbers for a window, that window's
+ * entry gives the reason instead.
  */
 export async function costsOf(
   incidents: readonly { readonly slo: SloRow; readonly incident: Incident }[],

@@ -1,4 +1,4 @@
-// Finds a logged incident, and tells the channel what became of one.
+// Finds a logged incident, and builds the reply that tells the channel about a change to an incident.
 
 import { z } from 'zod'
 import { type Call, sloCall } from '../../declarations/call.ts'
@@ -38,7 +38,10 @@ const BUDGET_WAIT_MS = 5000
 
 export type Logged = Incident & { readonly revision?: number | undefined; readonly removed?: 0 | 1 }
 
-/** The subject after these incidents have changed. A thread without one is about them from now on. */
+/**
+ * Returns the thread's subject after these incidents have changed. If the thread has no other subject, these incidents
+ * become its subject.
+ */
 function subjectAfter(all: readonly Logged[], { name }: SloRow, { subject }: Thread): Subject {
   const { incidents = [], told = [] } = subject ?? {}
   const others = incidents.filter((number) => !all.some((each) => each.number === number))
@@ -54,20 +57,24 @@ export const undoCallFor = (all: readonly Logged[], name: string | undefined): C
     name,
   })
 
-/** A change to the incidents of one SLO, in parts that a reply is made of. */
+/** A change to the incidents of one SLO, split into the parts from which a reply is built. */
 export interface LedgerChange {
-  /** It has buttons and no text. */
+  /** The reply with its buttons, but without any text yet. */
   readonly reply: Reply<z.infer<typeof incidentAnswer>>
-  /** "Logged #1 on api: 47 minutes, today 14:02." */
+  /** The sentence that says what changed, as in "Logged #1 on api: 47 minutes, today 14:02." */
   readonly headline: string
   readonly balance: Text
 }
 
-/** What's left, followed by what that figure alone would hide. */
+/** Words what's left of the budget, followed by remarks on what that figure alone doesn't show. */
 export const balanceText = (status: Standing, terms: string, remarks: readonly string[]): Text =>
   spans(bold(leftText(status)), ` (${terms}).`, ...remarks.map((remark) => remark && ` ${remark.trim()}`))
 
-/** @param subject how the sentence names the incident */
+/**
+ * Says that the incident numbered `wanted` overlaps another, and how the overlap is counted. Empty if there's no
+ * overlap.
+ * @param subject how the sentence names the incident
+ */
 function overlapText(wanted: number, subject: string, { incidents, traffic, clock }: Standing): string {
   const now = clock.now.epochMilliseconds
   const timed = incidents.filter(({ clocked, planned }) => clocked && !planned)
@@ -83,11 +90,14 @@ function overlapText(wanted: number, subject: string, { incidents, traffic, cloc
   return `${subject} overlaps #${other.number}, ${addsUp ? 'and their failed events add up' : 'so that time counts once'}.`
 }
 
-/** Says so if an incident plays no part in the balance beside it. */
+/** Says that the incident ended before the window and so doesn't affect the balance. Empty otherwise. */
 export const outsideText = ({ endsAt }: Incident, { period }: Standing): string =>
   endsAt !== null && endsAt < period.from ? 'It was before this window.' : ''
 
-/** @param earlier the incidents that the thread has, of which one may have been logged by the same message */
+/**
+ * Returns the caveats for an incident's balance: an overlap, a time outside the window, or an estimated count.
+ * @param earlier the numbers of the thread's incidents, one of which may have been logged by the same message
+ */
 function ledgerRemarks(incident: Incident, earlier: readonly number[], status: Standing): string[] {
   const { number, failed, planned, endsAt } = incident
   const isEstimate = status.traffic && !failed && !planned && endsAt !== null
@@ -99,8 +109,9 @@ function ledgerRemarks(incident: Incident, earlier: readonly number[], status: S
 }
 
 /**
- * It has an Undo if the change has a `revision`.
- * @param more an Undo that takes back more than the incidents, the clock of their review, and the SLO's name as it was typed
+ * Builds the parts of the reply to a change of logged incidents. The reply has an Undo if the change has a `revision`.
+ * @param more an Undo that takes back more than the incidents, the clock of their review, and the SLO's name as it was
+ * typed
  */
 export async function ledgerChange(
   lead: string,
@@ -153,7 +164,10 @@ export async function ledgerChange(
   return { reply, headline, balance }
 }
 
-/** The replies for several SLOs as one, without text. The first gives the answer, and `undo` takes all of them back. */
+/**
+ * Merges the replies for several SLOs into one without text. The JSON answer is the first reply's, and `undo` takes
+ * back all the changes.
+ */
 export function combinedReply(changes: readonly LedgerChange[], undo: Call | undefined, context: Context): Reply {
   const replies: Reply[] = changes.map(({ reply }) => reply)
   const [first, second] = replies as [Reply, ...Reply[]]
@@ -168,7 +182,10 @@ export function combinedReply(changes: readonly LedgerChange[], undo: Call | und
   }
 }
 
-/** For a change that isn't made to a review's record, such as an Undo: a line for each SLO, and `note` under them. */
+/**
+ * Builds the reply to a change that isn't made to a review's record, such as an Undo. The reply has a line for each
+ * SLO, and `note` under them.
+ */
 export function ledgerReply(changes: readonly LedgerChange[], note: string, context: Context): Reply {
   const reply = combinedReply(changes, undefined, context)
   const lines = changes.flatMap(({ headline, balance }, at) => [`${at > 0 ? '\n' : ''}${headline} `, ...balance])
@@ -184,7 +201,7 @@ export async function findIncident(
   name: string | undefined,
   context: Context,
 ): Promise<{ incident: Incident; slo: SloRow }> {
-  // In a thread about another channel's SLO, "#3" is that channel's.
+  // In a thread about another channel's SLO, "#3" means that channel's incident 3.
   const reviewed = name === undefined && context.thread.subject?.slo
   const guest =
     reviewed && (await slosOf(context)).find((slo) => slo.name === reviewed && slo.place !== placeOf(context.asker))
@@ -217,7 +234,7 @@ export async function findIncident(
   throw new Refusal('which', `Which one: ${listed}?`, '/slo incidents', numbers, 'incident')
 }
 
-/** On one line. Throws a Refusal if it's too long. */
+/** Puts an incident's note on one line. Throws a Refusal if the note is too long. */
 export function wholeNote(given: string): string {
   const line = given.replace(/\s+/g, ' ')
   if (line.length <= LONGEST_NOTE) return line

@@ -1,4 +1,4 @@
-// SLOs and incidents as files: OpenSLO, CSV, and alert rules for Prometheus.
+// Exports SLOs and incidents as files: OpenSLO, CSV, and alert rules for Prometheus.
 
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
@@ -48,7 +48,7 @@ function ratioMetric({ kind, selector, total }: Indicator): object {
   const source = (promql: string) => ({ metricSource: { type: 'Prometheus', spec: { query: promql } } })
   if (total === undefined)
     return { counter: false, rawType: kind === 'up' ? 'success' : 'failure', raw: source(`avg(${selector})`) }
-  // A sum of counters falls whenever a pod goes, so it isn't a counter.
+  // A sum of counters drops whenever a pod goes away, so the export uses rates and doesn't declare a counter.
   const rate = (counter: string): string => `sum(rate(${inBothSpellings(counter)}[5m]))`
   return {
     counter: false,
@@ -57,7 +57,7 @@ function ratioMetric({ kind, selector, total }: Indicator): object {
   }
 }
 
-/** OpenSLO v1. The indicator of an SLO that isn't connected is only named. */
+/** Writes the SLOs as OpenSLO v1. An SLO that isn't connected gets only a placeholder name for its indicator. */
 async function openSlo(slos: readonly SloRow[]): Promise<string> {
   const { stringify } = await import('yaml')
   // Different names can have the same slug, such as "web shop" and "web-shop" or two without Latin letters, so repeats get a number.
@@ -86,7 +86,8 @@ async function openSlo(slos: readonly SloRow[]): Promise<string> {
               ? {
                   duration: UNITS[window],
                   isRolling: false,
-                  // A Monday, so that it starts a week as well as a year. The schema wants a zone with a slash.
+                  // 1 January 2024 was a Monday, so it starts a week as well as a year. The schema wants a zone with a
+                  // slash.
                   calendar: { startTime: '2024-01-01 00:00:00', timeZone: zone === 'UTC' ? 'Etc/UTC' : zone },
                 }
               : { duration: `${daysOf(window)}d`, isRolling: true },

@@ -1,4 +1,4 @@
-// What every write shares: the revisions that Undo goes back through, and a retry if somebody else wrote first.
+// Helpers for every write: the revisions that Undo goes back through, and a retry if somebody else wrote first.
 
 import type { Asker } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'

@@ -65,7 +65,7 @@ export const incidentsOfOutages = (outages: readonly Outage[], clock: Clock): re
     )
   })
 
-/** One outage for each phase, as a thread holds an incident that isn't logged. */
+/** Converts an incident to one outage for each phase, which is how a thread stores an incident that isn't logged. */
 export function outagesOf(incident: Incident, clock: Clock): readonly Outage[] {
   return phasesOf(incident).map((phase, at) => ({
     ...outageOf(phase, clock),
@@ -80,7 +80,10 @@ export function changed<T extends Incident>(before: T, change: Change, clock: Cl
   return { ...before, ...values, ...(change.percent === undefined && { share: before.share }) }
 }
 
-/** A new start changes the first phase, and a new end the last. A new day moves all phases, and a share or a factor applies to all. */
+/**
+ * Applies a change to an incident with phases. A new start changes the first phase, and a new end the last. A new day
+ * moves all phases, and a share or a factor applies to all.
+ */
 function withChangedPhases<T extends Incident>(before: T, change: Change, clock: Clock): T {
   if (change.seconds !== undefined) throw badWhen('It has several phases. Tell me when it started or ended instead.')
   const { startsAt, endsAt, planned, share, shareOf } = changed({ ...before, phases: null }, change, clock)
@@ -101,7 +104,10 @@ function withChangedPhases<T extends Incident>(before: T, change: Change, clock:
   return withPhases({ ...before, planned }, phasesBetween(stretched, startsAt, endsAt ?? Number.POSITIVE_INFINITY))
 }
 
-/** Throws a Refusal if the words don't say how long it took, or since when it's running. */
+/**
+ * Reads an incident's start and end from words. Throws a Refusal if they give neither a length nor the start of a
+ * running incident.
+ */
 export const readIncidentTime = (words: string, clock: Clock): IncidentTime =>
   incidentOf(readOutages(words, clock)[0] as Outage, clock)
 
@@ -125,7 +131,7 @@ export function checkTime(
 
 export const isoText = (at: Ms): string => new Date(at).toISOString().replace(/\.000/, '')
 
-/** Words that mean this time on any day, so that a button that is pressed tomorrow logs the same. */
+/** Writes an incident's time with its full date, so that a button that is pressed tomorrow still logs the same time. */
 export function pinnedTime({ startsAt, endsAt, clocked }: IncidentTime, zone: string): string {
   const start = clocked
     ? `${isoText(startsAt).slice(0, 19).replace('T', ' ').replace(/:00$/, '')} UTC`
@@ -133,11 +139,11 @@ export function pinnedTime({ startsAt, endsAt, clocked }: IncidentTime, zone: st
   return endsAt === null ? `since ${start}` : `${start} for ${lengthText((endsAt - startsAt) / 1000)}`
 }
 
-/** "14:02" */
+/** Writes a time of day, such as "14:02". */
 export const clockText = (at: Ms, zone: string): string =>
   localOf(at, zone).toPlainTime().toString({ smallestUnit: 'minute' })
 
-/** "yesterday", "3 Nov", "3 Nov 2025" */
+/** Writes a day, such as "yesterday", "3 Nov" or "3 Nov 2025". */
 export function dayText(at: Ms, clock: Clock): string {
   const [day, today] = [localOf(at, clock.zone).toPlainDate(), todayOf(clock)]
   const near = ['yesterday', 'today', 'tomorrow'][today.until(day).days + 1]
@@ -147,12 +153,12 @@ export function dayText(at: Ms, clock: Clock): string {
 const isNamedDay = (at: Ms, clock: Clock): boolean =>
   Math.abs(todayOf(clock).until(localOf(at, clock.zone).toPlainDate()).days) <= 1
 
-/** "on " if the day is written as a date, and nothing before "yesterday", "today" or "tomorrow". */
+/** Returns "on " if the day is written as a date, and nothing for "yesterday", "today" or "tomorrow". */
 export const prepositionFor = (at: Ms, clock: Clock): string => (isNamedDay(at, clock) ? '' : 'on ')
 
-/** "tomorrow", "on 3 Nov" */
+/** Writes a day with its preposition, such as "tomorrow" or "on 3 Nov". */
 export const onDayText = (at: Ms, clock: Clock): string => `${prepositionFor(at, clock)}${dayText(at, clock)}`
 
-/** "yesterday 14:02". The zone is named if it may not be the reader's. */
+/** Writes a day and a time, such as "yesterday 14:02". The zone is added if it may not be the reader's. */
 export const timeText = (at: Ms, clock: Clock): string =>
   `${dayText(at, clock)} ${clockText(at, clock.zone)}${clock.zone === 'UTC' || clock.isOfThread ? ` ${zoneName(clock.zone)}` : ''}`

@@ -84,7 +84,10 @@ export const tookText = (length: Ms): string => aboutText(ratio(Math.round(lengt
 
 const MOST_SHARES = 4
 
-/** "30% of users", or "100%, then 50% affected" for phases. A share is of requests or of users only if somebody said so. */
+/**
+ * Says how many were affected, as in "30% of users", or "100%, then 50% affected" for phases. The text only says "of
+ * requests" or "of users" if somebody said which.
+ */
 export function extentText(incident: Incident): string {
   const shares = phasesOf(incident).map((phase) => shareText(shareOf(phase)))
   const changes = shares.filter((share, at) => share !== shares[at - 1])
@@ -95,10 +98,10 @@ export function extentText(incident: Incident): string {
   return `${said} ${unit && others.length === 0 ? `of ${unit}` : 'affected'}`
 }
 
-/** Whether everybody was affected in all of its phases. */
+/** Whether everybody was affected in every phase of the incident. */
 export const isFullOutage = (incident: Incident): boolean => phasesOf(incident).every(({ share }) => share === '1/1')
 
-/** "171,400 failed events" */
+/** Words a count of failed events, as in "171,400 failed events". */
 export const failedEventsText = (failed: string): string => plural(Number(failed), 'failed event')
 
 /** The pieces of `incidentText`. `length` is "down since 14:02" for an incident that is running, and `start` is then empty. */
@@ -115,7 +118,7 @@ export function incidentWords(incident: Incident, clock: Clock): { length: strin
   return { length: `${tookText(lengthOf(incident, endsAt))}${inPhases}`, start, details }
 }
 
-/** "47 minutes, yesterday 14:02, 30% of users" */
+/** Describes an incident, as in "47 minutes, yesterday 14:02, 30% of users". */
 export function incidentText(incident: Incident, clock: Clock): string {
   const { length, start, details } = incidentWords(incident, clock)
   return [length, start, ...details].filter(Boolean).join(', ')

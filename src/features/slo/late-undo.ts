@@ -1,4 +1,5 @@
-// Asks before an Undo that is a day old, or that would take later work with it. Its button never expires.
+// Asks for confirmation before undoing a change that is over a day old or that later work depends on, because an Undo
+// button never expires.
 
 import { type Call, withArguments } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
@@ -12,7 +13,7 @@ import { yesOrNo } from './options.ts'
 
 export const SURE = { sure: optional(yesOrNo, 'Whether somebody has confirmed it') }
 
-/** "That change is from 3 Nov." Undefined within a day of it. */
+/** Says how old a change is, as in "That change is from 3 Nov." Undefined if the change is at most a day old. */
 export async function lateText(changedAt: Ms, context: Context): Promise<string | undefined> {
   if (context.asker.now.epochMilliseconds - changedAt <= DAY_MS) return undefined
   return `That change is from ${dayText(changedAt, await clockOf(context))}.`

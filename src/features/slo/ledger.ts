@@ -52,8 +52,8 @@ export function termsAt(slo: SloRow, at: Ms): Terms {
 export const termsUntil = (slo: SloRow, end: Ms, now: Ms): Terms => (end < now ? termsAt(slo, end) : slo)
 
 /**
- * Events a second in a period, if the SLO counts events and isn't connected. A traffic that was corrected at once never held, and the first
- * one also holds for the time before it was told.
+ * Returns the events a second in a period, if the SLO counts events and isn't connected. A traffic figure that was
+ * corrected right away never applies, and the first figure also applies to the time before it was given.
  */
 export function trafficIn(slo: SloRow, { from, to, kind }: Period, now: Ms): Ratio | undefined {
   if (!slo.traffic || slo.indicator) return undefined
@@ -68,7 +68,7 @@ export const isCalendar = (window: string): boolean => /^(?:week|month|quarter|y
 /** The window as a period is typed: "30d", "this month". */
 export const windowOf = ({ window }: Pick<Terms, 'window'>): string => (isCalendar(window) ? `this ${window}` : window)
 
-/** "30d" in days; a calendar window by its usual length. */
+/** Returns the days in a window such as "30d". A calendar window gets its usual length. */
 export const daysOf = (window: string): number =>
   ({ week: 7, month: 30, quarter: 90, year: 365 })[window] ?? Number.parseInt(window, 10)
 
@@ -83,17 +83,20 @@ export function periodAt({ window, zone }: Pick<Terms, 'window' | 'zone'>, now: 
   return { from: to - days * DAY_MS, to, kind: 'rolling', text: `over ${days} ${days === 1 ? 'day' : 'days'}` }
 }
 
-/** 0.999 for '99.9'. */
+/** Converts a target in percent to a ratio, such as '99.9' to 0.999. */
 export const targetOf = (percent: string): Ratio => div(decimal(percent), ratio(100))
 
-/** From its first start to its last end, or to now. */
+/** The time from an incident's first start to its last end, or to now if it's still running. */
 export const timeToRecover = ({ startsAt, endsAt }: Phase, now: Ms): Ms => Math.max(0, (endsAt ?? now) - startsAt)
 
 /** How long an incident took, or has taken so far, without the gaps between its phases. */
 export const lengthOf = (incident: Incident, now: Ms): Ms =>
   incident.phases?.reduce((total, phase) => total + timeToRecover(phase, now), 0) ?? timeToRecover(incident, now)
 
-/** The mean of its phases' shares, weighted by their lengths, so that length times share is what it spent. */
+/**
+ * The mean share of an incident's phases, weighted by their lengths, so that length times share is what the incident
+ * spent.
+ */
 export function meanShareOf(incident: Incident, now: Ms): Ratio {
   const length = lengthOf(incident, now)
   if (!incident.phases || length === 0) return shareOf(incident)
@@ -129,7 +132,10 @@ export function weightOf(incident: Incident, period: Period, now: Ms, traffic?: 
 export const downtimeIn = (incidents: readonly Incident[], period: Period, now: Ms): Ms =>
   timeDown(allPhasesOf(incidents), () => true, period, now)
 
-/** Like `downtimeIn`, for the phases whose index `counts`. It's called once for each distinct share, so it avoids copying them. */
+/**
+ * Like `downtimeIn`, but only for the phases whose index passes `counts`. This runs once for each distinct share, so it
+ * filters by index rather than copying the phases.
+ */
 function timeDown(phases: readonly Incident[], counts: (at: number) => boolean, period: Period, now: Ms): Ms {
   let [total, covered] = [0, period.from]
   for (let at = 0; at < phases.length; at++) {
@@ -145,8 +151,9 @@ function timeDown(phases: readonly Incident[], counts: (at: number) => boolean, 
 }
 
 /**
- * The seconds of budget that incidents spent, in the order of their starts. Share by share from the largest down, each is charged for
- * the time that no larger one covers. That needs one fraction for each share, where `mergeOutages` needs several for each incident.
+ * Returns the seconds of budget that incidents spent. The incidents must be sorted by their starts. From the largest
+ * share down, each share is charged for the time that no larger share covers. That needs one fraction for each share,
+ * whereas `mergeOutages` needs several for each incident.
  */
 function spentByTime(incidents: readonly Incident[], period: Period, now: Ms): Ratio {
   const phases = allPhasesOf(incidents)
@@ -158,7 +165,10 @@ function spentByTime(incidents: readonly Incident[], period: Period, now: Ms): R
   return sum(shares.map(({ size }, rank) => mul(size, ratio((times[rank] ?? 0) - (times[rank - 1] ?? 0), 1000))))
 }
 
-/** The seconds of budget that incidents spent. With a `traffic`, in events a second, those that have a count of failed events go by that. */
+/**
+ * Returns the seconds of budget that incidents spent. If `traffic` (in events a second) is given, an incident with a
+ * count of failed events is charged by that count rather than by its time.
+ */
 export function spentIn(incidents: readonly Incident[], period: Period, now: Ms, traffic?: Ratio): Ratio {
   if (!traffic) return spentByTime(incidents, period, now)
   const { counted = [], estimated = [] } = Object.groupBy(incidents, ({ failed }) => (failed ? 'counted' : 'estimated'))
@@ -189,7 +199,7 @@ export interface SloPeriod {
   readonly period: Period
   /** Events a second, if its budget is in events. */
   readonly traffic?: Ratio | undefined
-  /** In the order of their starts. One that isn't logged has the number 0. */
+  /** The incidents, sorted by their starts. An incident that isn't logged has the number 0. */
   readonly incidents: readonly Incident[]
   readonly clock: Clock
 }
@@ -216,7 +226,7 @@ export interface Measured extends Reading, Counts {
 }
 
 export interface SloStatus extends SloPeriod, Spending {
-  /** Only if the SLO is connected. */
+  /** What Prometheus measured. Only an SLO that is connected has this. */
   readonly measured?: Measured
 }
 
@@ -228,14 +238,19 @@ export interface Unmeasured extends SloPeriod {
 
 export type Standing = SloStatus | Unmeasured
 
-/** @param target in percent, such as '99.9'. `whole` is the window and `spent` the downtime, both in seconds. */
+/**
+ * Works out the balance of a budget.
+ * @param target in percent, such as '99.9'. `whole` is the window and `spent` the downtime, both in seconds.
+ */
 export function balanceOf(target: string, whole: Ratio, spent: Ratio): Spending {
   const budget = budgetOf(targetOf(target), whole)
   const left = sub(budget, spent)
   return { budget, spent, left, availability: sub(ONE, div(spent, whole)), met: sign(left) >= 0 }
 }
 
-/** The balance by the incidents alone. `until` leaves out what they spent later. */
+/**
+ * Works out the balance from the incidents alone, without Prometheus. Anything they spent after `until` is left out.
+ */
 export function spending({ target, period, traffic, incidents, clock }: SloPeriod, until?: Ms): Spending {
   const counted: Period = until === undefined ? period : { ...period, to: until, kind: 'rolling' }
   const whole = ratio(Math.max(1, period.to - period.from), 1000)

@@ -26,8 +26,8 @@ export function isAlike(a: Incident, b: Incident, zone: string): boolean {
 }
 
 /**
- * Reads the text as phases if they can be: those need a time of day and can't be planned. Otherwise each part is a separate outage, by
- * default on the day of the one before.
+ * Reads the text as the phases of one incident if possible. Phases need a time of day and can't be planned work.
+ * Otherwise each part is a separate outage, by default on the same day as the previous part.
  */
 function readParts(text: string, clock: Clock): readonly Outage[] {
   const parts = unlessRefused(() => readOutages(text, clock)) ?? []
@@ -42,8 +42,9 @@ function readParts(text: string, clock: Clock): readonly Outage[] {
 }
 
 /**
- * The incidents in an option's text. Throws a Refusal for any that can't have happened.
- * @param isOne the text has the phases of one incident, and `share` is only for those that name none
+ * Reads the incidents in an option's text. Throws a Refusal for any that can't have happened.
+ * @param isOne whether the text lists the phases of one incident. `share` then applies only to phases without their
+ * own.
  */
 export function readIncidents(
   text: string,

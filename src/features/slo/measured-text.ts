@@ -37,18 +37,18 @@ import {
 
 export const percentText = (share: number): string => aboutShare(fromNumber(share))
 
-/** "failed", or "were too slow" for a latency bucket. */
+/** Returns the verb for bad requests, which is "were too slow" for a latency bucket and otherwise "failed". */
 export const failedText = ({ measured: { indicator } }: MeasuredStatus): string =>
   isBucket(indicator.selector) ? 'were too slow' : 'failed'
 
-/** "1,204 of 3.1 million requests failed", "down for 12 minutes" */
+/** Words what Prometheus counted, as in "1,204 of 3.1 million requests failed" or "12 minutes of downtime". */
 export function countsText(status: MeasuredStatus, bad: number, total: number): string {
   if (!countsRequests(status)) return bad === 0 ? 'no downtime' : `${aboutText(ratio(bad))} of downtime`
   const all = total.toLocaleString('en', { maximumSignificantDigits: 3, notation: 'compact', compactDisplay: 'long' })
   return `${bad === 0 ? 'none' : countText(bad)} of ${total < 1e6 ? plural(total, 'request') : `${all} requests`} ${failedText(status)}`
 }
 
-/** "only 9 days of data", "data for 99.5% of the window" */
+/** Says how much of the window has data, as in "only 9 days of data" or "data for 99.5% of the window". */
 export function coverageText(status: MeasuredStatus): string {
   const { coveredRatio } = status.measured
   const { from, to } = elapsedOf(status)
@@ -62,7 +62,10 @@ export function coverageText(status: MeasuredStatus): string {
 export const periodText = ({ measured, period, clock }: SloStatus): string =>
   measured && period.to > clock.now.epochMilliseconds ? `${period.text} so far` : period.text
 
-/** What's wrong right now that the budget doesn't show, such as "has had no data since 14:02". It follows the SLO's name. */
+/**
+ * Says what's wrong right now that the budget doesn't show, such as "has had no data since 14:02". The text goes after
+ * the SLO's name.
+ */
 export function troubleText(status: MeasuredStatus): string | undefined {
   const { measured, period, clock } = status
   const now = clock.now.epochMilliseconds
@@ -94,7 +97,10 @@ export function gapsText([gap, ...others]: readonly Span[], { clock }: SloPeriod
   return `Nothing was counted for ${tookText(gap.to - gap.from)} from ${timeText(gap.from, clock)}${more}, so log it if that was an outage.`
 }
 
-/** Sloth's or Pyrra's own figure, if people would wonder about the difference. */
+/**
+ * Quotes Sloth's or Pyrra's own figure and explains why it differs from ours. If the two are close, the figure is only
+ * quoted for an SLO that we read as an error ratio.
+ */
 export function ownFigureText(status: MeasuredStatus): string {
   const {
     indicator: { origin, kind },

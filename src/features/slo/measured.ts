@@ -44,7 +44,7 @@ export const indicatorOf = ({ indicator }: SloRow): Indicator | undefined =>
 
 export const countsRequests = ({ measured }: SloStatus): boolean => measured?.indicator.total !== undefined
 
-/** 0.001 for a target of 99.9. */
+/** Returns the share of failures that the target allows, such as 0.001 for a target of 99.9. */
 export const allowedOf = ({ target }: SloPeriod): number => toNumber(complement(targetOf(target)))
 
 /** The part of the period that has passed. */
@@ -72,7 +72,10 @@ export function gapsIn(steps: readonly Step[], { from, to }: Span): readonly Spa
     .filter((gap) => gap.to - gap.from > SCRAPE_MS)
 }
 
-/** The gaps, widened by the step on each side, which has data for only part of its time. A step that saw the outage still counts as data. */
+/**
+ * Returns the gaps in the data, each widened by the step on either side, because such a step has data for only part of
+ * its time. A step that saw the outage still counts as data.
+ */
 function blindSpans(steps: readonly Step[], elapsed: Span): readonly Span[] {
   const edges = new Set(gapsIn(steps, elapsed).flatMap(({ from, to }) => [from, to]))
   return gapsIn(
@@ -93,7 +96,7 @@ export function estimatedIn(
   return sum(hit.map(({ from, to }) => spentIn(timed, { ...period, from, to: Math.min(to, until) }, now)))
 }
 
-/** Throws NoData if nothing was counted. */
+/** Works out an SLO's status from what Prometheus measured. Throws NoData if nothing was counted. */
 export function measuredStatus(of: SloPeriod, reading: Reading, supposed = ZERO): MeasuredStatus {
   const { slo, target, period, incidents, clock } = of
   const { steps, indicator } = reading
@@ -135,7 +138,7 @@ export function spentBefore(status: MeasuredStatus, at: Ms): Ratio {
   return add(mul(fromNumber(Math.round(bad)), secondsEach), estimatedIn(status, blind, at))
 }
 
-/** The balance at an incident's start or end. The step that has this moment counts as part of the incident. */
+/** The balance at an incident's start or end. The step that contains this moment counts as part of the incident. */
 export function measuredAt(status: MeasuredStatus, at: Ms, edge: 'start' | 'end'): MeasuredStatus {
   const { target, measured } = status
   const lastStep = measured.counted.findLast(({ from }) => from < at + SCRAPE_MS)
@@ -153,15 +156,18 @@ export const burnsOf = (status: MeasuredStatus, steps = status.measured.counted)
   findBurns(steps, allowedOf(status)).filter(({ bad }) => costOf(status, bad) >= SMALLEST_BURN)
 
 export interface Impact {
-  /** Requests, or seconds for a gauge. */
+  /** The failed requests, or the seconds of downtime for a gauge. */
   readonly badEvents: number
   readonly totalEvents: number
-  /** The share that failed while it lasted. */
+  /** The share that failed during the incident. */
   readonly share: number
   readonly spentRatio: number
 }
 
-/** What was measured during an incident. Undefined without a connection, a time of day, or data for most of it. */
+/**
+ * Returns what Prometheus measured during an incident. Undefined if the SLO isn't connected, the incident has no time
+ * of day, or most of the incident has no data.
+ */
 export function impactOf(status: SloPeriod, incident: Incident): Impact | undefined {
   if (!isMeasured(status)) return undefined
   const spans = phasesOf(incident).map((phase) => spanOf(phase, status.clock.now.epochMilliseconds))
@@ -219,8 +225,9 @@ function without(all: readonly Incident[], others: readonly Incident[]): Inciden
 }
 
 /**
- * Where an SLO stands with other incidents, or another target. If it's connected, an incident that is changed or left out takes its
- * measured errors along. A further one has been measured already, so it only adds errors in a what-if.
+ * Works out where an SLO stands with other incidents or another target. For a connected SLO, changing or leaving out an
+ * incident also changes or removes its measured errors. An added incident has already been measured, so it only adds
+ * errors in a what-if.
  */
 export function withIncidents(
   status: SloStatus,

@@ -76,7 +76,7 @@ export const phasesBetween = (phases: readonly Phase[], from: Ms, to: Ms): Phase
     return startsAt < end ? { ...phase, startsAt, endsAt: Number.isFinite(end) ? end : null } : []
   })
 
-/** These phases with one more, which takes the place of whatever was there at its time. */
+/** Adds a phase, which replaces whatever the other phases had during its time. */
 export const overlaid = (phases: readonly Phase[], phase: Phase): Phase[] => [
   ...phasesBetween(phases, Number.NEGATIVE_INFINITY, phase.startsAt),
   phase,

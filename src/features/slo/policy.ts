@@ -18,7 +18,7 @@ const LONGEST = 500
 const EXAMPLE_POLICY =
   "Google's example policy says to freeze releases, except urgent and security fixes, until you're back within the SLO."
 
-/** The rule that holds here, as a sentence; `otherwise` if the team hasn't set one. */
+/** Words the channel's policy as a sentence, or returns `otherwise` if the team hasn't set a policy. */
 export async function policyText(context: Context, otherwise = EXAMPLE_POLICY): Promise<string> {
   const own = await ownPolicy(context)
   return own === DEFAULT ? otherwise : `Your policy: ${own}`
@@ -39,7 +39,7 @@ export const policy = form({
   },
 })
 
-/** The Undo of a policy. */
+/** Undoes a change of the policy, unless the policy has changed again since. */
 export const restore = form({
   about: 'Bring back the policy before the last change',
   hidden: 'plumbing',

@@ -65,7 +65,7 @@ export function worstFirst<T extends Standing>(all: readonly T[]): readonly T[] 
 const isMissed = (each: Standing): boolean => 'met' in each && !each.met
 const sloNamesText = (all: readonly Standing[]): string => listText(all.map(({ slo }) => slo.name))
 
-/** What's wrong right now, whatever the budget says. It goes after the SLO's name. */
+/** Says what's wrong right now, whatever the budget says. The text goes after the SLO's name. */
 function currentTrouble(each: Standing): string | undefined {
   if (each.incidents.some(({ endsAt, planned }) => endsAt === null && !planned)) return 'is still down'
   return isMeasured(each) ? troubleText(each) : undefined
@@ -131,7 +131,7 @@ export const show = form({
   example: '/slo',
   async run({ name, period, without }, context): Promise<Reply> {
     if (without) return withoutReply(await statusIn(await sloMeant(name, context), period, context), without, context)
-    // The overview also has what other channels share.
+    // The overview also includes the SLOs that other channels share.
     const readable = name === undefined ? await slosOf(context) : []
     const slos = readable.length > 0 ? readable : await slosMeant(name, context)
     const all = worstFirst(await Promise.all(slos.map((slo) => loadStanding(slo, period, context))))
@@ -152,7 +152,10 @@ export const show = form({
   },
 })
 
-/** The verdict in a sentence. `isFreeze` turns yes and no round, for "do we have to freeze?" in place of "can we deploy?". */
+/**
+ * Says in a sentence whether to deploy. `isFreeze` swaps yes and no, for "do we have to freeze?" in place of "can we
+ * deploy?".
+ */
 export function verdictOf(all: readonly Standing[], isFreeze: boolean): string {
   if (all.some(isMissed)) return isFreeze ? 'Yes, hold releases.' : 'No, hold releases.'
   if (all.some((each) => 'problem' in each)) return "I can't tell."

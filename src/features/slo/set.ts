@@ -91,7 +91,7 @@ export const readName = (given: string): string => {
   return name
 }
 
-/** Percent without trailing zeros: '99.9'. */
+/** Writes a target in percent without trailing zeros, such as '99.9'. */
 export const percentOf = ({ ratio: share }: Target): string => toPrecision(ratio(share.n * 100n, share.d), 15)
 
 type SloChange = Partial<Pick<SloRow, 'target' | 'window' | 'shared' | 'indicator' | 'traffic' | 'removed'>>
@@ -133,7 +133,7 @@ export function nextRevision(
   }
 }
 
-/** `before` is undefined for a new SLO. */
+/** An SLO after and before it was saved. `before` is undefined for a new SLO. */
 interface Saved {
   readonly row: SloRow
   readonly before: SloRow | undefined
@@ -176,7 +176,7 @@ export function savedReply({ row, before }: Saved, said: Block, context: Context
   }
 }
 
-/** Says what the budget is counted in. Empty if that's time, as it was before. */
+/** Says whether the budget is counted in events or in time. Empty if the budget was and still is counted in time. */
 export function unitText({ traffic, indicator }: SloRow, before: SloRow | undefined): string {
   if (!traffic) return before?.traffic ? ' I count its budget in time again.' : ''
   const unit = indicator ? 'but it goes by Prometheus while it is connected' : 'so I count its budget in events'
@@ -311,7 +311,7 @@ export const offer = form({
       blocks: [text(question), ...buttons([context.button(label, sloCall('set', raw))])],
       answer: answerOf({ ...terms, zone, shared: 0 }, 'asked', now),
       awaits: { kind: 'confirm', call: sloCall('set', raw) },
-      // Until it's saved, the thread calculates with it.
+      // Until the SLO is saved, the thread's calculations use the proposed target and window.
       thread: {
         about: sloCall('offer', raw),
         question: {

@@ -87,7 +87,7 @@ export function known<T extends SloPeriod>(standing: T | Unmeasured): Exclude<T,
   return standing as Exclude<T, Unmeasured>
 }
 
-/** Rejects with NoData if the SLO is connected and Prometheus gives no numbers. */
+/** Like `standingOf`, but rejects with NoData if the SLO is connected and Prometheus gives no numbers. */
 export const statusOf = (
   slo: SloRow,
   context: Pick<Context, 'store' | 'prometheus'>,

@@ -98,7 +98,7 @@ export function secondsOf(status: Spending | Standing): Seconds<number | null> {
   }
 }
 
-/** The answer in one line. It's rounded; the working has it exactly. */
+/** Says in one line where an SLO stands. The figures are rounded, and the working has the exact ones. */
 export function statusLine(status: SloStatus): Span[] {
   const { slo, target, period, spent, clock } = status
   const earlier = termsAt(slo, period.from).target
@@ -166,7 +166,10 @@ export function runsOutText(standing: Standing | undefined): string {
   return ` If it goes on like this, the budget runs out at about ${timeText(at, clock).replace('today ', '')}.`
 }
 
-/** The line below the balance: the running incident, or when budget comes back. For a measured SLO, what its number doesn't show. */
+/**
+ * Words the line below the balance, which names the running incident or says when budget comes back. For a measured
+ * SLO, the line has the caveats that the balance doesn't show.
+ */
 export function outlook(status: SloStatus): string {
   const { slo, period, incidents, spent, clock } = status
   if (isMeasured(status)) {
@@ -242,7 +245,10 @@ export function logButton(
   return context.button(label, sloCall('once', { name: slo.name, after: '0', when, share: impact }))
 }
 
-/** @param lead the lines that answer the question */
+/**
+ * Builds the full reply on an SLO's status, with its incidents, chart, working and buttons.
+ * @param lead the lines that answer the question
+ */
 export function statusReply(
   status: SloStatus,
   context: Context,

@@ -12,11 +12,11 @@ import { withIncidents } from './measured.ts'
 import { phasesBetween, phasesOf, withPhases } from './phases.ts'
 
 export interface Supposition {
-  /** With the logged incidents alone. */
+  /** The SLO's status with only the logged incidents. */
   readonly real: SloStatus
   /** Outages that aren't logged, but did happen. Prometheus has counted those already. */
   readonly happened: readonly Incident[]
-  /** What counts beside the logged incidents. */
+  /** The outages that count in addition to the logged incidents. */
   readonly extra: readonly Incident[]
   /** Whether `extra` is imagined, and didn't really happen. */
   readonly isImagined: boolean
@@ -28,7 +28,10 @@ export interface Supposition {
 export const liesAhead = ({ startsAt, endsAt, clocked }: Incident, now: Ms): boolean =>
   endsAt !== null && (clocked ? endsAt : startsAt) > now
 
-/** An imagined incident with the count that it would have had: as many failures for each minute and share as the real one. */
+/**
+ * Scales an imagined incident's count of failed events, so that it fails as many for each minute and share as the real
+ * incident.
+ */
 export function withScaledCount<T extends Incident>(real: Incident, imagined: T, now: Ms): T {
   if (!real.failed || imagined.failed !== real.failed) return imagined
   // A full outage may only be the default share, so its count can't be scaled to another share. Drop it, and estimate from the traffic.

@@ -1,4 +1,4 @@
-// Asks for an SLO's traffic before a count of failed events is kept, and then goes on with what was asked for.
+// Asks for an SLO's traffic before a count of failed events is saved, and then continues with the original request.
 
 import { type Call, homeCall, printJson, sloCall } from '../../declarations/call.ts'
 import { findForm } from '../../declarations/command.ts'

@@ -1,5 +1,5 @@
-// Reads the values of a typed /slo line that have no name, such as "checkout 14:02-14:49 30% database failover". The named options have
-// been taken out by then. It needs the SLOs of the channel, since their names may have several words.
+// Reads the unnamed values of a typed /slo line, such as "checkout 14:02-14:49 30% database failover", after the named
+// options have been taken out. The readers need the channel's SLOs, since an SLO's name may have several words.
 
 import { type Call, defined, type FormName, sloCall } from '../../declarations/call.ts'
 import type { Report } from '../../declarations/message.ts'
@@ -128,7 +128,7 @@ const WINDOW = /^(?:(?:over|per|in) )?(?:\d+ ?(?:d|days|w|weeks)|calendar \w+)\b
 
 function readSet({ text: typed, given, isTail, slos }: Words): Call {
   const text = typed.replace(/(?<!\S)(\d+[dw]) (\d\d(?:[.,]\d+)?%?)(?!\S)/, '$2 $1')
-  // The name is what stands before the first value, so that it may hold digits ("api-v2").
+  // The name is everything before the first value, so that a name may contain digits ("api-v2").
   const startsValue = (rest: string): boolean =>
     given.target ? WINDOW.test(rest) || SHARING.exec(rest)?.index === 0 : TARGET.test(rest)
   const starts = [...text.matchAll(/(?<!\S)\S/g)].map(({ index }) => index)
@@ -146,7 +146,9 @@ function readSet({ text: typed, given, isTail, slos }: Words): Call {
   return sloCall('set', { name, target: target.trim(), window: `${window} ${limit}`.trim(), shared })
 }
 
-/** "57 minutes" isn't incident 57. */
+/**
+ * Matches the incident at the start of a line. A number with a unit, such as "57 minutes", isn't an incident's number.
+ */
 const INCIDENT = /^(?:last|#?\d+)(?=\s|$)(?! (?:%|(?:m|mins?|minutes?|h|hours?|s|seconds?)\b))/i
 
 function readEdit({ text, given, isTail, slos, clock }: Words): Call {
@@ -176,7 +178,10 @@ function askingOn<T>(call: Call, read: () => T): T {
 /** Makes a log call skip a repeat, because two people may press its button. */
 export const loggingOnce = (call: Call): Call => (call.form === 'log' ? onlyOnce(call) : call)
 
-/** The call for values with a note behind them. Throws a Refusal with a call for each reading if a word may be either. */
+/**
+ * Builds the call for values that are followed by a note. If a word could be a value or part of the note, throws a
+ * Refusal that offers both readings.
+ */
 function readValues(text: string, clock: Clock, toCall: (report: Report) => Call): Call {
   const callFor = (words: string, lead = ''): Call => {
     const report = readReport(words, clock, [], true)
@@ -236,13 +241,19 @@ function savedName(text: string, slos: readonly SloName[]): NameAndRest | undefi
   return readings.findLast(([name = '']) => findName(name, slos))
 }
 
-/** The saved name that the text begins with. It's unsure if other words follow, since "api gateway" may be an unsaved name and not "api". */
+/**
+ * Finds the saved name that the text begins with. The result is marked unsure if other words follow, since "api
+ * gateway" may be an unsaved name and not "api".
+ */
 export function leadingName(text: string, slos: readonly SloName[]): LeadingValue | undefined {
   const [name, rest = ''] = savedName(text, slos) ?? []
   return name === undefined ? undefined : { text: name, isSure: rest === '' || startsWithValue(rest) }
 }
 
-/** The SLO that the words begin with. If none is saved under that name, it's their first word, unless that's a value. */
+/**
+ * Splits the text into an SLO's name and the rest. If the text begins with no saved name, its first word is taken as
+ * the name, unless that word is a value.
+ */
 function nameFirst({ text, given, isTail, slos }: Words): NameAndRest {
   const named = (given.name ? undefined : quotedName(text)) ?? savedName(text, slos)
   if (named) return named

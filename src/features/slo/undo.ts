@@ -94,7 +94,10 @@ export async function undoneIncidents(
   )
 }
 
-/** Why to ask before this Undo, if there's a reason. Writing a review doesn't change its incident's revision, so reviews are checked here. */
+/**
+ * Returns the reason to ask for confirmation before this Undo, if there is one. Writing a review doesn't change its
+ * incident's revision, so reviews are checked here.
+ */
 export async function doubtAbout(
   all: readonly Undone[],
   kept: string | undefined,
@@ -115,7 +118,7 @@ export async function doubtAbout(
   return undefined
 }
 
-/** Why to ask before an SLO's last change is taken back, if there's a reason. */
+/** Returns the reason to ask for confirmation before an SLO's last change is undone, if there is one. */
 export async function doubtAboutSlo(row: SloRow, context: Context): Promise<string | undefined> {
   const { workspace, place, key, name } = row
   const next = earlier(row)
@@ -142,8 +145,8 @@ export async function undoneReply(all: readonly Undone[], note: string, context:
 }
 
 /**
- * Undoes a log for a button of an earlier release. That has no unlogged rows to restore, so the outages are added to the thread's review
- * again.
+ * Undoes the logging of an incident for a button from an earlier release. Such a button has no unlogged rows to
+ * restore, so the outages are added to the thread's review again.
  */
 async function backInReview(all: readonly Undone[], review: string, context: Context): Promise<Reply> {
   const { asker } = context

@@ -23,7 +23,7 @@ import { backText } from './status.ts'
 const MOST_NAMED = 3
 const MOST_OVERDUE = 10
 
-/** "In the last 7 days: 12 minutes on Wednesday (runner image broken)." */
+/** Sums up the week's incidents, as in "In the last 7 days: 12 minutes on Wednesday (runner image broken)." */
 function weekText(incidents: readonly Incident[], { now, zone }: Clock): string {
   const length = (each: Incident): Ms => lengthOf(each, now.epochMilliseconds)
   const all = incidents.filter(({ planned }) => !planned)

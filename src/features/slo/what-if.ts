@@ -81,11 +81,11 @@ interface WhatIf {
   readonly raw: Raw
   readonly slo: SloRow
   readonly clock: Clock
-  /** With the logged incidents alone. */
+  /** The SLO's status with only the logged incidents. */
   readonly real: SloStatus
   /** The unlogged outages that the thread knew before this call. */
   readonly remembered: readonly ToldIncident[]
-  /** The outages of this call, and those of them that aren't logged already. */
+  /** `given` has all the outages of this call, and `extra` has only those that aren't logged already. */
   readonly given: readonly ToldIncident[]
   readonly extra: readonly ToldIncident[]
 }
@@ -93,7 +93,9 @@ interface WhatIf {
 const findLoggedTwin = (outage: Incident, { real, clock }: Pick<WhatIf, 'real' | 'clock'>): Incident | undefined =>
   real.incidents.find((each) => isAlike(each, outage, clock.zone))
 
-/** Throws a Refusal that asks first if one of the outages may be a logged incident. */
+/**
+ * Reads a what-if's options. If one of the outages may be a logged incident, throws a Refusal that asks whether it is.
+ */
 async function readWhatIf(args: WhatIf['args'], context: Context, raw: Raw): Promise<WhatIf> {
   const { name, outages, period, as = '', apart, again } = args
   const slo = await sloMeant(name, context)
@@ -105,7 +107,8 @@ async function readWhatIf(args: WhatIf['args'], context: Context, raw: Raw): Pro
   const given = incidentsOfOutages(texts ? readOutages(texts, clock) : [], clock).map((each) =>
     withRememberedCount(each, remembered, raw.imagined !== undefined, clock.now.epochMilliseconds),
   )
-  // With the same times and share it's certainly the logged incident. With only the same length, the asker has to say so.
+  // An outage with the same times and share is certainly the logged incident. If only the length is the same, the asker
+  // has to confirm the match.
   const isLogged = (outage: Incident): boolean => {
     const twin = findLoggedTwin(outage, { real, clock })
     return (
@@ -169,7 +172,10 @@ function ifSoText({ args: { recovery, deploy }, raw }: WhatIf, status: SloStatus
   return `${raw.freeze ? 'Should you freeze' : 'Can you deploy'} then? ${verdictOf([status], raw.freeze === 'yes')}`
 }
 
-/** Undefined unless the call has outages that were only guessed from a sentence. */
+/**
+ * Gathers what an "If you mean ..." answer needs. Undefined unless the call has outages that were only guessed from a
+ * sentence.
+ */
 function findCondition(whatIf: WhatIf, status: SloStatus, log: Call | undefined): Condition | undefined {
   const { raw, real, remembered, given, extra } = whatIf
   const guessed = given.filter((each, index) => extra.includes(each) && !isRememberedAt(whatIf, index))
@@ -198,7 +204,10 @@ async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloSt
   return deploy === 'yes' && !recovery ? withVerdict([status], numbers, context, raw.freeze === 'yes') : numbers
 }
 
-/** Outages that really happened become the thread's subject. Whatever was only supposed becomes its scenario, for a follow-up. */
+/**
+ * Works out how the thread's state changes. Outages that really happened become the thread's subject, and whatever was
+ * only supposed becomes its scenario, for a follow-up.
+ */
 function threadChanges(whatIf: WhatIf, change: Change, unlogged: readonly Outage[], { subject }: Thread): Thread {
   const { args, raw, slo, given, extra } = whatIf
   const { period, incident, as, outages, again } = args

@@ -18,7 +18,10 @@ import { statusLine, statusReply } from './status.ts'
 
 const EXAMPLE = '/slo incidents'
 
-/** Its value stays text, because a day needs the asker's zone. */
+/**
+ * The kind of option that names the incidents to leave out. The value stays text, because reading a day needs the
+ * asker's zone.
+ */
 export const leftOut: Kind<string> = {
   name: 'incidents',
   expects: 'the numbers, days or severities of incidents',
@@ -58,7 +61,10 @@ async function incidentsNamed(
   )
 }
 
-/** @param named such as "4", "15 Dec" or "#3, SEV1" */
+/**
+ * Answers what the budget would be without some incidents.
+ * @param named the incidents to leave out, such as "4", "15 Dec" or "#3, SEV1"
+ */
 export async function withoutReply(real: SloStatus, named: string, context: Context): Promise<Reply> {
   const parts = splitSpan(named)?.isRange
     ? [named]

@@ -26,7 +26,10 @@ export interface Figures {
   readonly impacts: readonly PastIncident[]
   /** The number of outages. An outage that hit several SLOs is several incidents, but its times count once. */
   readonly outages: number
-  /** How long anything was down. An incident that began earlier adds to this, but its times belong to the period before. */
+  /**
+   * How long anything was down. An incident that began before the period adds to the downtime, but its times to detect
+   * and repair belong to the earlier period.
+   */
   readonly downtime: Ms
   /** The times to repair, from an outage's first start to its last end. Running ones are left out. */
   readonly repair: Spread | undefined

@@ -67,6 +67,7 @@ function length(review: Review): Measured {
   }
 }
 
+/** Says how bad the outage was, from its phases, its failed events, Prometheus's counts and up to two impact lines. */
 async function extent(recorded: Review, context: Context): Promise<Measured> {
   const costs = recorded.slo?.indicator ? knownCosts(await costsOfReview(recorded, context)) : []
   const review = asMeasured(recorded, costs)
@@ -85,6 +86,7 @@ async function extent(recorded: Review, context: Context): Promise<Measured> {
   }
 }
 
+/** Says how much time passed between two events. A string in place of an event says why the event wasn't found. */
 function between(first: TimelineEvent | string, second: TimelineEvent | string, { clock: { zone } }: Review): Measured {
   if (typeof first === 'string') return { sentence: [first] }
   if (typeof second === 'string') return { sentence: [second] }
@@ -103,7 +105,10 @@ function between(first: TimelineEvent | string, second: TimelineEvent | string, 
   }
 }
 
-/** How long something took that has a line for its start and one for its end. */
+/**
+ * Says how long a step took, from the timeline lines for its start and its end. If no line matches the phrase, it
+ * measures from the start of the outage to the event that the phrase names.
+ */
 function step(phrase: string, review: Review): Measured {
   const matches = bestMatches(
     eventsOf(review).filter(({ line }) => line),
@@ -146,7 +151,10 @@ function metricsText(review: Review, incident: Incident): Block {
   )
 }
 
-/** The same figures as /calc incidents gives for these times. */
+/**
+ * Answers with the figures that /calc incidents gives for the review's times. Returns undefined if an incident is still
+ * running or has no times of day.
+ */
 async function metrics(review: Review, context: Context): Promise<Reply | undefined> {
   const { incidents } = review
   if (incidents.some(({ clocked, endsAt }) => !clocked || endsAt === null)) return undefined
@@ -209,17 +217,18 @@ const OPTIONS = {
   ...WHICH,
 }
 
+/** Answers a question about a review that has one service, or about the outage as a whole. */
 async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Reply> {
   const { what: asked, from = 'start', to = 'end', length: limit, tiers, zone: named, nth, target, period } = args
-  // A detection counts from the start of its own outage.
+  // The time to a detection is counted from the start of the outage that was detected.
   const noticed = asked === 'between' && from === 'start' && momentIn(to).role === 'detected' && eventsFor(to, whole)[0]
   const meant = whole.incidents[Number(nth) - 1] ?? (noticed ? nearest(whole.incidents, noticed.at) : undefined)
   const picked = whole.incidents.length > 1 ? meant : undefined
-  // "From the end of the first to the start of the second" needs both.
+  // A question such as "from the end of the first to the start of the second" needs both outages.
   const review = picked && pointerIn(to).ordinal === undefined ? onlyWith(picked, whole) : whole
   if (review.incidents.length === 0 && !['between', 'step', 'when'].includes(asked)) throw noOutage()
   const percent = target && percentOf(target)
-  // The first target that a review hears of is its own, so that nobody is asked for it again.
+  // The first target that anyone names becomes the review's target, so that nobody is asked for it again.
   const isFirst = percent && !whole.slo && !whole.target && threadAfter(whole, context).subject
   const withTarget = isFirst
     ? threadOf({ ...whole, subject: { ...whole.subject, target: Number(percent), window: period } })
@@ -281,11 +290,16 @@ async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context:
   }
 }
 
-/** These are about the outage as a whole, however many services it hit. */
+/** These measures are about the outage as a whole, however many services it hit. */
 const OF_THE_OUTAGE = ['extent', 'compare', 'within']
+/** These measures are about the outage's timeline, so the services' incidents are treated as one outage for them. */
 const OF_ITS_TIMES = ['between', 'step', 'when', 'metrics']
 
-/** Budgets are never added up, so each service gets a line of its own, unless the call names one. */
+/**
+ * Answers a question about a review of several services. Budgets are never added up, so each service gets its own line,
+ * unless the call names one service. The JSON answer holds only one result, which is the first answered service's, or
+ * the total for a question about length.
+ */
 async function measureServices(review: Review, args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Reply> {
   const picked = review.incidents[Number(args.nth) - 1]
   const meant = serviceNamed(picked ? serviceOf(review, picked).name : args.name, review)
@@ -294,7 +308,7 @@ async function measureServices(review: Review, args: Args<typeof OPTIONS>, conte
   const services = meant ? [{ ...meant, ...(picked && { incidents: [picked] }) }] : byService(review)
   const needsTarget =
     !args.target && !['length', 'availability', 'credit', ...OF_THE_OUTAGE, ...OF_ITS_TIMES].includes(args.what)
-  // What still waits for a press is said once, after all lines.
+  // Unconfirmed changes are hidden from each service's reply, so that they're mentioned only once, at the end.
   const settled = { ...context, thread: { ...context.thread, waiting: undefined } }
   const replies = await Promise.all(
     services.map((service) =>

@@ -1,4 +1,5 @@
-// Reads one cell as a time, a length or a share. Spellings that only files have are rewritten, and then chat's readers do the rest.
+// Reads one cell as a time, a length or a share. Spellings that only occur in files are rewritten first, and the
+// parsers for chat messages do the rest.
 
 import { quoted } from '../../../declarations/refusal.ts'
 import type { Scanned } from '../../../declarations/values.ts'
@@ -68,7 +69,7 @@ function wholly(cell: string, filler: RegExp): readonly Scanned[] {
   return blanked(cell, values).replace(filler, '').trim() === '' ? values : []
 }
 
-/** Throws a Refusal. */
+/** Reads a cell as an instant, a day, a time of day or a range. Throws a Refusal if the cell can't be read. */
 export function readMoment(cell: string, dayFirst: boolean): Moment {
   const unreadable = () => badFile(`I can't read ${quoted(cell)} as a date or a time.`)
   if (/^1\d{9}(?:\d{3}|\.\d+)?$/.test(cell)) return { at: Math.round(Number(cell) * (Number(cell) < 1e11 ? 1000 : 1)) }
@@ -107,15 +108,19 @@ export const zoneNameIn = (text: string): string | undefined =>
   zoneNamesIn(text.replace(/_(?=utc)|(?<=[a-z])(?=U[Tt])/g, ' '))[0] ??
   leadingPlace(` ${/\(([\p{L} ]+)\)$/u.exec(text)?.[1] ?? ''}`)?.name
 
-/** "12,5" is 12.5, "1,234.5" and "1 234,5" are 1234.5. NaN if it's no number. */
+/**
+ * Parses a number in either notation, so "12,5" is 12.5, and "1,234.5" and "1 234,5" are 1234.5. Returns NaN if the
+ * cell isn't a number.
+ */
 export const numberOf = (cell: string): number =>
   /^[\d.,][\d.,' ]*(?:e[+-]?\d+)?$/i.test(cell)
     ? Number(cell.replace(/[' ](?=\d{3})|[.,](?=\d{3}[.,])/g, '').replace(',', '.'))
     : Number.NaN
 
 /**
- * The seconds that a cell may mean, by the name of each reading. Throws a Refusal if there are none.
- * @param unit what the name of its column says
+ * Returns each length in seconds that a cell could mean, keyed by the name of that reading. Throws a Refusal if the
+ * cell isn't a length.
+ * @param unit the unit in the column's name, if there is one
  */
 export function readLengths(
   cell: string,
@@ -154,7 +159,10 @@ export function readLengths(
   return { written: values.flat().reduce((sum, { value }) => sum + value, 0) }
 }
 
-/** "30%", "half", "2 of 3" and "all" as a number up to 1. Undefined for a bare number or another word. */
+/**
+ * Reads a share such as "30%", "half", "2 of 3" or "all" as a number up to 1. Undefined for a bare number or any other
+ * word.
+ */
 export function readShare(cell: string): number | undefined {
   if (/^(?:all(?: \w+)?|everyone|everybody|full|total)$/i.test(cell)) return 1
   const percent = numberOf(cell.replace(/ ?%$/, ''))

@@ -6,7 +6,10 @@ const NAMES = {
   start:
     'impact started, impact start, impact began, start of impact, time of impact, disruption start, customer impact start, scheduled for, from, timefrom, start, started, starts, begin, began, down, down since, went down, occurred, beginn, von, debut, inicio, detected, triggered, opened, reported, declared, created, timestamp, date time, datetime, time, when, uhrzeit, date, date of outage, date of incident, day, datum, fecha',
   end: 'impact ended, impact end, end of impact, disruption end, service restored, customer impact end, scheduled until, to, timeto, end, ended, ends, until, stop, finish, finished, up, back up, mitigated, recovered, recovery, restored, fixed, resolved, resolution date, ende, bis, fin, closed',
-  /** This is only the incident's end if nobody edited the record afterwards, so the import asks before it uses it. */
+  /**
+   * This column only gives the incident's end if nobody edited the record afterwards, so the import asks before using
+   * it.
+   */
   updated: 'updated, last updated, modified',
   length:
     'downtime, down time, down for, time down, customer impact duration, impact duration, duration, length, total downtime, dauer, duree, duracion, time to resolve, time to resolution, time to restore, to resolve, resolve time, ttr',
@@ -24,14 +27,14 @@ const NAMES = {
   /** Whether the service was up at the row's time. Columns called "Up" and "Down" get these roles if their cells aren't times. */
   up: 'is up, healthy, is healthy, ok, is ok, available, is available, online, is online, operational, success, successful, probe success, passed, alive, reachable',
   down: 'is down, outage, is outage, failed, failure, unhealthy, offline, unavailable',
-  /** Named after an SLO, with a yes if the incident hit it. */
+  /** A column with this role is named after an SLO, and says yes if the incident hit that SLO. */
   hit: '',
   id: 'incident id, incident number, incident key, id, number, key, ticket, ticket id, reference, ref',
   /** Says what a row is: an outage, maintenance, a time of being up, or a false alarm. */
   kind: 'event, event type, status, state, health, result, status code, http status, type, kind, category, mode, environment, env',
   severity: 'severity, sev, severity level, incident severity, priority, schweregrad',
   lead: 'lead, incident lead, incident commander, commander, incident manager',
-  /** Only in Nines' own CSV. */
+  /** Only Nines' own CSV has this column. */
   phases: 'phases',
   failed: '',
   /** A column like this shows that the table lists SLOs and not incidents. */
@@ -50,9 +53,9 @@ const KNOWN: ReadonlyMap<string, { readonly role: Role; readonly rank: number }>
 )
 
 export interface Column {
-  /** As the file writes it. */
+  /** The name as the file writes it. */
   readonly name: string
-  /** In lower case, without punctuation and units. */
+  /** The name in lower case, without punctuation and units. */
   readonly words?: string
   readonly index: number
   readonly role: Role | undefined
@@ -64,7 +67,10 @@ export interface Column {
 
 const UNIT =
   /\b(?:in )?(ms|milliseconds|s|secs?|seconds|sekunden|m|mm|mins?|minutes|minuten|h|hh|hrs?|hours|stunden|days)\b/
-/** "Incident start time (UTC)" and "When did it start?" are "start". */
+/**
+ * Matches the filler words in a column's name, so that "Incident start time (UTC)" and "When did it start?" both become
+ * "start".
+ */
 const FILLER =
   /^(?:(?:incident|outage|downtime|event|alert|actual|date|time|of|the|percent|pct|which|when did(?: it)?|heure de|hora de) )+|(?: (?:of(?: the)? (?:incident|outage)|at|on|date|and|time|datetime|timestamp|ts|epoch|unix|local|utc|gmt|[cemp][esd]s?t|percent|percentage|pct))+$/g
 
@@ -100,7 +106,10 @@ export function columnOf(name: string, index: number): Column {
 export const withRole = (columns: readonly Column[], role: Role): readonly Column[] =>
   columns.filter((column) => column.role === role).sort((a, b) => a.rank - b.rank)
 
-/** In a log of checks, "duration" is how long a check took. */
+/**
+ * Whether the table is a monitor's log of checks, in which "duration" is how long a check took and not an outage's
+ * length.
+ */
 const isOfChecks = (columns: readonly Column[]): boolean =>
   columns.some(({ role }) => role === 'up') &&
   columns.every(({ role, name }) => role !== 'end' && (role !== 'start' || /time|date/i.test(name))) &&

@@ -13,7 +13,7 @@ import { filledCells } from './states.ts'
 import type { Row, Table } from './table.ts'
 import { PLANNED } from './unnamed.ts'
 
-/** What belongs to the incident's review. */
+/** The values from a row that go into the incident's review. */
 export interface Findings {
   readonly cause?: string
   readonly detectedAt?: Ms
@@ -28,7 +28,9 @@ const ROOT_CAUSE = ['root cause', 'root causes', 'root cause summary', 'root cau
 const UNKNOWN = ['unknown', 'not known', 'undetermined', 'under investigation', 'investigating', 'pending']
 const LONGEST = { lead: 80, cause: 1000 }
 
-/** Marks the column "failed" as a count if Nines wrote the table. In other tables it says yes or no. */
+/**
+ * Marks the column "failed" as a count if Nines wrote the table. In other tables, a column of that name says yes or no.
+ */
 export function withOwnCounts(table: Table): Table {
   const isOwn = ['slo', 'seconds', 'share', 'failed'].every((own) => table.columns.some(({ name }) => name === own))
   if (!isOwn) return table

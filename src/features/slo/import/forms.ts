@@ -53,7 +53,7 @@ export const imported = form({
   },
 })
 
-/** The buttons of an import that is under way. */
+/** Continues an import when somebody presses one of its buttons. */
 export const importing = form({
   about: 'Go on with an import',
   hidden: 'plumbing',
@@ -104,7 +104,7 @@ async function loadWaitingFile(id: string, context: Context): Promise<string> {
   throw new Refusal('unknown-button', message, '/slo import')
 }
 
-/** Asks which columns to take, with a guess if its cells allow one. Undefined if there's nothing to offer. */
+/** Asks which columns to use, with a guess if the table's cells allow one. Undefined if there's nothing to offer. */
 function askForColumns({ message }: UnknownLayout, file: string, { model }: Context): Doubt | undefined {
   const table = unlessRefused(() => tableOf(file, true))
   if (!table?.rows[0]) return undefined
@@ -144,7 +144,7 @@ async function importFile(
   const { imports } = await context.store()
   if (!(plan instanceof Doubt) && (when === 'now' || (plan.isCertain && (when === 'if-certain' || plan.fresh === 0)))) {
     const reply = await stored(plan, context)
-    // The import stands even if this fails, and the file expires anyway.
+    // The import still counts if releasing the file fails, and the file expires anyway.
     await imports.release(key).catch(() => {})
     return reply
   }

@@ -26,13 +26,14 @@ import { tableOf } from './recognise.ts'
 import { pickedTexts, withPickedColumns } from './unknown-layout.ts'
 
 /**
- * By its start, so that an incident which was ended or corrected after the export isn't added again. One without a time of day goes by
- * its day, because its stored time depends on when it was logged, and by which release.
+ * Returns the key that recognises an incident as already logged. The key uses the start, so that an incident which was
+ * ended or corrected after the export isn't added again. An incident without a time of day uses its day, because its
+ * stored time depends on when it was logged, and by which release.
  */
 const duplicateKey = ({ slo, startsAt, clocked }: NewIncident, zone: string): string =>
   `${slo} ${clocked ? startsAt : localOf(startsAt, zone).toPlainDate()}`
 
-/** Throws a Doubt or a Refusal. */
+/** Reads a file of incidents into a plan with a preview, without storing anything yet. Throws a Doubt or a Refusal. */
 export async function planIncidents(file: string, answers: Answers, context: Context): Promise<Plan> {
   const table = withPickedColumns(tableOf(file, answers.columns !== undefined), answers.columns)
   const { asker } = context
@@ -69,7 +70,8 @@ export async function planIncidents(file: string, answers: Answers, context: Con
     preview: previewBlocks(reading, fresh, slos, clock),
     store: () =>
       untilWritten(async () => {
-        // Read first: if somebody adds an incident after this, its number is taken and we look again.
+        // Read the last number first. If somebody adds an incident after this, our numbers clash, the write fails, and
+        // we try again.
         const first = (await store.slos.lastNumber(where)) + 1
         const logged = { ...where, ...changedBy(asker), ...FIRST_REVISION }
         const numbered = (await unknown()).map((each, at) => ({ ...each, number: first + at }))
@@ -116,7 +118,7 @@ function reviewLines(
   ])
 }
 
-/** "1 hour 17 minutes in all, 1 planned, 1 still running" */
+/** Sums up the incidents, as in "1 hour 17 minutes in all, 1 planned, 1 still running". */
 function totalText(incidents: readonly NewIncident[]): string {
   const length = incidents.reduce(
     (sum, each) => sum + (each.endsAt === null ? 0 : lengthOf({ ...each, number: 0 }, 0)),

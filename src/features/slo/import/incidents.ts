@@ -19,7 +19,7 @@ import { withUnnamed } from './unnamed.ts'
 
 export interface Reading {
   readonly incidents: readonly NewIncident[]
-  /** It's Nines' own CSV, and nothing in it was assumed or left out. */
+  /** Whether the file is Nines' own CSV, and nothing in it was assumed or left out. */
   readonly isNinesCsv: boolean
   readonly used: readonly Column[]
   readonly unused: readonly Column[]
@@ -31,7 +31,10 @@ export interface Reading {
 
 const TOTAL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|average|avg|mean|count)\b/i
 
-/** Throws a Doubt or a Refusal. */
+/**
+ * Reads a table's rows as incidents. Throws a Doubt if there's a question to ask first, and a Refusal for a faulty
+ * table.
+ */
 export async function readIncidents(
   given: Table,
   slos: readonly SloRow[],
@@ -78,7 +81,7 @@ export async function readIncidents(
 function asLog(table: Table): Table {
   if (!isLog(table)) return table
   const isUnnamed = table.columns.every(({ role }) => role !== 'slo')
-  // A check can fail with status 200, so its own verdict is the one that counts.
+  // A check can fail with status 200, so a yes-or-no column for the check's result overrules the status code.
   const hasVerdict = table.columns.some(({ role }) => role === 'up')
   const roleInLog = (column: Column): Column['role'] => {
     if (isUnnamed && column.words === 'name') return 'slo'

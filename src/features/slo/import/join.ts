@@ -15,7 +15,10 @@ export interface Part {
   readonly incident: NewIncident
 }
 
-/** Rows belong together if they have the same id and touch. Without an id, they need the same note, and one has to end as the next begins. */
+/**
+ * Joins the rows that belong to one incident. Rows belong together if they have the same id and their times touch or
+ * overlap. Without an id, they need the same note, and one has to end as the next begins.
+ */
 export function joined(parts: readonly Part[], sheet: Sheet): readonly NewIncident[] {
   const whole = new Map(parts.map((part) => [part, part.incident]))
   const latest = new Map<string, Part>()

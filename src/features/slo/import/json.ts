@@ -12,7 +12,7 @@ const isFields = (value: unknown): value is Fields =>
 
 export const isJson = (text: string): boolean => /^\s*(?:\{\s*["}]|\[\s*[{\]])/.test(text)
 
-/** Keys whose object holds more keys of the incident itself. */
+/** The keys under which tools nest more of the incident's own fields. */
 const WRAPPERS = ['attributes', 'fields', 'labels', 'annotations', 'properties', 'timestamps']
 /** How deep lists and values are looked for. */
 const DEPTH = 3
@@ -41,7 +41,7 @@ function displayText(value: unknown): string {
   return textUnder(value, ['name', 'summary', 'title', 'value', 'type']) ?? (typeof $date === 'string' ? $date : '')
 }
 
-/** An object such as `"impact": {"start": ..., "end": ...}`. */
+/** Whether a nested object holds a start and an end, as in `"impact": {"start": ..., "end": ...}`. */
 const hasStartAndEnd = (value: Fields): boolean =>
   ['start', 'end'].every((role) => Object.keys(value).some((key) => columnOf(key, 0).role === role)) &&
   !displayText(value)
@@ -74,8 +74,8 @@ interface List {
 }
 
 /**
- * The checks of a monitor such as Gatus, each with the monitor's name. Its `results` are only the last few checks, and its `events`
- * every change of state, so both are read.
+ * Returns the checks of a monitor such as Gatus, each with the monitor's name. A monitor's `results` are only the last
+ * few checks, and its `events` are every change of state, so both are read.
  */
 function monitorChecks(monitor: unknown): readonly Fields[] | undefined {
   if (!isFields(monitor) || typeof monitor.name !== 'string') return undefined
@@ -108,13 +108,13 @@ function parsed(text: string): unknown {
     try {
       return JSON.parse(json)
     } catch {
-      // The second try is for one object a line.
+      // The second try reads the text as one JSON object on each line.
     }
   }
   throw badFile("That isn't valid JSON. Check for a missing end, a comment or a comma too many.")
 }
 
-/** Throws a Refusal. */
+/** Reads a JSON file of incidents as a table. Throws a Refusal if the JSON is invalid or too large. */
 export function readJson(text: string): Table {
   if (text.split(/[[{]/, MOST_NESTED + 2).length > MOST_NESTED + 1)
     throw badFile('I can import at most 20,000 rows, with 300,000 objects and lists in all. Split the file.')

@@ -18,7 +18,10 @@ import type { Row } from './table.ts'
 /** A cell with more characters than this is prose, and isn't searched for a list of names. */
 const LONGEST_LIST = 300
 
-/** Gives the saved SLOs that a row lists in other columns than its service's. It throws a Doubt before it gives any. */
+/**
+ * Makes a finder for the saved SLOs that a row lists outside its service column. The finder throws a Doubt to ask
+ * whether those SLOs should count.
+ */
 export function createOtherSloFinder(
   sheet: Sheet,
   slos: readonly SloRow[],
@@ -49,7 +52,10 @@ export function createOtherSloFinder(
     })
 }
 
-/** Says whether a row without an end is still running, although it has a length. It throws a Doubt if the row's state suggests that. */
+/**
+ * Makes a check for whether a row with a length but no end is still running. If the row's state suggests so, the check
+ * throws a Doubt to ask.
+ */
 export function createRunningCheck(sheet: Sheet): (row: Row) => boolean {
   const state = sheet.columns.find(({ words }) => words === 'status' || words === 'state')
   if (!state || !sheet.columns.some(({ role }) => role === 'end')) return () => false
@@ -84,7 +90,10 @@ function isOutside({ text }: Mention, { startsAt, endsAt, clocked }: Figures, cl
   return line !== undefined && (line.at < startsAt - 60_000 || (line.until ?? line.at) > (endsAt ?? Infinity) + 60_000)
 }
 
-/** Gives the share that a row's notes state, and adds a remark on whatever else in them doesn't fit its figures. It throws a Doubt. */
+/**
+ * Makes a check that returns the share which a row's notes state, after throwing a Doubt to ask whether to count such
+ * shares. The check also adds a remark on anything else in the notes that doesn't fit the row's figures.
+ */
 export function createNoteCheck(sheet: Sheet, clock: Clock): (row: Row, figures: Figures) => Partial<Figures> {
   function remark(row: Row, column: Column, { phrase }: Mention): void {
     if (sheet.remarks.size < MOST_REMARKS)

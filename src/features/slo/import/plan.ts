@@ -5,13 +5,13 @@ import type { Block } from '../../../declarations/reply.ts'
 
 export interface Plan {
   readonly noun: 'incident' | 'SLO'
-  /** How many the file has, and how many of those would change something. */
+  /** `read` is how many incidents or SLOs the file has, and `fresh` is how many of those would change something. */
   readonly read: number
   readonly fresh: number
-  /** There's nothing to check, so it needs no preview. */
+  /** Whether there's nothing for the asker to check, so that the import needs no preview. */
   readonly isCertain: boolean
   readonly preview: readonly Block[]
-  /** Stores all or nothing. `undo` are the options of the call that takes it back. */
+  /** Stores all or nothing. `undo` has the options of the call that takes the import back. */
   store(): Promise<{ readonly added: number; readonly summary: string; readonly undo: Raw }>
 }
 

@@ -45,7 +45,7 @@ export class UnknownLayout extends Refusal {
   }
 }
 
-/** Runs `read`, and names the place in the file if it's refused. */
+/** Runs `read`, and adds the place in the file to any Refusal that it throws. */
 export function at<T>(where: string, read: () => T): T {
   try {
     return read()
@@ -57,7 +57,9 @@ export function at<T>(where: string, read: () => T): T {
 /** After this many rows other people's messages get their turn. */
 const ROWS_IN_A_TURN = 200
 
-/** A `flatMap` that names the row if it's refused. */
+/**
+ * Works like `flatMap`, but adds the row's place in the file to any Refusal, and yields to the event loop now and then.
+ */
 export async function mapRows<Row extends { readonly where: string }, T>(
   rows: readonly Row[],
   read: (row: Row) => readonly T[],

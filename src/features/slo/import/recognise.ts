@@ -11,7 +11,7 @@ import { withUnnamed } from './unnamed.ts'
 export const isImportable = (text: string): boolean =>
   isSloFile(text) || isJson(text) || hasTimes(findHeader(text)?.columns ?? [])
 
-/** A monitor's log can't be told by its header alone. */
+/** Whether the text is a monitor's log. This reads the rows too, because the header alone doesn't show that. */
 export const isLogFile = (text: string): boolean =>
   unlessRefused(() => isLog(withUnnamed(readTable(text), []))) === true
 

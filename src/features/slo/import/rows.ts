@@ -48,7 +48,10 @@ function isPlanned(row: Row, sheet: Sheet): boolean {
   return marked ? isYes(marked, sheet) : unplanned !== undefined && !isYes(unplanned, sheet)
 }
 
-/** The check says how a row is marked as something other than an outage, such as a false alarm or staging. Undefined if it isn't. */
+/**
+ * Makes a check that says how a row is marked as something other than an outage, such as a false alarm or staging. The
+ * check returns undefined for an outage.
+ */
 function createMarkCheck(sheet: Sheet, whole: Table): (row: Row) => string | undefined {
   // In a monitor's column that has "up" and "down", any other state isn't an outage either.
   const states = whole.columns.find(
@@ -89,7 +92,8 @@ const isInFuture = ({ startsAt, endsAt, clocked }: Times, now: Ms): boolean =>
   (clocked ? (endsAt ?? startsAt) : startsAt) > now + 60_000
 
 /**
- * Both this and the reader that it returns throw a Doubt or a Refusal. Call the reader on the rows in their order.
+ * Makes the reader that turns a row into an incident for each of its SLOs. Call the reader on the rows in their order.
+ * This function and the reader can both throw a Doubt or a Refusal.
  * @param whole the table with its totals and subheadings, which `sheet` leaves out
  */
 export async function createRowReader(

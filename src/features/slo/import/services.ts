@@ -19,7 +19,10 @@ const [ABOVE, LEAVE_OUT] = ['ABOVE', 'NONE']
 /** The SLOs of a row, or the reason why it's left out. */
 type SlosOrReason = readonly SloRow[] | string
 
-/** Call the finder on the rows in their order, because a row may take its service from the one above. It throws a Doubt or a Refusal. */
+/**
+ * Makes the finder for a row's SLOs, which can throw a Doubt or a Refusal. Call the finder on the rows in their order,
+ * because a row may take its service from the row above.
+ */
 export function createSloFinder(
   sheet: Sheet,
   slos: readonly SloRow[],
@@ -38,7 +41,7 @@ export function createSloFinder(
   const names = new Set(sheet.rows.flatMap((row) => serviceCells(row).map(({ text }) => text)))
   const services = new Map([...names].map((name) => [name, named(name)]))
   const isAnyKnown = [...services.values()].some((found) => found.length > 0)
-  // Beside "Checkout" itself, "Checkout staging" is another service.
+  // If the table also has "Checkout" itself, then "Checkout staging" is another service.
   const exact = new Set([...names].map(keyOf))
   const chosen = slos.filter(({ key }) => key === sheet.answers.name)
   const ask = (why: string, more = {}): Doubt =>
@@ -47,7 +50,8 @@ export function createSloFinder(
       ...more,
     })
 
-  // A row without a service only counts against the one SLO if the table has no other services. Otherwise its cell may be a merged one.
+  // A row without a service only counts against the channel's one SLO if the table has no other services. Otherwise the
+  // empty cell may be part of a merged cell that names another service.
   const isOnly = slos.length === 1 && [...services.values()].every((found) => found.length > 0 || !isAnyKnown)
   let above: readonly Cell[] = []
 
@@ -81,7 +85,7 @@ export function createSloFinder(
     return found
   }
 
-  /** For a table with a yes-or-no column for each service. */
+  /** Finds a row's SLOs in a table that has a yes-or-no column for each service. */
   function byFlags(row: Row): SlosOrReason {
     const cells = sheet.cells(row, 'hit')
     const odd = cells.find(({ text }) => ![YES, NO, UP, DOWN].some((words) => words.test(text)))
@@ -100,7 +104,10 @@ export function createSloFinder(
     return `no SLO called ${quoted(first.text)}`
   }
 
-  /** For a row without a service: the only SLO, those that its note names, or the one that the asker chose. */
+  /**
+   * Finds the SLOs for a row without a service: the only SLO, those that the row's note names, or the one that the
+   * asker chose.
+   */
   function byDefault(row: Row, note: string): SlosOrReason {
     const found = [isOnly ? slos : mentioned(note), chosen].find((each) => each.length > 0)
     if (!found && sheet.answers.name === LEAVE_OUT) return 'no service'

@@ -10,7 +10,7 @@ import { type Sheet, textIn } from './sheet.ts'
 import type { Row } from './table.ts'
 import { BY_CELLS } from './unnamed.ts'
 
-/** The bare number that stands for everybody in this column: 1 or 100. Undefined if it holds no shares. */
+/** Works out which bare number means everybody in this column, 1 or 100. Undefined if the column holds no shares. */
 function findScale({ name, rank }: Column, cells: readonly string[], answer: string | undefined): number | undefined {
   if (rank === BY_CELLS && answer === undefined)
     throw new Doubt('share', `Is ${quoted(name)} the share of users who were affected?`, {
@@ -53,7 +53,10 @@ function countsAll(row: Row, { name, index }: Column, { answers, assumptions }: 
   return true
 }
 
-/** Makes a reader that gives a row's share, or the reason why the row is left out. Both throw a Doubt, and the reader also a Refusal. */
+/**
+ * Makes a reader that gives a row's share, or the reason why the row is left out. This function and the reader can both
+ * throw a Doubt, and the reader can also throw a Refusal.
+ */
 export function createShareReader(sheet: Sheet): (row: Row) => Pick<IncidentRow, 'share' | 'shareOf'> | string {
   for (const column of withRole(sheet.columns, 'share')) {
     const shareCell = (row: Row) => textIn(row, column) || undefined

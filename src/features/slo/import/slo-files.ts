@@ -12,11 +12,11 @@ export interface DefinedSlo {
   readonly name: string
   /** In percent. */
   readonly target: string
-  /** Undefined for Sloth, whose files have no window. */
+  /** The window. Undefined for Sloth, whose files have none. */
   readonly window?: string | undefined
   /** The time zone of a calendar window. */
   readonly zone?: string | undefined
-  /** As it's written in a file that Nines exported. */
+  /** The usual traffic, as it's written in a file that Nines exported. */
   readonly traffic?: string | undefined
   /** What the file says about the window that Nines can't follow. */
   readonly remarks?: readonly string[]
@@ -25,7 +25,7 @@ export interface DefinedSlo {
 export const isSloFile = (text: string): boolean =>
   /\b(?:apiVersion|version)"?: *["']?(?:openslo|pyrra\.dev|sloth\.slok\.dev|prometheus\/v1)/.test(text)
 
-/** Parsing YAML blocks the bot, so these files have a lower limit. In characters. */
+/** The most characters in an SLO file. That's less than for other files, because parsing YAML blocks the bot. */
 const LONGEST = 300_000
 /** The most keys, items and brackets in a file. The parser's time and memory grow faster than their number. */
 const MOST_VALUES = 15_000
@@ -113,7 +113,7 @@ const PLACEHOLDER = /\{\{(?!\s*(?:\.window|\$))|\$\{\w/
 
 function defined(name: string, percent: number): DefinedSlo {
   if (PLACEHOLDER.test(name)) throw badFile(`${quoted(name)} isn't a name.`)
-  // 0.999 where a percentage belongs is a slip, and not an SLO of under 1%.
+  // A percentage of 0.999 is a mistake for 99.9, not an SLO of under 1%.
   if (!(percent > 1 && percent < 100)) throw badFile(`The target of ${quoted(name)} has to be between 1% and 100%.`)
   return { name: readName(name), target: String(Number(percent.toPrecision(12))) }
 }
@@ -179,7 +179,10 @@ export const unknownKinds = (text: string): readonly string[] =>
     return `Line ${index + 1} has the kind ${quoted(kind)}, which I don't read.`
   })
 
-/** Throws a Refusal. */
+/**
+ * Reads the SLOs that a YAML file defines. Throws a Refusal if the file is too large, invalid or an unrendered
+ * template.
+ */
 export async function readSloFile(text: string): Promise<readonly DefinedSlo[]> {
   if (text.length > LONGEST || text.split(/[[\]{},]|[-:?]\s/, MOST_VALUES + 1).length > MOST_VALUES)
     throw badFile('I can read at most 300 kB of YAML at once, with 15,000 keys, items and brackets. Split the file.')

@@ -18,7 +18,9 @@ import { readSloFile, unknownKinds } from './slo-files.ts'
 
 const termsText = (slo: SloRow): string => `${promiseText(slo)}${slo.traffic ? `, at ${trafficText(slo.traffic)}` : ''}`
 
-/** Throws a Refusal. */
+/**
+ * Reads a file of SLOs into a plan with a preview, without storing anything yet. Throws a Refusal for a faulty file.
+ */
 export async function planSlos(file: string, context: Context): Promise<Plan> {
   const defined = await readSloFile(file)
   const twice = defined.find(({ name }, at) => defined.findIndex((other) => keyOf(other.name) === keyOf(name)) < at)

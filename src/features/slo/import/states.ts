@@ -27,7 +27,10 @@ export function filledCells({ rows }: Table, { index }: Column): string[] {
   return filled
 }
 
-/** Whether most of its filled cells are such words. A total or a typo mustn't hide what a column is: its row is left out or refused. */
+/**
+ * Whether at least half of a column's filled cells match these words. A total or a typo mustn't hide what a column is,
+ * and such a row is left out or refused later.
+ */
 export function mostlyHas(table: Table, column: Column, ...words: readonly RegExp[]): boolean {
   const filled = filledCells(table, column)
   return filled.length > 0 && 2 * filled.filter((cell) => words.some((each) => each.test(cell))).length >= filled.length
@@ -46,7 +49,10 @@ export const isLog = (table: Table): boolean =>
   findStateColumn(table) !== undefined &&
   table.columns.some((column) => column.role === 'start' && has(table, column, /^(?!\d\d?:\d\d)./))
 
-/** A status of 1 or 0 can mean either, so this asks. Throws a Doubt. */
+/**
+ * Gives a status column of 1s and 0s its role. A 0 can mean up or down, so this throws a Doubt to ask until there's an
+ * answer.
+ */
 export function withStatusSettled(table: Table, answer: string | undefined): Table {
   const status = table.columns.find(
     (column) => /^(?:status|state)$/i.test(column.name) && mostlyHas(table, column, YES, NO),

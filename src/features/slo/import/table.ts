@@ -6,10 +6,13 @@ import { type Column, columnOf, hasTimes } from './columns.ts'
 import { badFile, FORMATS, MOST_ROWS, tooManyRows, UnknownLayout } from './problems.ts'
 
 export interface Row {
-  /** "Line 7" */
+  /** The row's place in the file, such as "Line 7". */
   readonly where: string
   readonly cells: readonly string[]
-  /** The last line above it that has only one cell, or the key of its list in JSON. It may name a service. */
+  /**
+   * The nearest line above this row that has only one cell, or the key of the row's list in JSON. The heading may name
+   * a service.
+   */
   readonly heading?: string | undefined
 }
 
@@ -22,7 +25,10 @@ export interface Table {
   readonly hasDecimalPoints: boolean
 }
 
-/** Trims and cuts a cell, which bounds the work on it. Only a note can be this long, and even less of a note is stored. */
+/**
+ * Trims and shortens a cell, to limit the time spent reading it. Only a note can be this long, and even less of a note
+ * is stored.
+ */
 export const cellOf = (text: string): string => text.trim().slice(0, 2000)
 
 /** Chat turns the tabs of copied cells into spaces. */

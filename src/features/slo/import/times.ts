@@ -27,7 +27,10 @@ const isTimed = (moment: Moment | undefined): moment is Moment => (moment?.at ??
 /** Durations are often rounded to the minute. */
 const agree = (a: Ms, b: Ms): boolean => Math.abs(a - b) <= Math.max(60_000, a * 0.02)
 
-/** Both this and the reader that it returns throw a Doubt or a Refusal. */
+/**
+ * Makes the reader for a row's start, end and detection. This function and the reader can both throw a Doubt or a
+ * Refusal.
+ */
 export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Times {
   const { answers, columns, rows } = sheet
   const endRole = columns.some(({ role }) => role === 'end' || role === 'length') ? 'end' : 'updated'
@@ -57,7 +60,10 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
       .find(Boolean) ?? zoneNameIn(sheet.title)
   const [tableYear, otherYear] = new Set(sheet.title.match(/(?<![\w./-])20\d\d(?![\w/-]|\.\d)/g))
 
-  /** Adds the year to a day that has none, from the row's year column or the table's title. Otherwise it's the latest such day, as in chat. */
+  /**
+   * Adds the year to a day that has none, from the row's year column or the table's title. Without either, the day is
+   * later read as the most recent such day, as in chat.
+   */
   function withYear(day: string | undefined, row: Row): string | undefined {
     if (day === undefined || /\d{4}|[/-]\p{L}+[/-]\d\d$/u.test(day)) return day
     const [own] = sheet.cells(row, 'year')
@@ -67,7 +73,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     return year ? `${day} ${year}` : day
   }
 
-  /** The day and the time may stand in two columns. */
+  /** Reads a row's start or end, whose day and time may be in two separate columns. */
   function readRowMoment(row: Row, role: Role, cells = sheet.cells(row, role)): Moment | undefined {
     let moment: Moment | undefined
     for (const { column, text } of cells) {
@@ -183,7 +189,10 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   const bestFilled = (role: Role) => withRole(columns, role).find((column) => rows.some((row) => textIn(row, column)))
   const usual = { start: bestFilled('start'), end: bestFilled('end') }
 
-  /** Tells the asker if a lesser column stands in for an empty start or end. A ticket's own times, say, are later than the outage's. */
+  /**
+   * Tells the asker if a lower-ranked column stands in for an empty start or end. That matters because a ticket's own
+   * times, for example, are later than the outage's.
+   */
   function noteStandIn(row: Row, role: 'start' | 'end'): void {
     const [own, best] = [sheet.cells(row, role)[0]?.column, usual[role]]
     if (own && best && own !== best)

@@ -24,7 +24,10 @@ const PICKABLE = [
 /** How many rows a guess looks at, and the model gets. */
 const SAMPLE_ROWS = 5
 
-/** @param picked such as "2=start 3=end", by the index of each column */
+/**
+ * Gives the picked columns their roles.
+ * @param picked pairs of a column's index and its role, such as "2=start 3=end"
+ */
 export function withPickedColumns(table: Table, picked: string | undefined): Table {
   if (!picked) return table
   const roles = new Map(picked.split(' ').map((pair) => pair.split('=') as [string, string]))
@@ -38,13 +41,16 @@ export function withPickedColumns(table: Table, picked: string | undefined): Tab
 
 const TITLES: Partial<Record<Role, string>> = { slo: 'service', length: 'duration', kind: 'status' }
 
-/** "“Kaputt” as the start" for each column that was picked. */
+/** Describes each column that was picked, as in "“Kaputt” as the start". */
 export const pickedTexts = (table: Table, picked: string): string[] =>
   table.columns.flatMap(({ name, index, role }) =>
     role && picked.split(' ').includes(`${index}=${role}`) ? `${quoted(name, 30)} as the ${TITLES[role] ?? role}` : [],
   )
 
-/** The first column of dates as the start, and the next one as the end, or else a column of durations. */
+/**
+ * Guesses that the first column of dates is the start, and that the next is the end. Without a second column of dates,
+ * a column of durations is used.
+ */
 export function guessColumns({ columns, rows }: Table): string | undefined {
   const holds = ({ index }: Column, read: (cell: string) => unknown): boolean => {
     const cells = rows.slice(0, SAMPLE_ROWS).flatMap((row) => row.cells[index] || [])
@@ -66,7 +72,10 @@ A date and a time in two columns both get the role. When a record was last edite
 
 const MOST_SENT = { columns: 100, cell: 80 }
 
-/** Undefined if the model fails, and empty if it finds no start. */
+/**
+ * Has the model pick the columns' roles. Returns undefined if the model fails, and an empty string if it finds no
+ * start.
+ */
 export async function pickColumns({ columns, rows }: Table, model: Model): Promise<string | undefined> {
   const sent = columns.slice(0, MOST_SENT.columns)
   const lines = sent.map(({ name, index }) => {

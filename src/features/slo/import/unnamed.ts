@@ -36,7 +36,7 @@ function holdsKinds(cells: readonly string[], table: Table, column: Column): boo
 
 const FLAGS: readonly (Role | undefined)[] = ['up', 'down', 'excluded']
 
-/** The "api" of "api_affected". */
+/** Returns the service in a column's name, such as "api" for "api_affected". */
 export const serviceName = ({ name }: Column): string => name.replace(/[ _](?:affected|impacted|down)$/i, '')
 
 export function withUnnamed(given: Table, slos: readonly SloRow[]): Table {
