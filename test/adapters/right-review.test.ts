@@ -23,6 +23,8 @@ const cardsOn = (team: Team): string[] =>
 interface InChannel extends Team {
   /** Outside of any thread. */
   mention(text: string, by?: 'colleague'): Promise<Seen[]>
+  /** Replies to what the bot said to such a mention. */
+  answer(to: Seen | undefined, text: string): Promise<Seen[]>
 }
 
 async function inSlack() {
@@ -33,14 +35,21 @@ async function inSlack() {
     const user = by ? api.people.bob : api.people.ada
     return team.running.event('app-mention', { text: mentioned(text), channel: api.channel, ts, user, thread_ts })
   }
-  return prepared({ ...team, mention })
+  const answer: InChannel['answer'] = (to, text) =>
+    mention(text, undefined, ((to as Seen).handle as SlackHandle).origin.thread)
+  return prepared({ ...team, mention, answer })
 }
 
 async function inDiscord() {
   const team = await onDiscord()
   const mention: InChannel['mention'] = (text, by) =>
     team.send('MESSAGE_CREATE', people.mention(text, by ? EVE : ADA, CHANNEL))
-  return prepared({ ...team, mention })
+  const answer: InChannel['answer'] = (to, text) => {
+    const { message } = (to as Seen).handle as DiscordHandle
+    if (!message) throw new Error(`there is no message to reply to with ${text}`)
+    return team.send('MESSAGE_CREATE', people.reply(text, message))
+  }
+  return prepared({ ...team, mention, answer })
 }
 
 async function prepared<T extends InChannel>(team: T): Promise<T> {
@@ -97,6 +106,37 @@ describe.each<[string, () => Promise<InChannel>]>([
     await team.say('action: add fencing')
 
     expect(cardsOn(team)).toEqual([expect.stringMatching(/47 minutes.*bad config push.*add fencing/s)])
+  })
+
+  test('typing "A new one" begins a review of its own with the paste', async () => {
+    await using team = await open()
+    await team.mention(timeline(), 'colleague')
+    expect(textOf(await team.say(timeline(10)))).toBe(WHICH)
+
+    expect(textOf(await team.say('A new one'))).toContain('10:02')
+    expect(team.screen().find(({ text }) => text === WHICH)?.buttons).toEqual([])
+    await team.say(CAUSE)
+    expect(cardsOn(team)).toEqual([expect.not.stringContaining('config'), expect.stringMatching(/10:02.*config/s)])
+  })
+
+  test("typing a review's label joins it, with the message that was asked about", async () => {
+    await using team = await open()
+    await team.command(`/slo log when:${LAST_WEEK} 10:00-10:10`)
+    const [asked] = await team.say(CAUSE)
+    expect(asked?.text).toBe(WHICH)
+
+    expect(textOf(await team.say(asked?.buttons[0]?.label ?? ''))).toContain('Kept the cause')
+    await team.say('action: add fencing')
+    expect(cardsOn(team)).toEqual([expect.stringMatching(/#1.*bad config push.*add fencing/s)])
+  })
+
+  test('a label can be typed in the channel too', async () => {
+    await using team = await open()
+    await team.mention(timeline(), 'colleague')
+    const [asked] = await team.mention(timeline(10))
+    await team.answer(asked, 'a new one, please')
+
+    expect(cardsOn(team)).toEqual([expect.stringContaining('14:02'), expect.stringContaining('10:02')])
   })
 
   test("a new one doesn't land on the incident that was just logged", async () => {

@@ -27,7 +27,7 @@ export interface Placed {
 /** These answers only offer something. */
 const OFFERS: ReadonlySet<string> = new Set(['review-offer', 'catch-up', 'slo-import'])
 
-const questionId = (question: OpenQuestion | undefined): string | undefined =>
+export const questionId = (question: Pick<OpenQuestion, 'waitsFor' | 'waitsUntil'> | undefined): string | undefined =>
   question && `${question.waitsFor} ${question.waitsUntil}`
 
 /** A turn's outcome with what a chat has to know to place it. `kept` is what changes in its thread. */

@@ -18,12 +18,12 @@ import { GOING_ON_MS } from '../../store/review-cards.ts'
 import type { ReviewCard } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { placeOf } from '../../values/slo-names.ts'
-import { withoutButtons } from '../delivery/calm.ts'
+import { questionId, withoutButtons } from '../delivery/calm.ts'
 import type { Cards } from '../delivery/cards.ts'
 import { isLastChangeBy } from '../delivery/last-change.ts'
 import { checkLength, type Input, pressOf, readInput } from '../pipeline/read/input.ts'
 import { readMentioning } from '../pipeline/read/mentions.ts'
-import { typedPress } from '../pipeline/read/typed-buttons.ts'
+import { buttonsAfter, typedPress } from '../pipeline/read/typed-buttons.ts'
 import { findStoredCall } from '../pipeline/reply/stored-calls.ts'
 import { type Answered, type CallRequest, type Turn, withNote } from '../pipeline/run/turn.ts'
 import { loadThread, saveThread } from './conversation.ts'
@@ -61,6 +61,8 @@ interface Joined {
   readonly title?: string | undefined
   /** The reviews that the message may be for, if the bot has to ask. */
   readonly choices?: readonly Choice[]
+  /** The id of the question that the message answered by typing a label. */
+  readonly answers?: string | undefined
 }
 
 /** Answers an input in the review that it belongs to, or asks which that is. */
@@ -76,10 +78,11 @@ export async function answerInReview(sent: Input, sender: Asker, parts: JoinPart
     // Without its review, a write would begin another one.
     return { input: sent, asker: { ...sender, readOnly: storeIsDown().message } }
   })
-  const { input, asker, title, choices } = found
-  if (choices) return askWhich(choices, parts.createTurn(input, asker))
+  const { input, asker, title, choices, answers } = found
+  if (choices) return askWhich(choices, parts.createTurn(input, asker), parts)
   const answered = await parts.answer(input, asker)
   const { outcome, writes, event } = answered
+  if (answers) return { ...answered, outcome: { answers, ...outcome } }
   const isAboutIt = outcome.to === 'place' && !outcome.isCard && (writes || event.command === 'slo')
   return title && isAboutIt ? withNote(answered, `That's for the review “${title}”.`) : answered
 }
@@ -137,6 +140,10 @@ async function findReview(input: Input, asker: Asker, pressed: Call | undefined,
 
   const { repliesTo: ref, isInThread } = conversation?.inChannel ?? {}
   const ownThread = await loadThread(lookups, asker)
+  const typed = await typedPress(parts.createTurn(input, asker, ownThread))
+  const typedCall = typed && (await pressedCall(parts.createTurn(typed, asker)))
+  if (typedCall?.form === 'in-review')
+    return { ...(await findReview(input, asker, typedCall, parts)), answers: questionId(ownThread.buttons) }
   if (isInThread && (isReview(ownThread) || ownThread.subject?.told[0])) return unchanged
   const repliedTo = ref && (await findCards((cards) => cards.inChannel(workspace, place, { ref })))
   if (repliedTo) return { input, asker: await join(repliedTo, asker, parts) }
@@ -149,7 +156,7 @@ async function findReview(input: Input, asker: Asker, pressed: Call | undefined,
     const theirs = ref ? [] : current.filter(({ thread }) => thread === conversation?.before)
     return { ...unchanged, title: (await parts.cards.describe(theirs, now))[0]?.title }
   }
-  if (await typedPress(parts.createTurn(input, asker, ownThread))) return unchanged
+  if (typed) return unchanged
   return { ...unchanged, ...(await chooseAmong(current.slice(0, MOST_OFFERED), input.say, asker, ownThread, parts)) }
 }
 
@@ -260,14 +267,22 @@ function beginsReview(say: string, { form, raw }: Call): boolean {
 const titleLabel = (title: string): string =>
   title.length > 70 ? `${cut(title, 38)} ${title.slice(title.lastIndexOf('('))}` : title
 
-/** Asks which review a message is for. The buttons carry the message, so no thread has to store it. */
-async function askWhich(choices: readonly Choice[], { context, buttons: maker }: Turn): Promise<Answered> {
+/**
+ * Asks which review a message is for. The buttons carry the message, and the thread remembers them so that their labels
+ * can be typed.
+ */
+async function askWhich(choices: readonly Choice[], turn: Turn, parts: JoinParts): Promise<Answered> {
+  const { context, lookups, buttons: maker } = turn
   const message = 'Which review is that for?'
   const row = choices.map(({ label, call }) => context.answerButton(label, call))
   const answer = { type: 'refusal', code: 'which', message, example: context.typed('/slo incidents') }
   const reply = await maker.keep({ blocks: [text(message), ...buttons(row)], answer })
-  return {
+  const asked: Answered = {
     outcome: { to: 'place', act: 'post', reply, isQuestion: true },
     event: { outcome: 'refusal', code: 'which' },
   }
+  const thread = await loadThread(lookups, context.asker)
+  const shown = buttonsAfter(asked, { ...context, thread })
+  if (!lookups.failure) await saveThread(parts.store, context.asker, thread, shown).catch(parts.onProblem)
+  return { ...asked, outcome: { ...asked.outcome, asks: questionId(shown.buttons) } }
 }
