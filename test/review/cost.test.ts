@@ -36,7 +36,7 @@ describe('an incident over the end of a month', () => {
   test('earns the credit of the month that it broke', async () => {
     const { text } = await (await reviewed(STORY)).measure('credit', { tiers: '10% below 99.9' })
 
-    expect(text).toMatch(/^In October 2026: The credit is 10%.* In November 2026: No credit/)
+    expect(text).toMatch(/^In October 2026: The credit is 10%.*\nIn November 2026: No credit/)
   })
 
   test('is imagined in both months', async () => {

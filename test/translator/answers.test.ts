@@ -68,7 +68,7 @@ describe('a question', () => {
       /^Kept a lesson\.\n\nYes, it would have saved 16 minutes\.\n\nA language model wrote this answer\.$/,
     )
     expect(answer).toMatchObject({ spentSeconds: 1080, words: 'Yes, it would have saved 16 minutes.' })
-    expect(labels).toEqual(['Undo'])
+    expect(labels).toEqual(['Undo', 'Show lines'])
   })
 
   test.each(['slo cannot what=know', 'slo prevent', 'slo similar', 'slo actions; slo incidents', ''])(
