@@ -53,10 +53,10 @@ async function asProposal(read: Candidate, message: Message, scene: Scene): Prom
   return (await orQuestionBack(async () => ({ ...(await offerWrite(read, message, scene)), ...proposal() }))) ?? read
 }
 
-/** @param isPasted the words came with a paste, so they get no suggestions */
+/** @param isPasted the words came with a paste, so they aren't checked for values that the call left out */
 export async function readMessage(message: Message, scene: Scene, isPasted: boolean): Promise<Decision> {
   const decided = await decide(message, scene)
-  const read = isPasted ? decided : await withSuggestion(decided, message, scene)
+  const read = await withSuggestion(decided, message, scene)
   if (decided.isPlain) return read
   const candidate = await asProposal(isPasted ? read : withLeftOverChecked(read, message, scene), message, scene)
   const isSame = candidate.call === read.call && candidate.ask === read.ask

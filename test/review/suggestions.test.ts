@@ -106,6 +106,28 @@ describe('a message with several parts', () => {
     expect((await press('Yes')).answer.markdown).toContain('#1 on checkout')
   })
 
+  test.each(['log it and write the postmortem', 'Log it. Write the postmortem.'])(
+    'is asked about whole if a paste ends with %j',
+    async (request) => {
+      const { chat, reply, press } = await played(`${REVIEW}\n${request}`)
+      expect(reply.text).toMatch(/1\. Log it\n2\. Postmortem.*Down 14:02 to 14:49/s)
+      expect(await chat.spent('checkout')).toBe(0)
+      expect((await press('Yes')).answer.markdown).toContain('#1 on checkout')
+    },
+  )
+
+  test('names the part after a paste that is left, and does it on a yes', async () => {
+    const { chat, reply } = await played(`${REVIEW}\nwrite the postmortem and log it`)
+    expect(reply.answer.type).toBe('postmortem')
+    expect(reply.text).toContain("I haven't done this part of your message yet: Log it.")
+    expect((await chat.say('yes')).text).toContain('Logged #1 on checkout')
+  })
+
+  test("names a request after a paste that it can't do", async () => {
+    const { reply } = await played(`${REVIEW}\ncan you page Bob?`)
+    expect(reply.text).toMatch(/Down 14:02 to 14:49.*I haven't done this part of your message: “can you page Bob\?”/s)
+  })
+
   test('loses no statement before a label', async () => {
     const { reply } = await played(
       `${REVIEW} || The fix was reverting the policy. What went badly is that we kept overwriting each other.`,

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Call, homeCall, printJson } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { drop } from '../../../declarations/question.ts'
+import { quoted } from '../../../declarations/refusal.ts'
 import { type Block, type Button, buttons, buttonsOf, isRow, present, type Reply } from '../../../declarations/reply.ts'
 import { listText } from '../../../format/text.ts'
 import { NOT_PERSONAL } from '../../delivery/delivery.ts'
@@ -121,16 +122,18 @@ function changedByAll(all: readonly Answered[], undo: Call | undefined): Answere
 const isNamed = ({ answer }: Reply): boolean => 'matched' in answer && answer.matched !== 'search'
 
 /**
- * Joins the replies to a paste and to the question that came with it. The paste's reply stands alone if the words
- * weren't a question about the paste.
+ * Joins the replies to a paste and to the question that came with it. Words that got no answer for the
+ * thread are named under the paste's reply, unless they needed none.
  */
 export function together(paste: Answered, asked: Answered): Answered {
   const [ofPaste, other] = [paste.outcome.reply, asked.outcome.reply]
-  if (other.answer.type === 'quiet' || (asked.event.command === 'concept' && !isNamed(other))) return paste
+  if (other.answer.type === 'quiet') return paste
+  const notDone = `I haven't done this part of your message: ${quoted(paste.rest ?? '')}`
+  if (asked.event.command === 'concept' && !isNamed(other)) return withNote(paste, notDone)
   if (other.private && 'draft' in other.answer)
     return withNote(paste, 'Ask for the draft in a message of its own, because only you should see it.')
   // What couldn't be done is said too, or "log this" would look done.
-  if (other.private) return 'message' in other.answer ? withNote(paste, String(other.answer.message)) : paste
+  if (other.private) return withNote(paste, 'message' in other.answer ? String(other.answer.message) : notDone)
   const theirs = buttonsOf(other)
   const row = asked.writes || asked.awaits ? theirs : [...theirs.slice(0, 1), ...buttonsOf(ofPaste)]
   const once = row.filter(({ label }, at) => row.findIndex((each) => each.label === label) === at)
