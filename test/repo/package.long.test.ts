@@ -105,21 +105,33 @@ describe.each([
       expect(postmortem).toContain(part)
   })
 
-  test('lets a language model translate, and draft the postmortem', async () => {
+  test('lets a language model translate, draft the postmortem and answer a question', async () => {
     const model = await serveModel()
     onTestFinished(model.close)
-    model.says(calls('slo postmortem'), wrote('The ledger was down for 47 minutes.'))
-    const said = ['/concept cap', '/slo set ledger 99.9 30d', '/slo log ledger 47m', 'turn that into a write-up']
+    model.says(
+      calls('slo postmortem'),
+      wrote('The ledger was down for 47 minutes.'),
+      calls('slo ask'),
+      wrote('Probably not.'),
+    )
+    const said = [
+      '/concept cap',
+      '/slo set ledger 99.9 30d',
+      '/slo log ledger 47m',
+      'turn that into a write-up',
+      'would retries have helped?',
+    ]
     const answered = promisify(execFile)(join(app, 'node_modules/.bin/nines'), ['console', '--jsonl'], {
       cwd: elsewhere,
       env: { PATH: dirname(process.execPath), HOME: home, LOCALAPPDATA: home, ...model.env },
     })
     answered.child.stdin?.end(said.map((say) => JSON.stringify({ say, thread: 'review' })).join('\n'))
-    const [card, , , postmortem] = (await answered).stdout.split('\n')
+    const [card, , , postmortem, answer] = (await answered).stdout.split('\n')
 
     expect(card).toContain('CAP theorem')
     expect(postmortem).toMatch(/# Postmortem.*Drafted by a language model.*The ledger was down for 47 minutes/)
-    expect(model.requests).toHaveLength(2)
+    expect(answer).toMatch(/Probably not.*A language model wrote this answer/)
+    expect(model.requests).toHaveLength(4)
   })
 
   test('knows the commit that it was made from', () => {
