@@ -234,7 +234,10 @@ describe('after any edits, what-ifs, logging, Undo and passing time', () => {
             const before = await spent()
             const reply = await ask(form, raw)
             expect([reply.answer.type, imagined?.answer.type]).not.toContain('bug')
-            if (form === 'what-if' || reply.answer.type === 'refusal') expect(await spent()).toBe(before)
+            // A what-if that would change nothing asks whether its phase happens again.
+            const changesNothing = imagined?.text.startsWith('That phase is how it really went')
+            if (form === 'what-if' || reply.answer.type === 'refusal' || changesNothing)
+              expect(await spent()).toBe(before)
             else if (imagined) {
               expect(imagined.answer.spentSeconds).toBeCloseTo(await spent())
               seen.edits++

@@ -85,6 +85,15 @@ describe('one reply for all calls of a message', () => {
     expect((await chat.say('/slo line 14:35 time=14:40')).text).toContain('stay as they are')
   })
 
+  test('a window that the model has read is named, since no figure shows it yet', async () => {
+    const chat = await openReview()
+    const reply = await chat.tell(
+      'down for 12 minutes, we count by the lunar cycle',
+      'slo tell when=12m<12 minutes> window=28d<the lunar cycle>',
+    )
+    expect(reply.text).toContain('28d')
+  })
+
   test('Show lines only shows what is still there, and nothing of another workspace', async () => {
     const chat = await openReview(SLO, '/slo log api 14:00-14:30')
     const reply = await chat.say('cause: a leaked key')

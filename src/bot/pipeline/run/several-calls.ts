@@ -193,9 +193,10 @@ export async function withOtherCalls(first: Answered, context: Context, make: Ma
  * values.
  */
 export function withReadings(answered: Answered, all: readonly Answered[]): Answered {
-  const readings = new Set(
-    all.flatMap(({ request, whole }) => (whole?.receipts && whole.changed ? [] : (request?.readings ?? []))),
-  )
+  // A window isn't part of a review's record, so a receipt may not show it.
+  const showsValues = ({ request, whole }: Answered): boolean =>
+    !!whole?.receipts && !!whole.changed && request?.call.raw.window === undefined
+  const readings = new Set(all.flatMap((each) => (showsValues(each) ? [] : (each.request?.readings ?? []))))
   return readings.size > 0 ? withNote(answered, [...readings].join(' ')) : answered
 }
 
