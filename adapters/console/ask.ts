@@ -4,7 +4,7 @@ import { createReadStream } from 'node:fs'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import type { Bot } from '../../src/bot/bot.ts'
-import { problemOf, readStream, type SentFile } from '../../src/bot/delivery/download.ts'
+import { readStream, type SentFile, whyUnreadable } from '../../src/bot/delivery/download.ts'
 import { type Block, type Reply, text } from '../../src/declarations/reply.ts'
 import { ConfigError, UsageError } from '../../src/runtime/config.ts'
 import { terminalOf } from './app.ts'
@@ -43,7 +43,7 @@ export function readQuestion(words: readonly string[]): Question {
 
 async function open(path: string): Promise<SentFile> {
   const name = basename(path)
-  const problem = problemOf(name, 0)
+  const problem = whyUnreadable(name, 0)
   if (problem !== undefined) return { name, problem }
   return readStream(name, path === '-' ? process.stdin : createReadStream(path)).catch(
     ({ code }: NodeJS.ErrnoException) => ({

@@ -9,7 +9,7 @@ import { parseQuestion } from '../../src/features/concepts/question.ts'
 import { rankPassages } from '../../src/features/concepts/ranking/rank-passages.ts'
 import { type Evidence, WEIGHTS } from '../../src/features/concepts/ranking/weights.ts'
 import { readLibrary } from '../../src/features/concepts/read-library.ts'
-import { keyOf } from '../../src/features/concepts/shortlist.ts'
+import { passageKey } from '../../src/features/concepts/shortlist.ts'
 import { CONTENT, ROOT } from '../../src/runtime/paths.ts'
 
 const NAMES = Object.keys(WEIGHTS) as (keyof Evidence)[]
@@ -28,7 +28,7 @@ function readQuestion(line: string, library: Library): Question[] {
   const told = found?.type === 'entry' ? { entries: [found.entry], shown: [] } : undefined
   const passages = rankPassages({ question: parseQuestion(text), told }, library).map(({ passage, evidence }) => ({
     values: NAMES.map((name) => Number(evidence[name])),
-    isRight: keys.some((key) => keyOf(passage).startsWith(key)),
+    isRight: keys.some((key) => passageKey(passage).startsWith(key)),
   }))
   if (keys.length > 0 && !passages.some(({ isRight }) => isRight)) return []
   return [[...passages, { values: [], isRight: keys.length === 0 }]]

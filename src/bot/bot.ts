@@ -26,14 +26,14 @@ import { shownField, withMentioned } from './delivery/form-fields.ts'
 import { type Autocomplete, createAutocomplete } from './pipeline/read/autocomplete.ts'
 import { meaningAfter, UNCHANGED } from './pipeline/read/edits.ts'
 import { namingUnread, readableFiles, withFilesPasted } from './pipeline/read/files.ts'
-import { checkLength, type Input, pressOf, readInput } from './pipeline/read/input.ts'
+import { checkLength, type Input, parsePress, readInput } from './pipeline/read/input.ts'
 import { createLookups, type Lookups } from './pipeline/read/lookups.ts'
 import { buttonsAfter, typedPress } from './pipeline/read/typed-buttons.ts'
 import { withFewButtons } from './pipeline/reply/brief.ts'
 import { offeringModel } from './pipeline/reply/file-offer.ts'
 import { joined, together } from './pipeline/reply/join-replies.ts'
 import { createNotation } from './pipeline/reply/notation.ts'
-import { bug, referenceOf } from './pipeline/reply/refuse.ts'
+import { bug, errorReference } from './pipeline/reply/refuse.ts'
 import { createButtonMaker } from './pipeline/reply/stored-calls.ts'
 import { createWorked } from './pipeline/reply/worked-examples.ts'
 import { dispatch, logged } from './pipeline/run/dispatch.ts'
@@ -115,7 +115,7 @@ function inReviewLayout(answered: Answered, input: Input, thread: Thread): Answe
 export function createBot(options: BotOptions): Bot {
   const { commands, library, store, quiz, prometheus, withModel, tell } = options
   const { prefix = '', readsThreads = false, overhears = false, onEvent = () => {} } = options
-  const onStoreProblem = (error: Error): void => onEvent({ outcome: 'store', reference: referenceOf(error), error })
+  const onStoreProblem = (error: Error): void => onEvent({ outcome: 'store', reference: errorReference(error), error })
   const storeBreaker = createStoreBreaker(store, onStoreProblem)
   const termCache = createTermCache(async (workspace) =>
     store.isEmpty?.() ? [] : (await store()).terms.ofWorkspace(workspace),
@@ -285,7 +285,7 @@ export function createBot(options: BotOptions): Bot {
         // Reading a sentence costs as much as answering it.
         if (line && !typed) return library().isName(line) || targetsIn(line).length > 0
         const press =
-          'say' in input || 'command' in input ? typed && { act: 'call' as const, ...typed } : pressOf(input)
+          'say' in input || 'command' in input ? typed && { act: 'call' as const, ...typed } : parsePress(input)
         if (press?.act !== 'call') return false
         // A calculation is answered even if what it looks up, such as a time zone, is unavailable.
         return findForm(commands, press.call)?.timeless === true || isCalculation(commands, press.call)

@@ -10,7 +10,7 @@ import { shellLine } from '../runtime/shell-line.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
 import { createClient } from '../translator/client.ts'
 import type { ModelConfig } from '../translator/config.ts'
-import { CALLS, catalogueOf } from '../translator/prompt.ts'
+import { CALLS, cachedCatalogue } from '../translator/prompt.ts'
 import { REPLY_TOKENS } from '../translator/size.ts'
 import { type Config, open } from './open.ts'
 
@@ -39,7 +39,7 @@ const FIXES: readonly (readonly [RegExp, string])[] = [
 /** @param hasStrangers a platform is set up on which anybody may add the bot */
 export async function checkModel(config: ModelConfig, hasStrangers: boolean): Promise<Finding[]> {
   const name = `${config.name} at ${new URL(config.url).host}`
-  const { instructions, tokens } = catalogueOf(commands)
+  const { instructions, tokens } = cachedCatalogue(commands)
   // Words of one token each make it as long as a request gets. Ollama cuts what doesn't fit its context, and doesn't say so.
   const padding = Math.round(config.contextTokens - REPLY_TOKENS - tokens)
   const turns = [`Padding:${' okay'.repeat(padding)}\nSaved SLOs: none\nMessage from @1:\n${MESSAGE}`]

@@ -7,7 +7,7 @@ import { CAUSE, clausesIn, noteStart } from '../values/outage/clauses.ts'
 import { readReport } from '../values/outage/report.ts'
 import { isCommonWord, strangerIn } from '../values/outage/vocabulary.ts'
 import { periodIn } from '../values/period.ts'
-import { findName, keyOf, mentionsIn, type SloName } from '../values/slo-names.ts'
+import { findName, mentionsIn, nameKey, type SloName } from '../values/slo-names.ts'
 import { blanked, targetsIn, valuesIn, withoutDenied } from '../values/values.ts'
 import { speechOf } from './models/speech.ts'
 
@@ -49,13 +49,13 @@ export const LONGEST_SENTENCE = 600
 const namesIn = (text: string, slos: readonly SloName[]): readonly Place[] =>
   mentionsIn(text.slice(0, LONGEST_SENTENCE), slos).filter(({ from, to }) => {
     const word = text.slice(from, to)
-    return !isCommonWord(word) || findName(word, slos)?.key === keyOf(word)
+    return !isCommonWord(word) || findName(word, slos)?.key === nameKey(word)
   })
 
 /** "db", where there are db-east and db-west. */
 function partOfName(text: string, slos: readonly SloName[]): string | undefined {
   const starts = new Set(slos.map(({ key }) => key.split(/[ _-]/, 1)[0]))
-  return text.match(/\p{L}+/gu)?.find((word) => starts.has(keyOf(word)) && !isCommonWord(word))
+  return text.match(/\p{L}+/gu)?.find((word) => starts.has(nameKey(word)) && !isCommonWord(word))
 }
 
 function once<T>(make: () => T): () => T {

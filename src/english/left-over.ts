@@ -14,7 +14,7 @@ import { PLANNED } from '../values/outage/planned.ts'
 import { severityIn } from '../values/review/severity.ts'
 import { matchesOf } from '../values/scan/patterns.ts'
 import { words } from '../values/scan/words.ts'
-import { findName, keyOf } from '../values/slo-names.ts'
+import { findName, nameKey } from '../values/slo-names.ts'
 import { spanIn, splitSpan } from '../values/span.ts'
 import { LONGEST_SENTENCE } from './analyse.ts'
 import { asking, isUnanswered } from './readers/ask-back.ts'
@@ -39,7 +39,7 @@ function partsOf({ own }: Message, { slos }: Scene): Part[] {
 }
 
 /** "SEV1" is in "sev 1,sev 2", and "the last month" in "last month". */
-const squeezed = (text: string): string => keyOf(text).replace(/['’]s\b|[^\p{L}\d]/gu, '')
+const squeezed = (text: string): string => nameKey(text).replace(/['’]s\b|[^\p{L}\d]/gu, '')
 
 function isUsed({ kind, text }: Part, { raw }: Call, { period }: Message, { slos }: Scene): boolean {
   if (kind === 'name')

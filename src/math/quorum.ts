@@ -77,11 +77,11 @@ function firstTerms(terms: number, count: number, a: bigint, b: bigint): bigint 
   return total
 }
 
-const keyOf = ({ n, d }: Ratio): string => `${n.toString(36)}/${d.toString(36)}`
+const cacheKey = ({ n, d }: Ratio): string => `${n.toString(36)}/${d.toString(36)}`
 
 /** Equal ones side by side, the most frequent first. */
 function alike(downs: readonly Ratio[]): readonly Ratio[] {
-  const groups = Map.groupBy(downs, keyOf)
+  const groups = Map.groupBy(downs, cacheKey)
   return [...groups.values()].sort((a, b) => b.length - a.length).flat()
 }
 
@@ -128,8 +128,8 @@ function othersUp(count: number, downs: readonly Ratio[]): readonly bigint[] {
   const row = ways(alike(downs), count + 1)
   const known = new Map<string, bigint>()
   return downs.map((part) => {
-    const value = known.get(keyOf(part)) ?? without(row, count, part.n, part.d - part.n)
-    known.set(keyOf(part), value)
+    const value = known.get(cacheKey(part)) ?? without(row, count, part.n, part.d - part.n)
+    known.set(cacheKey(part), value)
     return value
   })
 }

@@ -35,11 +35,11 @@ const TAG_BYTES = 16
 
 /** Reads `new,old`: keys of 32 bytes, in hex or base64 (either alphabet). Undefined if any of them is invalid. */
 export function readKeys(text: string): readonly Buffer[] | undefined {
-  const keys = text.split(',').map((each) => keyOf(each.trim()))
+  const keys = text.split(',').map((each) => parseKey(each.trim()))
   return keys.every((key) => key !== undefined) ? keys : undefined
 }
 
-function keyOf(text: string): Buffer | undefined {
+function parseKey(text: string): Buffer | undefined {
   if (/^[0-9a-f]{64}$/i.test(text)) return Buffer.from(text, 'hex')
   // 32 bytes are 43 digits of base64, and one "=" where it is padded.
   if (!/^[\w+/-]{43}=?$/.test(text)) return undefined

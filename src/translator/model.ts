@@ -13,8 +13,8 @@ import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
 import type { Store } from '../store/store.ts'
 import { createClient } from './client.ts'
 import type { ModelConfig } from './config.ts'
-import { catalogueOf } from './prompt.ts'
-import { sizeOf } from './size.ts'
+import { cachedCatalogue } from './prompt.ts'
+import { estimateLinesTokens } from './size.ts'
 import { remember } from './state.ts'
 import { translate } from './translate.ts'
 import { write } from './writing/loop.ts'
@@ -88,7 +88,7 @@ function createPseudonyms(asker: string) {
 
 export async function openModel(options: ModelOptions): Promise<WithModel> {
   const { config, commands, store, onEvent = () => {}, onExplain = () => {}, now = () => performance.now() } = options
-  const client = await createClient(config, catalogueOf(commands).instructions)
+  const client = await createClient(config, cachedCatalogue(commands).instructions)
   let failures = 0
   let failedAt = 0
   let waiting = 0
@@ -123,7 +123,8 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
    * so.
    */
   const fits = ({ instructions = '', turns }: ModelRequest<unknown>): boolean =>
-    catalogueOf(commands).tokens + sizeOf([instructions, ...turns]) + LEAST_REPLY <= config.contextTokens
+    cachedCatalogue(commands).tokens + estimateLinesTokens([instructions, ...turns]) + LEAST_REPLY <=
+    config.contextTokens
 
   /** Makes one request, reports how it went, and counts the failures in a row. */
   async function send<T>(request: ModelRequest<T>, timeout: AbortSignal) {

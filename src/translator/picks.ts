@@ -14,8 +14,8 @@ import type { Layout } from '../values/timeline/layout.ts'
 import { printPicks } from '../values/timeline/picked.ts'
 import type { Stamp } from '../values/timeline/stamps.ts'
 import { forAllReaders } from './conversation.ts'
-import { catalogueOf } from './prompt.ts'
-import { fitting, MOST_TOKENS, sizeOf } from './size.ts'
+import { cachedCatalogue } from './prompt.ts'
+import { estimateLinesTokens, fitting, MOST_TOKENS } from './size.ts'
 import { findExactly } from './words.ts'
 
 const LONGEST_LINE = 240
@@ -86,7 +86,7 @@ export async function pickPassages(
   if (passages.length === 0) return passagesCall([], message)
   const about = `Message: ${message}\nSearched for: ${queries.join('; ')}`
   const items = passages.map(({ heading, text }) => `${heading}. ${text}`)
-  const room = MOST_TOKENS - catalogueOf(context.commands).tokens - TASK_TOKENS - sizeOf([about])
+  const room = MOST_TOKENS - cachedCatalogue(context.commands).tokens - TASK_TOKENS - estimateLinesTokens([about])
   const picked = await model.pick({
     task: 'These are passages from a library on distributed systems and reliability.',
     roles: {
@@ -94,7 +94,7 @@ export async function pickPassages(
         'the passage that best answers the message, and a second only if it adds something that was asked. None if no passage answers it',
     },
     about,
-    items: fitting(items, Math.max(room, sizeOf(items.slice(0, FEWEST_PASSAGES)))),
+    items: fitting(items, Math.max(room, estimateLinesTokens(items.slice(0, FEWEST_PASSAGES)))),
   })
   const keys = picked?.answer.flatMap((at) => passages[at]?.key ?? [])
   if (keys) model.explain(`picked of ${passages.length} passages: ${keys.join(', ') || 'none'}`)

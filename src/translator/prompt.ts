@@ -117,7 +117,7 @@ function createCatalogue(commands: Commands): Catalogue {
 
 const catalogues = new WeakMap<Commands, Catalogue>()
 
-export function catalogueOf(commands: Commands): Catalogue {
+export function cachedCatalogue(commands: Commands): Catalogue {
   const catalogue = catalogues.get(commands) ?? createCatalogue(commands)
   catalogues.set(commands, catalogue)
   return catalogue

@@ -2,15 +2,15 @@
 
 import type { Clock } from '../declarations/values.ts'
 import { detectedAt } from '../features/review/record/detection.ts'
-import { entriesOf, REVIEW_FIELDS } from '../features/review/record/fields.ts'
-import { hasSeveralServices, type Review, serviceOf } from '../features/review/record/review.ts'
+import { fieldEntries, REVIEW_FIELDS } from '../features/review/record/fields.ts'
+import { affectedService, hasSeveralServices, type Review } from '../features/review/record/review.ts'
 import { extentText } from '../features/slo/incident.ts'
-import { phasesOf } from '../features/slo/phases.ts'
+import { splitIntoPhases } from '../features/slo/phases.ts'
 import { DETAILS, type Ms, type ReviewLine } from '../store/schema.ts'
 import type { Incident } from '../store/slos.ts'
 import { LINE_KINDS } from '../values/review/kinds.ts'
 import { dateTimeText, lengthText } from '../values/time.ts'
-import { sizeOf } from './size.ts'
+import { estimateLinesTokens } from './size.ts'
 
 const joined = (parts: readonly unknown[]): string => parts.filter(Boolean).join(', ')
 
@@ -34,7 +34,7 @@ function phaseText(phase: Incident, clock: Clock): string {
 
 export function incidentText(incident: Incident, clock: Clock): string {
   const { startsAt, endsAt, clocked, planned } = incident
-  const phases = phasesOf(incident).map((phase) => phaseText(phase, clock))
+  const phases = splitIntoPhases(incident).map((phase) => phaseText(phase, clock))
   const hasLength = phases.length === 1 && clocked && endsAt !== null
   return joined([
     phases.length > 1 ? phases.map((text, at) => `phase ${at + 1} (${text})`).join(', ') : phases[0],
@@ -49,7 +49,7 @@ export function incidentText(incident: Incident, clock: Clock): string {
 export function reviewHeader(review: Review): string[] {
   const { slo, subject, incidents, lines, clock } = review
   const fields = joined([
-    ...entriesOf(REVIEW_FIELDS).map(([name]) => review[name] && `${name} ${JSON.stringify(review[name])}`),
+    ...fieldEntries(REVIEW_FIELDS).map(([name]) => review[name] && `${name} ${JSON.stringify(review[name])}`),
     !slo && subject.window && `window ${subject.window}`,
     ...(hasSeveralServices(review)
       ? ['several services, so say which with name or nth']
@@ -62,7 +62,7 @@ export function reviewHeader(review: Review): string[] {
   if (incidents.length + lines.length === 0 && !review.target) return ['This thread has no review yet.']
   const listed = incidents.map((incident, at) => {
     const detected = detectedAt(review, incident)
-    const service = hasSeveralServices(review) ? serviceOf(review, incident) : undefined
+    const service = hasSeveralServices(review) ? affectedService(review, incident) : undefined
     const name = [
       incidents.length > 1 && `nth ${at + 1}`,
       service && `name ${JSON.stringify(service.name)}`,
@@ -103,9 +103,9 @@ export function linesWithin(review: Review, room: number): string[] {
     (a, b) => worth(b) - worth(a) || (b.happenedAt ?? 0) - (a.happenedAt ?? 0) || b.id - a.id,
   )
   const notice = (count: number): string => `(${count} older lines are left out. Name one by words that it has.)`
-  let used = sizeOf([notice(byWorth.length)])
+  let used = estimateLinesTokens([notice(byWorth.length)])
   const kept = byWorth.filter((line) => {
-    used += sizeOf([lineText(line, review)])
+    used += estimateLinesTokens([lineText(line, review)])
     return used <= room
   })
   const inOrder = kept.toSorted(

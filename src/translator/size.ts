@@ -17,13 +17,14 @@ function estimateTokens(line: string): number {
 }
 
 /** Estimates the tokens of several lines, a little on the high side. */
-export const sizeOf = (lines: readonly string[]): number => lines.reduce((sum, line) => sum + estimateTokens(line), 0)
+export const estimateLinesTokens = (lines: readonly string[]): number =>
+  lines.reduce((sum, line) => sum + estimateTokens(line), 0)
 
 /** Returns as many lines from the start as fit into `room` tokens. */
 export function fitting(lines: readonly string[], room: number): string[] {
   let used = 0
   return lines.filter((line) => {
-    used += sizeOf([line])
+    used += estimateLinesTokens([line])
     return used <= room
   })
 }

@@ -9,7 +9,7 @@ import type { Context, Scene } from '../declarations/context.ts'
 import { answersTo, isExpired, type OpenQuestion, openQuestion } from '../declarations/question-back.ts'
 import { unlessRefused } from '../declarations/refusal.ts'
 import type { Clock } from '../declarations/values.ts'
-import { incidentsOf, reviewOf } from '../features/review/record/load.ts'
+import { loadReview, loadUnplannedIncidents } from '../features/review/record/load.ts'
 import { NO_SUBJECT, type Review } from '../features/review/record/review.ts'
 import { shortened } from '../features/review/views/wording.ts'
 import { usualSlos } from '../features/slo/command-context.ts'
@@ -23,7 +23,7 @@ import { forAllReaders, keptMessages } from './conversation.ts'
 import { findFreeWords } from './guards.ts'
 import { loadOtherActions } from './other-actions.ts'
 import { incidentText, lineName, linesWithin, reviewHeader } from './record-text.ts'
-import { fitting, sizeOf } from './size.ts'
+import { estimateLinesTokens, fitting } from './size.ts'
 import type { State } from './sources.ts'
 import { findExactly } from './words.ts'
 
@@ -121,7 +121,7 @@ async function loadChannel(message: string, review: Review, scene: Scene) {
   const now = clock.now.epochMilliseconds
   const named = slos.filter(({ key }) => message.toLowerCase().includes(key) || key === thread.subject?.slo)
   const shown = [...new Set([...named, ...usualSlos(slos, placeOf(context.asker)), ...slos])].slice(0, MOST.slos)
-  const others = (await incidentsOf(shown, now - RECENT_MS, now + 1, context))
+  const others = (await loadUnplannedIncidents(shown, now - RECENT_MS, now + 1, context))
     .filter(({ slo, incident }) => slo.key !== review.slo?.key || !review.subject.incidents.includes(incident.number))
     .toReversed()
     .slice(0, MOST.incidents)
@@ -149,17 +149,17 @@ export async function loadState(
   most: number,
 ): Promise<{ readonly text: string; readonly state: State }> {
   const { context, thread } = scene
-  const [review, zone] = await Promise.all([reviewOf(thread.subject ?? NO_SUBJECT, context), context.zones.get()])
+  const [review, zone] = await Promise.all([loadReview(thread.subject ?? NO_SUBJECT, context), context.zones.get()])
   const writer: Clock = zone ? { now: scene.clock.now, zone } : { ...scene.clock, isAssumed: true }
   const clocks = [review.clock, writer] as const
   const question = visibleQuestion(context)
   const term = thread.term?.ids.flatMap((id) => context.library.entry(id)?.title ?? []) ?? []
   const asked = `Message from ${mention(context.asker.person)}:\n${message}`
-  let room = most - sizeOf([asked, ...clockLines(clocks)])
+  let room = most - estimateLinesTokens([asked, ...clockLines(clocks)])
   /** Keeps the lines that fit, and deducts them from the room. The parts that matter most are taken first. */
   const take = (lines: readonly string[], limit = room): string[] => {
     const kept = fitting(lines, Math.min(limit, room))
-    room -= sizeOf(kept)
+    room -= estimateLinesTokens(kept)
     return kept
   }
   const head = take(reviewHeader(review), ROOM.head)
@@ -180,7 +180,10 @@ export async function loadState(
   const record = [...channel, ...head, ...take(linesWithin(review, room))]
   const trusted = (await keptMessages(context)).filter(({ isTrusted, text }) => isTrusted && /^[^/]/.test(text))
   const printed = trusted.map(({ person, text }) => `${mention(person)}: ${text.replace(/\s+/g, ' ')}`)
-  const latest = fitting(printed.toReversed(), Math.min(ROOM.messages, room - sizeOf([EARLIER]))).toReversed()
+  const latest = fitting(
+    printed.toReversed(),
+    Math.min(ROOM.messages, room - estimateLinesTokens([EARLIER])),
+  ).toReversed()
   const isProse = (call: Call, name: string): boolean =>
     findForm(context.commands, call)?.options[name]?.kind.prose === true
   return {

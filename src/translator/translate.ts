@@ -13,9 +13,9 @@ import { writeLine } from '../typed/command-line.ts'
 import { findTimeline } from '../values/timeline/timeline.ts'
 import { carriedOverValues, check, needsPress, opensWithYes, unusedValues } from './guards.ts'
 import { pickLines, pickPassages } from './picks.ts'
-import { CALLS, type Calls, type Catalogue, catalogueOf, described } from './prompt.ts'
+import { CALLS, type Calls, type Catalogue, cachedCatalogue, described } from './prompt.ts'
 import { callName, parseProposals } from './proposals.ts'
-import { REPLY_TOKENS, sizeOf } from './size.ts'
+import { estimateLinesTokens, REPLY_TOKENS } from './size.ts'
 import { collectSources, type Proposal, type Sources } from './sources.ts'
 import { callText, loadState } from './state.ts'
 import { hasShare, withTimelineKept } from './timeline.ts'
@@ -182,13 +182,13 @@ function repairTurns(
   instruction: string,
   { model, scene }: Reading,
 ): readonly string[] | undefined {
-  const { forms, tokens } = catalogueOf(scene.context.commands)
+  const { forms, tokens } = cachedCatalogue(scene.context.commands)
   const [name, form] = [callName(call), forms.get(callName(call))]
   const refusal = `Nines refused ${name}: ${fault}`
   const before = [...turns, JSON.stringify(reply)]
   const withDescription = [refusal, form ? described(name, form) : [], instruction].flat()
   const request = [withDescription, [refusal, instruction]].find(
-    (lines) => tokens + sizeOf([...before, ...lines]) <= model.contextTokens - REPLY_TOKENS,
+    (lines) => tokens + estimateLinesTokens([...before, ...lines]) <= model.contextTokens - REPLY_TOKENS,
   )
   if (turns.length > 1 || !request) return undefined
   model.explain(`repair: ${name}: ${fault}`)
@@ -206,7 +206,7 @@ async function checkAll(
   isAnswered: boolean,
 ): Promise<{ readonly passed: Candidate[] } | { readonly repair: readonly string[] } | undefined> {
   const { model, scene } = reading
-  const { forms } = catalogueOf(scene.context.commands)
+  const { forms } = cachedCatalogue(scene.context.commands)
   const passed: Candidate[] = []
   for (const proposal of proposals) {
     const form = forms.get(callName(proposal))
@@ -251,7 +251,7 @@ async function requestCalls(
   isWanted: (proposal: Proposal) => boolean = () => true,
 ): Promise<Translation | undefined> {
   const { model, scene, sources } = reading
-  const { forms } = catalogueOf(scene.context.commands)
+  const { forms } = cachedCatalogue(scene.context.commands)
   const reply = await model.ask({ turns, schema: CALLS })
   if (!reply) return undefined
   const round = { turns, reply }
@@ -288,7 +288,7 @@ function stopped(reason: string, model: Model): undefined {
 
 /** Returns the tokens that a request has left for the message and the state. */
 const roomFor = ({ context }: Scene, model: Model): number =>
-  model.contextTokens - REPLY_TOKENS - catalogueOf(context.commands).tokens - REPAIR_TOKENS
+  model.contextTokens - REPLY_TOKENS - cachedCatalogue(context.commands).tokens - REPAIR_TOKENS
 
 async function readMessage(
   message: string,
@@ -296,7 +296,7 @@ async function readMessage(
   isPasted: boolean,
   model: Model,
 ): Promise<Translation | undefined> {
-  const { describe } = catalogueOf(scene.context.commands)
+  const { describe } = cachedCatalogue(scene.context.commands)
   const { text, state } = await loadState(message, scene, describe(message), roomFor(scene, model))
   const sources = collectSources(message, state, mention(scene.context.asker.person))
   return requestCalls([text], { model, scene, sources, isPasted: isPasted || hasForeignText(message) })
@@ -316,7 +316,8 @@ export async function translate(
   // Prose is read like any other message, since it may also give shares, relapses and causes.
   if (!layout || layout.isProse) return readMessage(message, scene, isPasted, model)
   // Picking lines only gives a start and an end, so a short timeline that has shares is read like a message too.
-  const isShort = layout.entries.length <= MOST_READ_LINES && sizeOf([message]) <= roomFor(scene, model) / 2
+  const isShort =
+    layout.entries.length <= MOST_READ_LINES && estimateLinesTokens([message]) <= roomFor(scene, model) / 2
   const read = isShort && hasShare(message) ? await readMessage(message, scene, isPasted, model) : undefined
   const withLines = read && withTimelineKept(read, message, layout)
   if (withLines) return withLines

@@ -9,7 +9,7 @@ import { matchesOf } from './scan/patterns.ts'
 const FORGIVEN_FROM = 5
 export const LONGEST_NAME = 60
 
-export const keyOf = (name: string): string =>
+export const nameKey = (name: string): string =>
   name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replace(/\s+/g, ' ').trim()
 
 export interface SloName {
@@ -18,7 +18,7 @@ export interface SloName {
 }
 
 export function findName<T extends SloName>(name: string, slos: readonly T[]): T | undefined {
-  const key = keyOf(name)
+  const key = nameKey(name)
   const exact = slos.find((slo) => slo.key === key)
   if (exact) return exact
   // "api-v3" is another service than "api-v2".

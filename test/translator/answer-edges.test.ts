@@ -5,7 +5,7 @@ import type { Asker } from '../../src/declarations/context.ts'
 import { type Block, person } from '../../src/declarations/reply.ts'
 import { mention } from '../../src/format/mentions.ts'
 import { unnamedReply } from '../../src/replies/plain-text.ts'
-import { sizeOf } from '../../src/translator/size.ts'
+import { estimateLinesTokens } from '../../src/translator/size.ts'
 import { textWithin } from '../../src/translator/writing/material.ts'
 import { serveDrafts } from '../review/drafting.ts'
 import { FRIDAY, openChat } from '../support/chat.ts'
@@ -118,7 +118,7 @@ test.each([
   const before = fallbacks().length
   await openChat({}, bot).say(paste)
 
-  expect([model.requests.map(sizeOf), fallbacks().slice(before)]).toEqual([[], ['too-long']])
+  expect([model.requests.map(estimateLinesTokens), fallbacks().slice(before)]).toEqual([[], ['too-long']])
 })
 
 test('Share under a private answer posts the words that were read', async () => {
@@ -164,7 +164,7 @@ test("an offer keeps its buttons above the model's answer", async () => {
 })
 
 test('a message in two scripts is cut to its room', () => {
-  expect(sizeOf([textWithin(`${'連'.repeat(2000)}${'a'.repeat(6000)}`, 1000)])).toBeLessThanOrEqual(1000)
+  expect(estimateLinesTokens([textWithin(`${'連'.repeat(2000)}${'a'.repeat(6000)}`, 1000)])).toBeLessThanOrEqual(1000)
 })
 
 test('a proposal only takes its text from the messages that the model saw', async () => {

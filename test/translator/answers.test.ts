@@ -4,7 +4,7 @@ import { afterAll, describe, expect, test, vi } from 'vitest'
 import type { Asker } from '../../src/declarations/context.ts'
 import type { Recent, ThreadMessage } from '../../src/declarations/history.ts'
 import { mention } from '../../src/format/mentions.ts'
-import { sizeOf } from '../../src/translator/size.ts'
+import { estimateLinesTokens } from '../../src/translator/size.ts'
 import { serveDrafts } from '../review/drafting.ts'
 import { FRIDAY, openChat } from '../support/chat.ts'
 import { calls, openModelBot, wrote } from '../support/model.ts'
@@ -385,7 +385,7 @@ describe('the limits', () => {
     model.says(ASK, calls('slo incidents; slo show'), calls('library search query=pool'), wrote('It had 812.'))
     const { text } = await chat.say('what happened?')
 
-    for (const turns of model.requests) expect(sizeOf(turns)).toBeLessThan(context - 1500)
+    for (const turns of model.requests) expect(estimateLinesTokens(turns)).toBeLessThan(context - 1500)
     expect(sent(1)).toMatch(/message 0 on.*\n\(Older messages are left out here\.\)[\s\S]*message 4999 on/)
     expect(text).toContain('It only saw a part of this thread.')
   })

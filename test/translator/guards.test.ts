@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { commands } from '../../src/commands.ts'
 import { mention } from '../../src/format/mentions.ts'
 import { EXAMPLES, HINTS, RULES } from '../../src/translator/instructions.ts'
-import { catalogueOf } from '../../src/translator/prompt.ts'
+import { cachedCatalogue } from '../../src/translator/prompt.ts'
 import { openChat } from '../support/chat.ts'
 import { calls, openModelBot, type Script, serveModel } from '../support/model.ts'
 import { runsOf } from '../support/sweeps.ts'
@@ -358,7 +358,7 @@ test("the instructions' examples work, without a repair or a question", async ()
 
 test('each call that the instructions name exists', () => {
   const named = [...RULES.matchAll(/"((?:slo|nines|budget) [a-z-]*[a-z])[" ]/g)].map(([, name = '']) => name)
-  expect([...named, ...Object.keys(HINTS)].filter((name) => !catalogueOf(commands).forms.has(name))).toEqual([])
+  expect([...named, ...Object.keys(HINTS)].filter((name) => !cachedCatalogue(commands).forms.has(name))).toEqual([])
 })
 
 describe('a press', () => {
@@ -519,7 +519,7 @@ describe('several calls', () => {
 })
 
 test('whatever the model replies, no word of its own is shown or kept, and no number unless the reply shows it as a reading', async () => {
-  const { forms } = catalogueOf(commands)
+  const { forms } = cachedCatalogue(commands)
   const INVENTED = {
     words: /zanzibar|🦄/iu,
     numbers: [/(?<![\da-f])7351(?![\da-f])/, /(?<![\w.:])83 ?(?:m|%)/, /03:41/],

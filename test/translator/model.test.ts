@@ -10,7 +10,7 @@ import { sloCall } from '../../src/declarations/call.ts'
 import { createMetrics } from '../../src/ops/metrics.ts'
 import type { ModelConfig } from '../../src/translator/config.ts'
 import { openModel } from '../../src/translator/model.ts'
-import { catalogueOf } from '../../src/translator/prompt.ts'
+import { cachedCatalogue } from '../../src/translator/prompt.ts'
 import { FRIDAY, openChat } from '../support/chat.ts'
 import { calls, openModelBot, serveModel } from '../support/model.ts'
 import { asker, remembering } from '../support/world.ts'
@@ -157,7 +157,7 @@ test('a request with limits of its own starts like any other, outlasts the timeo
   ])
 
   expect(replies).toEqual([{ text: 'hello' }, { text: 'hello' }, undefined])
-  expect(model.requests[0]).toEqual([catalogueOf(commands).instructions, 'TASK\nSay hello.\n\nINPUT\nto Mo'])
+  expect(model.requests[0]).toEqual([cachedCatalogue(commands).instructions, 'TASK\nSay hello.\n\nINPUT\nto Mo'])
 })
 
 describe('the model picks by number', () => {

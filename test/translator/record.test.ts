@@ -1,7 +1,7 @@
 // What people say in a review reaches its record as they meant it, whichever way the model writes the call.
 
 import { afterAll, describe, expect, test } from 'vitest'
-import { sizeOf } from '../../src/translator/size.ts'
+import { estimateLinesTokens } from '../../src/translator/size.ts'
 import { FRIDAY, openChat } from '../support/chat.ts'
 import { calls, openModelBot, serveModel } from '../support/model.ts'
 
@@ -239,8 +239,8 @@ test('catching up sends no more than the context holds, and goes on from there',
     files: [{ name: 'chat.txt', text: rows.join('\n'), isPasted: true }],
   })
 
-  expect(sizeOf(model.requests[0] ?? [])).toBeGreaterThan(3000)
-  expect(sizeOf(model.requests[0] ?? [])).toBeLessThan(8192 - 2000)
+  expect(estimateLinesTokens(model.requests[0] ?? [])).toBeGreaterThan(3000)
+  expect(estimateLinesTokens(model.requests[0] ?? [])).toBeLessThan(8192 - 2000)
   expect(reply.text).toContain("I'll go on from there")
 })
 

@@ -8,10 +8,11 @@ import type { Answered } from '../pipeline/run/turn.ts'
 import type { Outcome } from './delivery.ts'
 
 /** The platform's id of the asker's thread. Empty in the channel itself. */
-export const roomOf = ({ channel, place, thread = '' }: Asker): string => (channel === undefined ? thread : place)
+export const platformThreadId = ({ channel, place, thread = '' }: Asker): string =>
+  channel === undefined ? thread : place
 
 /** Whether the asker is in the thread that begins with this card. Such a thread has the card's id. */
-export const isUnder = ({ ref }: ReviewCard, asker: Asker): boolean => ref?.split('/')[1] === roomOf(asker)
+export const isUnder = ({ ref }: ReviewCard, asker: Asker): boolean => ref?.split('/')[1] === platformThreadId(asker)
 
 /**
  * Returns the turn's card, if everybody should see it. A review that is neither logged nor in a thread couldn't be
@@ -35,12 +36,12 @@ export function cardFor(asker: Asker, cards: readonly ReviewCard[]): ReviewCard 
  */
 export function movesToThread(card: ReviewCard | undefined, asker: Asker): boolean {
   if (card?.thread !== null || asker.conversation === undefined) return false
-  return (asker.direct || roomOf(asker) !== '') && !isUnder(card, asker)
+  return (asker.direct || platformThreadId(asker) !== '') && !isUnder(card, asker)
 }
 
 /** Whether the asker sees the card from where they are. A card that doesn't exist yet will be posted there. */
 export function isInSight(card: ReviewCard | undefined, asker: Asker): boolean {
-  if (!card || card.room === roomOf(asker) || isUnder(card, asker)) return true
+  if (!card || card.room === platformThreadId(asker) || isUnder(card, asker)) return true
   return card.room === '' && card.thread === (asker.conversation?.id ?? null)
 }
 

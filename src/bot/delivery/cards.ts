@@ -17,9 +17,9 @@ import type { Store } from '../../store/store.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import type { Input } from '../pipeline/read/input.ts'
 import type { Answered } from '../pipeline/run/turn.ts'
-import { cardFor, isInSight, isUnder, movesToThread, roomOf, shownByCard, wantedCard } from './card-place.ts'
+import { cardFor, isInSight, isUnder, movesToThread, platformThreadId, shownByCard, wantedCard } from './card-place.ts'
 import { type Outcome, withoutRepeats } from './delivery.ts'
-import { lastChangeIn, withLastChange } from './last-change.ts'
+import { describeLastChange, withLastChange } from './last-change.ts'
 
 export interface CardOptions {
   readonly poster: Poster
@@ -167,7 +167,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
   ) {
     const { reviewCards } = await store()
     const { workspace, conversation, now } = asker
-    const where = { room: roomOf(asker), thread: conversation?.id ?? null }
+    const where = { room: platformThreadId(asker), thread: conversation?.id ?? null }
     const at = now.epochMilliseconds
     const dueAt = dueTime(asker)
     // The id comes from the review, so two people who start on the same incident at once get one card.
@@ -239,7 +239,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     const inline = card && !existing?.ref && !isMessage && (await withCardInline(outcome, card, asker))
     if (inline) return inline
     const moves = card?.again ?? (isMessage && movesToThread(existing, asker))
-    const change = lastChangeIn(answered, asker)
+    const change = describeLastChange(answered, asker)
     const marked = card && (await mark(card, existing, asker, { moves, writes, lastChange: change?.stored }))
     const onlyLines = card !== undefined && outcome.reply.answer.type === 'review-lines'
     const others = await markOthers(answered, ofReview, onlyLines, asker)

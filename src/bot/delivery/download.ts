@@ -23,7 +23,7 @@ const TIMEOUT_MS = 20_000
 const MOST_REDIRECTS = 3
 
 /** Why a file can't be read, if its name or size already shows that. */
-export function problemOf(name: string, size: number): string | undefined {
+export function whyUnreadable(name: string, size: number): string | undefined {
   if (/\.(?:xlsx?|ods|numbers)$/i.test(name)) return "I can't open workbooks. Save it as CSV, or paste its cells"
   if (/\.(?:png|jpe?g|gif|webp|heic|svg|mp4|mov|pdf|docx?|zip)$/i.test(name)) return NOT_TEXT
   return size > MOST_BYTES ? TOO_LARGE : undefined
@@ -89,7 +89,7 @@ export async function download(
 ): Promise<SentFile> {
   const isAllowed = (address: URL | null): address is URL => origins.includes(address?.origin ?? '')
   let address = URL.parse(url)
-  const problem = problemOf(name, size) ?? (isAllowed(address) ? undefined : ELSEWHERE)
+  const problem = whyUnreadable(name, size) ?? (isAllowed(address) ? undefined : ELSEWHERE)
   if (problem !== undefined) return { name, problem }
   const signal = AbortSignal.timeout(TIMEOUT_MS)
   try {

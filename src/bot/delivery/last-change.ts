@@ -17,7 +17,7 @@ interface LastChange {
  * Returns what the card should say about a turn's change, and whether that line is all that the thread has to be told.
  * Returns undefined if the turn hasn't changed the review.
  */
-export function lastChangeIn(
+export function describeLastChange(
   { changed, outcome }: Answered,
   asker: Asker,
 ): { stored: string; isMinor: boolean } | undefined {

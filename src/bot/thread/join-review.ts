@@ -21,7 +21,7 @@ import { placeOf } from '../../values/slo-names.ts'
 import { questionId, withoutButtons } from '../delivery/calm.ts'
 import type { Cards } from '../delivery/cards.ts'
 import { isLastChangeBy } from '../delivery/last-change.ts'
-import { checkLength, type Input, pressOf, readInput } from '../pipeline/read/input.ts'
+import { checkLength, type Input, parsePress, readInput } from '../pipeline/read/input.ts'
 import { readMentioning } from '../pipeline/read/mentions.ts'
 import { buttonsAfter, typedPress } from '../pipeline/read/typed-buttons.ts'
 import { findStoredCall } from '../pipeline/reply/stored-calls.ts'
@@ -94,7 +94,7 @@ function unlessRefusal(error: unknown): undefined {
 /** The call that a button or a form makes. Throws a Refusal if it can't be read. */
 async function pressedCall({ input, context, lookups }: Turn): Promise<Call | undefined> {
   if (!('press' in input || 'fill' in input)) return undefined
-  const press = pressOf(input)
+  const press = parsePress(input)
   if (press.act === 'take-back') return undefined
   return press.act === 'kept' ? findStoredCall(lookups, context.asker, press.hash) : press.call
 }

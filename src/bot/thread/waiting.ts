@@ -99,7 +99,7 @@ function staysOpen(question: OpenQuestion, { keys }: Waiting, effects: Effects):
   return !(isAboutNumbers && hasNewNumbers) && !(isExpiredNow && asked.length > 0)
 }
 
-function effectsOf(answered: Answered, turn: Turn): Effects {
+function turnEffects(answered: Answered, turn: Turn): Effects {
   const { context, progress, input } = turn
   const { asker, thread, commands } = context
   const written = (progress?.results ?? []).flatMap(({ call, reply }) =>
@@ -124,7 +124,7 @@ export function withWaiting(answered: Answered, turn: Turn): { answered: Answere
   const { waiting: before = [] } = { ...thread, ...answered.changes }
   if (before.length === 0 && !answered.asked?.length) return { answered, waiting: undefined }
 
-  const effects = effectsOf(answered, turn)
+  const effects = turnEffects(answered, turn)
   const leavesOpen = isAside(answered, input, asker, thread)
   // A pressed No doesn't say what it declines. If no question is open any more, it declines the last offer.
   const declinesLast = isNo(answered.request?.call) && effects.answered.length === 0 && !before.at(-1)?.question

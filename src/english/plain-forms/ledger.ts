@@ -3,7 +3,7 @@
 import { homeCall, sloCall } from '../../declarations/call.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { logCall } from '../../features/slo/calls.ts'
-import { chooseSlo, ownSlo } from '../../features/slo/command-context.ts'
+import { chooseSlo, requireChannelSlo } from '../../features/slo/command-context.ts'
 import { businessHoursIn } from '../../values/business-hours.ts'
 import { readReport } from '../../values/outage/report.ts'
 import { scan } from '../../values/scan/scan.ts'
@@ -47,7 +47,7 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     examples: ['stop sharing checkout', 'let other channels log on checkout'],
     after: `${SAVED} shared`,
     read({ service }, { masked }, { slos, context }) {
-      const { name, target } = ownSlo(chooseSlo(service, slos), context.asker)
+      const { name, target } = requireChannelSlo(chooseSlo(service, slos), context.asker)
       return sloCall('set', { name, target, shared: masked.includes('channels') ? 'open' : 'no' })
     },
   },

@@ -5,14 +5,14 @@ import type { Candidate } from '../../declarations/command.ts'
 import type { Scene } from '../../declarations/context.ts'
 import { confirmation } from '../../declarations/refusal.ts'
 import { eventsFor } from '../../features/review/questions/named-events.ts'
-import { namingOf } from '../../features/review/record/find.ts'
-import { incidentsOf, threadReview } from '../../features/review/record/load.ts'
+import { optionsToFindOutage } from '../../features/review/record/find.ts'
+import { loadUnplannedIncidents, threadReview } from '../../features/review/record/load.ts'
 import { utcText } from '../../features/review/record/moments.ts'
 import { hasOutage, isRunning } from '../../features/review/record/review.ts'
 import { serviceNamed } from '../../features/review/record/services.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { isTicket } from '../../values/review/ticket.ts'
-import { findName, keyOf } from '../../values/slo-names.ts'
+import { findName, nameKey } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
 import { LOGGED, type PlainForm, SAVED } from './form.ts'
 
@@ -27,9 +27,10 @@ async function recentIncident(name: string | undefined, { slos, context, clock }
   if (review.subject.hasOthers && (name === undefined || serviceNamed(name, review))) return defined({ name })
   const own = review.incidents.findLast(({ endsAt, clocked }) => clocked && now - (endsAt ?? now) < RELAPSE_MS)
   if (own && (name === undefined || slo?.name === review.slo?.name))
-    return own.endsAt || own.number === 0 ? namingOf(own, review) : undefined
+    return own.endsAt || own.number === 0 ? optionsToFindOutage(own, review) : undefined
   const logged =
-    slo && (await incidentsOf([slo], now - RELAPSE_MS, now + 1, context)).findLast((each) => each.incident.clocked)
+    slo &&
+    (await loadUnplannedIncidents([slo], now - RELAPSE_MS, now + 1, context)).findLast((each) => each.incident.clocked)
   return slo && logged?.incident.endsAt ? { name: slo.name, incident: String(logged.incident.number) } : undefined
 }
 
@@ -37,7 +38,7 @@ async function recentIncident(name: string | undefined, { slos, context, clock }
 function unlessStranger(name: string | undefined, call: Call, question: string, { slos, thread }: Scene): Candidate {
   const others = Object.keys(thread.subject?.toldOfOthers ?? {})
   const known = [thread.subject?.service, thread.service, ...others, ...slos.map((slo) => slo.name)]
-  const isKnown = name === undefined || known.some((each) => each && keyOf(each) === keyOf(name))
+  const isKnown = name === undefined || known.some((each) => each && nameKey(each) === nameKey(name))
   return isKnown ? { call } : { call, ask: confirmation(question, call) }
 }
 

@@ -6,10 +6,10 @@ import type { Message } from '../../declarations/message.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { findLines } from '../../features/review/editing/edit-line.ts'
 import { timedLine } from '../../features/review/editing/timed-line.ts'
-import { swapsIn } from '../../features/review/offers/offer-lines.ts'
+import { offerSwaps } from '../../features/review/offers/offer-lines.ts'
 import { threadReview } from '../../features/review/record/load.ts'
 import { utcText } from '../../features/review/record/moments.ts'
-import { distanceTo, linesOf } from '../../features/review/record/review.ts'
+import { distanceTo, linesOfKind } from '../../features/review/record/review.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
@@ -102,7 +102,7 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
     examples: ["change 'someone' to 'a PR'"],
     after: WITH_ACTION,
     async read(_, { text }, { context }) {
-      const [only, other] = swapsIn(text, await threadReview(context))
+      const [only, other] = offerSwaps(text, await threadReview(context))
       return other ? undefined : only?.call
     },
   },
@@ -120,7 +120,7 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
       const isPage = /paged/i.test(text)
       if (!isPage && clocked[0] && review.incidents.length === 1) return sloCall('edit', { detected: time })
       const event = isPage ? 'paged' : 'detected'
-      const known = linesOf(review, 'timeline').find((line) => line.text.includes(event))
+      const known = linesOfKind(review, 'timeline').find((line) => line.text.includes(event))
       // Another time for a page that the review has may be a correction, or a second page.
       if (known && known.happenedAt !== at) return undefined
       return sloCall('note', { text: known?.text ?? event, kind: 'timeline', time: utcText(at) })

@@ -14,7 +14,7 @@ import { kindOfLabel } from '../../values/review/kinds.ts'
 import { matchesOf } from '../../values/scan/patterns.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { readDays, readTimeOfDay } from '../../values/schedule.ts'
-import { keyOf } from '../../values/slo-names.ts'
+import { nameKey } from '../../values/slo-names.ts'
 import { spanIn } from '../../values/span.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
 import { isShare, namesDay, targetsIn } from '../../values/values.ts'
@@ -48,7 +48,7 @@ const pattern = (takes: string, start: RegExp): Slot => ({
 })
 
 const isName = (text: string): boolean => /^[\p{L}\d_./& -]+$/u.test(text) && !text.split(' ').some(isCommonWord)
-const isSaved = (text: string, { slos }: Scene): boolean => slos.some(({ key }) => key === keyOf(text))
+const isSaved = (text: string, { slos }: Scene): boolean => slos.some(({ key }) => key === nameKey(text))
 const NAME_OR_TEAM = /^(?:me|\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)?|(?:the )?\S+ team)$/u
 
 export const SLOTS = {

@@ -4,9 +4,9 @@ import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
 import type { Which } from '../../features/review/record/find.ts'
-import { reviewOf } from '../../features/review/record/load.ts'
+import { loadReview } from '../../features/review/record/load.ts'
 import type { ReviewedIncident } from '../../features/review/record/review.ts'
-import { hasOutage, loggedOf, type Review, unloggedOf } from '../../features/review/record/review.ts'
+import { hasOutage, loggedIncidents, type Review, unloggedIncidents } from '../../features/review/record/review.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { keywords } from '../../values/review/keywords.ts'
@@ -43,7 +43,7 @@ export function pointedAt(text: string, review: Review): ReviewedIncident | unde
   // Without times of day, outages are counted in the order in which they were told.
   const incidents = review.incidents.every(({ clocked }) => clocked)
     ? review.incidents
-    : [...loggedOf(review), ...unloggedOf(review)]
+    : [...loggedIncidents(review), ...unloggedIncidents(review)]
   const { incident, ordinal } = pointerIn(text)
   // With one logged incident under review, "the first one" counts those of the ledger.
   if (ordinal !== undefined) return ((incidents.length > 1 || incidents[0]?.number === 0) && incidents[ordinal]) || null
@@ -62,7 +62,7 @@ export async function reviewFor(message: Message, scene: Scene): Promise<Review 
   const { subject } = scene.thread
   const isOwn = subject?.hasOthers || message.names.every((name) => isSameSlo(name, subject?.slo, scene))
   return subject && isReview(scene.thread) && hasOutage(subject) && isOwn && message.text.length <= LONGEST_SENTENCE
-    ? reviewOf(subject, scene.context)
+    ? loadReview(subject, scene.context)
     : undefined
 }
 

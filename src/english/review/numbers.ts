@@ -6,8 +6,8 @@ import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isOnLedger, isReview } from '../../declarations/thread.ts'
 import { BUDGET_MEASURES } from '../../features/review/questions/measure-budget.ts'
-import { monthOf } from '../../features/review/questions/measure-calls.ts'
-import { reviewOf, threadReview } from '../../features/review/record/load.ts'
+import { worstMonthOptions } from '../../features/review/questions/measure-calls.ts'
+import { loadReview, threadReview } from '../../features/review/record/load.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { keywords } from '../../values/review/keywords.ts'
@@ -258,7 +258,10 @@ export const CREDIT: Rule = {
     if (values.some((each) => isTimed(each) && /\d/.test(each.text)) || /quarter|year|last/.test(period ?? ''))
       return undefined
     return {
-      call: { ...call, raw: { ...call.raw, ...(await monthOf(await reviewOf(subject, context), context)) } },
+      call: {
+        ...call,
+        raw: { ...call.raw, ...(await worstMonthOptions(await loadReview(subject, context), context)) },
+      },
       carried: ["all downtime in the incident's month, weighted by its share"],
       next: { subject, ...(question && { question }) },
     }

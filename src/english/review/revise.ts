@@ -9,8 +9,8 @@ import { openQuestion } from '../../declarations/question-back.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { isOnLedger, isReview, type Thread } from '../../declarations/thread.ts'
 import { timedLine } from '../../features/review/editing/timed-line.ts'
-import { namingOf } from '../../features/review/record/find.ts'
-import { loggedOf, nearest, type Review, unloggedOf } from '../../features/review/record/review.ts'
+import { optionsToFindOutage } from '../../features/review/record/find.ts'
+import { loggedIncidents, nearest, type Review, unloggedIncidents } from '../../features/review/record/review.ts'
 import { editValues } from '../../features/slo/calls.ts'
 import type { Incident } from '../../store/slos.ts'
 import { applyChange } from '../../values/outage/change.ts'
@@ -44,12 +44,12 @@ export async function whichIncident(message: Message, change: Change, scene: Sce
   const [name] = message.names
   const review = await reviewFor(message, scene)
   const pointed = review && pointedAt(message.masked, review)
-  if (review && pointed) return namingOf(pointed, review)
+  if (review && pointed) return optionsToFindOutage(pointed, review)
   const isNumbered = /^\d/.test(named ?? '')
   // The nearest time says nothing about which service is meant.
   if (review?.subject.hasOthers && !isNumbered) return defined({ name })
   // If the review has logged nothing, words such as "the last one" mean one of its outages, and not one of the ledger's.
-  const staysInReview = review && loggedOf(review).length === 0 && !isNumbered
+  const staysInReview = review && loggedIncidents(review).length === 0 && !isNumbered
   if (named !== undefined && !staysInReview) return defined({ incident: named, name })
   if (ordinal !== undefined && !staysInReview) return undefined
   const last = threadIncident(scene.thread)
@@ -57,7 +57,7 @@ export async function whichIncident(message: Message, change: Change, scene: Sce
     return last && isSameSlo(name, threadSlo(scene.thread), scene) ? { incident: String(last) } : undefined
   if (isPlural && review.incidents.length > 1) return {}
   const incident = likeliestIncident(review, change, scene)
-  return incident ? namingOf(incident, review) : {}
+  return incident ? optionsToFindOutage(incident, review) : {}
 }
 
 /** The review's only incident, the one nearest to the new time, or else the latest, as long as the review has no lines. */
@@ -68,7 +68,7 @@ function likeliestIncident(review: Review, change: Change, { thread, clock }: Sc
   if (incidents.length <= 1) return incidents[0]
   if (line) return nearest(incidents, line.at)
   if (lines.length > 0) return undefined
-  return unloggedOf(review).at(-1) ?? incidents.find(({ number }) => number === threadIncident(thread))
+  return unloggedIncidents(review).at(-1) ?? incidents.find(({ number }) => number === threadIncident(thread))
 }
 
 const IS_ABOUT_IT =

@@ -6,9 +6,9 @@ import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { openQuestion } from '../../declarations/question-back.ts'
 import { Refusal } from '../../declarations/refusal.ts'
-import { reviewOf } from '../../features/review/record/load.ts'
-import { linesOf } from '../../features/review/record/review.ts'
-import { eventsOf } from '../../features/review/views/events.ts'
+import { loadReview } from '../../features/review/record/load.ts'
+import { linesOfKind } from '../../features/review/record/review.ts'
+import { timelineEvents } from '../../features/review/views/events.ts'
 import { timesCall } from '../../features/review/views/times.ts'
 import { readLayout } from '../../values/timeline/layout.ts'
 import { lacksZero } from '../../values/timeline/relative.ts'
@@ -40,8 +40,8 @@ export async function pickTimes(
   if (subject?.review === undefined || mood === 'hypothetical' || own.length > LONGEST_SENTENCE) return undefined
   const isOpen = subject.incidents.length + subject.told.length === 0
   if (!WHICH_LINES.test(own) && !isOpen) return undefined
-  const review = await reviewOf(subject, context)
-  if (linesOf(review, 'timeline').length < 2) return undefined
+  const review = await loadReview(subject, context)
+  if (linesOfKind(review, 'timeline').length < 2) return undefined
   const call = timesCall(review)
   if (WHICH_LINES.test(own)) return { call }
 
@@ -54,7 +54,7 @@ export async function pickTimes(
   // The request may be a write, so it's only made for the person who was asked.
   const carried = { ...picked, ...(request && question?.waitsFor === context.asker.person && { request }) }
   const picking = (more: Record<string, string>) => ({ call: { ...call, raw: { ...call.raw, ...carried, ...more } } })
-  const last = /\blast (?:line|one)\W*$/i.test(own) && eventsOf(review).at(-1)
+  const last = /\blast (?:line|one)\W*$/i.test(own) && timelineEvents(review).at(-1)
   if (isPlain && asked && last) return picking({ [asked]: String(last.at) })
   const edges = isPlain ? edgesIn(message, asked) : {}
   if (Object.keys(edges).length > 0) return picking(edges)

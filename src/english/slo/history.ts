@@ -6,7 +6,7 @@ import { type Call, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Scene } from '../../declarations/context.ts'
 import { type Message, NAME } from '../../declarations/message.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
-import { periodBefore, unitOf } from '../../features/review/history/periods.ts'
+import { calendarUnit, periodBefore } from '../../features/review/history/periods.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { hasMention } from '../../format/mentions.ts'
 import { isCommonWord, withoutValues } from '../../values/outage/vocabulary.ts'
@@ -90,7 +90,7 @@ export function splitPeriods(text: string) {
 /** The period whose predecessor the sentence names. Throws a Refusal if it names two that don't follow each other. */
 async function comparedPeriod(own: string | undefined, other: string, { context, clock }: Scene): Promise<string> {
   const earlier = await readPeriod(other, context, clock.zone)
-  const later = own ?? (earlier.kind === 'rolling' ? other : `this ${unitOf(earlier, clock.zone) ?? 'month'}`)
+  const later = own ?? (earlier.kind === 'rolling' ? other : `this ${calendarUnit(earlier, clock.zone) ?? 'month'}`)
   if (later === other || periodBefore(await readPeriod(later, context, clock.zone), clock.zone).from === earlier.from)
     return later
   throw new Refusal(

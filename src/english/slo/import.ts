@@ -4,7 +4,7 @@ import { sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { TextFile } from '../../declarations/context.ts'
 import { hasTimes } from '../../features/slo/import/columns.ts'
-import { isImportable, isLogFile, otherFormatOf } from '../../features/slo/import/recognise.ts'
+import { isImportable, isLogFile, unsupportedFormat } from '../../features/slo/import/recognise.ts'
 import { isSloFile } from '../../features/slo/import/slo-files.ts'
 import { findHeader } from '../../features/slo/import/table.ts'
 import { isPostmortem, isProse } from '../../values/review/document.ts'
@@ -29,7 +29,7 @@ export function isForImport(file: TextFile, said: string): boolean {
   const isTimeline = /timeline/i.test(said) || /^[^\w\n]{0,4}\d\d?:\d\d/m.test(text)
   if (ASKS_TO_IMPORT.test(said)) return !isTimeline || isImportable(text)
   if (isImportable(text)) return !ASKS_RECOVERY.test(said)
-  return !isTimeline && (otherFormatOf(text) !== undefined || isLogFile(text))
+  return !isTimeline && (unsupportedFormat(text) !== undefined || isLogFile(text))
 }
 
 const isStory = (file: TextFile): boolean => isProse(file) && !isImportable(file.text) && !findHeader(file.text)

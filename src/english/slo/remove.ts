@@ -5,8 +5,8 @@ import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
-import { namingOf } from '../../features/review/record/find.ts'
-import { lengthOf } from '../../features/slo/ledger.ts'
+import { optionsToFindOutage } from '../../features/review/record/find.ts'
+import { incidentLength } from '../../features/slo/ledger.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { valuesIn } from '../../values/values.ts'
@@ -29,12 +29,14 @@ export async function removalCall(message: Message, scene: Scene): Promise<Call 
   const length = values.find(({ kind }) => kind === 'length')
   if (length && incident === undefined) {
     // "Scratch that, 57 minutes" corrects.
-    const [only, other] = review?.incidents.filter((each) => lengthOf(each, 0) === 1000 * length.value) ?? []
-    return review && only && !other && /\bone\b/i.test(rest) ? sloCall('remove', namingOf(only, review)) : undefined
+    const [only, other] = review?.incidents.filter((each) => incidentLength(each, 0) === 1000 * length.value) ?? []
+    return review && only && !other && /\bone\b/i.test(rest)
+      ? sloCall('remove', optionsToFindOutage(only, review))
+      : undefined
   }
   if (review?.incidents.some(({ number }) => number === 0) && !/^\d/.test(incident ?? '')) {
     const meant = pointedAt(masked, review)
-    return sloCall('remove', meant ? namingOf(meant, review) : {})
+    return sloCall('remove', meant ? optionsToFindOutage(meant, review) : {})
   }
   const isVague = ordinal !== undefined || /\b(?:all|both|incidents|outages)\b/i.test(rest) || valuesIn(rest)[0]
   const own = isSameSlo(names[0], threadSlo(thread), scene) ? threadIncident(thread)?.toString() : undefined

@@ -8,7 +8,7 @@ import type { Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isOnLedger, isReview } from '../../declarations/thread.ts'
-import { windowOf } from '../../features/slo/ledger.ts'
+import { windowAsTyped } from '../../features/slo/ledger.ts'
 import { withWhatIsLeft } from '../../features/slo/what-is-left.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
@@ -37,7 +37,7 @@ const TYPED: Rule = {
     if (!slo || call.command !== 'budget' || target !== undefined || !/^(?:left|burn|paged|alerts)$/.test(call.form))
       return undefined
     if (call.form !== 'left') {
-      const whole = { ...call, raw: { window: windowOf(slo), ...call.raw, target: slo.target } }
+      const whole = { ...call, raw: { window: windowAsTyped(slo), ...call.raw, target: slo.target } }
       return second ? undefined : { call: await withWhatIsLeft(whole, slo, context), unread }
     }
     const told = outages === undefined ? [] : questionOf(call, await clockOf(context))?.facts.outages
@@ -81,7 +81,7 @@ export function withOwnSlo(message: Message, scene: Scene): Candidate | undefine
   if (!slos[0] || !window || !goal || isReview(thread)) return undefined
   const [target, outages] = [Number.parseFloat(typedTarget(goal)), message.report.outages.slice(0, 1)]
   const [slo, other] = slos.filter(
-    (each) => Number(each.target) === target && windowOf(each) === windowText(window, ''),
+    (each) => Number(each.target) === target && windowAsTyped(each) === windowText(window, ''),
   )
   if (slo && !other) return { call: sloCall('would', { name: slo.name, outages: printOutages(outages) }) }
   const call = budgetCall('left', { target: `${target}`, window: window.text, outages: outagesText(outages) })
@@ -183,7 +183,7 @@ const SAVED_TARGET: Rule = {
         : undefined
     const isSame = thread.about?.raw.name === slo.name
     const target = (isSame && !call.raw.each && thread.scenario?.target) || slo.target
-    const window = call.raw.window ?? windowOf(slo)
+    const window = call.raw.window ?? windowAsTyped(slo)
     const raw = { ...call.raw, ...(call.form !== 'rate' && { target }), window }
     const facts = { ...question?.facts, target: Number.parseFloat(target), window }
     return {

@@ -1,7 +1,7 @@
 // What the parts of a message would do to a review's actions: add one with its owner and due day, or change one that it has.
 
 import { type Call, type Choice, defined, sloCall } from '../../declarations/call.ts'
-import { linesOf } from '../../features/review/record/review.ts'
+import { linesOfKind } from '../../features/review/record/review.ts'
 import { sharedWords } from '../../features/review/views/events.ts'
 import { shortened } from '../../features/review/views/wording.ts'
 import { hasMention, mention } from '../../format/mentions.ts'
@@ -131,7 +131,7 @@ function actionsMeant({ text, kind }: Part, { message, review, context }: Settin
     2 * sharedWords(own, text) +
     sharedWords(own, message.own) +
     (owner && (isMine ? owner === mention(context.asker.person) : text.includes(owner)) ? 3 : 0)
-  return linesOf(review, 'action')
+  return linesOfKind(review, 'action')
     .filter(({ done }) => !done)
     .toReversed()
     .sort((a, b) => score(b) - score(a))

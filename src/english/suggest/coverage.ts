@@ -6,7 +6,7 @@ import { unlessRefused } from '../../declarations/refusal.ts'
 import { findAnswer } from '../../features/concepts/answer.ts'
 import { parseQuestion } from '../../features/concepts/question.ts'
 import { timedLine } from '../../features/review/editing/timed-line.ts'
-import { failuresIn } from '../../features/review/questions/failures.ts'
+import { rankFailures } from '../../features/review/questions/failures.ts'
 import { detectedAt } from '../../features/review/record/detection.ts'
 import { distanceTo } from '../../features/review/record/review.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
@@ -138,7 +138,7 @@ const WORTH_NAMING = 0.2
 
 /** The message describes a failure, and the library's search has no answer to it. */
 export const isDescribed = ({ text }: Part, { message: { own }, context }: Setting): boolean =>
-  failuresIn(own, context)
+  rankFailures(own, context)
     .slice(0, 1)
     .some(({ entry, score }) => score >= WORTH_NAMING && !context.library.mentioned(text).includes(entry.id)) &&
   [own, text].every((each) => !findAnswer({ question: parseQuestion(each) }, context.library).best)

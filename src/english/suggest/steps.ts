@@ -6,7 +6,7 @@ import { quoted } from '../../declarations/refusal.ts'
 import { REQUESTS } from '../../features/review/offers/cannot.ts'
 import { keptAs } from '../../features/review/offers/offer-lines.ts'
 import { carried } from '../../features/review/record/find.ts'
-import { linesOf } from '../../features/review/record/review.ts'
+import { linesOfKind } from '../../features/review/record/review.ts'
 import { shortened } from '../../features/review/views/wording.ts'
 import { answerCall } from '../../replies/calls.ts'
 import { KINDS, LINE_KINDS, type LineKind } from '../../values/review/kinds.ts'
@@ -91,7 +91,7 @@ async function ofRequest(part: Part, setting: Setting): Promise<Step | undefined
 
 /** A cause or a fix that is told again may be meant to replace the one that the review has. */
 function inPlaceOfOld(kind: LineKind, text: string, { review }: Setting): Choice[] {
-  const [old, other] = kind === 'cause' || kind === 'fix' ? linesOf(review, kind) : []
+  const [old, other] = kind === 'cause' || kind === 'fix' ? linesOfKind(review, kind) : []
   return old && !other
     ? [{ label: `Replace ${KINDS[kind].said}`, call: sloCall('line', { line: `id${old.id}`, text }) }]
     : []

@@ -6,7 +6,7 @@ import type { Lesson } from './learned-weights.ts'
 
 export type Searched = Entry | Comparison | Elsewhere
 
-export const keyOf = (entry: Searched): string =>
+export const entryKey = (entry: Searched): string =>
   `${entry.type}:${entry.type === 'comparison' ? entry.pair.join(' ') : entry.id}`
 
 /** The lines of each field of the index. */

@@ -8,7 +8,7 @@ import MiniSearch, { type AsPlainObject, type Options, type SearchResult } from 
 import type { Entry } from '../../content/entry.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { isStop, slips, stem, type Token, terms, tokens, words } from '../../values/scan/words.ts'
-import { describe, type Fields, keyOf, type Searched } from './index-fields.ts'
+import { describe, entryKey, type Fields, type Searched } from './index-fields.ts'
 import { type Lesson, learn, openLearned, type SearchWeights } from './learned-weights.ts'
 import type { Names } from './names.ts'
 
@@ -109,7 +109,7 @@ export function buildSearch(entries: readonly Searched[]): SavedSearch {
   const { index: _, ...rest } = miniSearch.toJSON()
   const lines = [JSON.stringify({ miniSearch: rest, frequency } satisfies SavedIndex), ...termLines]
   return {
-    keys: entries.map(keyOf),
+    keys: entries.map(entryKey),
     index: new Uint8Array(deflateSync(lines.join('\n'), { level: 1 })),
     learned: learn(
       described.flatMap(({ lessons }, key) => lessons.map(({ line, weight }): Lesson => ({ line, weight, key }))),
@@ -211,7 +211,7 @@ export function openSearch(saved: SavedSearch, entries: readonly Entry[], names:
     company(text, entry, name) {
       const own = new Set(name.map(stem))
       const others = [...new Set(terms(text))].filter((term) => !own.has(term))
-      return weightOf(find(others).get(numbers.get(keyOf(entry)) ?? -1)?.queryTerms)
+      return weightOf(find(others).get(numbers.get(entryKey(entry)) ?? -1)?.queryTerms)
     },
   }
 }

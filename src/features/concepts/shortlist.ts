@@ -20,13 +20,13 @@ const MOST_LISTED = 15
 const MOST_OF_ENTRY = 6
 
 /** A written answer goes by its question, so its key survives when others are added before it. */
-export const keyOf = ({ entries, section, place, question }: Passage): string =>
+export const passageKey = ({ entries, section, place, question }: Passage): string =>
   [...entries.map(({ id }) => id), section, question ? (hash(question) >>> 0).toString(36) : place].join('/')
 
 export function passageByKey(key: string, library: Library): Passage | undefined {
   const ids = key.split('/').slice(0, -2)
   const entries = ids.flatMap((id) => library.entry(id) ?? [])
-  return passagesAbout(entries, library).find((passage) => keyOf(passage) === key)
+  return passagesAbout(entries, library).find((passage) => passageKey(passage) === key)
 }
 
 /** The definition and the cure of the likeliest entries are always among them. */
@@ -48,7 +48,7 @@ export function shortlist(queries: readonly string[], lastIds: readonly string[]
   const inTurns = queries
     .flatMap((query) => rankedFor(query, last, library).map((passage, rank) => ({ passage, rank })))
     .sort((a, b) => a.rank - b.rank)
-  return [...new Map(inTurns.map(({ passage }) => [keyOf(passage), passage]))]
+  return [...new Map(inTurns.map(({ passage }) => [passageKey(passage), passage]))]
     .slice(0, MOST_LISTED)
     .map(([key, { entries, question, lead, section, text }]) => ({
       key,

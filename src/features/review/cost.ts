@@ -7,12 +7,12 @@ import { div, mul, sign, toNumber } from '../../math/rational.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { readPeriod } from '../../values/period.ts'
 import { isEstimated } from '../slo/amounts.ts'
-import { type Cost, costsOf, including, type OtherTerms, overAt } from '../slo/cost.ts'
+import { type Cost, incidentCosts, including, type OtherTerms, overAt } from '../slo/cost.ts'
 import { FIRST_REVISION } from '../slo/history.ts'
 import { isoText } from '../slo/incident-time.ts'
-import { isCalendar, periodAt, type SloPeriod, type Standing, targetOf, type Unmeasured } from '../slo/ledger.ts'
-import { standingOf } from '../slo/standing.ts'
-import { hasSeveralServices, type Review, type ReviewedIncident, serviceOf } from './record/review.ts'
+import { isCalendar, periodAt, type SloPeriod, type Standing, targetAsRatio, type Unmeasured } from '../slo/ledger.ts'
+import { loadStandingForPeriod } from '../slo/standing.ts'
+import { affectedService, hasSeveralServices, type Review, type ReviewedIncident } from './record/review.ts'
 
 /** For each SLO and window, the earliest window first. Empty if no target is known. */
 export type Costs = readonly ((Cost | Unmeasured) & OfService)[]
@@ -35,7 +35,7 @@ function sloOfIncident(review: Review, incident: ReviewedIncident | undefined, a
     slo,
     name,
     target: statedTarget = incident?.service ? undefined : subject.target?.toString(),
-  } = serviceOf(review, incident)
+  } = affectedService(review, incident)
   const target = asked ?? statedTarget
   if (slo || target === undefined) return slo
   const unsaved = { workspace: key.workspace, place: key.place, key: '', setBy: '', since: 0, ...FIRST_REVISION }
@@ -81,7 +81,7 @@ export async function costsOfReview(review: Review, context: Context, asked: Ask
     slo,
     incident: inStatedPeriod(incident, review, asked, terms.window),
   }))
-  const costs = await costsOf(placed, context, review.clock, terms)
+  const costs = await incidentCosts(placed, context, review.clock, terms)
   return hasSeveralServices(review) ? costs.map((cost) => ({ ...cost, isOneOfSeveral: true })) : costs
 }
 
@@ -96,7 +96,7 @@ export async function budgetToday(review: Review, context: Context, asked: Asked
       ? clock.now
       : Temporal.Instant.fromEpochMilliseconds(overAt(incidents, clock.now.epochMilliseconds))
   const period = typeof window === 'string' ? periodAt({ window, zone: slo.zone }, at) : window
-  const standing = await standingOf(slo, context, clock, period)
+  const standing = await loadStandingForPeriod(slo, context, clock, period)
   const unlogged = incidents
     .filter(({ number, service }) => number === 0 && !service)
     .map((incident) => inStatedPeriod(incident, review, asked, window))
@@ -145,7 +145,7 @@ function costAnswer(cost: Cost): z.infer<typeof costFields> {
   return {
     name: slo.name,
     incidents: incidents.map(({ number }) => number),
-    target: toNumber(targetOf(target)),
+    target: toNumber(targetAsRatio(target)),
     windowKind: period.kind,
     from: isoText(period.from),
     to: isoText(period.to),

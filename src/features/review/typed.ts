@@ -8,7 +8,7 @@ import { clean } from '../../format/text.ts'
 import { noPlaceFor, readNamedOptions } from '../../typed/named-options.ts'
 import { type Label, labelsIn } from '../../typed/tokenize.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
-import { keyOf, type SloName } from '../../values/slo-names.ts'
+import { nameKey, type SloName } from '../../values/slo-names.ts'
 import { COMMAND_WORDS, LEDGER_READERS, leadingName, loggingOnce, type Readers, whichIncident } from '../slo/typed.ts'
 import { ACTION_FIELDS } from './record/fields.ts'
 import { isPart } from './views/summary.ts'
@@ -64,12 +64,12 @@ const TAKE_TEXT = ['note', 'line', 'write', 'similar', 'policy', 'import']
 function pickForm(line: string, forms: Command['forms'], slos: readonly SloName[]): readonly [string, string] {
   const [, first = '', rest = ''] = /^(\S*)\s*([\s\S]*)$/.exec(line) ?? []
   const word = first.toLowerCase()
-  if (slos.some(({ key }) => key === keyOf(line))) return ['show', line]
+  if (slos.some(({ key }) => key === nameKey(line))) return ['show', line]
   if (Object.hasOwn(COMMAND_WORDS, word)) return [COMMAND_WORDS[word] as string, rest]
   const form = Object.hasOwn(forms, word) ? forms[word] : undefined
   if (!form || !isAskable(form)) return ['show', line]
   const hasOptions = labelsIn(rest).some(({ name }) => Object.hasOwn(form.options, name))
-  const isSlo = slos.some(({ key }) => `${keyOf(line)} `.startsWith(`${key} `))
+  const isSlo = slos.some(({ key }) => `${nameKey(line)} `.startsWith(`${key} `))
   // A form that has no reader in `READERS` can only be typed with named options.
   return hasOptions || (!isSlo && Object.hasOwn(READERS, word)) ? [word, rest] : ['show', line]
 }
@@ -104,7 +104,7 @@ const isNoAction = (text: string): boolean =>
 export function readSloLine(typed: string, forms: Command['forms'], names: readonly string[], clock: Clock): Call {
   const line = clean(typed).trim()
   if (/^help$/i.test(line)) return homeCall('help')
-  const slos = names.map((name) => ({ name, key: keyOf(name) }))
+  const slos = names.map((name) => ({ name, key: nameKey(name) }))
   const [name, values] = pickForm(line, forms, slos)
   const form = forms[name] as Form
   const reader = READERS[name as FormName<'slo'>]

@@ -24,10 +24,17 @@ import { type Period, readPeriod } from '../../values/period.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { valuesIn } from '../../values/values.ts'
 import { buttonsOrMenu, slipText, slosMeant } from './command-context.ts'
-import { incidentLine, tookText, topicOf } from './incident.ts'
+import { incidentLine, threadAboutSlo, tookText } from './incident.ts'
 import { isoText, readIncidentTime, timeText } from './incident-time.ts'
 import { periodAt } from './ledger.ts'
-import { allowedOf, burnsOf, costOf, countsRequests, type MeasuredStatus, spanOf } from './measured.ts'
+import {
+  allowedErrorRate,
+  budgetShareSpent,
+  countsRequests,
+  incidentSpan,
+  type MeasuredStatus,
+  notableBurns,
+} from './measured.ts'
 import {
   countsText,
   coverageText,
@@ -39,7 +46,7 @@ import {
   unloggedGaps,
 } from './measured-text.ts'
 import { period as periodKind, sloName } from './options.ts'
-import { statusOf } from './standing.ts'
+import { loadStatus } from './standing.ts'
 import { logButton } from './status.ts'
 
 export const burnsAnswer = z.strictObject({
@@ -120,19 +127,19 @@ async function loadBurns(slo: SloRow, period: Period | undefined, context: Conte
   const window = asked.to > own.from ? own : periodAt(slo, localOf(asked.to - 1, clock.zone).toInstant())
   // Read two more days on each side, so that a burn which only partly lies in the period is shown whole.
   const wider = period ? { ...period, from: period.from - 2 * DAY_MS, to: period.to + 2 * DAY_MS } : own
-  const read = (each: Period) => statusOf(slo, context, clock, each) as Promise<MeasuredStatus>
+  const read = (each: Period) => loadStatus(slo, context, clock, each) as Promise<MeasuredStatus>
   const [status, during, around] = await Promise.all([read(window), read(asked), read(wider)])
-  const found = burnsOf(status, around.measured.counted)
+  const found = notableBurns(status, around.measured.counted)
     .filter((burn) => overlapOf(burn, asked) > 0)
     .map(
       (burn): Found => ({
         ...burn,
         status,
-        logged: around.incidents.find((each) => !each.planned && overlapOf(spanOf(each, now), burn) > 0),
+        logged: around.incidents.find((each) => !each.planned && overlapOf(incidentSpan(each, now), burn) > 0),
       }),
     )
   const others = during.incidents
-    .filter((each) => !found.some((burn) => overlapOf(spanOf(each, now), burn) > 0))
+    .filter((each) => !found.some((burn) => overlapOf(incidentSpan(each, now), burn) > 0))
     .map((each) => `${incidentLine(each, clock)}. ${impactText(status, each)}`)
   return { during, found, others }
 }
@@ -152,13 +159,15 @@ function burnLine(burn: Found, isOneSlo: boolean): string {
     ? `${plural(Math.round(bad), 'request')} ${failedText(status)}${isInGap ? '' : ` (${percentText(bad / total)})`}`
     : `${tookText(bad * 1000)} of downtime`
   const note = logged ? ` It's #${logged.number}${logged.note && `: ${cut(logged.note, 100)}`}.` : ''
-  return `${isOneSlo ? capitalized(when) : `${status.slo.name}, ${when}`}: ${what}, ${percentText(costOf(status, bad))} of the budget.${note}`
+  return `${isOneSlo ? capitalized(when) : `${status.slo.name}, ${when}`}: ${what}, ${percentText(budgetShareSpent(status, bad))} of the budget.${note}`
 }
 
 function totalsText(status: MeasuredStatus): string {
   const { bad, total } = status.measured
   const rate =
-    bad > 0 ? ` (${percentText(bad / total)}, a burn rate of ${numberText(bad / total / allowedOf(status), 2)})` : ''
+    bad > 0
+      ? ` (${percentText(bad / total)}, a burn rate of ${numberText(bad / total / allowedErrorRate(status), 2)})`
+      : ''
   return ` In all, ${countsRequests(status) ? '' : 'it had '}${countsText(status, bad, total)}${rate}.`
 }
 
@@ -234,7 +243,9 @@ export const burns = form({
     const unknown = meant.filter((slo) => !periods.some((each) => each.slo === slo)).map((slo) => slo.name)
     const sparsest = periods.reduce((a, b) => (b.measured.coveredRatio < a.measured.coveredRatio ? b : a))
     const found = all.flatMap((each) => each.found).sort((a, b) => a.from - b.from)
-    const largest = found.toSorted((a, b) => costOf(b.status, b.bad) - costOf(a.status, a.bad)).slice(0, MOST_SHOWN)
+    const largest = found
+      .toSorted((a, b) => budgetShareSpent(b.status, b.bad) - budgetShareSpent(a.status, a.bad))
+      .slice(0, MOST_SHOWN)
     const shown = found.filter((burn) => largest.includes(burn))
     const lines = [
       ...shown.map((burn) => burnLine(burn, all.length === 1)),
@@ -268,13 +279,13 @@ export const burns = form({
           to: isoText(to),
           badEvents: Math.round(bad),
           totalEvents: Math.round(total),
-          spentRatio: costOf(status, bad),
+          spentRatio: budgetShareSpent(status, bad),
           ...(isInGap && { timeUnknown: true }),
           ...(logged && { incident: logged.number }),
         })),
       },
       thread: {
-        ...topicOf(one, sloCall('burns', { name: one?.name, period: words })),
+        ...threadAboutSlo(one, sloCall('burns', { name: one?.name, period: words })),
         ...burnAsSubject(found, context.thread),
       },
     }

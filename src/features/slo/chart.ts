@@ -10,8 +10,8 @@ import { dateText } from '../../values/day.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { amountText } from './amounts.ts'
 import { clockText } from './incident-time.ts'
-import { type SloStatus, spentIn } from './ledger.ts'
-import { burnsOf, costOf, isMeasured, type MeasuredStatus, spentBefore } from './measured.ts'
+import { type SloStatus, secondsSpent } from './ledger.ts'
+import { budgetShareSpent, isMeasured, type MeasuredStatus, notableBurns, spentBefore } from './measured.ts'
 import { percentText } from './measured-text.ts'
 
 /** A platform that draws charts itself takes 20 points at most. */
@@ -44,7 +44,7 @@ function loggedSteps(status: SloStatus, span: number): Steps {
     open = open.filter(({ endsAt }) => (endsAt ?? now) > start)
     const drop = inUnits(
       status,
-      sub(spentIn([...open, ...own], period, now, traffic), spentIn(open, period, now, traffic)),
+      sub(secondsSpent([...open, ...own], period, now, traffic), secondsSpent(open, period, now, traffic)),
     )
     open.push(...own)
     const value = (steps.at(-1)?.value ?? full) - drop
@@ -64,7 +64,7 @@ const SLOPE_STEPS = 100
 /** The steps for an SLO that Prometheus measures, in percent of the budget. */
 function measuredSteps(status: MeasuredStatus, span: number): Steps {
   const { period, budget, clock } = status
-  const burns = burnsOf(status)
+  const burns = notableBurns(status)
     .toSorted((a, b) => b.bad - a.bad)
     .slice(0, MOST_STEPS)
   return [
@@ -74,7 +74,7 @@ function measuredSteps(status: MeasuredStatus, span: number): Steps {
     })),
     ...burns.map(({ to, bad }) => ({
       time: to + STEP_MS,
-      label: `${dateText(to, clock.zone)} −${percentText(costOf(status, bad)).replace(/^\D+/, '')}`,
+      label: `${dateText(to, clock.zone)} −${percentText(budgetShareSpent(status, bad)).replace(/^\D+/, '')}`,
     })),
   ]
     .sort((a, b) => a.time - b.time)

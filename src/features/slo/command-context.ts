@@ -6,7 +6,7 @@ import { type Block, type Button, buttons } from '../../declarations/reply.ts'
 import { unlessSlow } from '../../store/attempt.ts'
 import type { InPlace, SloRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
-import { findName, keyOf, placeOf, readableBy } from '../../values/slo-names.ts'
+import { findName, nameKey, placeOf, readableBy } from '../../values/slo-names.ts'
 
 /** Platforms wait three seconds for an answer. */
 const STORE_TIMEOUT_MS = 1800
@@ -17,13 +17,13 @@ export const withStore = <T>({ store }: Pick<Context, 'store'>, use: (store: Sto
 
 export const placeKey = (asker: Asker): InPlace => ({ workspace: asker.workspace, place: placeOf(asker) })
 
-export async function slosOf(context: Pick<Context, 'asker' | 'store'>): Promise<readonly SloRow[]> {
+export async function loadSlos(context: Pick<Context, 'asker' | 'store'>): Promise<readonly SloRow[]> {
   const { asker } = context
   return readableBy(asker, await withStore(context, ({ slos }) => slos.list(asker.workspace, placeOf(asker))))
 }
 
 /** The SLOs that were saved in the asker's own channel, including forgotten ones. */
-export const ownSlos = async ({ slos }: Store, asker: Asker): Promise<readonly SloRow[]> =>
+export const loadChannelSlos = async ({ slos }: Store, asker: Asker): Promise<readonly SloRow[]> =>
   (await slos.list(asker.workspace, placeOf(asker))).filter(({ place }) => place === placeOf(asker))
 
 /** A row of buttons, or a menu with the label `menu` if there are more than `most`. */
@@ -50,7 +50,7 @@ export function usualSlos(slos: readonly SloRow[], place: string): readonly SloR
 
 /** The SLO that is named, or all of them. Throws a Refusal if there's none. */
 export async function slosMeant(name: string | undefined, context: Context): Promise<readonly SloRow[]> {
-  const slos = await slosOf(context)
+  const slos = await loadSlos(context)
   return name === undefined && slos.length > 0 ? usualSlos(slos, placeOf(context.asker)) : [chooseSlo(name, slos)]
 }
 
@@ -60,7 +60,7 @@ export const sloMeant = async (name: string | undefined, context: Context): Prom
 
 /** Says which SLO a mistyped name was taken for. */
 export const slipText = (name: string | undefined, slo: SloRow): string =>
-  name === undefined || keyOf(name) === slo.key ? '' : ` I read ${quoted(name)} as ${slo.name}.`
+  name === undefined || nameKey(name) === slo.key ? '' : ` I read ${quoted(name)} as ${slo.name}.`
 
 /** The SLO that a name means; the only one if no name is given. Throws a Refusal that asks which one otherwise. */
 export function chooseSlo(name: string | undefined, slos: readonly SloRow[]): SloRow {
@@ -82,7 +82,7 @@ function namesNear(name: string | undefined, slos: readonly SloRow[]): readonly 
 }
 
 /** Returns the SLO if it belongs to the asker's channel, and throws a Refusal otherwise. */
-export function ownSlo(slo: SloRow, asker: Asker): SloRow {
+export function requireChannelSlo(slo: SloRow, asker: Asker): SloRow {
   if (slo.place === placeOf(asker)) return slo
   throw new Refusal(
     'not-here',

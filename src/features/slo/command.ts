@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { command } from '../../declarations/command.ts'
 import { zoned } from './ask-zone.ts'
 import { burns, burnsAnswer } from './burns.ts'
-import { slosOf } from './command-context.ts'
+import { loadSlos } from './command-context.ts'
 import { connect, disconnect, discover, discoveredAnswer } from './connect.ts'
 import { incidentAnswer } from './edit.ts'
 import { exportAnswer, exported } from './export.ts'
@@ -47,7 +47,7 @@ export const slo = command({
     'read-table': readingTable,
     unimport: undoImport,
   },
-  names: async (context) => (await slosOf(context)).map(({ name }) => name),
+  names: async (context) => (await loadSlos(context)).map(({ name }) => name),
   asked: {},
   examples: ['/slo set checkout 99.9 30d'],
   answer: z.discriminatedUnion('type', [

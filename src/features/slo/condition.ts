@@ -13,8 +13,8 @@ import { DAY_MS } from '../../values/time.ts'
 import { gapText } from './amounts.ts'
 import { incidentWords } from './incident.ts'
 import { prepositionFor } from './incident-time.ts'
-import { lengthOf, type SloStatus, targetOf } from './ledger.ts'
-import { secondsOf, statusLine, statusReply } from './status.ts'
+import { incidentLength, type SloStatus, targetAsRatio } from './ledger.ts'
+import { balanceInSeconds, statusLine, statusReply } from './status.ts'
 
 export interface Condition {
   /** Where the SLO stands without the guessed outages. `status` includes them. */
@@ -32,7 +32,7 @@ function guessText({ guessed, isInstead, status }: Condition, isImagined: boolea
   const listed = guessed.map((each) => {
     const { length, start, details } = incidentWords(each, status.clock)
     // Leave out the day if the outage is only imagined, or if it's longer than a day.
-    const isUndated = !each.clocked && (isImagined || lengthOf(each, 0) > DAY_MS)
+    const isUndated = !each.clocked && (isImagined || incidentLength(each, 0) > DAY_MS)
     if (isUndated || each.endsAt === null) return [length, ...details].join(', ')
     return [`${length} ${prepositionFor(each.startsAt, status.clock)}${start}`, ...details].join(', ')
   })
@@ -42,7 +42,7 @@ function guessText({ guessed, isInstead, status }: Condition, isImagined: boolea
 }
 
 function outcomeText({ known, status }: Condition, wantsUptime: boolean): string {
-  const uptime = wantsUptime ? `, at ${achievedText(status.availability, targetOf(status.target))}` : ''
+  const uptime = wantsUptime ? `, at ${achievedText(status.availability, targetAsRatio(status.target))}` : ''
   if (sign(sub(status.spent, known.spent)) === 0)
     return status.measured ? 'Prometheus has counted it already' : 'that spends nothing more in this window'
   return `${status.met ? 'that leaves' : "you're over budget by"} ${gapText(status)}${uptime}`
@@ -59,7 +59,7 @@ export function conditionalReply(condition: Condition, raw: Raw, context: Contex
   const { subject } = context.thread
   const isImagined = raw.imagined !== undefined
   const { answer } = statusReply(status, context, [])
-  const { spentSeconds, remainingSeconds } = secondsOf(known)
+  const { spentSeconds, remainingSeconds } = balanceInSeconds(known)
   // The review may be corrected before the button is pressed. So the button adds only the guessed outages, and doesn't restate the others.
   const count =
     subject?.review && subject.slo === name && log && !isInstead
@@ -77,7 +77,9 @@ export function conditionalReply(condition: Condition, raw: Raw, context: Contex
         ? [{ label: guessed.length > 1 ? 'Log them' : 'Log it', call: log }]
         : []),
   ]
-  const uptime = raw.uptime ? `${achievedText(known.availability, targetOf(known.target))} ${known.period.text}. ` : ''
+  const uptime = raw.uptime
+    ? `${achievedText(known.availability, targetAsRatio(known.target))} ${known.period.text}. `
+    : ''
   const other = known.target === target ? '' : ` The saved target is still ${target}%.`
   return {
     blocks: [

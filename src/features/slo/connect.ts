@@ -17,14 +17,14 @@ import { prometheusOf, tooSlow } from '../../prometheus/prometheus.ts'
 import { CONNECT_EXAMPLE, readSelector, unwrapped } from '../../prometheus/promql.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
-import { keyOf, LONGEST_NAME } from '../../values/slo-names.ts'
+import { LONGEST_NAME, nameKey } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { buttonsOrMenu, ownSlo, SET_EXAMPLE, slipText, sloMeant } from './command-context.ts'
-import { daysOf, targetOf } from './ledger.ts'
+import { buttonsOrMenu, requireChannelSlo, SET_EXAMPLE, slipText, sloMeant } from './command-context.ts'
+import { targetAsRatio, windowDays } from './ledger.ts'
 import { percentText } from './measured-text.ts'
 import { sloName } from './options.ts'
 import { promiseText, readName, readWindow, savedReply, saveSlo } from './set.ts'
-import { standingOf } from './standing.ts'
+import { loadStandingForPeriod } from './standing.ts'
 import { outlook, statusLine } from './status.ts'
 
 const selector: Kind<string> = {
@@ -66,9 +66,9 @@ async function typedIndicator(given: Selectors): Promise<Indicator> {
 async function discoveredIndicator(from: string, context: Context): Promise<Indicator> {
   const { workspace, now } = context.asker
   const { slos } = await prometheusOf(context, workspace).discover(now.epochMilliseconds)
-  const found = slos.find(({ origin }) => keyOf(clean(origin.name)) === keyOf(from))
+  const found = slos.find(({ origin }) => nameKey(clean(origin.name)) === nameKey(from))
   if (found) return found
-  const near = slos.map(({ origin }) => origin.name).filter((name) => keyOf(name).includes(keyOf(from).slice(0, 4)))
+  const near = slos.map(({ origin }) => origin.name).filter((name) => nameKey(name).includes(nameKey(from).slice(0, 4)))
   throw new Refusal('which', `I found no SLO of Sloth or Pyrra called ${quoted(from)}.`, '/slo discover', near, 'from')
 }
 
@@ -80,12 +80,12 @@ async function tryIndicator(name: string | undefined, from: string | undefined, 
   const { origin } = indicator
   const slo = origin
     ? { name: readName(name ?? shownName(origin.name)), window: readWindow(discoveredTerms(origin).window) }
-    : ownSlo(await sloMeant(name, context), context.asker)
+    : requireChannelSlo(await sloMeant(name, context), context.asker)
   const to = context.asker.now.epochMilliseconds
   return {
     indicator,
     slo,
-    hasSeries: await prometheus.check(indicator, { from: to - daysOf(slo.window) * DAY_MS, to }),
+    hasSeries: await prometheus.check(indicator, { from: to - windowDays(slo.window) * DAY_MS, to }),
   }
 }
 
@@ -123,7 +123,7 @@ export const connect = form({
       context,
     )
     const { row, before } = saved
-    const standing = await standingOf(row, context, await clockOf(context), undefined, FIRST_READ_MS)
+    const standing = await loadStandingForPeriod(row, context, await clockOf(context), undefined, FIRST_READ_MS)
     const isNewPromise = before && promiseText(before) !== promiseText(row)
     const [label] = origin ? [] : labelsOnlyOfTotal(indicator)
     const said = text(
@@ -151,7 +151,7 @@ export const disconnect = form({
   options: { name: optional(sloName, 'Which SLO') },
   example: '/slo disconnect checkout',
   async run({ name }, context) {
-    const slo = ownSlo(await sloMeant(name, context), context.asker)
+    const slo = requireChannelSlo(await sloMeant(name, context), context.asker)
     if (!slo.indicator)
       throw new Refusal('not-connected', `${slo.name} isn't connected, so it already goes by logged incidents.`, '/slo')
     const said = text('Disconnected ', bold(slo.name), `. It goes by logged incidents again.${slipText(name, slo)}`)
@@ -183,7 +183,7 @@ export const discover = form({
     const now = context.asker.now.epochMilliseconds
     const prometheus = prometheusOf(context, context.asker.workspace)
     const { slos, incomplete } = await prometheus.discover(now)
-    const found = slos.filter(({ origin }) => keyOf(origin.name).includes(keyOf(name ?? '')))
+    const found = slos.filter(({ origin }) => nameKey(origin.name).includes(nameKey(name ?? '')))
     const shown = found.slice(0, MOST_SHOWN)
     const lines = await Promise.all(
       shown.map(async ({ origin, kind }) => {
@@ -212,7 +212,7 @@ export const discover = form({
         type: 'slo-discovered',
         slos: found.map(({ origin, kind }) => ({
           name: origin.name,
-          target: toNumber(targetOf(origin.target)),
+          target: toNumber(targetAsRatio(origin.target)),
           windowSeconds: origin.days * 86_400,
           tool: origin.tool,
           hasCounts: kind !== 'ratio',

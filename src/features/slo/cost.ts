@@ -10,19 +10,19 @@ import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import type { Period } from '../../values/period.ts'
 import {
-  endOf,
+  exclusiveEnd,
   isCalendar,
   periodAt,
+  periodTraffic,
   type SloPeriod,
   type SloStatus,
   spending,
   termsUntil,
-  trafficIn,
   type Unmeasured,
 } from './ledger.ts'
 import { isMeasured, measuredAt, withIncidents } from './measured.ts'
-import { allPhasesOf } from './phases.ts'
-import { incidentsIn, standingOf } from './standing.ts'
+import { sortedPhases } from './phases.ts'
+import { loadIncidents, loadStandingForPeriod } from './standing.ts'
 
 /** What some incidents cost in one window of one SLO. `incidents` are only those that were asked about. */
 export interface Cost extends SloPeriod {
@@ -74,13 +74,13 @@ export function windowsTouched(
     slo,
     target: other.target ?? target,
     period,
-    traffic: trafficIn(slo, period, now),
+    traffic: periodTraffic(slo, period, now),
     incidents,
     clock,
   })
   if (typeof other.window === 'object') return [windowOver(other.window, termsUntil(slo, other.window.to, now))]
   const windows: SloPeriod[] = []
-  let [rest, until] = [allPhasesOf(incidents), now]
+  let [rest, until] = [sortedPhases(incidents), now]
   while (rest.length > 0 && windows.length < MOST_WINDOWS) {
     const end = overAt(rest, until)
     const terms = termsUntil(slo, end, now)
@@ -115,11 +115,11 @@ export function including(status: SloStatus, incidents: readonly Incident[], tar
 async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unmeasured> {
   const { slo, target, period, incidents, clock } = of
   const now = clock.now.epochMilliseconds
-  const stored = await standingOf(slo, sources, clock, period)
+  const stored = await loadStandingForPeriod(slo, sources, clock, period)
   if ('problem' in stored) return { ...of, problem: stored.problem }
   const window = including(stored, incidents, target)
-  const inside = allPhasesOf(incidents).filter(
-    (phase) => phase.startsAt < endOf(period) && overAt([phase], now) >= period.from,
+  const inside = sortedPhases(incidents).filter(
+    (phase) => phase.startsAt < exclusiveEnd(period) && overAt([phase], now) >= period.from,
   )
   const startsAt = Math.max(period.from, inside[0]?.startsAt ?? period.from)
   const endsAt = Math.max(startsAt, Math.min(period.to, overAt(inside, now)))
@@ -146,7 +146,7 @@ async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unm
   // A rolling window moves while the incidents last, so the balance at their start includes older incidents that have left it since.
   const moved = period.kind === 'rolling' ? period.to - startsAt : 0
   const atStart = { ...period, from: period.from - moved, to: period.to - moved }
-  const older = moved > 0 ? await incidentsIn(slo, { ...atStart, to: period.from }, sources) : []
+  const older = moved > 0 ? await loadIncidents(slo, { ...atStart, to: period.from }, sources) : []
   const gone = older.filter(({ number }) => !all.some((each) => each.number === number))
   const hasBegunBy = (at: Ms, index: number) => (each: Incident, nth: number) => each.startsAt < at || nth < index
   return {
@@ -167,7 +167,7 @@ async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unm
  * one SLO count together, and nothing is added up across SLOs. If Prometheus has no numbers for a window, that window's
  * entry gives the reason instead.
  */
-export async function costsOf(
+export async function incidentCosts(
   incidents: readonly { readonly slo: SloRow; readonly incident: Incident }[],
   sources: Sources,
   clock: Clock,

@@ -33,10 +33,10 @@ const cell = (text: string): string => {
 export const unguarded = (text: string): string =>
   text.startsWith("'") && FORMULA.test(text.slice(1)) ? text.slice(1) : text
 
-export const csvOf = (rows: readonly (readonly string[])[]): string =>
+export const rowsToCsv = (rows: readonly (readonly string[])[]): string =>
   rows.map((row) => row.map(cell).join(',')).join('\n')
 
 export function writeCsv(rows: readonly Cells[]): string {
   const names = COLUMNS.filter((name) => !ONLY_IF_USED.includes(name) || rows.some((row) => row[name]))
-  return csvOf([names, ...rows.map((row) => names.map((name) => row[name] ?? ''))])
+  return rowsToCsv([names, ...rows.map((row) => names.map((name) => row[name] ?? ''))])
 }

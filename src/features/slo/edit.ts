@@ -15,15 +15,15 @@ import { clockOf } from '../../values/asker-zone.ts'
 import { readPeriod } from '../../values/period.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
-import { slipText, slosMeant, slosOf, withStore } from './command-context.ts'
-import { fieldsOf, incidentFields, incidentText, topicOf } from './incident.ts'
-import { endOf, type Standing } from './ledger.ts'
+import { loadSlos, slipText, slosMeant, withStore } from './command-context.ts'
+import { incidentFields, incidentText, incidentToJson, threadAboutSlo } from './incident.ts'
+import { exclusiveEnd, type Standing } from './ledger.ts'
 import { impactText } from './measured-text.ts'
 import { incidentNumber, sloName } from './options.ts'
-import { allPhasesOf, phasesOf } from './phases.ts'
+import { sortedPhases, splitIntoPhases } from './phases.ts'
 import { promiseText } from './set.ts'
-import { standingOf } from './standing.ts'
-import { leftText, secondsAnswer, secondsOf } from './status.ts'
+import { loadStandingForPeriod } from './standing.ts'
+import { balanceInSeconds, leftText, secondsAnswer } from './status.ts'
 
 export const LONGEST_NOTE = 300
 
@@ -81,10 +81,10 @@ function overlapText(wanted: number, subject: string, { incidents, traffic, cloc
   const counted = timed.find(({ number }) => number === wanted)
   if (!counted) return ''
   const overlaps = (other: Incident): boolean =>
-    phasesOf(counted).some(
+    splitIntoPhases(counted).some(
       ({ startsAt, endsAt }) => startsAt < (other.endsAt ?? now) && other.startsAt < (endsAt ?? now),
     )
-  const other = allPhasesOf(timed).find((each) => each.number !== counted.number && overlaps(each))
+  const other = sortedPhases(timed).find((each) => each.number !== counted.number && overlaps(each))
   if (!other) return ''
   const addsUp = traffic && (counted.failed ?? other.failed)
   return `${subject} overlaps #${other.number}, ${addsUp ? 'and their failed events add up' : 'so that time counts once'}.`
@@ -122,7 +122,7 @@ export async function ledgerChange(
 ): Promise<LedgerChange> {
   const { revision, removed, ...incident } = all.at(-1) as Logged
   const clock = more.clock ?? (await clockOf(context))
-  const status = await standingOf(slo, context, clock, undefined, BUDGET_WAIT_MS)
+  const status = await loadStandingForPeriod(slo, context, clock, undefined, BUDGET_WAIT_MS)
   const measured = 'problem' in status ? status.problem : removed ? '' : impactText(status, incident)
   const undoable = all.filter((each) => each.revision !== undefined)
   // Each channel numbers its own incidents.
@@ -146,12 +146,12 @@ export async function ledgerChange(
     blocks: buttons([undo && context.button('Undo', undo), working]),
     answer: {
       type: 'incident',
-      ...fieldsOf(incident, slo.name, clock.now.epochMilliseconds),
+      ...incidentToJson(incident, slo.name, clock.now.epochMilliseconds),
       logged: removed ? 'removed' : revision === 1 ? 'new' : 'changed',
-      budget: secondsOf(status),
+      budget: balanceInSeconds(status),
     },
     thread: {
-      ...topicOf(
+      ...threadAboutSlo(
         slo,
         sloCall(state, { incident: String(incident.number), name: slo.name }),
         removed ? undefined : incident,
@@ -204,7 +204,7 @@ export async function findIncident(
   // In a thread about another channel's SLO, "#3" means that channel's incident 3.
   const reviewed = name === undefined && context.thread.subject?.slo
   const guest =
-    reviewed && (await slosOf(context)).find((slo) => slo.name === reviewed && slo.place !== placeOf(context.asker))
+    reviewed && (await loadSlos(context)).find((slo) => slo.name === reviewed && slo.place !== placeOf(context.asker))
   const meant = guest ? [guest] : await slosMeant(name, context)
   const { workspace, place } = meant[0] as SloRow
   const slos = meant.filter((slo) => slo.place === place)
@@ -215,7 +215,7 @@ export async function findIncident(
     throw new Refusal('no-incident', `Which incident is ${quoted(which)}? Say “last” or its number.`, '/slo incidents')
   const period = isDated ? await readPeriod(which, context, (await clockOf(context)).zone) : undefined
   const rows = await withStore(context, async (store) => {
-    if (period) return store.slos.incidents(workspace, place, undefined, period.from, endOf(period))
+    if (period) return store.slos.incidents(workspace, place, undefined, period.from, exclusiveEnd(period))
     const row = await (number === undefined
       ? store.slos.lastLogged(workspace, place, keys)
       : store.slos.incident(workspace, place, Number(number)))

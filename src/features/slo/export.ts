@@ -18,14 +18,14 @@ import { errorRatioQuery, type Indicator, inBothSpellings } from '../../promethe
 import { DETAILS, detailsOf, type SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { printPhases } from '../../values/outage/phases.ts'
-import { keyOf } from '../../values/slo-names.ts'
+import { nameKey } from '../../values/slo-names.ts'
 import { lengthText } from '../../values/time.ts'
 import { TRAFFIC_ANNOTATION } from '../../values/traffic.ts'
 import { chooseSlo, slosMeant, withStore } from './command-context.ts'
 import { type Cells, writeCsv } from './csv.ts'
-import { isoText, outagesOf } from './incident-time.ts'
-import { daysOf, isCalendar, lengthOf, meanShareOf, targetOf } from './ledger.ts'
-import { indicatorOf } from './measured.ts'
+import { incidentToOutages, isoText } from './incident-time.ts'
+import { incidentLength, isCalendar, meanShare, targetAsRatio, windowDays } from './ledger.ts'
+import { parseIndicator } from './measured.ts'
 import { fileFormat, incidentNumber, query, sloName, yesOrNo } from './options.ts'
 
 export const exportAnswer = z.strictObject({
@@ -37,7 +37,7 @@ export const exportAnswer = z.strictObject({
 
 /** Names in OpenSLO are small letters, digits and "-". */
 const slug = (name: string): string =>
-  keyOf(name)
+  nameKey(name)
     .replace(/[^a-z0-9]+/g, '-')
     .slice(0, 54)
     .replace(/^-+|-+$/g, '') || 'slo'
@@ -64,7 +64,7 @@ async function openSlo(slos: readonly SloRow[]): Promise<string> {
   const ids = slos.map(({ name }) => slug(name)).map((id, at, all) => (all.indexOf(id) === at ? id : `${id}-${at + 1}`))
   const documents = slos.map((slo, at) => {
     const { name, target, window, zone, traffic } = slo
-    const indicator = indicatorOf(slo)
+    const indicator = parseIndicator(slo)
     const weighsTime = indicator ? indicator.total === undefined : !traffic
     const sli = `${ids[at]}-sli`
     return stringify(
@@ -90,13 +90,13 @@ async function openSlo(slos: readonly SloRow[]): Promise<string> {
                   // slash.
                   calendar: { startTime: '2024-01-01 00:00:00', timeZone: zone === 'UTC' ? 'Etc/UTC' : zone },
                 }
-              : { duration: `${daysOf(window)}d`, isRolling: true },
+              : { duration: `${windowDays(window)}d`, isRolling: true },
           ],
           budgetingMethod: weighsTime ? 'RatioTimeslices' : 'Occurrences',
           objectives: [
             {
               displayName: `${target}%`,
-              target: toNumber(targetOf(target)),
+              target: toNumber(targetAsRatio(target)),
               ...(weighsTime && { timeSliceWindow: '1m' }),
             },
           ],
@@ -105,7 +105,7 @@ async function openSlo(slos: readonly SloRow[]): Promise<string> {
       { lineWidth: 0 },
     )
   })
-  const note = slos.every(indicatorOf) ? '' : '# indicatorRef is a placeholder: define an SLI of that name.\n'
+  const note = slos.every(parseIndicator) ? '' : '# indicatorRef is a placeholder: define an SLI of that name.\n'
   return `${note}${documents.join('---\n')}`
 }
 
@@ -114,13 +114,13 @@ const csvCells = (row: Incident, name: string, clock: Clock, named: (text: strin
   // An incident without a time of day gets " day" in place of the zone, which tells the import that only its date counts.
   from: row.clocked === 1 ? isoText(row.startsAt) : isoText(row.startsAt).replace('Z', ' day'),
   to: row.clocked === 1 && row.endsAt !== null ? isoText(row.endsAt) : '',
-  seconds: row.endsAt === null ? '' : String(lengthOf(row, row.endsAt) / 1000),
-  share: toPrecision(meanShareOf(row, clock.now.epochMilliseconds), 12),
+  seconds: row.endsAt === null ? '' : String(incidentLength(row, row.endsAt) / 1000),
+  share: toPrecision(meanShare(row, clock.now.epochMilliseconds), 12),
   planned: row.planned === 1 ? 'yes' : 'no',
   note: row.note,
   ...(row.shareOf === 'requests' && { share_of: row.shareOf }),
   ...(row.outage && { part_of: `o${crc32(row.outage).toString(36)}` }),
-  phases: row.phases ? printPhases(outagesOf(row, clock)) : '',
+  phases: row.phases ? printPhases(incidentToOutages(row, clock)) : '',
   ...Object.fromEntries(DETAILS.map((detail) => [detail, named(row[detail] ?? '').replace(/^@/, '')])),
 })
 
@@ -130,7 +130,7 @@ async function makeErrorRatioQuery(
   given: string | undefined,
   isMeant: boolean,
 ): Promise<(range: string) => string> {
-  const indicator = indicatorOf(slo)
+  const indicator = parseIndicator(slo)
   if (indicator && given === undefined) return (range) => errorRatioQuery(indicator, range)
   const example = `/slo export prometheus ${slo.name} sum(rate(http_requests_total{code=~"5.."}[5m])) / sum(rate(http_requests_total[5m]))`
   const { over, doubt } = await readAlertQuery(given ?? '', example)
@@ -148,8 +148,8 @@ async function prometheusRules(
   errors: (range: string) => string,
 ): Promise<{ rules: string; note: string }> {
   const { stringify } = await import('yaml')
-  const target = targetOf(slo.target)
-  const window = ratio(daysOf(slo.window) * 86_400)
+  const target = targetAsRatio(slo.target)
+  const window = ratio(windowDays(slo.window) * 86_400)
   const span = (seconds: number): string => lengthText(Math.round(seconds))
   const policy = alertPolicy({ target, window })
   const rules = policy
@@ -253,7 +253,9 @@ export const exported = form({
       blocks: [
         text(
           'Your SLOs as OpenSLO v1.',
-          slos.every(indicatorOf) ? '' : " The indicator is a placeholder for any that isn't connected to Prometheus.",
+          slos.every(parseIndicator)
+            ? ''
+            : " The indicator is a placeholder for any that isn't connected to Prometheus.",
         ),
         { kind: 'file', name: 'slos.yaml', text: yaml },
         ...(rows.length > 0 ? csv : []),

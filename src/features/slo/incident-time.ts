@@ -14,12 +14,12 @@ import { badWhen } from '../../values/outage/report.ts'
 import { fractionOf } from '../../values/outage/share.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { DAY_MS, lengthText, localOf } from '../../values/time.ts'
-import { phasesBetween, phasesOf, retimed, withPhases } from './phases.ts'
+import { phasesBetween, retimed, splitIntoPhases, withPhases } from './phases.ts'
 
 type IncidentTime = Pick<IncidentRow, 'startsAt' | 'endsAt' | 'clocked'>
 
 /** Converts an outage to an incident. It isn't logged, so its number is 0. */
-export function incidentOf(
+export function outageToIncident(
   { seconds, percent = 100, of, from, day, running, planned, ...details }: Outage,
   clock: Clock,
 ): Incident {
@@ -41,7 +41,10 @@ export function incidentOf(
 }
 
 /** Converts an incident with one phase to an outage. */
-export function outageOf({ startsAt, endsAt, clocked, share, shareOf, planned }: Incident, clock: Clock): Outage {
+export function incidentToOutage(
+  { startsAt, endsAt, clocked, share, shareOf, planned }: Incident,
+  clock: Clock,
+): Outage {
   const [part = 1, whole = 1] = share.split('/').map(Number)
   return {
     seconds: ((endsAt ?? clock.now.epochMilliseconds) - startsAt) / 1000,
@@ -59,16 +62,17 @@ export type ToldIncident = Incident & { readonly told: readonly Outage[] }
 /** Groups outages into incidents, each with its outages in `told`. Phases that no longer fit together become separate incidents. */
 export const incidentsOfOutages = (outages: readonly Outage[], clock: Clock): readonly ToldIncident[] =>
   groupedByIncident(outages).flatMap((told) => {
-    const phases = told.map((outage): ToldIncident => ({ ...incidentOf(outage, clock), told: [outage] }))
+    const phases = told.map((outage): ToldIncident => ({ ...outageToIncident(outage, clock), told: [outage] }))
     return (
-      (phases.length > 1 && unlessRefused(() => withPhases({ ...incidentOf(told[0], clock), told }, phases))) || phases
+      (phases.length > 1 && unlessRefused(() => withPhases({ ...outageToIncident(told[0], clock), told }, phases))) ||
+      phases
     )
   })
 
 /** Converts an incident to one outage for each phase, which is how a thread stores an incident that isn't logged. */
-export function outagesOf(incident: Incident, clock: Clock): readonly Outage[] {
-  return phasesOf(incident).map((phase, at) => ({
-    ...outageOf(phase, clock),
+export function incidentToOutages(incident: Incident, clock: Clock): readonly Outage[] {
+  return splitIntoPhases(incident).map((phase, at) => ({
+    ...incidentToOutage(phase, clock),
     ...(at === 0 ? detailsOf(incident) : { continues: true }),
   }))
 }
@@ -76,7 +80,10 @@ export function outagesOf(incident: Incident, clock: Clock): readonly Outage[] {
 /** The incident after a change. Throws a Refusal for a time that can't be read. The caller has to check that it still ends after it starts. */
 export function changed<T extends Incident>(before: T, change: Change, clock: Clock): T {
   if (before.phases) return withChangedPhases(before, change, clock)
-  const { number, slo, note, ...values } = incidentOf(applyChange(outageOf(before, clock), change, clock), clock)
+  const { number, slo, note, ...values } = outageToIncident(
+    applyChange(incidentToOutage(before, clock), change, clock),
+    clock,
+  )
   return { ...before, ...values, ...(change.percent === undefined && { share: before.share }) }
 }
 
@@ -88,7 +95,9 @@ function withChangedPhases<T extends Incident>(before: T, change: Change, clock:
   if (change.seconds !== undefined) throw badWhen('It has several phases. Tell me when it started or ended instead.')
   const { startsAt, endsAt, planned, share, shareOf } = changed({ ...before, phases: null }, change, clock)
   const { factor = 1 } = change
-  const own = phasesOf(before).map((phase) => (change.percent === undefined ? phase : { ...phase, share, shareOf }))
+  const own = splitIntoPhases(before).map((phase) =>
+    change.percent === undefined ? phase : { ...phase, share, shareOf },
+  )
   const by = startsAt - before.startsAt
   const movesWhole = endsAt === null ? !change.start && !change.startBy : endsAt - by === before.endsAt
   if (movesWhole || factor !== 1)
@@ -109,7 +118,7 @@ function withChangedPhases<T extends Incident>(before: T, change: Change, clock:
  * running incident.
  */
 export const readIncidentTime = (words: string, clock: Clock): IncidentTime =>
-  incidentOf(readOutages(words, clock)[0] as Outage, clock)
+  outageToIncident(readOutages(words, clock)[0] as Outage, clock)
 
 /** A length without a time of day is placed at noon, which is the same day for colleagues in most other zones. */
 export function onDay(day: Temporal.PlainDate, length: Ms, clock: Clock): IncidentTime {

@@ -10,8 +10,8 @@ import { DETAILS, type Detail, detailsOf, type Ms, type SloRow } from '../../sto
 import type { Incident } from '../../store/slos.ts'
 import type { Period } from '../../values/period.ts'
 import { dayText, isoText, timeText } from './incident-time.ts'
-import { leavesAt, lengthOf, meanShareOf, trafficIn, weightOf, windowOf } from './ledger.ts'
-import { phasesOf, shareOf } from './phases.ts'
+import { incidentLength, leavesAt, meanShare, periodTraffic, spentAlone, windowAsTyped } from './ledger.ts'
+import { shareAsRatio, splitIntoPhases } from './phases.ts'
 
 /** The JSON answer lists only this many of the latest incidents. Its totals still cover all of them. */
 export const MOST_LISTED = 200
@@ -39,7 +39,7 @@ export const incidentFields = z.strictObject({
 })
 export const listedAnswer = incidentFields.extend({ spentSeconds: z.number(), leaves: z.string().optional() })
 
-export function fieldsOf(incident: Incident, name: string, now: Ms): z.infer<typeof incidentFields> {
+export function incidentToJson(incident: Incident, name: string, now: Ms): z.infer<typeof incidentFields> {
   const { number, startsAt, endsAt, clocked, planned, note } = incident
   const { failed, ...details } = detailsOf(incident)
   return {
@@ -47,16 +47,16 @@ export function fieldsOf(incident: Incident, name: string, now: Ms): z.infer<typ
     name,
     ...(clocked === 1 && { from: isoText(startsAt) }),
     ...(clocked === 1 && endsAt !== null && { to: isoText(endsAt) }),
-    seconds: lengthOf(incident, now) / 1000,
-    share: toNumber(meanShareOf(incident, now)),
+    seconds: incidentLength(incident, now) / 1000,
+    share: toNumber(meanShare(incident, now)),
     ...(planned === 1 && { planned: true }),
     ...(endsAt === null && { running: true }),
     note,
     ...(clocked === 1 && {
-      phases: phasesOf(incident).map((phase) => ({
+      phases: splitIntoPhases(incident).map((phase) => ({
         from: isoText(phase.startsAt),
         ...(phase.endsAt !== null && { to: isoText(phase.endsAt) }),
-        share: toNumber(shareOf(phase)),
+        share: toNumber(shareAsRatio(phase)),
       })),
     }),
     ...details,
@@ -65,7 +65,7 @@ export function fieldsOf(incident: Incident, name: string, now: Ms): z.infer<typ
 }
 
 /** An incident's JSON fields, with what it spent in `period` and when it leaves `window`. */
-export function listedOf(
+export function incidentWithCostToJson(
   incident: Incident,
   slo: SloRow,
   period: Period,
@@ -74,8 +74,8 @@ export function listedOf(
 ): z.infer<typeof listedAnswer> {
   const leaves = leavesAt(incident, window)
   return {
-    ...fieldsOf(incident, slo.name, now),
-    spentSeconds: toNumber(weightOf(incident, period, now, trafficIn(slo, period, now))),
+    ...incidentToJson(incident, slo.name, now),
+    spentSeconds: toNumber(spentAlone(incident, period, now, periodTraffic(slo, period, now))),
     ...(leaves !== undefined && { leaves: isoText(leaves) }),
   }
 }
@@ -89,17 +89,18 @@ const MOST_SHARES = 4
  * requests" or "of users" if somebody said which.
  */
 export function extentText(incident: Incident): string {
-  const shares = phasesOf(incident).map((phase) => shareText(shareOf(phase)))
+  const shares = splitIntoPhases(incident).map((phase) => shareText(shareAsRatio(phase)))
   const changes = shares.filter((share, at) => share !== shares[at - 1])
   const [unit, ...others] = new Set(
-    phasesOf(incident).flatMap((phase) => (phase.share === '1/1' ? [] : phase.shareOf || '')),
+    splitIntoPhases(incident).flatMap((phase) => (phase.share === '1/1' ? [] : phase.shareOf || '')),
   )
-  const said = changes.length > MOST_SHARES ? `up to ${shareText(shareOf(incident))}` : changes.join(', then ')
+  const said = changes.length > MOST_SHARES ? `up to ${shareText(shareAsRatio(incident))}` : changes.join(', then ')
   return `${said} ${unit && others.length === 0 ? `of ${unit}` : 'affected'}`
 }
 
 /** Whether everybody was affected in every phase of the incident. */
-export const isFullOutage = (incident: Incident): boolean => phasesOf(incident).every(({ share }) => share === '1/1')
+export const isFullOutage = (incident: Incident): boolean =>
+  splitIntoPhases(incident).every(({ share }) => share === '1/1')
 
 /** Words a count of failed events, as in "171,400 failed events". */
 export const failedEventsText = (failed: string): string => plural(Number(failed), 'failed event')
@@ -115,7 +116,7 @@ export function incidentWords(incident: Incident, clock: Clock): { length: strin
     planned ? 'planned' : '',
   ].filter(Boolean)
   if (endsAt === null) return { length: `down since ${start}${inPhases}`, start: '', details }
-  return { length: `${tookText(lengthOf(incident, endsAt))}${inPhases}`, start, details }
+  return { length: `${tookText(incidentLength(incident, endsAt))}${inPhases}`, start, details }
 }
 
 /** Describes an incident, as in "47 minutes, yesterday 14:02, 30% of users". */
@@ -131,10 +132,14 @@ export function incidentLine(incident: Incident, clock: Clock, name?: string): s
 }
 
 /** The thread's state for follow-up questions about this SLO. `last` is the incident that "would that have paged us?" refers to. */
-export function topicOf(slo: Pick<SloRow, 'target' | 'window'> | undefined, about: Call, last?: Incident): Thread {
-  const outages = (last?.endsAt ? phasesOf(last) : []).map((phase) => ({
-    seconds: lengthOf(phase, 0) / 1000,
-    ...(phase.share !== '1/1' && { percent: Number((toNumber(shareOf(phase)) * 100).toPrecision(12)) }),
+export function threadAboutSlo(
+  slo: Pick<SloRow, 'target' | 'window'> | undefined,
+  about: Call,
+  last?: Incident,
+): Thread {
+  const outages = (last?.endsAt ? splitIntoPhases(last) : []).map((phase) => ({
+    seconds: incidentLength(phase, 0) / 1000,
+    ...(phase.share !== '1/1' && { percent: Number((toNumber(shareAsRatio(phase)) * 100).toPrecision(12)) }),
   }))
   return {
     about,
@@ -144,7 +149,7 @@ export function topicOf(slo: Pick<SloRow, 'target' | 'window'> | undefined, abou
       wanted: 'budget',
       isSaved: true,
       facts: {
-        ...(slo && { target: Number(slo.target), window: windowOf(slo) }),
+        ...(slo && { target: Number(slo.target), window: windowAsTyped(slo) }),
         ...(outages.length > 0 && { outages }),
       },
     },

@@ -19,7 +19,7 @@ import { todayOf } from '../../values/day.ts'
 import type { Period } from '../../values/period.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { eventsPerSecond } from '../../values/traffic.ts'
-import { allPhasesOf, phasesOf, shareOf } from './phases.ts'
+import { shareAsRatio, sortedPhases, splitIntoPhases } from './phases.ts'
 
 /** What an SLO promised at a time. */
 interface Terms {
@@ -55,7 +55,7 @@ export const termsUntil = (slo: SloRow, end: Ms, now: Ms): Terms => (end < now ?
  * Returns the events a second in a period, if the SLO counts events and isn't connected. A traffic figure that was
  * corrected right away never applies, and the first figure also applies to the time before it was given.
  */
-export function trafficIn(slo: SloRow, { from, to, kind }: Period, now: Ms): Ratio | undefined {
+export function periodTraffic(slo: SloRow, { from, to, kind }: Period, now: Ms): Ratio | undefined {
   if (!slo.traffic || slo.indicator) return undefined
   const told = to < now ? termsHistory(slo).filter(({ traffic }) => traffic) : []
   const lasting = told.filter(({ since }, at) => (told[at + 1]?.since ?? Number.POSITIVE_INFINITY) - since >= SLIP_MS)
@@ -66,10 +66,11 @@ export function trafficIn(slo: SloRow, { from, to, kind }: Period, now: Ms): Rat
 export const isCalendar = (window: string): boolean => /^(?:week|month|quarter|year)$/.test(window)
 
 /** The window as a period is typed: "30d", "this month". */
-export const windowOf = ({ window }: Pick<Terms, 'window'>): string => (isCalendar(window) ? `this ${window}` : window)
+export const windowAsTyped = ({ window }: Pick<Terms, 'window'>): string =>
+  isCalendar(window) ? `this ${window}` : window
 
 /** Returns the days in a window such as "30d". A calendar window gets its usual length. */
-export const daysOf = (window: string): number =>
+export const windowDays = (window: string): number =>
   ({ week: 7, month: 30, quarter: 90, year: 365 })[window] ?? Number.parseInt(window, 10)
 
 /** The window of an SLO at a moment. */
@@ -79,61 +80,64 @@ export function periodAt({ window, zone }: Pick<Terms, 'window' | 'zone'>, now: 
     : undefined
   if (calendar) return { from: calendar.from, to: calendar.to, kind: 'calendar', text: `in ${calendar.name}` }
   const to = now.epochMilliseconds
-  const days = daysOf(window)
+  const days = windowDays(window)
   return { from: to - days * DAY_MS, to, kind: 'rolling', text: `over ${days} ${days === 1 ? 'day' : 'days'}` }
 }
 
 /** Converts a target in percent to a ratio, such as '99.9' to 0.999. */
-export const targetOf = (percent: string): Ratio => div(decimal(percent), ratio(100))
+export const targetAsRatio = (percent: string): Ratio => div(decimal(percent), ratio(100))
 
 /** The time from an incident's first start to its last end, or to now if it's still running. */
 export const timeToRecover = ({ startsAt, endsAt }: Phase, now: Ms): Ms => Math.max(0, (endsAt ?? now) - startsAt)
 
 /** How long an incident took, or has taken so far, without the gaps between its phases. */
-export const lengthOf = (incident: Incident, now: Ms): Ms =>
+export const incidentLength = (incident: Incident, now: Ms): Ms =>
   incident.phases?.reduce((total, phase) => total + timeToRecover(phase, now), 0) ?? timeToRecover(incident, now)
 
 /**
  * The mean share of an incident's phases, weighted by their lengths, so that length times share is what the incident
  * spent.
  */
-export function meanShareOf(incident: Incident, now: Ms): Ratio {
-  const length = lengthOf(incident, now)
-  if (!incident.phases || length === 0) return shareOf(incident)
-  return sum(incident.phases.map((phase) => mul(shareOf(phase), ratio(timeToRecover(phase, now), length))))
+export function meanShare(incident: Incident, now: Ms): Ratio {
+  const length = incidentLength(incident, now)
+  if (!incident.phases || length === 0) return shareAsRatio(incident)
+  return sum(incident.phases.map((phase) => mul(shareAsRatio(phase), ratio(timeToRecover(phase, now), length))))
 }
 
 /** A rolling period includes its last instant, so that what is logged right now is in it. */
-export const endOf = ({ to, kind }: Period): Ms => (kind === 'rolling' ? to + 1 : to)
+export const exclusiveEnd = ({ to, kind }: Period): Ms => (kind === 'rolling' ? to + 1 : to)
 
 /** How much of a phase lies in a period. One without a time of day is in it whole, or not at all. */
 function timeInPeriod(incident: Incident, period: Period, now: Ms): Ms {
   const { startsAt, endsAt, clocked } = incident
-  if (!clocked) return startsAt >= period.from && startsAt < endOf(period) ? lengthOf(incident, now) : 0
+  if (!clocked) return startsAt >= period.from && startsAt < exclusiveEnd(period) ? incidentLength(incident, now) : 0
   return Math.max(0, Math.min(endsAt ?? now, period.to) - Math.max(startsAt, period.from))
 }
 
 /** The events that an incident is known to have failed in a period. A count is spread evenly over its time. */
 function failedInPeriod(incident: Incident, period: Period, now: Ms): Ratio {
-  const [failed, length] = [BigInt(incident.failed ?? 0), lengthOf(incident, now)]
-  if (length === 0) return incident.startsAt >= period.from && incident.startsAt < endOf(period) ? ratio(failed) : ZERO
-  const inside = phasesOf(incident).reduce((total, phase) => total + timeInPeriod(phase, period, now), 0)
+  const [failed, length] = [BigInt(incident.failed ?? 0), incidentLength(incident, now)]
+  if (length === 0)
+    return incident.startsAt >= period.from && incident.startsAt < exclusiveEnd(period) ? ratio(failed) : ZERO
+  const inside = splitIntoPhases(incident).reduce((total, phase) => total + timeInPeriod(phase, period, now), 0)
   return ratio(failed * BigInt(inside), length)
 }
 
 /** The seconds that one incident would take of the budget if it overlapped no other. `traffic` is in events a second. */
-export function weightOf(incident: Incident, period: Period, now: Ms, traffic?: Ratio): Ratio {
+export function spentAlone(incident: Incident, period: Period, now: Ms, traffic?: Ratio): Ratio {
   if (incident.planned) return ZERO
   if (traffic && incident.failed) return div(failedInPeriod(incident, period, now), traffic)
-  return sum(phasesOf(incident).map((phase) => mul(ratio(timeInPeriod(phase, period, now), 1000), shareOf(phase))))
+  return sum(
+    splitIntoPhases(incident).map((phase) => mul(ratio(timeInPeriod(phase, period, now), 1000), shareAsRatio(phase))),
+  )
 }
 
 /** How long anything was down in a period. The incidents are in the order of their starts. */
-export const downtimeIn = (incidents: readonly Incident[], period: Period, now: Ms): Ms =>
-  timeDown(allPhasesOf(incidents), () => true, period, now)
+export const periodDowntime = (incidents: readonly Incident[], period: Period, now: Ms): Ms =>
+  timeDown(sortedPhases(incidents), () => true, period, now)
 
 /**
- * Like `downtimeIn`, but only for the phases whose index passes `counts`. This runs once for each distinct share, so it
+ * Like `periodDowntime`, but only for the phases whose index passes `counts`. This runs once for each distinct share, so it
  * filters by index rather than copying the phases.
  */
 function timeDown(phases: readonly Incident[], counts: (at: number) => boolean, period: Period, now: Ms): Ms {
@@ -156,8 +160,11 @@ function timeDown(phases: readonly Incident[], counts: (at: number) => boolean, 
  * whereas `mergeOutages` needs several for each incident.
  */
 function spentByTime(incidents: readonly Incident[], period: Period, now: Ms): Ratio {
-  const phases = allPhasesOf(incidents)
-  const parsed = [...new Set(phases.map(({ share }) => share))].map((share) => ({ share, size: shareOf({ share }) }))
+  const phases = sortedPhases(incidents)
+  const parsed = [...new Set(phases.map(({ share }) => share))].map((share) => ({
+    share,
+    size: shareAsRatio({ share }),
+  }))
   const shares = parsed.sort((a, b) => compare(b.size, a.size))
   const rankOf = new Map(shares.map(({ share }, rank) => [share, rank]))
   const ranks = phases.map(({ share }) => rankOf.get(share) ?? 0)
@@ -169,7 +176,7 @@ function spentByTime(incidents: readonly Incident[], period: Period, now: Ms): R
  * Returns the seconds of budget that incidents spent. If `traffic` (in events a second) is given, an incident with a
  * count of failed events is charged by that count rather than by its time.
  */
-export function spentIn(incidents: readonly Incident[], period: Period, now: Ms, traffic?: Ratio): Ratio {
+export function secondsSpent(incidents: readonly Incident[], period: Period, now: Ms, traffic?: Ratio): Ratio {
   if (!traffic) return spentByTime(incidents, period, now)
   const { counted = [], estimated = [] } = Object.groupBy(incidents, ({ failed }) => (failed ? 'counted' : 'estimated'))
   const failed = sum(counted.filter(({ planned }) => !planned).map((each) => failedInPeriod(each, period, now)))
@@ -242,8 +249,8 @@ export type Standing = SloStatus | Unmeasured
  * Works out the balance of a budget.
  * @param target in percent, such as '99.9'. `whole` is the window and `spent` the downtime, both in seconds.
  */
-export function balanceOf(target: string, whole: Ratio, spent: Ratio): Spending {
-  const budget = budgetOf(targetOf(target), whole)
+export function budgetBalance(target: string, whole: Ratio, spent: Ratio): Spending {
+  const budget = budgetOf(targetAsRatio(target), whole)
   const left = sub(budget, spent)
   return { budget, spent, left, availability: sub(ONE, div(spent, whole)), met: sign(left) >= 0 }
 }
@@ -254,5 +261,5 @@ export function balanceOf(target: string, whole: Ratio, spent: Ratio): Spending 
 export function spending({ target, period, traffic, incidents, clock }: SloPeriod, until?: Ms): Spending {
   const counted: Period = until === undefined ? period : { ...period, to: until, kind: 'rolling' }
   const whole = ratio(Math.max(1, period.to - period.from), 1000)
-  return balanceOf(target, whole, spentIn(incidents, counted, clock.now.epochMilliseconds, traffic))
+  return budgetBalance(target, whole, secondsSpent(incidents, counted, clock.now.epochMilliseconds, traffic))
 }

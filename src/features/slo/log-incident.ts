@@ -14,7 +14,7 @@ import { badWhen } from '../../values/outage/report.ts'
 import { localOf } from '../../values/time.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
 import { incidentText } from './incident.ts'
-import { checkTime, incidentOf, incidentsOfOutages, type ToldIncident } from './incident-time.ts'
+import { checkTime, incidentsOfOutages, outageToIncident, type ToldIncident } from './incident-time.ts'
 import { withPhases } from './phases.ts'
 
 /** Whether two incidents may be the same one: they're equally long, and start together or, if one has no time of day, on the same day. */
@@ -62,7 +62,7 @@ export function readIncidents(
     const work = planned === undefined ? outage.planned : planned === 'yes' || undefined
     return drop({ ...shared, ...(!outage.continues && detailsOf(details)), planned: work })
   })
-  const phases = outages.map((outage) => incidentOf(outage, clock))
+  const phases = outages.map((outage) => outageToIncident(outage, clock))
   for (const phase of phases) checkTime(phase, clock.now.epochMilliseconds)
   // This throws if the phases overlap, which `incidentsOfOutages` would silently read as several incidents.
   if (isOne && outages[1]?.continues) withPhases(phases[0] as Incident, phases)

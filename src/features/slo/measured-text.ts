@@ -21,18 +21,18 @@ import { DAY_MS } from '../../values/time.ts'
 import { amountText } from './amounts.ts'
 import { tookText } from './incident.ts'
 import { timeText } from './incident-time.ts'
-import { type SloPeriod, type SloStatus, targetOf } from './ledger.ts'
+import { type SloPeriod, type SloStatus, targetAsRatio } from './ledger.ts'
 import {
-  allowedOf,
-  costOf,
+  allowedErrorRate,
+  budgetShareSpent,
   countsRequests,
-  elapsedOf,
-  estimatedIn,
-  gapsIn,
-  impactOf,
+  elapsedSpan,
+  findDataGaps,
+  incidentSpan,
   isMeasured,
   type MeasuredStatus,
-  spanOf,
+  measuredImpact,
+  spentDuringGaps,
 } from './measured.ts'
 
 export const percentText = (share: number): string => aboutShare(fromNumber(share))
@@ -51,7 +51,7 @@ export function countsText(status: MeasuredStatus, bad: number, total: number): 
 /** Says how much of the window has data, as in "only 9 days of data" or "data for 99.5% of the window". */
 export function coverageText(status: MeasuredStatus): string {
   const { coveredRatio } = status.measured
-  const { from, to } = elapsedOf(status)
+  const { from, to } = elapsedSpan(status)
   const covered = coveredRatio * (to - from)
   if (to - from - covered < STEP_MS) return 'data for the whole window'
   if (coveredRatio >= 0.9) return `data for ${Math.floor(coveredRatio * 1000) / 10}% of the window`
@@ -70,7 +70,7 @@ export function troubleText(status: MeasuredStatus): string | undefined {
   const { measured, period, clock } = status
   const now = clock.now.epochMilliseconds
   if (period.to < now) return undefined
-  const stopped = gapsIn(measured.steps, elapsedOf(status)).find(({ to }) => to === now)
+  const stopped = findDataGaps(measured.steps, elapsedSpan(status)).find(({ to }) => to === now)
   if (stopped) return `has had no data since ${timeText(stopped.from, clock)}`
   const latest = measured.steps.filter(({ to }) => to > now - STEP_MS)
   // A dead service gets no requests and so counts no errors, which would look healthy.
@@ -78,7 +78,7 @@ export function troubleText(status: MeasuredStatus): string | undefined {
   const before = measured.steps.slice(0, silent + 1)
   if (sumOf(latest).total === 0 && before.every(({ total }, at) => total > 0 || at === 0))
     return `has had no requests since ${timeText(before.at(-1)?.to ?? now, clock)}`
-  return isFastBurn(sumOf(measured.counted.filter((step) => latest.includes(step))), allowedOf(status))
+  return isFastBurn(sumOf(measured.counted.filter((step) => latest.includes(step))), allowedErrorRate(status))
     ? 'is burning its budget fast right now'
     : undefined
 }
@@ -86,8 +86,8 @@ export function troubleText(status: MeasuredStatus): string | undefined {
 /** Gaps in the middle of the data for which nothing is logged, the longest first. The service may have been dead. */
 export function unloggedGaps(status: MeasuredStatus, steps = status.measured.steps): readonly Span[] {
   const now = status.clock.now.epochMilliseconds
-  return gapsIn(steps, { from: steps[0]?.from ?? 0, to: steps.at(-1)?.to ?? 0 })
-    .filter((gap) => !status.incidents.some((each) => overlapOf(spanOf(each, now), gap) > 0))
+  return findDataGaps(steps, { from: steps[0]?.from ?? 0, to: steps.at(-1)?.to ?? 0 })
+    .filter((gap) => !status.incidents.some((each) => overlapOf(incidentSpan(each, now), gap) > 0))
     .sort((a, b) => b.to - b.from - (a.to - a.from))
 }
 
@@ -110,7 +110,7 @@ export function ownFigureText(status: MeasuredStatus): string {
   const ours = toNumber(div(status.spent, status.budget))
   const says = `${origin.tool} says ${percentText(ownFigure)} is spent`
   if (Math.abs(ownFigure - ours) < 0.03) return kind === 'ratio' ? `${says}.` : ''
-  const isLogged = Math.abs(ownFigure - costOf(status, sumOf(status.measured.steps).bad)) < 0.03
+  const isLogged = Math.abs(ownFigure - budgetShareSpent(status, sumOf(status.measured.steps).bad)) < 0.03
   const why = isLogged
     ? "it doesn't know what you've logged"
     : kind === 'ratio'
@@ -140,12 +140,12 @@ export function impactText(status: SloPeriod, incident: Incident): string {
   if (!isMeasured(status) || (incident.number === 0 && !incident.clocked)) return ''
   if (!incident.clocked) return "It has no time of day, so it doesn't change what Prometheus measured."
   if (incident.planned) return 'I leave that time out of what Prometheus measured.'
-  if (overlapOf(spanOf(incident, status.clock.now.epochMilliseconds), elapsedOf(status)) === 0) return ''
-  const estimated = estimatedIn({ ...status, incidents: [incident] }, status.measured.blind)
+  if (overlapOf(incidentSpan(incident, status.clock.now.epochMilliseconds), elapsedSpan(status)) === 0) return ''
+  const estimated = spentDuringGaps({ ...status, incidents: [incident] }, status.measured.blind)
   if (sign(estimated) > 0) return `Prometheus has a gap then, for which I estimate ${amountText(status, estimated)}.`
-  const impact = impactOf(status, incident)
+  const impact = measuredImpact(status, incident)
   if (!impact) return "Prometheus can't tell what failed at exactly that time, so it adds nothing."
-  if (impact.share <= allowedOf(status))
+  if (impact.share <= allowedErrorRate(status))
     return 'Prometheus shows nothing unusual then, so it adds nothing. The failure may have been in front of the service.'
   return `In Prometheus, ${countsRequests(status) ? '' : 'it has '}${countsText(status, impact.badEvents, impact.totalEvents)}, which spent ${percentText(impact.spentRatio)} of the budget.`
 }
@@ -164,7 +164,7 @@ export function measuredWorking(status: MeasuredStatus): Block[] {
           `left = ${durationText(budget)} − ${durationText(spent)} = ${durationText(left)}`,
         ]
   return working({
-    formula: [...formula, `availability = ${achievedText(availability, targetOf(target))}`],
+    formula: [...formula, `availability = ${achievedText(availability, targetAsRatio(target))}`],
     assumes: [
       countsRequests(status)
         ? 'I add up these queries at a step of 5 minutes, and add what new or returning series counted before they were scraped'

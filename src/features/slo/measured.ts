@@ -25,36 +25,36 @@ import { overlapOf, type Step, sumOf } from '../../prometheus/steps.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import {
-  balanceOf,
+  budgetBalance,
   type Measured,
   type Reading,
   type SloPeriod,
   type SloStatus,
+  secondsSpent,
   spending,
-  spentIn,
-  targetOf,
+  targetAsRatio,
 } from './ledger.ts'
-import { allPhasesOf, phasesOf, shareOf } from './phases.ts'
+import { shareAsRatio, sortedPhases, splitIntoPhases } from './phases.ts'
 
 export type MeasuredStatus = SloStatus & { readonly measured: Measured }
 export const isMeasured = (status: SloPeriod): status is MeasuredStatus => 'measured' in status
 
-export const indicatorOf = ({ indicator }: SloRow): Indicator | undefined =>
+export const parseIndicator = ({ indicator }: SloRow): Indicator | undefined =>
   indicator ? (JSON.parse(indicator) as Indicator) : undefined
 
 export const countsRequests = ({ measured }: SloStatus): boolean => measured?.indicator.total !== undefined
 
 /** Returns the share of failures that the target allows, such as 0.001 for a target of 99.9. */
-export const allowedOf = ({ target }: SloPeriod): number => toNumber(complement(targetOf(target)))
+export const allowedErrorRate = ({ target }: SloPeriod): number => toNumber(complement(targetAsRatio(target)))
 
 /** The part of the period that has passed. */
-export const elapsedOf = ({ period, clock }: SloPeriod): Span => ({
+export const elapsedSpan = ({ period, clock }: SloPeriod): Span => ({
   from: period.from,
   to: Math.min(period.to, clock.now.epochMilliseconds),
 })
 
 /** The time that an incident covers. It's empty for one without a time of day, so that it overlaps nothing. */
-export const spanOf = ({ startsAt, endsAt, clocked }: Incident, now: Ms): Span => ({
+export const incidentSpan = ({ startsAt, endsAt, clocked }: Incident, now: Ms): Span => ({
   from: startsAt,
   to: clocked ? (endsAt ?? now) : startsAt,
 })
@@ -66,7 +66,7 @@ const touches = (step: Step, { from, to }: Span): boolean =>
 const overlapShare = (step: Step, span: Span): number => overlapOf(step, span) / (step.to - step.from)
 
 /** The spans of time for which Prometheus has no data. */
-export function gapsIn(steps: readonly Step[], { from, to }: Span): readonly Span[] {
+export function findDataGaps(steps: readonly Step[], { from, to }: Span): readonly Span[] {
   return [...steps, undefined]
     .map((step, at) => ({ from: steps[at - 1]?.to ?? from, to: step?.since ?? step?.from ?? to }))
     .filter((gap) => gap.to - gap.from > SCRAPE_MS)
@@ -77,33 +77,33 @@ export function gapsIn(steps: readonly Step[], { from, to }: Span): readonly Spa
  * its time. A step that saw the outage still counts as data.
  */
 function blindSpans(steps: readonly Step[], elapsed: Span): readonly Span[] {
-  const edges = new Set(gapsIn(steps, elapsed).flatMap(({ from, to }) => [from, to]))
-  return gapsIn(
+  const edges = new Set(findDataGaps(steps, elapsed).flatMap(({ from, to }) => [from, to]))
+  return findDataGaps(
     steps.filter(({ from, to, bad, total }) => bad > total / 100 || !(edges.has(from) || edges.has(to))),
     elapsed,
   )
 }
 
 /** The seconds that incidents spent while there was no data. */
-export function estimatedIn(
+export function spentDuringGaps(
   { incidents, period, clock }: SloPeriod,
   blind: readonly Span[],
   until: Ms = period.to,
 ): Ratio {
   const timed = incidents.filter(({ clocked }) => clocked)
   const now = clock.now.epochMilliseconds
-  const hit = blind.filter((gap) => timed.some((each) => overlapOf(spanOf(each, now), gap) > 0))
-  return sum(hit.map(({ from, to }) => spentIn(timed, { ...period, from, to: Math.min(to, until) }, now)))
+  const hit = blind.filter((gap) => timed.some((each) => overlapOf(incidentSpan(each, now), gap) > 0))
+  return sum(hit.map(({ from, to }) => secondsSpent(timed, { ...period, from, to: Math.min(to, until) }, now)))
 }
 
 /** Works out an SLO's status from what Prometheus measured. Throws NoData if nothing was counted. */
 export function measuredStatus(of: SloPeriod, reading: Reading, supposed = ZERO): MeasuredStatus {
   const { slo, target, period, incidents, clock } = of
   const { steps, indicator } = reading
-  const elapsed = elapsedOf(of)
-  const planned = allPhasesOf(incidents)
+  const elapsed = elapsedSpan(of)
+  const planned = sortedPhases(incidents)
     .filter((each) => each.planned)
-    .map((each) => spanOf(each, clock.now.epochMilliseconds))
+    .map((each) => incidentSpan(each, clock.now.epochMilliseconds))
   const counted = steps.filter((step) => !planned.some((span) => touches(step, span)))
   const sums = sumOf(counted)
   const total = Math.round(sums.total)
@@ -113,7 +113,7 @@ export function measuredStatus(of: SloPeriod, reading: Reading, supposed = ZERO)
   }
   const bad = Math.min(total, Math.max(0, Math.round(sums.bad)))
   const blind = blindSpans(steps, elapsed)
-  const estimated = estimatedIn(of, blind)
+  const estimated = spentDuringGaps(of, blind)
   // Failed requests become the seconds of a full outage that would spend as much, so that every answer can use them.
   const whole = indicator.total === undefined ? add(ratio(total), estimated) : ratio(period.to - period.from, 1000)
   const secondsEach = indicator.total === undefined ? ratio(1) : div(whole, ratio(total))
@@ -121,21 +121,21 @@ export function measuredStatus(of: SloPeriod, reading: Reading, supposed = ZERO)
   const coveredRatio = steps.reduce((ms, step) => ms + overlapOf(step, elapsed), 0) / (elapsed.to - elapsed.from)
   return {
     ...of,
-    ...balanceOf(target, whole, spent),
+    ...budgetBalance(target, whole, spent),
     measured: { ...reading, counted, bad, total, secondsEach, blind, estimated, supposed, coveredRatio },
   }
 }
 
 /** The share of the budget that `bad` failed requests spend, or `bad` seconds of downtime for a gauge. */
-export const costOf = ({ measured, budget }: MeasuredStatus, bad: number): number =>
+export const budgetShareSpent = ({ measured, budget }: MeasuredStatus, bad: number): number =>
   sign(budget) === 0 ? 0 : (bad * toNumber(measured.secondsEach)) / toNumber(budget)
 
 /** The seconds of budget that were spent before a time. */
 export function spentBefore(status: MeasuredStatus, at: Ms): Ratio {
   const { counted, secondsEach, blind } = status.measured
-  if (at >= elapsedOf(status).to) return status.spent
+  if (at >= elapsedSpan(status).to) return status.spent
   const { bad } = sumOf(counted.filter(({ to }) => to <= at))
-  return add(mul(fromNumber(Math.round(bad)), secondsEach), estimatedIn(status, blind, at))
+  return add(mul(fromNumber(Math.round(bad)), secondsEach), spentDuringGaps(status, blind, at))
 }
 
 /** The balance at an incident's start or end. The step that contains this moment counts as part of the incident. */
@@ -147,13 +147,13 @@ export function measuredAt(status: MeasuredStatus, at: Ms, edge: 'start' | 'end'
     mul(ratio(measured.total), measured.secondsEach),
     countsRequests(status) ? ZERO : measured.estimated,
   )
-  return { ...status, ...balanceOf(target, whole, spent) }
+  return { ...status, ...budgetBalance(target, whole, spent) }
 }
 
 const SMALLEST_BURN = 0.01
 
-export const burnsOf = (status: MeasuredStatus, steps = status.measured.counted): readonly Burn[] =>
-  findBurns(steps, allowedOf(status)).filter(({ bad }) => costOf(status, bad) >= SMALLEST_BURN)
+export const notableBurns = (status: MeasuredStatus, steps = status.measured.counted): readonly Burn[] =>
+  findBurns(steps, allowedErrorRate(status)).filter(({ bad }) => budgetShareSpent(status, bad) >= SMALLEST_BURN)
 
 export interface Impact {
   /** The failed requests, or the seconds of downtime for a gauge. */
@@ -168,9 +168,9 @@ export interface Impact {
  * Returns what Prometheus measured during an incident. Undefined if the SLO isn't connected, the incident has no time
  * of day, or most of the incident has no data.
  */
-export function impactOf(status: SloPeriod, incident: Incident): Impact | undefined {
+export function measuredImpact(status: SloPeriod, incident: Incident): Impact | undefined {
   if (!isMeasured(status)) return undefined
-  const spans = phasesOf(incident).map((phase) => spanOf(phase, status.clock.now.epochMilliseconds))
+  const spans = splitIntoPhases(incident).map((phase) => incidentSpan(phase, status.clock.now.epochMilliseconds))
   const overSpans = (amount: (span: Span) => number): number => spans.reduce((all, span) => all + amount(span), 0)
   const steps = status.measured.steps.filter(
     (step) => step.since === undefined && spans.some((span) => touches(step, span)),
@@ -186,16 +186,16 @@ export function impactOf(status: SloPeriod, incident: Incident): Impact | undefi
     badEvents,
     totalEvents,
     share: badEvents / totalEvents,
-    spentRatio: incident.planned ? 0 : costOf(status, badEvents),
+    spentRatio: incident.planned ? 0 : budgetShareSpent(status, badEvents),
   }
 }
 
 /** The seconds of budget that went during an incident, measured and estimated. */
 export function spentBy(status: MeasuredStatus, incident: Incident): number {
   const { counted, secondsEach, blind } = status.measured
-  const spans = phasesOf(incident).map((phase) => spanOf(phase, status.clock.now.epochMilliseconds))
+  const spans = splitIntoPhases(incident).map((phase) => incidentSpan(phase, status.clock.now.epochMilliseconds))
   const { bad } = sumOf(counted.filter((step) => spans.some((span) => touches(step, span))))
-  return bad * toNumber(secondsEach) + toNumber(estimatedIn({ ...status, incidents: [incident] }, blind))
+  return bad * toNumber(secondsEach) + toNumber(spentDuringGaps({ ...status, incidents: [incident] }, blind))
 }
 
 /** The steps with one incident's measured errors taken out, and another's put in. */
@@ -206,13 +206,13 @@ function withImaginedErrors(
   instead: Incident | undefined,
 ): readonly Step[] {
   const now = status.clock.now.epochMilliseconds
-  const impact = real && impactOf(status, real)
-  const share = impact && instead?.share === real.share ? impact.share : instead ? toNumber(shareOf(instead)) : 0
+  const impact = real && measuredImpact(status, real)
+  const share = impact && instead?.share === real.share ? impact.share : instead ? toNumber(shareAsRatio(instead)) : 0
   return steps.map((step) => {
-    const part = instead && step.since === undefined ? overlapShare(step, spanOf(instead, now)) : 0
+    const part = instead && step.since === undefined ? overlapShare(step, incidentSpan(instead, now)) : 0
     return {
       ...step,
-      bad: Math.max(impact && touches(step, spanOf(real, now)) ? 0 : step.bad, step.total * part * share),
+      bad: Math.max(impact && touches(step, incidentSpan(real, now)) ? 0 : step.bad, step.total * part * share),
     }
   })
 }
@@ -238,10 +238,10 @@ export function withIncidents(
   const changed = { ...status, target, incidents }
   const now = status.clock.now.epochMilliseconds
   if (!isMeasured(status)) return { ...changed, ...spending(changed) }
-  const [before, after] = [allPhasesOf(status.incidents), allPhasesOf(incidents)]
+  const [before, after] = [sortedPhases(status.incidents), sortedPhases(incidents)]
   const [gone, added] = [without(before, after), without(after, before)]
   const isUntimed = ({ clocked }: Incident): boolean => !clocked
-  const untimed = (all: readonly Incident[]): Ratio => spentIn(all.filter(isUntimed), status.period, now)
+  const untimed = (all: readonly Incident[]): Ratio => secondsSpent(all.filter(isUntimed), status.period, now)
   const unpaired = Map.groupBy(added, ({ number }) => number)
   let { steps } = status.measured
   for (const real of gone) steps = withImaginedErrors(steps, status, real, unpaired.get(real.number)?.shift())

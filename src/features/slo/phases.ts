@@ -7,19 +7,19 @@ import type { Incident } from '../../store/slos.ts'
 import { badWhen, MOST_PHASES } from '../../values/outage/report.ts'
 
 /** The share as a ratio. For an incident with several phases, it's that of the worst one. */
-export function shareOf({ share }: Pick<Phase, 'share'>): Ratio {
+export function shareAsRatio({ share }: Pick<Phase, 'share'>): Ratio {
   const [part = '1', whole = '1'] = share.split('/')
   return ratio(BigInt(part), BigInt(whole))
 }
 
 /** The phases of an incident, at least one. Each has the shape of an incident, so functions that take an incident take a phase too. */
-export const phasesOf = <T extends Incident>(incident: T): readonly T[] =>
+export const splitIntoPhases = <T extends Incident>(incident: T): readonly T[] =>
   incident.phases ? incident.phases.map((phase) => ({ ...incident, ...phase, phases: null })) : [incident]
 
 /** The phases of all these incidents, in the order of their starts. */
-export const allPhasesOf = (incidents: readonly Incident[]): readonly Incident[] =>
+export const sortedPhases = (incidents: readonly Incident[]): readonly Incident[] =>
   incidents.some(({ phases }) => phases)
-    ? incidents.flatMap(phasesOf).sort((a, b) => a.startsAt - b.startsAt)
+    ? incidents.flatMap(splitIntoPhases).sort((a, b) => a.startsAt - b.startsAt)
     : incidents
 
 /** Only the fields of a phase, always in the same shape, so that two can be compared. */
@@ -32,7 +32,7 @@ export const barePhase = ({ startsAt, endsAt, clocked, share, shareOf = '' }: Ph
 })
 
 export const haveSamePhases = (a: Incident, b: Incident): boolean =>
-  isDeepStrictEqual(phasesOf(a).map(barePhase), phasesOf(b).map(barePhase))
+  isDeepStrictEqual(splitIntoPhases(a).map(barePhase), splitIntoPhases(b).map(barePhase))
 
 const endOrNever = ({ endsAt }: Phase): Ms => endsAt ?? Number.POSITIVE_INFINITY
 
@@ -59,7 +59,7 @@ export function withPhases<T extends Incident>(incident: T, given: readonly Phas
     else phases.push(phase)
   }
   const [first, last] = [phases[0], phases.at(-1)] as [Phase, Phase]
-  const worst = phases.reduce((most, each) => (compare(shareOf(each), shareOf(most)) > 0 ? each : most))
+  const worst = phases.reduce((most, each) => (compare(shareAsRatio(each), shareAsRatio(most)) > 0 ? each : most))
   return {
     ...incident,
     ...worst,

@@ -14,16 +14,16 @@ import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { readPeriod } from '../../values/period.ts'
 import { balanceWords } from './amounts.ts'
-import { slipText, sloMeant, slosMeant, slosOf } from './command-context.ts'
-import { topicOf } from './incident.ts'
-import { isCalendar, type SloStatus, type Standing, targetOf } from './ledger.ts'
+import { loadSlos, slipText, sloMeant, slosMeant } from './command-context.ts'
+import { threadAboutSlo } from './incident.ts'
+import { isCalendar, type SloStatus, type Standing, targetAsRatio } from './ledger.ts'
 import { countsRequests, isMeasured } from './measured.ts'
 import { coverageText, gapsText, impactText, periodText, troubleText, unloggedGaps } from './measured-text.ts'
 import { period as periodKind, sloName } from './options.ts'
 import { policyText } from './policy.ts'
 import { hiddenSloText } from './set.ts'
-import { known, standingOf } from './standing.ts'
-import { leftText, outlook, secondsAnswer, secondsOf, statusLine, statusReply } from './status.ts'
+import { known, loadStandingForPeriod } from './standing.ts'
+import { balanceInSeconds, leftText, outlook, secondsAnswer, statusLine, statusReply } from './status.ts'
 import { leftOut, withoutReply } from './without.ts'
 
 export const slosAnswer = z.strictObject({
@@ -49,10 +49,10 @@ async function loadStanding(slo: SloRow, over: string | undefined, context: Cont
     over === undefined ? undefined : await readPeriod(over, context, isCalendar(slo.window) ? slo.zone : clock.zone)
   if (period?.from === 0)
     throw new Refusal('bad-window', 'A budget needs a window. Which one?', '/slo', ['30d', 'this year'], 'period')
-  return standingOf(slo, context, clock, period)
+  return loadStandingForPeriod(slo, context, clock, period)
 }
 
-export const statusIn = (slo: SloRow, over: string | undefined, context: Context): Promise<SloStatus> =>
+export const loadStatusOver = (slo: SloRow, over: string | undefined, context: Context): Promise<SloStatus> =>
   loadStanding(slo, over, context).then(known)
 
 /** Sorts by the share of budget that is left. An SLO without numbers comes after the missed ones and before those that are met. */
@@ -99,9 +99,9 @@ function overviewReply(lead: readonly (Span | string)[], all: readonly Standing[
       type: 'slos',
       slos: all.map((status) => ({
         name: status.slo.name,
-        target: toNumber(targetOf(status.target)),
+        target: toNumber(targetAsRatio(status.target)),
         windowSeconds: (status.period.to - status.period.from) / 1000,
-        ...secondsOf(status),
+        ...balanceInSeconds(status),
         spentRatio:
           'problem' in status || sign(status.budget) === 0 ? null : toNumber(div(status.spent, status.budget)),
         source: status.slo.indicator ? 'prometheus' : 'ledger',
@@ -130,9 +130,10 @@ export const show = form({
   },
   example: '/slo',
   async run({ name, period, without }, context): Promise<Reply> {
-    if (without) return withoutReply(await statusIn(await sloMeant(name, context), period, context), without, context)
+    if (without)
+      return withoutReply(await loadStatusOver(await sloMeant(name, context), period, context), without, context)
     // The overview also includes the SLOs that other channels share.
-    const readable = name === undefined ? await slosOf(context) : []
+    const readable = name === undefined ? await loadSlos(context) : []
     const slos = readable.length > 0 ? readable : await slosMeant(name, context)
     const all = worstFirst(await Promise.all(slos.map((slo) => loadStanding(slo, period, context))))
     const one = name === undefined ? undefined : all.map(known)[0]
@@ -147,7 +148,7 @@ export const show = form({
       : overviewReply([bold(overviewLead(all))], all)
     return {
       ...reply,
-      thread: topicOf(one?.slo, sloCall('show', { name: one?.slo.name, period }), one?.incidents.at(-1)),
+      thread: threadAboutSlo(one?.slo, sloCall('show', { name: one?.slo.name, period }), one?.incidents.at(-1)),
     }
   },
 })
@@ -156,7 +157,7 @@ export const show = form({
  * Says in a sentence whether to deploy. `isFreeze` swaps yes and no, for "do we have to freeze?" in place of "can we
  * deploy?".
  */
-export function verdictOf(all: readonly Standing[], isFreeze: boolean): string {
+export function deployVerdict(all: readonly Standing[], isFreeze: boolean): string {
   if (all.some(isMissed)) return isFreeze ? 'Yes, hold releases.' : 'No, hold releases.'
   if (all.some((each) => 'problem' in each)) return "I can't tell."
   const troubled = all.find(currentTrouble)
@@ -180,7 +181,7 @@ export async function withVerdict(
     logged.length === 0
       ? ''
       : ` ${logged.length < all.length ? `For ${sloNamesText(logged)}, that` : 'That'} goes by logged incidents alone.`
-  return [`${verdictOf(all, isFreeze)} `, ...numbers, source, gaps && `\n${gaps}`, policy && `\n${policy}`]
+  return [`${deployVerdict(all, isFreeze)} `, ...numbers, source, gaps && `\n${gaps}`, policy && `\n${policy}`]
 }
 
 const VERDICT_OPTIONS = { name: optional(sloName, 'Which SLO') }
@@ -203,7 +204,7 @@ const verdictForm = (isFreeze: boolean): Form<typeof VERDICT_OPTIONS> =>
         isFreeze,
       )
       const reply = one ? statusReply(one, context, lead) : overviewReply(lead, all)
-      return { ...reply, thread: topicOf(one?.slo, sloCall('deploy', { name: one?.slo.name })) }
+      return { ...reply, thread: threadAboutSlo(one?.slo, sloCall('deploy', { name: one?.slo.name })) }
     },
   })
 

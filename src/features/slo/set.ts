@@ -16,13 +16,22 @@ import { clockOf } from '../../values/asker-zone.ts'
 import { businessHoursIn } from '../../values/business-hours.ts'
 import { daysInMonths } from '../../values/period.ts'
 import { targetAnswer } from '../../values/slo-answers.ts'
-import { keyOf, LONGEST_NAME, placeOf } from '../../values/slo-names.ts'
+import { LONGEST_NAME, nameKey, placeOf } from '../../values/slo-names.ts'
 import { type Target, target } from '../../values/target.ts'
 import { eventsPerSecond, trafficText, usualTraffic } from '../../values/traffic.ts'
-import { OPEN, ownSlo, ownSlos, SET_EXAMPLE, slipText, sloMeant, slosOf, withStore } from './command-context.ts'
+import {
+  loadChannelSlos,
+  loadSlos,
+  OPEN,
+  requireChannelSlo,
+  SET_EXAMPLE,
+  slipText,
+  sloMeant,
+  withStore,
+} from './command-context.ts'
 import { FIRST_REVISION, revised, untilWritten } from './history.ts'
-import { topicOf } from './incident.ts'
-import { daysOf, isCalendar, periodAt, targetOf } from './ledger.ts'
+import { threadAboutSlo } from './incident.ts'
+import { isCalendar, periodAt, targetAsRatio, windowDays } from './ledger.ts'
 import { window as overKind, sharing, sloName } from './options.ts'
 import { isCommandWord } from './typed.ts'
 
@@ -53,7 +62,7 @@ export function readWindow(given: string): string {
     .trim()
   const calendar = /^(?:a |per |each |every |the )?(?:calendar[ -]|this )?(week|month|quarter|year)(?:ly)?$/.exec(low)
   if (calendar?.[1] && /calendar|this/.test(low)) return calendar[1]
-  if (calendar?.[1]) return `${daysOf(calendar[1])}d`
+  if (calendar?.[1]) return `${windowDays(calendar[1])}d`
   const [, count = '', unit = ''] = /^(\d+)\s?(d|days?|w|weeks?|months?|y|years?)$/.exec(low) ?? []
   const each = unit.startsWith('w') ? 7 : unit.startsWith('y') ? 365 : 1
   const days = unit.startsWith('m') ? daysInMonths(Number(count)) : Number(count) * each
@@ -83,7 +92,7 @@ function refuseBusinessHours(name: string, raw: Raw): void {
 const RESERVED = /^(?:all|last|this|the|it|slo|budget|outage|incident|undo|help)$/i
 export const readName = (given: string): string => {
   const name = withoutMentions(given).trim().replace(/\s+/g, ' ')
-  const key = keyOf(name)
+  const key = nameKey(name)
   if (key === '' || name.length > LONGEST_NAME || !/[\p{L}\p{N}]/u.test(name))
     throw new Refusal('bad-name', `An SLO needs a name of at most ${LONGEST_NAME} characters.`, SET_EXAMPLE)
   if (isCommandWord(key) || RESERVED.test(key))
@@ -92,7 +101,7 @@ export const readName = (given: string): string => {
 }
 
 /** Writes a target in percent without trailing zeros, such as '99.9'. */
-export const percentOf = ({ ratio: share }: Target): string => toPrecision(ratio(share.n * 100n, share.d), 15)
+export const targetToPercent = ({ ratio: share }: Target): string => toPrecision(ratio(share.n * 100n, share.d), 15)
 
 type SloChange = Partial<Pick<SloRow, 'target' | 'window' | 'shared' | 'indicator' | 'traffic' | 'removed'>>
 
@@ -107,7 +116,7 @@ export function nextRevision(
   zone: string,
 ): SloRow {
   const { workspace, person, now } = asker
-  const [place, key] = [placeOf(asker), keyOf(name)]
+  const [place, key] = [placeOf(asker), nameKey(name)]
   const before = stored?.removed === 0 ? stored : undefined
   const percent = change.target ?? before?.target
   if (percent === undefined) throw new Refusal('changed-since', `${name} has just been forgotten.`, '/slo')
@@ -144,7 +153,7 @@ export async function saveSlo(name: string, change: SloChange, context: Context)
   const { zone } = await clockOf({ ...context, thread: {} })
   return withStore(context, (store) =>
     untilWritten(async () => {
-      const stored = (await ownSlos(store, context.asker)).find(({ key }) => key === keyOf(name))
+      const stored = (await loadChannelSlos(store, context.asker)).find(({ key }) => key === nameKey(name))
       const row = nextRevision(stored, name, change, context.asker, zone)
       return (await store.slos.put(row)) ? { row, before: stored?.removed === 0 ? stored : undefined } : undefined
     }),
@@ -167,12 +176,12 @@ export function savedReply({ row, before }: Saved, said: Block, context: Context
   return {
     public: true,
     thread: {
-      ...topicOf(removed ? undefined : row, sloCall(removed ? 'forget' : 'set', { name })),
+      ...threadAboutSlo(removed ? undefined : row, sloCall(removed ? 'forget' : 'set', { name })),
       undo,
       ...(removed === 1 && { subject: undefined }),
     },
     blocks: [said, ...buttons([context.button('Undo', undo), more])],
-    answer: answerOf(row, removed ? 'removed' : before ? 'changed' : 'new', context.asker.now),
+    answer: buildSloAnswer(row, removed ? 'removed' : before ? 'changed' : 'new', context.asker.now),
   }
 }
 
@@ -184,7 +193,7 @@ export function unitText({ traffic, indicator }: SloRow, before: SloRow | undefi
 }
 
 const savedHere = async (name: string, context: Context): Promise<SloRow | undefined> =>
-  (await slosOf(context)).find(({ key, place }) => key === keyOf(name) && place === placeOf(context.asker))
+  (await loadSlos(context)).find(({ key, place }) => key === nameKey(name) && place === placeOf(context.asker))
 
 /** The terms that a call would save, and the question whether to save them. */
 async function proposedTerms(given: string, goal: Target, over: string | undefined, context: Context, raw: Raw) {
@@ -192,7 +201,7 @@ async function proposedTerms(given: string, goal: Target, over: string | undefin
   refuseBusinessHours(name, raw)
   const saved = await savedHere(name, context)
   const window = over === undefined ? (saved?.window ?? '30d') : readWindow(over)
-  const terms = { name, target: percentOf(goal), window }
+  const terms = { name, target: targetToPercent(goal), window }
   const replaced = saved ? ` That replaces ${promiseText(saved)}.` : ''
   return { terms, question: `Should I remember that ${name} is ${promiseText(terms)}?${replaced}` }
 }
@@ -238,7 +247,7 @@ export const set = form({
     const goal = newTarget ?? (await savedTarget(given, context, raw))
     const name = readName(given)
     refuseBusinessHours(name, raw)
-    if (percentOf(goal) === '100')
+    if (targetToPercent(goal) === '100')
       throw new Refusal(
         'bad-target',
         '100% leaves no error budget to keep track of. Which target do you mean?',
@@ -250,7 +259,7 @@ export const set = form({
     const saved = await saveSlo(
       name,
       {
-        target: percentOf(goal),
+        target: targetToPercent(goal),
         ...(window && { window }),
         ...(shared !== undefined && { shared }),
         ...(traffic !== undefined && { traffic: traffic || null }),
@@ -274,7 +283,7 @@ export const set = form({
   },
 })
 
-export function answerOf(
+export function buildSloAnswer(
   row: Pick<SloRow, 'name' | 'target' | 'window' | 'zone' | 'shared' | 'indicator' | 'traffic'>,
   saved: z.infer<typeof sloAnswer>['saved'],
   now: Temporal.Instant,
@@ -283,7 +292,7 @@ export function answerOf(
   return {
     type: 'slo',
     name: row.name,
-    target: toNumber(targetOf(row.target)),
+    target: toNumber(targetAsRatio(row.target)),
     targetText: row.target,
     windowSeconds: (to - from) / 1000,
     windowKind: kind,
@@ -309,7 +318,7 @@ export const offer = form({
     const label = `Save ${terms.name}: ${over === 'month' ? `${terms.target}% a month` : promiseText(terms)}`
     return {
       blocks: [text(question), ...buttons([context.button(label, sloCall('set', raw))])],
-      answer: answerOf({ ...terms, zone, shared: 0 }, 'asked', now),
+      answer: buildSloAnswer({ ...terms, zone, shared: 0 }, 'asked', now),
       awaits: { kind: 'confirm', call: sloCall('set', raw) },
       // Until the SLO is saved, the thread's calculations use the proposed target and window.
       thread: {
@@ -317,7 +326,7 @@ export const offer = form({
         question: {
           wanted: 'budget',
           facts: {
-            ...topicOf(terms, sloCall('offer')).question?.facts,
+            ...threadAboutSlo(terms, sloCall('offer')).question?.facts,
             ...(context.thread.subject?.told[0] && { outages: context.thread.subject.told }),
           },
         },
@@ -340,7 +349,7 @@ export const forget = form({
     }
   },
   async run({ name }, context) {
-    const slo = ownSlo(await sloMeant(name, context), context.asker)
+    const slo = requireChannelSlo(await sloMeant(name, context), context.asker)
     const { workspace, place, key } = slo
     await withStore(context, ({ reviews }) => asUpkeep(() => reviews.handOver({ workspace, place, slo: key })))
     const said = text('Forgotten: ', bold(slo.name), ` (${promiseText(slo)}).${slipText(name, slo)}`)

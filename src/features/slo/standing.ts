@@ -13,17 +13,17 @@ import type { Period } from '../../values/period.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { withStore } from './command-context.ts'
 import {
-  endOf,
+  exclusiveEnd,
   periodAt,
+  periodTraffic,
   type SloPeriod,
   type SloStatus,
   type Standing,
   spending,
   termsUntil,
-  trafficIn,
   type Unmeasured,
 } from './ledger.ts'
-import { elapsedOf, indicatorOf, measuredStatus } from './measured.ts'
+import { elapsedSpan, measuredStatus, parseIndicator } from './measured.ts'
 
 const MOST_DAYS_READ = 410
 
@@ -37,7 +37,7 @@ async function measure(
   const { slo, target, period, clock } = of
   const now = clock.now.epochMilliseconds
   const prometheus = prometheusOf(context, slo.workspace)
-  const span = elapsedOf(of)
+  const span = elapsedSpan(of)
   if (span.from > now) throw new NoData("That's in the future, so Prometheus has no data for it.")
   if (span.to - span.from > MOST_DAYS_READ * DAY_MS)
     throw new NoData("That's too long to read from Prometheus. Ask for a year or less.")
@@ -53,27 +53,27 @@ async function measure(
 }
 
 /** An SLO's logged incidents in a period, the earliest first. One without a time of day only belongs to the period that has its start. */
-export async function incidentsIn(slo: SloRow, period: Period, context: Pick<Context, 'store'>): Promise<Incident[]> {
+export async function loadIncidents(slo: SloRow, period: Period, context: Pick<Context, 'store'>): Promise<Incident[]> {
   const { workspace, place, key } = slo
   const found = await withStore(context, ({ slos }) =>
-    slos.incidents(workspace, place, key, period.from, endOf(period)),
+    slos.incidents(workspace, place, key, period.from, exclusiveEnd(period)),
   )
   return found.filter(({ clocked, startsAt }) => clocked || startsAt >= period.from)
 }
 
 /** Where an SLO stands, or why Prometheus can't tell. `waitMs` limits the wait, for replies that are still useful without the budget. */
-export async function standingOf(
+export async function loadStandingForPeriod(
   slo: SloRow,
   context: Pick<Context, 'store' | 'prometheus'>,
   clock: Clock,
   period = periodAt(slo, clock.now),
   waitMs?: number,
 ): Promise<Standing> {
-  const incidents = await incidentsIn(slo, period, context)
+  const incidents = await loadIncidents(slo, period, context)
   const now = clock.now.epochMilliseconds
   const { target } = termsUntil(slo, period.to, now)
-  const of = { slo, target, period, traffic: trafficIn(slo, period, now), incidents, clock }
-  const indicator = indicatorOf(slo)
+  const of = { slo, target, period, traffic: periodTraffic(slo, period, now), incidents, clock }
+  const indicator = parseIndicator(slo)
   if (!indicator) return { ...of, ...spending(of) }
   return measure(of, indicator, context, waitMs).catch((error: unknown) => {
     if (error instanceof NoData) return { ...of, problem: error.message }
@@ -87,10 +87,10 @@ export function known<T extends SloPeriod>(standing: T | Unmeasured): Exclude<T,
   return standing as Exclude<T, Unmeasured>
 }
 
-/** Like `standingOf`, but rejects with NoData if the SLO is connected and Prometheus gives no numbers. */
-export const statusOf = (
+/** Like `loadStandingForPeriod`, but rejects with NoData if the SLO is connected and Prometheus gives no numbers. */
+export const loadStatus = (
   slo: SloRow,
   context: Pick<Context, 'store' | 'prometheus'>,
   clock: Clock,
   period?: Period,
-): Promise<SloStatus> => standingOf(slo, context, clock, period).then(known)
+): Promise<SloStatus> => loadStandingForPeriod(slo, context, clock, period).then(known)

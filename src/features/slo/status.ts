@@ -23,7 +23,7 @@ import type { Ms, SloRow } from '../../store/schema.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { amountText, balanceWords, eventFields, eventsAnswer, isEstimated, leftText } from './amounts.ts'
 import { budgetChart } from './chart.ts'
-import { incidentLine, listedAnswer, listedOf, MOST_LISTED } from './incident.ts'
+import { incidentLine, incidentWithCostToJson, listedAnswer, MOST_LISTED } from './incident.ts'
 import { dayText, isoText, onDayText, pinnedTime, timeText } from './incident-time.ts'
 import {
   leavesAt,
@@ -32,8 +32,8 @@ import {
   type SloStatus,
   type Spending,
   type Standing,
-  spentIn,
-  targetOf,
+  secondsSpent,
+  targetAsRatio,
   termsAt,
 } from './ledger.ts'
 import { countsRequests, isMeasured, spentBefore, spentBy } from './measured.ts'
@@ -48,7 +48,7 @@ import {
   troubleText,
   unloggedGaps,
 } from './measured-text.ts'
-import { phasesOf, shareOf } from './phases.ts'
+import { shareAsRatio, splitIntoPhases } from './phases.ts'
 
 export const remainingAnswer = z.strictObject({
   type: z.literal('error-budget'),
@@ -86,9 +86,9 @@ export const secondsAnswer = z.strictObject({
 })
 type Seconds<T> = Record<'budgetSeconds' | 'spentSeconds' | 'remainingSeconds', T> & z.infer<typeof eventsAnswer>
 
-export function secondsOf(status: Spending): Seconds<number>
-export function secondsOf(status: Spending | Standing): Seconds<number | null>
-export function secondsOf(status: Spending | Standing): Seconds<number | null> {
+export function balanceInSeconds(status: Spending): Seconds<number>
+export function balanceInSeconds(status: Spending | Standing): Seconds<number | null>
+export function balanceInSeconds(status: Spending | Standing): Seconds<number | null> {
   const seconds = (part: 'budget' | 'spent' | 'left') => ('problem' in status ? null : toNumber(status[part]))
   return {
     budgetSeconds: seconds('budget'),
@@ -113,7 +113,7 @@ export function statusLine(status: SloStatus): Span[] {
       : shown.spent
   const numbers =
     isMeasured(status) && countsRequests(status)
-      ? `${countsText(status, status.measured.bad, status.measured.total)}, and you're at ${achievedText(status.availability, targetOf(target))}`
+      ? `${countsText(status, status.measured.bad, status.measured.total)}, and you're at ${achievedText(status.availability, targetAsRatio(target))}`
       : `${used}, ${shown.allowed} allowed`
   const source = isMeasured(status) ? ` ${sourceText(status)}` : ''
   return [
@@ -133,7 +133,7 @@ export function backBy(status: SloStatus, at: Ms): Ratio {
   const { period, incidents, spent, clock } = status
   const from = period.kind === 'rolling' ? period.from + at - period.to : at < period.to ? period.from : period.to
   if (isMeasured(status)) return spentBefore(status, from)
-  return sub(spent, spentIn(incidents, { ...period, from }, clock.now.epochMilliseconds, status.traffic))
+  return sub(spent, secondsSpent(incidents, { ...period, from }, clock.now.epochMilliseconds, status.traffic))
 }
 
 /** What `backBy` gives, in words such as "12 minutes". Empty if nothing comes back. */
@@ -151,10 +151,10 @@ export function runsOutText(standing: Standing | undefined): string {
   if (!standing || 'problem' in standing || isMeasured(standing) || sign(standing.left) <= 0) return ''
   const { incidents, period, left, clock } = standing
   const now = clock.now.epochMilliseconds
-  const running = incidents.flatMap(phasesOf).filter(({ endsAt, planned }) => endsAt === null && !planned)
+  const running = incidents.flatMap(splitIntoPhases).filter(({ endsAt, planned }) => endsAt === null && !planned)
   // A count of failed events only changes when somebody corrects it, so there's nothing to extrapolate.
   if (standing.traffic && running.some(({ failed }) => failed)) return ''
-  const share = Math.max(0, ...running.map((phase) => toNumber(shareOf(phase))))
+  const share = Math.max(0, ...running.map((phase) => toNumber(shareAsRatio(phase))))
   const horizon = period.kind === 'rolling' ? now + period.to - period.from : period.to
   // Older incidents may leave a rolling window meanwhile and give budget back, so repeat until the time settles.
   let [before, at] = [0, now]
@@ -204,7 +204,7 @@ function loggedWorking(status: SloStatus): Block[] {
     formula: [
       `budget = (1 − ${target}%) × ${exact(ratio(period.to - period.from, 1000))}${unit} = ${exact(budget)}${unit}`,
       `left = ${exact(budget)} − ${exact(spent)} = ${exact(left)}${unit}`,
-      `availability = ${achievedText(availability, targetOf(target))}`,
+      `availability = ${achievedText(availability, targetAsRatio(target))}`,
     ],
     assumes: present([
       traffic && 'traffic is even, and counts of failed events add up',
@@ -263,7 +263,7 @@ export function statusReply(
   const answer: z.infer<typeof remainingAnswer> = {
     type: 'error-budget',
     name: slo.name,
-    target: toNumber(targetOf(target)),
+    target: toNumber(targetAsRatio(target)),
     targetText: target,
     windowSeconds: (period.to - period.from) / 1000,
     windowKind: period.kind,
@@ -272,14 +272,14 @@ export function statusReply(
     source: measured ? 'prometheus' : 'ledger',
     ...(measured && countsRequests(status) && { badEvents: measured.bad, totalEvents: measured.total }),
     ...(measured && { coveredRatio: measured.coveredRatio }),
-    ...secondsOf(status),
+    ...balanceInSeconds(status),
     basis: countsRequests(status) || status.traffic ? 'events' : 'time',
     spentRatio: share(status.spent),
     remainingRatio: share(status.left),
     availability: toNumber(status.availability),
     met: status.met,
     incidents: logged.slice(-MOST_LISTED).map((each) => ({
-      ...listedOf(each, slo, period, period, clock.now.epochMilliseconds),
+      ...incidentWithCostToJson(each, slo, period, period, clock.now.epochMilliseconds),
       ...(isMeasured(status) && { spentSeconds: spentBy(status, each) }),
     })),
   }

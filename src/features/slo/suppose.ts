@@ -7,9 +7,9 @@ import type { Incident } from '../../store/slos.ts'
 import { fractionOf } from '../../values/outage/share.ts'
 import { inOrder } from './cost.ts'
 import { incidentText, isFullOutage } from './incident.ts'
-import { downtimeIn, lengthOf, meanShareOf, type SloStatus } from './ledger.ts'
+import { incidentLength, meanShare, periodDowntime, type SloStatus } from './ledger.ts'
 import { withIncidents } from './measured.ts'
-import { phasesBetween, phasesOf, withPhases } from './phases.ts'
+import { phasesBetween, splitIntoPhases, withPhases } from './phases.ts'
 
 export interface Supposition {
   /** The SLO's status with only the logged incidents. */
@@ -36,7 +36,7 @@ export function withScaledCount<T extends Incident>(real: Incident, imagined: T,
   if (!real.failed || imagined.failed !== real.failed) return imagined
   // A full outage may only be the default share, so its count can't be scaled to another share. Drop it, and estimate from the traffic.
   if (isFullOutage(real) && !isFullOutage(imagined)) return { ...imagined, failed: null }
-  const weight = (each: Incident): number => lengthOf(each, now) * toNumber(meanShareOf(each, now))
+  const weight = (each: Incident): number => incidentLength(each, now) * toNumber(meanShare(each, now))
   const factor = weight(real) > 0 ? weight(imagined) / weight(real) : 1
   return { ...imagined, failed: BigInt(Math.round(Number(real.failed) * factor)).toString() }
 }
@@ -44,13 +44,13 @@ export function withScaledCount<T extends Incident>(real: Incident, imagined: T,
 /** Moves an incident that lies in the future to today, so that it's charged to today's budget. */
 function chargedNow(incident: Incident, now: Ms): Incident {
   if (!liesAhead(incident, now)) return incident
-  const share = fractionOf(toNumber(meanShareOf(incident, now)))
+  const share = fractionOf(toNumber(meanShare(incident, now)))
   return {
     ...incident,
     number: 0,
     clocked: 0,
     startsAt: now,
-    endsAt: now + lengthOf(incident, now),
+    endsAt: now + incidentLength(incident, now),
     phases: null,
     share,
   }
@@ -63,7 +63,7 @@ function chargedNow(incident: Incident, now: Ms): Incident {
 function splitAtNow(incident: Incident, now: Ms): readonly Incident[] {
   if (!incident.clocked || !liesAhead(incident, now)) return [incident]
   if (incident.failed) return [chargedNow(incident, now)]
-  const phases = phasesOf(incident)
+  const phases = splitIntoPhases(incident)
   return [phasesBetween(phases, 0, now), phasesBetween(phases, now, Number.POSITIVE_INFINITY)]
     .filter((part) => part.length > 0)
     .map((part) => chargedNow(withPhases(incident, part), now))
@@ -84,7 +84,7 @@ export function supposedText(
   clock: Clock,
 ): string {
   const now = clock.now.epochMilliseconds
-  const isInWindow = (each: Incident): boolean => downtimeIn([chargedNow(each, now)], real.period, now) > 0
+  const isInWindow = (each: Incident): boolean => periodDowntime([chargedNow(each, now)], real.period, now) > 0
   const { inside = [], outside = [] } = Object.groupBy(extra, (each) =>
     each.planned || isInWindow(each) ? 'inside' : 'outside',
   )

@@ -10,8 +10,8 @@ import { countText } from '../../format/numbers.ts'
 import { compare, mul, ratio } from '../../math/rational.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { eventsPerSecond, failedCount, TRAFFIC_EXAMPLE, trafficText, usualTraffic } from '../../values/traffic.ts'
-import { ownSlo, sloMeant } from './command-context.ts'
-import { daysOf } from './ledger.ts'
+import { requireChannelSlo, sloMeant } from './command-context.ts'
+import { windowDays } from './ledger.ts'
 import { note, sloName } from './options.ts'
 import { saveSlo } from './set.ts'
 
@@ -26,7 +26,7 @@ export function checkFailed(failed: string | undefined, slo: SloRow | undefined,
   const count = countText(Number(failed))
   if (!traffic)
     throw ask(`To count ${count} failed events against ${name}'s budget, I need its usual traffic. What is it?`)
-  if (compare(ratio(Number(failed)), mul(eventsPerSecond(traffic), ratio(daysOf(window) * 86_400))) > 0)
+  if (compare(ratio(Number(failed)), mul(eventsPerSecond(traffic), ratio(windowDays(window) * 86_400))) > 0)
     throw ask(
       `${count} is more than ${name} has in its whole window, at ${trafficText(traffic)}. If the count is right, what's the traffic?`,
     )
@@ -52,7 +52,7 @@ export const trafficForm = form({
     const call = asked === 'log' ? sloCall('once', { after: '0', ...raw }) : given
     const next = GOES_ON.includes(asked) && findForm(context.commands, call)
     if (!next) throw new Refusal('bad-button', "I can't read this button. Ask again to get a new one.", '/slo')
-    const slo = ownSlo(await sloMeant(name, context), context.asker)
+    const slo = requireChannelSlo(await sloMeant(name, context), context.asker)
     checkFailed(call.raw.failed && failedCount.read(call.raw.failed, context), { ...slo, traffic }, given)
     const { row } = await saveSlo(slo.name, { traffic }, context)
     const reply = await next.call(await pinRaw(next.options, call.raw, context), context)

@@ -11,14 +11,14 @@ import type { IncidentRow, SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { MOST_OUTAGES } from '../../values/outage/report.ts'
 import { placeOf } from '../../values/slo-names.ts'
-import { ownSlos, placeKey, sloMeant, withStore, writableSlo } from './command-context.ts'
+import { loadChannelSlos, placeKey, sloMeant, withStore, writableSlo } from './command-context.ts'
 import { ledgerChange, ledgerReply, noIncident } from './edit.ts'
 import { changedBy, earlier, isAsLeftBy, untilWritten } from './history.ts'
-import { incidentText, topicOf } from './incident.ts'
-import { outagesOf } from './incident-time.ts'
+import { incidentText, threadAboutSlo } from './incident.ts'
+import { incidentToOutages } from './incident-time.ts'
 import { confirmUndo, lateText, SURE } from './late-undo.ts'
 import { incidentNumber, note, sloName } from './options.ts'
-import { answerOf, promiseText, unitText } from './set.ts'
+import { buildSloAnswer, promiseText, unitText } from './set.ts'
 
 export const undo = form({
   about: 'Take back a change',
@@ -44,7 +44,7 @@ export const undo = form({
       })
       return kept === undefined ? undoneReply(all, '', context) : backInReview(all, kept, context)
     }
-    const own = await withStore(context, (store) => ownSlos(store, context.asker))
+    const own = await withStore(context, (store) => loadChannelSlos(store, context.asker))
     const slo = own.find((each) => each.name === name)
     if (!slo) throw new Refusal('changed-since', "There's nothing to undo here.", '/slo')
     const doubt = sure !== 'yes' && slo.revision === Number(revision) && (await doubtAboutSlo(slo, context))
@@ -84,7 +84,7 @@ export async function undoneIncidents(
   name: string | undefined,
   context: Context,
 ): Promise<Undone[]> {
-  const own = await withStore(context, (store) => ownSlos(store, context.asker))
+  const own = await withStore(context, (store) => loadChannelSlos(store, context.asker))
   const isGuest = name !== undefined && !own.some((each) => each.name === name && !each.removed)
   const slos = isGuest ? [writableSlo(await sloMeant(name, context), context.asker)] : own
   return Promise.all(
@@ -155,9 +155,9 @@ async function backInReview(all: readonly Undone[], review: string, context: Con
   const subject = reply.thread?.subject
   if (!subject) return reply
   const clock = await clockOf(context)
-  const told = [...subject.told, ...all.flatMap(({ next }) => outagesOf(next, clock))]
+  const told = [...subject.told, ...all.flatMap(({ next }) => incidentToOutages(next, clock))]
   const { slo, next } = all.at(-1) as Undone
-  const topic = topicOf(slo, sloCall('would', { name: slo.name }), next)
+  const topic = threadAboutSlo(slo, sloCall('would', { name: slo.name }), next)
   return { ...reply, thread: { ...reply.thread, ...topic, subject: { ...subject, told } } }
 }
 
@@ -174,7 +174,9 @@ async function undoSlo(row: SloRow, revision: number, context: Context): Promise
         ? text('Forgotten: ', bold(next.name), '.')
         : text('Restored: ', bold(next.name), ` is ${promiseText(next)}${source}.${unitText(next, row)}`),
     ],
-    answer: answerOf(next, next.removed ? 'removed' : 'changed', context.asker.now),
-    thread: next.removed ? topicOf(undefined, sloCall('forget')) : topicOf(next, sloCall('show', { name: next.name })),
+    answer: buildSloAnswer(next, next.removed ? 'removed' : 'changed', context.asker.now),
+    thread: next.removed
+      ? threadAboutSlo(undefined, sloCall('forget'))
+      : threadAboutSlo(next, sloCall('show', { name: next.name })),
   }
 }

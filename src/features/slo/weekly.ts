@@ -14,10 +14,10 @@ import { readable } from '../../values/slo-names.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { usualSlos } from './command-context.ts'
 import { extentText, failedEventsText, isFullOutage, tookText } from './incident.ts'
-import { lengthOf } from './ledger.ts'
+import { incidentLength } from './ledger.ts'
 import { recoveryText } from './recovery.ts'
 import { overviewLead, overviewLine, worstFirst } from './remaining.ts'
-import { standingOf } from './standing.ts'
+import { loadStandingForPeriod } from './standing.ts'
 import { backText } from './status.ts'
 
 const MOST_NAMED = 3
@@ -25,7 +25,7 @@ const MOST_OVERDUE = 10
 
 /** Sums up the week's incidents, as in "In the last 7 days: 12 minutes on Wednesday (runner image broken)." */
 function weekText(incidents: readonly Incident[], { now, zone }: Clock): string {
-  const length = (each: Incident): Ms => lengthOf(each, now.epochMilliseconds)
+  const length = (each: Incident): Ms => incidentLength(each, now.epochMilliseconds)
   const all = incidents.filter(({ planned }) => !planned)
   const longest = all.toSorted((a, b) => length(b) - length(a)).slice(0, MOST_NAMED)
   const named = all
@@ -56,7 +56,9 @@ export const weeklySlos: WeeklyPost = {
     const slos = usualSlos(readable(await store.slos.list(workspace, place), place), place)
     if (slos.length === 0) return 'there was no SLO here'
     const all = worstFirst(
-      await Promise.all(slos.map((slo) => standingOf(slo, { store: async () => store, prometheus }, { now, zone }))),
+      await Promise.all(
+        slos.map((slo) => loadStandingForPeriod(slo, { store: async () => store, prometheus }, { now, zone })),
+      ),
     )
     const at = now.epochMilliseconds
     const lines = await Promise.all(

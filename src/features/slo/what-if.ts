@@ -22,16 +22,16 @@ import { target as targetKind } from '../../values/target.ts'
 import { clockForTimes } from './ask-zone.ts'
 import { slipText, sloMeant } from './command-context.ts'
 import { type Condition, conditionalReply } from './condition.ts'
-import { incidentText, topicOf } from './incident.ts'
-import { changed, incidentOf, incidentsOfOutages, type ToldIncident } from './incident-time.ts'
-import { lengthOf, type SloStatus, targetOf } from './ledger.ts'
+import { incidentText, threadAboutSlo } from './incident.ts'
+import { changed, incidentsOfOutages, outageToIncident, type ToldIncident } from './incident-time.ts'
+import { incidentLength, type SloStatus, targetAsRatio } from './ledger.ts'
 import { isAlike } from './log-incident.ts'
 import { withIncidents } from './measured.ts'
 import { incidentNumber, note, period as periodKind, sloName, when, wholeWhen, yesOrNo } from './options.ts'
 import { haveSamePhases, withPhases } from './phases.ts'
 import { recoveryText } from './recovery.ts'
-import { statusIn, verdictOf, withVerdict } from './remaining.ts'
-import { percentOf } from './set.ts'
+import { deployVerdict, loadStatusOver, withVerdict } from './remaining.ts'
+import { targetToPercent } from './set.ts'
 import { statusLine, statusReply } from './status.ts'
 import { liesAhead, type Supposition, supposedStatus, supposedText, withScaledCount } from './suppose.ts'
 
@@ -49,7 +49,9 @@ function withRememberedCount<T extends Incident>(
   now: Ms,
 ): T {
   const fact = facts.find((each) =>
-    each.clocked ? each.startsAt === outage.startsAt : !outage.clocked && lengthOf(each, now) === lengthOf(outage, now),
+    each.clocked
+      ? each.startsAt === outage.startsAt
+      : !outage.clocked && incidentLength(each, now) === incidentLength(outage, now),
   )
   if (!fact?.failed) return outage
   const counted = { ...outage, failed: fact.failed }
@@ -99,7 +101,7 @@ const findLoggedTwin = (outage: Incident, { real, clock }: Pick<WhatIf, 'real' |
 async function readWhatIf(args: WhatIf['args'], context: Context, raw: Raw): Promise<WhatIf> {
   const { name, outages, period, as = '', apart, again } = args
   const slo = await sloMeant(name, context)
-  const real = await statusIn(slo, period, context)
+  const real = await loadStatusOver(slo, period, context)
   const texts = [outages, again].filter(Boolean).join(';')
   const clock = await clockForTimes(`${texts} ${as}`, sloCall('would', raw), context)
   const { subject } = context.thread
@@ -127,7 +129,7 @@ async function readWhatIf(args: WhatIf['args'], context: Context, raw: Raw): Pro
 
 /** The logged incident that is imagined differently, and what counts in its place. Undefined if the call names none in this window. */
 function imagineIncident({ args, raw, real, clock }: WhatIf, change: Change): Supposition['changed'] {
-  const phases = raw.instead && readOutages(raw.instead, clock).map((each) => incidentOf(each, clock))
+  const phases = raw.instead && readOutages(raw.instead, clock).map((each) => outageToIncident(each, clock))
   const original = real.incidents.find(({ number }) => String(number) === args.incident)
   if (!original) return undefined
   if (change.factor === 0) return { number: original.number, instead: undefined }
@@ -146,7 +148,7 @@ function suppose(whatIf: WhatIf, change: Change, { subject }: Thread): Suppositi
       : extra.filter((each) => !liesAhead(each, clock.now.epochMilliseconds)),
     extra,
     isImagined: raw.imagined !== undefined,
-    target: args.target ? percentOf(args.target) : real.target,
+    target: args.target ? targetToPercent(args.target) : real.target,
   }
 }
 
@@ -169,7 +171,7 @@ function isRememberedAt({ given, remembered }: WhatIf, index: number): boolean {
 function ifSoText({ args: { recovery, deploy }, raw }: WhatIf, status: SloStatus): string {
   if (recovery === 'yes') return recoveryText(status, deploy === 'yes')
   if (deploy !== 'yes') return ''
-  return `${raw.freeze ? 'Should you freeze' : 'Can you deploy'} then? ${verdictOf([status], raw.freeze === 'yes')}`
+  return `${raw.freeze ? 'Should you freeze' : 'Can you deploy'} then? ${deployVerdict([status], raw.freeze === 'yes')}`
 }
 
 /**
@@ -196,7 +198,7 @@ async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloSt
   const assumed = [!isServiceLine && supposedText(supposition, clock), missing].filter(Boolean).join(' ')
   const numbers = [
     recovery === 'yes' ? `${recoveryText(status, deploy === 'yes')}\n` : '',
-    raw.uptime ? `${achievedText(status.availability, targetOf(status.target))} ${status.period.text}. ` : '',
+    raw.uptime ? `${achievedText(status.availability, targetAsRatio(status.target))} ${status.period.text}. ` : '',
     ...statusLine(status),
     slipText(name, slo),
     assumed && `\n${assumed}`,
@@ -253,7 +255,7 @@ export const would = form({
     const after = String(logged.reduce((most, { number }) => Math.max(most, number), 0))
     const log = mayLog ? sloCall('once', { name: slo.name, after, when: printOutages(unlogged) }) : undefined
     const last = extra.at(-1) ?? imagined?.instead ?? logged.at(-1)
-    const topic = topicOf({ ...slo, target }, sloCall('would', { name: slo.name, period: args.period }), last)
+    const topic = threadAboutSlo({ ...slo, target }, sloCall('would', { name: slo.name, period: args.period }), last)
 
     const condition = findCondition(whatIf, status, log)
     if (condition) {

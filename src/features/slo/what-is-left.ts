@@ -5,8 +5,8 @@ import type { Context } from '../../declarations/context.ts'
 import { div, sign, toNumber } from '../../math/rational.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
-import { windowOf } from './ledger.ts'
-import { statusOf } from './standing.ts'
+import { windowAsTyped } from './ledger.ts'
+import { loadStatus } from './standing.ts'
 
 /** Adds the SLO's real balance to a calculation of a burn rate or of repeated outages, which would otherwise start from a full budget. */
 export async function withWhatIsLeft(call: Call, slo: SloRow, context: Context): Promise<Call> {
@@ -15,10 +15,10 @@ export async function withWhatIsLeft(call: Call, slo: SloRow, context: Context):
     !(['burn', 'rate'].includes(call.form) || call.raw.each) ||
     (given ?? gone ?? spends) ||
     target !== slo.target ||
-    window !== windowOf(slo)
+    window !== windowAsTyped(slo)
   )
     return call
-  const { left, spent, budget } = await statusOf(slo, context, await clockOf(context))
+  const { left, spent, budget } = await loadStatus(slo, context, await clockOf(context))
   if (call.raw.each) {
     const used = sign(spent) === 0 ? '' : `${Number((toNumber(div(spent, budget)) * 100).toFixed(9))}% used`
     return withArguments(call, { outages: '', used })

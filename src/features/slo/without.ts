@@ -12,7 +12,7 @@ import { readSeverity, severitiesIn } from '../../values/review/severity.ts'
 import { splitSpan } from '../../values/span.ts'
 import { valuesIn } from '../../values/values.ts'
 import { incidentText } from './incident.ts'
-import { endOf, type SloStatus, targetOf } from './ledger.ts'
+import { exclusiveEnd, type SloStatus, targetAsRatio } from './ledger.ts'
 import { withIncidents } from './measured.ts'
 import { statusLine, statusReply } from './status.ts'
 
@@ -49,7 +49,8 @@ async function incidentsNamed(
   const found = incidents.filter((each) => {
     if (!days) return number ? each.number === Number(number) : each.severity === severity
     return (
-      each.startsAt < endOf(days) && (each.clocked ? (each.endsAt ?? days.to) > days.from : each.startsAt >= days.from)
+      each.startsAt < exclusiveEnd(days) &&
+      (each.clocked ? (each.endsAt ?? days.to) > days.from : each.startsAt >= days.from)
     )
   })
   if (found.length > 0) return found
@@ -82,7 +83,7 @@ export async function withoutReply(real: SloStatus, named: string, context: Cont
   const names = [...gone].map(
     (incident) => `#${incident.number}${gone.size < 3 ? ` (${incidentText(incident, real.clock)})` : ''}`,
   )
-  const uptimeText = ({ availability, target }: SloStatus): string => achievedText(availability, targetOf(target))
+  const uptimeText = ({ availability, target }: SloStatus): string => achievedText(availability, targetAsRatio(target))
   const reply = statusReply(status, context, [
     `Without ${names.length > MOST_NAMED ? `those ${names.length} incidents` : listText(names)}, the uptime would be ${uptimeText(status)} instead of ${uptimeText(real)}. `,
     ...statusLine(status),

@@ -2,10 +2,10 @@
 
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { causeOf, findSimilar } from '../../features/review/questions/similar.ts'
+import { findSimilar, joinedCauses } from '../../features/review/questions/similar.ts'
 import { findReview } from '../../features/review/record/find.ts'
-import { incidentsOf } from '../../features/review/record/load.ts'
-import { incidentKeys, linesOf, type Review } from '../../features/review/record/review.ts'
+import { loadUnplannedIncidents } from '../../features/review/record/load.ts'
+import { incidentKeys, linesOfKind, type Review } from '../../features/review/record/review.ts'
 import { shortened } from '../../features/review/views/wording.ts'
 import { withStore } from '../../features/slo/command-context.ts'
 import { audienceOf } from '../../store/audience.ts'
@@ -34,7 +34,7 @@ async function ranked(query: string, review: Review, slos: readonly SloRow[], co
   const now = review.clock.now.epochMilliseconds
   const inReview = incidentKeys(review)
   const similar = await findSimilar(query, slos, inReview, context)
-  const latest = (await incidentsOf(slos, now - RECENT_MS, now + 1, context)).toReversed()
+  const latest = (await loadUnplannedIncidents(slos, now - RECENT_MS, now + 1, context)).toReversed()
   const actions = await withStore(context, ({ reviews }) => reviews.openActions({ ...audienceOf(context.asker), slos }))
   const open = new Set(actions.map(({ incidentPlace, incident }) => incidentId(incidentPlace, incident)))
   const withOpenActions = latest.filter(({ slo, incident }) => open.has(incidentId(slo.place, incident.number)))
@@ -47,7 +47,7 @@ async function ranked(query: string, review: Review, slos: readonly SloRow[], co
 async function pastText({ slo, incident }: Past, { clock }: Review, context: Context): Promise<string> {
   const review = await findReview({ name: slo.name, incident: String(incident.number) }, context, sloCall('review'))
   const today = clock.now.toZonedDateTimeISO(clock.zone).toPlainDate().toString()
-  const lines = linesOf(review, 'action', 'cause', 'trigger', 'factor', 'fix', 'impact', 'lesson', 'note')
+  const lines = linesOfKind(review, 'action', 'cause', 'trigger', 'factor', 'fix', 'impact', 'lesson', 'note')
   const printed = lines.slice(0, MOST.lines).map((line) => {
     const state = line.kind !== 'action' || line.done ? '' : line.due && line.due < today ? ' [overdue]' : ' [open]'
     return `  ${shortened(lineText(line, { ...review, clock }), LONGEST_LINE)}${state}`
@@ -67,7 +67,7 @@ export async function loadHistory(
   slos: readonly SloRow[],
   context: Context,
 ): Promise<{ readonly texts: readonly string[]; readonly count: number }> {
-  const all = slos.length > 0 ? await ranked(causeOf(review) || words, review, slos, context) : []
+  const all = slos.length > 0 ? await ranked(joinedCauses(review) || words, review, slos, context) : []
   const texts: string[] = []
   // The incidents load one after the other, because each query has a time limit, and on SQLite that limit would include
   // the wait for the other queries.

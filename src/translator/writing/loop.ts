@@ -6,7 +6,7 @@ import { dateTimeText } from '../../values/time.ts'
 import { ANSWER_TIMEOUTS } from '../config.ts'
 import { type Conversation, forAllReaders } from '../conversation.ts'
 import { callName, parseProposals } from '../proposals.ts'
-import { sizeOf } from '../size.ts'
+import { estimateLinesTokens } from '../size.ts'
 import { callText } from '../state.ts'
 import { checkRound } from './check.ts'
 import { type Fitted, loadMaterial, type Material, textWithin } from './material.ts'
@@ -64,7 +64,7 @@ async function openDialogue(task: Task, asked: Context, model: Model, timeoutMs:
   const context = await forAllReaders(asked)
   const { instructions } = task
   const system = systemPrompt(context.commands)
-  const room = model.contextTokens - limits.outputTokens - sizeOf([system, instructions])
+  const room = model.contextTokens - limits.outputTokens - estimateLinesTokens([system, instructions])
   const material = await loadMaterial(task, context, context !== asked, room)
   const fitted = material.within(room)
   const turns: string[] = []
@@ -72,9 +72,9 @@ async function openDialogue(task: Task, asked: Context, model: Model, timeoutMs:
     ...{ task, material, context, fitted, results: [] },
     async ask(after) {
       if (after) turns.push(JSON.stringify(after.reply), after.message)
-      const left = room - sizeOf(turns)
+      const left = room - estimateLinesTokens(turns)
       if (left < LEAST_MATERIAL) return undefined
-      const { text } = sizeOf([fitted.text]) <= left ? fitted : material.within(left)
+      const { text } = estimateLinesTokens([fitted.text]) <= left ? fitted : material.within(left)
       return model.ask({ system, instructions, turns: [text, ...turns], schema: ROUND, limits, signal })
     },
   }

@@ -11,7 +11,7 @@ import { findReview } from '../../features/review/record/find.ts'
 import { threadReview } from '../../features/review/record/load.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { shortened } from '../../features/review/views/wording.ts'
-import { slosOf, usualSlos } from '../../features/slo/command-context.ts'
+import { loadSlos, usualSlos } from '../../features/slo/command-context.ts'
 import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut } from '../../format/text.ts'
@@ -19,9 +19,9 @@ import type { SloRow } from '../../store/schema.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { dateTimeText, localOf } from '../../values/time.ts'
 import { type Conversation, type ConversationMessage, loadConversation } from '../conversation.ts'
-import { catalogueOf } from '../prompt.ts'
+import { cachedCatalogue } from '../prompt.ts'
 import { linesWithin, reviewHeader } from '../record-text.ts'
-import { fitting, sizeOf } from '../size.ts'
+import { estimateLinesTokens, fitting } from '../size.ts'
 import { clockLines, peopleLines, titled } from '../state.ts'
 import { loadHistory } from './history.ts'
 import { fieldsText, lookUp, type Printed, printedText, printResult } from './results.ts'
@@ -78,11 +78,11 @@ function messageText(message: ConversationMessage, zone: string, isLate: boolean
 
 /** Returns as much of a text's start as fits into `room` tokens. */
 export function textWithin(text: string, room: number): string {
-  if (sizeOf([text]) <= room) return text
+  if (estimateLinesTokens([text]) <= room) return text
   let start = text
   // The start may take more tokens for its length than the rest, so one cut isn't always enough.
-  while (start !== '' && sizeOf([`${start}…`]) > room)
-    start = cut(start, Math.max(0, Math.floor((start.length * (room - 5)) / sizeOf([`${start}…`]))))
+  while (start !== '' && estimateLinesTokens([`${start}…`]) > room)
+    start = cut(start, Math.max(0, Math.floor((start.length * (room - 5)) / estimateLinesTokens([`${start}…`]))))
   return `${start}…`
 }
 
@@ -104,10 +104,10 @@ function conversationWithin({ messages, others, isCut }: Conversation, zone: str
     textWithin(messageText(message, zone, late.includes(message)), room * SHARE.message)
   const pinned = messages.filter((message, at) => at === 0 || message.isRepliedTo)
   const texts = new Map<ConversationMessage, string>()
-  let left = room - sizeOf([UNSEEN[others], LEFT_OUT, CONVERSATION])
+  let left = room - estimateLinesTokens([UNSEEN[others], LEFT_OUT, CONVERSATION])
   for (const message of new Set([...pinned, ...messages.toReversed()])) {
     const text = print(message)
-    left -= sizeOf([text])
+    left -= estimateLinesTokens([text])
     if (left < 0 && !pinned.includes(message)) break
     texts.set(message, text)
   }
@@ -168,7 +168,7 @@ export async function loadMaterial(
   const [review, conversation, slos, zone] = await Promise.all([
     isNamed ? findReview(task.which ?? {}, context, sloCall('review')) : threadReview(context),
     loadConversation(context),
-    task.isPublic ? [] : slosOf(context),
+    task.isPublic ? [] : loadSlos(context),
     context.zones.get(),
   ])
   const { clock } = review
@@ -198,15 +198,15 @@ export async function loadMaterial(
     pastDaysLine(talk, clock),
     ...(await peopleLines(everything.join('\n'), context)),
   ]
-  const fittingCalls = titled('\nCalls that may fit:', catalogueOf(commands).describe(task.request))
+  const fittingCalls = titled('\nCalls that may fit:', cachedCatalogue(commands).describe(task.request))
 
   function within(most: number): Fitted {
     const asked = ['\nTHE NEW MESSAGE', textWithin(message.join('\n'), most / 2)]
-    let room = most - sizeOf([...start, ...asked, ...fittingCalls])
+    let room = most - estimateLinesTokens([...start, ...asked, ...fittingCalls])
     /** Prints one part within its share of the remaining room. The parts that matter most are taken first. */
     function take(title: string, lines: (limit: number) => readonly string[], share: number): string[] {
-      const taken = titled(title, lines(room * share - sizeOf([title])))
-      room -= sizeOf(taken)
+      const taken = titled(title, lines(room * share - estimateLinesTokens([title])))
+      room -= estimateLinesTokens(taken)
       return taken
     }
     const all = (lines: readonly string[]) => (limit: number) => fitting(lines, limit)
@@ -241,6 +241,6 @@ function historyWithin({ texts, count }: Awaited<ReturnType<typeof loadHistory>>
     `(${plural(left, 'more incident')} left out. "slo similar" and "slo incidents" find them.)`
   if (room <= 0) return []
   if (count === 0) return ['None is logged that may be read here.']
-  const kept = fitting(texts, room - sizeOf([more(count)]))
+  const kept = fitting(texts, room - estimateLinesTokens([more(count)]))
   return kept.length < count ? [...kept, more(count - kept.length)] : kept
 }

@@ -4,7 +4,7 @@
 
 import { z } from 'zod'
 import type { Commands, Form } from '../../declarations/command.ts'
-import { CALLS, catalogueOf, described } from '../prompt.ts'
+import { CALLS, cachedCatalogue, described } from '../prompt.ts'
 
 const INSTRUCTIONS = `You are Nines, a bot in a software team's chat, and you write as a senior, kind SRE would. Do the TASK from the material in the INPUT.
 
@@ -45,7 +45,7 @@ const prompts = new WeakMap<Commands, string>()
 export function systemPrompt(commands: Commands): string {
   const known = prompts.get(commands)
   if (known) return known
-  const forms = [...catalogueOf(commands).forms]
+  const forms = [...cachedCatalogue(commands).forms]
   const reading = forms.filter(([id, form]) => isReading(id, form))
   const seen = new Set<string>()
   const prompt = [

@@ -4,12 +4,12 @@ import { type Call, defined } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { pinRaw, readArgs } from '../../declarations/form.ts'
 import { Refusal } from '../../declarations/refusal.ts'
-import { slosOf } from '../../features/slo/command-context.ts'
+import { loadSlos } from '../../features/slo/command-context.ts'
 import { mention } from '../../format/mentions.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { findName } from '../../values/slo-names.ts'
 import { check } from '../guards.ts'
-import { catalogueOf } from '../prompt.ts'
+import { cachedCatalogue } from '../prompt.ts'
 import { callName } from '../proposals.ts'
 import { lineName, reviewHeader } from '../record-text.ts'
 import { collectSources, type Proposal, type Sources } from '../sources.ts'
@@ -27,7 +27,7 @@ const MOST_MESSAGES = 200
  * text on what's wrong.
  */
 async function checked(proposal: Proposal, sources: Sources, context: Context): Promise<Call | string> {
-  const form = catalogueOf(context.commands).forms.get(callName(proposal))
+  const form = cachedCatalogue(context.commands).forms.get(callName(proposal))
   if (!form) return "there's no such call"
   const { call, faults } = check(proposal, form, sources)
   if (Object.keys(faults).length > 0) return Object.values(faults).join('. ')
@@ -82,7 +82,7 @@ export async function checkProposals(
   const lines = new Map(review.lines.map((line) => [lineName(line), line.text]))
   const state = { record: reviewHeader(review), exchange: [], offered: [], awaited: [], lines, messages, clocks }
   const sources = collectSources(context.exchange?.message ?? '', state, facts)
-  const slos = await slosOf(context)
+  const slos = await loadSlos(context)
   const calls: Call[] = []
   const values: string[] = []
   const faults = proposals.length > MOST_PROPOSED ? [`Propose at most ${MOST_PROPOSED} changes.`] : []

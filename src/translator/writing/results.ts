@@ -11,7 +11,7 @@ import { cut } from '../../format/text.ts'
 import { unnamedReply } from '../../replies/plain-text.ts'
 import { TimeoutError, within } from '../../runtime/timeout.ts'
 import { dateTimeText } from '../../values/time.ts'
-import { catalogueOf, described } from '../prompt.ts'
+import { cachedCatalogue, described } from '../prompt.ts'
 import { callName } from '../proposals.ts'
 import { callText } from '../state.ts'
 import { isReading, SEARCH } from './prompt.ts'
@@ -115,7 +115,7 @@ function search(call: Call, { library }: Context): Printed {
 export async function lookUp(call: Call, context: Context, zone: string): Promise<Printed> {
   const id = callName(call)
   if (id === SEARCH || call.command === 'concept') return search(call, context)
-  const form = catalogueOf(context.commands).forms.get(id)
+  const form = cachedCatalogue(context.commands).forms.get(id)
   if (!form || !isReading(id, form)) return failed(call, "You can't make that call.")
   // Each call starts from the record, and not from the last what-if.
   const isolated: Context = {

@@ -14,7 +14,7 @@ import type { Store } from '../../store/store.ts'
 import { groupedByIncident } from '../outage/phases.ts'
 import { printOutages } from '../outage/print.ts'
 import { MOST_PHASES } from '../outage/report.ts'
-import { keyOf } from '../slo-names.ts'
+import { nameKey } from '../slo-names.ts'
 
 type Phases = readonly Outage[]
 
@@ -64,7 +64,7 @@ export const revisedUnlogged = (row: Unlogged, to: Partial<Unlogged>): Unlogged 
 
 /** Whether a row is of the SLO or the service that the subject names. */
 export const isOfSubject = ({ service }: Pick<Unlogged, 'service'>, subject: Subject): boolean =>
-  service === null || keyOf(service) === keyOf(subject.slo ?? subject.service ?? '')
+  service === null || nameKey(service) === nameKey(subject.slo ?? subject.service ?? '')
 
 export const isUnsaved = ({ told, saved = [] }: Subject): boolean => !areSame(told, saved)
 
@@ -125,7 +125,7 @@ export function withTold({ saved: _, toldOfOthers: __, ...subject }: Subject, ro
   const own = rows.filter((row) => isOfSubject(row, subject))
   const others = Map.groupBy(
     rows.filter((row) => !row.removed && !own.includes(row)),
-    ({ service }) => keyOf(service ?? ''),
+    ({ service }) => nameKey(service ?? ''),
   )
   const toldOfOthers = Object.fromEntries(
     [...others].map(([key, each]) => [key, each.flatMap(({ outages }) => outages)]),

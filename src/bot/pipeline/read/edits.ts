@@ -30,7 +30,7 @@ const bareWords = (text: string): string =>
  * Hashes a message's words and calls, to compare it with an edited version. Comparing the answers wouldn't work,
  * because a model words each answer anew.
  */
-export function meaningOf(say: string, request: Request): Meaning | undefined {
+export function hashMeaning(say: string, request: Request): Meaning | undefined {
   if (!('call' in request) || isDeclined(request.call)) return undefined
   const calls = (request.translation?.candidates ?? [request]).map(({ call: { command, form, raw }, ask }) => [
     [command, form, ask?.code],
@@ -65,7 +65,7 @@ export async function readEdited(
   const call = await readCall(reading)
   if (!call) return reading
   const request = await reading.catch(() => undefined)
-  if (answeredAs && request && answeredAs.calls === meaningOf(say, request)?.calls) throw unchanged()
+  if (answeredAs && request && answeredAs.calls === hashMeaning(say, request)?.calls) throw unchanged()
   const translation = request && 'call' in request && request.translation
   const { conversation: _, ...alone } = context.asker
   const readAlone = () => readCall(readIn({ ...context, asker: alone, thread: {}, model: undefined }))

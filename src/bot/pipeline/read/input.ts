@@ -126,7 +126,7 @@ const isSentence = (line: string, { call }: Candidate, { question }: Thread): bo
  * Turns a button, a form, named options or a menu item into a press. Throws a Refusal for a button or a form that can't
  * be read.
  */
-export function pressOf(input: Exclude<Input, { say: string } | { command: string }>): Press | StoredPress {
+export function parsePress(input: Exclude<Input, { say: string } | { command: string }>): Press | StoredPress {
   if ('call' in input) return { act: 'call', call: input.call }
   if ('explain' in input) return { act: 'call', call: homeCall('explain', { text: input.explain }) }
   if ('press' in input) return decodePress(input.press)
@@ -149,7 +149,7 @@ async function completed(typed: Candidate, context: Context, lookups: Lookups): 
 export async function readInput(input: Input, context: Context, lookups: Lookups, prefix: string): Promise<Request> {
   const { asker, commands, thread } = context
   if (!('say' in input || 'command' in input)) {
-    const found = pressOf(input)
+    const found = parsePress(input)
     const press: Press =
       found.act === 'kept' ? { act: found.as, call: await findStoredCall(lookups, asker, found.hash) } : found
     if (press.act === 'take-back') return press

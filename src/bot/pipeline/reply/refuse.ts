@@ -171,11 +171,11 @@ export async function refuse(
 /** The reply to a bug. It has a reference, by which the operator finds the error in the log. */
 export const bug = (error: unknown, input: Input, names: Pick<Event, 'command' | 'form'> = {}): Answered => ({
   outcome: privately(input, failed(error)),
-  event: { ...names, outcome: 'bug', reference: referenceOf(error), error: error as Error },
+  event: { ...names, outcome: 'bug', reference: errorReference(error), error: error as Error },
 })
 
 export function failed(error: unknown): Reply {
-  const reference = referenceOf(error)
+  const reference = errorReference(error)
   return {
     private: true,
     blocks: [text('Something broke on my side. Reference: ', code(reference))],
@@ -184,7 +184,7 @@ export function failed(error: unknown): Reply {
 }
 
 /** A hash of the stack trace, so that all reports of one bug have the same reference. */
-export function referenceOf(error: unknown): string {
+export function errorReference(error: unknown): string {
   const trace = error instanceof Error ? (error.stack ?? error.message) : String(error)
   return createHash('sha256').update(trace).digest('hex').slice(0, 8)
 }

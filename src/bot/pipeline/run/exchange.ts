@@ -9,7 +9,7 @@ import { TimeoutError } from '../../../runtime/timeout.ts'
 import { isStoreDown, lastingProblem } from '../../../store/errors.ts'
 import { askAwaited, withDetails } from '../../thread/ask-back.ts'
 import { threadChanges } from '../../thread/changes.ts'
-import { meaningOf, readEdited } from '../read/edits.ts'
+import { hashMeaning, readEdited } from '../read/edits.ts'
 import { checkFiles } from '../read/files.ts'
 import { checkLength, type Request, readInput } from '../read/input.ts'
 import { readMentioning } from '../read/mentions.ts'
@@ -127,7 +127,7 @@ export async function exchange(turn: Turn, parts: Parts, isAfterPaste: boolean, 
     checkLength(input)
     request ??= await readRequest(turn, parts.prefix)
     if (request.act === 'take-back') return takeBack(request.person, context.asker)
-    if ('say' in input && progress) progress.meaning ??= meaningOf(input.say, request)
+    if ('say' in input && progress) progress.meaning ??= hashMeaning(input.say, request)
     const pressed = request.call
     request = asMeantInWords(unpacked(request), context)
     // What came with the same message isn't "from earlier".

@@ -18,13 +18,13 @@ import { audienceOf } from '../../../store/audience.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { slosMeant, withStore } from '../../slo/command-context.ts'
-import { csvOf } from '../../slo/csv.ts'
+import { rowsToCsv } from '../../slo/csv.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { yesOrNo } from '../../slo/options.ts'
-import { findReview, type Which, whichOf } from '../record/find.ts'
+import { findReview, optionsToFindReview, type Which } from '../record/find.ts'
 import { fieldsOfLine, lineFields } from '../record/json.ts'
 import { oneOf } from '../record/options.ts'
-import { hasOutage, linesOf } from '../record/review.ts'
+import { hasOutage, linesOfKind } from '../record/review.ts'
 
 export const actionsAnswer = z.strictObject({ type: z.literal('actions'), actions: z.array(lineFields) })
 
@@ -34,7 +34,7 @@ type Format = 'csv' | 'checklist'
 
 export const byDueDay = (a: ReviewLine, b: ReviewLine): number => String(a.due).localeCompare(String(b.due))
 
-const titleOf = ({ incident, number }: ReviewLine, isInReview: boolean): string =>
+const actionTitle = ({ incident, number }: ReviewLine, isInReview: boolean): string =>
   isInReview || !incident ? `Action ${number}` : `#${incident}, action ${number}`
 
 const listed = (items: readonly string[]): Block[] => [
@@ -58,7 +58,11 @@ async function exported(actions: readonly ReviewLine[], as: Format, { asker }: C
     ticket: ticket ?? '',
   }))
   if (as === 'csv')
-    return { kind: 'file', name: 'actions.csv', text: csvOf([Object.keys(rows[0] ?? {}), ...rows.map(Object.values)]) }
+    return {
+      kind: 'file',
+      name: 'actions.csv',
+      text: rowsToCsv([Object.keys(rows[0] ?? {}), ...rows.map(Object.values)]),
+    }
   const items = rows.map(({ incident, action, owner, due, ticket, status }) => {
     const details = [owner, due && `due ${due}`, ticket, incident && `incident ${incident}`].filter(Boolean).join(', ')
     return `- [${status === 'done' ? 'x' : ' '}] ${literal(details ? `${action} (${details})` : action)}`
@@ -87,7 +91,7 @@ export async function openHere(name: string | undefined, context: Context): Prom
 async function overdueReply(as: Format | undefined, which: Which, context: Context, raw: Raw): Promise<Reply> {
   const isAll = which.incident === undefined || which.incident === 'all'
   const review = isAll ? undefined : await findReview(which, context, sloCall('actions', raw))
-  const open = review ? linesOf(review, 'action').filter(({ done }) => !done) : await openHere(which.name, context)
+  const open = review ? linesOfKind(review, 'action').filter(({ done }) => !done) : await openHere(which.name, context)
   const clock = await clockOf(context)
   const late = open.filter((action) => isOverdue(action, clock)).sort(byDueDay)
   const undated = open.filter(({ due }) => !due).length
@@ -99,7 +103,7 @@ async function overdueReply(as: Format | undefined, which: Which, context: Conte
   )
   const answer = { type: 'actions', actions: late.map(fieldsOfLine) }
   if (as && late.length > 0) return { blocks: [summary, await exported(late, as, context)], answer }
-  const items = late.map((action) => `${titleOf(action, review !== undefined)}: ${actionText(action, clock)}`)
+  const items = late.map((action) => `${actionTitle(action, review !== undefined)}: ${actionText(action, clock)}`)
   return {
     blocks: [
       summary,
@@ -127,7 +131,7 @@ export const actionsForm = form({
     const { thread } = context
     const isAll = which.incident === 'all' || !(which.incident ?? (hasOutage(thread.subject) || thread.subject?.review))
     const review = isAll ? undefined : await findReview(which, context, sloCall('actions', raw))
-    const all = review ? linesOf(review, 'action') : await openHere(which.name, context)
+    const all = review ? linesOfKind(review, 'action') : await openHere(which.name, context)
     const open = all.filter(({ done }) => !done)
     const answer = { type: 'actions', actions: (as ? all : open).map(fieldsOfLine) }
     if (as && all.length > 0)
@@ -148,11 +152,11 @@ export const actionsForm = form({
         answer,
       }
     const clock = review?.clock ?? (await clockOf(context))
-    const scope = review ? whichOf(review) : { incident: 'all', name: which.name }
+    const scope = review ? optionsToFindReview(review) : { incident: 'all', name: which.name }
     return {
       blocks: [
         ownersText(open),
-        ...listed(open.map((action) => `${titleOf(action, review !== undefined)}: ${actionText(action, clock)}`)),
+        ...listed(open.map((action) => `${actionTitle(action, review !== undefined)}: ${actionText(action, clock)}`)),
         ...buttons([
           context.button('My actions', sloCall('my-actions')),
           context.button('CSV', sloCall('actions', { ...scope, as: 'csv' })),

@@ -32,13 +32,13 @@ import { plainText } from '../../../values/literals.ts'
 import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { costsOfReview } from '../cost.ts'
-import { findReview, noOutage, type Which, whichOf } from '../record/find.ts'
+import { findReview, noOutage, optionsToFindReview, type Which } from '../record/find.ts'
 import type { Review } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
 import { loadPostmortem } from '../views/postmortem.ts'
 import { documentText, fileName } from '../views/postmortem-parts.ts'
-import { answerOf } from '../views/state.ts'
-import { assumedText, reviewAnswerOf } from '../views/summary.ts'
+import { delegateTo } from '../views/state.ts'
+import { assumedText, buildReviewAnswer } from '../views/summary.ts'
 import { numbersText } from '../views/wording.ts'
 import { CUSTOMERS, draftButton, isForCustomers, MANAGERS, ownWordsCall, POSTMORTEM } from './calls.ts'
 
@@ -94,7 +94,7 @@ const isPrivateFor = (name: string, { asker }: Context): boolean => isForCustome
 
 async function inOwnWords(why: keyof typeof WHY_NOT, name: string, which: Which, context: Context): Promise<Reply> {
   const call = ownWordsCall(name, which)
-  const reply = await answerOf(call, context)
+  const reply = await delegateTo(call, context)
   const [first, ...rest] = reply.blocks
   const lead =
     first?.kind === 'text' ? [text(`${WHY_NOT[why]}\n`, ...first.text)] : [text(WHY_NOT[why]), ...present([first])]
@@ -194,9 +194,9 @@ export const writeForm = form({
     if (!writer) return inOwnWords('off', name, meant, context)
     const review = await findReview(meant, context, sloCall('write', raw))
     if (review.incidents.length === 0) throw noOutage()
-    const which = whichOf(review)
+    const which = optionsToFindReview(review)
     const costs = await costsOfReview(review, context)
-    const answer = reviewAnswerOf(isForCustomers(name) ? 'customers' : 'summary', review, costs)
+    const answer = buildReviewAnswer(isForCustomers(name) ? 'customers' : 'summary', review, costs)
     const isPrivate = isPrivateFor(name, context)
     if (isPrivate && asker.canWhisper === false) {
       const show = context.button('Show me the draft', sloCall('write', { ...which, for: name, wish }))

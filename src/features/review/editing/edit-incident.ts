@@ -11,29 +11,29 @@ import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
 import { valuesText } from '../../../replies/values-text.ts'
 import { readChange } from '../../../values/outage/options.ts'
-import { findName, keyOf } from '../../../values/slo-names.ts'
-import { ownSlo, sloMeant, slosOf } from '../../slo/command-context.ts'
+import { findName, nameKey } from '../../../values/slo-names.ts'
+import { loadSlos, requireChannelSlo, sloMeant } from '../../slo/command-context.ts'
 import { ledgerChange, ledgerReply, WHICH } from '../../slo/edit.ts'
 import { note as noteKind, sloName, when, yesOrNo } from '../../slo/options.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
-import { givenOf, INCIDENT_FIELDS, optionsOf, REVIEW_FIELDS } from '../record/fields.ts'
-import { findOutage, findReview, NTH, namingOf, whichOutage } from '../record/find.ts'
+import { fieldOptions, givenFields, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
+import { findOutage, findReview, NTH, optionsToFindOutage, whichOutage } from '../record/find.ts'
 import { utcText } from '../record/moments.ts'
 import { freeText } from '../record/options.ts'
 import {
+  affectedService,
   byService,
   hasSeveralServices,
-  loggedOf,
+  loggedIncidents,
   type Review,
   type ReviewedIncident,
   type ReviewFields,
-  serviceOf,
 } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
 import { type ReviewedService, serviceNamed, whichService } from '../record/services.ts'
 import { incidentEdits, NEW_VALUES, phaseIndex, TIME_OPTIONS } from './incident-edits.ts'
-import { editReply, effectOf } from './reply.ts'
+import { describeEffect, editReply } from './reply.ts'
 import { clockForOptions } from './zones.ts'
 
 const OPTIONS = {
@@ -43,8 +43,8 @@ const OPTIONS = {
   note: optional(noteKind, 'The cause'),
   move: optional(sloName, 'Move it to this SLO'),
   ...NEW_VALUES,
-  ...optionsOf(INCIDENT_FIELDS),
-  ...optionsOf(REVIEW_FIELDS),
+  ...fieldOptions(INCIDENT_FIELDS),
+  ...fieldOptions(REVIEW_FIELDS),
   nth: NTH,
 }
 
@@ -75,18 +75,18 @@ async function serviceOrTargetEdits(
   review: Review,
   context: Context,
 ): Promise<Edit[]> {
-  const { incidents, ...old } = serviceNamed(serviceOf(review, incident).name, review) as ReviewedService
-  if (service && loggedOf({ incidents }).length > 0)
+  const { incidents, ...old } = serviceNamed(affectedService(review, incident).name, review) as ReviewedService
+  if (service && loggedIncidents({ incidents }).length > 0)
     throw new Refusal(
       'has-slo',
       `That's logged on ${old.name}. Move it to another SLO instead.`,
       '/slo edit move=checkout',
     )
-  const slo = service ? findName(service, await slosOf(context)) : old.slo
+  const slo = service ? findName(service, await loadSlos(context)) : old.slo
   if (slo && target)
     throw new Refusal('has-slo', `${slo.name} counts against its saved SLO.`, `/slo set ${slo.name} ${target}`)
   const name = slo?.name ?? service ?? old.name
-  const isFirstService = keyOf(name) === keyOf(serviceOf(review).name)
+  const isFirstService = nameKey(name) === nameKey(affectedService(review).name)
   if (isFirstService && !service) return [{ op: 'set', set: { target } }]
   const next = { name, slo, target: slo ? undefined : target === undefined ? old.target : (target ?? undefined) }
   return incidents.map(({ id }) => ({ op: 'change-incident', id, set: { service: isFirstService ? undefined : next } }))
@@ -102,14 +102,14 @@ async function planForServices(
   raw: Raw,
 ): Promise<Plan> {
   const { review, incident } = found
-  const { service, target, ...set } = givenOf(REVIEW_FIELDS, args)
+  const { service, target, ...set } = givenFields(REVIEW_FIELDS, args)
   const { detected, severity, lead, ...incidentArgs } = args
   const setsServiceOrTarget = service !== undefined || target !== undefined
   const needsIncident =
     setsServiceOrTarget ||
     Object.keys(raw).some((name) => isIncidentOption(name) && !OUTAGE_WIDE_OPTIONS.includes(name))
   if (needsIncident && !incident) throw whichOrBoth(review, sloCall('edit', raw))
-  const call = sloCall('edit', { ...raw, ...(incident && namingOf(incident, review)) })
+  const call = sloCall('edit', { ...raw, ...(incident && optionsToFindOutage(incident, review)) })
   const editsBy = (clock: Clock): Edit[] => [
     ...(incident ? incidentEdits(incidentArgs, incident, review, clock, call) : []),
     ...incidentEdits({ severity, lead, detected }, review.incidents[0] as ReviewedIncident, review, clock, call),
@@ -132,7 +132,7 @@ const isIncidentOption = (option: string): boolean =>
   !(option in WHICH || option in REVIEW_FIELDS || option === 'nth' || option === 'move')
 
 async function planEdit(args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Plan> {
-  const set = givenOf(REVIEW_FIELDS, args)
+  const set = givenFields(REVIEW_FIELDS, args)
   const reviewEdits: Edit[] = Object.keys(set).length > 0 ? [{ op: 'set', set }] : []
   const hasIncidentValues = Object.keys(raw).some(isIncidentOption)
   // A service or a target may be the first thing that a thread says about its review.
@@ -143,13 +143,13 @@ async function planEdit(args: Args<typeof OPTIONS>, context: Context, raw: Raw):
   if (incident)
     checkFailed(
       args.failed,
-      serviceOf(review, incident).slo,
-      sloCall('edit', { ...raw, ...namingOf(incident, review) }),
+      affectedService(review, incident).slo,
+      sloCall('edit', { ...raw, ...optionsToFindOutage(incident, review) }),
     )
   if (hasSeveralServices(review)) return planForServices(args, found, context, raw)
   if (!hasIncidentValues) return { review, edits: reviewEdits, call: sloCall('edit', raw) }
   if (!incident) throw whichOrBoth(review, sloCall('edit', raw))
-  const call = sloCall('edit', { ...raw, ...namingOf(incident, review) })
+  const call = sloCall('edit', { ...raw, ...optionsToFindOutage(incident, review) })
   const editsBy = (clock: Clock): Edit[] => incidentEdits(args, incident, review, clock, call)
   const { clock, remark } = await clockForOptions(TIME_OPTIONS, call, applyEdits(review, reviewEdits), context, editsBy)
   return { review, edits: [...editsBy(clock), ...reviewEdits], call, incident, remark }
@@ -191,9 +191,12 @@ async function moveIncident(
   context: Context,
 ): Promise<Reply> {
   const { review, incident } = await findOutage({ incident: which, name }, context)
-  const { slo } = serviceOf(review, incident)
+  const { slo } = affectedService(review, incident)
   if (!slo || !incident) throw whichOutage(review, sloCall('edit', { move }))
-  const [from, to] = [ownSlo(slo, context.asker), ownSlo(await sloMeant(move, context), context.asker)]
+  const [from, to] = [
+    requireChannelSlo(slo, context.asker),
+    requireChannelSlo(await sloMeant(move, context), context.asker),
+  ]
   const { incidents } = await saveEdits(
     review,
     [{ op: 'change-incident', id: incident.id, set: { slo: to.key } }],
@@ -215,7 +218,7 @@ export const editIncident: Form<typeof OPTIONS> = form({
   async effect(args, context, raw): Promise<Effect | undefined> {
     if (args.move !== undefined) return { question: `Should I move the incident to ${args.move}?`, isSummary: true }
     const plan = await planEdit(args, context, raw)
-    const effect = effectOf(plan.review, plan.edits, plan.call)
+    const effect = describeEffect(plan.review, plan.edits, plan.call)
     if (!effect) return { question: `Should I set ${valuesText(raw)}?`, isSummary: true }
     return { ...effect, others: singleTimeChoices(plan) }
   },
@@ -252,7 +255,7 @@ async function planRemoval(args: Args<typeof REMOVE>, context: Context, raw: Raw
   const [{ id, phases }, { phase }] = [incident, args]
   const index = phase === undefined ? undefined : phaseIndex(phase, incident)
   const edit: Edit = index !== undefined && phases ? { op: 'drop-phase', id, index } : { op: 'drop-incident', id }
-  return { review, edits: [edit], call: sloCall('remove', { ...namingOf(incident, review), phase }) }
+  return { review, edits: [edit], call: sloCall('remove', { ...optionsToFindOutage(incident, review), phase }) }
 }
 
 export const removeOutage: Form<typeof REMOVE> = form({
@@ -262,7 +265,7 @@ export const removeOutage: Form<typeof REMOVE> = form({
   example: '/slo remove last',
   async effect(args, context, raw): Promise<Effect | undefined> {
     const { review, edits, call } = await planRemoval(args, context, raw)
-    return effectOf(review, edits, call)
+    return describeEffect(review, edits, call)
   },
   async run(args, context, raw): Promise<Reply> {
     const { review, edits } = await planRemoval(args, context, raw)

@@ -22,14 +22,14 @@ import { withStore } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { addLine, changedSince, type Edit, type LineChange } from '../record/edits.ts'
-import { ACTION_FIELDS, givenOf, optionsOf } from '../record/fields.ts'
-import { findReview, POINTER, pointedReview, whichOf } from '../record/find.ts'
+import { ACTION_FIELDS, fieldOptions, givenFields } from '../record/fields.ts'
+import { findReview, optionsToFindReview, POINTER, pointedReview } from '../record/find.ts'
 import { freeText, lineKind, ownWords } from '../record/options.ts'
-import { linesOf, type Review } from '../record/review.ts'
+import { linesOfKind, type Review } from '../record/review.ts'
 import { bestMatches } from '../views/events.ts'
 import { shortened } from '../views/wording.ts'
-import { editReply, effectOf } from './reply.ts'
-import { checkTimesAreClear, draftsOf, timedLine } from './timed-line.ts'
+import { describeEffect, editReply } from './reply.ts'
+import { checkTimesAreClear, lineToDrafts, timedLine } from './timed-line.ts'
 import { clockForOptions } from './zones.ts'
 
 const EXAMPLE = '/slo line action 1 done'
@@ -45,17 +45,17 @@ export function findLines(
   if (stampsIn(name).length > 0) {
     const { at } = timedLine(name, review, review.clock.zone)
     const [, exact] = / "(.+)"$/.exec(name) ?? []
-    const linesAtTime = linesOf(review, 'timeline').filter(
+    const linesAtTime = linesOfKind(review, 'timeline').filter(
       ({ happenedAt }) => Math.abs((happenedAt ?? 0) - at) < 60_000,
     )
     return { lines: linesAtTime.filter(({ text }) => text === (exact ?? text)) }
   }
   const { kind: namedKind, numbers, words, which } = readLineName(name)
   const kind = expectedKind ?? namedKind
-  const candidates = kind ? linesOf(review, kind) : review.lines
+  const candidates = kind ? linesOfKind(review, kind) : review.lines
   if (words) return { lines: bestMatches(candidates, words) }
   if (numbers.length > 0) {
-    const lines = linesOf(review, kind ?? 'action').filter(({ number }) => numbers.includes(number))
+    const lines = linesOfKind(review, kind ?? 'action').filter(({ number }) => numbers.includes(number))
     return lines.length === numbers.length
       ? { lines, all: true }
       : { lines: lines.length > numbers.length ? lines : [] }
@@ -77,7 +77,7 @@ export interface LineValues {
 }
 
 /** Splits off a leading label such as "cause:", which moves the line to that kind. */
-export function labelOf(typed: string): { readonly kind: LineKind; readonly text: string } | undefined {
+export function splitLabel(typed: string): { readonly kind: LineKind; readonly text: string } | undefined {
   const [, label = '', text = ''] = /^([^:\n]{2,30}): ([\s\S]+)$/.exec(typed) ?? []
   const kind = LINE_KINDS.find((each) => each === kindOfLabel(label))
   return kind && { kind, text }
@@ -115,7 +115,7 @@ export function lineEdits(
   const { state, text = line.text, time, kind = line.kind, ...actionValues } = values
   const { id, author, link } = line
   if (state === 'drop') return [{ op: 'drop-line', id }]
-  const action = givenOf(ACTION_FIELDS, actionValues)
+  const action = givenFields(ACTION_FIELDS, actionValues)
   if (Object.keys(action).length > 0 && kind !== 'action')
     throw new Refusal('no-line', 'Only an action has an owner, a due day and a ticket.', '/slo actions')
   if (state && kind !== 'action') throw new Refusal('no-line', 'Only an action can be done or open.', '/slo actions')
@@ -126,7 +126,7 @@ export function lineEdits(
   const at = time === undefined ? line.happenedAt : timedLine(time, { ...review, clock }, clock.zone).at
   const added = (parts: readonly string[], more: LineChange = {}): Edit[] =>
     parts
-      .flatMap((part) => draftsOf({ kind, text: part, ...labelOf(part) }, review, context, at))
+      .flatMap((part) => lineToDrafts({ kind, text: part, ...splitLabel(part) }, review, context, at))
       .map((draft) => addLine({ happenedAt: at, ...draft, ...more, author, link }))
   if (kind !== line.kind)
     return [
@@ -152,7 +152,7 @@ const OPTIONS = {
   text: optional(ownWords, 'Its new text; several lines split it'),
   time: optional(freeText, 'Its new time in the timeline'),
   kind: optional(lineKind, 'What it should be instead'),
-  ...optionsOf(ACTION_FIELDS),
+  ...fieldOptions(ACTION_FIELDS),
   ...WHICH,
 }
 
@@ -189,13 +189,14 @@ export function timeAndText(typed: string): LineValues {
 async function planEdits(args: Args<typeof OPTIONS>, context: Context, raw: Raw) {
   const { line: name, to, text, time, kind } = args
   const review = await findReview(args, context, sloCall('line', raw))
-  const setsActionField = Object.keys(givenOf(ACTION_FIELDS, args)).length > 0
+  const setsActionField = Object.keys(givenFields(ACTION_FIELDS, args)).length > 0
   if ((to ?? text ?? time ?? kind) === undefined && !setsActionField)
     throw new Refusal('missing', 'What should I do with it?', EXAMPLE, STATES, 'to')
   const state = STATES.find((each) => each === to?.toLowerCase())
   const isAction = !kind && ((state && state !== 'drop') || setsActionField)
   const { lines, all } = findLines(name, review, isAction ? 'action' : time && !kind ? 'timeline' : undefined)
-  const callFor = ({ id }: ReviewLine): Call => sloCall('line', { ...raw, ...whichOf(review), line: `id${id}` })
+  const callFor = ({ id }: ReviewLine): Call =>
+    sloCall('line', { ...raw, ...optionsToFindReview(review), line: `id${id}` })
   const [first] = lines
   if (!first) throw new Refusal('no-line', `I can't find ${quoted(name)} in this review.`, '/slo review actions')
   const setsStateOfAll = all && state
@@ -223,7 +224,7 @@ export const editLine: Form<typeof OPTIONS> = form({
   example: EXAMPLE,
   async effect(args, context, raw) {
     const { review, edits, call } = await planEdits(args, context, raw)
-    return effectOf(review, edits, call)
+    return describeEffect(review, edits, call)
   },
   async run(args, context, raw) {
     const { review, edits, remark } = await planEdits(args, context, raw)

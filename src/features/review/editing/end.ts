@@ -11,16 +11,16 @@ import type { Ms, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { readChange } from '../../../values/outage/options.ts'
 import { badWhen } from '../../../values/outage/report.ts'
-import { keyOf } from '../../../values/slo-names.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS, localOf, readRange, readTimeOption } from '../../../values/time.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { chooseSlo, slosMeant, withStore } from '../../slo/command-context.ts'
 import { timeText } from '../../slo/incident-time.ts'
 import { sloName, when } from '../../slo/options.ts'
 import { applyEdits } from '../record/edits.ts'
-import { reviewOf, threadReview } from '../record/load.ts'
+import { loadReview, threadReview } from '../record/load.ts'
 import { utcText } from '../record/moments.ts'
-import { byService, hasSeveralServices, isRunning, type Review, unloggedOf } from '../record/review.ts'
+import { byService, hasSeveralServices, isRunning, type Review, unloggedIncidents } from '../record/review.ts'
 import { serviceNamed, whichService } from '../record/services.ts'
 import { phaseEdits } from './incident-edits.ts'
 import { editReply } from './reply.ts'
@@ -60,8 +60,12 @@ async function runningReview(name: string | undefined, context: Context): Promis
       'Every service of this review is back. To end another outage, name its SLO.',
       '/slo end checkout',
     )
-  const meansThreadSlo = name === undefined || keyOf(name) === keyOf(current.slo?.name ?? current.service ?? name)
-  if (meansThreadSlo && !hasSeveralServices(current) && unloggedOf(current).some(({ endsAt }) => endsAt === null))
+  const meansThreadSlo = name === undefined || nameKey(name) === nameKey(current.slo?.name ?? current.service ?? name)
+  if (
+    meansThreadSlo &&
+    !hasSeveralServices(current) &&
+    unloggedIncidents(current).some(({ endsAt }) => endsAt === null)
+  )
     return current
   const slos = await slosMeant(name, context)
   const running = await Promise.all(slos.map((slo) => runningIncidentNumbers(slo, context)))
@@ -76,7 +80,7 @@ async function runningReview(name: string | undefined, context: Context): Promis
   const incidents = running[slos.indexOf(slo)] ?? []
   const isCoveredByThread =
     current.slo?.name === slo.name && incidents.every((number) => current.subject.incidents.includes(number))
-  return isCoveredByThread ? current : reviewOf({ slo: slo.name, incidents, told: [] }, context)
+  return isCoveredByThread ? current : loadReview({ slo: slo.name, incidents, told: [] }, context)
 }
 
 /** Reads when the service was back, from a time or from the outage's length. */

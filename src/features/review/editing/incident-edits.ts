@@ -19,13 +19,13 @@ import { DAY_MS, localOf } from '../../../values/time.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { wholeNote } from '../../slo/edit.ts'
 import { incidentText } from '../../slo/incident.ts'
-import { changed, clockText, incidentOf, outageOf } from '../../slo/incident-time.ts'
+import { changed, clockText, incidentToOutage, outageToIncident } from '../../slo/incident-time.ts'
 import { impact, when } from '../../slo/options.ts'
-import { barePhase, phasesOf } from '../../slo/phases.ts'
+import { barePhase, splitIntoPhases } from '../../slo/phases.ts'
 import { phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
 import { addLine, applyEdits, type Edit } from '../record/edits.ts'
-import { givenOf, INCIDENT_FIELDS } from '../record/fields.ts'
+import { givenFields, INCIDENT_FIELDS } from '../record/fields.ts'
 import { readDetection, readMoment, utcText } from '../record/moments.ts'
 import { freeText } from '../record/options.ts'
 import { distanceTo, type Review, type ReviewedIncident } from '../record/review.ts'
@@ -52,13 +52,13 @@ export const TIME_OPTIONS = ['when', 'start', 'detected', 'end', 'length', 'phas
 const ALL = 'all'
 
 /** Works out how the values change an incident or one of its phases. */
-export function changeOf(values: NewValues, incident: Incident, clock: Clock): Change {
+export function incidentChange(values: NewValues, incident: Incident, clock: Clock): Change {
   const { startsAt, endsAt, clocked } = incident
   const now = clock.now.epochMilliseconds
   const read = (option: 'start' | 'end', old: Ms): string | undefined => {
     const given = values[option]
     if (!given || (option === 'end' && meansRunning(given))) return undefined
-    const day = clocked ? undefined : outageOf(incident, clock).day
+    const day = clocked ? undefined : incidentToOutage(incident, clock).day
     return utcText(readMoment(given, option, clocked ? old : undefined, clock, day))
   }
   const parsed = { ...readCorrection(values.when ?? '', clock), ...readChange(values.length ?? '', clock) }
@@ -75,12 +75,12 @@ const TIMES = ['when', 'start', 'end', 'length'] as const
 
 /** Checks that the given times can all be true at once. A relative change, such as "5m longer", always agrees. */
 function timesAgree(values: NewValues, old: Incident, clock: Clock): boolean {
-  const whole = changeOf(values, old, clock)
+  const whole = incidentChange(values, old, clock)
   const isRelative = (whole.startBy ?? whole.endBy ?? whole.factor) !== undefined
   if (isRelative || meansRunning(values.end ?? '')) return true
   const next = changed(old, whole, clock)
   return TIMES.every((name) => {
-    const again = values[name] ? changed(next, changeOf({ [name]: values[name] }, next, clock), clock) : next
+    const again = values[name] ? changed(next, incidentChange({ [name]: values[name] }, next, clock), clock) : next
     return again.startsAt === next.startsAt && again.endsAt === next.endsAt
   })
 }
@@ -93,7 +93,7 @@ function refuseContradiction(values: NewValues, old: Incident, clock: Clock, cal
   const choices = given.toReversed().flatMap((name): Choice[] => {
     const others = { ...values, [name]: undefined }
     const next = unlessRefused(
-      () => timesAgree(others, old, clock) && changed(old, changeOf(others, old, clock), clock),
+      () => timesAgree(others, old, clock) && changed(old, incidentChange(others, old, clock), clock),
     )
     const isPossible = next && (next.endsAt === null || next.endsAt > next.startsAt)
     return isPossible
@@ -107,7 +107,7 @@ function refuseContradiction(values: NewValues, old: Incident, clock: Clock, cal
 
 /** Turns a phase's number or "last" into its index. Throws a Refusal if the incident has no such phase. */
 export function phaseIndex(given: string, incident: Incident): number {
-  const { length } = phasesOf(incident)
+  const { length } = splitIntoPhases(incident)
   const index = given.toLowerCase() === 'last' ? length - 1 : Number(given) - 1
   if (Number.isInteger(index) && index >= 0 && index < length) return index
   throw new Refusal(
@@ -124,7 +124,7 @@ function whichPhase(incident: Incident, changesLength: boolean, { zone }: Clock,
   const allLabel = changesLength ? call.form === 'what-if' && 'The whole outage' : 'All of them'
   const choice = (label: string, phase: string): Choice => ({ label, call: withArguments(call, { phase }) })
   return new Refusal('which-phase', 'Which phase do you mean?', '/slo edit phase=2 share=50%').offering([
-    ...phasesOf(incident)
+    ...splitIntoPhases(incident)
       .map((phase, at) => choice(phaseText(phase, incident.startsAt, zone), String(at + 1)))
       .slice(-4),
     ...(allLabel ? [choice(allLabel, ALL)] : []),
@@ -147,7 +147,9 @@ function parsePhases(
   defaultStart?: Ms,
 ): readonly Phase[] {
   const defaultImpact = share === undefined ? {} : readImpact(share, clock)
-  return readPhases(text, clock, near, defaultStart).map((outage) => incidentOf({ ...defaultImpact, ...outage }, clock))
+  return readPhases(text, clock, near, defaultStart).map((outage) =>
+    outageToIncident({ ...defaultImpact, ...outage }, clock),
+  )
 }
 
 /** Runs `read` and points any Refusal at this option, so that the person's answer replaces the option's value. */
@@ -167,7 +169,7 @@ export function phaseEdits(values: NewValues, incident: ReviewedIncident, clock:
   const list = values.phases ?? (when.includes(';') ? when : undefined)
   // If the incident has several phases, a range that comes with a share can only mean a single phase.
   const isStretch =
-    phasesOf(incident).length > 1 && share !== undefined && valuesIn(when).some(({ kind }) => kind === 'range')
+    splitIntoPhases(incident).length > 1 && share !== undefined && valuesIn(when).some(({ kind }) => kind === 'range')
   const which = values.phase ?? (isStretch ? when : undefined)
   const stretch = which !== undefined && !namesPhase(which) ? which : undefined
   const newPhasesText = list ?? stretch
@@ -204,21 +206,25 @@ function correctedPhases(
   clock: Clock,
   call: Call,
 ): Edit[] {
-  const [{ id }, phases] = [incident, phasesOf(incident)]
+  const [{ id }, phases] = [incident, splitIntoPhases(incident)]
   const index = which === undefined || which === ALL ? undefined : phaseIndex(which, incident)
   const old = index === undefined ? incident : (phases[index] as Incident)
-  const change = changeOf(values, old, clock)
+  const change = incidentChange(values, old, clock)
   const { seconds, ...besidesLength } = change
   if (old.phases && which !== ALL && (seconds ?? change.percent) !== undefined)
     throw whichPhase(incident, seconds !== undefined, clock, call)
   if (old.phases && seconds !== undefined) {
     if (besidesLength.end !== undefined) throw badWhen('Tell me either its length or its end.')
     return [
-      { op: 'set-phases', id, phases: phasesLasting(phasesOf(changed(old, besidesLength, clock)), seconds * 1000) },
+      {
+        op: 'set-phases',
+        id,
+        phases: phasesLasting(splitIntoPhases(changed(old, besidesLength, clock)), seconds * 1000),
+      },
     ]
   }
   refuseContradiction(values, old, clock, call)
-  const corrected = phasesOf(changed(old, change, clock)).map(barePhase)
+  const corrected = splitIntoPhases(changed(old, change, clock)).map(barePhase)
   const next = meansRunning(values.end ?? '') ? reopened(corrected) : corrected
   if (index !== undefined) return changePhaseAndNeighbours(id, phases, index, next[0] as Phase)
   if (next.length !== phases.length) return [{ op: 'set-phases', id, phases: next }]
@@ -332,7 +338,7 @@ export function incidentEdits(
   const after = applyEdits(review, timeAndShareEdits)
   const next = after.incidents.find((each) => each.id === id) as ReviewedIncident
   const set = {
-    ...givenOf(INCIDENT_FIELDS, values),
+    ...givenFields(INCIDENT_FIELDS, values),
     ...movedDetection(incident, next, review, values.when !== undefined),
     ...(detected !== undefined && { detected: readDetectedTime(detected, next, after, clock) }),
     ...(planned !== undefined && { planned: planned === 'yes' ? (1 as const) : (0 as const) }),

@@ -9,7 +9,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { pointerTo } from '../record/find.ts'
 import type { ReviewedIncident } from '../record/review.ts'
 import { nearest, type Review } from '../record/review.ts'
-import { eventsOf, lineAt } from '../views/events.ts'
+import { lineAt, timelineEvents } from '../views/events.ts'
 
 type Times = Pick<Incident, 'startsAt' | 'endsAt'>
 
@@ -22,7 +22,7 @@ export function linesLeftBehind(
   after: Times & Pick<ReviewedIncident, 'detected'>,
   review: Review,
 ): Choice | undefined {
-  const events = eventsOf(review)
+  const events = timelineEvents(review)
   const shift = after.startsAt - before.startsAt
   const hasMovedWhole = shift !== 0 && after.endsAt === (before.endsAt && before.endsAt + shift)
   const edgeMove = (role: 'start' | 'end', old: Ms | null, at: Ms | null): (readonly [ReviewLine, Ms])[] => {

@@ -14,12 +14,13 @@ import { DAY_MS } from '../../../values/time.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
 import { mayLog, placeKey, sloMeant, writableSlo } from '../../slo/command-context.ts'
 import { combinedReply, ledgerChange, wholeNote } from '../../slo/edit.ts'
-import { lengthOf } from '../../slo/ledger.ts'
+import { incidentLength } from '../../slo/ledger.ts'
 import { isAlike, readIncidents } from '../../slo/log-incident.ts'
 import { checkFailed } from '../../slo/traffic.ts'
-import { reviewOf } from '../record/load.ts'
+import { loadReview } from '../record/load.ts'
 import { addToLedger, type Entry, type Moved } from '../record/move.ts'
 import {
+  affectedService,
   byService,
   hasOutage,
   hasSeveralServices,
@@ -27,8 +28,7 @@ import {
   type Review,
   type ReviewedIncident,
   type Snapshot,
-  serviceOf,
-  unloggedOf,
+  unloggedIncidents,
 } from '../record/review.ts'
 import { undoCall } from '../record/undo.ts'
 import { withReceipt } from './reply.ts'
@@ -42,7 +42,7 @@ interface SloTimes {
 /** Lists the unlogged times of each service in the review that has an SLO on which the asker may log. */
 export const loggableParts = (review: Review, { asker }: Context): SloTimes[] =>
   byService(review).flatMap((service) => {
-    const words = printOutages(unloggedOf(service).flatMap(({ told = [] }) => told))
+    const words = printOutages(unloggedIncidents(service).flatMap(({ told = [] }) => told))
     return service.slo && words && mayLog(service.slo, asker) ? { slo: service.slo, words } : []
   })
 
@@ -59,7 +59,8 @@ async function timesToLog(
 }
 
 const isSameOutage = (unlogged: ReviewedIncident, logged: Incident, { zone }: Clock): boolean =>
-  isAlike(logged, unlogged, zone) || (!unlogged.told?.[0]?.day && lengthOf(unlogged, 0) === lengthOf(logged, 0))
+  isAlike(logged, unlogged, zone) ||
+  (!unlogged.told?.[0]?.day && incidentLength(unlogged, 0) === incidentLength(logged, 0))
 
 /**
  * Lists the unlogged incidents that logging on this SLO may move to the ledger. If the review has one service and
@@ -68,7 +69,7 @@ const isSameOutage = (unlogged: ReviewedIncident, logged: Incident, { zone }: Cl
 function movableIncidents(review: Review | undefined, slo: SloRow): ReviewedIncident[] {
   if (!review) return []
   const fitsAnySlo = !hasSeveralServices(review) && review.subject.incidents.length === 0
-  return unloggedOf(review).filter((each) => fitsAnySlo || serviceOf(review, each).name === slo.name)
+  return unloggedIncidents(review).filter((each) => fitsAnySlo || affectedService(review, each).name === slo.name)
 }
 
 /** Builds the entries to log. A call has only times and shares, so the details come from the review's matching incident. */
@@ -103,11 +104,11 @@ function belongToReview(review: Review | undefined, entries: readonly Entry[], j
 
 function subjectAfter(before: Subject, review: Review | undefined, { logged }: Moved): Subject {
   const isSeveral = review && hasSeveralServices(review)
-  const { name } = isSeveral ? serviceOf(review) : (logged[0] as Entry).slo
+  const { name } = isSeveral ? affectedService(review) : (logged[0] as Entry).slo
   const firstServiceIncidents = review?.incidents.filter(({ service }) => !service) ?? []
   const added = logged.flatMap(({ slo, incident }) => (slo.name === name ? incident : []))
   const incidents = [...new Set([...firstServiceIncidents, ...added].flatMap(({ number }) => number || []))]
-  const stillUnlogged = unloggedOf({ incidents: firstServiceIncidents }).filter(
+  const stillUnlogged = unloggedIncidents({ incidents: firstServiceIncidents }).filter(
     ({ id }) => !logged.some(({ was }) => was === id),
   )
   const outages = stillUnlogged.flatMap((each) => each.told ?? [])
@@ -127,7 +128,7 @@ function subjectAfter(before: Subject, review: Review | undefined, { logged }: M
 /** Names the services that stay unlogged because they have no SLO on which the asker may log. */
 export function leftOutText(review: Review | undefined, context: Context): string {
   const services = review && hasSeveralServices(review) ? byService(review) : []
-  const left = services.filter((each) => unloggedOf(each)[0] && !(each.slo && mayLog(each.slo, context.asker)))
+  const left = services.filter((each) => unloggedIncidents(each)[0] && !(each.slo && mayLog(each.slo, context.asker)))
   const names = listText(left.map(({ name }) => name))
   return left[0] ? `I can't log ${names} without an SLO in this channel. Save one, and say “log it” again.` : ''
 }
@@ -135,7 +136,7 @@ export function leftOutText(review: Review | undefined, context: Context): strin
 /** Logs the outages. It checks all of them before it stores the first. */
 export async function logIncident(values: Raw, context: Context): Promise<Reply> {
   const { subject: before = NO_SUBJECT } = context.thread
-  const existingReview = hasOutage(before) || before.review ? await reviewOf(before, context) : undefined
+  const existingReview = hasOutage(before) || before.review ? await loadReview(before, context) : undefined
   const parts = await timesToLog(values, existingReview, context)
   if (values.failed && parts.length > 1)
     throw badWhen('A count of failed events belongs to one service. Tell me which.')

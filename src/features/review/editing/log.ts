@@ -9,9 +9,9 @@ import { buttons, buttonsOf, present, type Reply, text } from '../../../declarat
 import { monthOf } from '../../../values/day.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { targetAnswer } from '../../../values/slo-answers.ts'
-import { findName, keyOf, placeOf } from '../../../values/slo-names.ts'
+import { findName, nameKey, placeOf } from '../../../values/slo-names.ts'
 import { target } from '../../../values/target.ts'
-import { SET_EXAMPLE, slosOf, withStore } from '../../slo/command-context.ts'
+import { loadSlos, SET_EXAMPLE, withStore } from '../../slo/command-context.ts'
 import {
   impact,
   incidentNumber,
@@ -24,10 +24,10 @@ import {
   yesOrNo,
 } from '../../slo/options.ts'
 import { promiseText, readWindow, set } from '../../slo/set.ts'
-import { INCIDENT_FIELDS, optionsOf } from '../record/fields.ts'
+import { fieldOptions, INCIDENT_FIELDS } from '../record/fields.ts'
 import { CARRIED, carriedReview } from '../record/find.ts'
-import { reviewOf } from '../record/load.ts'
-import { byService, hasOutage, hasSeveralServices, type Review, unloggedOf } from '../record/review.ts'
+import { loadReview } from '../record/load.ts'
+import { byService, hasOutage, hasSeveralServices, type Review, unloggedIncidents } from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
 import { leftOutText, loggableParts, logIncident } from './log-incident.ts'
 
@@ -41,7 +41,7 @@ const VALUES = {
   note: optional(note, 'The cause'),
 }
 
-const OPTIONS = { ...VALUES, phases: optional(phaseList, PHASES.about), ...optionsOf(INCIDENT_FIELDS) }
+const OPTIONS = { ...VALUES, phases: optional(phaseList, PHASES.about), ...fieldOptions(INCIDENT_FIELDS) }
 
 const log = form({
   about: 'Log an incident',
@@ -56,7 +56,7 @@ const log = form({
     } catch (error) {
       if (!(error instanceof Refusal) || error.code !== 'which-slo') throw error
       // The whole thread sees these buttons, and two people may press the same one.
-      const keys = error.likely.map(keyOf)
+      const keys = error.likely.map(nameKey)
       const last = await withStore(context, ({ slos }) =>
         slos.lastLogged(context.asker.workspace, placeOf(context.asker), keys),
       )
@@ -87,7 +87,7 @@ export const inDays = (period: string): string => period.replace(/^(\d+)h$/, (_,
 
 /** Checks that there's an SLO to log on. If the review names a service, it must be that service's SLO. */
 async function hasSlo(context: Context): Promise<boolean> {
-  const [slos, service] = [await slosOf(context), context.thread.subject?.service]
+  const [slos, service] = [await loadSlos(context), context.thread.subject?.service]
   return service === undefined ? slos.length > 0 : findName(service, slos) !== undefined
 }
 
@@ -142,7 +142,9 @@ async function logOnStatedSlos(review: Review, values: Raw, context: Context): P
   // The review's figures count every stated target over the thread's window.
   const { window } = firstSloCall({}, context).call.raw
   const services = values.name === undefined ? byService(review) : present([serviceNamed(values.name, review)])
-  const stated = services.filter((each) => window && each.name && each.target && !each.slo && unloggedOf(each)[0])
+  const stated = services.filter(
+    (each) => window && each.name && each.target && !each.slo && unloggedIncidents(each)[0],
+  )
   const saved: Reply[] = []
   for (const { name, target } of stated) {
     try {
@@ -207,8 +209,8 @@ export const logOutage: typeof log = {
   about: "Log an incident. Without a time, the outage of this thread's review",
   async call(raw, context) {
     const { subject } = context.thread
-    const review = !raw.when && !raw.phases && subject && hasOutage(subject) && (await reviewOf(subject, context))
-    if (review && unloggedOf(review).length === 0)
+    const review = !raw.when && !raw.phases && subject && hasOutage(subject) && (await loadReview(subject, context))
+    if (review && unloggedIncidents(review).length === 0)
       throw new Refusal('changed-since', "That's already logged.", '/slo incidents')
     const onStated = review && (await logOnStatedSlos(review, raw, context))
     if (onStated) return onStated
@@ -229,7 +231,7 @@ export const logReview = form({
   async run(args, context): Promise<Reply> {
     const review = await carriedReview(args, context)
     const { subject } = review
-    if (unloggedOf(review).length === 0)
+    if (unloggedIncidents(review).length === 0)
       throw new Refusal(
         'changed-since',
         subject.incidents.length > 0 ? "That's already logged." : "There's nothing to log any more.",

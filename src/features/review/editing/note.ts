@@ -28,13 +28,13 @@ import { WHICH } from '../../slo/edit.ts'
 import { keepPaste, keepPostmortem } from '../imports/paste.ts'
 import { entryFor } from '../questions/failures.ts'
 import { addLine, type Draft, type Edit } from '../record/edits.ts'
-import { ACTION_FIELDS, optionsOf } from '../record/fields.ts'
+import { ACTION_FIELDS, fieldOptions } from '../record/fields.ts'
 import { findReview, pointerTo, type Which } from '../record/find.ts'
 import { freeText, lineKind, NOTE_EXAMPLE, ownWords } from '../record/options.ts'
-import { distanceTo, linesOf, type Review } from '../record/review.ts'
+import { distanceTo, linesOfKind, type Review } from '../record/review.ts'
 import { type Saved, saveEdits } from '../record/save.ts'
 import { addedReply } from './reply.ts'
-import { checkTimesAreClear, draftsOf, liveTimeOf, timedLine, timeOfLine } from './timed-line.ts'
+import { checkTimesAreClear, impliedTime, lineToDrafts, timedLine, timeOfLine } from './timed-line.ts'
 import { clockForOptions, type Reading } from './zones.ts'
 
 /** Checks whether a note has exactly one time of day and it falls within an incident. Such a note belongs in the timeline. */
@@ -74,7 +74,7 @@ export const noteForm = form({
     text: needed(ownWords, 'Such as "cause: the disk filled up" or "14:22 rollback started"', 'What should I keep?'),
     kind: optional(lineKind, 'What it is. Its text is then kept as it stands'),
     time: optional(time, 'When it happened, such as 14:22 or "now"'),
-    ...optionsOf(ACTION_FIELDS),
+    ...fieldOptions(ACTION_FIELDS),
     ...WHICH,
   },
   example: NOTE_EXAMPLE,
@@ -192,12 +192,12 @@ export async function keepText(given: TextToKeep, which: Which, context: Context
   // A review takes its zone from the first line that has one, so store the review's zone and not the writer's.
   const reviewZone = clock !== review.clock && { zone: review.clock.zone }
   const editsForLine = (given: LineToKeep): Edit[] => {
-    const old = given.replaces && linesOf(review, given.kind).at(-1)
+    const old = given.replaces && linesOfKind(review, given.kind).at(-1)
     if (old) return [{ op: 'change-line', id: old.id, set: { text: given.text } }]
     const isEvent = given.kind === 'note' && !kind && isDuringIncident(given.text, review, zone)
     const line = isEvent ? { ...given, kind: 'timeline' as const } : given
     const actionFields = line.kind === 'action' && drop({ owner: more.owner, due: more.due, ticket: more.ticket })
-    return draftsOf(line, { ...review, clock }, context, at ?? liveTimeOf(line, review), zone).map((draft) =>
+    return lineToDrafts(line, { ...review, clock }, context, at ?? impliedTime(line, review), zone).map((draft) =>
       addLine({ ...draft, ...source, ...actionFields, ...reviewZone }),
     )
   }

@@ -7,7 +7,7 @@ import { type Block, buttons, present, type Receipt, type Span, text } from '../
 import { capitalized, listText } from '../../../format/text.ts'
 import { incidentWords, isFullOutage } from '../../slo/incident.ts'
 import { dayText, timeText } from '../../slo/incident-time.ts'
-import { phasesOf } from '../../slo/phases.ts'
+import { splitIntoPhases } from '../../slo/phases.ts'
 import {
   type Change,
   changesBetween,
@@ -20,13 +20,13 @@ import {
 import { detectedAt } from '../record/detection.ts'
 import { timeBeside } from '../record/moments.ts'
 import {
+  affectedService,
   byService,
   hasSeveralServices,
   incidentKeys,
-  loggedOf,
+  loggedIncidents,
   type ReviewedIncident,
   type Snapshot,
-  serviceOf,
 } from '../record/review.ts'
 import { linesText, showLinesButton } from '../views/kept-lines.ts'
 
@@ -48,8 +48,8 @@ const sentences = (...all: readonly (string | false | undefined)[]): string => p
 
 /** " #1 and #2 on api". An incident that isn't logged only needs its service if the review has several. */
 function tagText(incidents: readonly ReviewedIncident[], review: Snapshot): string {
-  const { name } = serviceOf(review, incidents[0])
-  const numbers = loggedOf({ incidents }).map(({ number }) => `#${number}`)
+  const { name } = affectedService(review, incidents[0])
+  const numbers = loggedIncidents({ incidents }).map(({ number }) => `#${number}`)
   if (numbers.length > 0) return ` ${listText(numbers)} on ${name}`
   return hasSeveralServices(review) ? ` ${name}` : ''
 }
@@ -70,7 +70,7 @@ const labelledText = (lead: string, incidents: readonly ReviewedIncident[], revi
 
 /** "api is down since today 14:02", or "Degraded for 47 minutes, today 14:02, 30% of users" if nobody has named the service. */
 function stateText(incident: ReviewedIncident, review: Snapshot): string {
-  const { name } = serviceOf(review, incident)
+  const { name } = affectedService(review, incident)
   const isRunning = incident.endsAt === null
   const state = isFullOutage(incident) && !incident.failed ? 'down' : 'degraded'
   const since = [timeText(incident.startsAt, review.clock), ...incidentWords(incident, review.clock).details].join(', ')
@@ -80,7 +80,7 @@ function stateText(incident: ReviewedIncident, review: Snapshot): string {
 
 /** A length alone would hide where one phase ends and the next begins. */
 function phasesText(incident: ReviewedIncident, { clock }: Snapshot): string {
-  const phases = incident.clocked ? phasesOf(incident) : []
+  const phases = incident.clocked ? splitIntoPhases(incident) : []
   if (phases.length < 2 || phases.length > MOST_PHASES) return ''
   return `Phases: ${phases.map((phase) => phaseText(phase, incident.startsAt, clock.zone)).join(', ')}.`
 }
@@ -137,7 +137,7 @@ function newsText(pairs: readonly IncidentPair[], receipt: Receipt): string {
 /** How the incidents of one service stand, for a budget that has changed without them. */
 function standingText(incidents: readonly ReviewedIncident[], { after, lead }: Receipt): string {
   if (incidents.length === 0) return ''
-  if (lead || loggedOf({ incidents }).length > 0) return labelledText(lead ?? 'Noted for', incidents, after)
+  if (lead || loggedIncidents({ incidents }).length > 0) return labelledText(lead ?? 'Noted for', incidents, after)
   return sentences(...incidents.map((each, at) => addedText(each, at > 0, after)))
 }
 
@@ -146,7 +146,7 @@ function figureLines(receipt: Receipt, hidden: ReadonlySet<string>): (string | S
   const { before, after, balances, lead } = receipt
   const isSeveral = hasSeveralServices(before) || hasSeveralServices(after)
   const nameOf = ({ old, next }: IncidentPair): string =>
-    (next || !isSeveral ? serviceOf(after, next) : serviceOf(before, old)).name
+    (next || !isSeveral ? affectedService(after, next) : affectedService(before, old)).name
   const services = Map.groupBy(pairedIncidents(before, after), nameOf)
   return [...services].flatMap(([name, pairs]) => {
     const balance = balances.get(name)
@@ -170,7 +170,7 @@ function detailsText({ before, after, isDetour }: Receipt, changes: readonly Cha
     ({ topic, isNew }) => topic === 'field' || (topic === 'terms' && !(isNew && hasFigures)),
   )
   const details = sentences(...new Set(fields.map(({ said }) => said)), linesText(changes, before, after))
-  const [incident] = loggedOf(after)
+  const [incident] = loggedIncidents(after)
   if (!details || !isDetour || hasFigures || !incident) return details
   return `${details} That's for${tagText([incident], after)} (${dayText(incident.startsAt, after.clock)}).`
 }

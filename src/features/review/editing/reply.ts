@@ -22,24 +22,24 @@ import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { type Logged, ledgerChange, undoCallFor } from '../../slo/edit.ts'
 import { incidentText } from '../../slo/incident.ts'
-import { lengthOf } from '../../slo/ledger.ts'
-import { phasesBetween, phasesOf } from '../../slo/phases.ts'
+import { incidentLength } from '../../slo/ledger.ts'
+import { phasesBetween, splitIntoPhases } from '../../slo/phases.ts'
 import { changesBetween, differenceText, lineTitle, pairedIncidents } from '../record/changes.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { fieldsOfLine, type linesAnswer } from '../record/json.ts'
 import {
+  affectedService,
   byService,
   hasSeveralServices,
   isRunning,
-  loggedOf,
+  loggedIncidents,
   type Review,
   type ReviewedIncident,
-  serviceOf,
 } from '../record/review.ts'
 import { type Saved, saveEdits } from '../record/save.ts'
 import { threadAfter } from '../record/thread.ts'
 import { changesUnlogged, undoCall } from '../record/undo.ts'
-import { type Figures, figuresOf } from '../views/state.ts'
+import { balancesAndButtons, type Figures } from '../views/state.ts'
 import { linesLeftBehind } from './left-behind.ts'
 
 /** Picks the verb that tells the SLO's channel what happened to its logged incidents. */
@@ -82,7 +82,9 @@ export function withReceipt(
   { before, after, lead, remark }: Pick<Receipt, 'before' | 'after' | 'lead'> & Pick<Extras, 'remark'>,
   { thread: { subject } }: Context,
 ): Reply {
-  const isDetour = loggedOf(before).some(({ number, service }) => !service && !subject?.incidents.includes(number))
+  const isDetour = loggedIncidents(before).some(
+    ({ number, service }) => !service && !subject?.incidents.includes(number),
+  )
   return { ...reply, receipts: [{ before, after, isDetour, lead, balances, remarks: present([remark]) }] }
 }
 
@@ -117,7 +119,7 @@ const withoutBudget = (reply: Reply): Figures => ({ reply, balances: new Map() }
 /** Names the services whose incidents now spend a different amount of budget. */
 function affectedServices({ before, review }: Saved): string[] {
   return pairedIncidents(before, review).flatMap(({ old, next }) => {
-    const [from, to] = [old && serviceOf(before, old), next && serviceOf(review, next)]
+    const [from, to] = [old && affectedService(before, old), next && affectedService(review, next)]
     const isSame = old && next && !differenceText(old, next, review.clock) && isDeepStrictEqual(from, to)
     return isSame ? [] : present([from?.name, to?.name])
   })
@@ -128,13 +130,16 @@ async function allFigures(saved: Saved, edits: readonly Edit[], extras: Extras, 
   const undo = undoCall(saved, context)
   const thread = { ...threadAfter(review, context), undo }
   const unchanged = unchangedBy(edits, saved)
-  const rows = [...incidents, ...loggedOf({ incidents: unchanged }).map((each) => ({ ...each, revision: undefined }))]
+  const rows = [
+    ...incidents,
+    ...loggedIncidents({ incidents: unchanged }).map((each) => ({ ...each, revision: undefined })),
+  ]
   const touchesUnlogged = changesUnlogged(saved) || unchanged.length > 0 || extras.oldTerms !== undefined
   const involvesSeveralServices = hasSeveralServices(review) || hasSeveralServices(before)
   if (involvesSeveralServices && (rows.length > 0 || touchesUnlogged))
-    return figuresOf(review, undo, context, extras.lead ? undefined : affectedServices(saved))
+    return balancesAndButtons(review, undo, context, extras.lead ? undefined : affectedServices(saved))
   if (review.slo && rows.length > 0) return loggedFigures(rows, review.slo, saved, thread, extras, context)
-  if (touchesUnlogged) return figuresOf(review, undo, context)
+  if (touchesUnlogged) return balancesAndButtons(review, undo, context)
   const change = changes.length === 0 ? 'none' : lines.every(({ removed }) => removed) ? 'dropped' : 'changed'
   return withoutBudget(linesReply('', change, lines, thread, context))
 }
@@ -227,7 +232,7 @@ export function addedReply(
 const LIVE_MS = 4 * 3_600_000
 
 /** Describes what the edits would remove or change. Returns undefined if they do nothing. */
-export function effectOf(before: Review, edits: readonly Edit[], call: Call): Effect | undefined {
+export function describeEffect(before: Review, edits: readonly Edit[], call: Call): Effect | undefined {
   const after = applyEdits(before, edits)
   const { clock } = before
   const now = clock.now.epochMilliseconds
@@ -246,14 +251,14 @@ export function effectOf(before: Review, edits: readonly Edit[], call: Call): Ef
   if (!next) return { question: `Should I remove ${name(old)} (${incidentText(old, clock)})?`, call, removes: true }
   const question = `Should I change ${name(old)}? ${changes}`
   const isGone = ({ startsAt, endsAt }: Incident): boolean =>
-    phasesBetween(phasesOf(next), startsAt, endsAt ?? now).length === 0
+    phasesBetween(splitIntoPhases(next), startsAt, endsAt ?? now).length === 0
   // A new start or end may cut a whole phase off.
-  const losesPhase = old.phases && phasesOf(next).length < old.phases.length && phasesOf(old).some(isGone)
+  const losesPhase = old.phases && splitIntoPhases(next).length < old.phases.length && splitIntoPhases(old).some(isGone)
   if (losesPhase) return { question, call, removes: true }
   // The length of a running incident isn't final, so it can't show how drastic the change is.
   const isLive = old.endsAt === null || (next.endsAt === null && now - old.endsAt < LIVE_MS)
   const extent = (each: Incident) => ({
-    length: isLive ? 1 : lengthOf(each, now),
+    length: isLive ? 1 : incidentLength(each, now),
     day: dateText(each.startsAt, clock.zone),
   })
   return { question, call, before: extent(old), after: extent(next) }

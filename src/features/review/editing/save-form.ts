@@ -17,24 +17,24 @@ import { readIncidents } from '../../slo/log-incident.ts'
 import { addLine, applyEdits, changedSince, type Edit } from '../record/edits.ts'
 import {
   ACTION_FIELDS,
-  entriesOf,
   type FieldDeclaration,
-  givenOf,
+  fieldEntries,
+  givenFields,
   INCIDENT_FIELDS,
   REVIEW_FIELDS,
 } from '../record/fields.ts'
-import { namingOf, POINTER, pointedReview } from '../record/find.ts'
+import { optionsToFindOutage, POINTER, pointedReview } from '../record/find.ts'
 import { readMoment, utcText } from '../record/moments.ts'
 import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import { checkTimes } from '../record/save.ts'
-import { eventsOf } from '../views/events.ts'
-import { allFields, hashOf, NEW_LINES, suffixOf, UNTOUCHED } from '../views/record-form.ts'
-import { labelOf, lineEdits, timeAndText } from './edit-line.ts'
+import { timelineEvents } from '../views/events.ts'
+import { allFields, fieldSuffix, hashFieldValue, NEW_LINES, UNTOUCHED } from '../views/record-form.ts'
+import { lineEdits, splitLabel, timeAndText } from './edit-line.ts'
 import { incidentEdits } from './incident-edits.ts'
 import { editReply } from './reply.ts'
 import { askIfStale } from './stale-form.ts'
-import { draftsOf } from './timed-line.ts'
+import { lineToDrafts } from './timed-line.ts'
 
 type ChangedFields = ReadonlyMap<string, string>
 
@@ -61,7 +61,7 @@ function changedValues<Name extends string>(
   changed: ChangedFields,
   context: Context,
 ): { [N in Name]?: string } {
-  const values = entriesOf(fields).flatMap(([name, { kind }]) => {
+  const values = fieldEntries(fields).flatMap(([name, { kind }]) => {
     const typed = changed.get(formFieldName(name))
     return typed === undefined
       ? []
@@ -77,7 +77,7 @@ function firstIncident(changed: ChangedFields, review: Review): Edit[] {
   const moment = (name: string): string => {
     const given = changed.get(name)
     if (!given) throw new Refusal('missing', `When did it ${name}? I need both times.`, '/slo review', [], name)
-    return utcText(readMoment(given, name, eventsOf(review)[0]?.at, clock))
+    return utcText(readMoment(given, name, timelineEvents(review)[0]?.at, clock))
   }
   const phases = changed.get('phases')
   const times =
@@ -94,7 +94,7 @@ function incidentChanges(changed: ChangedFields, given: Review, context: Context
   const added = given.incidents.length === 0 ? firstIncident(changed, given) : []
   const review = applyEdits(given, added)
   const edits = review.incidents.flatMap((incident, nth): Edit[] => {
-    const suffix = suffixOf(nth)
+    const suffix = fieldSuffix(nth)
     const [emptied, ...others] = ['start', 'end'].filter((name) => changed.get(name + suffix) === '')
     const isEmptied = others.length > 0 || (incident.phases && changed.get(`phases${suffix}`) === '')
     if (isEmptied && review.incidents.length > 1 && incident.number === 0)
@@ -121,7 +121,7 @@ function incidentChanges(changed: ChangedFields, given: Review, context: Context
         incident,
         review,
         review.clock,
-        sloCall('edit', { ...drop(values), ...namingOf(incident, review) }),
+        sloCall('edit', { ...drop(values), ...optionsToFindOutage(incident, review) }),
       )
       checkTimes(review, applyEdits(review, editsForIncident))
       return editsForIncident
@@ -136,7 +136,7 @@ function lineChanges(line: ReviewLine, changed: ChangedFields, review: Review, c
   if (typed === '') return [{ op: 'drop-line', id: line.id }]
   if (typed === undefined && !state && Object.keys(action).length === 0) return []
   const hadLabel = line.text.startsWith(`${typed?.split(':', 1)}:`)
-  const moved = hadLabel ? undefined : labelOf(typed ?? '')
+  const moved = hadLabel ? undefined : splitLabel(typed ?? '')
   const words = moved ?? (line.kind === 'timeline' ? timeAndText(typed ?? '') : { text: typed })
   const values = {
     ...words,
@@ -164,7 +164,7 @@ export const recorded: Form<typeof RECORDED_OPTIONS> = {
     const changed = new Map(
       [...hashes].flatMap(([field, hash]): [string, string][] => {
         const value = sent[field] ?? ''
-        return value === UNTOUCHED || hashOf(value) === hash ? [] : [[field, value]]
+        return value === UNTOUCHED || hashFieldValue(value) === hash ? [] : [[field, value]]
       }),
     )
     // Times are read in the zone in which the form showed them, even if it sets another.
@@ -173,7 +173,7 @@ export const recorded: Form<typeof RECORDED_OPTIONS> = {
     const isGone = (field: string): boolean =>
       field.includes('-') && !review.lines.some(({ id }) => field.endsWith(`-${id}`))
     if ([...changed.keys()].some(isGone)) throw changedSince()
-    const set = givenOf(
+    const set = givenFields(
       REVIEW_FIELDS,
       changedValues(REVIEW_FIELDS, (name) => name, changed, context),
     )
@@ -182,7 +182,7 @@ export const recorded: Form<typeof RECORDED_OPTIONS> = {
         .split('\n')
         .filter((each) => each.trim() !== '')
         .map((each) => each.replace(BULLET, ''))
-        .flatMap((text) => draftsOf(labelOf(text) ?? { kind, text }, review, context)),
+        .flatMap((text) => lineToDrafts(splitLabel(text) ?? { kind, text }, review, context)),
     )
     const edits: Edit[] = [
       ...(Object.keys(set).length > 0 ? [{ op: 'set', set } as const] : []),

@@ -4,7 +4,7 @@ import { defined } from '../../../declarations/call.ts'
 import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { changedSince } from '../record/edits.ts'
-import { namingOf } from '../record/find.ts'
+import { optionsToFindOutage } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { freeText, oneOf } from '../record/options.ts'
 import { editIncident } from './edit-incident.ts'
@@ -32,6 +32,6 @@ export const settle = form({
       ({ startsAt, clocked }) => !clocked || startsAt === Number.parseInt(start, 36),
     )
     if (!incident) throw changedSince()
-    return editIncident.call({ ...namingOf(incident, review), when: change.join(' ') }, context)
+    return editIncident.call({ ...optionsToFindOutage(incident, review), when: change.join(' ') }, context)
   },
 })

@@ -4,7 +4,7 @@ import { type Call, type Raw, sloCall } from '../../../declarations/call.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import type { Field } from '../../../declarations/reply.ts'
 import { changedSince } from '../record/edits.ts'
-import { fieldsReplacedBy, hashOf, NEW_LINES, UNTOUCHED } from '../views/record-form.ts'
+import { fieldsReplacedBy, hashFieldValue, NEW_LINES, UNTOUCHED } from '../views/record-form.ts'
 
 export interface SentForm {
   /** The options that identify the form's review. */
@@ -26,12 +26,12 @@ const valueText = (value: string | undefined): string => (value ? quoted(value, 
 /** Throws a Refusal that offers both versions if the sender changed a field that somebody else has changed in the meantime. */
 export function askIfStale(sent: SentForm, current: readonly Field[]): void {
   const fields = new Map(current.map((field) => [field.name, field]))
-  const hashNow = (name: string): string => (fields.has(name) ? hashOf(fields.get(name)?.value) : GONE)
+  const hashNow = (name: string): string => (fields.has(name) ? hashFieldValue(fields.get(name)?.value) : GONE)
   const isOutdated = (name: string): boolean => sent.hashes.has(name) && sent.hashes.get(name) !== hashNow(name)
   const conflicts = [...sent.changed].flatMap(([name, value]) => {
     const isOnlyAdded = NEW_LINES.some((kind) => kind === name)
     const outdated = [name, ...fieldsReplacedBy(name)].find(isOutdated)
-    if (isOnlyAdded || outdated === undefined || hashOf(value) === hashNow(name)) return []
+    if (isOnlyAdded || outdated === undefined || hashFieldValue(value) === hashNow(name)) return []
     // Once an outage has phases, the form shows those in place of its start, end and share.
     const theirs = fields.get(outdated) ?? current.find((field) => fieldsReplacedBy(field.name).includes(name))
     if (!theirs) throw changedSince()

@@ -22,20 +22,20 @@ import type { Target } from '../../../values/target.ts'
 import { targetKind } from '../../../values/target.ts'
 import { namesDay, valuesIn } from '../../../values/values.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
-import { placeKey, sloMeant, slosOf, withStore } from '../../slo/command-context.ts'
-import { outageOf } from '../../slo/incident-time.ts'
+import { loadSlos, placeKey, sloMeant, withStore } from '../../slo/command-context.ts'
+import { incidentToOutage } from '../../slo/incident-time.ts'
 import { isAlike, outagesText, readIncidents } from '../../slo/log-incident.ts'
 import { sloName, when, window as windowKind } from '../../slo/options.ts'
-import { phasesOf } from '../../slo/phases.ts'
-import { percentOf } from '../../slo/set.ts'
+import { splitIntoPhases } from '../../slo/phases.ts'
+import { targetToPercent } from '../../slo/set.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { changesBetween } from '../record/changes.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
-import { INCIDENT_FIELDS, optionsOf, REVIEW_FIELDS } from '../record/fields.ts'
-import { reviewOf } from '../record/load.ts'
-import { byService, hasOutage, loggedOf, NO_SUBJECT, type Review, serviceOf } from '../record/review.ts'
+import { fieldOptions, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
+import { loadReview } from '../record/load.ts'
+import { affectedService, byService, hasOutage, loggedIncidents, NO_SUBJECT, type Review } from '../record/review.ts'
 import { serviceNamed, whichService } from '../record/services.ts'
-import { figuresOf } from '../views/state.ts'
+import { balancesAndButtons } from '../views/state.ts'
 import { editIncident } from './edit-incident.ts'
 import { incidentEdits, NEW_VALUES } from './incident-edits.ts'
 import { PHASES } from './log.ts'
@@ -52,10 +52,10 @@ export const tell = form({
     phases: PHASES,
     share: NEW_VALUES.share,
     name: optional(sloName, 'The saved SLO. Tell each of several with its own times'),
-    service: optionsOf(REVIEW_FIELDS).service,
+    service: fieldOptions(REVIEW_FIELDS).service,
     target: optional(targetKind('target'), 'The target, if no SLO is saved'),
     window: optional(windowKind, "That target's window"),
-    ...optionsOf(INCIDENT_FIELDS),
+    ...fieldOptions(INCIDENT_FIELDS),
   },
   async effect({ service }, context, raw): Promise<Effect | undefined> {
     if (!raw.when || hasOutage(context.thread.subject)) return undefined
@@ -67,18 +67,18 @@ export const tell = form({
     const times = [words, phases].filter(Boolean).join(' ')
     const call = sloCall('tell', raw)
     const oneOfSeveral = await serviceAmongSeveral(args, times, call, context)
-    const review = oneOfSeveral?.review ?? (await reviewOf(await subjectWithTerms(args, times, context), context))
+    const review = oneOfSeveral?.review ?? (await loadReview(await subjectWithTerms(args, times, context), context))
     if (oneOfSeveral && times === '')
       return editIncident.call(defined({ ...raw, name: oneOfSeveral.name, service: '' }), context)
     const needsTimes = share !== undefined || (review.incidents.length === 0 && !args.service)
     if (times === '' && needsTimes) throw badWhen('When was it down, or for how long?')
-    checkFailed(args.failed, serviceOf(review, oneOfSeveral).slo, call)
+    checkFailed(args.failed, affectedService(review, oneOfSeveral).slo, call)
     const { clock, remark } = review.clock.isAssumed
       ? { clock: await clockForTimes(times, call, context), remark: '' }
       : await clockForOptions(['when', 'phases'], call, review, context)
     // If a further outage names no day, it's on the same day as the review's last one.
     const last = review.incidents.findLast(({ clocked }) => clocked)
-    const day = last && !valuesIn(times).some(namesDay) ? `${outageOf(last, clock).day} ` : ''
+    const day = last && !valuesIn(times).some(namesDay) ? `${incidentToOutage(last, clock).day} ` : ''
     const details = detailsOf(args)
     const reported = times === '' ? [] : readIncidents(day + times, phases !== undefined, { share, ...details }, clock)
     const edits = reported.flatMap((incident): Edit[] => {
@@ -123,13 +123,13 @@ async function onlyServiceReply(
   if (only && hasDetails)
     return editReply(named, [{ op: 'change-incident', id: only.id, set: details }], context, { remark, oldTerms })
   const receipt = { before: { ...named, ...oldTerms }, after: named, remark }
-  return withReceipt(await figuresOf(named, undefined, context), receipt, context)
+  return withReceipt(await balancesAndButtons(named, undefined, context), receipt, context)
 }
 
 const isSameIncident = (known: Incident, reported: Incident, { zone }: Clock): boolean =>
   known.clocked === 1 &&
   (isAlike(known, reported, zone) ||
-    (reported.clocked === 1 && phasesOf(known).some(({ startsAt }) => startsAt === reported.startsAt)))
+    (reported.clocked === 1 && splitIntoPhases(known).some(({ startsAt }) => startsAt === reported.startsAt)))
 
 /** Finds the number of the phase that was reported again. Returns undefined if the report was about the whole incident. */
 function repeatedPhaseNumber({ startsAt, endsAt }: Incident, { phases }: Incident): string | undefined {
@@ -161,7 +161,7 @@ async function serviceAmongSeveral({ name, service, target }: Terms, times: stri
   const mayHaveSeveral = subject?.hasOthers || (given && times)
   // There can't be a second service until the review has an outage on a named service.
   if (!subject || !hasOutage(subject) || !isNamed || !mayHaveSeveral) return undefined
-  const review = await reviewOf(subject, context)
+  const review = await loadReview(subject, context)
   const services = byService(review)
   const known = serviceNamed(given, review)
   // Naming the review's only service doesn't make it a review of several.
@@ -171,9 +171,9 @@ async function serviceAmongSeveral({ name, service, target }: Terms, times: stri
   if (!given || !times) throw whichService(services, withArguments(call, { service: undefined }))
   if (services.length >= MOST_SERVICES)
     throw new Refusal('too-long', `A review can have ${MOST_SERVICES} services.`, '/slo review card')
-  const slos = await slosOf(context)
+  const slos = await loadSlos(context)
   const slo = service || slos.length === 0 ? findName(given, slos) : await sloMeant(given, context)
-  const added = { name: slo?.name ?? given, slo, target: target && !slo ? percentOf(target) : undefined }
+  const added = { name: slo?.name ?? given, slo, target: target && !slo ? targetToPercent(target) : undefined }
   return { name: added.name, review, service: added, incidents: [] }
 }
 
@@ -184,7 +184,7 @@ async function subjectWithTerms(
   context: Context,
 ): Promise<Subject> {
   const { subject = NO_SUBJECT } = context.thread
-  const slos = await slosOf(context)
+  const slos = await loadSlos(context)
   // Somebody may have undone the saving of the thread's SLO.
   const threadSlo = subject.slo && findName(subject.slo, slos) ? subject.slo : undefined
   const unsavedService = service || (slos.length === 0 ? name : undefined)
@@ -200,7 +200,9 @@ async function subjectWithTerms(
       '/slo incidents',
     )
   const terms =
-    slo === undefined ? drop({ service: unsavedService, target: target && Number(percentOf(target)), window }) : {}
+    slo === undefined
+      ? drop({ service: unsavedService, target: target && Number(targetToPercent(target)), window })
+      : {}
   // A new review takes the zone in which its first times were written. A button's times are always in UTC, so they don't count.
   const setsZone = !hasOutage(subject) && !context.asker.direct && !isPrinted(times)
   const zone = setsZone ? readReport(times, await clockOf(context)).outages[0]?.zone : undefined
@@ -217,8 +219,8 @@ export const startOver = form({
   options: {},
   async effect(_, context): Promise<Effect | undefined> {
     const { subject } = context.thread
-    const review = subject?.review === undefined ? undefined : await reviewOf(subject, context)
-    if (!review?.lines[0] || loggedOf(review).length > 0) return undefined
+    const review = subject?.review === undefined ? undefined : await loadReview(subject, context)
+    if (!review?.lines[0] || loggedIncidents(review).length > 0) return undefined
     const question = `Should I start over? This review isn't logged, so its ${plural(review.lines.length, 'line')} would be gone.`
     return { question, call: sloCall('start-over'), removes: true }
   },

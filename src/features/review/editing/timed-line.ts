@@ -21,7 +21,7 @@ import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import type { Draft } from '../record/edits.ts'
 import { distanceTo, isRunning, type Review } from '../record/review.ts'
-import { eventsOf } from '../views/events.ts'
+import { timelineEvents } from '../views/events.ts'
 
 /** Reads a time of day on the day of the incident. Throws a Refusal if the text has none. */
 export function timedLine(line: string, review: Review, askerZone: string): TimedLine & { readonly zone: string } {
@@ -32,7 +32,7 @@ export function timedLine(line: string, review: Review, askerZone: string): Time
   const { incidents, clock } = review
   const days = [
     ...incidents.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt ?? startsAt]),
-    ...eventsOf(review)
+    ...timelineEvents(review)
       .slice(0, 1)
       .map(({ at }) => at),
   ]
@@ -85,7 +85,7 @@ export function timedLine(line: string, review: Review, askerZone: string): Time
  */
 export function checkTimesAreClear(lines: readonly (string | undefined)[], call: Call, review: Review): void {
   const { now, zone } = review.clock
-  const near = review.incidents[0]?.startsAt ?? eventsOf(review)[0]?.at
+  const near = review.incidents[0]?.startsAt ?? timelineEvents(review)[0]?.at
   for (const stamp of lines.flatMap((line) => stampsIn(line ?? '')[0] ?? [])) {
     const entries = [{ stamp, text: '', heading: undefined }]
     const [ambiguity] = openQuestions({ entries, zoneName: undefined }, { now, zone, near })
@@ -110,7 +110,7 @@ export const timeOfLine = (given: string, review: Review, askerZone: string): Ms
  * Returns the current time for a line that reports an event without naming a time, if the incident is still running or
  * the line says "just now".
  */
-export function liveTimeOf({ kind, text }: LineToKeep, review: Review): Ms | undefined {
+export function impliedTime({ kind, text }: LineToKeep, review: Review): Ms | undefined {
   const isLive = (isRunning(review) || JUST_NOW.test(text)) && kind !== 'action' && !LESSONS.includes(kind)
   return isLive && stampsIn(text).length === 0 ? review.clock.now.epochMilliseconds : undefined
 }
@@ -128,7 +128,7 @@ export const timelineDraft = ({ at, until, text }: TimedLine, zone: string, role
  * Turns a line into the drafts to store. A list of actions becomes several drafts, and a timeline line needs a time.
  * @param at when the line happened, unless its text begins with another time
  */
-export function draftsOf(
+export function lineToDrafts(
   { kind, text, owner: labelOwner, due: day, done = 0 }: LineToKeep,
   review: Review,
   context: Context,

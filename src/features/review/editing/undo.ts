@@ -21,12 +21,12 @@ import { earlier, isAsLeftBy } from '../../slo/history.ts'
 import { confirmUndo, lateText, SURE } from '../../slo/late-undo.ts'
 import { doubtAbout, STILL_IN_REVIEW, type Undone, undoneIncidents, undoneReply } from '../../slo/undo.ts'
 import { changedSince, MOST_LINES } from '../record/edits.ts'
-import { reviewOf } from '../record/load.ts'
+import { loadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { NO_SUBJECT, type Review } from '../record/review.ts'
-import { threadOf } from '../record/thread.ts'
+import { threadAboutReview } from '../record/thread.ts'
 import { heldSchema, withTermsRestored } from '../record/undo.ts'
-import { figuresOf } from '../views/state.ts'
+import { balancesAndButtons } from '../views/state.ts'
 import { linesReply, withReceipt } from './reply.ts'
 
 const OPTIONS = {
@@ -122,7 +122,10 @@ async function ledgerReply(
 ): Promise<Reply> {
   const reply = await undoneReply(logged, isKept ? STILL_IN_REVIEW : '', context)
   if (!review?.incidents[0]) return reply
-  return { ...reply, thread: { ...reply.thread, ...(isKept ? threadOf(review) : { subject: review.subject }) } }
+  return {
+    ...reply,
+    thread: { ...reply.thread, ...(isKept ? threadAboutReview(review) : { subject: review.subject }) },
+  }
 }
 
 export const undoLines = form({
@@ -154,17 +157,17 @@ export const undoLines = form({
     const hadZone = lines.some(({ kind }) => kind === 'zone')
     const needsReview = subject && (hasOutages || hadZone || values.told || values.names)
     const review = needsReview
-      ? await reviewOf({ ...subject, ...(hadZone && { zone: undefined }) }, context)
+      ? await loadReview({ ...subject, ...(hadZone && { zone: undefined }) }, context)
       : undefined
     if (logged.length > 0) return ledgerReply(logged, isUnlogging, review, context)
     if (review?.incidents[0] && hasOutages) {
-      const figures = await figuresOf(review, undefined, context)
+      const figures = await balancesAndButtons(review, undefined, context)
       const reply = withReceipt(figures, { before: review, after: review, lead: 'Restored' }, context)
       return { ...reply, withoutFigures: 'I took back a change to the outage.' }
     }
     const isOutageBack = lines.length === 0 && unlogged.some(({ removed }) => !removed)
     const message = `Undone. I ${isOutageBack ? 'restored the outage' : linesText(lines)}.`
-    const reply = linesReply(message, 'undone', lines, review ? threadOf(review) : {}, context)
+    const reply = linesReply(message, 'undone', lines, review ? threadAboutReview(review) : {}, context)
     return { ...reply, withoutFigures: hasOutages ? message : undefined }
   },
 })

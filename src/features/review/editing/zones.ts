@@ -12,7 +12,7 @@ import { DAY_MS, isAbsolute, localOf, readRange, readTime } from '../../../value
 import { valuesIn } from '../../../values/values.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { distanceTo, loggedOf, type Review } from '../record/review.ts'
+import { distanceTo, loggedIncidents, type Review } from '../record/review.ts'
 import { isSameMinute, timelineItems } from '../views/events.ts'
 import { zoneLabel } from '../views/wording.ts'
 
@@ -75,7 +75,7 @@ export async function clockForOptions(
 ): Promise<Reading> {
   const given = options.filter((name) => name in call.raw)
   const texts = given.map((name) => call.raw[name] ?? '')
-  const needsKnownZone = review.clock.isAssumed && loggedOf(review).length > 0
+  const needsKnownZone = review.clock.isAssumed && loggedIncidents(review).length > 0
   const writer = await (needsKnownZone
     ? clockForTimes(texts.join(' '), call, context)
     : clockOf({ ...context, thread: {} }))

@@ -5,7 +5,7 @@ import { plural } from '../../../format/numbers.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Period } from '../../../values/period.ts'
 import { tookText } from '../../slo/incident.ts'
-import { downtimeIn, timeToRecover } from '../../slo/ledger.ts'
+import { periodDowntime, timeToRecover } from '../../slo/ledger.ts'
 import { byOutage, countedOnce, type PastIncident } from './load.ts'
 
 /** Times in milliseconds, and how many incidents they rest on. */
@@ -52,7 +52,7 @@ function summarizeTimes(times: readonly Ms[]): Spread | undefined {
  * Works out a period's counts, its downtime, and its times to detect and repair.
  * @param incidents the incidents that touch the period, the earliest first
  */
-export function figuresOf(incidents: readonly PastIncident[], period: Period, now: Ms): Figures {
+export function periodFigures(incidents: readonly PastIncident[], period: Period, now: Ms): Figures {
   const impacts = incidents.filter(({ startsAt, planned }) => startsAt >= period.from && !planned)
   const outages = byOutage(impacts)
   const repairTime = (all: (typeof outages)[number]): Ms[] =>
@@ -64,7 +64,7 @@ export function figuresOf(incidents: readonly PastIncident[], period: Period, no
     outages: outages.length,
     began: countedOnce(impacts),
     impacts,
-    downtime: downtimeIn(incidents, period, now),
+    downtime: periodDowntime(incidents, period, now),
     repair: summarizeTimes(outages.flatMap(repairTime)),
     detect: summarizeTimes(
       outages.flatMap((all) => all.find((each) => each.timeToDetect !== undefined)?.timeToDetect ?? []),
@@ -111,7 +111,7 @@ export const trendAnswer = z.enum(['faster', 'slower', 'same', 'mixed', 'too-few
 type Trend = z.infer<typeof trendAnswer>
 
 /** Says whether times got faster or slower. One long incident can move the mean alone, so the median has to agree. */
-export function trendOf(now: Spread | undefined, before: Spread | undefined): Trend {
+export function compareSpreads(now: Spread | undefined, before: Spread | undefined): Trend {
   if (!now || !before || Math.min(now.count, before.count) < LEAST_FOR_TREND) return 'too-few'
   const change = (part: 'mean' | 'median'): number =>
     Math.abs(now[part] - before[part]) <= LEAST_CHANGE * before[part] ? 0 : Math.sign(now[part] - before[part])
@@ -154,7 +154,7 @@ export function comparedText(time: Time, now: Figures, before: Figures, isFirst 
       : `No incident of either period has a time to ${time}.`
   const lead = `Mean time to ${time}: ${meanText(own, isFirst && now.period)}`
   if (!other) return `${lead}, with none ${before.period.text} to compare.`
-  const trend = trendOf(own, other)
+  const trend = compareSpreads(own, other)
   const medians = trend === 'mixed' ? ` The medians are ${tookText(own.median)} and ${tookText(other.median)}.` : ''
   return `${lead}, against ${meanText(other, isFirst && before.period)}.${medians} ${TRENDS[trend]}`
 }

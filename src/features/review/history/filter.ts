@@ -10,9 +10,9 @@ import { owner } from '../../../values/actions.ts'
 import { NO_SEVERITY, severities, type Topic, topic } from '../../../values/review/filters.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { CAUSES, kindOfLabel, LESSONS, type LineKind } from '../../../values/review/kinds.ts'
-import { keyOf } from '../../../values/slo-names.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 import { oneOf } from '../record/options.ts'
-import { type PastIncident, textsOf } from './load.ts'
+import { lineTexts, type PastIncident } from './load.ts'
 
 const GAPS = {
   cause: { kinds: ['cause'], said: 'without a cause' },
@@ -37,9 +37,9 @@ export const FILTERS = {
 export type Filter = Args<typeof FILTERS>
 
 export const lacks = (incident: PastIncident, missing: Gap): boolean =>
-  !incident.isHidden && !incident.planned && textsOf(incident, GAPS[missing].kinds).length === 0
+  !incident.isHidden && !incident.planned && lineTexts(incident, GAPS[missing].kinds).length === 0
 
-const causesAndNote = (incident: PastIncident): string[] => present([...textsOf(incident, CAUSES), incident.note])
+const causesAndNote = (incident: PastIncident): string[] => present([...lineTexts(incident, CAUSES), incident.note])
 
 function mentions(incident: PastIncident, { choices }: Topic): boolean {
   const words = new Set(causesAndNote(incident).flatMap(keywords))
@@ -54,7 +54,7 @@ const hasSeverity = ({ severity }: PastIncident, wanted: readonly string[]): boo
  * without a lead.
  */
 function hasLead({ lead }: PastIncident, wanted: string): boolean {
-  const [own = '', name = ''] = [lead ?? '', wanted].map((each) => keyOf(each).replace(/^@/, ''))
+  const [own = '', name = ''] = [lead ?? '', wanted].map((each) => nameKey(each).replace(/^@/, ''))
   return own === name || (name !== '' && own.startsWith(`${name} `))
 }
 

@@ -16,25 +16,32 @@ import { readPeriod } from '../../../values/period.ts'
 import { CAUSES } from '../../../values/review/kinds.ts'
 import { eventsPerSecond } from '../../../values/traffic.ts'
 import { slipText, slosMeant } from '../../slo/command-context.ts'
-import { incidentLine, listedAnswer, listedOf, MOST_LISTED, tookText, topicOf } from '../../slo/incident.ts'
-import { isCalendar, lengthOf, meanShareOf, periodAt, windowOf } from '../../slo/ledger.ts'
+import {
+  incidentLine,
+  incidentWithCostToJson,
+  listedAnswer,
+  MOST_LISTED,
+  threadAboutSlo,
+  tookText,
+} from '../../slo/incident.ts'
+import { incidentLength, isCalendar, meanShare, periodAt, windowAsTyped } from '../../slo/ledger.ts'
 import { period as periodKind, sloName, yesOrNo } from '../../slo/options.ts'
 import { oneOf } from '../record/options.ts'
 import { shortened } from '../views/wording.ts'
 import {
   comparedText,
+  compareSpreads,
   type Figures,
   figureFields,
   figuresAnswer,
-  figuresOf,
   outagesText,
+  periodFigures,
   TIMES,
   type Time,
   trendAnswer,
-  trendOf,
 } from './figures.ts'
 import { FILTERS, type Filter, filterText, hiddenText, passes, unjudgedText } from './filter.ts'
-import { countedOnce, loadHistory, type PastIncident, textsOf } from './load.ts'
+import { countedOnce, lineTexts, loadHistory, type PastIncident } from './load.ts'
 import { periodBefore, soFarText } from './periods.ts'
 
 export const incidentsAnswer = figuresAnswer.extend({
@@ -74,7 +81,7 @@ export function worstIncidents(incidents: readonly PastIncident[], now: Ms): Pas
   const cost = (each: PastIncident): Ms => {
     const { failed, owner } = each
     if (failed && owner.traffic) return (1000 * Number(failed)) / toNumber(eventsPerSecond(owner.traffic))
-    return lengthOf(each, now) * (each.share === '1/1' && !each.phases ? 1 : toNumber(meanShareOf(each, now)))
+    return incidentLength(each, now) * (each.share === '1/1' && !each.phases ? 1 : toNumber(meanShare(each, now)))
   }
   return incidents
     .map((each) => ({ each, cost: cost(each) }))
@@ -88,7 +95,7 @@ export function worstIncidents(incidents: readonly PastIncident[], now: Ms): Pas
  */
 export function pastLine(incident: PastIncident, clock: Clock, name: string | undefined): string {
   const line = incidentLine({ ...incident, note: '' }, clock, name)
-  const reasons = new Set(present([incident.note, ...textsOf(incident, CAUSES).slice(0, 2)]))
+  const reasons = new Set(present([incident.note, ...lineTexts(incident, CAUSES).slice(0, 2)]))
   const said = [...reasons].map((each) => shortened(each.replace(/\.$/, ''), 140)).join('; ')
   return `${line}${incident.severity ? ` (${incident.severity})` : ''}${said && ` – ${said}`}`
 }
@@ -166,7 +173,7 @@ async function loadListing(args: Args<typeof OPTIONS>, context: Context): Promis
   const now = clock.now.epochMilliseconds
   const window = slos.every((slo) => slo.window === first.window) ? first.window : '30d'
   // A missing review is still owed after its incident has left the SLO's window, so that filter looks at all time.
-  const periodName = asked ?? (filter.missing && compare !== 'yes' ? 'all' : windowOf({ window }))
+  const periodName = asked ?? (filter.missing && compare !== 'yes' ? 'all' : windowAsTyped({ window }))
   const zone = isCalendar(window) && !/day|night/i.test(periodName) ? first.zone : clock.zone
   const period = await readPeriod(periodName, context, zone)
   const earlier = compare === 'yes' ? periodBefore(period, zone) : undefined
@@ -183,8 +190,8 @@ async function loadListing(args: Args<typeof OPTIONS>, context: Context): Promis
     mainTime,
     rows,
     among: countedOnce(all.filter(({ startsAt, planned }) => startsAt >= period.from && !planned)),
-    figures: figuresOf(rows, period, now),
-    before: earlier && figuresOf(passing(await loadHistory(slos, earlier, context)), earlier, now),
+    figures: periodFigures(rows, period, now),
+    before: earlier && periodFigures(passing(await loadHistory(slos, earlier, context)), earlier, now),
   }
 }
 
@@ -292,12 +299,21 @@ function listingAnswer(listing: Listing): z.infer<typeof incidentsAnswer> {
     }),
     ...(before && {
       before: figureFields(before),
-      trend: { repair: trendOf(figures.repair, before.repair), detect: trendOf(figures.detect, before.detect) },
+      trend: {
+        repair: compareSpreads(figures.repair, before.repair),
+        detect: compareSpreads(figures.detect, before.detect),
+      },
     }),
     incidents: rows
       .slice(-MOST_LISTED)
       .map((each) =>
-        listedOf(each, each.owner, period, windows.get(each.owner) ?? period, clock.now.epochMilliseconds),
+        incidentWithCostToJson(
+          each,
+          each.owner,
+          period,
+          windows.get(each.owner) ?? period,
+          clock.now.epochMilliseconds,
+        ),
       ),
   }
 }
@@ -325,7 +341,7 @@ export const incidents = form({
         ]),
       ],
       answer: listingAnswer(listing),
-      thread: topicOf(only, sloCall('incidents', same)),
+      thread: threadAboutSlo(only, sloCall('incidents', same)),
     }
   },
 })

@@ -9,10 +9,10 @@ import type { Incident } from '../../../store/slos.ts'
 import type { Period } from '../../../values/period.ts'
 import type { LineKind } from '../../../values/review/kinds.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { placeKey, slosOf, withStore } from '../../slo/command-context.ts'
-import { endOf } from '../../slo/ledger.ts'
+import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
+import { exclusiveEnd } from '../../slo/ledger.ts'
 import { detectedAt } from '../record/detection.ts'
-import { isShown, recordOf } from '../record/load.ts'
+import { assembleRecord, isShown } from '../record/load.ts'
 import type { ReviewedIncident } from '../record/review.ts'
 
 export interface PastIncident extends Incident {
@@ -54,7 +54,7 @@ async function withSharedReviews(all: readonly PastIncident[], context: Context)
   const { asker } = context
   const outages = [...new Set(all.flatMap(({ outage }) => outage ?? []))]
   if (outages.length === 0) return [...all]
-  const readable = await slosOf(context)
+  const readable = await loadSlos(context)
   const linked = await withStore(context, ({ slos }) => slos.ofOutages(asker.workspace, outages))
   const rows = linked.filter((row) => readable.some(({ place, key }) => place === row.place && key === row.slo))
   const shared = new Map<unknown, Partial<PastIncident>>()
@@ -62,7 +62,7 @@ async function withSharedReviews(all: readonly PastIncident[], context: Context)
     const found = await withStore(context, ({ reviews }) => reviews.lines({ ...placeKey(asker), review: '' }, own))
     const lines = found.filter((line) => isShown(line, asker))
     // Giving each row a service makes the record treat them as one outage of several services, which has one detection.
-    const record = recordOf(
+    const record = assembleRecord(
       own.map((row) => ({ ...row, service: { name: row.slo } })),
       lines,
     )
@@ -85,9 +85,9 @@ function timeToDetect(record: Parameters<typeof detectedAt>[0], incident: Review
  */
 export async function loadHistory(slos: readonly SloRow[], period: Period, context: Context): Promise<PastIncident[]> {
   const audience = audienceOf(context.asker)
-  const [from, to] = [period.from - REVIEW_SPAN_MS, endOf(period) + REVIEW_SPAN_MS]
+  const [from, to] = [period.from - REVIEW_SPAN_MS, exclusiveEnd(period) + REVIEW_SPAN_MS]
   const isInPeriod = ({ startsAt, endsAt, clocked }: Incident): boolean =>
-    startsAt < endOf(period) &&
+    startsAt < exclusiveEnd(period) &&
     (startsAt >= period.from || (clocked === 1 && (endsAt === null || endsAt > period.from)))
 
   async function load(owner: SloRow): Promise<PastIncident[]> {
@@ -100,7 +100,7 @@ export async function loadHistory(slos: readonly SloRow[], period: Period, conte
     const hasHiddenLines = ({ number }: Incident): boolean =>
       inPrivate.has(incidentName({ place, number })) || ofGuests.has(number)
     return groupByReview(incidents, lines).flatMap((review) => {
-      const record = recordOf(review.incidents, review.lines)
+      const record = assembleRecord(review.incidents, review.lines)
       return record.incidents.filter(isInPeriod).map((incident) => ({
         ...incident,
         owner,
@@ -117,7 +117,7 @@ export async function loadHistory(slos: readonly SloRow[], period: Period, conte
   return (await withSharedReviews(all.flat(), context)).sort((a, b) => a.startsAt - b.startsAt || a.number - b.number)
 }
 
-export const textsOf = ({ lines }: PastIncident, kinds: readonly LineKind[]): string[] =>
+export const lineTexts = ({ lines }: PastIncident, kinds: readonly LineKind[]): string[] =>
   lines.filter(({ kind }) => kinds.includes(kind)).map(({ text }) => text)
 
 /** Keeps only the first incident of each outage that hit several services, so that the outage counts once. */

@@ -15,7 +15,7 @@ function calendarAround(at: Ms, unit: string, zone: string, back: number) {
 }
 
 /** Returns the unit if the period is a whole week, month, quarter or year in this zone, and otherwise undefined. */
-export const unitOf = ({ from, to }: Period, zone: string): (typeof UNITS)[number] | undefined =>
+export const calendarUnit = ({ from, to }: Period, zone: string): (typeof UNITS)[number] | undefined =>
   UNITS.find((unit) => {
     const whole = calendarAround(from, unit, zone, 0)
     return whole?.from === from && whole.to === to
@@ -34,7 +34,7 @@ export function periodBefore(period: Period, zone: string): Period {
       ['this month', 'this quarter', '30d'],
       'period',
     )
-  const unit = unitOf(period, zone)
+  const unit = calendarUnit(period, zone)
   const whole = unit && calendarAround(period.from, unit, zone, 1)
   if (whole) return { from: whole.from, to: whole.to, kind: 'calendar', text: `in ${whole.name}` }
   if (period.kind === 'rolling') {

@@ -6,7 +6,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { createFailureFinder } from '../questions/failures.ts'
 import { searchWords } from '../questions/similar.ts'
-import { type PastIncident, textsOf } from './load.ts'
+import { lineTexts, type PastIncident } from './load.ts'
 
 export interface Recurring {
   /** The library's name for the failure, or the wording that the causes share. */
@@ -20,10 +20,10 @@ export interface Recurring {
   readonly earlier: readonly PastIncident[]
 }
 
-export const recordedCauses = (incident: PastIncident): readonly string[] => textsOf(incident, ['cause', 'trigger'])
+export const recordedCauses = (incident: PastIncident): readonly string[] => lineTexts(incident, ['cause', 'trigger'])
 
 /** Returns the causes in the incident's review, or else the note that the incident was logged with. */
-export function causesOf(incident: PastIncident): readonly string[] {
+export function causesOrNote(incident: PastIncident): readonly string[] {
   const causes = recordedCauses(incident)
   return causes.length > 0 ? causes : [incident.note].filter(Boolean)
 }
@@ -59,7 +59,7 @@ export async function recurringCauses(
   before: readonly PastIncident[],
   context: Pick<Context, 'library'>,
 ): Promise<readonly Recurring[]> {
-  const told = [...before, ...now].flatMap((incident) => causesOf(incident).map((cause) => ({ incident, cause })))
+  const told = [...before, ...now].flatMap((incident) => causesOrNote(incident).map((cause) => ({ incident, cause })))
   const readings = await readCauses(
     told.map(({ cause }) => cause),
     context,

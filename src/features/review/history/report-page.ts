@@ -13,13 +13,13 @@ import { dateText } from '../../../values/day.ts'
 import { dueText } from '../../../values/due-day.ts'
 import { tookText } from '../../slo/incident.ts'
 import {
-  balanceOf,
-  downtimeIn,
+  budgetBalance,
+  incidentLength,
   isCalendar,
-  lengthOf,
+  periodDowntime,
   type SloStatus,
   type Standing,
-  targetOf,
+  targetAsRatio,
   termsAt,
 } from '../../slo/ledger.ts'
 import { isMeasured } from '../../slo/measured.ts'
@@ -27,12 +27,12 @@ import { coverageText, gapsText, unloggedGaps } from '../../slo/measured-text.ts
 import { overviewLine } from '../../slo/remaining.ts'
 import { leftText } from '../../slo/status.ts'
 import { longDate, shortened, zoneLabel } from '../views/wording.ts'
-import { comparedText, type Figures, outagesText, TIMES, trendOf } from './figures.ts'
+import { comparedText, compareSpreads, type Figures, outagesText, TIMES } from './figures.ts'
 import { hiddenText } from './filter.ts'
 import { outageLine, pastLine, worstIncidents } from './incidents.ts'
 import { byOutage, type PastIncident } from './load.ts'
 import { soFarText } from './periods.ts'
-import { causesOf, type Recurring, recordedCauses } from './recurring.ts'
+import { causesOrNote, type Recurring, recordedCauses } from './recurring.ts'
 
 export interface Report {
   /** The period's name, such as "2026-11" or "2026-Q4". */
@@ -116,7 +116,7 @@ export function summaryLines(report: Report): readonly string[] {
   const { figures, before, recurring, overdue, unreviewed } = report
   const down = ({ downtime }: Figures): string => (downtime > 0 ? ` (${tookText(downtime)} down)` : '')
   const trends = TIMES.flatMap((time) => {
-    const [own, trend] = [figures[time], trendOf(figures[time], before[time])]
+    const [own, trend] = [figures[time], compareSpreads(figures[time], before[time])]
     const change = trend === 'faster' || trend === 'slower' ? `, ${trend} than before` : ''
     if (!own) return []
     return ` ${own.count > 1 ? 'Mean time' : 'Time'} to ${time}: ${tookText(own.mean)} (${plural(own.count, 'incident')})${change}.`
@@ -165,8 +165,8 @@ function achievedSoFar(status: SloStatus, now: Ms): string {
   const isWhole = isMeasured(status) || period.to <= now
   const soFar = isWhole
     ? availability
-    : balanceOf(target, ratio(Math.max(1, now - period.from), 1000), spent).availability
-  return sign(soFar) < 0 ? '0%' : achievedText(soFar, targetOf(target))
+    : budgetBalance(target, ratio(Math.max(1, now - period.from), 1000), spent).availability
+  return sign(soFar) < 0 ? '0%' : achievedText(soFar, targetAsRatio(target))
 }
 
 function budgetBlocks(report: Report, charts: ReadonlyMap<SloRow, readonly Block[]>): Maybe<Block>[] {
@@ -224,8 +224,8 @@ function incidentBlocks(report: Report, named: Named): Maybe<Block>[] {
   const linked = Map.groupBy(figures.impacts, ({ outage }) => outage)
   const outageLength = (each: PastIncident): Ms =>
     each.outage
-      ? downtimeIn(linked.get(each.outage) ?? [], figures.period, reportTime(report))
-      : lengthOf(each, reportTime(report))
+      ? periodDowntime(linked.get(each.outage) ?? [], figures.period, reportTime(report))
+      : incidentLength(each, reportTime(report))
   const rows = severities.slice(0, MOST.severities).map((severity) => {
     const these = own.get(severity?.toLowerCase()) ?? []
     const length = these.reduce((sum, each) => sum + outageLength(each), 0)
@@ -300,7 +300,7 @@ function causeBlocks(report: Report, named: Named): Maybe<Block>[] {
   const { recurring, figures, before, clock } = report
   const item = ({ name, isAlike, incidents, earlier }: Recurring) => {
     const examples = [...earlier.slice(-1), ...incidents].slice(-MOST.examples).map((each) => {
-      const cause = isAlike ? ` “${shortened(named(causesOf(each).join(' ')), 80)}”` : ''
+      const cause = isAlike ? ` “${shortened(named(causesOrNote(each).join(' ')), 80)}”` : ''
       return `#${each.number} on ${dateText(each.startsAt, clock.zone)}${cause}`
     })
     const counts = `${timesText(incidents.length)}${earlier.length > 0 ? `, and ${timesText(earlier.length)} in ${periodName(before)}` : ''}`

@@ -18,16 +18,16 @@ import { localOf } from '../../../values/time.ts'
 import { budgetChart } from '../../slo/chart.ts'
 import { slipText, slosMeant } from '../../slo/command-context.ts'
 import { isoText } from '../../slo/incident-time.ts'
-import { isCalendar, type SloStatus, targetOf } from '../../slo/ledger.ts'
+import { isCalendar, type SloStatus, targetAsRatio } from '../../slo/ledger.ts'
 import { period as periodKind, sloName } from '../../slo/options.ts'
 import { worstFirst } from '../../slo/remaining.ts'
-import { standingOf } from '../../slo/standing.ts'
-import { secondsAnswer, secondsOf } from '../../slo/status.ts'
+import { loadStandingForPeriod } from '../../slo/standing.ts'
+import { balanceInSeconds, secondsAnswer } from '../../slo/status.ts'
 import { byDueDay, openHere } from '../actions/actions.ts'
-import { figureFields, figuresAnswer, figuresOf, trendAnswer, trendOf } from './figures.ts'
+import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer } from './figures.ts'
 import { lacks } from './filter.ts'
 import { loadHistory } from './load.ts'
-import { periodBefore, unitOf } from './periods.ts'
+import { calendarUnit, periodBefore } from './periods.ts'
 import { recurringCauses } from './recurring.ts'
 import { bySeverity, headline, type Report, reportPage, summaryLines } from './report-page.ts'
 
@@ -72,7 +72,7 @@ async function gather(name: string | undefined, asked: string, context: Context)
     context,
     zone,
   )
-  const unit = unitOf(period, zone)
+  const unit = calendarUnit(period, zone)
   if (unit !== 'month' && unit !== 'quarter')
     throw new Refusal('bad-window', 'A report is for a month or a quarter. Which one?', EXAMPLE, LIKELY, 'period')
   if (period.from > now)
@@ -83,12 +83,12 @@ async function gather(name: string | undefined, asked: string, context: Context)
   const periodInSloZone = async (slo: SloRow) =>
     isCalendar(slo.window) && slo.zone !== zone ? readPeriod(id, context, slo.zone) : period
   const standings = await Promise.all(
-    slos.map(async (slo) => standingOf(slo, context, clock, await periodInSloZone(slo))),
+    slos.map(async (slo) => loadStandingForPeriod(slo, context, clock, await periodInSloZone(slo))),
   )
   const incidents = await loadHistory(slos, period, context)
   const incidentsBefore = await loadHistory(slos, earlier, context)
   const open = await openHere(name, context)
-  const [figures, before] = [figuresOf(incidents, period, now), figuresOf(incidentsBefore, earlier, now)]
+  const [figures, before] = [periodFigures(incidents, period, now), periodFigures(incidentsBefore, earlier, now)]
   return {
     id,
     unit,
@@ -113,15 +113,18 @@ function reportJson(report: Report, markdown: string): z.infer<typeof reportAnsw
     to: isoText(figures.period.to),
     slos: standings.map((each) => ({
       name: each.slo.name,
-      target: toNumber(targetOf(each.target)),
-      ...secondsOf(each),
+      target: toNumber(targetAsRatio(each.target)),
+      ...balanceInSeconds(each),
       met: 'met' in each ? each.met : null,
       source: each.slo.indicator ? 'prometheus' : 'ledger',
     })),
     ...figureFields(figures),
     severities: [...bySeverity(figures.began)].map(([severity, own]) => ({ severity, count: own.length })),
     before: figureFields(before),
-    trend: { repair: trendOf(figures.repair, before.repair), detect: trendOf(figures.detect, before.detect) },
+    trend: {
+      repair: compareSpreads(figures.repair, before.repair),
+      detect: compareSpreads(figures.detect, before.detect),
+    },
     recurring: recurring
       .slice(0, MOST_RECURRING)
       .map(({ name, incidents, earlier }) => ({ cause: name, count: incidents.length, before: earlier.length })),

@@ -20,8 +20,8 @@ import { clockText, isoText } from '../../slo/incident-time.ts'
 import { freeText, oneOf } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
-import { MOST_TICKS, newIn, type Offer, offerAnswerOf, previewBlocks, reviewHere } from './preview.ts'
-import { byRules, itemsOf } from './proposals.ts'
+import { buildOfferAnswer, MOST_TICKS, newProposals, type Offer, previewBlocks, reviewHere } from './preview.ts'
+import { byRules, splitIntoItems } from './proposals.ts'
 import { heldForModel, modelFailed } from './read-file.ts'
 
 declare module '../../../declarations/thread.ts' {
@@ -70,16 +70,18 @@ interface Reading extends Pick<Offer, 'facts' | 'proposals'> {
  * model also gets old messages while there's room, because a new message may retract one of them.
  */
 async function read({ messages, since }: Stretch, review: Review, model: Model | undefined): Promise<Reading> {
-  const size = (message: ThreadMessage): number => sizeForModel(itemsOf(message))
+  const size = (message: ThreadMessage): number => sizeForModel(splitIntoItems(message))
   const room = model ? roomForItems(model) : FOR_MODEL.request
   const fresh = messages.filter((message) => changedAt(message) > since)
   const [fitting = [], [unread] = []] = grouped(fresh, room, size)
   const upToThere = messages.slice(0, messages.indexOf(fitting.at(-1) as ThreadMessage) + 1)
   const [latest = []] = grouped(upToThere.toReversed(), room, size)
-  const items = upToThere.filter((message) => latest.includes(message) || fitting.includes(message)).flatMap(itemsOf)
+  const items = upToThere
+    .filter((message) => latest.includes(message) || fitting.includes(message))
+    .flatMap(splitIntoItems)
   const picked = model && items.length > 0 ? await readWithModel(items, review, model) : undefined
   if (picked) return { ...picked, by: 'model', unread }
-  return { proposals: byRules(messages.flatMap(itemsOf), review.clock.zone), by: 'rules' }
+  return { proposals: byRules(messages.flatMap(splitIntoItems), review.clock.zone), by: 'rules' }
 }
 
 /** The messages that are read in one pass. */
@@ -107,7 +109,7 @@ const AGAIN: Readonly<Record<Stretch['source'], string>> = {
 async function replyTo(stretch: Stretch, reading: Reading, review: Review, context: Context): Promise<Reply> {
   const { source, messages, cutAt, after, since, taken = [] } = stretch
   const { by, unread, ...picked } = reading
-  const { facts, proposals: all } = newIn(review, {
+  const { facts, proposals: all } = newProposals(review, {
     ...picked,
     proposals: picked.proposals.filter((each) => changedAt(each) > since),
   })
@@ -122,7 +124,7 @@ async function replyTo(stretch: Stretch, reading: Reading, review: Review, conte
   }
 
   const count = messages.filter(({ at }) => at <= (stoppedAt ?? at)).length
-  const answer = offerAnswerOf(offer, review, count, by)
+  const answer = buildOfferAnswer(offer, review, count, by)
   const rest =
     stoppedAt && `, but not those after ${isoText(stoppedAt).slice(0, 10)} ${clockText(stoppedAt, 'UTC')} UTC`
   const lead = `I read ${plural(count, since > 0 && after > 0 ? 'more message' : 'message')}${rest ?? ''}`

@@ -76,7 +76,7 @@ function findLikelierLine(
 }
 
 /** The edges to ask about: those that the rules are unsure of, and those for which another line is much likelier. */
-export function doubtsIn(roles: Roles): readonly Doubt[] {
+export function doubtfulEdges(roles: Roles): readonly Doubt[] {
   const { lines, stretches, doubt } = roles
   const lineAs = (role: Edge): TimelineLine | undefined => lines.find((line) => line.role === role)
   const taken = {
@@ -105,7 +105,7 @@ export function doubtsIn(roles: Roles): readonly Doubt[] {
  * detection moves to a much likelier line if there is one.
  */
 export function withSecondOpinion<T extends Roles>(roles: T): T {
-  const doubts = doubtsIn(roles)
+  const doubts = doubtfulEdges(roles)
   const old = roles.lines.find(({ role }) => role === 'detected')
   const rival = findLikelierLine('detected', [old?.at], roles)
   const detected = rival?.role === 'start' || rival?.role === 'end' ? undefined : rival

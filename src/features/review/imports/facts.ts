@@ -5,11 +5,11 @@ import { unlessRefused } from '../../../declarations/refusal.ts'
 import { listText } from '../../../format/text.ts'
 import type { Ms, Phase } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { allPhasesOf, phasesOf } from '../../slo/phases.ts'
+import { sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
 import { changesBetween, phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
-import { loggedOf, nearest, type Review } from '../record/review.ts'
+import { loggedIncidents, nearest, type Review } from '../record/review.ts'
 
 export type Fact = (
   | { readonly what: 'times'; readonly phases: readonly Phase[] }
@@ -30,10 +30,10 @@ function timesEdits(phases: readonly Phase[], { incidents }: Review): Edit[] {
   const same = incidents.filter(
     ({ clocked, startsAt, endsAt }) => !clocked || (startsAt < to + DAY_MS && from - DAY_MS < (endsAt ?? from)),
   )
-  const [kept] = [...loggedOf({ incidents: same }), ...same]
+  const [kept] = [...loggedIncidents({ incidents: same }), ...same]
   if (!kept) return [{ op: 'add-incident', incident: { ...first, phases, number: 0, slo: '', planned: 0, note: '' } }]
   const bare = (all: readonly Phase[]) => all.map(({ startsAt, endsAt, share }) => [startsAt, endsAt, share])
-  if (isDeepStrictEqual(bare(allPhasesOf(same)), bare(phases))) return []
+  if (isDeepStrictEqual(bare(sortedPhases(same)), bare(phases))) return []
   const join: Edit[] = same.length > 1 ? [{ op: 'join-incidents', ids: same.map(({ id }) => id) }] : []
   return [...join, { op: 'set-phases', id: kept.id, phases }]
 }
@@ -60,7 +60,7 @@ export interface Step {
  * Works out each fact's edits and their description. Facts are applied in order, because a detection needs the incident
  * that the times have added.
  */
-export function stepsOf(facts: readonly Fact[], review: Review): Step[] {
+export function factsToSteps(facts: readonly Fact[], review: Review): Step[] {
   let before = review
   return facts.map((fact) => {
     const edits = factEdits(fact, before)
@@ -71,7 +71,7 @@ export function stepsOf(facts: readonly Fact[], review: Review): Step[] {
     // List the phases, because "down for 5 hours in 3 phases" wouldn't show what is being accepted.
     if (added)
       said.push(
-        `That's ${listText(phasesOf(added).map((phase) => phaseText(phase, added.startsAt, review.clock.zone)))}.`,
+        `That's ${listText(splitIntoPhases(added).map((phase) => phaseText(phase, added.startsAt, review.clock.zone)))}.`,
       )
     before = after
     return { fact, edits, said: said.join(' ') }

@@ -17,10 +17,10 @@ import { scan } from '../../../values/scan/scan.ts'
 import { dateTimeText } from '../../../values/time.ts'
 import { zonesMeant } from '../../../values/time-zones.ts'
 import { extentText } from '../../slo/incident.ts'
-import { allPhasesOf } from '../../slo/phases.ts'
+import { sortedPhases } from '../../slo/phases.ts'
 import type { Review } from '../record/review.ts'
 import type { Fact } from './facts.ts'
-import { type Item, type Proposal, proposalOf, saidAt } from './proposals.ts'
+import { type Item, itemToProposal, type Proposal, saidAt } from './proposals.ts'
 
 /** The most characters that the model reads of one item, and of all items in one request. */
 export const FOR_MODEL = { item: 900, request: 60_000 }
@@ -85,8 +85,8 @@ function itemText(item: Item, zone: string): string {
   return `${who}${label ? `${label.kind}: ` : ''}${cut(text, FOR_MODEL.item).replace(/\s+/g, ' ')}${edited}${picture}`
 }
 
-function requestOf(items: readonly Item[], { incidents, clock: { zone, now } }: Review): string {
-  const known = allPhasesOf(incidents).flatMap((phase) =>
+function buildRequest(items: readonly Item[], { incidents, clock: { zone, now } }: Review): string {
+  const known = sortedPhases(incidents).flatMap((phase) =>
     phase.clocked
       ? `${dateTimeText(phase.startsAt, zone)} to ${phase.endsAt ? dateTimeText(phase.endsAt, zone) : 'now'} (${extentText(phase)})`
       : [],
@@ -155,7 +155,7 @@ function readLine(line: Reading['lines'][number], source: Source): Proposal[] {
   const item = source.items[line.item - 1]
   const kind = LINE_KINDS.find((each) => each === line.kind)
   if (!item?.text || !kind) return []
-  const quote = proposalOf({ ...item, text: pickedPart(item.text, line.part.trim(), kind) }, kind, zone)
+  const quote = itemToProposal({ ...item, text: pickedPart(item.text, line.part.trim(), kind) }, kind, zone)
   if (kind === 'action') {
     const due = dueDayIn(line.due, { zone, now: Temporal.Instant.fromEpochMilliseconds(item.at) })
     const ticket = hasWhole(source, line.ticket) ? line.ticket : null
@@ -214,7 +214,7 @@ export async function readWithModel(
   review: Review,
   model: Model,
 ): Promise<{ readonly proposals: readonly Proposal[]; readonly facts: readonly Fact[] } | undefined> {
-  const turns = [requestOf(items, review)]
+  const turns = [buildRequest(items, review)]
   const limits = { timeoutMs: TIMEOUT_MS, outputTokens: replyTokens(model) }
   const reading = await model.ask({ system: SYSTEM, instructions: INSTRUCTIONS, turns, schema: READING, limits })
   if (!reading) return undefined

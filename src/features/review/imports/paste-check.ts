@@ -71,7 +71,11 @@ const LONGEST_SUMMARY = 1000
  * Picks the sentences of a paste's summary that mention a share, a time, a length or a count. Once somebody has picked
  * the outage's start and end, these sentences are checked for values that weren't counted.
  */
-export function summaryOf(story: string, layout: Layout, postmortem: Postmortem | undefined): string | undefined {
+export function sentencesWithFigures(
+  story: string,
+  layout: Layout,
+  postmortem: Postmortem | undefined,
+): string | undefined {
   const passages = postmortem?.passages ?? (layout.isProse ? [] : passagesAround(story, layout))
   const mentions = passages.flatMap(({ text, isSummary }) => (isSummary ? findMentions(text) : []))
   // Shares come first, since only the summary has them.

@@ -12,13 +12,13 @@ import { targetsIn } from '../../../values/values.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { withChanged } from '../editing/reply.ts'
 import { askForLine } from '../offers/pick-times.ts'
-import { loggedOf } from '../record/review.ts'
+import { loggedIncidents } from '../record/review.ts'
 import type { saveEdits } from '../record/save.ts'
 import { undoCall } from '../record/undo.ts'
 import { withUncounted } from '../record/waiting.ts'
 import { timesCall, timesReply } from '../views/times.ts'
 import { fromToText, zoneLabel } from '../views/wording.ts'
-import { summaryOf } from './paste-check.ts'
+import { sentencesWithFigures } from './paste-check.ts'
 import type { Paste, Plan } from './paste-times.ts'
 import { offerToModel } from './read-file.ts'
 import { namesRemark, offerReadings, shareRemark } from './readings.ts'
@@ -43,7 +43,7 @@ export function skippedText(skipped: readonly string[]): string {
 
 function keptText({ before, timeline }: Plan, { saved, service, skipped }: Kept): string {
   const added = saved.lines
-  const expires = before.lines.length === 0 && loggedOf(before).length === 0
+  const expires = before.lines.length === 0 && loggedIncidents(before).length === 0
   const ofLines =
     added.length === 0
       ? 'I already had those lines.'
@@ -75,7 +75,7 @@ export async function askAboutPaste(paste: Paste, plan: Plan, kept: Kept, contex
   const asked = doubt
     ? askForLine(
         doubt,
-        { request, ...details, summary: summaryOf(story, layout, postmortem) },
+        { request, ...details, summary: sentencesWithFigures(story, layout, postmortem) },
         review,
         context,
         remarks,

@@ -16,12 +16,12 @@ import { openQuestions } from '../../../values/timeline/questions.ts'
 import type { Stretch } from '../../../values/timeline/roles.ts'
 import { readTimeline, type Timeline, zoneNameOf } from '../../../values/timeline/timeline.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
-import { mayLog, sloMeant, slosOf } from '../../slo/command-context.ts'
+import { loadSlos, mayLog, sloMeant } from '../../slo/command-context.ts'
 import { findReview, type Which } from '../record/find.ts'
-import { incidentsOf, reviewOf } from '../record/load.ts'
+import { loadReview, loadUnplannedIncidents } from '../record/load.ts'
 import { NOTE_EXAMPLE } from '../record/options.ts'
 import { distanceTo, NO_SUBJECT, type Review } from '../record/review.ts'
-import { eventsOf } from '../views/events.ts'
+import { timelineEvents } from '../views/events.ts'
 import { zoneLabel } from '../views/wording.ts'
 import { withSecondOpinion } from './edge-lines.ts'
 import { checkPaste } from './paste-check.ts'
@@ -56,13 +56,13 @@ async function reviewFor(timeline: Timeline, current: Review, pasted: string, co
     )
   )
     return current
-  const slos = await slosOf(context)
+  const slos = await loadSlos(context)
   const named = [
     ...new Set(mentionsIn(pasted, slos).flatMap(({ from, to }) => findName(pasted.slice(from, to), slos) ?? [])),
   ]
   const slo = named.length === 1 ? named[0] : current.slo
   const [from = 0, to = 0] = [stretches[0]?.from ?? lines[0]?.at, stretches.at(-1)?.to ?? lines.at(-1)?.at]
-  const found = slo && mayLog(slo, context.asker) ? await incidentsOf([slo], from, to, context) : []
+  const found = slo && mayLog(slo, context.asker) ? await loadUnplannedIncidents([slo], from, to, context) : []
   const incidents = found
     .filter(({ incident }) => incident.clocked)
     .map(({ incident }) => incident.number)
@@ -72,7 +72,7 @@ async function reviewFor(timeline: Timeline, current: Review, pasted: string, co
     current.incidents.length === 0 && context.asker.conversation
       ? current.key.review
       : `${current.key.review.slice(0, 10)}${from.toString(36)}`
-  return reviewOf({ ...current.subject, slo: slo?.name, incidents, told: [], review }, context)
+  return loadReview({ ...current.subject, slo: slo?.name, incidents, told: [], review }, context)
 }
 
 /** Asks for the day, for a postmortem whose timeline has no date while the rest of it names several. */
@@ -97,7 +97,7 @@ async function readTimes(
   const { subject = NO_SUBJECT } = context.thread
   const hasZone = zoneNameOf(layout) !== undefined
   // Times that may be logged are never read in a zone that's only assumed.
-  if (!hasZone && !postmortem && current.clock.isAssumed && (await slosOf(context)).length > 0)
+  if (!hasZone && !postmortem && current.clock.isAssumed && (await loadSlos(context)).length > 0)
     await clockForTimes(
       layout.entries[0]?.stamp.time,
       sloCall('note', { ...which, text: pasted, kind: 'timeline' }),
@@ -107,7 +107,7 @@ async function readTimes(
   const [known] = current.incidents.filter(
     ({ number, clocked }) => number > 0 || clocked || subject.told.some(({ day }) => day),
   )
-  const setting = { now, zone, near: known?.startsAt ?? eventsOf(current)[0]?.at, secondPassFrom }
+  const setting = { now, zone, near: known?.startsAt ?? timelineEvents(current)[0]?.at, secondPassFrom }
   const [open] = openQuestions(layout, setting)
   if (open)
     throw new Refusal('bad-when', open.question, NOTE_EXAMPLE).offering(
@@ -143,7 +143,7 @@ export async function planPaste(paste: Paste, context: Context) {
   const { layout, pasted, which, postmortem } = paste
   const { subject = NO_SUBJECT } = context.thread
   const current = await (which.incident === undefined
-    ? reviewOf(
+    ? loadReview(
         which.name === undefined ? subject : { ...NO_SUBJECT, slo: (await sloMeant(which.name, context)).name },
         context,
       )
@@ -162,7 +162,7 @@ export async function planPaste(paste: Paste, context: Context) {
     fixed.every((incident) => tellsOutage && hasZone && incident.clocked && !overlaps(incident, stretch))
   const apart = timeline.stretches.filter(isApart)
   const story = pasted.replace(layout.request, '')
-  const slos = await slosOf(context)
+  const slos = await loadSlos(context)
   const otherSlos = before.slo ? slos.filter(({ key }) => key !== before.slo?.key) : []
   const countsEvents = Boolean((before.slo ?? (slos[1] ? undefined : slos[0]))?.traffic)
   const checked =

@@ -12,7 +12,7 @@ import { type Layout, readLayout } from '../../../values/timeline/layout.ts'
 import { roleOf } from '../../../values/timeline/roles.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { addedReply } from '../editing/reply.ts'
-import { draftsOf, timelineDraft } from '../editing/timed-line.ts'
+import { lineToDrafts, timelineDraft } from '../editing/timed-line.ts'
 import { addLine, type Draft, LONGEST_LINE } from '../record/edits.ts'
 import { findReview, NEW, type Which } from '../record/find.ts'
 import { saveEdits } from '../record/save.ts'
@@ -46,14 +46,18 @@ export async function keepPostmortem(
       secondPassFrom,
     })
   const review = await findReview({ incident: NEW, ...drop(which) }, context, sloCall('note'))
-  const drafts = postmortem.lines.flatMap((line) => draftsOf(line, review, context)).flatMap(inParts)
+  const drafts = postmortem.lines.flatMap((line) => lineToDrafts(line, review, context)).flatMap(inParts)
   const saved = await saveEdits(review, drafts.map(addLine), context)
   const next = review.incidents.length > 0 ? '' : ' It has no timeline that I can read, so tell me when it was down.'
   return addedReply(saved, context, { remark: `${skippedText(postmortem.skipped)}${next}`.trim() })
 }
 
 /** Builds the lines to save from a paste: its timeline, and its labelled lines or the postmortem's other lines. */
-function linesOf({ pasted, postmortem }: Paste, { before, timeline, fixed, edges }: Plan, context: Context): Draft[] {
+function draftsFromPaste(
+  { pasted, postmortem }: Paste,
+  { before, timeline, fixed, edges }: Plan,
+  context: Context,
+): Draft[] {
   const drafts = timeline.lines.map((line) => {
     const isOtherEdge = fixed.length > 0 && (line.role === 'start' || line.role === 'end') && !edges.includes(line.at)
     return timelineDraft(line, timeline.zone, isOtherEdge ? roleOf(line.text) : (line.role ?? null))
@@ -70,7 +74,7 @@ function linesOf({ pasted, postmortem }: Paste, { before, timeline, fixed, edges
         clock: { zone: timeline.zone, now: Temporal.Instant.fromEpochMilliseconds(timeline.lines.at(-1)?.at ?? 0) },
       }
     : before
-  const others = (postmortem?.lines ?? labelled).flatMap((line) => draftsOf(line, then, context))
+  const others = (postmortem?.lines ?? labelled).flatMap((line) => lineToDrafts(line, then, context))
   return [...drafts, ...others].flatMap(inParts)
 }
 
@@ -104,7 +108,7 @@ export async function keepPaste(
   const saved = await saveEdits(
     isOnItsClock ? { ...before, subject: { ...before.subject, zone: timeline.zone } } : before,
     [
-      ...linesOf(paste, plan, context).map((draft) => addLine({ ...draft, link })),
+      ...draftsFromPaste(paste, plan, context).map((draft) => addLine({ ...draft, link })),
       ...stretchEdits(before, further, timeline.zone, drop({ severity, lead }), checked?.share),
       ...(service ? [{ op: 'set', set: { service } } as const] : []),
     ],

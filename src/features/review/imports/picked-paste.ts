@@ -8,7 +8,7 @@ import { readLayout } from '../../../values/timeline/layout.ts'
 import { parsePicks } from '../../../values/timeline/picked.ts'
 import { findTimeline } from '../../../values/timeline/timeline.ts'
 import { WHICH } from '../../slo/edit.ts'
-import { INCIDENT_FIELDS, optionsOf, REVIEW_FIELDS } from '../record/fields.ts'
+import { fieldOptions, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
 import { freeText, instant } from '../record/options.ts'
 import { keepPaste, keepPostmortem } from './paste.ts'
 
@@ -23,8 +23,8 @@ export const pickedPaste = form({
     document: optional(freeText, 'The postmortem that it is part of'),
     dated: optional(freeText, 'Whether its day was picked'),
     request: optional(freeText, 'What to answer once that is read'),
-    service: optionsOf(REVIEW_FIELDS).service,
-    lead: optionsOf(INCIDENT_FIELDS).lead,
+    service: fieldOptions(REVIEW_FIELDS).service,
+    lead: fieldOptions(INCIDENT_FIELDS).lead,
     ...WHICH,
   },
   run({ text, lines, later, document, dated, request = '', service, lead, ...which }, context) {

@@ -33,12 +33,12 @@ import { addedReply, editReply, linesReply } from '../editing/reply.ts'
 import { addLine, type Draft, type Edit } from '../record/edits.ts'
 import { threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
-import { loggedOf, type Review } from '../record/review.ts'
+import { loggedIncidents, type Review } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
 import { threadAfter } from '../record/thread.ts'
 import { timesCall } from '../views/times.ts'
 import { shortened } from '../views/wording.ts'
-import { type Fact, stepsOf } from './facts.ts'
+import { type Fact, factsToSteps } from './facts.ts'
 import type { Proposal } from './proposals.ts'
 
 declare module '../../../declarations/thread.ts' {
@@ -93,11 +93,11 @@ export async function reviewHere(context: Context): Promise<Review> {
   if (!asker.conversation)
     throw cannotRead('A review needs a thread. Mention me in one and say “catch up on this thread”.')
   const review = await threadReview(context)
-  if (review.slo && loggedOf(review).length > 0) writableSlo(review.slo, asker)
+  if (review.slo && loggedIncidents(review).length > 0) writableSlo(review.slo, asker)
   return review
 }
 
-function draftsOf(
+function proposalToDrafts(
   { kind, text, happenedAt, author, link, at, action }: Proposal,
   { clock: { zone } }: Review,
 ): Draft[] {
@@ -139,29 +139,29 @@ function findSameLine({ kind, text, link, happenedAt }: Proposal, { lines }: Rev
  */
 function proposalEdits(proposal: Proposal, review: Review): Edit[] {
   const twin = findSameLine(proposal, review)
-  if (!twin) return draftsOf(proposal, review).map(addLine)
+  if (!twin) return proposalToDrafts(proposal, review).map(addLine)
   const lacking = (['owner', 'due', 'ticket'] as const).filter((name) => proposal.action?.[name] && !twin[name])
   const set = Object.fromEntries(lacking.map((name) => [name, proposal.action?.[name]]))
   return lacking.length > 0 ? [{ op: 'change-line', id: twin.id, set }] : []
 }
 
 /** Leaves out the proposals that the review has already. */
-export const newIn = (
+export const newProposals = (
   review: Review,
   { facts = [], proposals }: Offer,
 ): Required<Pick<Offer, 'facts' | 'proposals'>> => ({
-  facts: stepsOf(facts, review).flatMap(({ fact, said }) => (said ? fact : [])),
+  facts: factsToSteps(facts, review).flatMap(({ fact, said }) => (said ? fact : [])),
   proposals: proposals.filter((each) => proposalEdits(each, review).length > 0),
 })
 
-const titleOf = ({ kind, happenedAt }: Proposal, zone: string): string =>
+const proposalTitle = ({ kind, happenedAt }: Proposal, zone: string): string =>
   [kind !== 'timeline' && lineTitle(kind), happenedAt !== null && clockText(happenedAt, zone)]
     .filter(Boolean)
     .join(', ')
 
 /** Says who owns a proposed action and when it's due. Returns '' for any other line, and for a list of actions. */
 function assignmentText(proposal: Proposal, review: Review): string {
-  const [action, ...others] = proposal.kind === 'action' ? draftsOf(proposal, review) : []
+  const [action, ...others] = proposal.kind === 'action' ? proposalToDrafts(proposal, review) : []
   if (!action || others.length > 0) return ''
   return `${actionText({ ...action, text: '', done: action.done ?? 0 }, review.clock)}${action.done ? ' (done)' : ''}`
 }
@@ -172,7 +172,7 @@ function quote(proposal: Proposal, review: Review): Text {
   const time = clockText(at, zone)
   const why = isOutsider ? 'from another company' : 'a later message names a cause too'
   return spans(
-    bold(titleOf(proposal, zone)),
+    bold(proposalTitle(proposal, zone)),
     `${isInferred ? INFERRED : ''}${assignmentText(proposal, review)} “${shortened(words, LONGEST_SHOWN)}”`,
     ...(author ? [` ${author}, `, url ? link(time, url) : time] : []),
     isTicked ? '' : ` (unticked, ${why})`,
@@ -180,7 +180,9 @@ function quote(proposal: Proposal, review: Review): Text {
 }
 
 const factTexts = ({ facts = [] }: Offer, review: Review): string[] =>
-  stepsOf(facts, review).map(({ fact, said }) => `${said || 'No change any more.'}${fact.isInferred ? INFERRED : ''}`)
+  factsToSteps(facts, review).map(
+    ({ fact, said }) => `${said || 'No change any more.'}${fact.isInferred ? INFERRED : ''}`,
+  )
 
 /** Returns the numbers of the facts and lines that are ticked by default. */
 const tickedNumbers = ({ facts = [], proposals }: Offer): number[] =>
@@ -188,7 +190,7 @@ const tickedNumbers = ({ facts = [], proposals }: Offer): number[] =>
     isTicked ? at + 1 : [],
   )
 
-export function offerAnswerOf(
+export function buildOfferAnswer(
   offer: Offer,
   review: Review,
   read: number,
@@ -269,7 +271,7 @@ export const chooseQuotes = form({
       ...factTexts(offer, review).map((label) => ({ label })),
       ...offer.proposals.map((each) => ({
         label: each.text.replace(/\s+/g, ' '),
-        about: [titleOf(each, review.clock.zone), each.author].filter(Boolean).join(', '),
+        about: [proposalTitle(each, review.clock.zone), each.author].filter(Boolean).join(', '),
       })),
     ].map((option, at) => ({ ...option, label: `${at + 1}. ${option.label}`, value: String(at + 1) }))
     const fields = grouped(options, IN_GROUP).map(
@@ -328,7 +330,7 @@ export const keepQuotes = form({
     const { facts = [], proposals, until, hasMore } = offer
     const numbers =
       raw.first === 'ticked' ? tickedNumbers(offer) : GROUPS.flatMap((name) => raw[name]?.split(';').map(Number) ?? [])
-    const ofFacts = stepsOf(
+    const ofFacts = factsToSteps(
       facts.filter((_, at) => numbers.includes(at + 1)),
       review,
     ).flatMap(({ edits }) => edits)

@@ -53,10 +53,11 @@ export const saidAt = ({ isApp, text, at, editedAt = at }: ThreadMessage): Ms =>
   isApp && stateOfAlert(text) === 'resolved' ? editedAt : at
 
 /** Splits a message into items that can be quoted separately, such as list entries and labelled lines. */
-export function itemsOf({ forwarded, ...message }: ThreadMessage): readonly Item[] {
+export function splitIntoItems({ forwarded, ...message }: ThreadMessage): readonly Item[] {
   const { text, isApp, hasPicture } = message
   // Forwarded text has no known author, so an "I" in it refers to nobody.
-  if (forwarded) return [...itemsOf(message), ...itemsOf({ ...message, author: '', isApp: false, text: forwarded })]
+  if (forwarded)
+    return [...splitIntoItems(message), ...splitIntoItems({ ...message, author: '', isApp: false, text: forwarded })]
   if (text === '') return hasPicture ? [message] : []
   if (isApp) return [{ ...message, text: gistOfAlert(text) }]
   const lines = text.split('\n').filter((line) => line.trim() !== '')
@@ -74,7 +75,7 @@ export function itemsOf({ forwarded, ...message }: ThreadMessage): readonly Item
 }
 
 /** Turns an item into a proposed line of this kind. A timeline line also gets its time. */
-export function proposalOf({ label: _, ...item }: Item, kind: LineKind, zone: string): Proposal {
+export function itemToProposal({ label: _, ...item }: Item, kind: LineKind, zone: string): Proposal {
   const isTimeline = kind === 'timeline'
   const [stamp, other] = isTimeline && !item.isApp ? stampsIn(item.text) : []
   const leads = stamp && !stamp.until && startsWithTime(item.text)
@@ -105,10 +106,10 @@ export function byRules(items: readonly Item[], zone: string): readonly Proposal
       const state = stateOfAlert(text)
       const isSame = (each: Item) =>
         each.author === author && stateOfAlert(each.text) === state && titleOfAlert(each.text) === titleOfAlert(text)
-      return state && !(state === 'firing' ? earlier : later).some(isSame) ? proposalOf(item, 'timeline', zone) : []
+      return state && !(state === 'firing' ? earlier : later).some(isSame) ? itemToProposal(item, 'timeline', zone) : []
     }
     if (text.endsWith('?') || !(label || startsWithTime(text))) return []
-    const proposal = proposalOf(item, label?.kind ?? 'timeline', zone)
+    const proposal = itemToProposal(item, label?.kind ?? 'timeline', zone)
     if (!label && !/\p{L}{3}/u.test(proposal.text.replace(/^\S*\d\S*/, ''))) return []
     // If a later message names a cause too, this one may have been a guess. Untick it, or drop it if the later one replaces it.
     const successor = label?.kind === 'cause' && later.find((each) => each.label?.kind === 'cause')

@@ -19,12 +19,12 @@ import { leftOverIn } from '../../../values/timeline/left-over.ts'
 import type { Stretch } from '../../../values/timeline/roles.ts'
 import { readTimeline } from '../../../values/timeline/timeline.ts'
 import { withStore } from '../../slo/command-context.ts'
-import { shareOf } from '../../slo/phases.ts'
+import { shareAsRatio } from '../../slo/phases.ts'
 import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import type { Fact } from './facts.ts'
 import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
-import { newIn, offerAnswerOf, previewBlocks, reviewHere } from './preview.ts'
+import { buildOfferAnswer, newProposals, previewBlocks, reviewHere } from './preview.ts'
 import type { Item } from './proposals.ts'
 import { leftOverText } from './readings.ts'
 
@@ -35,7 +35,7 @@ import { leftOverText } from './readings.ts'
 const BLOCK_START = /\n\s*\n|\n(?=\s*(?:[-*•+>|#[]|\d|[A-Z][\w ]{0,30}:))|(?<=^#.*|[.!?:|])\s*\n/m
 const SENTENCES = new RegExp(`.{1,${FOR_MODEL.item - 1}}(?:[.!?] |$)|.{1,${FOR_MODEL.item}}`, 'gs')
 
-function itemsIn(document: string, now: Ms): Item[] {
+function splitDocument(document: string, now: Ms): Item[] {
   return clean(document)
     .split(BLOCK_START)
     .map((block) =>
@@ -97,7 +97,7 @@ function checkText(document: string, facts: readonly Fact[], { clock }: Review):
     lines,
     zone,
     stretches: joinedStretches(phases, clock.now.epochMilliseconds),
-    percents: phases.map((phase) => 100 * toNumber(shareOf(phase))),
+    percents: phases.map((phase) => 100 * toNumber(shareAsRatio(phase))),
     phases: phases.map(({ startsAt, endsAt }) => ({ from: startsAt, to: endsAt ?? clock.now.epochMilliseconds })),
   }
   const left = leftOverIn(counted, postmortem.passages, clock.now).filter(({ kind }) => kind !== 'some')
@@ -122,7 +122,7 @@ export const readFile = form({
   async run({ upload }, context): Promise<Reply> {
     const review = await reviewHere(context)
     const { model, held } = await heldForModel(upload, context)
-    const items = itemsIn(held, context.asker.now.epochMilliseconds)
+    const items = splitDocument(held, context.asker.now.epochMilliseconds)
     if (sizeForModel(items) > FOR_MODEL.request)
       throw cannot('That file is too long for the model. Upload its main part.')
     if (sizeForModel(items) > roomForItems(model))
@@ -131,8 +131,8 @@ export const readFile = form({
       )
     const reading = await readWithModel(items, review, model)
     if (!reading) throw modelFailed()
-    const offer = newIn(review, reading)
-    const answer = offerAnswerOf(offer, review, items.length, 'model')
+    const offer = newProposals(review, reading)
+    const answer = buildOfferAnswer(offer, review, items.length, 'model')
     if (offer.facts.length + offer.proposals.length === 0)
       return { blocks: [text('The model read the file, and found nothing that the review lacks.')], answer }
     const blocks = await previewBlocks(

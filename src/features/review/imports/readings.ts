@@ -15,14 +15,14 @@ import { printImpact, printOutages, printShare } from '../../../values/outage/pr
 import type { LeftOver, Share } from '../../../values/timeline/left-over.ts'
 import type { Stretch } from '../../../values/timeline/roles.ts'
 import { tell } from '../editing/tell.ts'
-import { INCIDENT_FIELDS, optionsOf } from '../record/fields.ts'
+import { fieldOptions, INCIDENT_FIELDS } from '../record/fields.ts'
 import { CARRIED, carried, carriedReview, pointerTo } from '../record/find.ts'
-import { reviewOf } from '../record/load.ts'
+import { loadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
-import { threadOf } from '../record/thread.ts'
+import { threadAboutReview } from '../record/thread.ts'
 import { timesReply } from '../views/times.ts'
-import { fromToText, minutesText, nameOf } from '../views/wording.ts'
+import { fromToText, minutesText, serviceNamesText } from '../views/wording.ts'
 import { timedAs } from './stretches.ts'
 
 /** One way to count the outage. */
@@ -120,7 +120,7 @@ export function shareRemark(left: readonly LeftOver[], context: Context) {
 export function namesRemark(left: readonly LeftOver[], review: Review): string {
   const names = left.filter(({ kind }) => kind === 'name').map((each) => each.text)
   return names[0]
-    ? `It also names ${listText(names.slice(0, MOST_QUOTED))}, but I only count it against ${nameOf(review)}.`
+    ? `It also names ${listText(names.slice(0, MOST_QUOTED))}, but I only count it against ${serviceNamesText(review)}.`
     : ''
 }
 
@@ -176,7 +176,7 @@ export function offerReadings(
     ],
     answer: { type: 'review-offer' },
     awaits: { kind: 'choose', choices },
-    thread: threadOf(review),
+    thread: threadAboutReview(review),
   }
 }
 
@@ -188,7 +188,7 @@ export const pickedReading = form({
     when: needed(freeText, 'Its outages'),
     ...CARRIED,
     request: optional(freeText, 'What to answer once they are counted'),
-    ...optionsOf(INCIDENT_FIELDS),
+    ...fieldOptions(INCIDENT_FIELDS),
   },
   async run(args, context, { when, severity, lead, failed }): Promise<Reply> {
     const { subject } = await carriedReview(args, context)
@@ -197,7 +197,7 @@ export const pickedReading = form({
       thread: { ...context.thread, subject },
     })
     const { request } = args
-    const review = await reviewOf(reply.thread?.subject ?? subject, context)
+    const review = await loadReview(reply.thread?.subject ?? subject, context)
     const undo = reply.thread?.undo
     const times = timesReply(review, { request }, context, [undo && context.button('Undo', undo)])
     // Drop the usual confirmation of the change, because `times` already describes the outage.

@@ -6,9 +6,9 @@ import { lasting } from '../../../values/outage/change.ts'
 import { localOf } from '../../../values/time.ts'
 import type { Share } from '../../../values/timeline/left-over.ts'
 import type { Stretch } from '../../../values/timeline/roles.ts'
-import { incidentOf } from '../../slo/incident-time.ts'
+import { outageToIncident } from '../../slo/incident-time.ts'
 import type { Edit } from '../record/edits.ts'
-import { type Review, unloggedOf } from '../record/review.ts'
+import { type Review, unloggedIncidents } from '../record/review.ts'
 
 export const timedAs = (outage: Outage | undefined, { from, to }: Stretch, zone: string): Outage => ({
   ...lasting(outage ?? { seconds: 0 }, (to - from) / 1000),
@@ -27,11 +27,11 @@ export function stretchEdits(
   details: Details = {},
   share?: Share,
 ): Edit[] {
-  const [only, ...others] = unloggedOf(review)
+  const [only, ...others] = unloggedIncidents(review)
   const untimed = stretches.length > 0 && others.length === 0 && !only?.clocked ? only : undefined
   const added = stretches.map((stretch): Edit => {
     const outage = { ...timedAs(untimed?.told?.[0], stretch, zone), ...share }
-    const incident = incidentOf(outage, review.clock)
+    const incident = outageToIncident(outage, review.clock)
     // Leave out `told` if there are details, because it holds no severity or lead and would override the incident's.
     return {
       op: 'add-incident',

@@ -6,7 +6,7 @@ import { kindOfLabel, type LineKind, lineTitle } from '../../../values/review/ki
 import { matchesOf } from '../../../values/scan/patterns.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
 import { stampsIn, zonesIn } from '../../../values/timeline/stamps.ts'
-import { isRunning, linesOf, type Review } from '../record/review.ts'
+import { isRunning, linesOfKind, type Review } from '../record/review.ts'
 import { zoneLabel } from '../views/wording.ts'
 
 export const meantText = ({ label, call }: Choice): string =>
@@ -22,7 +22,7 @@ const QUOTED = /(?<![\p{L}\d])["“'‘`](.+?)["”'’`](?![\p{L}\d])/gu
 /**
  * If a remark has exactly two phrases in quotes, offers to replace one with the other in each line that contains one.
  */
-export function swapsIn(remark: string, { lines }: Review): Choice[] {
+export function offerSwaps(remark: string, { lines }: Review): Choice[] {
   const [a = '', b, third] = matchesOf(remark, QUOTED).map(([, words]) => words)
   if (!b || third) return []
   return lines.flatMap(({ id, text }) => {
@@ -47,7 +47,7 @@ export function ofParts(remark: string, review: Review, isRequest = false): Choi
   const named = new Set(remark.split(/\W+/).map((word) => kindOfLabel(word)))
   const title = (isRequest || named.has('title')) && /["“]([^"”]+)["”]\W*$/.exec(remark)?.[1]
   return [
-    ...swapsIn(remark, review).slice(0, 1),
+    ...offerSwaps(remark, review).slice(0, 1),
     ...(title ? [{ label: `Title: ${quoted(title, 60).slice(1, -1)}`, call: sloCall('edit', { title }) }] : []),
     ...otherZones(remark, review),
   ]
@@ -72,7 +72,7 @@ export function withKeeps(fields: readonly Choice[], remark: string, review: Rev
   const keeps = (...kinds: readonly LineKind[]): Choice[] => [...new Set(kinds)].map((as) => keptAs(as, remark))
   if (!fields[0]) {
     // People usually give the cause and then the fix, so whichever the review lacks is likely to come next.
-    const lacking = (['cause', 'fix'] as const).filter((each) => linesOf(review, each).length === 0)
+    const lacking = (['cause', 'fix'] as const).filter((each) => linesOfKind(review, each).length === 0)
     // During an outage, most remarks report what's going on.
     if (isRunning(review) && (kind ?? 'note') === 'note') return keeps('timeline', 'cause', 'fix', 'guess')
     if (kind === undefined) return keeps(...lacking, 'action', 'lesson', 'note').slice(0, 3)

@@ -14,10 +14,10 @@ import { clockText } from '../../slo/incident-time.ts'
 import { linesLeftBehind } from '../editing/left-behind.ts'
 import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
-import { namingOf } from '../record/find.ts'
+import { optionsToFindOutage } from '../record/find.ts'
 import { momentText, timeBeside, utcText } from '../record/moments.ts'
-import { linesOf, nearest, type Review, type ReviewedIncident } from '../record/review.ts'
-import { bestMatches, eventsOf, lineAt } from '../views/events.ts'
+import { linesOfKind, nearest, type Review, type ReviewedIncident } from '../record/review.ts'
+import { bestMatches, lineAt, timelineEvents } from '../views/events.ts'
 import { withShiftedStep } from './offer-what-ifs.ts'
 import { choice, isMoment, MOMENTS, MOST_OFFERED, type Moment, type Remark } from './remark.ts'
 
@@ -39,7 +39,7 @@ interface MeantLine {
 
 /** The line that the detection is taken from, as long as nobody has set the detection itself. */
 function detectionLine(incident: ReviewedIncident, at: Ms, review: Review): ReviewLine | undefined {
-  const line = lineAt(eventsOf(review), detectedAt(review, incident) ?? null, 'detected')?.line
+  const line = lineAt(timelineEvents(review), detectedAt(review, incident) ?? null, 'detected')?.line
   if (line?.role !== 'detected' || incident.detected !== undefined) return undefined
   return [at, incident.startsAt].includes(line.happenedAt ?? 0) ? undefined : line
 }
@@ -48,7 +48,7 @@ function meantLine(
   { at, others, remark: { text, hint, review } }: Time,
   incident: ReviewedIncident | undefined,
 ): MeantLine {
-  const named = bestMatches(linesOf(review, 'timeline'), text).filter(({ happenedAt }) => happenedAt !== at)
+  const named = bestMatches(linesOfKind(review, 'timeline'), text).filter(({ happenedAt }) => happenedAt !== at)
   const withOldTime = named.find(({ happenedAt }) => others.some((old) => old === happenedAt))
   const ofDetection = hint === 'detected' && incident ? detectionLine(incident, at, review) : undefined
   const onlyNamed = named.length === 1 && !isMoment(hint) ? named[0] : undefined
@@ -92,7 +92,10 @@ function momentChoices({ at, remark: { hint, review } }: Time, incident: Reviewe
   return MOMENTS.filter((moment) => isPossible[moment])
     .sort((a, b) => distance(a) - distance(b))
     .map((moment) => {
-      const raw = { ...namingOf(incident, review), [moment]: momentText(at, clocked && endsAt ? old[moment] : 0) }
+      const raw = {
+        ...optionsToFindOutage(incident, review),
+        [moment]: momentText(at, clocked && endsAt ? old[moment] : 0),
+      }
       return hint === 'what-if'
         ? choice(`What if it ${WHAT_IF_VERBS[moment]} at ${clockText(at, zone)}?`, sloCall('what-if', raw))
         : choice(`${capitalized(moment)} ${timeBeside(at, old[moment], zone)}`, sloCall('edit', raw))

@@ -16,11 +16,11 @@ import { momentIn } from '../../../values/review/moments.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../../../values/values.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { lengthOf } from '../../slo/ledger.ts'
-import { shareOf } from '../../slo/phases.ts'
+import { incidentLength } from '../../slo/ledger.ts'
+import { shareAsRatio } from '../../slo/phases.ts'
 import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
-import { namingOf } from '../record/find.ts'
+import { optionsToFindOutage } from '../record/find.ts'
 import { utcText } from '../record/moments.ts'
 import { distanceTo, type Review } from '../record/review.ts'
 import { fromToText, minutesText, zoneLabel } from '../views/wording.ts'
@@ -157,7 +157,7 @@ function outageChoices(values: readonly Scanned[], remark: Remark): Choice[] {
   const part = share ?? values.filter(isShare).map(({ value }) => printImpact({ percent: exact(100 * value) }))[0]
   const phase = choice(
     `Only ${part} from ${label}`,
-    sloCall('edit', { ...namingOf(during, review), phase: when, share: part }),
+    sloCall('edit', { ...optionsToFindOutage(during, review), phase: when, share: part }),
   )
   return [...(part ? [phase] : []), corrected, another]
 }
@@ -177,8 +177,8 @@ function isOld(value: Scanned, { review, hint }: Remark): boolean {
           ([moment, old]) => old === at && moments.some((one) => one === moment),
         )
       : value.kind === 'length'
-        ? lengthOf(each, 0) === value.value * 1000
-        : isShare(value) && Math.abs(toNumber(shareOf(each)) - value.value) < 1e-9,
+        ? incidentLength(each, 0) === value.value * 1000
+        : isShare(value) && Math.abs(toNumber(shareAsRatio(each)) - value.value) < 1e-9,
   )
 }
 

@@ -13,11 +13,11 @@ import { valuesIn, withoutDenied } from '../../../values/values.ts'
 import { incidentText, isFullOutage } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { timedLine } from '../editing/timed-line.ts'
-import { namingOf } from '../record/find.ts'
-import { incidentsOf } from '../record/load.ts'
+import { optionsToFindOutage } from '../record/find.ts'
+import { loadUnplannedIncidents } from '../record/load.ts'
 import { utcText } from '../record/moments.ts'
-import { linesOf, type Review } from '../record/review.ts'
-import { bestMatches, eventsOf } from '../views/events.ts'
+import { linesOfKind, type Review } from '../record/review.ts'
+import { bestMatches, timelineEvents } from '../views/events.ts'
 import { shortened } from '../views/wording.ts'
 
 const whatIf = (label: string, raw: Parameters<typeof sloCall>[1]): Choice => ({ label, call: sloCall('what-if', raw) })
@@ -35,7 +35,7 @@ export async function usualWhatIfs(review: Review, context: Context): Promise<Ch
   const [from, to] = first
     ? [first.startsAt - DAY_MS / 2, first.startsAt + DAY_MS / 2]
     : [0, clock.now.epochMilliseconds]
-  const near = await incidentsOf(slo ? [slo] : [], from, to, context)
+  const near = await loadUnplannedIncidents(slo ? [slo] : [], from, to, context)
   const all = [
     ...review.incidents,
     ...near.flatMap(({ incident }) =>
@@ -49,7 +49,7 @@ export async function usualWhatIfs(review: Review, context: Context): Promise<Ch
     whatIf('The same once more', { times: '2' }),
     ...all.slice(-2).map((each) =>
       whatIf(all[1] ? `Without ${incidentText(each, review.clock)}` : 'Without it', {
-        ...namingOf(each, review),
+        ...optionsToFindOutage(each, review),
         times: '0',
       }),
     ),
@@ -62,10 +62,10 @@ export async function usualWhatIfs(review: Review, context: Context): Promise<Ch
  * worked?"
  */
 export const earlierEnds = (review: Review): Choice[] =>
-  eventsOf(review).flatMap((event) => {
+  timelineEvents(review).flatMap((event) => {
     const incident = review.incidents.find(({ startsAt, endsAt }) => startsAt < event.at && event.at < (endsAt ?? 0))
     const label = `Over at ${lineLabel(event, review.clock.zone)}`
-    return incident ? whatIf(label, { ...namingOf(incident, review), end: utcText(event.at) }) : []
+    return incident ? whatIf(label, { ...optionsToFindOutage(incident, review), end: utcText(event.at) }) : []
   })
 
 /** Offers to move a step, as in "at 14:20 instead of 14:30". All later steps move by the same amount. */
@@ -83,7 +83,9 @@ function movedStep(text: string, review: Review): Choice[] {
   // has its own button.
   const incident = review.incidents.find(({ startsAt, endsAt }) => startsAt < Math.min(at, old) && old < (endsAt ?? 0))
   const label = `What if ${printChange({ endBy: (at - old) / 1000 })}?`
-  return incident ? [whatIf(label, { ...namingOf(incident, review), step: utcText(old), at: utcText(at) })] : []
+  return incident
+    ? [whatIf(label, { ...optionsToFindOutage(incident, review), step: utcText(old), at: utcText(at) })]
+    : []
 }
 
 /**
@@ -115,7 +117,7 @@ export function withShiftedStep(
   incident: Incident,
   review: Review,
 ): Choice[] {
-  const lines = linesOf(review, 'timeline')
+  const lines = linesOfKind(review, 'timeline')
   const [step] = bestMatches(
     lines.filter(({ role }) => role !== 'start' && role !== 'end'),
     said,
@@ -126,7 +128,7 @@ export function withShiftedStep(
   const length = printChange({ endBy })
   const label = `${shortened(step.text, 30)} at ${clockText(at, review.clock.zone)}, so ${length}`
   const shifted = whatIf(label, {
-    ...namingOf(incident, review),
+    ...optionsToFindOutage(incident, review),
     step: utcText(step.happenedAt ?? at),
     at: utcText(at),
   })

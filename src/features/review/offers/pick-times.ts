@@ -15,19 +15,19 @@ import { clockText } from '../../slo/incident-time.ts'
 import { editIncident } from '../editing/edit-incident.ts'
 import { withChanged } from '../editing/reply.ts'
 import { checkTimesAreClear, timedLine } from '../editing/timed-line.ts'
-import { doubtsIn } from '../imports/edge-lines.ts'
+import { doubtfulEdges } from '../imports/edge-lines.ts'
 import { checkOutage } from '../imports/paste-check.ts'
 import { leftOverText, offerReadings, shareRemark } from '../imports/readings.ts'
 import { stretchEdits } from '../imports/stretches.ts'
-import { CARRIED, carriedReview, namingOf } from '../record/find.ts'
+import { CARRIED, carriedReview, optionsToFindOutage } from '../record/find.ts'
 import { utcText } from '../record/moments.ts'
 import { freeText, NOTE_EXAMPLE, oneOf } from '../record/options.ts'
-import { linesOf, nearest, type Review } from '../record/review.ts'
+import { linesOfKind, nearest, type Review } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
-import { threadOf } from '../record/thread.ts'
+import { threadAboutReview } from '../record/thread.ts'
 import { withUncounted } from '../record/waiting.ts'
-import { eventsOf, lineAt } from '../views/events.ts'
-import { type Picked as PickedTimes, timesCall, timesOf, timesReply } from '../views/times.ts'
+import { lineAt, timelineEvents } from '../views/events.ts'
+import { buildTimesAnswer, type Picked as PickedTimes, timesCall, timesReply } from '../views/times.ts'
 
 const MOMENTS = { start: 'Start', detected: 'Detection', end: 'End' } as const
 type Moment = keyof typeof MOMENTS
@@ -66,7 +66,7 @@ export function askForLine(
       ]),
     ],
     answer: { type: 'refusal', code: 'which-line', message, example: context.typed('/slo review timeline') } as Answer,
-    thread: threadOf(review),
+    thread: threadAboutReview(review),
     awaits: {
       kind: 'choose',
       // A typed time is matched to the question through the choices' `asked` option, so there must be at least one
@@ -82,8 +82,8 @@ export function askForLine(
 /**
  * Builds the menu of lines for one moment. For a long timeline, the menu has only the lines around the current pick.
  */
-function menuOf(moment: Moment, picked: Picked, review: Review, context: Context): Block {
-  const events = eventsOf(review)
+function buildLineMenu(moment: Moment, picked: Picked, review: Review, context: Context): Block {
+  const events = timelineEvents(review)
   const taken = events.findIndex(({ role }) => role === moment)
   const middle = taken < 0 && moment === 'end' ? events.length : taken
   const shown = events.slice(0, Math.max(MOST_IN_MENU, middle + MOST_IN_MENU / 2)).slice(-MOST_IN_MENU)
@@ -99,7 +99,7 @@ function menuOf(moment: Moment, picked: Picked, review: Review, context: Context
 
 /** Shows which lines were taken, and a menu of lines for each moment. */
 function picker(review: Review, context: Context): Reply {
-  const events = eventsOf(review)
+  const events = timelineEvents(review)
   const moments = Object.keys(MOMENTS) as Moment[]
   const taken = (moment: Moment): string =>
     events
@@ -115,9 +115,9 @@ function picker(review: Review, context: Context): Reply {
         kind: 'facts',
         facts: moments.map((moment) => ({ label: MOMENTS[moment], value: spans(taken(moment) || 'not known') })),
       },
-      ...moments.map((moment) => menuOf(moment, {}, review, context)),
+      ...moments.map((moment) => buildLineMenu(moment, {}, review, context)),
     ],
-    answer: timesOf(review),
+    answer: buildTimesAnswer(review),
   }
 }
 
@@ -144,8 +144,8 @@ export const timesForm = form({
     const { request, show, severity, lead, summary } = args
     const waiting = { request, severity, lead, summary }
     const ended = args.ended?.match(/\d{10,13}/g)?.map(Number) ?? []
-    const events = eventsOf(review)
-    if (linesOf(review, 'timeline').length === 0)
+    const events = timelineEvents(review)
+    if (linesOfKind(review, 'timeline').length === 0)
       throw new Refusal('changed-since', "I don't have that timeline any more. Paste it again.", NOTE_EXAMPLE)
     checkTimesAreClear([args.start, args.detected, args.end], sloCall('times', raw), review)
     const [start, detected, end] = [args.start, args.detected, args.end].map((given) =>
@@ -156,11 +156,11 @@ export const timesForm = form({
           : timedLine(given, review, clock.zone).at,
     )
     if (show) {
-      const menu = menuOf(show, { start, end, ended, ...waiting }, review, context)
+      const menu = buildLineMenu(show, { start, end, ended, ...waiting }, review, context)
       return {
         private: true,
         blocks: [text(`Pick the line at which the impact ${show}ed.`), menu],
-        answer: timesOf(review),
+        answer: buildTimesAnswer(review),
       }
     }
     const picked = start ?? detected ?? end
@@ -174,11 +174,11 @@ export const timesForm = form({
         detected: detected && utcText(detected),
         end: end && utcText(end),
       })
-      return editIncident.call(defined({ ...namingOf(incident, review), ...values } as Raw), own)
+      return editIncident.call(defined({ ...optionsToFindOutage(incident, review), ...values } as Raw), own)
     }
     const timeOf = (role: Role): Ms | undefined => events.find((event) => event.role === role)?.at
     const roles = findRoles(events)
-    const doubts = doubtsIn(roles)
+    const doubts = doubtfulEdges(roles)
     const [ofStart, ofEnd] = ['start', 'end'].map((edge) => doubts.find(({ about }) => about === edge))
     if (ofStart && (start ?? timeOf('start')) === undefined)
       return askForLine(ofStart, { end, ...waiting }, review, context)
@@ -217,7 +217,12 @@ async function countPicked(
 ): Promise<Reply> {
   const { clock } = review
   const passages = summary ? [{ text: summary, isSummary: true }] : []
-  const counted = { lines: eventsOf(review), stretches, zone: clock.zone, countsEvents: Boolean(review.slo?.traffic) }
+  const counted = {
+    lines: timelineEvents(review),
+    stretches,
+    zone: clock.zone,
+    countsEvents: Boolean(review.slo?.traffic),
+  }
   // Only a postmortem gives its review a title before it has an outage.
   const isDocument = Boolean(review.title)
   const { share, left, mustAsk } = checkOutage(counted, passages, isDocument, clock)

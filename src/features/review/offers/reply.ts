@@ -4,7 +4,7 @@ import { allOf, type Call, type Choice, callsIn, isSeveral, withArguments } from
 import type { Context } from '../../../declarations/context.ts'
 import { type Button, buttons, list, menu, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { LINE_KINDS } from '../../../values/review/kinds.ts'
-import { liveTimeOf } from '../editing/timed-line.ts'
+import { impliedTime } from '../editing/timed-line.ts'
 import { utcText } from '../record/moments.ts'
 import type { Review } from '../record/review.ts'
 
@@ -26,7 +26,7 @@ function stamped(call: Call, review: Review): Call {
   if (isSeveral(call)) return allOf(callsIn(call.raw.calls ?? '').map((each) => stamped(each, review)))
   const { text: words = '', time } = call.raw
   const kind = LINE_KINDS.find((each) => each === call.raw.kind)
-  const at = call.form === 'note' && kind && !time && liveTimeOf({ kind, text: words }, review)
+  const at = call.form === 'note' && kind && !time && impliedTime({ kind, text: words }, review)
   return at ? withArguments(call, { time: utcText(at) }) : call
 }
 

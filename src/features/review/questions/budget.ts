@@ -5,10 +5,10 @@ import { ratio, toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { fractionOf } from '../../../values/outage/share.ts'
-import { downtimeIn, lengthOf, type SloPeriod, targetOf } from '../../slo/ledger.ts'
-import { allowedOf, countsRequests, impactOf, isMeasured } from '../../slo/measured.ts'
+import { incidentLength, periodDowntime, type SloPeriod, targetAsRatio } from '../../slo/ledger.ts'
+import { allowedErrorRate, countsRequests, isMeasured, measuredImpact } from '../../slo/measured.ts'
 import { failedText } from '../../slo/measured-text.ts'
-import { phasesOf, shareOf, withPhases } from '../../slo/phases.ts'
+import { shareAsRatio, splitIntoPhases, withPhases } from '../../slo/phases.ts'
 import { type Costs, knownCosts } from '../cost.ts'
 import type { Review } from '../record/review.ts'
 
@@ -17,7 +17,7 @@ import type { Review } from '../record/review.ts'
  * rates and alerts need a share. Without those two figures, the incident is returned unchanged.
  */
 export function withCountedShare(incident: Incident, { traffic, clock }: SloPeriod): Incident {
-  const events = traffic ? (toNumber(traffic) * lengthOf(incident, clock.now.epochMilliseconds)) / 1000 : 0
+  const events = traffic ? (toNumber(traffic) * incidentLength(incident, clock.now.epochMilliseconds)) / 1000 : 0
   if (!incident.failed || events === 0) return incident
   const share = fractionOf(Math.min(1, Number((Number(incident.failed) / events).toPrecision(3))))
   return { ...incident, share, phases: incident.phases?.map((phase) => ({ ...phase, share })) }
@@ -30,12 +30,12 @@ export function firstPage(recorded: Incident, window: SloPeriod): Ms | undefined
   const { target, period, clock } = window
   const now = clock.now.epochMilliseconds
   const incident = withCountedShare(recorded, window)
-  const errors = phasesOf(incident).map((phase) => ({
+  const errors = splitIntoPhases(incident).map((phase) => ({
     from: ratio(phase.startsAt - incident.startsAt, 1000),
-    lasts: ratio(lengthOf(phase, now), 1000),
-    errorRatio: shareOf(phase),
+    lasts: ratio(incidentLength(phase, now), 1000),
+    errorRatio: shareAsRatio(phase),
   }))
-  const after = pagesAfter({ target: targetOf(target), window: ratio(period.to - period.from, 1000) }, errors)
+  const after = pagesAfter({ target: targetAsRatio(target), window: ratio(period.to - period.from, 1000) }, errors)
   return after && toNumber(after) * 1000
 }
 
@@ -52,8 +52,8 @@ export function asMeasured(review: Review, costs: Costs): Review {
     const window = windows.findLast(
       ({ incidents, period }) => incidents.includes(incident) && period.from <= phase.startsAt,
     )
-    const share = (window && impactOf(window, phase)?.share) ?? 0
-    return window && share > allowedOf(window) && share < 0.995
+    const share = (window && measuredImpact(window, phase)?.share) ?? 0
+    return window && share > allowedErrorRate(window) && share < 0.995
       ? { ...phase, share: fractionOf(Number(share.toPrecision(2))), shareOf: 'requests' }
       : phase
   }
@@ -61,7 +61,7 @@ export function asMeasured(review: Review, costs: Costs): Review {
     incident.phases
       ? withPhases(
           incident,
-          phasesOf(incident).map((phase) => measured(phase, incident)),
+          splitIntoPhases(incident).map((phase) => measured(phase, incident)),
         )
       : measured(incident, incident),
   )
@@ -69,9 +69,9 @@ export function asMeasured(review: Review, costs: Costs): Review {
 }
 
 /** How long anything was down, with overlaps counted once. */
-export function totalOf({ incidents, clock }: Review): Ms {
+export function totalDowntime({ incidents, clock }: Review): Ms {
   const always = { from: 0, to: Number.MAX_SAFE_INTEGER, kind: 'calendar', text: '' } as const
-  return downtimeIn(
+  return periodDowntime(
     incidents.map((incident) => ({ ...incident, planned: 0 })),
     always,
     clock.now.epochMilliseconds,

@@ -30,7 +30,7 @@ export const LIKELY = 0.5
  * Ranks the library's failures by how well they fit a cause, the likeliest first. Other kinds of entry are left out,
  * because a component that the cause only mentions, such as backups, isn't what went wrong.
  */
-export function failuresIn(
+export function rankFailures(
   cause: string,
   { library }: Pick<Context, 'library'>,
 ): readonly { readonly entry: Concept; readonly score: number }[] {
@@ -47,7 +47,7 @@ export function failuresIn(
 }
 
 export function entryFor(cause: string, context: Pick<Context, 'library'>): Concept | undefined {
-  const [best] = failuresIn(cause, context)
+  const [best] = rankFailures(cause, context)
   return best && best.score >= LIKELY ? best.entry : undefined
 }
 

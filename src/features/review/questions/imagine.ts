@@ -20,11 +20,11 @@ import { targetKind } from '../../../values/target.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { failedCount } from '../../../values/traffic.ts'
 import { WHICH } from '../../slo/edit.ts'
-import { changed, clockText, incidentOf, outagesOf } from '../../slo/incident-time.ts'
+import { changed, clockText, incidentToOutages, outageToIncident } from '../../slo/incident-time.ts'
 import { period, when, yesOrNo } from '../../slo/options.ts'
-import { overlaid, phasesBetween, phasesOf, retimed } from '../../slo/phases.ts'
+import { overlaid, phasesBetween, retimed, splitIntoPhases } from '../../slo/phases.ts'
 import { withScaledCount } from '../../slo/suppose.ts'
-import { changeOf, NEW_VALUES, phaseEdits, phaseIndex, TIME_OPTIONS } from '../editing/incident-edits.ts'
+import { incidentChange, NEW_VALUES, phaseEdits, phaseIndex, TIME_OPTIONS } from '../editing/incident-edits.ts'
 import { clockForOptions } from '../editing/zones.ts'
 import { detectedAt } from '../record/detection.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
@@ -41,7 +41,7 @@ import { eventFor } from './named-events.ts'
 function withStepAt(incident: ReviewedIncident, real: Ms, imagined: Ms, now: Ms): Edit {
   const { id, startsAt } = incident
   const [from, to] = [Math.max(real, startsAt), Math.max(imagined, startsAt)]
-  const phases = phasesBetween(phasesOf(incident), startsAt, incident.endsAt ?? now)
+  const phases = phasesBetween(splitIntoPhases(incident), startsAt, incident.endsAt ?? now)
   return {
     op: 'set-phases',
     id,
@@ -134,11 +134,11 @@ export type Found = Awaited<ReturnType<typeof findOutage>>
 function withoutPhase(phase: string, incident: ReviewedIncident, clock: Clock, call: Call): Edit[] {
   const { id } = incident
   const gaps = namesPhase(phase)
-    ? phasesOf(incident).filter((_, at) => phase === 'all' || at === phaseIndex(phase, incident))
+    ? splitIntoPhases(incident).filter((_, at) => phase === 'all' || at === phaseIndex(phase, incident))
     : phaseEdits({ phase }, incident, clock, call).flatMap((edit) => (edit.op === 'add-phase' ? edit.phase : []))
   const phases = gaps.reduce<readonly Phase[]>(
     (all, gap) => overlaid(all, gap).filter((each) => each !== gap),
-    phasesOf(incident),
+    splitIntoPhases(incident),
   )
   return [phases.length > 0 ? { op: 'set-phases', id, phases } : { op: 'drop-incident', id }]
 }
@@ -152,7 +152,7 @@ function imagine(args: Imagined, incident: ReviewedIncident, review: Review, clo
   const isRecent = incident.endsAt === null || (incident.clocked && now - incident.startsAt < DAY_MS / 2)
   const readEnd = isRecent ? comingEnd : earliestEnd
   const values = { ...args, end: args.end && !meansRunning(args.end) ? readEnd(args.end, incident, clock) : args.end }
-  const change = args.phase || args.phases ? {} : changeOf(values, incident, clock)
+  const change = args.phase || args.phases ? {} : incidentChange(values, incident, clock)
   if (args.phase && args.times === '0')
     return { edits: withoutPhase(args.phase, incident, clock, call), change, shift: 0 }
   if (args.times === '0' || change.factor === 0)
@@ -161,9 +161,9 @@ function imagine(args: Imagined, incident: ReviewedIncident, review: Review, clo
   const edited = applyEdits(review, corrections).incidents.find(({ id }) => id === incident.id) as ReviewedIncident
   // An open-ended phase that starts in the future is cut off, so that the outage ends there. Otherwise the outage would
   // only count up to now.
-  const index = phasesOf(edited).findIndex(({ startsAt, endsAt }) => endsAt === null && startsAt > now)
+  const index = splitIntoPhases(edited).findIndex(({ startsAt, endsAt }) => endsAt === null && startsAt > now)
   const edits: Edit[] =
-    index > 0 ? [{ op: 'set-phases', id: incident.id, phases: phasesOf(edited).slice(0, index) }] : corrections
+    index > 0 ? [{ op: 'set-phases', id: incident.id, phases: splitIntoPhases(edited).slice(0, index) }] : corrections
   const step = movedStep(args, incident, review, clock)
   // If the what-if gives an end or all the phases, those times already include the step's delay.
   if (!step || args.end || args.phases) return { edits, change, shift: 0 }
@@ -231,7 +231,7 @@ export const furtherOutages = ({ another, failed }: Imagined, clock: Clock): rea
 export function datedIncidents(args: Imagined, next: Incident | undefined, clock: Clock): readonly Incident[] {
   const { on, another } = args
   if (!on) return []
-  const movable = another ? furtherOutages(args, clock).map((each) => incidentOf(each, clock)) : present([next])
+  const movable = another ? furtherOutages(args, clock).map((each) => outageToIncident(each, clock)) : present([next])
   return movable.map((each) => repeatOn(on, each, clock))
 }
 
@@ -245,7 +245,7 @@ export function repeatedOutages(
   clock: Clock,
 ): readonly Outage[] {
   if (!next || (on && !another)) return []
-  const once = outagesOf(next, clock).map(({ seconds, percent, of, failed }) =>
+  const once = incidentToOutages(next, clock).map(({ seconds, percent, of, failed }) =>
     drop({ seconds, percent, of, failed: failed ?? (next.failed ? '0' : undefined) }),
   )
   return Array.from({ length: Number(times ?? 1) - 1 }, () => once).flat()

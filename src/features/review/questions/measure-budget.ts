@@ -15,16 +15,16 @@ import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import type { Cost } from '../../slo/cost.ts'
 import { tookText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { downtimeIn, leavesAt, type SloStatus, type Standing, targetOf } from '../../slo/ledger.ts'
+import { leavesAt, periodDowntime, type SloStatus, type Standing, targetAsRatio } from '../../slo/ledger.ts'
 import { countsRequests } from '../../slo/measured.ts'
-import { phasesOf, shareOf } from '../../slo/phases.ts'
+import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { known } from '../../slo/standing.ts'
-import { leftText, runsOutText, secondsAnswer, secondsOf } from '../../slo/status.ts'
+import { balanceInSeconds, leftText, runsOutText, secondsAnswer } from '../../slo/status.ts'
 import { type Asked, budgetToday, costsOfReview, isOfToday } from '../cost.ts'
-import { hasSeveralServices, isRunning, type Review, serviceOf } from '../record/review.ts'
+import { affectedService, hasSeveralServices, isRunning, type Review } from '../record/review.ts'
 import { costText, namedTerms, overlapText, termsText, uncountedText, windowText } from '../views/cost-text.ts'
-import { asMeasured, totalOf, withCountedShare } from './budget.ts'
+import { asMeasured, totalDowntime, withCountedShare } from './budget.ts'
 
 export const measureAnswer = z.strictObject({
   type: z.literal('review-measure'),
@@ -57,7 +57,7 @@ export const BUDGET_MEASURES = [
   'before',
 ] as const
 
-const titleOf = ({ number, startsAt }: Incident, { clock }: Review): string =>
+const incidentTitle = ({ number, startsAt }: Incident, { clock }: Review): string =>
   number > 0 ? `#${number}` : `the outage at ${clockText(startsAt, clock.zone)}`
 
 /** Throws NoData if Prometheus has no numbers for one of the windows. */
@@ -76,11 +76,11 @@ async function compared(review: Review, context: Context, asked: Asked): Promise
   // In a review of one incident, it's the phases that people compare.
   const isOfPhases = only?.phases && !other
   const parts = await Promise.all(
-    (isOfPhases ? phasesOf(only) : review.incidents).map(async (part, at) => {
+    (isOfPhases ? splitIntoPhases(only) : review.incidents).map(async (part, at) => {
       const costs = await loadKnownCosts({ ...review, incidents: [part] }, context, asked)
       const name = isOfPhases
         ? `phase (from ${clockText(part.startsAt, review.clock.zone)})`
-        : `one (${hasSeveralServices(review) ? serviceOf(review, review.incidents[at]).name : titleOf(part, review)})`
+        : `one (${hasSeveralServices(review) ? affectedService(review, review.incidents[at]).name : incidentTitle(part, review)})`
       const share = sum(costs.map(({ spent, end }) => (sign(end.budget) > 0 ? div(spent, end.budget) : ZERO)))
       return { title: `The ${ORDINALS[at] ?? 'next'} ${name}`, costs, share }
     }),
@@ -107,9 +107,11 @@ function repeats(costs: readonly Cost[], status: SloStatus): Measured {
 function burned(review: Review, cost: Cost): Measured {
   const { target } = cost
   const incidents = review.incidents.map((incident) => withCountedShare(incident, cost))
-  const allowed = sub(ONE, targetOf(target))
+  const allowed = sub(ONE, targetAsRatio(target))
   if (sign(allowed) === 0) return { sentence: ['A target of 100% has no budget to burn.'] }
-  const shares = [...new Set(incidents.flatMap(phasesOf).map(({ share }) => share))].map((share) => shareOf({ share }))
+  const shares = [...new Set(incidents.flatMap(splitIntoPhases).map(({ share }) => share))].map((share) =>
+    shareAsRatio({ share }),
+  )
   const rates = shares.map((share) => div(share, allowed))
   return {
     sentence: [
@@ -140,7 +142,7 @@ function leaves({ incidents, clock }: Review, { period }: Cost): Measured {
 function outsideText(review: Review, costs: readonly Cost[]): string {
   const [{ period, end }] = costs as [Cost]
   const all = review.incidents.map((incident) => ({ ...incident, planned: 0 as const }))
-  const outside = totalOf(review) - downtimeIn(all, period, review.clock.now.epochMilliseconds)
+  const outside = totalDowntime(review) - periodDowntime(all, period, review.clock.now.epochMilliseconds)
   const isCut = costs.length === 1 && !end.measured && outside >= 60_000
   return isCut ? ` That leaves out ${tookText(outside)} outside this window.` : ''
 }
@@ -194,9 +196,13 @@ function judged(what: Verdict, status: SloStatus, where: string, hasTarget: bool
   const isOpen = period.to > review.clock.now.epochMilliseconds
   const unless = isRunning(review) ? 'it ends now' : 'nothing else happens'
   const caveat = isOpen && !status.measured ? `, if ${unless}` : ''
-  const share = achievedText(availability, targetOf(target))
+  const share = achievedText(availability, targetAsRatio(target))
   const achieved = `${share} ${period.text}`
-  const fields = { status, availability: toNumber(availability), ...(hasTarget && { met, budget: secondsOf(status) }) }
+  const fields = {
+    status,
+    availability: toNumber(availability),
+    ...(hasTarget && { met, budget: balanceInSeconds(status) }),
+  }
   if (what === 'availability') {
     const meets = hasTarget ? ` That ${met ? 'meets' : 'misses'} the target of ${target}%.` : ''
     return { ...fields, sentence: [bold(achieved), `${where.replace(` ${period.text}`, '')}${caveat}.`, meets] }

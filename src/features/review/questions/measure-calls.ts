@@ -13,17 +13,24 @@ import { readChange } from '../../../values/outage/options.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import { DAY_MS, lengthText } from '../../../values/time.ts'
 import { tookText } from '../../slo/incident.ts'
-import { daysOf, lengthOf, type SloPeriod, type SloStatus, type Standing, timeToRecover } from '../../slo/ledger.ts'
-import { shareOf } from '../../slo/phases.ts'
+import {
+  incidentLength,
+  type SloPeriod,
+  type SloStatus,
+  type Standing,
+  timeToRecover,
+  windowDays,
+} from '../../slo/ledger.ts'
+import { shareAsRatio } from '../../slo/phases.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { known } from '../../slo/standing.ts'
-import { leftText, runsOutText, secondsOf } from '../../slo/status.ts'
+import { balanceInSeconds, leftText, runsOutText } from '../../slo/status.ts'
 import { budgetToday, costsOfReview } from '../cost.ts'
 import { isRunning, type Review } from '../record/review.ts'
 import { termsText } from '../views/cost-text.ts'
-import { answerOf, budgetLeftCall } from '../views/state.ts'
+import { budgetLeftCall, delegateTo } from '../views/state.ts'
 import { minutesText } from '../views/wording.ts'
-import { asMeasured, firstPage, totalOf, withCountedShare } from './budget.ts'
+import { asMeasured, firstPage, totalDowntime, withCountedShare } from './budget.ts'
 import { noTarget } from './measure-budget.ts'
 
 export const BY_CALCULATOR = ['left', 'deploy', 'recovery', 'paged', 'fits', 'credit', 'within'] as const
@@ -53,11 +60,11 @@ async function pagedReply(target: string, review: Review, context: Context): Pro
   }
   const raw = defined({
     target,
-    window: slo ? `${daysOf(slo.window)}d` : subject.window,
-    errors: `${exact(toNumber(shareOf(incident)) * 100)}%`,
-    lasts: lengthText(Math.round(lengthOf(incident, clock.now.epochMilliseconds) / 1000)),
+    window: slo ? `${windowDays(slo.window)}d` : subject.window,
+    errors: `${exact(toNumber(shareAsRatio(incident)) * 100)}%`,
+    lasts: lengthText(Math.round(incidentLength(incident, clock.now.epochMilliseconds) / 1000)),
   })
-  return answerOf(budgetCall('paged', raw), context)
+  return delegateTo(budgetCall('paged', raw), context)
 }
 
 /**
@@ -78,7 +85,7 @@ const creditValues = ({ spent, availability, traffic, period }: SloStatus): Raw 
 })
 
 /** The values of /calc sla-credit for the worst month of the incident. */
-export async function monthOf(review: Review, context: Context): Promise<Raw> {
+export async function worstMonthOptions(review: Review, context: Context): Promise<Raw> {
   const [worst] = await loadMonths(review, context)
   return worst ? creditValues(worst) : {}
 }
@@ -89,7 +96,7 @@ export async function monthOf(review: Review, context: Context): Promise<Raw> {
 async function creditReply(tiers: string | undefined, review: Review, context: Context): Promise<Reply> {
   const months = await loadMonths(review, context)
   const replies = await Promise.all(
-    months.map((month) => answerOf(calcCall('sla-credit', { tiers, ...creditValues(month) }), context)),
+    months.map((month) => delegateTo(calcCall('sla-credit', { tiers, ...creditValues(month) }), context)),
   )
   const worst = replies[0] as Reply
   if (months.length === 1) return worst
@@ -105,10 +112,10 @@ async function creditReply(tiers: string | undefined, review: Review, context: C
 function withinReply(limit: string | undefined, review: Review): Reply {
   const [only, other] = review.incidents
   // A relapse means that the service hadn't recovered, so the gap between phases counts too.
-  const total = only?.phases && !other ? timeToRecover(only, review.clock.now.epochMilliseconds) : totalOf(review)
+  const total = only?.phases && !other ? timeToRecover(only, review.clock.now.epochMilliseconds) : totalDowntime(review)
   const longest = readLimit(limit, review)
   const met = total <= longest
-  const lasted = isRunning(review) ? 'has lasted' : total > totalOf(review) ? 'was over after' : 'lasted'
+  const lasted = isRunning(review) ? 'has lasted' : total > totalDowntime(review) ? 'was over after' : 'lasted'
   const comparison = met ? 'within' : `${minutesText(total - longest)} over`
   const reason = `. It ${lasted} ${minutesText(total)}, ${comparison} the limit of ${minutesText(longest)}.`
   return {
@@ -126,7 +133,7 @@ async function budgetReply(
 ): Promise<Reply> {
   const terms = { target: percent, period }
   const call = budgetLeftCall(review, review.subject.told, { ...terms, ...(what !== 'left' && { [what]: 'yes' }) })
-  const reply = await answerOf(call as Call, context)
+  const reply = await delegateTo(call as Call, context)
   const [first, ...rest] = reply.blocks
   if (first?.kind !== 'text') return reply
   // Only the answer for a saved SLO already says whether to deploy, so the verdict is added here for a plain target.
@@ -145,7 +152,7 @@ async function fitsReply({ limit, percent, period }: Asked, review: Review, cont
   const lead = `${outages} of ${minutesText(each)} ${count === 1 ? 'fits' : 'fit'}`
   return {
     blocks: [text(bold(lead), `. ${leftText(status)} (${termsText(status)}).`)],
-    answer: { type: 'review-measure', what: 'fits', budget: secondsOf(status) } as Answer,
+    answer: { type: 'review-measure', what: 'fits', budget: balanceInSeconds(status) } as Answer,
   }
 }
 

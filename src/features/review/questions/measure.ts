@@ -19,39 +19,39 @@ import { lineLabel } from '../../../values/timeline/timeline.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { failedEventsText, isFullOutage } from '../../slo/incident.ts'
 import { clockText, isoText } from '../../slo/incident-time.ts'
-import { lengthOf } from '../../slo/ledger.ts'
+import { incidentLength } from '../../slo/ledger.ts'
 import { impactText } from '../../slo/measured-text.ts'
 import { when } from '../../slo/options.ts'
-import { phasesOf } from '../../slo/phases.ts'
-import { percentOf } from '../../slo/set.ts'
-import { secondsOf, statusReply } from '../../slo/status.ts'
+import { splitIntoPhases } from '../../slo/phases.ts'
+import { targetToPercent } from '../../slo/set.ts'
+import { balanceInSeconds, statusReply } from '../../slo/status.ts'
 import { costsOfReview, knownCosts } from '../cost.ts'
 import { findReview, NTH, noOutage } from '../record/find.ts'
 import { utcText } from '../record/moments.ts'
 import { freeText, oneOf } from '../record/options.ts'
-import { byService, hasSeveralServices, linesOf, nearest, type Review, serviceOf } from '../record/review.ts'
+import { affectedService, byService, hasSeveralServices, linesOfKind, nearest, type Review } from '../record/review.ts'
 import { asOneOutage, onlyService, serviceNamed } from '../record/services.ts'
-import { threadAfter, threadOf, threadOfFacts } from '../record/thread.ts'
+import { threadAboutReview, threadAfter, threadOfFacts } from '../record/thread.ts'
 import { unconfirmedText } from '../record/waiting.ts'
-import { bestMatches, eventOf, eventsOf, type TimelineEvent, timeToDetect } from '../views/events.ts'
-import { answerOf } from '../views/state.ts'
+import { bestMatches, findEvent, type TimelineEvent, timelineEvents, timeToDetect } from '../views/events.ts'
+import { delegateTo } from '../views/state.ts'
 import { fromToText, minutesText, shortened, storyText, withStop, zoneLabel } from '../views/wording.ts'
-import { asMeasured, totalOf } from './budget.ts'
+import { asMeasured, totalDowntime } from './budget.ts'
 import { BUDGET_MEASURES, budgetMeasure, type Measured, type measureAnswer, noTarget } from './measure-budget.ts'
 import { BY_CALCULATOR, byCalculator, isByCalculator } from './measure-calls.ts'
 import { eventFor, eventsFor, onlyWith, pairsFor } from './named-events.ts'
 
 function length(review: Review): Measured {
   const { clock } = review
-  const incidents = review.incidents.flatMap(phasesOf)
-  const total = totalOf(review)
+  const incidents = review.incidents.flatMap(splitIntoPhases)
+  const total = totalDowntime(review)
   const parts = incidents.map((incident) => {
     const { startsAt, endsAt, clocked } = incident
     const range =
       endsAt === null
         ? `so far, since ${clockText(startsAt, clock.zone)}`
         : clocked && `from ${fromToText(startsAt, endsAt, clock.zone)}`
-    return [incidents.length > 1 && minutesText(lengthOf(incident, clock.now.epochMilliseconds)), range]
+    return [incidents.length > 1 && minutesText(incidentLength(incident, clock.now.epochMilliseconds)), range]
       .filter(Boolean)
       .join(' ')
   })
@@ -73,7 +73,7 @@ async function extent(recorded: Review, context: Context): Promise<Measured> {
   const review = asMeasured(recorded, costs)
   const counted = costs.flatMap(({ incidents, window }) => incidents.map((each) => ` ${impactText(window, each)}`))
   const failed = review.incidents.flatMap((each) => (each.failed ? ` It had ${failedEventsText(each.failed)}.` : []))
-  const impact = linesOf(review, 'impact').map((line) => ` ${withStop(shortened(line.text, 200))}`)
+  const impact = linesOfKind(review, 'impact').map((line) => ` ${withStop(shortened(line.text, 200))}`)
   const isWhole = review.incidents.every((each) => isFullOutage(each) && !each.failed)
   return {
     sentence: [
@@ -111,7 +111,7 @@ function between(first: TimelineEvent | string, second: TimelineEvent | string, 
  */
 function step(phrase: string, review: Review): Measured {
   const matches = bestMatches(
-    eventsOf(review).filter(({ line }) => line),
+    timelineEvents(review).filter(({ line }) => line),
     phrase,
   )
   const [from, next] = matches
@@ -130,7 +130,7 @@ function step(phrase: string, review: Review): Measured {
 function milestones(review: Review, incident: Incident) {
   const { startsAt, endsAt } = incident
   const after = (role: Role, earliest: Ms): TimelineEvent | undefined =>
-    [eventOf(review, incident, role)].find((event) => event && event.at > earliest && event.at <= (endsAt ?? 0))
+    [findEvent(review, incident, role)].find((event) => event && event.at > earliest && event.at <= (endsAt ?? 0))
   const detected = after('detected', startsAt)?.at
   return { detected, response: after('responded', detected ?? startsAt) }
 }
@@ -165,7 +165,7 @@ async function metrics(review: Review, context: Context): Promise<Reply | undefi
       .flatMap(([moment, at]) => (at ? `${moment} ${isoText(at)}` : []))
       .join(' ')
   })
-  const reply = await answerOf(calcCall('incidents', { list: rows.join('\n') }), context)
+  const reply = await delegateTo(calcCall('incidents', { list: rows.join('\n') }), context)
   const [lead, ...rest] = reply.blocks
   const [only, other] = incidents
   if (!only || other || lead?.kind !== 'text') return reply
@@ -227,11 +227,11 @@ async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context:
   // A question such as "from the end of the first to the start of the second" needs both outages.
   const review = picked && pointerIn(to).ordinal === undefined ? onlyWith(picked, whole) : whole
   if (review.incidents.length === 0 && !['between', 'step', 'when'].includes(asked)) throw noOutage()
-  const percent = target && percentOf(target)
+  const percent = target && targetToPercent(target)
   // The first target that anyone names becomes the review's target, so that nobody is asked for it again.
   const isFirst = percent && !whole.slo && !whole.target && threadAfter(whole, context).subject
   const withTarget = isFirst
-    ? threadOf({ ...whole, subject: { ...whole.subject, target: Number(percent), window: period } })
+    ? threadAboutReview({ ...whole, subject: { ...whole.subject, target: Number(percent), window: period } })
     : undefined
   if (isByCalculator(asked))
     return {
@@ -272,7 +272,7 @@ async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context:
     type: 'review-measure',
     what,
     ...fields,
-    ...(status && secondsOf(status)),
+    ...(status && balanceInSeconds(status)),
   }
   const next = withTarget ?? (fields.budget ? threadOfFacts(whole, context) : thread)
   const row = others
@@ -302,7 +302,7 @@ const OF_ITS_TIMES = ['between', 'step', 'when', 'metrics']
  */
 async function measureServices(review: Review, args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Reply> {
   const picked = review.incidents[Number(args.nth) - 1]
-  const meant = serviceNamed(picked ? serviceOf(review, picked).name : args.name, review)
+  const meant = serviceNamed(picked ? affectedService(review, picked).name : args.name, review)
   if (!meant && OF_THE_OUTAGE.includes(args.what)) return measureReview(review, args, context, raw)
   if (!meant && OF_ITS_TIMES.includes(args.what)) return measureReview(asOneOutage(review), args, context, raw)
   const services = meant ? [{ ...meant, ...(picked && { incidents: [picked] }) }] : byService(review)
@@ -326,7 +326,7 @@ async function measureServices(review: Review, args: Args<typeof OPTIONS>, conte
   const [reply] = present(replies)
   if (!reply) throw noTarget()
   if (meant || args.what !== 'length') return { blocks: [text(...lines)], answer: reply.answer }
-  const total = totalOf(review)
+  const total = totalDowntime(review)
   const answer: z.infer<typeof measureAnswer> = { type: 'review-measure', what: 'length', seconds: total / 1000 }
   return { blocks: [text(bold(minutesText(total)), ' with any service down.\n', ...lines)], answer }
 }

@@ -9,7 +9,7 @@ import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
 import type { ReviewedIncident } from '../record/review.ts'
 import { nearest, type Review } from '../record/review.ts'
-import { bestMatches, eventsOf, sharedWords, type TimelineEvent } from '../views/events.ts'
+import { bestMatches, sharedWords, type TimelineEvent, timelineEvents } from '../views/events.ts'
 import { searchWords } from './similar.ts'
 
 /** Narrows a review to one incident and the lines that are nearest to that incident in time. */
@@ -24,7 +24,7 @@ export function eventsFor(phrase: string, review: Review): readonly TimelineEven
   const { ordinal, rest } = pointerIn(phrase)
   const picked = review.incidents.length > 1 && review.incidents[ordinal ?? -1]
   if (picked) return eventsFor(rest, onlyWith(picked, review))
-  const events = eventsOf(review)
+  const events = timelineEvents(review)
   const kept = events.filter(({ line }) => line)
   if (stampsIn(phrase).length > 0) {
     const { at } = timedLine(phrase, review, review.clock.zone)

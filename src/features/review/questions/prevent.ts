@@ -10,10 +10,10 @@ import { answerCall } from '../../../replies/calls.ts'
 import { pointerTo } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
-import { linesOf } from '../record/review.ts'
-import { answerOf } from '../views/state.ts'
-import { failuresIn, LIKELY } from './failures.ts'
-import { causeOf, searchWords } from './similar.ts'
+import { linesOfKind } from '../record/review.ts'
+import { delegateTo } from '../views/state.ts'
+import { LIKELY, rankFailures } from './failures.ts'
+import { joinedCauses, searchWords } from './similar.ts'
 
 const [MOST_BUTTONS, MOST_OFFERED] = [3, 12]
 /** A question with fewer search words than this doesn't describe a failure, as in "how do we prevent this?". */
@@ -37,8 +37,8 @@ export const prevent = form({
   options: { text: optional(freeText, 'The question, which may say what kind of failure it was') },
   async run({ text: question = '' }, context): Promise<Reply> {
     const review = await threadReview(context)
-    const timeline = linesOf(review, 'timeline').map((line) => line.text)
-    const cause = causeOf(review)
+    const timeline = linesOfKind(review, 'timeline').map((line) => line.text)
+    const cause = joinedCauses(review)
     const descriptions = [searchWords(question, []).length < FEWEST_WORDS ? '' : question, cause || timeline.join('. ')]
     if (!descriptions.some(Boolean))
       return {
@@ -48,7 +48,7 @@ export const prevent = form({
         ],
         answer: { type: 'review-offer' },
       }
-    const rank = (text = '') => failuresIn(text, context).filter(({ entry }) => entry.prevent.length > 0)
+    const rank = (text = '') => rankFailures(text, context).filter(({ entry }) => entry.prevent.length > 0)
     // A question that says what to prevent counts for more than the cause.
     const questionNamesFailure = (rank(question)[0]?.score ?? 0) >= LIKELY
     // A failure that the thread has just talked about is ranked right after the best match.
@@ -59,7 +59,7 @@ export const prevent = form({
     const [best] = ranked
     if ((questionNamesFailure || cause) && best && best.score >= LIKELY) {
       const term = { ids: [best.entry.id], shown: [], isGuess: !questionNamesFailure }
-      const reply = await answerOf(answerCall({ aspect: 'prevent' }), {
+      const reply = await delegateTo(answerCall({ aspect: 'prevent' }), {
         ...context,
         thread: { ...context.thread, term },
       })
@@ -79,6 +79,6 @@ export const nameIt = form({
   run: ({ text: description }, context) =>
     pickOne(
       "I'm not sure what that's called. These failures are the nearest.",
-      buttonsFor(failuresIn(description, context), {}, context),
+      buttonsFor(rankFailures(description, context), {}, context),
     ),
 })

@@ -21,7 +21,7 @@ import { hasOutage, type Review } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
 import { bestMatches } from '../views/events.ts'
 import { waitingText } from '../views/postmortem.ts'
-import { assumedText, hiddenText, notesOf } from '../views/summary.ts'
+import { assumedText, hiddenText, incidentNotes } from '../views/summary.ts'
 import { shortened } from '../views/wording.ts'
 import { answerInWords } from './answer.ts'
 
@@ -34,7 +34,7 @@ export const quotesAnswer = z.strictObject({
 
 const MOST = { quotes: 5, quote: 400, forModel: 300 }
 
-const idOf = ({ kind, number }: ReviewLine): string => `${kind} ${number}`
+const lineId = ({ kind, number }: ReviewLine): string => `${kind} ${number}`
 
 /**
  * Finds the lines with these ids. Returns undefined if any id is unknown, so that a wrong id doesn't lead to the answer
@@ -42,7 +42,7 @@ const idOf = ({ kind, number }: ReviewLine): string => `${kind} ${number}`
  */
 function linesNamed(ids: string, { lines }: Review): readonly ReviewLine[] | undefined {
   if (ids.toLowerCase() === 'none') return []
-  const found = ids.split(/[;,]/).map((id) => lines.find((line) => idOf(line) === id.trim().toLowerCase()))
+  const found = ids.split(/[;,]/).map((id) => lines.find((line) => lineId(line) === id.trim().toLowerCase()))
   return found.every((line) => line !== undefined) ? [...new Set(found)] : undefined
 }
 
@@ -104,7 +104,7 @@ async function quotesReply(
   const thread = threadAfter(review, context)
   const assumed = assumedText(review, which, context)
   if (lines.length === 0) {
-    const notes = notesOf(review)
+    const notes = incidentNotes(review)
     const more = present([
       hiddenText(review),
       notes && `The incident's note is “${shortened(notes, MOST.quote)}”.`,

@@ -9,15 +9,15 @@ import type { Incident } from '../../../store/slos.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { namesPhase } from '../../../values/review/words.ts'
-import { changed, incidentOf, outageOf } from '../../slo/incident-time.ts'
-import { haveSamePhases, phasesBetween, phasesOf } from '../../slo/phases.ts'
-import { changeOf, phaseEdits, phaseIndex } from '../editing/incident-edits.ts'
+import { changed, incidentToOutage, outageToIncident } from '../../slo/incident-time.ts'
+import { haveSamePhases, phasesBetween, splitIntoPhases } from '../../slo/phases.ts'
+import { incidentChange, phaseEdits, phaseIndex } from '../editing/incident-edits.ts'
 import type { ReviewedIncident } from '../record/review.ts'
 import type { Found, Imagined } from './imagine.ts'
 
 /** Prints the length and share of each phase in the form that the option `another` takes. */
 function lengthsAndShares(phases: readonly Incident[], clock: Clock): string {
-  const outages = phases.map((phase) => outageOf(phase, clock))
+  const outages = phases.map((phase) => incidentToOutage(phase, clock))
   return printOutages(outages.map(({ seconds, percent, of }) => drop({ seconds, percent, of })))
 }
 
@@ -25,7 +25,7 @@ function lengthsAndShares(phases: readonly Incident[], clock: Clock): string {
  * Finds the phases that a number or a range of times refers to. A range without a share keeps the real phases' shares.
  */
 function phasesNamed(phase: string, incident: ReviewedIncident, clock: Clock, call: Call): readonly Incident[] {
-  const all = phasesOf(incident)
+  const all = splitIntoPhases(incident)
   if (namesPhase(phase)) return all.filter((_, at) => at === phaseIndex(phase, incident))
   const stretches = phaseEdits({ phase }, incident, clock, call).flatMap((edit) =>
     edit.op === 'add-phase' ? edit.phase : [],
@@ -42,8 +42,8 @@ function phasesNamed(phase: string, incident: ReviewedIncident, clock: Clock, ca
  * phase.
  */
 function withoutRealTimes(another: string, incidents: readonly Incident[], clock: Clock): string {
-  const further = readOutages(another, clock).map((outage) => incidentOf(outage, clock))
-  const real = incidents.flatMap(phasesOf)
+  const further = readOutages(another, clock).map((outage) => outageToIncident(outage, clock))
+  const real = incidents.flatMap(splitIntoPhases)
   const isRepeat = ({ clocked, startsAt, endsAt }: Incident): boolean =>
     clocked === 1 && real.some((phase) => phase.startsAt === startsAt && phase.endsAt === endsAt)
   return further.every(isRepeat) ? lengthsAndShares(further, clock) : another
@@ -60,7 +60,7 @@ export function withRepeatedPhase(args: Imagined, { review, incident }: Found, c
   const repeats = times === undefined ? Number(on !== undefined) : Number(times) - 1
   if (!incident || phase === undefined || phase === 'all' || repeats < 1) return args
   const once = phasesNamed(phase, incident, clock, call).map((each) =>
-    changed(each, changeOf({ length, share }, each, clock), clock),
+    changed(each, incidentChange({ length, share }, each, clock), clock),
   )
   const used = { phase: undefined, times: undefined, length: undefined, share: undefined }
   return { ...args, ...used, another: lengthsAndShares(Array.from({ length: repeats }, () => once).flat(), clock) }

@@ -11,13 +11,13 @@ import { listText } from '../../../format/text.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readPeriod } from '../../../values/period.ts'
-import { slosOf } from '../../slo/command-context.ts'
-import { fieldsOf, incidentFields } from '../../slo/incident.ts'
+import { loadSlos } from '../../slo/command-context.ts'
+import { incidentFields, incidentToJson } from '../../slo/incident.ts'
 import { period, yesOrNo } from '../../slo/options.ts'
-import { incidentsOf, threadReview } from '../record/load.ts'
+import { loadUnplannedIncidents, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
-import { byService, incidentKeys, linesOf, loggedOf, type Review } from '../record/review.ts'
-import { causeOf, findSimilar, searchWords, similarText } from './similar.ts'
+import { byService, incidentKeys, linesOfKind, loggedIncidents, type Review } from '../record/review.ts'
+import { findSimilar, joinedCauses, searchWords, similarText } from './similar.ts'
 
 export const searchAnswer = z.strictObject({
   type: z.literal('similar-incidents'),
@@ -31,7 +31,7 @@ type Match = Awaited<ReturnType<typeof findSimilar>>[number]
 /** What to search for if the review has no cause yet. */
 function symptomText(review: Review, { library, thread }: Context): string {
   const term = library.concept(thread.term?.ids[0] ?? '')
-  const lines = linesOf(review, 'note', 'impact', 'timeline').filter(
+  const lines = linesOfKind(review, 'note', 'impact', 'timeline').filter(
     ({ kind, role }) => kind !== 'timeline' || role === 'start' || role === 'cause',
   )
   return [...(term?.kind === 'failure' ? [term.title] : []), ...lines.map((line) => line.text)].join('. ')
@@ -66,7 +66,7 @@ async function previousIncidentText(
   const [incident] = review.incidents
   const affected = incident ? byService(review).flatMap(({ slo }) => slo ?? []) : present([review.slo])
   const until = incident?.startsAt ?? clock.now.epochMilliseconds
-  const last = (await incidentsOf(affected[0] ? affected : slos, 0, until, context)).at(-1)
+  const last = (await loadUnplannedIncidents(affected[0] ? affected : slos, 0, until, context)).at(-1)
   if (!last)
     return `No earlier incident is logged${affected[0] ? ` on ${listText(affected.map(({ name }) => name))}` : ''}.`
   const previous = withOn(similarText({ ...last, text: last.incident.note, open: [] }, clock))
@@ -83,20 +83,20 @@ export const searchForm = form({
   example: '/slo similar split brain',
   async run({ text: asked = '', period: within, cause: isLikeThis }, context): Promise<Reply> {
     const review = await threadReview(context)
-    const [slos, clock] = await Promise.all([slosOf(context), clockOf(context)])
+    const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
     const hasWords = searchWords(asked, slos).length > 0
     const span = within === undefined ? undefined : await readPeriod(within, context, clock.zone)
     const search = (query: string) => findSimilar(query, slos, incidentKeys(review), context, span)
     const byWords = await search(asked)
     const triesCause = !byWords[0]?.isClose && (!hasWords || isLikeThis === 'yes')
-    const byCause = triesCause ? await search(causeOf(review) || symptomText(review, context)) : []
+    const byCause = triesCause ? await search(joinedCauses(review) || symptomText(review, context)) : []
     const found = (byWords.length === 0 || byCause[0]?.isClose ? byCause : byWords).toSorted((a, b) =>
       a.isClose ? b.incident.startsAt - a.incident.startsAt : 0,
     )
     const answer: z.infer<typeof searchAnswer> = {
       type: 'similar-incidents',
       incidents: found.map(({ slo, incident, text: matched, isClose, open }) => ({
-        ...fieldsOf(incident, slo.name, clock.now.epochMilliseconds),
+        ...incidentToJson(incident, slo.name, clock.now.epochMilliseconds),
         matched,
         close: isClose,
         openActions: open.map((line) => line.text),
@@ -104,11 +104,11 @@ export const searchForm = form({
     }
     const [first, ...others] = found
     if (first) return { blocks: foundBlocks(first, others, clock, context), answer }
-    const lacksQuery = !hasWords && causeOf(review) === '' && slos.length > 0
+    const lacksQuery = !hasWords && joinedCauses(review) === '' && slos.length > 0
     if (lacksQuery) return { blocks: [text(await previousIncidentText(review, slos, clock, context))], answer }
     const nothing = text(
       bold(`Nothing similar is logged${span ? ` ${span.text}` : ''}`),
-      loggedOf(review).length > 0 ? ', apart from this incident,' : '',
+      loggedIncidents(review).length > 0 ? ', apart from this incident,' : '',
       slos.length > 0 ? ' in the notes, causes and timelines that this channel can read.' : ' in this channel.',
     )
     return { blocks: [nothing], answer }

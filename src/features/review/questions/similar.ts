@@ -16,9 +16,9 @@ import { keywords, patternsOf } from '../../../values/review/keywords.ts'
 import { CAUSES } from '../../../values/review/kinds.ts'
 import { withStore } from '../../slo/command-context.ts'
 import { dayText } from '../../slo/incident-time.ts'
-import { endOf, lengthOf } from '../../slo/ledger.ts'
-import { incidentsOf, isShown } from '../record/load.ts'
-import { linesOf, type Review } from '../record/review.ts'
+import { exclusiveEnd, incidentLength } from '../../slo/ledger.ts'
+import { isShown, loadUnplannedIncidents } from '../record/load.ts'
+import { linesOfKind, type Review } from '../record/review.ts'
 import { minutesText, shortened, withStop } from '../views/wording.ts'
 import { entryFor } from './failures.ts'
 
@@ -117,7 +117,7 @@ export async function findSimilar(
   for (const key of except) byIncident.delete(incidentId(key))
   const inPeriod =
     within &&
-    (await incidentsOf(slos, within.from, endOf(within), context)).map(({ slo, incident }) =>
+    (await loadUnplannedIncidents(slos, within.from, exclusiveEnd(within), context)).map(({ slo, incident }) =>
       incidentId({ place: slo.place, number: incident.number }),
     )
   for (const id of byIncident.keys()) if (inPeriod && !inPeriod.includes(id)) byIncident.delete(id)
@@ -166,8 +166,8 @@ export async function findSimilar(
 }
 
 /** Joins a review's cause lines and its incidents' notes into one text. */
-export const causeOf = (review: Review): string =>
-  [...linesOf(review, ...CAUSES).map((line) => line.text), ...review.incidents.map((incident) => incident.note)]
+export const joinedCauses = (review: Review): string =>
+  [...linesOfKind(review, ...CAUSES).map((line) => line.text), ...review.incidents.map((incident) => incident.note)]
     .filter(Boolean)
     .join('. ')
 
@@ -179,7 +179,7 @@ export function similarText(
   clock: Clock,
   day = dayText(incident.startsAt, clock),
 ): string {
-  const what = `${day}: ${minutesText(lengthOf(incident, clock.now.epochMilliseconds))} on ${slo.name} (#${incident.number})${text && `, ${shortened(text, 140)}`}`
+  const what = `${day}: ${minutesText(incidentLength(incident, clock.now.epochMilliseconds))} on ${slo.name} (#${incident.number})${text && `, ${shortened(text, 140)}`}`
   const actions = open.slice(0, 2).map((line) => shortened(line.text.replace(/\.$/, ''), 70))
   const count = open.length === 1 ? 'One of its actions is' : `${open.length} of its actions are`
   return `${withStop(what)}${open.length > 0 ? ` ${count} still open${open.length > 2 ? ', such as' : ':'} ${withStop(actions.join('; '))}` : ''}`

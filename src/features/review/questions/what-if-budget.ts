@@ -10,15 +10,15 @@ import type { SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { amountText, bareAmountText, partText } from '../../slo/amounts.ts'
 import { including, inOrder, windowsTouched } from '../../slo/cost.ts'
-import { topicOf } from '../../slo/incident.ts'
+import { threadAboutSlo } from '../../slo/incident.ts'
 import { periodAt } from '../../slo/ledger.ts'
 import { withIncidents } from '../../slo/measured.ts'
-import { statusIn, withVerdict, worstFirst } from '../../slo/remaining.ts'
-import { statusOf } from '../../slo/standing.ts'
+import { loadStatusOver, withVerdict, worstFirst } from '../../slo/remaining.ts'
+import { loadStatus } from '../../slo/standing.ts'
 import { leftText, statusLine, statusReply } from '../../slo/status.ts'
 import { type Supposition, supposedStatus, supposedText } from '../../slo/suppose.ts'
 import { type Asked, costsOfReview, isOfToday, knownCosts } from '../cost.ts'
-import { type Review, unloggedOf } from '../record/review.ts'
+import { type Review, unloggedIncidents } from '../record/review.ts'
 import { termsText, windowText } from '../views/cost-text.ts'
 
 export interface WhatIf extends Asked, Pick<Supposition, 'extra' | 'isImagined' | 'changed'> {
@@ -32,11 +32,11 @@ export interface WhatIf extends Asked, Pick<Supposition, 'extra' | 'isImagined' 
 
 /** The windows that the what-if is about, with only their logged incidents, the worst first. */
 async function loadWindows(slo: SloRow, { concerned, period }: WhatIf, { clock }: Review, context: Context) {
-  const today = await statusIn(slo, period, context)
+  const today = await loadStatusOver(slo, period, context)
   const windows = period ? [] : windowsTouched(slo, inOrder(concerned), clock)
   if (isOfToday(windows, today)) return [today]
   const statuses = windows.map(async ({ period, target }) => {
-    const status = await statusOf(slo, context, clock, period)
+    const status = await loadStatus(slo, context, clock, period)
     return withIncidents(status, status.incidents, target)
   })
   return worstFirst(await Promise.all(statuses))
@@ -46,7 +46,7 @@ export const savingText = (amount: string): string => ` That would have saved ${
 
 export async function savedSloWhatIf(slo: SloRow, whatIf: WhatIf, review: Review, context: Context): Promise<Reply> {
   const { clock } = review
-  const happened = unloggedOf(review)
+  const happened = unloggedIncidents(review)
   const outcomes = (await loadWindows(slo, whatIf, review, context)).map((real) => {
     const supposition = { ...whatIf, real, happened, target: whatIf.target ?? real.target }
     const status = supposedStatus(supposition)
@@ -67,7 +67,7 @@ export async function savedSloWhatIf(slo: SloRow, whatIf: WhatIf, review: Review
   const last = whatIf.extra.at(-1) ?? whatIf.changed?.instead ?? status.incidents.at(-1)
   return {
     ...statusReply(status, context, lead),
-    thread: topicOf(
+    thread: threadAboutSlo(
       { ...slo, target: status.target },
       sloCall('would', { name: slo.name, period: whatIf.period }),
       last,

@@ -16,22 +16,29 @@ import { toldText } from '../../../values/review/unlogged.ts'
 import { outagesInWords } from '../../slo/calls.ts'
 import { sloMeant } from '../../slo/command-context.ts'
 import { extentText, isFullOutage } from '../../slo/incident.ts'
-import { incidentsOfOutages, outagesOf } from '../../slo/incident-time.ts'
-import { lengthOf } from '../../slo/ledger.ts'
-import { percentOf } from '../../slo/set.ts'
+import { incidentsOfOutages, incidentToOutages } from '../../slo/incident-time.ts'
+import { incidentLength } from '../../slo/ledger.ts'
+import { targetToPercent } from '../../slo/set.ts'
 import { known } from '../../slo/standing.ts'
-import { leftText, secondsOf } from '../../slo/status.ts'
+import { balanceInSeconds, leftText } from '../../slo/status.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { budgetToday } from '../cost.ts'
 import { applyEdits } from '../record/edits.ts'
 import { findOutage, whichOutage } from '../record/find.ts'
-import { reviewOf } from '../record/load.ts'
-import { byService, hasSeveralServices, NO_SUBJECT, type Review, serviceOf, unloggedOf } from '../record/review.ts'
+import { loadReview } from '../record/load.ts'
+import {
+  affectedService,
+  byService,
+  hasSeveralServices,
+  NO_SUBJECT,
+  type Review,
+  unloggedIncidents,
+} from '../record/review.ts'
 import { onlyService, serviceNamed, whichService } from '../record/services.ts'
 import { threadAfter } from '../record/thread.ts'
 import { unconfirmedText } from '../record/waiting.ts'
 import { termsText } from '../views/cost-text.ts'
-import { answerOf, budgetLeftCall } from '../views/state.ts'
+import { budgetLeftCall, delegateTo } from '../views/state.ts'
 import { minutesText } from '../views/wording.ts'
 import {
   type Changed,
@@ -52,9 +59,12 @@ import { pastTargetWhatIf, savedSloWhatIf, savingText } from './what-if-budget.t
 async function findSubject(args: Imagined, isOfIncident: boolean, context: Context): Promise<Found> {
   if (isOfIncident || args.incident !== undefined) return findOutage(args, context)
   const { subject } = context.thread
-  if (subject?.hasOthers) return { review: await reviewOf(subject, context), incident: undefined }
+  if (subject?.hasOthers) return { review: await loadReview(subject, context), incident: undefined }
   const slo = args.name && { slo: (await sloMeant(args.name, context)).name }
-  return { review: await reviewOf({ ...NO_SUBJECT, ...context.thread.subject, ...slo }, context), incident: undefined }
+  return {
+    review: await loadReview({ ...NO_SUBJECT, ...context.thread.subject, ...slo }, context),
+    incident: undefined,
+  }
 }
 
 /**
@@ -64,14 +74,14 @@ async function findSubject(args: Imagined, isOfIncident: boolean, context: Conte
 function withOneService(found: Found, call: Call): Found {
   const { review: whole, incident } = found
   if (!hasSeveralServices(whole)) return found
-  const service = serviceNamed(incident ? serviceOf(whole, incident).name : call.raw.name, whole)
+  const service = serviceNamed(incident ? affectedService(whole, incident).name : call.raw.name, whole)
   if (!service) throw whichService(byService(whole), call)
   const review = onlyService(whole, service)
   return { review, incident: review.incidents.find(({ id }) => id === incident?.id) }
 }
 
 const lossText = (incident: Incident): string =>
-  `${minutesText(lengthOf(incident, 0))}${isFullOutage(incident) ? '' : ` (${extentText(incident)})`}`
+  `${minutesText(incidentLength(incident, 0))}${isFullOutage(incident) ? '' : ` (${extentText(incident)})`}`
 
 /** The budget right after an incident that lies ahead, when older ones may have left the window. */
 async function budgetAhead(
@@ -86,7 +96,7 @@ async function budgetAhead(
     ahead.map((each) => ({ op: 'add-incident', incident: { ...each, told: undefined } })),
   )
   const standing = await budgetToday(then, context, {
-    target: args.target && percentOf(args.target),
+    target: args.target && targetToPercent(args.target),
     period: args.period,
   })
   if (!standing) throw noTarget()
@@ -97,7 +107,7 @@ async function budgetAhead(
     blocks: [
       text(bold(leftText(status)), ` (${termsText(status)}) if ${what} on ${day}, and nothing else until then.`),
     ],
-    answer: { type: 'review-measure', what: 'left', ...secondsOf(status), hypothetical: true } as Answer,
+    answer: { type: 'review-measure', what: 'left', ...balanceInSeconds(status), hypothetical: true } as Answer,
   }
 }
 
@@ -121,9 +131,9 @@ async function targetWhatIf(
       answer: { type: 'review-measure', what: 'length', seconds } as Answer,
     }
   }
-  const reply = await answerOf(call, context)
+  const reply = await delegateTo(call, context)
   const saved = asksSaving
-    ? Math.round(1000 * (spentSeconds(await answerOf(asItWas, context)) - spentSeconds(reply)))
+    ? Math.round(1000 * (spentSeconds(await delegateTo(asItWas, context)) - spentSeconds(reply)))
     : 0
   return withLead(reply, 'As a what-if: ', saved > 0 ? savingText(minutesText(saved)) : '')
 }
@@ -156,7 +166,7 @@ async function budgetReply(supposed: Supposed, context: Context): Promise<Reply>
   const { args, raw, review, incident, imagined, next, added, outages } = supposed
   const asksSaving = supposed.isOfIncident && added.length === 0
   const inReview = { ...context, thread: { ...context.thread, subject: review.subject } }
-  const target = args.target && percentOf(args.target)
+  const target = args.target && targetToPercent(args.target)
   if (!review.slo) {
     const isOfIncidentsAlone = added.length === 0 && !args.period
     const past = isOfIncidentsAlone && (await pastTargetWhatIf(review, imagined, { target, asksSaving }, inReview))
@@ -168,7 +178,7 @@ async function budgetReply(supposed: Supposed, context: Context): Promise<Reply>
   const whatIf = {
     target,
     period: args.period,
-    extra: [...unloggedOf(imagined), ...incidentsOfOutages(added, review.clock)],
+    extra: [...unloggedIncidents(imagined), ...incidentsOfOutages(added, review.clock)],
     isImagined: hasOtherOutages(supposed),
     changed: changedLogged(supposed),
     concerned: isOfToday ? [] : concerned,
@@ -199,10 +209,10 @@ function followUp(supposed: Supposed, whole: Found, reply: Reply, context: Conte
     change: supposed.isOfIncident ? supposed.change : undefined,
     nth: whole.incident && String(whole.review.incidents.indexOf(whole.incident) + 1),
     incident: logged?.number,
-    instead: logged && next && printOutages(outagesOf(next, review.clock)),
+    instead: logged && next && printOutages(incidentToOutages(next, review.clock)),
   })
   const facts = drop({
-    target: args.target ? Number(percentOf(args.target)) : review.subject.target,
+    target: args.target ? Number(targetToPercent(args.target)) : review.subject.target,
     window: args.period ?? review.subject.window,
     outages,
   })
@@ -237,12 +247,12 @@ export const whatIf = form({
     const isAhead = dated.some(({ startsAt }) => startsAt > clock.now.epochMilliseconds) && !slo?.indicator
     if (isAhead && !changed.hasEdits && !(another && times)) return budgetAhead(changed.imagined, dated, args, context)
 
-    const further = on ? dated.flatMap((each) => outagesOf(each, clock)) : furtherOutages(args, clock)
+    const further = on ? dated.flatMap((each) => incidentToOutages(each, clock)) : furtherOutages(args, clock)
     const added = [...repeatedOutages(args, changed.next, clock), ...further]
     const outages = [...changed.imagined.subject.told, ...added]
     const supposed = { ...found, ...changed, args, raw, isOfIncident, added, outages }
     const reply = await budgetReply(supposed, context)
-    const service = found.review === whole.review ? '' : `${serviceOf(found.review).name}: `
+    const service = found.review === whole.review ? '' : `${affectedService(found.review).name}: `
     const assumed = assumedText(supposed, context.thread)
     return {
       ...withLead(reply, service, assumed && ` ${assumed}`),

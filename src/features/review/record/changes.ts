@@ -16,13 +16,13 @@ import { KINDS } from '../../../values/review/kinds.ts'
 import { localOf } from '../../../values/time.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { lengthOf, meanShareOf } from '../../slo/ledger.ts'
-import { barePhase, haveSamePhases, phasesOf, retimed, shareOf } from '../../slo/phases.ts'
+import { incidentLength, meanShare } from '../../slo/ledger.ts'
+import { barePhase, haveSamePhases, retimed, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { minutesText, shortened, sinceStartText, withStop } from '../views/wording.ts'
 import { detectedAt } from './detection.ts'
-import { ACTION_FIELDS, entriesOf, type FieldDeclaration, INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
+import { ACTION_FIELDS, type FieldDeclaration, fieldEntries, INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
 import { timeBeside } from './moments.ts'
-import { hasSeveralServices, type ReviewedIncident, type Snapshot, serviceOf } from './review.ts'
+import { affectedService, hasSeveralServices, type ReviewedIncident, type Snapshot } from './review.ts'
 
 export interface Change {
   /** `terms` are the service and its target, and a `field` is any other single value, such as the severity. */
@@ -115,7 +115,7 @@ function fieldChanges<Name extends string>(
   fields: Readonly<Record<Name, FieldDeclaration>>,
   ...records: readonly NoInfer<{ readonly [N in Name]?: string | null | undefined }>[]
 ): Change[] {
-  return entriesOf(fields).flatMap(([name, { label, shown = String }]): Change | [] => {
+  return fieldEntries(fields).flatMap(([name, { label, shown = String }]): Change | [] => {
     const [old, next] = records.map((record) => record[name] || undefined)
     const what = `the ${label.toLowerCase()}`
     if (old === next) return []
@@ -137,12 +137,12 @@ function incidentChanges(
   const { clock } = after
   const outage = { topic: 'outage', what: 'an outage', spends: true } as const
   const isSeveral = hasSeveralServices(before)
-  const of = isSeveral ? ` for ${serviceOf(before, old).name}` : ''
+  const of = isSeveral ? ` for ${affectedService(before, old).name}` : ''
   if (!next) return old ? [{ ...outage, said: `Removed${of}: ${incidentText(old, clock)}.`, removes: true }] : []
   // Leave the count of failed events out of the details, because the outage's own sentence already gives it.
   const details = fieldChanges({ ...INCIDENT_FIELDS, ...NOTE_FIELD }, { ...old, failed: next.failed }, next)
   if (!old) return [{ ...outage, said: `Down: ${incidentText(next, clock)}.`, isNew: true }, ...details]
-  const [from, to] = [serviceOf(before, old), serviceOf(after, next)]
+  const [from, to] = [affectedService(before, old), affectedService(after, next)]
   const withService = (words: string): string => (isSeveral ? `${from.name}: ${words}` : words)
   const terms = fieldChanges(TERMS, ...[from, to].map(({ name, target }) => ({ service: name, target })))
   const difference = differenceText(old, next, clock)
@@ -176,7 +176,7 @@ export function detectionText(was: Ms | undefined, is: Ms | undefined, incident:
 }
 
 const impactText = (phase: Incident): string =>
-  `${shareText(shareOf(phase))}${phase.shareOf && phase.share !== '1/1' ? ` of ${phase.shareOf}` : ''}`
+  `${shareText(shareAsRatio(phase))}${phase.shareOf && phase.share !== '1/1' ? ` of ${phase.shareOf}` : ''}`
 
 /**
  * Describes a phase, such as "19:02–23:20 at 100%" or "since 01:00 at 10%". The start's day is added if it differs from
@@ -205,7 +205,7 @@ export function differenceText(before: Incident, after: Incident, clock: Clock):
  * phase, or that only moved or ended, is described as a whole. Otherwise the changed phases are listed.
  */
 function timesDifference(before: Incident, after: Incident, clock: Clock): string {
-  const [old, next] = [phasesOf(before), phasesOf(after)]
+  const [old, next] = [splitIntoPhases(before), splitIntoPhases(after)]
   const work = before.planned === after.planned ? '' : after.planned ? 'Unplanned → planned.' : 'Planned → unplanned.'
   if (haveSamePhases(before, after)) return work
   const by = after.startsAt - before.startsAt
@@ -218,7 +218,7 @@ function timesDifference(before: Incident, after: Incident, clock: Clock): strin
     return [phaseDifference(before, after, clock), work].filter(Boolean).join(' ')
   const now = clock.now.epochMilliseconds
   const spent = (each: Incident): string => {
-    const minutes = Math.round((lengthOf(each, now) * toNumber(meanShareOf(each, now))) / 6000) / 10
+    const minutes = Math.round((incidentLength(each, now) * toNumber(meanShare(each, now))) / 6000) / 10
     return `${minutes} ${minutes === 1 ? 'minute' : 'minutes'}`
   }
   // Name only the phases that one version has and the other lacks.
@@ -250,14 +250,14 @@ function phaseDifference(before: Incident, after: Incident, { now, zone }: Clock
   const times = after.clocked
     ? [...pair('start ', time('startsAt')), ...end]
     : pair('day ', ({ startsAt }) => dateText(startsAt, zone))
-  const length = (each: Incident): string => minutesText(lengthOf(each, now.epochMilliseconds))
+  const length = (each: Incident): string => minutesText(incidentLength(each, now.epochMilliseconds))
   const inAll = after.phases ? `${length(after)} in all` : `after ${length(after)}`
   const lengths = hasEnded ? [inAll] : pair(after.clocked && times.length > 0 ? 'so ' : '', length)
   const rounded = [[...times, ...lengths].join(', '), ...pair('share ', impactText)]
   // If the rounded values look the same, show the exact ones so that the change is still reported.
   const exact = [
-    ...pair('length ', (each) => durationText(ratio(lengthOf(each, now.epochMilliseconds), 1000))),
-    ...pair('share ', (each) => targetText(shareOf(each))),
+    ...pair('length ', (each) => durationText(ratio(incidentLength(each, now.epochMilliseconds), 1000))),
+    ...pair('share ', (each) => targetText(shareAsRatio(each))),
   ]
   return (rounded.some(Boolean) ? rounded : exact)
     .filter(Boolean)
@@ -291,7 +291,7 @@ function lineChanges(old: ReviewLine | undefined, next: ReviewLine | undefined, 
     due: old.due && `It was due ${dueText(old.due, clock)}.`,
     ticket: `Its ticket was ${old.ticket}.`,
   }
-  const fields = entriesOf(ACTION_FIELDS).flatMap(([name]) => ((old[name] || '') === (next[name] || '') ? [] : name))
+  const fields = fieldEntries(ACTION_FIELDS).flatMap(([name]) => ((old[name] || '') === (next[name] || '') ? [] : name))
   const [from, to] = [old.happenedAt ?? 0, next.happenedAt ?? 0]
   const others = [
     next.done !== old.done && `${capitalized(what)} is ${next.done ? 'done' : 'open again'}: ${words(next)}`,

@@ -2,7 +2,7 @@
 
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { detectedIn, type Review, type ReviewedIncident } from './review.ts'
+import { incidentDetectedAt, type Review, type ReviewedIncident } from './review.ts'
 
 /** An alert may fire up to this long before users are affected. An earlier one is probably written in another time zone. */
 const EARLIEST_WARNING_MS = 3_600_000
@@ -25,7 +25,9 @@ export function detectedAt(
     )
   const own = timeline
     .flatMap(({ role, happenedAt }) => (role === 'detected' && happenedAt) || [])
-    .filter((at) => at !== incident.endsAt && !isLeftBehind(at) && detectedIn(review.incidents, at) === incident)
+    .filter(
+      (at) => at !== incident.endsAt && !isLeftBehind(at) && incidentDetectedAt(review.incidents, at) === incident,
+    )
     .sort((a, b) => a - b)
   const since = (earliest: Ms): Ms | undefined => own.find((at) => at >= earliest)
   return incident.clocked ? (since(incident.startsAt) ?? since(incident.startsAt - EARLIEST_WARNING_MS)) : undefined

@@ -12,17 +12,17 @@ import { rewritten } from '../../../values/outage/change.ts'
 import { badWhen } from '../../../values/outage/report.ts'
 import { wholeNote } from '../../slo/edit.ts'
 import { FIRST_REVISION } from '../../slo/history.ts'
-import { outagesOf } from '../../slo/incident-time.ts'
-import { overlaid, phasesOf, shareOf, withPhases } from '../../slo/phases.ts'
+import { incidentToOutages } from '../../slo/incident-time.ts'
+import { overlaid, shareAsRatio, splitIntoPhases, withPhases } from '../../slo/phases.ts'
 import { NOTE_EXAMPLE } from './options.ts'
 import {
   byService,
   hasSeveralServices,
-  loggedOf,
+  loggedIncidents,
   type Review,
   type ReviewedIncident,
   type ReviewFields,
-  unloggedOf,
+  unloggedIncidents,
 } from './review.ts'
 
 export const LONGEST_LINE = 1000
@@ -75,11 +75,13 @@ export function applyEdits(before: Review, edits: readonly Edit[]): Review {
     .map((incident) => (before.incidents.includes(incident) ? incident : settled(incident, before)))
     .sort((a, b) => a.startsAt - b.startsAt)
   const first = { incidents: incidents.filter(({ service }) => !service) }
-  const dropped = loggedOf(before).filter(({ id, service }) => !service && !incidents.some((each) => each.id === id))
+  const dropped = loggedIncidents(before).filter(
+    ({ id, service }) => !service && !incidents.some((each) => each.id === id),
+  )
   const subject = {
     ...before.subject,
     incidents: before.subject.incidents.filter((number) => !dropped.some((each) => each.number === number)),
-    told: unloggedOf(first).flatMap(({ told = [] }) => told),
+    told: unloggedIncidents(first).flatMap(({ told = [] }) => told),
     ...(after.target !== before.target && { target: after.target ? Number(after.target) : undefined }),
     ...(after.service !== before.service && { service: after.service ?? undefined, slo: undefined }),
   }
@@ -95,7 +97,7 @@ function applyEdit(review: Review, edit: Edit): Review {
     incidents: replaced(incidents, id, (old) => [{ ...old, ...change(old) }]),
   })
   const withPhasesOf = (id: number, change: (old: readonly Phase[]) => readonly Phase[]): Review =>
-    withIncident(id, (old) => ({ phases: change(phasesOf(old)) }))
+    withIncident(id, (old) => ({ phases: change(splitIntoPhases(old)) }))
   switch (edit.op) {
     case 'set':
       return withFields(review, edit.set)
@@ -184,7 +186,7 @@ function withFields(review: Review, set: ReviewFields): Review {
       [],
       'target',
     )
-  if (slo && set.service && loggedOf(review).length > 0)
+  if (slo && set.service && loggedIncidents(review).length > 0)
     throw new Refusal(
       'has-slo',
       `This incident is logged on ${slo.name}. Move it to another SLO instead.`,
@@ -200,7 +202,7 @@ function withFields(review: Review, set: ReviewFields): Review {
  * share counts, as in the ledger. Throws a Refusal if the incidents can't be joined.
  */
 function joined(all: readonly ReviewedIncident[]): ReviewedIncident {
-  const [kept] = [...loggedOf({ incidents: all }), ...all] as [ReviewedIncident]
+  const [kept] = [...loggedIncidents({ incidents: all }), ...all] as [ReviewedIncident]
   if (byService({ incidents: all, slo: undefined }).length > 1)
     throw badWhen("I can't join the incidents of different services.")
   if (all.some(({ clocked }) => !clocked)) throw badWhen('I can only join incidents that have times of day.')
@@ -209,7 +211,7 @@ function joined(all: readonly ReviewedIncident[]): ReviewedIncident {
   if (counts.length > 0 && counts.length < all.length)
     throw badWhen('Only some of them have a count of failed events. Give each one its count, or none of them.')
   const detections = all.flatMap(({ detected }) => detected ?? [])
-  const mildestFirst = all.flatMap(phasesOf).sort((a, b) => compare(shareOf(a), shareOf(b)))
+  const mildestFirst = all.flatMap(splitIntoPhases).sort((a, b) => compare(shareAsRatio(a), shareAsRatio(b)))
   return {
     ...kept,
     ...Object.assign({}, ...all.toReversed().map(detailsOf)),
@@ -225,7 +227,7 @@ function joined(all: readonly ReviewedIncident[]): ReviewedIncident {
  * the incident is stored as.
  */
 function settled(edited: ReviewedIncident, { incidents, clock }: Review): ReviewedIncident {
-  const incident = withPhases(edited, phasesOf(edited))
+  const incident = withPhases(edited, splitIntoPhases(edited))
   const old = incidents.find(({ id }) => id === incident.id)
   // A logged incident needs no `told`, and a new incident of the first service may have brought its own.
   if (incident.number > 0 || (!old && incident.told && !incident.service)) return incident
@@ -236,7 +238,7 @@ function settled(edited: ReviewedIncident, { incidents, clock }: Review): Review
   const isZoneOpen = written !== undefined && clock.isAssumed === true
   const asTold = (outage: Outage): Outage =>
     rewritten(isUndated ? drop({ ...outage, day: undefined }) : outage, isZoneOpen)
-  return { ...incident, told: outagesOf(incident, clock).map(asTold) }
+  return { ...incident, told: incidentToOutages(incident, clock).map(asTold) }
 }
 
 function checkLength(text: string | null | undefined): void {

@@ -101,22 +101,22 @@ export const ACTION_FIELDS: Declarations<'owner' | 'due' | 'ticket'> = {
   },
 }
 
-export const entriesOf = <Name extends string>(fields: Declarations<Name>) =>
+export const fieldEntries = <Name extends string>(fields: Declarations<Name>) =>
   Object.entries(fields) as [Name, FieldDeclaration][]
 
-export const optionsOf = <Name extends string>(fields: Declarations<Name>) =>
-  Object.fromEntries(entriesOf(fields).map(([name, { kind, about }]) => [name, optional(kind, about)])) as Record<
+export const fieldOptions = <Name extends string>(fields: Declarations<Name>) =>
+  Object.fromEntries(fieldEntries(fields).map(([name, { kind, about }]) => [name, optional(kind, about)])) as Record<
     Name,
     Option<string | undefined>
   >
 
 /** The fields that a call or a form gives a value for, ready for an edit. An empty value becomes null, which clears the field. */
-export const givenOf = <Name extends string>(
+export const givenFields = <Name extends string>(
   fields: Declarations<Name>,
   values: NoInfer<{ readonly [N in Name]?: string | undefined }>,
 ) =>
   Object.fromEntries(
-    entriesOf(fields).flatMap(([name]) => (values[name] === undefined ? [] : [[name, values[name] || null]])),
+    fieldEntries(fields).flatMap(([name]) => (values[name] === undefined ? [] : [[name, values[name] || null]])),
   ) as { [N in Name]?: string | null }
 
 /** Lists the details that an incident has, each with its label, such as "Severity: SEV1" and "Lead: @Mia". */

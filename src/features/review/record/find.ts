@@ -13,23 +13,23 @@ import { clockOf } from '../../../values/asker-zone.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { isUnsaved } from '../../../values/review/unlogged.ts'
-import { keyOf } from '../../../values/slo-names.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { SET_EXAMPLE, slosMeant, slosOf } from '../../slo/command-context.ts'
+import { loadSlos, SET_EXAMPLE, slosMeant } from '../../slo/command-context.ts'
 import { findIncident, WHICH } from '../../slo/edit.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { dayText } from '../../slo/incident-time.ts'
-import { incidentsOf, reviewOf } from './load.ts'
+import { loadReview, loadUnplannedIncidents } from './load.ts'
 import { freeText } from './options.ts'
 import {
+  affectedService,
   hasOutage,
   hasSeveralServices,
   NO_SUBJECT,
   type Review,
   type ReviewedIncident,
   type Snapshot,
-  serviceOf,
-  unloggedOf,
+  unloggedIncidents,
 } from './review.ts'
 import { MOST_CHOICES, OTHER_SERVICES, serviceNamed } from './services.ts'
 
@@ -49,7 +49,7 @@ export const hasOwnReview = ({ thread: { subject }, asker }: Context): boolean =
 /** Returns the thread's review if it covers several services and `name` is one of them. */
 async function reviewWith(name: string | undefined, context: Context): Promise<Review | undefined> {
   const { subject } = context.thread
-  const review = subject?.hasOthers && name !== undefined ? await reviewOf(subject, context) : undefined
+  const review = subject?.hasOthers && name !== undefined ? await loadReview(subject, context) : undefined
   return review && serviceNamed(name, review) ? review : undefined
 }
 
@@ -61,7 +61,7 @@ async function reviewWithLogged(slo: SloRow, numbers: readonly number[], context
   const review = await reviewWith(slo.name, context)
   const logged = review && serviceNamed(slo.name, review)?.incidents.map(({ number }) => number)
   if (review && numbers.every((number) => logged?.includes(number))) return review
-  return reviewOf({ slo: slo.name, incidents: numbers, told: [] }, context)
+  return loadReview({ slo: slo.name, incidents: numbers, told: [] }, context)
 }
 
 /**
@@ -72,9 +72,9 @@ async function reviewWithLogged(slo: SloRow, numbers: readonly number[], context
 export async function findReview({ incident, name }: Which, context: Context, call: Call): Promise<Review> {
   const { asker, thread } = context
   const { subject = NO_SUBJECT } = thread
-  const isSameSlo = name === undefined || subject.slo === undefined || keyOf(name) === keyOf(subject.slo)
+  const isSameSlo = name === undefined || subject.slo === undefined || nameKey(name) === nameKey(subject.slo)
   if (incident === NEW || (incident === undefined && isSameSlo && hasOwnReview(context)))
-    return reviewOf(subject, context)
+    return loadReview(subject, context)
   const ofSeveral = incident === undefined && (await reviewWith(name, context))
   if (ofSeveral) return ofSeveral
   if (incident !== undefined) {
@@ -93,18 +93,19 @@ export async function findReview({ incident, name }: Which, context: Context, ca
       throw new Refusal('which', "Those are on several SLOs, and weren't logged as one outage.", '/slo incidents')
     const incidents = found.flatMap((one) => (one.slo.name === slo.name ? one.incident.number : []))
     const isSubject = slo.name === subject.slo && String(incidents) === String(subject.incidents)
-    return isSubject ? reviewOf(subject, context) : reviewWithLogged(slo, incidents, context)
+    return isSubject ? loadReview(subject, context) : reviewWithLogged(slo, incidents, context)
   }
   const clock = await clockOf(context)
   const now = clock.now.epochMilliseconds
-  const slos = (await slosOf(context)).length > 0 ? await slosMeant(name ?? subject.slo, context) : []
-  const recent = (await incidentsOf(slos, now - RECENT_DAYS * DAY_MS, now + 1, context)).toReversed()
+  const slos = (await loadSlos(context)).length > 0 ? await slosMeant(name ?? subject.slo, context) : []
+  const recent = (await loadUnplannedIncidents(slos, now - RECENT_DAYS * DAY_MS, now + 1, context)).toReversed()
   const mayBeNew = call.form === 'note' && asker.conversation !== undefined
   // If the bot has just asked about this thread's own outage, the note isn't about an earlier incident.
-  if (mayBeNew && openQuestions(context).some(({ kind }) => kind !== 'choose')) return reviewOf(subject, context)
+  if (mayBeNew && openQuestions(context).some(({ kind }) => kind !== 'choose')) return loadReview(subject, context)
   if (recent.length > 1) throw whichIncident(recent, call, clock, mayBeNew)
-  if (recent[0]) return reviewOf({ slo: recent[0].slo.name, incidents: [recent[0].incident.number], told: [] }, context)
-  if (mayBeNew) return reviewOf(subject, context)
+  if (recent[0])
+    return loadReview({ slo: recent[0].slo.name, incidents: [recent[0].incident.number], told: [] }, context)
+  if (mayBeNew) return loadReview(subject, context)
   if (slos.length > 0) return findReview({ incident: 'last', name: name ?? subject.slo }, context, call)
   throw noIncident("I don't know of an incident here, and I only see messages that mention me.", context)
 }
@@ -148,10 +149,10 @@ export async function findOutage(
 ): Promise<{ readonly review: Review; readonly incident: ReviewedIncident | undefined }> {
   const { subject = NO_SUBJECT } = context.thread
   const isInReview = hasOwnReview(context) || (mayBegin && context.asker.conversation)
-  const isSameSlo = name === undefined || subject.slo === undefined || keyOf(name) === keyOf(subject.slo)
+  const isSameSlo = name === undefined || subject.slo === undefined || nameKey(name) === nameKey(subject.slo)
   const ofSeveral = which === undefined && (await reviewWith(name, context))
   if (ofSeveral || (which === undefined && isSameSlo && isInReview)) {
-    const review = ofSeveral || (await reviewOf(subject, context))
+    const review = ofSeveral || (await loadReview(subject, context))
     const [only, other] = ((ofSeveral && serviceNamed(name, review)) || review).incidents
     const incident = nth === undefined ? (other ? undefined : only) : review.incidents[Number(nth) - 1]
     if (!incident && nth !== undefined)
@@ -160,13 +161,14 @@ export async function findOutage(
   }
   const { incident, slo } = await findIncident(which ?? 'last', name, context)
   const isOwn = subject.slo === slo.name && subject.incidents.includes(incident.number)
-  const review = await (isOwn ? reviewOf(subject, context) : reviewWithLogged(slo, [incident.number], context))
-  const isIt = (each: ReviewedIncident) => each.number === incident.number && serviceOf(review, each).name === slo.name
+  const review = await (isOwn ? loadReview(subject, context) : reviewWithLogged(slo, [incident.number], context))
+  const isIt = (each: ReviewedIncident) =>
+    each.number === incident.number && affectedService(review, each).name === slo.name
   return { review, incident: review.incidents.find(isIt) }
 }
 
 /** The options by which `findOutage` finds this incident again. */
-export const namingOf = (
+export const optionsToFindOutage = (
   incident: Incident & Pick<ReviewedIncident, 'service'>,
   { slo, incidents }: Pick<Review, 'slo'> & { readonly incidents: readonly Incident[] },
 ): Raw =>
@@ -190,10 +192,10 @@ export function whichOutage(review: Review, call: Call): Refusal {
   return new Refusal('which', question, '/slo incidents').offering(
     incidents.slice(isSeveral ? -MOST_CHOICES : -3).map((incident) => ({
       label: cut(
-        `${isSeveral ? `${serviceOf(review, incident).name}: ` : ''}${incidentText(incident, review.clock)}`,
+        `${isSeveral ? `${affectedService(review, incident).name}: ` : ''}${incidentText(incident, review.clock)}`,
         75,
       ),
-      call: withArguments(call, namingOf(incident, review)),
+      call: withArguments(call, optionsToFindOutage(incident, review)),
     })),
   )
 }
@@ -202,8 +204,8 @@ export function whichOutage(review: Review, call: Call): Refusal {
  * Returns the options by which a button finds a logged review again. They're empty if an incident isn't logged, because
  * such a review is found through its thread.
  */
-export const whichOf = ({ subject, slo, incidents }: Snapshot): Which =>
-  unloggedOf({ incidents }).length === 0 && subject.incidents.length > 0
+export const optionsToFindReview = ({ subject, slo, incidents }: Snapshot): Which =>
+  unloggedIncidents({ incidents }).length === 0 && subject.incidents.length > 0
     ? { name: slo?.name, incident: subject.incidents.join(',') }
     : {}
 
@@ -226,9 +228,9 @@ export async function carriedReview(
   context: Context,
 ): Promise<Review> {
   const { subject } = context.thread
-  if (subject?.review === review) return reviewOf(subject, context)
+  if (subject?.review === review) return loadReview(subject, context)
   const incidents = (incident?.match(/\d{1,9}/g) ?? []).slice(0, 10).map(Number)
-  return reviewOf(
+  return loadReview(
     { slo: name, review, incidents, told: told === undefined ? [] : readOutages(told, await clockOf(context)) },
     context,
   )
@@ -238,7 +240,9 @@ export async function carriedReview(
 export const POINTER = { ...CARRIED, review: optional(freeText, 'The review') }
 
 export const pointerTo = (review: Snapshot): Record<string, string | undefined> =>
-  unloggedOf(review).length === 0 && review.incidents.length > 0 ? { ...whichOf(review) } : carried(review)
+  unloggedIncidents(review).length === 0 && review.incidents.length > 0
+    ? { ...optionsToFindReview(review) }
+    : carried(review)
 
 export const pointedReview = ({ review, ...which }: Args<typeof POINTER>, context: Context): Promise<Review> =>
   review === undefined ? findReview(which, context, sloCall('card')) : carriedReview({ review, ...which }, context)

@@ -2,10 +2,10 @@
 
 import { z } from 'zod'
 import type { ReviewLine } from '../../../store/schema.ts'
-import { fieldsOf, incidentFields } from '../../slo/incident.ts'
+import { incidentFields, incidentToJson } from '../../slo/incident.ts'
 import { isoText } from '../../slo/incident-time.ts'
 import { detectedAt } from './detection.ts'
-import { hasSeveralServices, type Review, serviceOf } from './review.ts'
+import { affectedService, hasSeveralServices, type Review } from './review.ts'
 
 export const lineFields = z.strictObject({
   kind: z.string(),
@@ -53,9 +53,9 @@ export const incidentAnswers = (review: Review): z.infer<typeof reviewedFields>[
   review.incidents.map((incident) => {
     const detected = detectedAt(review, incident)
     return {
-      ...fieldsOf(
+      ...incidentToJson(
         incident,
-        hasSeveralServices(review) ? serviceOf(review, incident).name : (review.slo?.name ?? ''),
+        hasSeveralServices(review) ? affectedService(review, incident).name : (review.slo?.name ?? ''),
         review.clock.now.epochMilliseconds,
       ),
       ...(detected && { detected: isoText(detected) }),

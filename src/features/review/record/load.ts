@@ -18,10 +18,17 @@ import { clockOf } from '../../../values/asker-zone.ts'
 import { FIELDS, type LineKind } from '../../../values/review/kinds.ts'
 import { isOfSubject, readUnlogged, revisedUnlogged, type Unlogged, withTold } from '../../../values/review/unlogged.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
-import { slosOf, usualSlos, withStore } from '../../slo/command-context.ts'
+import { loadSlos, usualSlos, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
-import { detectedIn, distanceTo, NO_SUBJECT, type Review, type ReviewedIncident, withNextService } from './review.ts'
-import { waitingIn } from './waiting.ts'
+import {
+  distanceTo,
+  incidentDetectedAt,
+  NO_SUBJECT,
+  type Review,
+  type ReviewedIncident,
+  withNextService,
+} from './review.ts'
+import { unconfirmedLabels } from './waiting.ts'
 
 export const isShown = (line: NewLine, asker: Asker): boolean => !line.removed && mayRead(audienceOf(asker), line)
 
@@ -80,7 +87,7 @@ type Source = Pick<Review, 'key' | 'slo' | 'subject' | 'clock'>
 const isOn = (slo: SloRow | undefined, row: IncidentRow): boolean => slo?.place === row.place && slo.key === row.slo
 
 /** An id for a logged incident that is unique in its review. Each channel numbers its own incidents, so those of other channels get an offset. */
-export const idOf = (
+export const incidentId = (
   { place, number }: { place: string | null; number: number | null },
   { slos }: Pick<Rows, 'slos'>,
   first: SloRow | undefined,
@@ -140,7 +147,7 @@ export const detectionRow = <T extends Row>(
  */
 function detectedIncident({ happenedAt, incident }: Row, incidents: readonly Incident[]): Incident | undefined {
   const at = happenedAt ?? 0
-  const [found, own] = [detectedIn(incidents, at), incidents.find(({ number }) => number === incident)]
+  const [found, own] = [incidentDetectedAt(incidents, at), incidents.find(({ number }) => number === incident)]
   const fitsAsWell = found && own?.slo === found.slo && distanceTo(own, at) <= distanceTo(found, at)
   return fitsAsWell ? own : found
 }
@@ -148,7 +155,7 @@ function detectedIncident({ happenedAt, incident }: Row, incidents: readonly Inc
 export const UNKNOWN = 'none'
 
 /** Combines incidents and line rows into a review's record. Pass only the rows that the reader may see. */
-export function recordOf<T extends Row>(
+export function assembleRecord<T extends Row>(
   incidents: readonly (Incident & Partial<ReviewedIncident>)[],
   rows: readonly T[],
 ): Pick<Review, 'incidents' | 'title' | 'zone'> & { readonly lines: readonly T[] } {
@@ -166,10 +173,10 @@ export function recordOf<T extends Row>(
 }
 
 /** Builds the record from a review's stored rows, with each incident's service and only the lines that the asker may read. */
-export function recordIn(rows: Rows, { slo: first, subject, clock }: Omit<Source, 'key'>, asker: Asker) {
+export function readableRecord(rows: Rows, { slo: first, subject, clock }: Omit<Source, 'key'>, asker: Asker) {
   const logged = rows.incidents.map((row) => {
     const slo = isOn(first, row) ? undefined : rows.slos.find((each) => isOn(each, row))
-    return { ...row, id: idOf(row, rows, first), ...(slo && { service: { name: slo.name, slo } }) }
+    return { ...row, id: incidentId(row, rows, first), ...(slo && { service: { name: slo.name, slo } }) }
   })
   const unlogged = rows.unlogged.flatMap((row) => {
     const slo = findName(row.service ?? '', rows.slos)
@@ -180,7 +187,7 @@ export function recordIn(rows: Rows, { slo: first, subject, clock }: Omit<Source
   // Sort by name, so that services that start together keep their order whichever of them opened the review.
   const serviceName = ({ service }: Partial<ReviewedIncident>): string =>
     service?.name ?? first?.name ?? subject.service ?? ''
-  return recordOf(
+  return assembleRecord(
     [...logged, ...unlogged].sort((a, b) => serviceName(a).localeCompare(serviceName(b), 'en')),
     rows.lines.filter((line) => isShown(line, asker)),
   )
@@ -195,9 +202,9 @@ function updatedSubject(rows: Rows, { slo, subject }: Source): Subject {
 }
 
 /** Loads the review that a subject describes, with its incidents, lines, SLO and time zone. */
-export async function reviewOf(given: Subject, context: Context): Promise<Review> {
+export async function loadReview(given: Subject, context: Context): Promise<Review> {
   const { asker, thread } = context
-  const [slos, clock] = await Promise.all([slosOf(context), clockOf(context)])
+  const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
   const key = { workspace: asker.workspace, place: placeOf(asker), review: given.review ?? keyFor(given, asker) }
   const slo = findSubjectSlo(given, slos, key.place)
   const source = { key, slo, subject: given, clock }
@@ -205,10 +212,10 @@ export async function reviewOf(given: Subject, context: Context): Promise<Review
   const subject = updatedSubject(rows, source)
   const twin = subject.incidents[given.incidents.length]
   if (slo && twin) await withStore(context, ({ reviews }) => reviews.attach(key, { place: slo.place, number: twin }))
-  const record = recordIn(rows, source, asker)
+  const record = readableRecord(rows, source, asker)
   const next = withNextService(subject, { ...record, slo })
   // The first service has no incident left, so load the review again with the next service in its place.
-  if (next !== subject) return reviewOf({ ...next, review: key.review }, context)
+  if (next !== subject) return loadReview({ ...next, review: key.review }, context)
   const hasOthers = record.incidents.some(({ service }) => service) || undefined
   const zone = record.zone ?? record.lines.find((line) => line.zone)?.zone ?? subject.zone ?? subject.firstZone
   // Direct messages go on for weeks and about anything, so they stay on the person's own clock.
@@ -226,7 +233,7 @@ export async function reviewOf(given: Subject, context: Context): Promise<Review
     slo,
     service: slo ? undefined : (subject.service ?? subject.slo ?? (slos.length === 0 ? thread.service : undefined)),
     target: slo ? undefined : subject.target?.toString(),
-    waiting: isOfThread ? waitingIn(thread) : [],
+    waiting: isOfThread ? unconfirmedLabels(thread) : [],
     clock:
       zone === undefined
         ? clock
@@ -236,10 +243,10 @@ export async function reviewOf(given: Subject, context: Context): Promise<Review
 
 /** Loads the thread's review. A thread without one gets an empty review. */
 export const threadReview = (context: Context): Promise<Review> =>
-  reviewOf(context.thread.subject ?? NO_SUBJECT, context)
+  loadReview(context.thread.subject ?? NO_SUBJECT, context)
 
 /** Loads the unplanned incidents of these SLOs that overlap the time from `from` to `to`, earliest first. */
-export async function incidentsOf(
+export async function loadUnplannedIncidents(
   slos: readonly SloRow[],
   from: Ms,
   to: Ms,

@@ -6,12 +6,12 @@ import type { Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { revisedUnlogged, type Unlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { mayLog, slosOf, withStore } from '../../slo/command-context.ts'
+import { loadSlos, mayLog, withStore } from '../../slo/command-context.ts'
 import type { Logged } from '../../slo/edit.ts'
 import { changedBy, FIRST_REVISION } from '../../slo/history.ts'
 import { isAlike } from '../../slo/log-incident.ts'
 import { readRows } from './load.ts'
-import { hasSeveralServices, loggedOf, type Review, serviceOf } from './review.ts'
+import { affectedService, hasSeveralServices, loggedIncidents, type Review } from './review.ts'
 
 export interface Entry {
   readonly slo: SloRow
@@ -77,7 +77,10 @@ async function numbered(plan: Plan, { asker }: Context, store: Store): Promise<O
 
 /** Marks the logged incidents of a review with several services as one outage, so that each leads to the others. */
 function links(review: Review, logged: readonly Entry[], { asker }: Context) {
-  const known = loggedOf(review).map((incident) => ({ incident, slo: serviceOf(review, incident).slo as SloRow }))
+  const known = loggedIncidents(review).map((incident) => ({
+    incident,
+    slo: affectedService(review, incident).slo as SloRow,
+  }))
   const outage = known.find(({ incident }) => incident.outage)?.incident.outage ?? review.key.review
   return [...known, ...logged].flatMap(({ slo, incident: { number } }) =>
     mayLog(slo, asker) ? { workspace: slo.workspace, place: slo.place, number, outage } : [],
@@ -87,7 +90,7 @@ function links(review: Review, logged: readonly Entry[], { asker }: Context) {
 /** Logs the plan's incidents and moves the review's lines to them. Retries if somebody else writes first. */
 export async function addToLedger(plan: Plan, context: Context): Promise<Moved> {
   const { review } = plan
-  const slos = review ? await slosOf(context) : []
+  const slos = review ? await loadSlos(context) : []
   return withStore(context, async (store) => {
     for (;;) {
       const { logged, added } = await numbered(plan, context, store)

@@ -10,7 +10,7 @@ import { findTimeline } from '../../../values/timeline/timeline.ts'
 import { withStore } from '../../slo/command-context.ts'
 import { changesIncident } from '../questions/imagine.ts'
 import { findOutage, findReview, hasOwnReview, whichIncident } from './find.ts'
-import { loggedOf, type Review } from './review.ts'
+import { loggedIncidents, type Review } from './review.ts'
 
 /**
  * Returns the review that a call would pick by default. Returns undefined for a call that picks none, such as a pasted
@@ -36,7 +36,7 @@ export async function askIfOldIncident(call: Call, context: Context): Promise<vo
   const review = await defaultReview(call, context).catch((error: unknown) => {
     if (!(error instanceof Refusal)) throw error
   })
-  const [incident] = review ? loggedOf(review) : []
+  const [incident] = review ? loggedIncidents(review) : []
   if (!review?.slo || !incident) return
   const { workspace, place } = review.slo
   const row = await withStore(context, ({ slos }) => slos.incident(workspace, place, incident.number))

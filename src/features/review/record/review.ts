@@ -10,7 +10,7 @@ import type { Ms, ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { CAUSES, type LineKind } from '../../../values/review/kinds.ts'
-import { keyOf } from '../../../values/slo-names.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 
 /** The service that an incident affected. */
 export interface Service {
@@ -69,29 +69,34 @@ export const NO_SUBJECT: Subject = { incidents: [], told: [] }
 export const hasOutage = (subject: Subject | undefined): boolean =>
   !!subject && subject.incidents.length + subject.told.length > 0
 
-export const loggedOf = ({ incidents }: Pick<Review, 'incidents'>): readonly ReviewedIncident[] =>
+export const loggedIncidents = ({ incidents }: Pick<Review, 'incidents'>): readonly ReviewedIncident[] =>
   incidents.filter(({ number }) => number > 0)
 
 /** Returns the unlogged incidents in the order in which they were added. Their ids count down from -1. */
-export const unloggedOf = ({ incidents }: Pick<Review, 'incidents'>): readonly ReviewedIncident[] =>
+export const unloggedIncidents = ({ incidents }: Pick<Review, 'incidents'>): readonly ReviewedIncident[] =>
   incidents.filter(({ number }) => number === 0).sort((a, b) => b.id - a.id)
 
 type Services = Pick<Review, 'slo' | 'service' | 'target' | 'incidents'>
 
-export const serviceOf = ({ slo, service, target }: Services, incident?: Pick<ReviewedIncident, 'service'>): Service =>
-  incident?.service ?? { name: slo?.name ?? service ?? '', slo, target: target ?? undefined }
+export const affectedService = (
+  { slo, service, target }: Services,
+  incident?: Pick<ReviewedIncident, 'service'>,
+): Service => incident?.service ?? { name: slo?.name ?? service ?? '', slo, target: target ?? undefined }
 
 /** Each service with its incidents, in the order of their first starts. */
 export const byService = (review: Services): readonly (Service & Pick<Review, 'incidents'>)[] =>
-  [...Map.groupBy(review.incidents, ({ service }) => service && keyOf(service.name)).values()].map((incidents) => ({
-    ...serviceOf(review, incidents[0]),
+  [...Map.groupBy(review.incidents, ({ service }) => service && nameKey(service.name)).values()].map((incidents) => ({
+    ...affectedService(review, incidents[0]),
     incidents,
   }))
 
 export const hasSeveralServices = (review: Services): boolean => byService(review).length > 1
 
 export const incidentKeys = (review: Services): readonly IncidentKey[] =>
-  loggedOf(review).map((incident) => ({ place: serviceOf(review, incident).slo?.place ?? '', number: incident.number }))
+  loggedIncidents(review).map((incident) => ({
+    place: affectedService(review, incident).slo?.place ?? '',
+    number: incident.number,
+  }))
 
 /**
  * Makes the next service the subject's first service if the first has no incident left. Otherwise returns the subject
@@ -102,16 +107,22 @@ export function withNextService(subject: Subject, review: Services): Subject {
   if (!next || review.incidents.some(({ service }) => !service)) return subject
   const { slo, name, target } = next
   const terms = { slo: slo?.name, service: slo ? undefined : name, target: target ? Number(target) : undefined }
-  return { ...subject, ...terms, incidents: loggedOf(next).map(({ number }) => number), told: [], saved: undefined }
+  return {
+    ...subject,
+    ...terms,
+    incidents: loggedIncidents(next).map(({ number }) => number),
+    told: [],
+    saved: undefined,
+  }
 }
 
-export const linesOf = ({ lines }: Pick<Review, 'lines'>, ...kinds: readonly LineKind[]): readonly ReviewLine[] =>
+export const linesOfKind = ({ lines }: Pick<Review, 'lines'>, ...kinds: readonly LineKind[]): readonly ReviewLine[] =>
   kinds.flatMap((kind) => lines.filter((line) => line.kind === kind))
 
 /** The guesses that no line has ruled out or named as a cause in the same words. */
-export function openGuessesOf(review: Pick<Review, 'lines'>): readonly ReviewLine[] {
-  const settled = linesOf(review, 'ruled-out', ...CAUSES).map(({ text }) => new Set(keywords(text)))
-  return linesOf(review, 'guess').filter(({ text }) => {
+export function openGuesses(review: Pick<Review, 'lines'>): readonly ReviewLine[] {
+  const settled = linesOfKind(review, 'ruled-out', ...CAUSES).map(({ text }) => new Set(keywords(text)))
+  return linesOfKind(review, 'guess').filter(({ text }) => {
     const words = new Set(keywords(text))
     return words.size === 0 || !settled.some((each) => words.isSubsetOf(each))
   })
@@ -127,7 +138,7 @@ export const distanceTo = ({ startsAt, endsAt }: Incident, at: Ms): Ms =>
  * Finds the incident that a detection at this time belongs to, which is normally the nearest. An outage of several
  * services is detected only once, so there it's the incident that started first.
  */
-export function detectedIn<T extends Incident & Pick<ReviewedIncident, 'service'>>(
+export function incidentDetectedAt<T extends Incident & Pick<ReviewedIncident, 'service'>>(
   incidents: readonly T[],
   at: Ms,
 ): T | undefined {

@@ -19,22 +19,32 @@ import {
   type Unlogged,
   unloggedWrites,
 } from '../../../values/review/unlogged.ts'
-import { slosOf, withStore, writableSlo } from '../../slo/command-context.ts'
+import { loadSlos, withStore, writableSlo } from '../../slo/command-context.ts'
 import { changedBy, INCIDENT_COLUMNS, revised } from '../../slo/history.ts'
 import { checkTime } from '../../slo/incident-time.ts'
 import { isAlike } from '../../slo/log-incident.ts'
-import { haveSamePhases, phasesOf } from '../../slo/phases.ts'
+import { haveSamePhases, splitIntoPhases } from '../../slo/phases.ts'
 import { type Change, changesBetween } from './changes.ts'
 import { applyEdits, type Draft, type Edit, newLine } from './edits.ts'
-import { detectionRow, fieldRow, idOf, isShown, type Rows, readRows, recordIn, reviewOf, UNKNOWN } from './load.ts'
 import {
+  detectionRow,
+  fieldRow,
+  incidentId,
+  isShown,
+  loadReview,
+  type Rows,
+  readableRecord,
+  readRows,
+  UNKNOWN,
+} from './load.ts'
+import {
+  affectedService,
   hasSeveralServices,
-  loggedOf,
+  loggedIncidents,
   nearest,
   type Review,
   type ReviewedIncident,
-  serviceOf,
-  unloggedOf,
+  unloggedIncidents,
   withNextService,
 } from './review.ts'
 
@@ -63,14 +73,14 @@ export async function saveEdits(
   check?: (stored: Review) => void,
 ): Promise<Saved> {
   const { asker } = context
-  const slos = await slosOf(context)
+  const slos = await loadSlos(context)
   const { before, after, written, unlogged } = await withStore(context, async (store) => {
     await asUpkeep(() => store.reviews.touch(review.key, asker.now.epochMilliseconds))
     return inTurn(asker.workspace, async () => {
       for (;;) {
         const lastId = await store.reviews.lastId(asker.workspace)
         const rows = await readRows(store, review, slos)
-        const before = { ...review, ...recordIn(rows, review, asker) }
+        const before = { ...review, ...readableRecord(rows, review, asker) }
         check?.(before)
         const after = applyEdits(before, withoutRepeats(edits, review, before))
         checkTimes(before, after)
@@ -90,7 +100,7 @@ export async function saveEdits(
   const added = written.added.filter(({ kind }) => !FIELDS.includes(kind))
   return {
     before,
-    review: await reviewOf({ ...withNextService(after.subject, after), told: [], saved: undefined }, context),
+    review: await loadReview({ ...withNextService(after.subject, after), told: [], saved: undefined }, context),
     changes: changesBetween(before, { ...after, lines: [...after.lines.filter(({ id }) => id > 0), ...added] }),
     incidents: written.incidents,
     unlogged,
@@ -115,7 +125,7 @@ export function checkTimes(before: Review, { incidents, clock }: Review): void {
   for (const incident of incidents) {
     const old = before.incidents.find(({ id }) => id === incident.id)
     if (!old || (haveSamePhases(old, incident) && old.planned === incident.planned)) continue
-    for (const phase of phasesOf(incident)) checkTime(phase, clock.now.epochMilliseconds)
+    for (const phase of splitIntoPhases(incident)) checkTime(phase, clock.now.epochMilliseconds)
   }
 }
 
@@ -125,7 +135,7 @@ const differing = <T>(old: T, next: T, columns: readonly (keyof T)[]): (keyof T)
 /** Returns the changed rows of logged incidents. Throws a Refusal if the asker may not write to their SLO. */
 const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] =>
   rows.incidents.flatMap((row) => {
-    const incident = after.incidents.find(({ id }) => id === idOf(row, rows, after.slo))
+    const incident = after.incidents.find(({ id }) => id === incidentId(row, rows, after.slo))
     const { id, detected, told, service, ...columns } = incident ?? {}
     const next: IncidentRow = incident ? { ...row, ...columns } : { ...row, removed: 1 }
     if (differing(row, next, INCIDENT_COLUMNS).length === 0) return []
@@ -136,7 +146,7 @@ const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] 
 /** Returns the rows of all unlogged incidents after the edits. An unchanged row stays the same object. */
 function unloggedAfter(rows: Rows, before: Review, after: Review): Unlogged[] {
   const rowValues = (incident: ReviewedIncident) => {
-    const { name = null, target = null } = hasSeveralServices(after) ? serviceOf(after, incident) : {}
+    const { name = null, target = null } = hasSeveralServices(after) ? affectedService(after, incident) : {}
     return { outages: incident.told ?? [], service: name, target }
   }
   const isKnown = (id: number): boolean => before.incidents.some((each) => each.id === id)
@@ -149,7 +159,7 @@ function unloggedAfter(rows: Rows, before: Review, after: Review): Unlogged[] {
       toldText(row.outages) === toldText(next.outages) && row.service === next.service && row.target === next.target
     return isSame ? row : revisedUnlogged(row, next)
   })
-  for (const incident of unloggedOf(after).filter(({ id }) => !isKnown(id)))
+  for (const incident of unloggedIncidents(after).filter(({ id }) => !isKnown(id)))
     all.push(newUnlogged(after.key, all, { ...rowValues(incident), at: after.clock.now.epochMilliseconds }))
   return all
 }
@@ -191,7 +201,7 @@ const writtenElsewhere = (): Refusal =>
  * another channel.
  */
 function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly Edit[], asker: Asker) {
-  const logged = loggedOf(after)
+  const logged = loggedIncidents(after)
   const shown = rows.lines.filter((row) => isShown(row, asker))
   const dropped = before.lines.filter(({ id }) => !after.lines.some((line) => line.id === id))
   const wanted = [
@@ -203,7 +213,7 @@ function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly E
   const lines = rows.lines.flatMap((row) => {
     // When incidents are joined, their lines move to the joined incident, even lines that this channel can't read.
     const joined = joins.find((ids) =>
-      ids.includes(idOf({ place: row.incidentPlace, number: row.incident }, rows, after.slo)),
+      ids.includes(incidentId({ place: row.incidentPlace, number: row.incident }, rows, after.slo)),
     )
     const incident = logged.find(({ id }) => joined?.includes(id))?.number ?? row.incident
     const next = { ...(wanted.find(({ id }) => id === row.id) ?? row), incident }
@@ -219,7 +229,7 @@ function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly E
   const numbered = rows.lines.filter(({ removed, history }) => !removed || history !== '[]')
   for (const line of wanted.filter(({ id }) => id < 0)) {
     const incident = line.happenedAt === null ? logged[0] : nearest(logged, line.happenedAt)
-    const { slo } = serviceOf(after, incident)
+    const { slo } = affectedService(after, incident)
     numbered.push({
       ...line,
       ...(slo && incident

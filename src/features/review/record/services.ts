@@ -2,13 +2,20 @@
 
 import { type Call, withArguments } from '../../../declarations/call.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { findName, keyOf } from '../../../values/slo-names.ts'
-import { byService, isRunning, loggedOf, type Review, type ReviewedIncident, unloggedOf } from './review.ts'
+import { findName, nameKey } from '../../../values/slo-names.ts'
+import {
+  byService,
+  isRunning,
+  loggedIncidents,
+  type Review,
+  type ReviewedIncident,
+  unloggedIncidents,
+} from './review.ts'
 
 export type ReviewedService = ReturnType<typeof byService>[number]
 
 export function serviceNamed(name: string | undefined, review: Review): ReviewedService | undefined {
-  const services = byService(review).map((service) => ({ ...service, key: keyOf(service.name) }))
+  const services = byService(review).map((service) => ({ ...service, key: nameKey(service.name) }))
   return name === undefined ? undefined : findName(name, services)
 }
 
@@ -16,9 +23,9 @@ export function serviceNamed(name: string | undefined, review: Review): Reviewed
 export function onlyService(review: Review, service: ReviewedService): Review {
   const { name, slo, target } = service
   const terms = { slo: slo?.name, service: slo ? undefined : name, target: target ? Number(target) : undefined }
-  const told = unloggedOf(service).flatMap((incident) => incident.told ?? [])
+  const told = unloggedIncidents(service).flatMap((incident) => incident.told ?? [])
   const { detected } = review.incidents[0] ?? {}
-  const logged = loggedOf(service).map(({ number }) => number)
+  const logged = loggedIncidents(service).map(({ number }) => number)
   return {
     ...review,
     slo,

@@ -4,13 +4,14 @@ import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { drop } from '../../../declarations/question.ts'
 import type { Thread } from '../../../declarations/thread.ts'
-import { topicOf } from '../../slo/incident.ts'
+import { threadAboutSlo } from '../../slo/incident.ts'
 import { hasOutage, type Review } from './review.ts'
 
 /** Returns the thread state that makes this review the topic, so that later budget questions use its outages. */
-export function threadOf({ subject, slo, incidents }: Review): Thread {
+export function threadAboutReview({ subject, slo, incidents }: Review): Thread {
   const { target, window, told } = subject
-  if (slo && subject.slo) return { ...topicOf(slo, sloCall('would', { name: slo.name }), incidents.at(-1)), subject }
+  if (slo && subject.slo)
+    return { ...threadAboutSlo(slo, sloCall('would', { name: slo.name }), incidents.at(-1)), subject }
   const facts = drop({ target, window, outages: told.length > 0 ? told : undefined })
   return {
     subject,
@@ -26,7 +27,7 @@ export function threadOf({ subject, slo, incidents }: Review): Thread {
  * own leaves the thread's subject unchanged.
  */
 export function threadAfter(review: Review, { thread: { subject } }: Context): Thread {
-  if (!hasOutage(subject)) return review.incidents.length > 0 ? threadOf(review) : { subject: review.subject }
+  if (!hasOutage(subject)) return review.incidents.length > 0 ? threadAboutReview(review) : { subject: review.subject }
   const isSame =
     subject?.review === review.key.review || String(subject?.incidents) === String(review.subject.incidents)
   return isSame && (subject?.review ?? review.key.review) === review.key.review ? { subject: review.subject } : {}
@@ -35,5 +36,5 @@ export function threadAfter(review: Review, { thread: { subject } }: Context): T
 /** Works like `threadAfter` for an answer about the real figures, and also ends a what-if on the same incidents. */
 export const threadOfFacts = (review: Review, context: Context): Thread =>
   context.thread.scenario && String(context.thread.subject?.incidents) === String(review.subject.incidents)
-    ? threadOf(review)
+    ? threadAboutReview(review)
     : threadAfter(review, context)

@@ -28,7 +28,7 @@ export const heldSchema = termsSchema.extend({
   left: termsSchema,
 })
 
-const termsIn = ({ incidents, slo, service, target }: Subject) => ({ incidents, slo, service, target })
+const pickTerms = ({ incidents, slo, service, target }: Subject) => ({ incidents, slo, service, target })
 
 /** Restores the terms that a change touched. Returns undefined if one of them has changed again since. */
 export function withTermsRestored(subject: Subject, held: z.infer<typeof heldSchema>): Subject | undefined {
@@ -52,7 +52,7 @@ const findSloName = (row: Saved['incidents'][number], ...reviews: readonly Revie
  */
 export function undoCall(saved: Omit<Saved, 'changes'>, context: Context): Call | undefined {
   const { before, review, incidents, unlogged, lines } = saved
-  const [old, left] = [termsIn(before.subject), termsIn(review.subject)]
+  const [old, left] = [pickTerms(before.subject), pickTerms(review.subject)]
   const hasOtherIncidents = review.incidents.length > 0 && !isDeepStrictEqual(old.incidents, left.incidents)
   // A change to another incident than the thread's own leaves the thread's subject alone, so there's none to restore.
   const isOfThread = context.asker.conversation && threadAfter(review, context).subject

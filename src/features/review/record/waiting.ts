@@ -16,7 +16,7 @@ const heldWrites = ({ question }: Waiting): CallOutline[] =>
     .map(({ call }) => outline(call))
 
 /** Returns a short label for each unconfirmed value or change in the thread, such as “14:55” or "the cause". */
-export const waitingIn = ({ waiting = [] }: Thread): readonly string[] => [
+export const unconfirmedLabels = ({ waiting = [] }: Thread): readonly string[] => [
   ...new Set(
     waiting.flatMap((entry) => [
       ...(entry.value ? [quoted(entry.value)] : entry.calls.map(changeText)),

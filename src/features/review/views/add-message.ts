@@ -18,7 +18,7 @@ import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { keepText } from '../editing/note.ts'
 import { carriedReview, POINTER } from '../record/find.ts'
-import { reviewOf } from '../record/load.ts'
+import { loadReview } from '../record/load.ts'
 import { freeText, instant, lineKind, NOTE_EXAMPLE } from '../record/options.ts'
 import { zoneLabel } from './wording.ts'
 
@@ -47,7 +47,7 @@ export const addMessage = form({
       )
     const [labelled, another] = linesToKeep(message)
     const { subject } = context.thread
-    const { zone } = subject?.review ? (await reviewOf(subject, context)).clock : await clockOf(context)
+    const { zone } = subject?.review ? (await loadReview(subject, context)).clock : await clockOf(context)
     const isMessage = sent !== undefined
     const time =
       isMessage &&

@@ -12,36 +12,36 @@ import { actionText } from '../../../replies/action-text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
-import { slosOf } from '../../slo/command-context.ts'
+import { loadSlos } from '../../slo/command-context.ts'
 import { extentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { lengthOf } from '../../slo/ledger.ts'
+import { incidentLength } from '../../slo/ledger.ts'
 import { yesOrNo } from '../../slo/options.ts'
-import { phasesOf } from '../../slo/phases.ts'
+import { splitIntoPhases } from '../../slo/phases.ts'
 import { reminderCaveat } from '../actions/reminders.ts'
 import { type Costs, costsOfReview } from '../cost.ts'
 import { shareChoice } from '../editing/share-lines.ts'
 import { asMeasured } from '../questions/budget.ts'
-import { causeOf } from '../questions/similar.ts'
+import { joinedCauses } from '../questions/similar.ts'
 import { phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
-import { carried, noOutage, POINTER, pointedReview, pointerTo, whichOf } from '../record/find.ts'
-import { reviewOf } from '../record/load.ts'
+import { carried, noOutage, optionsToFindReview, POINTER, pointedReview, pointerTo } from '../record/find.ts'
+import { loadReview } from '../record/load.ts'
 import { timeBeside } from '../record/moments.ts'
 import type { Review, ReviewedIncident } from '../record/review.ts'
-import { byService, hasSeveralServices, incidentKeys, linesOf, loggedOf } from '../record/review.ts'
+import { byService, hasSeveralServices, incidentKeys, linesOfKind, loggedIncidents } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
 import { cardCostText } from './cost-text.ts'
 import { serviceCostText } from './services.ts'
-import { causeText, gapsOf, hiddenText, openActionsOf, reviewAnswerOf } from './summary.ts'
-import { isUndated, minutesText, shortened, titleOf, zoneLabel } from './wording.ts'
+import { buildReviewAnswer, causeText, findGaps, hiddenText, openActions } from './summary.ts'
+import { isUndated, minutesText, reviewTitle, shortened, zoneLabel } from './wording.ts'
 
 /** The most phases on a card, so that it fits a phone's screen. The form and the postmortem show all. */
 const MOST_PHASES = 6
 
 function phasesText(incident: Incident, first: Ms, zone: string): string {
-  const all = phasesOf(incident).map((phase) => phaseText(phase, first, zone))
+  const all = splitIntoPhases(incident).map((phase) => phaseText(phase, first, zone))
   const shown = all.length > MOST_PHASES ? all.slice(0, MOST_PHASES - 1) : all
   return present([...shown, shown.length < all.length && `and ${all.length - shown.length} more`]).join(' · ')
 }
@@ -59,7 +59,7 @@ function timesLine(incident: Incident, review: Review, isOfSeveral = false): str
     [!isOfSeveral && detectedAt(review, incident), 'detected'],
     [endsAt, 'ended'],
   ] as const
-  const length = endsAt === null ? 'still down' : minutesText(lengthOf(incident, now.epochMilliseconds))
+  const length = endsAt === null ? 'still down' : minutesText(incidentLength(incident, now.epochMilliseconds))
   return (
     [
       ...(clocked ? moments.flatMap(([at, what]) => (at ? `${timeBeside(at, first, zone)} ${what}` : [])) : []),
@@ -82,13 +82,13 @@ function budgetLines(costs: Costs): string {
 }
 
 function actionsLine(review: Review): string {
-  const open = openActionsOf(review)
+  const open = openActions(review)
   const unowned = open.filter(({ owner }) => !owner).length
-  const gaps = hiddenText(review) ? [] : gapsOf(review).map(({ what }) => what)
+  const gaps = hiddenText(review) ? [] : findGaps(review).map(({ what }) => what)
   return [
     open[0]
       ? `${plural(open.length, 'action')} open${unowned > 0 ? `, ${unowned} without an owner` : ''}.`
-      : linesOf(review, 'action')[0] && 'All actions are done.',
+      : linesOfKind(review, 'action')[0] && 'All actions are done.',
     gaps[0] ? `Still missing: ${gaps.join(', ')}.` : hiddenText(review),
   ]
     .filter(Boolean)
@@ -128,7 +128,7 @@ function serviceRows(review: Review, costs: Costs): string[] {
 function headerFacts(review: Review): string[] {
   const [first] = review.incidents
   const { zone } = review.clock
-  const logged = loggedOf(review)
+  const logged = loggedIncidents(review)
   const numbers = [
     ...logged.map(({ number }) => `#${number}`),
     ...(logged.length < review.incidents.length
@@ -145,15 +145,15 @@ function headerFacts(review: Review): string[] {
 async function cardChoices(review: Review, context: Context): Promise<readonly (Choice & { isPublic?: true })[]> {
   const { thread, channel } = context.asker
   const own = pointerTo(review)
-  const isUnlogged = loggedOf(review).length < review.incidents.length
-  const mayLog = isUnlogged && (await slosOf(context)).length > 0
+  const isUnlogged = loggedIncidents(review).length < review.incidents.length
+  const mayLog = isUnlogged && (await loadSlos(context)).length > 0
   const share = shareChoice(review, context.asker)
   return present([
     { label: 'Edit', call: sloCall('record', own) },
     { label: 'Add', call: sloCall('add', own) },
     review.incidents.length > 0 && {
       label: 'Postmortem',
-      call: sloCall('postmortem', { ...whichOf(review) }),
+      call: sloCall('postmortem', { ...optionsToFindReview(review) }),
       isPublic: true,
     },
     mayLog && { label: 'Log it', call: sloCall('log-review', carried(review)), isPublic: true },
@@ -169,13 +169,13 @@ function buildCard(review: Review, choices: readonly Choice[]): Card {
   // Add the start, because two reviews of one service often have the same title.
   const day = first && !isUndated(review) && dateText(first.startsAt, zone)
   const start = day && first.clocked ? `${day} ${clockText(first.startsAt, zone)} ${zoneLabel(zone)}` : day
-  const facts = present([...loggedOf(review).map(({ number }) => `#${number}`), start])
+  const facts = present([...loggedIncidents(review).map(({ number }) => `#${number}`), start])
   return {
     review: review.key.review,
     incidents: incidentKeys(review),
     zone: review.clock.zone,
     call: sloCall('card', pointerTo(review)),
-    title: `${shortened(titleOf(review), 80)}${facts.length > 0 ? ` (${facts.join(', ')})` : ''}`,
+    title: `${shortened(reviewTitle(review), 80)}${facts.length > 0 ? ` (${facts.join(', ')})` : ''}`,
     labels: choices.map(({ label }) => label),
   }
 }
@@ -193,12 +193,12 @@ export const card = form({
     const lines = [
       headerFacts(review).join(' · '),
       ...(hasSeveralServices(review) ? serviceRows : incidentLines)(review, costs),
-      causeOf(review) && causeText(review, 160),
+      joinedCauses(review) && causeText(review, 160),
       actionsLine(review),
       review.waiting.length > 0 &&
         `Not counted: ${listText(review.waiting)}. If it belongs here, pick it in my question or press Edit.`,
     ]
-    const open = openActionsOf(review)
+    const open = openActions(review)
     const items = open.slice(0, MOST_ACTIONS).map((action) => {
       const short = { ...action, text: shortened(action.text, 100) }
       return spans(`Action ${action.number}: ${actionText(short, review.clock, 'due')}`)
@@ -206,14 +206,14 @@ export const card = form({
     const choices = await cardChoices(told, context)
     return {
       blocks: [
-        heading(shortened(titleOf(review), 120)),
+        heading(shortened(reviewTitle(review), 120)),
         text(present(lines).join('\n')),
         ...(items.length > 0 ? [list(items)] : []),
         ...buttons(
           choices.map(({ label, call, isPublic }) => (isPublic ? context.answerButton : context.button)(label, call)),
         ),
       ],
-      answer: reviewAnswerOf('card', told, costs),
+      answer: buildReviewAnswer('card', told, costs),
       card: { ...buildCard(told, choices), ...(again === 'yes' && { again: true }) },
       ...(again === 'yes' && { thread: threadAfter(told, context) }),
     }
@@ -229,7 +229,7 @@ export async function withCard(reply: Reply, context: Context): Promise<Reply> {
   if (reply.card || !subject || !isReview(context.thread)) return reply
   // Asking what burned the budget starts no review.
   if (subject.isBurn && !subject.review) return reply
-  const review = await reviewOf(subject, context)
+  const review = await loadReview(subject, context)
   if (review.incidents.length + review.lines.length === 0) return reply
   return {
     ...reply,

@@ -11,9 +11,9 @@ import { amountText, isEstimated, leftText, type Precision, partText } from '../
 import type { Cost } from '../../slo/cost.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { periodAt, type SloPeriod } from '../../slo/ledger.ts'
-import { countsRequests, isMeasured, spanOf } from '../../slo/measured.ts'
+import { countsRequests, incidentSpan, isMeasured } from '../../slo/measured.ts'
 import { impactText } from '../../slo/measured-text.ts'
-import { allPhasesOf } from '../../slo/phases.ts'
+import { sortedPhases } from '../../slo/phases.ts'
 import { type Costs, knownCosts, type OfService } from '../cost.ts'
 import { asOpening } from './wording.ts'
 
@@ -75,13 +75,13 @@ export function overlapText({ incidents, end, traffic, clock }: Cost): string {
   if (isMeasured(end)) return ''
   const goesByTime = ({ planned, failed }: Incident): boolean => !planned && !(traffic && failed)
   const now = clock.now.epochMilliseconds
-  const own = allPhasesOf(incidents).filter(goesByTime)
+  const own = sortedPhases(incidents).filter(goesByTime)
   const earlier = end.incidents.slice(
     0,
     end.incidents.findLastIndex((each) => incidents.includes(each)),
   )
-  const overlapping = allPhasesOf(earlier.filter((each) => !incidents.includes(each) && goesByTime(each))).filter(
-    (other) => own.some((phase) => overlapOf(spanOf(phase, now), spanOf(other, now)) > 0),
+  const overlapping = sortedPhases(earlier.filter((each) => !incidents.includes(each) && goesByTime(each))).filter(
+    (other) => own.some((phase) => overlapOf(incidentSpan(phase, now), incidentSpan(other, now)) > 0),
   )
   const numbers = [...new Set(overlapping.map(({ number }) => `#${number}`))]
   return numbers.length > 0 ? ` That leaves out what ${listText(numbers.slice(0, 5))} spent at the same time.` : ''

@@ -19,11 +19,11 @@ import {
   titleOfAlert,
 } from '../../../values/review/alert.ts'
 import { findName, mentionsIn } from '../../../values/slo-names.ts'
-import { mayLog, SET_EXAMPLE, slosOf, writableSlo } from '../../slo/command-context.ts'
+import { loadSlos, mayLog, SET_EXAMPLE, writableSlo } from '../../slo/command-context.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { impact, note, sloName, when } from '../../slo/options.ts'
 import { ended } from '../offers/still-down.ts'
-import { incidentsOf } from '../record/load.ts'
+import { loadUnplannedIncidents } from '../record/load.ts'
 
 export const draftAnswer = z.strictObject({ type: z.literal('incident-form') })
 
@@ -38,7 +38,7 @@ export const draft = form({
     share: optional(impact, 'The share found in it'),
   },
   async run({ text = '', sent = '', ...given }, context): Promise<Reply> {
-    const readable = await slosOf(context)
+    const readable = await loadSlos(context)
     if (readable.length === 0)
       throw new Refusal(
         'no-slo',
@@ -56,9 +56,9 @@ export const draft = form({
     const isResolved = stateOfAlert(text) === 'resolved'
     const end = endOfAlert(text, { ...clock, now })
     const running = isResolved
-      ? (await incidentsOf(slo ? [slo] : NAMES_A_SERVICE.test(text) ? [] : slos, end - 1, end, context)).filter(
-          ({ incident }) => incident.endsAt === null,
-        )
+      ? (
+          await loadUnplannedIncidents(slo ? [slo] : NAMES_A_SERVICE.test(text) ? [] : slos, end - 1, end, context)
+        ).filter(({ incident }) => incident.endsAt === null)
       : []
     const [down] = running
     // A resolved alert is about the incident that is still running, so offer the form that ends it.

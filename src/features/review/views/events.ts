@@ -7,15 +7,15 @@ import { keywords } from '../../../values/review/keywords.ts'
 import type { Role, TimelineLine } from '../../../values/timeline/roles.ts'
 import { extentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { phasesOf } from '../../slo/phases.ts'
+import { splitIntoPhases } from '../../slo/phases.ts'
 import { detectedAt } from '../record/detection.ts'
 import {
+  affectedService,
   hasSeveralServices,
-  linesOf,
+  linesOfKind,
   nearest,
   type Review,
   type ReviewedIncident,
-  serviceOf,
 } from '../record/review.ts'
 import { effectText } from './wording.ts'
 
@@ -24,12 +24,13 @@ export interface TimelineEvent extends TimelineLine {
   readonly line?: ReviewLine
 }
 
-const nameIn = (review: Review, incident: ReviewedIncident): string => serviceOf(review, incident).name || 'the service'
+const serviceName = (review: Review, incident: ReviewedIncident): string =>
+  affectedService(review, incident).name || 'the service'
 
 export const isSameMinute = (a: Ms, b: Ms): boolean => Math.floor(a / 60_000) === Math.floor(b / 60_000)
 
 /** The timeline's events, with each line at its own time. A start, a detection or an end without a line at its time gets an event too. */
-export function eventsOf(review: Review, lines = linesOf(review, 'timeline')): readonly TimelineEvent[] {
+export function timelineEvents(review: Review, lines = linesOfKind(review, 'timeline')): readonly TimelineEvent[] {
   const moments = review.incidents
     .filter(({ clocked }) => clocked)
     .flatMap((incident) =>
@@ -38,10 +39,10 @@ export function eventsOf(review: Review, lines = linesOf(review, 'timeline')): r
           [
             'start',
             incident.startsAt,
-            effectText(phasesOf(incident)[0] as Incident, nameIn(review, incident), 'began'),
+            effectText(splitIntoPhases(incident)[0] as Incident, serviceName(review, incident), 'began'),
           ],
           ['detected', detectedAt(review, incident), 'it was detected'],
-          ['end', incident.endsAt, `${nameIn(review, incident)} was back`],
+          ['end', incident.endsAt, `${serviceName(review, incident)} was back`],
         ] as const
       ).flatMap(([role, at, text]) => (at ? { role, at, text } : [])),
     )
@@ -67,9 +68,9 @@ export function lineAt(events: readonly TimelineEvent[], at: Ms | null, role: Ro
 }
 
 /** Finds an incident's first event with this role, from its start on. An incident without times of day has none. */
-export const eventOf = (review: Review, incident: Incident, role: Role): TimelineEvent | undefined =>
+export const findEvent = (review: Review, incident: Incident, role: Role): TimelineEvent | undefined =>
   incident.clocked
-    ? eventsOf(review).find(
+    ? timelineEvents(review).find(
         (event) =>
           event.role === role && event.at >= incident.startsAt && nearest(review.incidents, event.at) === incident,
       )
@@ -88,7 +89,7 @@ export function timeToDetect(review: Review, incident: Incident): Ms | undefined
  * Returns the mark shown in brackets after a line, such as "start". A line that reads like the start or the end, but no
  * longer counts as such, gets a mark that says so.
  */
-export function markOf({ line, role }: TimelineEvent): string | undefined {
+export function roleMark({ line, role }: TimelineEvent): string | undefined {
   if (line && (role === 'start' || role === 'detected' || role === 'end')) return role
   return !role && (line?.role === 'start' || line?.role === 'end') ? `not the ${line.role} of the impact` : undefined
 }
@@ -96,10 +97,10 @@ export function markOf({ line, role }: TimelineEvent): string | undefined {
 /** Builds an event for each point within an incident where one phase ends or the next begins. */
 function phaseEvents(review: Review): TimelineEvent[] {
   return review.incidents.flatMap((incident) =>
-    phasesOf(incident).flatMap((phase, at, all) => {
+    splitIntoPhases(incident).flatMap((phase, at, all) => {
       const ended = all[at - 1]?.endsAt
       if (!ended) return []
-      const name = nameIn(review, incident)
+      const name = serviceName(review, incident)
       if (ended === phase.startsAt)
         return {
           at: ended,
@@ -120,7 +121,7 @@ function phaseEvents(review: Review): TimelineEvent[] {
  */
 export function timelineItems(
   review: Review,
-  told = eventsOf(review),
+  told = timelineEvents(review),
 ): readonly { readonly time: string; readonly event: TimelineEvent }[] {
   const { zone } = review.clock
   const untold = phaseEvents(review).filter((change) => !told.some(({ at }) => isSameMinute(at, change.at)))

@@ -16,7 +16,7 @@ import { POINTER, pointedReview, pointerTo } from '../record/find.ts'
 import { fieldsOfLine, type linesAnswer } from '../record/json.ts'
 import { timeBeside } from '../record/moments.ts'
 import { freeText } from '../record/options.ts'
-import { linesOf, nearest, type Snapshot } from '../record/review.ts'
+import { linesOfKind, nearest, type Snapshot } from '../record/review.ts'
 import { listed } from './summary.ts'
 import { zoneLabel } from './wording.ts'
 
@@ -65,7 +65,7 @@ function namesOfKind(kind: LineKind, lines: readonly ReviewLine[], before: Snaps
     return [`${length === 1 ? `a ${noun[0]}` : plural(length, ...noun)}${times}`]
   }
   // "The cause" would sound as if it had replaced the one before.
-  const name = linesOf(before, kind).length > 0 ? `more on ${KINDS[kind].said}` : KINDS[kind].said
+  const name = linesOfKind(before, kind).length > 0 ? `more on ${KINDS[kind].said}` : KINDS[kind].said
   return [length === 1 ? name : `${name} (${length} lines)`]
 }
 

@@ -24,23 +24,23 @@ import { CAUSES } from '../../../values/review/kinds.ts'
 import { localOf } from '../../../values/time.ts'
 import { extentText, failedEventsText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { lengthOf } from '../../slo/ledger.ts'
-import { allPhasesOf, phasesOf } from '../../slo/phases.ts'
+import { incidentLength } from '../../slo/ledger.ts'
+import { sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
 import type { Costs } from '../cost.ts'
-import { totalOf } from '../questions/budget.ts'
+import { totalDowntime } from '../questions/budget.ts'
 import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
 import { timeBeside } from '../record/moments.ts'
-import { byService, hasSeveralServices, linesOf, type Review, serviceOf } from '../record/review.ts'
-import { notesOf } from './summary.ts'
+import { affectedService, byService, hasSeveralServices, linesOfKind, type Review } from '../record/review.ts'
+import { incidentNotes } from './summary.ts'
 import {
   hasOwnImpact,
   isUndated,
   longDate,
   minutesText,
   numbersText,
+  reviewTitle,
   sinceStartText,
-  titleOf,
   zoneLabel,
 } from './wording.ts'
 
@@ -80,9 +80,9 @@ export const fileName = ({ incidents: [first], clock }: Review, kind: string): s
 
 /** The postmortem's title. By default it says what failed, for how long, and why if the cause is short. */
 export function headline(review: Review): string {
-  const cause = linesOf(review, ...CAUSES)[0]?.text ?? notesOf(review)
+  const cause = linesOfKind(review, ...CAUSES)[0]?.text ?? incidentNotes(review)
   const why = cause && cause.length <= 60 ? ` (${cause.replace(/\.$/, '')})` : ''
-  return `${titleOf(review)}${review.title ? '' : ` for ${minutesText(totalOf(review))}${why}`}`
+  return `${reviewTitle(review)}${review.title ? '' : ` for ${minutesText(totalDowntime(review))}${why}`}`
 }
 
 export function factsLine(review: Review): Block {
@@ -114,7 +114,7 @@ function phaseTable(review: Review): Block[] {
   const phases = byService(review).flatMap(({ name, incidents }) =>
     incidents
       .flatMap((incident) =>
-        phasesOf(incident).map((phase) => ({ ...phase, name, affected: affectedText(phase, incident) })),
+        splitIntoPhases(incident).map((phase) => ({ ...phase, name, affected: affectedText(phase, incident) })),
       )
       .sort((a, b) => a.startsAt - b.startsAt),
   )
@@ -127,7 +127,7 @@ function phaseTable(review: Review): Block[] {
       ...(isSeveral ? [phase.name] : []),
       phase.clocked ? time(phase.startsAt) : dateText(phase.startsAt, zone),
       phase.endsAt === null ? 'still running' : phase.clocked ? time(phase.endsAt) : '',
-      minutesText(lengthOf(phase, now.epochMilliseconds)),
+      minutesText(incidentLength(phase, now.epochMilliseconds)),
       phase.affected,
     ].map((cell) => spans(cell)),
   )
@@ -139,10 +139,10 @@ function phaseTable(review: Review): Block[] {
  * Builds the Impact section: the duration and extent, then the `more` items, then a table if there are several phases.
  */
 export function impactBlocks(review: Review, more: readonly (string | Text)[]): Block[] {
-  const phases = allPhasesOf(review.incidents)
+  const phases = sortedPhases(review.incidents)
   const [first] = phases as [Incident]
   const soFar = phases.some(({ endsAt }) => endsAt === null) ? ' so far' : ''
-  const duration = `Duration: ${minutesText(totalOf(review))}${soFar}`
+  const duration = `Duration: ${minutesText(totalDowntime(review))}${soFar}`
   // The team's own words may say that the service was only slow, so don't call it a full outage then.
   const extent = first.share === '1/1' ? !hasOwnImpact(review) && 'a full outage' : extentText(first)
   const parts = hasSeveralServices(review)
@@ -150,7 +150,7 @@ export function impactBlocks(review: Review, more: readonly (string | Text)[]): 
     : `in ${phases.length} phases`
   const told = phases.length > 1 ? [`${duration}, ${parts}.`] : [`${duration}.`, extent && `Extent: ${extent}.`]
   const counts = review.incidents.flatMap((incident) => {
-    const service = hasSeveralServices(review) ? ` on ${serviceOf(review, incident).name}` : ''
+    const service = hasSeveralServices(review) ? ` on ${affectedService(review, incident).name}` : ''
     return incident.failed ? `${countText(Number(incident.failed))}${service}` : []
   })
   const failed = counts.length > 0 && `Failed events: ${listText(counts)}.`
@@ -173,7 +173,7 @@ export function detectionItems(review: Review): readonly string[] {
 
 /** The table of actions. They're numbered from 1 without gaps, even if some were dropped. */
 export function actionTable(review: Review, wording: (action: ReviewLine) => Text): Block[] {
-  const actions = linesOf(review, 'action')
+  const actions = linesOfKind(review, 'action')
   const hasTickets = actions.some(({ ticket }) => ticket)
   const rows = actions.map((line, at) => [
     spans(String(at + 1)),

@@ -12,28 +12,28 @@ import { toNumber } from '../../../math/rational.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { detailsOf } from '../../../store/schema.ts'
 import { CAUSES, KINDS, LESSONS, type LineKind } from '../../../values/review/kinds.ts'
-import { slosOf } from '../../slo/command-context.ts'
+import { loadSlos } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
-import { fieldsOf, incidentFields, tookText } from '../../slo/incident.ts'
+import { incidentFields, incidentToJson, tookText } from '../../slo/incident.ts'
 import { costAnswers, costFields, costsOfReview, knownCosts } from '../cost.ts'
 import { draftButton, draftCall, POSTMORTEM } from '../drafts/calls.ts'
 import { asMeasured, firstPage } from '../questions/budget.ts'
-import { causeOf, findSimilar, similarText } from '../questions/similar.ts'
-import { findReview, noOutage, whichOf } from '../record/find.ts'
+import { findSimilar, joinedCauses, similarText } from '../questions/similar.ts'
+import { findReview, noOutage, optionsToFindReview } from '../record/find.ts'
 import { incidentAnswers, reviewedFields } from '../record/json.ts'
 import { timeBeside } from '../record/moments.ts'
 import {
+  affectedService,
   byService,
   hasSeveralServices,
   incidentKeys,
-  linesOf,
-  openGuessesOf,
+  linesOfKind,
+  openGuesses,
   type Review,
-  serviceOf,
 } from '../record/review.ts'
 import { threadOfFacts } from '../record/thread.ts'
 import { costItems, sharesText, termsText } from './cost-text.ts'
-import { eventsOf, markOf, timelineItems } from './events.ts'
+import { roleMark, timelineEvents, timelineItems } from './events.ts'
 import {
   actionTable,
   bullets,
@@ -54,10 +54,10 @@ import {
   causeText,
   detectionText,
   fillButton,
-  gapsOf,
+  findGaps,
   hiddenText,
-  notesOf,
-  openActionsOf,
+  incidentNotes,
+  openActions,
 } from './summary.ts'
 import { customerText, longDate, numbersText, storyText, withStop, zoneLabel } from './wording.ts'
 
@@ -79,7 +79,7 @@ export const postmortemAnswer = z.strictObject({
 
 const lineText = (line: Pick<ReviewLine, 'text' | 'link'>): Span[] => [...written(line.text), ...sourceLink(line)]
 
-const wordsOf = (said: string): string =>
+const normalizeWords = (said: string): string =>
   said
     .toLowerCase()
     .replace(/[^\p{L}\d]+/gu, ' ')
@@ -90,9 +90,9 @@ const wordsOf = (said: string): string =>
  */
 function withoutRepeats(review: Review): Review {
   // Drop a guess if a ruled-out line has the same words.
-  const ruledOut = new Set(linesOf(review, 'ruled-out').map((line) => wordsOf(line.text)))
+  const ruledOut = new Set(linesOfKind(review, 'ruled-out').map((line) => normalizeWords(line.text)))
   const all = review.lines
-    .filter((line) => line.kind !== 'guess' || !ruledOut.has(wordsOf(line.text)))
+    .filter((line) => line.kind !== 'guess' || !ruledOut.has(normalizeWords(line.text)))
     .map(
       (line): ReviewLine => (line.kind === 'note' && line.happenedAt !== null ? { ...line, kind: 'timeline' } : line),
     )
@@ -100,19 +100,22 @@ function withoutRepeats(review: Review): Review {
     kind === 'timeline' ? 'timeline' : 'others',
   )
   // These timeline lines carry a mark such as "start", "detected" or "end", so they never move to another section.
-  const marked = new Set(eventsOf(review, timeline).flatMap((event) => (markOf(event) ? event.line?.id : [])))
+  const marked = new Set(timelineEvents(review, timeline).flatMap((event) => (roleMark(event) ? event.line?.id : [])))
   // If exactly one timeline line has the same words as another line, such as the fix, the other line takes over its
   // time and the timeline line is dropped. Actions are exempt.
-  const twins = Map.groupBy(timeline, (line) => wordsOf(line.text))
+  const twins = Map.groupBy(timeline, (line) => normalizeWords(line.text))
   const moved = new Set<ReviewLine>()
   const timed = others.map((line) => {
-    const [twin, second] = line.kind === 'action' ? [] : (twins.get(wordsOf(line.text)) ?? [])
+    const [twin, second] = line.kind === 'action' ? [] : (twins.get(normalizeWords(line.text)) ?? [])
     if (!twin || second || marked.has(twin.id)) return line
     moved.add(twin)
     return { ...line, happenedAt: twin.happenedAt }
   })
   // Of timeline lines with the same words in the same minute, keep one, and prefer a marked one.
-  const events = Map.groupBy(timeline, (line) => `${Math.floor((line.happenedAt ?? 0) / 60_000)} ${wordsOf(line.text)}`)
+  const events = Map.groupBy(
+    timeline,
+    (line) => `${Math.floor((line.happenedAt ?? 0) / 60_000)} ${normalizeWords(line.text)}`,
+  )
   const once = [...events.values()].map((same) => same.find(({ id }) => marked.has(id)) ?? (same[0] as ReviewLine))
   return { ...review, lines: [...once.filter((line) => !moved.has(line)), ...timed] }
 }
@@ -124,8 +127,8 @@ function timedText(line: ReviewLine, { incidents: [first], clock }: Review): Spa
   return [...written(line.text), ...time, ...sourceLink(line)]
 }
 
-const itemsOf = (review: Review, kind: LineKind): Span[][] =>
-  linesOf(review, kind).map((line) => timedText(line, review))
+const listItems = (review: Review, kind: LineKind): Span[][] =>
+  linesOfKind(review, kind).map((line) => timedText(line, review))
 
 /** Renders a single line as a paragraph, and several lines as a list. */
 const linesBlock = (items: readonly Span[][]): Block[] =>
@@ -149,7 +152,7 @@ const timelineBlocks = (review: Review): Block[] =>
   bullets(
     timelineItems(review).map(({ time, event }) => {
       const { line } = event
-      const mark = markOf(event)
+      const mark = roleMark(event)
       return spans(
         `${time}: `,
         line?.author ? `${line.author}: ` : '',
@@ -160,21 +163,23 @@ const timelineBlocks = (review: Review): Block[] =>
   )
 
 function causeBlocks(review: Review): Block[] {
-  const paragraphs = linesOf(review, ...CAUSES).map((line) =>
+  const paragraphs = linesOfKind(review, ...CAUSES).map((line) =>
     text(bold(`${line.kind === 'cause' ? 'Root cause' : KINDS[line.kind].title}:`), ' ', ...timedText(line, review)),
   )
-  const isNoteNew = !review.lines.some((line) => wordsOf(line.text) === wordsOf(notesOf(review)))
+  const isNoteNew = !review.lines.some((line) => normalizeWords(line.text) === normalizeWords(incidentNotes(review)))
   return [
     ...paragraphs,
-    ...(notesOf(review) && isNoteNew ? [text(bold('Noted at the time:'), ' ', ...written(notesOf(review)))] : []),
+    ...(incidentNotes(review) && isNoteNew
+      ? [text(bold('Noted at the time:'), ' ', ...written(incidentNotes(review)))]
+      : []),
   ]
 }
 
 function summaryBlock({ review, costs }: Postmortem): Block {
   const [cost] = knownCosts(costs)
-  const [actions, open] = [linesOf(review, 'action').length, openActionsOf(review).length]
+  const [actions, open] = [linesOfKind(review, 'action').length, openActions(review).length]
   const firstOf = (kind: 'impact' | 'fix'): Span[] =>
-    linesOf(review, kind)
+    linesOfKind(review, kind)
       .slice(0, 1)
       .flatMap((line) => written(` ${KINDS[kind].title}: ${withStop(line.text)}`))
   return text(
@@ -193,11 +198,11 @@ function summaryBlock({ review, costs }: Postmortem): Block {
 export const waitingText = ({ waiting }: Review): string =>
   waiting.length > 0 ? `Left out, because nobody has confirmed it yet: ${listText(waiting)}.` : ''
 
-const missingIn = (review: Review): string[] => (hiddenText(review) ? [] : gapsOf(review)).map(({ what }) => what)
+const missingParts = (review: Review): string[] => (hiddenText(review) ? [] : findGaps(review)).map(({ what }) => what)
 
 /** Says what the postmortem still lacks or leaves out. Returns '' if it's complete. */
 export function gapsText(review: Review): string {
-  const missing = missingIn(review)
+  const missing = missingParts(review)
   const gaps = missing.length > 0 ? `Still missing: ${listText(missing)}.` : hiddenText(review)
   return [gaps, waitingText(review)].filter(Boolean).join(' ')
 }
@@ -208,22 +213,22 @@ function buildDocument(postmortem: Postmortem): string {
     heading(`Postmortem: ${headline(review)}`),
     factsLine(review),
     ...section('Summary', [summaryBlock(postmortem)]),
-    ...section('Impact', impactBlocks(review, [...itemsOf(review, 'impact'), ...budgetItems(postmortem)])),
+    ...section('Impact', impactBlocks(review, [...listItems(review, 'impact'), ...budgetItems(postmortem)])),
     ...section('Detection', bullets([...detectionItems(postmortem.review), ...pagingItems(postmortem)])),
     ...section('Causes', causeBlocks(review)),
-    ...section('Ruled out', bullets(itemsOf(review, 'ruled-out'))),
+    ...section('Ruled out', bullets(listItems(review, 'ruled-out'))),
     ...section(
       'Guesses that nobody has confirmed',
-      bullets(openGuessesOf(review).map((line) => timedText(line, review))),
+      bullets(openGuesses(review).map((line) => timedText(line, review))),
     ),
-    ...section('Fix', linesBlock(itemsOf(review, 'fix'))),
+    ...section('Fix', linesBlock(listItems(review, 'fix'))),
     ...section(`Timeline (${zoneLabel(review.clock.zone)})`, timelineBlocks(review)),
     ...[...LESSONS, 'note' as const].flatMap((kind) =>
-      section(KINDS[kind].title, bullets(linesOf(review, kind).map(lineText))),
+      section(KINDS[kind].title, bullets(linesOfKind(review, kind).map(lineText))),
     ),
     ...section('Actions', actionTable(review, lineText)),
     ...earlierSection(postmortem),
-    ...section('Not recorded yet', bullets([...missingIn(review).map(capitalized), waitingText(review)])),
+    ...section('Not recorded yet', bullets([...missingParts(review).map(capitalized), waitingText(review)])),
     ...section('For customers', [text(customerText(review))]),
   ])
 }
@@ -261,25 +266,25 @@ export async function loadPostmortem(
   if (!first) throw noOutage()
   const [costs, similar] = await Promise.all([
     costsOfReview(named, context),
-    findSimilar(causeOf(named), await slosOf(context), incidentKeys(named), context),
+    findSimilar(joinedCauses(named), await loadSlos(context), incidentKeys(named), context),
   ])
   const earlier = similar
     .filter((each) => (each.isClose || each.shared > 2) && each.incident.startsAt < first.startsAt)
     .map((each) => spans(similarText(each, clock, longDate(each.incident.startsAt, clock.zone))))
   const review = asMeasured(named, costs)
-  const name = hasSeveralServices(named) ? serviceOf(named, first).name : (slo?.name ?? '')
+  const name = hasSeveralServices(named) ? affectedService(named, first).name : (slo?.name ?? '')
   const cost = costs.findLast((each) => each.slo.name === name)
   const answer: z.infer<typeof postmortemAnswer> = {
     type: 'postmortem',
     name,
     incident: {
-      ...fieldsOf(first, name, clock.now.epochMilliseconds),
+      ...incidentToJson(first, name, clock.now.epochMilliseconds),
       ...(cost && 'spent' in cost && { budget: { before: toNumber(cost.start.left), after: toNumber(cost.end.left) } }),
       ...(cost && { pages: firstPage(review.incidents[0] ?? first, cost) !== undefined }),
     },
     incidents: incidentAnswers(named),
     costs: costAnswers(costs),
-    missing: missingIn(named),
+    missing: missingParts(named),
     markdown: buildDocument({ review, costs, earlier }),
   }
   return { review, costs, earlier, answer }
@@ -301,7 +306,7 @@ export const postmortem = form({
         text(bold(numbers ? `Postmortem for ${numbers}.` : "Here's the postmortem."), gaps && ` ${gaps}`),
         { kind: 'file', name: fileName(review, 'postmortem'), text: answer.markdown },
         ...buttons([
-          draftButton(POSTMORTEM, whichOf(review), context),
+          draftButton(POSTMORTEM, optionsToFindReview(review), context),
           answer.missing.length > 0 && fillButton(review, context),
           review.waiting.length > 0 && context.answerButton('Leave that out', sloCall('dismiss')),
         ]),

@@ -13,16 +13,16 @@ import { printPhases } from '../../../values/outage/phases.ts'
 import { printImpact } from '../../../values/outage/print.ts'
 import { CAUSES, KINDS, LESSONS, type LineKind, lineTitle, SUSPECTS } from '../../../values/review/kinds.ts'
 import { dateTimeText } from '../../../values/time.ts'
-import { clockText, outageOf, outagesOf } from '../../slo/incident-time.ts'
+import { clockText, incidentToOutage, incidentToOutages } from '../../slo/incident-time.ts'
 import { detectedAt } from '../record/detection.ts'
-import { ACTION_FIELDS, entriesOf, type FieldDeclaration, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
-import { POINTER, pointedReview, pointerTo, whichOf } from '../record/find.ts'
+import { ACTION_FIELDS, type FieldDeclaration, fieldEntries, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
+import { optionsToFindReview, POINTER, pointedReview, pointerTo } from '../record/find.ts'
 import { freeText } from '../record/options.ts'
 import type { ReviewedIncident } from '../record/review.ts'
-import { hasSeveralServices, linesOf, type Review, serviceOf } from '../record/review.ts'
+import { affectedService, hasSeveralServices, linesOfKind, type Review } from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
-import { gapsOf, openActionsOf } from './summary.ts'
-import { shortened, titleOf, zoneLabel } from './wording.ts'
+import { findGaps, openActions } from './summary.ts'
+import { reviewTitle, shortened, zoneLabel } from './wording.ts'
 
 /** Even the platform with the largest forms only takes 100 blocks in one. */
 const MOST_FIELDS = 90
@@ -43,7 +43,7 @@ const field = (name: string, label: string, value: string | null | undefined, mo
   ...more,
 })
 
-export const suffixOf = (nth: number): string => (nth === 0 ? '' : String(nth + 1))
+export const fieldSuffix = (nth: number): string => (nth === 0 ? '' : String(nth + 1))
 
 /**
  * Turns field declarations into form fields. `suffix` is appended to each name and `of` to each label, to tell one
@@ -55,7 +55,7 @@ const declaredFields = <Name extends string>(
   suffix = '',
   of = '',
 ): Field[] =>
-  entriesOf(fields).map(([name, { label, placeholder, picks }]) =>
+  fieldEntries(fields).map(([name, { label, placeholder, picks }]) =>
     field(name + suffix, label + of, values[name], drop({ placeholder, picks })),
   )
 
@@ -65,7 +65,7 @@ const declaredFields = <Name extends string>(
  */
 function outageName(review: Review, at: number): string {
   if (!hasSeveralServices(review)) return `outage ${at + 1}`
-  const { name } = serviceOf(review, review.incidents[at])
+  const { name } = affectedService(review, review.incidents[at])
   const isOnly = serviceNamed(name, review)?.incidents.length === 1
   return `${cut(name, 20)}${isOnly ? '' : ` (${at + 1})`}`
 }
@@ -76,7 +76,7 @@ function outageName(review: Review, at: number): string {
  */
 function incidentFormFields(incident: ReviewedIncident | undefined, at: number, review: Review): [Field[], Field[]] {
   const { clock } = review
-  const [suffix, of] = [suffixOf(at), review.incidents.length > 1 ? `, ${outageName(review, at)}` : '']
+  const [suffix, of] = [fieldSuffix(at), review.incidents.length > 1 ? `, ${outageName(review, at)}` : '']
   const day = dateTimeText(incident?.startsAt ?? clock.now.epochMilliseconds, clock.zone).slice(0, 10)
   const time = (name: string, label: string, own: Ms | null | undefined): Field =>
     field(name + suffix, label + of, incident?.clocked && own ? dateTimeText(own, clock.zone) : undefined, {
@@ -85,14 +85,14 @@ function incidentFormFields(incident: ReviewedIncident | undefined, at: number, 
   const detected = time('detected', 'Detected', incident && detectedAt(review, incident))
   const listed =
     incident?.phases &&
-    printPhases(outagesOf(incident, clock), clock.zone).replaceAll(` ${clock.zone}`, '').replaceAll('; ', '\n')
+    printPhases(incidentToOutages(incident, clock), clock.zone).replaceAll(` ${clock.zone}`, '').replaceAll('; ', '\n')
   const phases = field(`phases${suffix}`, `Phases${of}`, listed, {
     long: true,
     placeholder: 'One a line, if the share changed: 14:02-14:20 95%',
   })
   const isSeveral = hasSeveralServices(review)
   const { severity, lead, failed } = INCIDENT_FIELDS
-  const countsEvents = serviceOf(review, incident).slo?.traffic || incident?.failed
+  const countsEvents = affectedService(review, incident).slo?.traffic || incident?.failed
   // An outage of several services has one detection, one severity and one lead.
   const isFurther = at > 0 && isSeveral
   const details = [
@@ -101,7 +101,7 @@ function incidentFormFields(incident: ReviewedIncident | undefined, at: number, 
   ]
   const detection = isFurther ? [] : [{ ...detected, ...(isSeveral && { label: 'Detected' }) }]
   if (listed) return [[phases, ...detection], details]
-  const share = (incident && printImpact(outageOf(incident, clock))) ?? '100%'
+  const share = (incident && printImpact(incidentToOutage(incident, clock))) ?? '100%'
   return [
     [
       time('start', 'Started', incident?.startsAt),
@@ -141,7 +141,7 @@ export const NEW_LINES: readonly LineKind[] = ['cause', 'fix', 'lesson', 'action
  * smallest form, and the caller splits any that is still too large.
  */
 function fieldGroups(review: Review): readonly Group[] {
-  const gaps = gapsOf(review).map((gap) => gap.field)
+  const gaps = findGaps(review).map((gap) => gap.field)
   const [[times, details] = [[], []], ...others] = (review.incidents.length > 0 ? review.incidents : [undefined]).map(
     (each, at) => incidentFormFields(each, at, review),
   )
@@ -150,7 +150,10 @@ function fieldGroups(review: Review): readonly Group[] {
   return [
     {
       label: 'Title, times and share',
-      fields: [...declaredFields({ title: { ...title, placeholder: cut(titleOf(review), 100) } }, review), ...times],
+      fields: [
+        ...declaredFields({ title: { ...title, placeholder: cut(reviewTitle(review), 100) } }, review),
+        ...times,
+      ],
     },
     {
       label: capitalized(listText(details.map(({ label }) => label.toLowerCase().replace(/,.*/, '')))),
@@ -164,7 +167,7 @@ function fieldGroups(review: Review): readonly Group[] {
     {
       label: 'Note from the log',
       fields: review.incidents.flatMap(({ note }, at) =>
-        note ? field(`note${suffixOf(at)}`, 'Noted at the time', note) : [],
+        note ? field(`note${fieldSuffix(at)}`, 'Noted at the time', note) : [],
       ),
     },
     {
@@ -173,13 +176,13 @@ function fieldGroups(review: Review): readonly Group[] {
     },
     {
       label: 'Timeline',
-      fields: of(linesOf(review, 'timeline').toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))),
+      fields: of(linesOfKind(review, 'timeline').toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))),
     },
     {
       label: 'Causes, fix and lessons',
-      fields: of(linesOf(review, ...CAUSES, ...SUSPECTS, 'impact', 'fix', ...LESSONS, 'note')),
+      fields: of(linesOfKind(review, ...CAUSES, ...SUSPECTS, 'impact', 'fix', ...LESSONS, 'note')),
     },
-    ...linesOf(review, 'action').map((line) => ({ label: `Action ${line.number}`, fields: of([line]) })),
+    ...linesOfKind(review, 'action').map((line) => ({ label: `Action ${line.number}`, fields: of([line]) })),
     {
       label: "What's missing",
       fields: NEW_LINES.filter((kind) => gaps.includes(kind)).map((kind) =>
@@ -196,7 +199,7 @@ export const allFields = (review: Review): Field[] => fieldGroups(review).flatMa
 export const fieldsReplacedBy = (name: string): string[] =>
   name.startsWith('phases') ? ['start', 'end', 'share'].map((each) => name.replace('phases', each)) : []
 
-export const hashOf = (value = ''): string => crc32(clean(value).trim()).toString(36)
+export const hashFieldValue = (value = ''): string => crc32(clean(value).trim()).toString(36)
 
 export const recordForm = form({
   about: 'A form to edit a review',
@@ -215,8 +218,8 @@ export const recordForm = form({
     )
     const wanted =
       part === 'owners'
-        ? openActionsOf(review).flatMap(({ id, owner, due }) => (owner && due ? [] : [`owner-${id}`, `due-${id}`]))
-        : gapsOf(review).flatMap(({ field: name }) =>
+        ? openActions(review).flatMap(({ id, owner, due }) => (owner && due ? [] : [`owner-${id}`, `due-${id}`]))
+        : findGaps(review).flatMap(({ field: name }) =>
             name === 'start' ? [name, 'end'] : name === 'end' && review.incidents[0]?.phases ? 'phases' : name,
           )
     const fields =
@@ -234,7 +237,8 @@ export const recordForm = form({
           : []
       })
       const join =
-        review.incidents.length > 1 && context.answerButton('Join the outages', sloCall('join', { ...whichOf(review) }))
+        review.incidents.length > 1 &&
+        context.answerButton('Join the outages', sloCall('join', { ...optionsToFindReview(review) }))
       const menus = Array.from(
         { length: Math.min(4, Math.ceil(offered.length / MOST_IN_MENU)) },
         (_, nth): Block => ({
@@ -256,7 +260,7 @@ export const recordForm = form({
     // The call holds hashes and no text, because it's stored even if the form is cancelled.
     const submit = sloCall('recorded', {
       ...own,
-      shown: `${review.clock.zone} ${watched.map(({ name, value }) => `${name}:${hashOf(value)}`).join(' ')}`,
+      shown: `${review.clock.zone} ${watched.map(({ name, value }) => `${name}:${hashFieldValue(value)}`).join(' ')}`,
       ...Object.fromEntries(watched.map(({ name }) => [name, UNTOUCHED])),
     })
     return {

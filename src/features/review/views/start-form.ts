@@ -5,7 +5,7 @@ import { form } from '../../../declarations/form.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Field, present, type Reply } from '../../../declarations/reply.ts'
 import { isReview } from '../../../declarations/thread.ts'
-import { slosOf } from '../../slo/command-context.ts'
+import { loadSlos } from '../../slo/command-context.ts'
 
 export const startReview = form({
   about: 'A form to start an incident review',
@@ -18,7 +18,7 @@ export const startReview = form({
         "There's a review here already. Begin the next one in a new thread, or start over, which deletes what isn't logged.",
         '/slo review',
       ).offering([{ label: 'Start over', call: sloCall('start-over') }])
-    const [slos, zone] = await Promise.all([slosOf(context), context.zones.get()])
+    const [slos, zone] = await Promise.all([loadSlos(context), context.zones.get()])
     const [only] = slos.length === 1 ? slos : []
     const fields = present<Field>([
       { name: 'service', label: 'Service', placeholder: 'checkout', ...(only && { value: only.name }) },

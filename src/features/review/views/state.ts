@@ -10,14 +10,14 @@ import { outagesText, printOutages } from '../../../values/outage/print.ts'
 import { balanceText, outsideText } from '../../slo/edit.ts'
 import { budgetToday, costsOfReview } from '../cost.ts'
 import { carried } from '../record/find.ts'
-import { byService, hasSeveralServices, type Review, serviceOf, unloggedOf } from '../record/review.ts'
-import { threadOf } from '../record/thread.ts'
+import { affectedService, byService, hasSeveralServices, type Review, unloggedIncidents } from '../record/review.ts'
+import { threadAboutReview } from '../record/thread.ts'
 import { termsText, uncountedText } from './cost-text.ts'
 import { serviceCostText } from './services.ts'
-import { timesOf } from './times.ts'
+import { buildTimesAnswer } from './times.ts'
 
 /** Runs another call and returns its reply. Show the working then repeats that call, and not the one that led here. */
-export async function answerOf(call: Call, context: Context): Promise<Reply> {
+export async function delegateTo(call: Call, context: Context): Promise<Reply> {
   const form = findForm(context.commands, call) as Form
   const raw = await pinRaw(form.options, call.raw, context)
   return { again: { ...call, raw }, ...(await form.call(raw, context)) }
@@ -45,7 +45,7 @@ export interface Figures extends Pick<Receipt, 'balances'> {
 }
 
 const logButton = (review: Review, context: Context): Button | undefined =>
-  byService(review).some((service) => service.slo && unloggedOf(service)[0])
+  byService(review).some((service) => service.slo && unloggedIncidents(service)[0])
     ? context.answerButton('Log it', sloCall('log-review', carried(review)))
     : undefined
 
@@ -53,7 +53,7 @@ const logButton = (review: Review, context: Context): Button | undefined =>
  * Works out the buttons and the budget balances that follow a change to a review.
  * @param names the services whose balance is wanted, if the review has several. All of them by default.
  */
-export async function figuresOf(
+export async function balancesAndButtons(
   review: Review,
   undo: Call | undefined,
   context: Context,
@@ -63,8 +63,8 @@ export async function figuresOf(
   const reply = {
     public: true,
     blocks: buttons(row),
-    answer: timesOf(review),
-    thread: { ...threadOf(review), undo },
+    answer: buildTimesAnswer(review),
+    thread: { ...threadAboutReview(review), undo },
   } as const
   if (hasSeveralServices(review)) {
     const costs = await costsOfReview(review, context)
@@ -75,12 +75,12 @@ export async function figuresOf(
     }
   }
   const { subject, slo } = review
-  const { name } = serviceOf(review)
+  const { name } = affectedService(review)
   const call = budgetLeftCall(review, subject.told)
   const status = call && (await budgetToday(review, context))
   if (!call || !status) return { reply, balances: new Map([[name, []]]) }
-  const { answer } = await answerOf(call, { ...context, thread: { ...context.thread, subject } })
-  const unlogged = unloggedOf(review)
+  const { answer } = await delegateTo(call, { ...context, thread: { ...context.thread, subject } })
+  const unlogged = unloggedIncidents(review)
   const terms = slo || subject.window ? termsText(status) : `${status.target}%, assuming 30 days`
   const remarks = [...unlogged.slice(-1).map((each) => outsideText(each, status)), uncountedText(slo, unlogged)]
   return {

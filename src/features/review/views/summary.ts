@@ -26,24 +26,24 @@ import { DAY_MS } from '../../../values/time.ts'
 import { overAt } from '../../slo/cost.ts'
 import { WHICH } from '../../slo/edit.ts'
 import type { Standing } from '../../slo/ledger.ts'
-import { leftText, secondsAnswer, secondsOf } from '../../slo/status.ts'
+import { balanceInSeconds, leftText, secondsAnswer } from '../../slo/status.ts'
 import type { actionsAnswer } from '../actions/actions.ts'
 import { budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost.ts'
 import { CUSTOMERS, draftButton, draftCall } from '../drafts/calls.ts'
 import { asMeasured } from '../questions/budget.ts'
 import { entryFor } from '../questions/failures.ts'
 import { measureForm } from '../questions/measure.ts'
-import { causeOf } from '../questions/similar.ts'
+import { joinedCauses } from '../questions/similar.ts'
 import { detectedAt } from '../record/detection.ts'
-import { findReview, pointerTo, type Which, whichOf } from '../record/find.ts'
+import { findReview, optionsToFindReview, pointerTo, type Which } from '../record/find.ts'
 import { fieldsOfLine, incidentAnswers, lineFields, reviewedFields } from '../record/json.ts'
 import { oneOf } from '../record/options.ts'
-import { hasOutage, hasSeveralServices, linesOf, loggedOf, type Review } from '../record/review.ts'
-import { threadAfter, threadOf, threadOfFacts } from '../record/thread.ts'
+import { hasOutage, hasSeveralServices, linesOfKind, loggedIncidents, type Review } from '../record/review.ts'
+import { threadAboutReview, threadAfter, threadOfFacts } from '../record/thread.ts'
 import { namedTerms } from './cost-text.ts'
 import { timelineItems, timeToDetect } from './events.ts'
-import { answerOf } from './state.ts'
-import { customerText, minutesText, nameOf, shortened, storyText, withStop, zoneLabel } from './wording.ts'
+import { delegateTo } from './state.ts'
+import { customerText, minutesText, serviceNamesText, shortened, storyText, withStop, zoneLabel } from './wording.ts'
 
 const PARTS = [
   'summary',
@@ -74,18 +74,18 @@ export const reviewAnswer = z.strictObject({
   draft: z.string().optional(),
 })
 
-export const openActionsOf = (review: Review): readonly ReviewLine[] =>
-  linesOf(review, 'action').filter(({ done }) => !done)
+export const openActions = (review: Review): readonly ReviewLine[] =>
+  linesOfKind(review, 'action').filter(({ done }) => !done)
 
-export const notesOf = ({ incidents }: Review): string =>
+export const incidentNotes = ({ incidents }: Review): string =>
   [...new Set(incidents.map(({ note }) => note))].filter(Boolean).join('; ')
 
 /** Lists what the review still lacks. Each gap has its form field and an example of a message that would fill it. */
-export function gapsOf(
+export function findGaps(
   review: Review,
 ): readonly { readonly what: string; readonly field: string; readonly say: string }[] {
   const { incidents } = review
-  const lacks = (...kinds: readonly LineKind[]): boolean => linesOf(review, ...kinds).length === 0
+  const lacks = (...kinds: readonly LineKind[]): boolean => linesOfKind(review, ...kinds).length === 0
   const gaps = [
     [
       incidents.length === 0 || incidents.some(({ clocked }) => !clocked),
@@ -114,7 +114,7 @@ export const hiddenText = ({ slo, key, lines, subject }: Review): string =>
 
 /** Builds the button that opens one form for everything that's missing. Returns undefined if nothing is. */
 export const fillButton = (review: Review, context: Context): Button | undefined =>
-  gapsOf(review).length > 0
+  findGaps(review).length > 0
     ? context.button("Fill in what's missing", sloCall('record', { ...pointerTo(review), part: 'missing' }))
     : undefined
 
@@ -134,24 +134,24 @@ const joinedText = (lines: readonly ReviewLine[], most: number): string =>
  * is recorded. Returns '' if the cause may be hidden in another channel.
  */
 export function causeText(review: Review, most: number): string {
-  const kind = CAUSES.find((each) => linesOf(review, each).length > 0)
-  const said = kind && joinedText(linesOf(review, kind).slice(0, 4), most)
+  const kind = CAUSES.find((each) => linesOfKind(review, each).length > 0)
+  const said = kind && joinedText(linesOfKind(review, kind).slice(0, 4), most)
   // A line such as "The reason was that …" already says what it is, so it needs no label.
   if (said)
     return said.split(' ', 3).some((word) => kindOfLabel(word) === kind)
       ? capitalized(said)
       : `${KINDS[kind].title}: ${said}`
-  return notesOf(review)
-    ? `Noted at the time: ${withStop(notesOf(review))}`
+  return incidentNotes(review)
+    ? `Noted at the time: ${withStop(incidentNotes(review))}`
     : hiddenText(review)
       ? ''
       : "The cause isn't recorded yet."
 }
 
 function actionsText(review: Review): string {
-  const open = openActionsOf(review)
+  const open = openActions(review)
   if (open.length === 0)
-    return linesOf(review, 'action').length > 0
+    return linesOfKind(review, 'action').length > 0
       ? 'All actions are done.'
       : hiddenText(review) || 'There are no actions yet.'
   return `${plural(open.length, 'action is', 'actions are')} open${open.length > 3 ? ', such as' : ':'} ${joinedText(
@@ -169,7 +169,7 @@ export const listed = (name: string, items: readonly string[]): Block =>
     : list(items.map((item) => spans(item)))
 
 function keptLines(review: Review, kinds: readonly LineKind[], none: string): Block[] {
-  const lines = linesOf(review, ...kinds).map((line) => `${lineTitle(line.kind)}: ${line.text}`)
+  const lines = linesOfKind(review, ...kinds).map((line) => `${lineTitle(line.kind)}: ${line.text}`)
   return [lines.length > 1 ? listed('review', lines) : text(withStop(lines[0] ?? (hiddenText(review) || none)))]
 }
 
@@ -199,8 +199,10 @@ type Writer = (review: Review, balances: readonly Standing[], context: Context) 
 const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer>> = {
   start: (review) => [
     text(
-      bold(`Reviewing ${listText(loggedOf(review).map(({ number }) => `#${number}`))} on ${nameOf(review)}.`),
-      ` ${storyText(review)}${causeOf(review) && ` ${causeText(review, 200)}`}\n`,
+      bold(
+        `Reviewing ${listText(loggedIncidents(review).map(({ number }) => `#${number}`))} on ${serviceNamesText(review)}.`,
+      ),
+      ` ${storyText(review)}${joinedCauses(review) && ` ${causeText(review, 200)}`}\n`,
       review.lines.length > 0
         ? actionsText(review)
         : 'Paste its timeline, or tell me lines like “cause: …” and “action: …”.',
@@ -227,15 +229,15 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
     keptLines(
       review,
       CAUSES,
-      notesOf(review)
+      incidentNotes(review)
         ? causeText(review, 0)
         : "Nobody has told me the cause, and I can't work it out. Say “cause: …” and I'll keep it.",
     ),
   lessons: (review) => keptLines(review, LESSONS, 'There are no lessons yet. Say “lesson: …” or “went well: …”.'),
   notes: (review) => keptLines(review, ['impact', 'fix', 'note'], 'There are no notes yet. Say “note: …”.'),
   actions(review) {
-    const open = openActionsOf(review)
-    const done = linesOf(review, 'action').length - open.length
+    const open = openActions(review)
+    const done = linesOfKind(review, 'action').length - open.length
     if (open.length === 0) return [text(actionsText(review))]
     return [
       text(
@@ -250,8 +252,8 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
   },
   missing(review, _, context) {
     if (hiddenText(review)) return [text(hiddenText(review))]
-    const gaps = gapsOf(review)
-    const entry = causeOf(review) ? entryFor(causeOf(review), context) : undefined
+    const gaps = findGaps(review)
+    const entry = joinedCauses(review) ? entryFor(joinedCauses(review), context) : undefined
     const checks = entry?.check.slice(0, 2).flatMap((step) => [' ', ...step]) ?? []
     return [
       text(
@@ -271,7 +273,7 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
 
 /** Says which incident the bot assumed, if neither the thread nor the asker named one. */
 export function assumedText(review: Review, { incident }: Which, { thread: { subject }, asker }: Context): Block[] {
-  const [taken] = loggedOf(review)
+  const [taken] = loggedIncidents(review)
   return taken && asker.conversation && incident === undefined && !hasOutage(subject)
     ? [text(`I only see messages that mention me, so this is about the latest logged incident, #${taken.number}.`)]
     : []
@@ -279,13 +281,13 @@ export function assumedText(review: Review, { incident }: Which, { thread: { sub
 
 /** Lists the open actions of all incidents, which is the default outside a review. */
 async function allActions(name: string | undefined, context: Context): Promise<Reply> {
-  const { blocks, answer } = await answerOf(sloCall('actions', { incident: 'all', name }), context)
+  const { blocks, answer } = await delegateTo(sloCall('actions', { incident: 'all', name }), context)
   const { actions: lines } = answer as z.infer<typeof actionsAnswer>
   const all: z.infer<typeof reviewAnswer> = { type: 'review', part: 'actions', incidents: [], lines, missing: [] }
   return { blocks, answer: all }
 }
 
-export const reviewAnswerOf = (
+export const buildReviewAnswer = (
   part: Part | 'start',
   review: Review,
   costs: Costs,
@@ -297,8 +299,8 @@ export const reviewAnswerOf = (
   zone: review.clock.zone,
   incidents: incidentAnswers(review),
   lines: review.lines.map(fieldsOfLine),
-  missing: gapsOf(review).map(({ what }) => what),
-  ...(budget && { budget: secondsOf(budget) }),
+  missing: findGaps(review).map(({ what }) => what),
+  ...(budget && { budget: balanceInSeconds(budget) }),
   ...(costs.length > 0 && { costs: costAnswers(costs) }),
 })
 
@@ -316,27 +318,27 @@ export const reviewForm = form({
     if (asked === 'times') return measureForm.call(sloCall('measure', { ...which, what: 'metrics' }).raw, context)
     const review = await findReview(which, context, sloCall('review', raw))
     if (asked === 'card')
-      return answerOf(sloCall('card', { ...pointerTo(review), again: 'yes' }), {
+      return delegateTo(sloCall('card', { ...pointerTo(review), again: 'yes' }), {
         ...context,
         thread: { ...context.thread, ...threadAfter(review, context) },
       })
-    const part = asked ?? (context.asker.conversation && loggedOf(review).length > 0 ? 'start' : 'summary')
+    const part = asked ?? (context.asker.conversation && loggedIncidents(review).length > 0 ? 'start' : 'summary')
     const hasBudget = ['summary', 'customers', 'start'].includes(part)
     const costs = hasBudget ? await costsOfReview(review, context) : []
     const balances = hasBudget ? await loadBalances(review, costs, context) : []
-    const answer = reviewAnswerOf(part, review, costs, balances.at(-1))
+    const answer = buildReviewAnswer(part, review, costs, balances.at(-1))
     const show = (label: string, other: Part) =>
-      context.button(label, sloCall('review', { ...whichOf(review), part: other }))
+      context.button(label, sloCall('review', { ...optionsToFindReview(review), part: other }))
     const next =
       part === 'summary'
         ? [
-            context.button('Postmortem', sloCall('postmortem', { ...whichOf(review) })),
+            context.button('Postmortem', sloCall('postmortem', { ...optionsToFindReview(review) })),
             show('For customers', 'customers'),
             show("What's missing?", 'missing'),
           ]
         : [
             part === 'missing' && fillButton(review, context),
-            part === CUSTOMERS && draftButton(CUSTOMERS, whichOf(review), context),
+            part === CUSTOMERS && draftButton(CUSTOMERS, optionsToFindReview(review), context),
           ]
     return {
       blocks: [
@@ -345,7 +347,10 @@ export const reviewForm = form({
         ...buttons(next),
       ],
       answer,
-      thread: part === 'start' ? threadOf(review) : (part === 'summary' ? threadOfFacts : threadAfter)(review, context),
+      thread:
+        part === 'start'
+          ? threadAboutReview(review)
+          : (part === 'summary' ? threadOfFacts : threadAfter)(review, context),
     }
   },
 })

@@ -11,16 +11,16 @@ import { dateText } from '../../../values/day.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { lineLabel } from '../../../values/timeline/timeline.ts'
 import { clockText, dayText } from '../../slo/incident-time.ts'
-import { lengthOf } from '../../slo/ledger.ts'
+import { incidentLength } from '../../slo/ledger.ts'
 import { EDGES, rankedAs } from '../imports/edge-lines.ts'
-import { totalOf } from '../questions/budget.ts'
+import { totalDowntime } from '../questions/budget.ts'
 import { detectedAt } from '../record/detection.ts'
 import { carried } from '../record/find.ts'
 import { fieldsOfLine, incidentAnswers, lineFields, reviewedFields } from '../record/json.ts'
-import { hasSeveralServices, linesOf, type Review, serviceOf, unloggedOf } from '../record/review.ts'
-import { threadOf } from '../record/thread.ts'
+import { affectedService, hasSeveralServices, linesOfKind, type Review, unloggedIncidents } from '../record/review.ts'
+import { threadAboutReview } from '../record/thread.ts'
 import { fromToText, minutesText, shortened, zoneLabel } from '../views/wording.ts'
-import { eventsOf, lineAt, type TimelineEvent, timeToDetect } from './events.ts'
+import { lineAt, type TimelineEvent, timelineEvents, timeToDetect } from './events.ts'
 import { numbersText } from './wording.ts'
 
 export const timesAnswer = z.strictObject({
@@ -52,15 +52,15 @@ export const timesCall = (review: Review, { start, detected, end, request, ended
     severity,
   })
 
-export const timesOf = (review: Review): z.infer<typeof timesAnswer> => ({
+export const buildTimesAnswer = (review: Review): z.infer<typeof timesAnswer> => ({
   type: 'timeline',
   incidents: incidentAnswers(review),
-  lines: linesOf(review, 'timeline').map(fieldsOfLine),
+  lines: linesOfKind(review, 'timeline').map(fieldsOfLine),
 })
 
 /** Names the lines that the first outage starts and ends at. */
 function takenText(review: Review, { startsAt, endsAt }: Incident): string {
-  const events = eventsOf(review)
+  const events = timelineEvents(review)
   const [from, to] = [lineAt(events, startsAt, 'start'), lineAt(events, endsAt, 'end')]
   const said = ({ text: line }: TimelineEvent): string => `“${shortened(line.replace(/\.$/, ''), LONGEST_QUOTE)}”`
   if (from && to) return `I counted from ${said(from)} to ${said(to)}.`
@@ -77,7 +77,7 @@ function runnersUp(review: Review, context: Context): Block[] {
   // The menu is only offered for a single incident that has times of day and has ended.
   if (!incident?.clocked || !incident.endsAt || other) return []
   const taken = { start: incident.startsAt, detected: detectedAt(review, incident), end: incident.endsAt }
-  const events = eventsOf(review)
+  const events = timelineEvents(review)
   const others = EDGES.flatMap((edge) =>
     rankedAs(edge, events)
       .filter(({ line: { at } }) => at !== taken[edge] && (edge === 'end' ? at > taken.start : at < taken.end))
@@ -120,11 +120,13 @@ export function timesReply(
     return isOvernight(incident) ? `${dateText(startsAt, zone)} ${range}` : `${range}${isOneDay ? '' : ` ${days[nth]}`}`
   })
   const isSeveral = hasSeveralServices(review)
-  const ranges = incidents.map((each, nth) => `${times[nth]}${isSeveral ? ` for ${serviceOf(review, each).name}` : ''}`)
+  const ranges = incidents.map(
+    (each, nth) => `${times[nth]}${isSeveral ? ` for ${affectedService(review, each).name}` : ''}`,
+  )
   const below = [incidents.length === 1 && takenText(review, first), remarks].filter(Boolean).join(' ')
   const total = isSeveral
-    ? totalOf(review)
-    : incidents.reduce((sum, incident) => sum + lengthOf(incident, clock.now.epochMilliseconds), 0)
+    ? totalDowntime(review)
+    : incidents.reduce((sum, incident) => sum + incidentLength(incident, clock.now.epochMilliseconds), 0)
   const detection = timeToDetect(review, first)
   const logged = numbersText(review) && ` That's ${numbersText(review)}.`
   return {
@@ -138,7 +140,7 @@ export function timesReply(
         below && `${request ? ' ' : '\n'}${below}`,
       ),
       ...buttons([
-        unloggedOf(review).length > 0
+        unloggedIncidents(review).length > 0
           ? context.answerButton('Log it', sloCall('log-review', carried(review)))
           : undefined,
         context.button('Change times', timesCall(review)),
@@ -146,8 +148,8 @@ export function timesReply(
       ]),
       ...runnersUp(review, context),
     ],
-    answer: timesOf(review),
-    thread: threadOf(review),
+    answer: buildTimesAnswer(review),
+    thread: threadAboutReview(review),
     ...(request && { rest: request }),
   }
 }

@@ -8,19 +8,26 @@ import { dateText } from '../../../values/day.ts'
 import { localOf } from '../../../values/time.ts'
 import { tookText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { lengthOf } from '../../slo/ledger.ts'
-import { allPhasesOf, shareOf } from '../../slo/phases.ts'
-import { byService, hasSeveralServices, linesOf, loggedOf, type Review, serviceOf } from '../record/review.ts'
+import { incidentLength } from '../../slo/ledger.ts'
+import { shareAsRatio, sortedPhases } from '../../slo/phases.ts'
+import {
+  affectedService,
+  byService,
+  hasSeveralServices,
+  linesOfKind,
+  loggedIncidents,
+  type Review,
+} from '../record/review.ts'
 import { onlyService } from '../record/services.ts'
 
 /** Names the review's services, such as "api" or "api and web". */
-export const nameOf = (review: Review): string =>
-  listText(byService(review).map(({ name }) => name)) || serviceOf(review).name || 'the service'
+export const serviceNamesText = (review: Review): string =>
+  listText(byService(review).map(({ name }) => name)) || affectedService(review).name || 'the service'
 
 /** Lists the logged incidents, such as "#3 and #4 on api". Returns '' if nothing is logged. */
 export function numbersText(review: Review): string {
   const parts = byService(review).flatMap((service) => {
-    const numbers = listText(loggedOf(service).map(({ number }) => `#${number}`))
+    const numbers = listText(loggedIncidents(service).map(({ number }) => `#${number}`))
     return numbers ? `${numbers} on ${service.name}` : []
   })
   return listText(parts)
@@ -61,7 +68,7 @@ const VERBS = {
  */
 export function effectText(incident: Incident, name: string, tense: keyof typeof VERBS, down = 'down'): string {
   const verbs = VERBS[tense]
-  const share = shareText(shareOf(incident))
+  const share = shareText(shareAsRatio(incident))
   if (incident.failed && incident.share === '1/1' && tense === 'began') return `events of ${name} ${verbs.failed}`
   if (incident.share === '1/1') return `${name} ${verbs.down} ${down}`
   if (incident.shareOf === 'requests') return `${share} of requests to ${name} ${verbs.failed}`
@@ -88,7 +95,7 @@ export const isUndated = ({ subject }: Review): boolean =>
  * all, but slow or read-only.
  */
 export const hasOwnImpact = (review: Review): boolean =>
-  linesOf(review, 'impact').length > 0 || review.incidents.some(({ failed }) => failed)
+  linesOfKind(review, 'impact').length > 0 || review.incidents.some(({ failed }) => failed)
 
 /**
  * Tells what happened to each service, such as "On 10 July 2026, api was down from 16:35 to 17:02 UTC (27 minutes) and
@@ -113,9 +120,9 @@ export function storyText(review: Review, usual = 'down'): string {
 function serviceStory(review: Review, usual: string, knownDay?: string): string {
   const down = hasOwnImpact(review) ? 'disrupted' : usual
   const { zone, now } = review.clock
-  const phases = allPhasesOf(review.incidents)
+  const phases = sortedPhases(review.incidents)
   const describeEffect = (incident: Incident): string =>
-    effectText(incident, nameOf(review), incident.endsAt === null ? 'running' : 'over', down)
+    effectText(incident, serviceNamesText(review), incident.endsAt === null ? 'running' : 'over', down)
   const opening = (incident: Incident): string => {
     const effect = describeEffect(incident)
     const hasDay = incident.endsAt !== null && (incident.number > 0 || incident.clocked || !isUndated(review))
@@ -124,7 +131,7 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
   }
   const time = (incident: Incident, label: string): string => {
     const { startsAt, endsAt, clocked, planned } = incident
-    const took = `${minutesText(lengthOf(incident, now.epochMilliseconds))}${planned ? ', as planned' : ''}`
+    const took = `${minutesText(incidentLength(incident, now.epochMilliseconds))}${planned ? ', as planned' : ''}`
     if (endsAt === null)
       return `since ${clockText(startsAt, zone)}${label} on ${longDate(startsAt, zone)} (${took} so far)`
     return clocked ? `from ${fromToText(startsAt, endsAt, zone)}${label} (${took})` : `for ${took}`
@@ -155,19 +162,21 @@ export function customerText(review: Review): string {
 }
 
 /** The review's own title, or else what failed. */
-export function titleOf(review: Review): string {
+export function reviewTitle(review: Review): string {
   const [first] = review.incidents
   const tense = first?.endsAt === null ? 'running' : 'over'
-  const shares = new Set(allPhasesOf(review.incidents).map(({ share }) => share))
+  const shares = new Set(sortedPhases(review.incidents).map(({ share }) => share))
   const down = hasOwnImpact(review) ? 'disrupted' : 'down'
   if (hasSeveralServices(review)) {
     const isMixed = [...shares].some((share) => share !== '1/1')
     return (
-      review.title ?? `${nameOf(review)} ${tense === 'over' ? 'were' : 'have been'} ${isMixed ? 'disrupted' : down}`
+      review.title ??
+      `${serviceNamesText(review)} ${tense === 'over' ? 'were' : 'have been'} ${isMixed ? 'disrupted' : down}`
     )
   }
   // No share holds for all phases, so the title names none.
-  const mixed = `${nameOf(review)} ${VERBS[tense].down} ${shares.has('1/1') ? 'fully or ' : ''}partly ${down}`
-  const effect = shares.size > 1 ? mixed : first ? effectText(first, nameOf(review), tense, down) : 'Incident review'
+  const mixed = `${serviceNamesText(review)} ${VERBS[tense].down} ${shares.has('1/1') ? 'fully or ' : ''}partly ${down}`
+  const effect =
+    shares.size > 1 ? mixed : first ? effectText(first, serviceNamesText(review), tense, down) : 'Incident review'
   return review.title ?? asOpening(effect)
 }

@@ -104,7 +104,7 @@ export function readMoment(cell: string, dayFirst: boolean): Moment {
 }
 
 /** The time zone that a column's name or a title gives, as it's written: "Start (UTC)", "Start (Berlin)", "All times CET". */
-export const zoneNameIn = (text: string): string | undefined =>
+export const findZoneName = (text: string): string | undefined =>
   zoneNamesIn(text.replace(/_(?=utc)|(?<=[a-z])(?=U[Tt])/g, ' '))[0] ??
   leadingPlace(` ${/\(([\p{L} ]+)\)$/u.exec(text)?.[1] ?? ''}`)?.name
 
@@ -112,7 +112,7 @@ export const zoneNameIn = (text: string): string | undefined =>
  * Parses a number in either notation, so "12,5" is 12.5, and "1,234.5" and "1 234,5" are 1234.5. Returns NaN if the
  * cell isn't a number.
  */
-export const numberOf = (cell: string): number =>
+export const parseNumber = (cell: string): number =>
   /^[\d.,][\d.,' ]*(?:e[+-]?\d+)?$/i.test(cell)
     ? Number(cell.replace(/[' ](?=\d{3})|[.,](?=\d{3}[.,])/g, '').replace(',', '.'))
     : Number.NaN
@@ -137,7 +137,7 @@ export function readLengths(
       ? { hours: count * 60 + Number(third ?? 0) }
       : { hours: count * 60, minutes: count }
   }
-  const number = numberOf(cell)
+  const number = parseNumber(cell)
   if (number === 0) return { none: 0 }
   if (number > 0) {
     const mayBeThousands = /^[1-9]\d{0,2}[.,]\d{3}$/.test(cell) && !(hasDecimalPoints && cell.includes('.'))
@@ -165,7 +165,7 @@ export function readLengths(
  */
 export function readShare(cell: string): number | undefined {
   if (/^(?:all(?: \w+)?|everyone|everybody|full|total)$/i.test(cell)) return 1
-  const percent = numberOf(cell.replace(/ ?%$/, ''))
+  const percent = parseNumber(cell.replace(/ ?%$/, ''))
   if (!Number.isNaN(percent)) return cell.endsWith('%') ? percent / 100 : undefined
   if (cell.length > 100 || /^[-−]/.test(cell)) return undefined
   const [value, other] = valuesIn(/\d| of /.test(cell) ? cell : `${cell} of users`)

@@ -87,7 +87,7 @@ const normalizedName = (name: string): string =>
 const LONGEST_NAME = 80
 const LAST_RANK = 999
 
-export function columnOf(name: string, index: number): Column {
+export function recogniseColumn(name: string, index: number): Column {
   if (name.length > LONGEST_NAME) return { name, index, role: undefined, rank: 0, unit: undefined }
   const unit = UNIT.exec(normalizedName(name))?.[1]
   // Jira exports a team's own fields as "Custom field (Incident start)".

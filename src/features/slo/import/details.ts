@@ -8,7 +8,7 @@ import { readSeverity } from '../../../values/review/severity.ts'
 import { unguarded } from '../csv.ts'
 import { type Column, withRole } from './columns.ts'
 import { badFile } from './problems.ts'
-import { type Sheet, textIn } from './sheet.ts'
+import { cellText, type Sheet } from './sheet.ts'
 import { filledCells } from './states.ts'
 import type { Row, Table } from './table.ts'
 import { PLANNED } from './unnamed.ts'
@@ -58,7 +58,7 @@ export function createDetailReader(sheet: Sheet): (row: Row) => Findings & Detai
   const partOf = columns.find(({ name }) => name === 'part_of')
 
   function read(row: Row, column: Column | undefined): string {
-    const text = column ? unguarded(textIn(row, column)).replace(/\s+/g, ' ') : ''
+    const text = column ? unguarded(cellText(row, column)).replace(/\s+/g, ' ') : ''
     if (column && text) sheet.used.add(column)
     return NOTHING.test(text) || UNKNOWN.includes(text.toLowerCase()) ? '' : text
   }

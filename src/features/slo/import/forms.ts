@@ -16,7 +16,7 @@ import { note } from '../options.ts'
 import { planIncidents } from './incident-import.ts'
 import { type Plan, SHOWN } from './plan.ts'
 import { type Answers, badFile, DOUBTS, Doubt, FORMATS, UnknownLayout } from './problems.ts'
-import { otherFormatOf, tableOf } from './recognise.ts'
+import { parseTable, unsupportedFormat } from './recognise.ts'
 import { isSloFile } from './slo-files.ts'
 import { planSlos } from './slo-import.ts'
 import { guessColumns, pickColumns, pickedTexts, withPickedColumns } from './unknown-layout.ts'
@@ -84,7 +84,7 @@ export const readingTable = form({
   async run({ file: id }, context): Promise<ImportReply> {
     if (!context.model) throw badFile('I have no language model here any more.')
     const file = fileText(await loadWaitingFile(id, context), context) ?? ''
-    const columns = await pickColumns(tableOf(file, true), context.model)
+    const columns = await pickColumns(parseTable(file, true), context.model)
     if (columns === undefined) throw badFile("I couldn't get an answer from the language model. Try again later.")
     if (columns === '')
       throw badFile(
@@ -106,7 +106,7 @@ async function loadWaitingFile(id: string, context: Context): Promise<string> {
 
 /** Asks which columns to use, with a guess if the table's cells allow one. Undefined if there's nothing to offer. */
 function askForColumns({ message }: UnknownLayout, file: string, { model }: Context): Doubt | undefined {
-  const table = unlessRefused(() => tableOf(file, true))
+  const table = unlessRefused(() => parseTable(file, true))
   if (!table?.rows[0]) return undefined
   const guess = guessColumns(table)
   const choices = guess ? { [guess]: `Take ${listText(pickedTexts(withPickedColumns(table, guess), guess))}` } : {}
@@ -137,7 +137,7 @@ async function importFile(
   when: 'now' | 'if-certain' | 'later',
   context: Context,
 ): Promise<ImportReply> {
-  const other = otherFormatOf(file)
+  const other = unsupportedFormat(file)
   if (other) throw badFile(`That's ${other}. ${FORMATS}`)
   const plan = await planImport(file, answers, context)
   const key = waitingFileKey(hash('sha256', file, 'base64url').slice(0, 16), context)

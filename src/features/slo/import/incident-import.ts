@@ -13,16 +13,16 @@ import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { otherReaders } from '../../../values/slo-names.ts'
 import { localOf } from '../../../values/time.ts'
-import { ownSlo, placeKey, SET_EXAMPLE, slosMeant, slosOf } from '../command-context.ts'
+import { loadSlos, placeKey, requireChannelSlo, SET_EXAMPLE, slosMeant } from '../command-context.ts'
 import { changedBy, FIRST_REVISION, untilWritten } from '../history.ts'
 import { incidentText, tookText } from '../incident.ts'
-import { lengthOf } from '../ledger.ts'
+import { incidentLength } from '../ledger.ts'
 import type { Column } from './columns.ts'
 import { type Reading, readIncidents } from './incidents.ts'
 import type { NewIncident } from './join.ts'
 import { firstFew, type Plan, SHOWN } from './plan.ts'
 import type { Answers } from './problems.ts'
-import { tableOf } from './recognise.ts'
+import { parseTable } from './recognise.ts'
 import { pickedTexts, withPickedColumns } from './unknown-layout.ts'
 
 /**
@@ -35,11 +35,11 @@ const duplicateKey = ({ slo, startsAt, clocked }: NewIncident, zone: string): st
 
 /** Reads a file of incidents into a plan with a preview, without storing anything yet. Throws a Doubt or a Refusal. */
 export async function planIncidents(file: string, answers: Answers, context: Context): Promise<Plan> {
-  const table = withPickedColumns(tableOf(file, answers.columns !== undefined), answers.columns)
+  const table = withPickedColumns(parseTable(file, answers.columns !== undefined), answers.columns)
   const { asker } = context
-  if ((await slosOf(context)).length === 0)
+  if ((await loadSlos(context)).length === 0)
     throw new Refusal('no-slo', 'Save the SLOs of these incidents first, and then send me the file again.', SET_EXAMPLE)
-  const slos = (await slosMeant(undefined, context)).map((slo) => ownSlo(slo, asker))
+  const slos = (await slosMeant(undefined, context)).map((slo) => requireChannelSlo(slo, asker))
   const clock = await clockOf({ ...context, thread: {} })
   const read = await readIncidents(table, slos, clock, answers)
   const picked = answers.columns ? [`I read ${listText(pickedTexts(table, answers.columns))}.`] : []
@@ -121,7 +121,7 @@ function reviewLines(
 /** Sums up the incidents, as in "1 hour 17 minutes in all, 1 planned, 1 still running". */
 function totalText(incidents: readonly NewIncident[]): string {
   const length = incidents.reduce(
-    (sum, each) => sum + (each.endsAt === null ? 0 : lengthOf({ ...each, number: 0 }, 0)),
+    (sum, each) => sum + (each.endsAt === null ? 0 : incidentLength({ ...each, number: 0 }, 0)),
     0,
   )
   const planned = incidents.filter((each) => each.planned).length

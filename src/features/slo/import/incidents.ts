@@ -14,7 +14,7 @@ import { type Answers, badFile, FORMATS, mapRows, UnknownLayout } from './proble
 import { createRowReader, type LeaveOut } from './rows.ts'
 import { openSheet, type Sheet } from './sheet.ts'
 import { isLog, mostlyHas, withStatusSettled } from './states.ts'
-import { cellOf, type Row, type Table } from './table.ts'
+import { type Row, type Table, trimCell } from './table.ts'
 import { withUnnamed } from './unnamed.ts'
 
 export interface Reading {
@@ -58,7 +58,7 @@ export async function readIncidents(
   const onZones = [...leftOut.values()]
     .flat()
     .flatMap(({ cells }) => cells.filter((cell) => /\btimes\b|time ?zone/i.test(cell)))
-  const sheet = { ...whole, rows, title: cellOf([...onZones, table.title].join('\n')) }
+  const sheet = { ...whole, rows, title: trimCell([...onZones, table.title].join('\n')) }
   const isNinesCsv = hasNinesFormat(sheet)
   refuseListOfSlos(sheet)
   if (!isLog(sheet)) checkColumns(sheet, isNinesCsv)

@@ -1,8 +1,8 @@
 // Turns a JSON list of incidents into a table, so that its keys are read like the columns of a CSV file.
 
-import { columnOf, hasTimes } from './columns.ts'
+import { hasTimes, recogniseColumn } from './columns.ts'
 import { badFile, MOST_ROWS, tooManyRows } from './problems.ts'
-import { cellOf, type Table } from './table.ts'
+import { type Table, trimCell } from './table.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 type Cell = readonly [column: string, text: string]
@@ -43,7 +43,7 @@ function displayText(value: unknown): string {
 
 /** Whether a nested object holds a start and an end, as in `"impact": {"start": ..., "end": ...}`. */
 const hasStartAndEnd = (value: Fields): boolean =>
-  ['start', 'end'].every((role) => Object.keys(value).some((key) => columnOf(key, 0).role === role)) &&
+  ['start', 'end'].every((role) => Object.keys(value).some((key) => recogniseColumn(key, 0).role === role)) &&
   !displayText(value)
 
 /** Flattens an item into cells. A nested object becomes its name, and each named value in a list, such as "Impact started", a column. */
@@ -55,7 +55,7 @@ function flatten(item: Fields, depth = DEPTH): Cell[] {
     if (!Array.isArray(value)) return [[key, displayText(value)]]
     const named = value.flatMap((each): Cell[] => {
       const text = textUnder(each, ['value', 'occurred_at'])
-      return text !== undefined && columnOf(displayText(each), 0).role ? [[displayText(each), text]] : []
+      return text !== undefined && recogniseColumn(displayText(each), 0).role ? [[displayText(each), text]] : []
     })
     return named.length > 0 ? named : [[key, value.map(displayText).join(', ')]]
   })
@@ -64,7 +64,7 @@ function flatten(item: Fields, depth = DEPTH): Cell[] {
 const hasEnd = (item: Fields): boolean =>
   hasTimes(
     flatten(item)
-      .map(([name], at) => columnOf(name, at))
+      .map(([name], at) => recogniseColumn(name, at))
       .filter(({ role }) => role !== 'updated'),
   )
 
@@ -128,10 +128,10 @@ export function readJson(text: string): Table {
   const names = [...new Set(records.flatMap((record) => [...record.keys()]))]
   if (names.length > MOST_COLUMNS) throw tooManyKeys()
   return {
-    columns: names.map(columnOf),
+    columns: names.map(recogniseColumn),
     rows: records.map((record, at) => ({
       where: `Item ${at + 1}`,
-      cells: names.map((name) => cellOf(record.get(name) ?? '')),
+      cells: names.map((name) => trimCell(record.get(name) ?? '')),
       heading: items[at]?.key,
     })),
     title: '',

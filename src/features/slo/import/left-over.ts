@@ -6,12 +6,12 @@ import type { Clock } from '../../../declarations/values.ts'
 import type { IncidentRow, SloRow } from '../../../store/schema.ts'
 import { findMentions, isOfTrouble, isStatedShare, type Mention, percentHit } from '../../../values/mentions.ts'
 import { fractionOf } from '../../../values/outage/share.ts'
-import { keyOf } from '../../../values/slo-names.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 import { placeInTime } from '../../../values/timeline/instants.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import type { Column } from './columns.ts'
 import { Doubt } from './problems.ts'
-import { type Sheet, textIn } from './sheet.ts'
+import { cellText, type Sheet } from './sheet.ts'
 import { filledCells, OVER, UP } from './states.ts'
 import type { Row } from './table.ts'
 
@@ -30,7 +30,7 @@ export function createOtherSloFinder(
   function listedSlos(cell: string): SloRow[] {
     const lower = cell.length > LONGEST_LIST ? '' : cell.toLowerCase()
     if (!slos.some(({ name }) => lower.includes(name.toLowerCase()))) return []
-    return cell.split(/[,;|]/).flatMap((name) => byKey.get(keyOf(name)) ?? [])
+    return cell.split(/[,;|]/).flatMap((name) => byKey.get(nameKey(name)) ?? [])
   }
   const columns = sheet.columns.filter(
     (column) =>
@@ -38,7 +38,7 @@ export function createOtherSloFinder(
   )
   return (row, counted) =>
     columns.flatMap((column) => {
-      const others = listedSlos(textIn(row, column)).filter((slo) => !counted.includes(slo))
+      const others = listedSlos(cellText(row, column)).filter((slo) => !counted.includes(slo))
       if (!others[0] || sheet.answers.also === 'no') return []
       // Don't ask if the row has no SLO yet and this column is a known service column.
       if (!sheet.answers.also && !(column.role && counted.length === 0))

@@ -8,9 +8,9 @@ import type { Ms } from '../../../store/schema.ts'
 import { readPhases } from '../../../values/outage/phases.ts'
 import { dateTimeText } from '../../../values/time.ts'
 import { tookText } from '../incident.ts'
-import { incidentOf } from '../incident-time.ts'
-import { lengthOf, meanShareOf } from '../ledger.ts'
-import { shareOf, withPhases } from '../phases.ts'
+import { outageToIncident } from '../incident-time.ts'
+import { incidentLength, meanShare } from '../ledger.ts'
+import { shareAsRatio, withPhases } from '../phases.ts'
 import { readLengths } from './cells.ts'
 import type { Role } from './columns.ts'
 import type { NewIncident } from './join.ts'
@@ -29,14 +29,14 @@ function disagreement(plain: NewIncident, phased: NewIncident, row: Row, sheet: 
   const timeText = (at: Ms | null): string => (at === null ? 'no end' : `${dateTimeText(at, 'UTC')} UTC`)
   const [length] = sheet.cells(row, 'length')
   const lengths = length && Object.values(readLengths(length.text, length.column.unit, sheet.hasDecimalPoints))
-  const [total, share] = [lengthOf(whole, now), meanShareOf(whole, now)]
+  const [total, share] = [incidentLength(whole, now), meanShare(whole, now)]
   // The length and the mean share of a running incident change by the minute.
   const isOver = phased.endsAt !== null
   const checks: readonly (readonly [Role, isWrong: boolean | undefined, ofPhases: string])[] = [
     ['start', differ(plain.startsAt, phased.startsAt), timeText(phased.startsAt)],
     ['end', differ(plain.endsAt, phased.endsAt), timeText(phased.endsAt)],
     ['length', isOver && lengths?.every((seconds) => differ(seconds * 1000, total)), tookText(total)],
-    ['share', isOver && Math.abs(toNumber(shareOf(plain)) - toNumber(share)) > LEEWAY_OF_SHARE, shareText(share)],
+    ['share', isOver && Math.abs(toNumber(shareAsRatio(plain)) - toNumber(share)) > LEEWAY_OF_SHARE, shareText(share)],
   ]
   for (const [role, isWrong, ofPhases] of checks) {
     const column = sheet.columns.find((each) => each.role === role)
@@ -52,7 +52,7 @@ export function withRowPhases(plain: NewIncident, row: Row, sheet: Sheet, clock:
   // Another tool's "phases" may hold words such as "triage".
   if (!cell || !/\d:\d\d/.test(cell.text)) return plain
   sheet.used.add(cell.column)
-  const parts = readPhases(cell.text, clock, plain.startsAt).map((outage) => incidentOf(outage, clock))
+  const parts = readPhases(cell.text, clock, plain.startsAt).map((outage) => outageToIncident(outage, clock))
   const { number: _, ...phased } = withPhases({ ...plain, number: 0 }, parts)
   const differs = disagreement(plain, phased, row, sheet, clock.now.epochMilliseconds)
   for (const { column } of sheet.cells(row, 'length')) sheet.used.add(column)

@@ -16,12 +16,12 @@ export const isLogFile = (text: string): boolean =>
   unlessRefused(() => isLog(withUnnamed(readTable(text), []))) === true
 
 /** Reads JSON or CSV as a table, or throws a Refusal. With `takesAny`, its columns need no known names. */
-export const tableOf = (text: string, takesAny: boolean): Table =>
+export const parseTable = (text: string, takesAny: boolean): Table =>
   isJson(text) ? readJson(text) : readTable(text, takesAny)
 
 /** Whether the text is a table whose column names don't say when an incident started and ended. */
 export function isUnknownTable(text: string): boolean {
-  const table = isSloFile(text) || otherFormatOf(text) ? undefined : unlessRefused(() => tableOf(text, true))
+  const table = isSloFile(text) || unsupportedFormat(text) ? undefined : unlessRefused(() => parseTable(text, true))
   return table !== undefined && table.rows.length > 0 && !hasTimes(table.columns) && !isLog(withUnnamed(table, []))
 }
 
@@ -32,5 +32,5 @@ const OTHER_FORMATS: readonly (readonly [mark: RegExp, name: string])[] = [
 ]
 
 /** Names a known format that can't be imported, in words that follow "That's". Undefined for any other text. */
-export const otherFormatOf = (text: string): string | undefined =>
+export const unsupportedFormat = (text: string): string | undefined =>
   isSloFile(text) ? undefined : OTHER_FORMATS.find(([mark]) => mark.test(text))?.[1]

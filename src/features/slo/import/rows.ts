@@ -15,7 +15,7 @@ import { badFile, Doubt } from './problems.ts'
 import { createSloFinder } from './services.ts'
 import { createShareReader } from './shares.ts'
 import type { Cell, Sheet } from './sheet.ts'
-import { DOWN, isLog, NO, OVER, outagesOf, UP, YES } from './states.ts'
+import { DOWN, findOutageEnds, isLog, NO, OVER, UP, YES } from './states.ts'
 import type { Row, Table } from './table.ts'
 import { createTimeReader, type Times } from './times.ts'
 import { PLANNED, PRODUCTION } from './unnamed.ts'
@@ -111,7 +111,7 @@ export async function createRowReader(
   const isRunning = createRunningCheck(sheet)
   const checkNotes = createNoteCheck(sheet, clock)
   const readDetails = createDetailReader(sheet)
-  const endsInLog = isLog(sheet) ? await outagesOf(sheet, (row) => readTimes(row).startsAt, leave) : undefined
+  const endsInLog = isLog(sheet) ? await findOutageEnds(sheet, (row) => readTimes(row).startsAt, leave) : undefined
   const whyNoOutage = createMarkCheck(sheet, whole)
   const now = clock.now.epochMilliseconds
   const seen = new Set<string>()

@@ -3,7 +3,7 @@
 import { quoted } from '../../../declarations/refusal.ts'
 import { listText } from '../../../format/text.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import { findName, keyOf, mentionsIn } from '../../../values/slo-names.ts'
+import { findName, mentionsIn, nameKey } from '../../../values/slo-names.ts'
 import { cuesOf, START } from '../../../values/timeline/cues.ts'
 import { unguarded } from '../csv.ts'
 import { withRole } from './columns.ts'
@@ -42,7 +42,7 @@ export function createSloFinder(
   const services = new Map([...names].map((name) => [name, named(name)]))
   const isAnyKnown = [...services.values()].some((found) => found.length > 0)
   // If the table also has "Checkout" itself, then "Checkout staging" is another service.
-  const exact = new Set([...names].map(keyOf))
+  const exact = new Set([...names].map(nameKey))
   const chosen = slos.filter(({ key }) => key === sheet.answers.name)
   const ask = (why: string, more = {}): Doubt =>
     new Doubt('name', `${why} Which SLO should such rows count against?`, {
@@ -76,7 +76,7 @@ export function createSloFinder(
 
   function matchSlos({ column, text }: Cell): readonly SloRow[] {
     sheet.used.add(column)
-    const listed = [unguarded(text), ...text.split(/[,;&+]| and |\.$/)].map(keyOf)
+    const listed = [unguarded(text), ...text.split(/[,;&+]| and |\.$/)].map(nameKey)
     const found = isAnyKnown
       ? (services.get(text) ?? []).filter(({ key }) => listed.includes(key) || !exact.has(key))
       : chosen

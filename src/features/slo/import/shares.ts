@@ -3,10 +3,10 @@
 import { quoted } from '../../../declarations/refusal.ts'
 import type { IncidentRow } from '../../../store/schema.ts'
 import { fractionOf } from '../../../values/outage/share.ts'
-import { numberOf, readShare } from './cells.ts'
+import { parseNumber, readShare } from './cells.ts'
 import { type Column, withRole } from './columns.ts'
 import { badFile, Doubt } from './problems.ts'
-import { type Sheet, textIn } from './sheet.ts'
+import { cellText, type Sheet } from './sheet.ts'
 import type { Row } from './table.ts'
 import { BY_CELLS } from './unnamed.ts'
 
@@ -18,7 +18,7 @@ function findScale({ name, rank }: Column, cells: readonly string[], answer: str
       none: 'Count all users instead',
     })
   if (rank === BY_CELLS) return Number(answer) || undefined
-  const numbers = cells.map(numberOf).filter((each) => !Number.isNaN(each))
+  const numbers = cells.map(parseNumber).filter((each) => !Number.isNaN(each))
   const most = numbers.reduce((a, b) => Math.max(a, b), 0)
   const isNamedShare = /share|anteil/i.test(name)
   const isPercent = /%|percent|pct/i.test(name) || cells.some((cell) => cell.includes('%'))
@@ -59,7 +59,7 @@ function countsAll(row: Row, { name, index }: Column, { answers, assumptions }: 
  */
 export function createShareReader(sheet: Sheet): (row: Row) => Pick<IncidentRow, 'share' | 'shareOf'> | string {
   for (const column of withRole(sheet.columns, 'share')) {
-    const shareCell = (row: Row) => textIn(row, column) || undefined
+    const shareCell = (row: Row) => cellText(row, column) || undefined
     const scale = findScale(
       column,
       [...new Set(sheet.rows.map(shareCell))].filter((text) => text !== undefined),
@@ -70,7 +70,7 @@ export function createShareReader(sheet: Sheet): (row: Row) => Pick<IncidentRow,
     return (row) => {
       const text = shareCell(row)
       if (text === undefined && !countsAll(row, column, sheet)) return 'no share'
-      const share = text === undefined ? 1 : (readShare(text) ?? numberOf(text) / scale)
+      const share = text === undefined ? 1 : (readShare(text) ?? parseNumber(text) / scale)
       if (!(share >= 0 && share <= 1)) throw badFile(`${quoted(text ?? '')} isn't a share between 0% and 100%.`)
       const [of] = sheet.cells(row, 'shareOf')
       if (of) sheet.used.add(of.column)

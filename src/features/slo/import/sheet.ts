@@ -26,7 +26,7 @@ export interface Sheet extends Table {
 export const NO_VALUE = /^(?:|[-–—?]|n\/?a|null|none|nan|tbd|ongoing|open|0001-01-01T.*)$/i
 
 /** The text of a cell. Empty if it only has a placeholder such as "n/a", except in a note or a name. */
-export function textIn({ cells }: Row, { index, role }: Column): string {
+export function cellText({ cells }: Row, { index, role }: Column): string {
   const text = clean(cells[index] ?? '').trim()
   return role !== 'note' && role !== 'slo' && NO_VALUE.test(text) ? '' : text
 }
@@ -40,6 +40,6 @@ export function openSheet(table: Table, answers: Answers): Sheet {
     assumptions: new Set(),
     remarks: new Set(),
     cells: (row, role) =>
-      (byRole.get(role) ?? []).map((column) => ({ column, text: textIn(row, column) })).filter(({ text }) => text),
+      (byRole.get(role) ?? []).map((column) => ({ column, text: cellText(row, column) })).filter(({ text }) => text),
   }
 }

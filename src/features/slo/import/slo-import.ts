@@ -7,9 +7,9 @@ import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
-import { keyOf } from '../../../values/slo-names.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 import { trafficText, usualTraffic } from '../../../values/traffic.ts'
-import { ownSlos } from '../command-context.ts'
+import { loadChannelSlos } from '../command-context.ts'
 import { untilWritten } from '../history.ts'
 import { nextRevision, promiseText } from '../set.ts'
 import { firstFew, type Plan } from './plan.ts'
@@ -23,16 +23,16 @@ const termsText = (slo: SloRow): string => `${promiseText(slo)}${slo.traffic ? `
  */
 export async function planSlos(file: string, context: Context): Promise<Plan> {
   const defined = await readSloFile(file)
-  const twice = defined.find(({ name }, at) => defined.findIndex((other) => keyOf(other.name) === keyOf(name)) < at)
+  const twice = defined.find(({ name }, at) => defined.findIndex((other) => nameKey(other.name) === nameKey(name)) < at)
   if (twice) throw badFile(`Two SLOs are called ${quoted(twice.name)}. Rename one of them.`)
   const { asker } = context
   const clock = await clockOf({ ...context, thread: {} })
   const store = await context.store()
 
   async function changes() {
-    const saved = await ownSlos(store, asker)
+    const saved = await loadChannelSlos(store, asker)
     return defined.flatMap(({ name, target, window, traffic, zone = clock.zone }) => {
-      const stored = saved.find((slo) => slo.key === keyOf(name))
+      const stored = saved.find((slo) => slo.key === nameKey(name))
       const row = nextRevision(
         stored,
         name,

@@ -3,7 +3,7 @@
 import { quoted } from '../../../declarations/refusal.ts'
 import { listText } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { keyOf } from '../../../values/slo-names.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 import { type Column, hasTimes } from './columns.ts'
 import { Doubt, mapRows } from './problems.ts'
 import type { Sheet } from './sheet.ts'
@@ -78,7 +78,7 @@ const WATCHED =
  * The end of each outage in a log, by the row that begins it, or null if it has none. Rows that say neither up nor down are
  * passed to `leave`.
  */
-export async function outagesOf(
+export async function findOutageEnds(
   sheet: Sheet,
   timeOf: (row: Row) => Ms,
   leave: (row: Row, why: string) => [],
@@ -105,7 +105,7 @@ export async function outagesOf(
   const ends = new Map<Row, Ms | null>()
   const latest = new Map<string, (typeof events)[number]>()
   for (const event of events) {
-    const key = watched.map(({ index }) => keyOf(event.row.cells[index] ?? '')).join('\t')
+    const key = watched.map(({ index }) => nameKey(event.row.cells[index] ?? '')).join('\t')
     const before = latest.get(key)
     if (before?.state === event.state) continue
     if (before && ends.has(before.row)) ends.set(before.row, event.at)

@@ -2,7 +2,7 @@
 
 import { CsvError, parse } from 'csv-parse/sync'
 import { quoted } from '../../../declarations/refusal.ts'
-import { type Column, columnOf, hasTimes } from './columns.ts'
+import { type Column, hasTimes, recogniseColumn } from './columns.ts'
 import { badFile, FORMATS, MOST_ROWS, tooManyRows, UnknownLayout } from './problems.ts'
 
 export interface Row {
@@ -29,7 +29,7 @@ export interface Table {
  * Trims and shortens a cell, to limit the time spent reading it. Only a note can be this long, and even less of a note
  * is stored.
  */
-export const cellOf = (text: string): string => text.trim().slice(0, 2000)
+export const trimCell = (text: string): string => text.trim().slice(0, 2000)
 
 /** Chat turns the tabs of copied cells into spaces. */
 const SPACES = / {2,}/g
@@ -52,7 +52,11 @@ export function findHeader(text: string): Header | undefined {
   const headers = text
     .split(/\r\n?|\n/, TITLE_LINES)
     .flatMap((names, line) =>
-      SEPARATORS.map((separator) => ({ line, separator, columns: names.split(separator, MOST_COLUMNS).map(columnOf) })),
+      SEPARATORS.map((separator) => ({
+        line,
+        separator,
+        columns: names.split(separator, MOST_COLUMNS).map(recogniseColumn),
+      })),
     )
   return headers
     .filter((header) => header.columns.some(({ role }) => role === 'start') && headerScore(header) > 1)
@@ -65,7 +69,7 @@ function anyHeader(text: string): Header | undefined {
   const headers = lines.slice(0, -1).flatMap((names, line) =>
     SEPARATORS.flatMap((separator) => {
       const [own = [], below = []] = [names, lines[line + 1] ?? ''].map((each) => each.split(separator, MOST_COLUMNS))
-      return own.length > 1 && below.length >= own.length ? { line, separator, columns: own.map(columnOf) } : []
+      return own.length > 1 && below.length >= own.length ? { line, separator, columns: own.map(recogniseColumn) } : []
     }),
   )
   return headers.sort((a, b) => a.line - b.line || b.columns.length - a.columns.length)[0]
@@ -98,7 +102,7 @@ export function readTable(text: string, takesAny = false): Table {
   if (narrow) throw badFile(`${narrow.where} has an empty cell, and I can't tell which. Send me the table as a file.`)
   let heading: string | undefined
   return {
-    columns: names.map(columnOf),
+    columns: names.map(recogniseColumn),
     rows: rows.map((row) => {
       const [only, other] = row.cells.filter(Boolean)
       if (other === undefined) heading = only
@@ -126,7 +130,8 @@ function parseRows(body: string, delimiter: string, linesBefore: number): readon
       skip_empty_lines: true,
       on_record(cells: string[], { lines }) {
         lastLine = linesBefore + lines
-        if (cells.some((cell) => cell.trim() !== '')) rows.push({ where: `Line ${lastLine}`, cells: cells.map(cellOf) })
+        if (cells.some((cell) => cell.trim() !== ''))
+          rows.push({ where: `Line ${lastLine}`, cells: cells.map(trimCell) })
         if (rows.length > MOST_ROWS + SPARE_ROWS || lines > 10 * MOST_ROWS) throw tooManyRows()
         return null
       },

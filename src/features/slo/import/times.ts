@@ -8,11 +8,11 @@ import { DAY_MS, rangeBetween, readRange, readTime } from '../../../values/time.
 import { zoneFor, zonesMeant } from '../../../values/time-zones.ts'
 import { tookText } from '../incident.ts'
 import { onDay } from '../incident-time.ts'
-import { isDayFirst, type Moment, readLengths, readMoment, zoneNameIn } from './cells.ts'
+import { findZoneName, isDayFirst, type Moment, readLengths, readMoment } from './cells.ts'
 import { type Role, withRole } from './columns.ts'
 import type { Findings } from './details.ts'
 import { badFile, Doubt } from './problems.ts'
-import { type Sheet, textIn } from './sheet.ts'
+import { cellText, type Sheet } from './sheet.ts'
 import type { Row } from './table.ts'
 
 export type Times = Pick<IncidentRow, 'startsAt' | 'endsAt' | 'clocked'> & Pick<Findings, 'detectedAt'>
@@ -47,7 +47,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
         rows.flatMap((row) => [...sheet.cells(row, 'start'), ...sheet.cells(row, endRole)].map(({ text }) => text)),
       )
   const findClearZone = (text: string): string | undefined =>
-    [zoneNameIn(text)].find((name) => name && zonesMeant(name, clock.zone).length === 1)
+    [findZoneName(text)].find((name) => name && zonesMeant(name, clock.zone).length === 1)
   const zones = new Map(
     columns
       .filter(({ role }) => role === 'start' || role === endRole)
@@ -56,8 +56,8 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   const tableZone = [...zones.values()].find(Boolean) ?? findClearZone(sheet.title) ?? answers.zone
   const unclearZone =
     [...zones.keys()]
-      .map(({ name }) => zoneNameIn(name) ?? /\b[A-Z]{2,3}T\b(?=\W*$)(?<!^\w+)/.exec(name)?.[0])
-      .find(Boolean) ?? zoneNameIn(sheet.title)
+      .map(({ name }) => findZoneName(name) ?? /\b[A-Z]{2,3}T\b(?=\W*$)(?<!^\w+)/.exec(name)?.[0])
+      .find(Boolean) ?? findZoneName(sheet.title)
   const [tableYear, otherYear] = new Set(sheet.title.match(/(?<![\w./-])20\d\d(?![\w/-]|\.\d)/g))
 
   /**
@@ -186,7 +186,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
       : undefined
   }
 
-  const bestFilled = (role: Role) => withRole(columns, role).find((column) => rows.some((row) => textIn(row, column)))
+  const bestFilled = (role: Role) => withRole(columns, role).find((column) => rows.some((row) => cellText(row, column)))
   const usual = { start: bestFilled('start'), end: bestFilled('end') }
 
   /**

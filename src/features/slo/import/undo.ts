@@ -7,7 +7,7 @@ import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Reply, text } from '../../../declarations/reply.ts'
 import { plural } from '../../../format/numbers.ts'
-import { ownSlos, placeKey, withStore } from '../command-context.ts'
+import { loadChannelSlos, placeKey, withStore } from '../command-context.ts'
 import { changedBy, earlier } from '../history.ts'
 import { confirmUndo, lateText, SURE } from '../late-undo.ts'
 import { note } from '../options.ts'
@@ -54,7 +54,7 @@ async function doubtAboutIncidents(range: string, context: Context): Promise<str
 }
 
 async function doubtAboutSlos(lines: readonly string[], context: Context): Promise<string | undefined> {
-  const rows = await withStore(context, (store) => ownSlos(store, context.asker))
+  const rows = await withStore(context, (store) => loadChannelSlos(store, context.asker))
   for (const row of rows.filter(({ revision, key }) => lines.includes(`${revision} ${key}`))) {
     const doubt = await doubtAboutSlo(row, context)
     if (doubt) return doubt
@@ -74,7 +74,7 @@ async function removeIncidents(range: string, context: Context): Promise<Counts>
 const restoreSlos = (lines: readonly string[], context: Context): Promise<Counts> =>
   withStore(context, async (store) => {
     const { asker } = context
-    const rows = (await ownSlos(store, asker))
+    const rows = (await loadChannelSlos(store, asker))
       .filter(({ revision, key }) => lines.includes(`${revision} ${key}`))
       .map((row) => ({ ...earlier(row), setBy: asker.person }))
     return [(await store.imports.putSlos(rows)) ? rows.length : 0, lines.length]

@@ -2,7 +2,7 @@
 
 import type { SloRow } from '../../../store/schema.ts'
 import { findMentions } from '../../../values/mentions.ts'
-import { keyOf } from '../../../values/slo-names.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 import { readShare } from './cells.ts'
 import type { Column, Role } from './columns.ts'
 import { NO_VALUE } from './sheet.ts'
@@ -41,7 +41,7 @@ export const serviceName = ({ name }: Column): string => name.replace(/[ _](?:af
 
 export function withUnnamed(given: Table, slos: readonly SloRow[]): Table {
   const keys = new Set(slos.map(({ key }) => key))
-  const isSlo = (cell = ''): boolean => cell !== '' && cell.length < 100 && keys.has(keyOf(cell))
+  const isSlo = (cell = ''): boolean => cell !== '' && cell.length < 100 && keys.has(nameKey(cell))
   const isNamed = given.columns.some(({ role }) => role === 'slo')
   const headed = !isNamed && given.rows.some(({ heading }) => isSlo(heading)) ? withHeadings(given) : given
   const distinctCells = (column: Column): string[] => [...new Set(filledCells(headed, column))]
