@@ -71,7 +71,7 @@ export function errorRatioQuery({ kind, selector, total }: Indicator, range: str
 }
 
 /** The share of the budget that Sloth or Pyrra says is spent. */
-export function ownFigureQuery({ tool, name }: Origin): string {
+export function recordedFigureQuery({ tool, name }: Origin): string {
   const id = JSON.stringify(name)
   return tool === 'Sloth'
     ? `1 - min(slo:period_error_budget_remaining:ratio{sloth_id=${id}})`

@@ -10,7 +10,7 @@ import { createChunks, FRESH_MS, floorTo, type Span } from './chunks.ts'
 import { createClient, LIMITS, type Limits, NoData } from './client.ts'
 import type { PrometheusConfig } from './config.ts'
 import { type Discovered, discover } from './discover.ts'
-import { type Indicator, type Origin, ownFigureQuery } from './indicator.ts'
+import { type Indicator, type Origin, recordedFigureQuery } from './indicator.ts'
 import { badSelector } from './promql.ts'
 import { readSteps, type Step, sumOf } from './steps.ts'
 
@@ -29,7 +29,7 @@ export interface Prometheus {
   check(indicator: Indicator, window: Span): Promise<boolean>
   discover(now: Ms): Promise<Discovered>
   /** The share of the budget that Sloth or Pyrra says is spent, if it records that and the server answers soon. Never rejects. */
-  ownFigure(origin: Origin, now: Ms): Promise<number | undefined>
+  recordedFigure(origin: Origin, now: Ms): Promise<number | undefined>
 }
 
 export interface Connection {
@@ -75,8 +75,8 @@ export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS
     steps: (indicator, span, now, waitMs) => inTime(readSteps(chunks, indicator, span, now), waitMs),
     check: (indicator, window) => inTime(check(indicator, window)),
     discover: (now) => inTime(discovered.forceFetch(floorTo(now, FRESH_MS))),
-    async ownFigure(origin, now) {
-      const context: [string, Ms] = [ownFigureQuery(origin), floorTo(now, FRESH_MS)]
+    async recordedFigure(origin, now) {
+      const context: [string, Ms] = [recordedFigureQuery(origin), floorTo(now, FRESH_MS)]
       return (await inTime(figures.forceFetch(context.join(), { context }), FIGURE_MS).catch(() => []))[0]?.value
     },
   }

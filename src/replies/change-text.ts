@@ -21,7 +21,7 @@ export const outline = ({ form, raw }: Call): CallOutline => drop({ form, kind: 
 export function changeText({ form, kind, options }: CallOutline): string {
   const line = LINE_KINDS.find((each) => each === kind)
   const field = options.find((option) => !['incident', 'name', 'nth'].includes(option))
-  if (form === 'note') return line ? KINDS[line].said : 'a line'
+  if (form === 'note') return line ? KINDS[line].phrase : 'a line'
   if (form === 'edit' && field) return `a new ${{ when: 'time', detected: 'detection' }[field] ?? field}`
   return CHANGES[form] ?? 'a change'
 }

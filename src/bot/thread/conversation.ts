@@ -10,7 +10,7 @@ import { within } from '../../runtime/timeout.ts'
 import { STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
 import type { Store } from '../../store/store.ts'
 import type { ThreadKey } from '../../store/threads.ts'
-import { isUnsaved, readUnlogged, saveTold, withTold } from '../../values/review/unlogged.ts'
+import { isUnsaved, readUnlogged, saveUnloggedOutages, withUnloggedOutages } from '../../values/review/unlogged.ts'
 import type { Lookups } from '../pipeline/read/lookups.ts'
 import { mergedWaiting } from './merge-waiting.ts'
 import { parseThread, printThread } from './row.ts'
@@ -45,7 +45,7 @@ export async function loadThread({ read }: Lookups, asker: Asker): Promise<Threa
     const subject = thread?.subject
     if (subject?.review === undefined) return thread
     const rows = await readUnlogged(store, { ...key, review: subject.review }, subject, now)
-    return { ...thread, subject: withTold(subject, rows) }
+    return { ...thread, subject: withUnloggedOutages(subject, rows) }
   })
   return found ?? {}
 }
@@ -118,7 +118,7 @@ export async function saveThread(
     const { threads } = opened
     const { subject: ownSubject } = known
     if (ownSubject?.review !== undefined && isUnsaved(ownSubject))
-      await saveTold(opened, { ...key, review: ownSubject.review }, ownSubject, now)
+      await saveUnloggedOutages(opened, { ...key, review: ownSubject.review }, ownSubject, now)
     for (;;) {
       const row = await threads.find(key, now.epochMilliseconds)
       const latest = parsed(row, asker) ?? before

@@ -259,8 +259,8 @@ function needsReview({ call, ask }: CallRequest, inReview: Call, commands: Comma
 
 function beginsReview(say: string, { form, raw }: Call): boolean {
   const isTimeline = form === 'note' && raw.kind === 'timeline' && say.trim().split('\n').length > 2
-  const isTold = ['log', 'tell'].includes(form) && (raw.when ?? raw.phases) !== undefined
-  return isTimeline || isTold || WITH_OUTAGE.includes(form)
+  const reportsOutage = ['log', 'tell'].includes(form) && (raw.when ?? raw.phases) !== undefined
+  return isTimeline || reportsOutage || WITH_OUTAGE.includes(form)
 }
 
 /** Shortens a title for a button. A long title loses its middle, because the end tells reviews apart. */

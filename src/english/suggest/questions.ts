@@ -64,7 +64,7 @@ export function askOne(
     ...others.slice(0, 2),
   ]
   return asking(
-    `${isDoubtful ? 'What should I keep that as' : `Keep that as ${KINDS[kind].said}`}?${shown}${leftOut}`,
+    `${isDoubtful ? 'What should I keep that as' : `Keep that as ${KINDS[kind].phrase}`}?${shown}${leftOut}`,
     [],
     likely,
     [...all, ...others, edit],
@@ -91,7 +91,7 @@ export function askAlso([first, ...others]: readonly Step[]): Pick<Candidate, 'a
   return {
     also: {
       question: `I haven't done this part of your message yet: ${withStop(steps.map(({ said }) => said).join('; '))}`,
-      label: others[0] ? 'Do that too' : kind ? `Keep as ${KINDS[kind].said}` : labelOf(first.label),
+      label: others[0] ? 'Do that too' : kind ? `Keep as ${KINDS[kind].phrase}` : labelOf(first.label),
       call: allOf(steps.map(({ call }) => call)),
     },
   }

@@ -93,7 +93,7 @@ async function ofRequest(part: Part, setting: Setting): Promise<Step | undefined
 function inPlaceOfOld(kind: LineKind, text: string, { review }: Setting): Choice[] {
   const [old, other] = kind === 'cause' || kind === 'fix' ? linesOfKind(review, kind) : []
   return old && !other
-    ? [{ label: `Replace ${KINDS[kind].said}`, call: sloCall('line', { line: `id${old.id}`, text }) }]
+    ? [{ label: `Replace ${KINDS[kind].phrase}`, call: sloCall('line', { line: `id${old.id}`, text }) }]
     : []
 }
 

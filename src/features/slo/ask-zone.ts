@@ -17,9 +17,9 @@ import { valuesIn } from '../../values/values.ts'
 import { incidentNumber, note } from './options.ts'
 
 /** A short checksum that shows who was asked. It's too short to identify a person, because a button outlives the deletion of their data. */
-const askerTag = ({ asker }: Context, said: string): string => String(crc32(asker.person + said) % 1000)
+const askerTag = ({ asker }: Context, message: string): string => String(crc32(asker.person + message) % 1000)
 
-const ownZone: Kind<string> = {
+const askerZoneKind: Kind<string> = {
   ...zone,
   // Take an unknown place name as an answer too. Reading it then fails, and the zone is asked for again.
   answer(message, before, scene) {
@@ -57,7 +57,7 @@ export const zoned = form({
   options: {
     form: needed(note, 'What was asked for'),
     said: needed(incidentNumber, 'When, in epoch milliseconds'),
-    zone: needed(ownZone, 'Your time zone'),
+    zone: needed(askerZoneKind, 'Your time zone'),
     by: needed(note, 'Tells whether this is the person who was asked'),
     values: optional(note, 'Its options'),
   },

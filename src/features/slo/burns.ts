@@ -84,10 +84,10 @@ async function readTimes(given: string, context: Context, clock: Clock): Promise
   const words = given.replace(/^overnight$/i, 'last night')
   const now = clock.now.epochMilliseconds
   const isSince = /^since /i.test(words)
-  const period = (from: number, to: number, said: string): Period =>
+  const period = (from: number, to: number, label: string): Period =>
     isSince
       ? { from, to: now, kind: 'calendar', text: `since ${timeText(from, clock)}` }
-      : { from, to, kind: 'calendar', text: said }
+      : { from, to, kind: 'calendar', text: label }
   if (/^(?:since )?(?:the |last |this )?weekend$/i.test(words)) {
     const today = localOf(now, clock.zone).startOfDay()
     const sinceSaturday = (today.dayOfWeek + 1) % 7
@@ -122,11 +122,12 @@ interface Found extends Burn {
  */
 async function loadBurns(slo: SloRow, period: Period | undefined, context: Context, clock: Clock) {
   const now = clock.now.epochMilliseconds
-  const own = periodAt(slo, clock.now)
-  const asked = period ?? own
-  const window = asked.to > own.from ? own : periodAt(slo, localOf(asked.to - 1, clock.zone).toInstant())
+  const currentWindow = periodAt(slo, clock.now)
+  const asked = period ?? currentWindow
+  const window =
+    asked.to > currentWindow.from ? currentWindow : periodAt(slo, localOf(asked.to - 1, clock.zone).toInstant())
   // Read two more days on each side, so that a burn which only partly lies in the period is shown whole.
-  const wider = period ? { ...period, from: period.from - 2 * DAY_MS, to: period.to + 2 * DAY_MS } : own
+  const wider = period ? { ...period, from: period.from - 2 * DAY_MS, to: period.to + 2 * DAY_MS } : currentWindow
   const read = (each: Period) => loadStatus(slo, context, clock, each) as Promise<MeasuredStatus>
   const [status, during, around] = await Promise.all([read(window), read(asked), read(wider)])
   const found = notableBurns(status, around.measured.counted)

@@ -13,7 +13,7 @@ import { incidentsOfOutages } from './incident-time.ts'
 
 export const outagesInWords = (outages: readonly Outage[], clock: Clock): string =>
   incidentsOfOutages(outages, clock)
-    .map((each) => (!each.phases && each.told[0]?.written) || incidentText(each, clock))
+    .map((each) => (!each.phases && each.reported[0]?.written) || incidentText(each, clock))
     .join('; ')
 
 const yesOrNo = (value: boolean | undefined): string | undefined =>
@@ -29,10 +29,10 @@ export function logCall(name: string | undefined, report: Omit<Report, 'roles' |
   const values = first ?? report.change
   // A plain length is passed on as it was written. The `when` option gives it a day later on, as it does for any typed
   // value.
-  const isAsTold = first?.from === undefined && !second && first?.seconds === report.change.seconds
+  const isLengthOnly = first?.from === undefined && !second && first?.seconds === report.change.seconds
   const call = sloCall('log', {
     name,
-    when: problem || !first || isAsTold ? report.when : second ? printOutages(outages) : printWhen(first),
+    when: problem || !first || isLengthOnly ? report.when : second ? printOutages(outages) : printWhen(first),
     ...(!second && { share: printImpact(values), planned: yesOrNo(values.planned) }),
     note,
   })

@@ -38,15 +38,15 @@ function loggedSteps(status: SloStatus, span: number): Steps {
   const steps: { at: number; value: number; label: string }[] = []
   let open: typeof counted = []
   for (let first = 0; first < counted.length; first += size) {
-    const own = counted.slice(first, first + size)
-    const start = Math.max(own[0]?.startsAt ?? 0, period.from)
+    const batch = counted.slice(first, first + size)
+    const start = Math.max(batch[0]?.startsAt ?? 0, period.from)
     // Keep the earlier incidents that are still running at `start`, so that overlapping time isn't subtracted twice.
     open = open.filter(({ endsAt }) => (endsAt ?? now) > start)
     const drop = inUnits(
       status,
-      sub(secondsSpent([...open, ...own], period, now, traffic), secondsSpent(open, period, now, traffic)),
+      sub(secondsSpent([...open, ...batch], period, now, traffic), secondsSpent(open, period, now, traffic)),
     )
-    open.push(...own)
+    open.push(...batch)
     const value = (steps.at(-1)?.value ?? full) - drop
     if (drop > 0)
       steps.push({
@@ -98,12 +98,14 @@ export function budgetChart(status: SloStatus): Block[] {
     const at = index / (POINTS - 1)
     const time = period.from + span * at
     const value = (index > 0 ? steps.findLast((step) => step.at <= at)?.value : undefined) ?? full
-    const own = steps.filter((step) => step.label !== '' && Math.max(1, Math.ceil(step.at * (POINTS - 1))) === index)
-    const before = steps.findLast((step) => step.at < (own[0]?.at ?? 0))?.value ?? full
+    const stepsHere = steps.filter(
+      (step) => step.label !== '' && Math.max(1, Math.ceil(step.at * (POINTS - 1))) === index,
+    )
+    const before = steps.findLast((step) => step.at < (stepsHere[0]?.at ?? 0))?.value ?? full
     const date = `${dateText(time, zone)}${span < POINTS * DAY_MS ? ` ${clockText(time, zone)}` : ''}`
     return {
       value: rounded(value),
-      label: own.length > 1 ? `${date} −${rounded(before - value)}` : (own[0]?.label ?? date),
+      label: stepsHere.length > 1 ? `${date} −${rounded(before - value)}` : (stepsHere[0]?.label ?? date),
     }
   })
   const drawn = chart({

@@ -44,8 +44,8 @@ const nothingSaved = (): Refusal =>
  * none.
  */
 export function usualSlos(slos: readonly SloRow[], place: string): readonly SloRow[] {
-  const own = slos.filter((slo) => slo.place === place)
-  return own.length > 0 ? own : slos
+  const ofChannel = slos.filter((slo) => slo.place === place)
+  return ofChannel.length > 0 ? ofChannel : slos
 }
 
 /** The SLO that is named, or all of them. Throws a Refusal if there's none. */

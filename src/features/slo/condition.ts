@@ -68,11 +68,11 @@ export function conditionalReply(condition: Condition, raw: Raw, context: Contex
           when: printOutages(readOutages(raw.outages ?? '', known.clock).slice(-guessed.length)),
         })
       : sloCall('would', { ...sure, name })
-  const own = parsedAs(callSchema, alone ?? '')
+  const aloneCall = parsedAs(callSchema, alone ?? '')
   const choices = [
     ...(isImagined ? [] : [{ label: 'Count it', call: count }]),
-    ...(own
-      ? [{ label: 'Only my numbers', call: own }]
+    ...(aloneCall
+      ? [{ label: 'Only my numbers', call: aloneCall }]
       : log
         ? [{ label: guessed.length > 1 ? 'Log them' : 'Log it', call: log }]
         : []),

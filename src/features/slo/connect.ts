@@ -57,10 +57,10 @@ type Selectors = Readonly<Record<'errors' | 'good' | 'total' | 'up', string | un
 async function typedIndicator(given: Selectors): Promise<Indicator> {
   const [kind, second] = (['errors', 'good', 'up'] as const).filter((each) => given[each] !== undefined)
   if (!kind || second || (kind === 'up') !== (given.total === undefined)) throw whichSeries()
-  const own = await readSelector(given[kind] ?? '', kind)
+  const series = await readSelector(given[kind] ?? '', kind)
   return kind === 'up'
-    ? { kind, selector: own }
-    : { kind, selector: own, total: await readSelector(given.total ?? '', 'total') }
+    ? { kind, selector: series }
+    : { kind, selector: series, total: await readSelector(given.total ?? '', 'total') }
 }
 
 async function discoveredIndicator(from: string, context: Context): Promise<Indicator> {
@@ -126,7 +126,7 @@ export const connect = form({
     const standing = await loadStandingForPeriod(row, context, await clockOf(context), undefined, FIRST_READ_MS)
     const isNewPromise = before && promiseText(before) !== promiseText(row)
     const [label] = origin ? [] : labelsOnlyOfTotal(indicator)
-    const said = text(
+    const headline = text(
       'Connected ',
       bold(row.name),
       ' to ',
@@ -141,7 +141,7 @@ export const connect = form({
         : " No series matches those errors, so I count none so far. If you've had some, check the labels.\n",
       ...('problem' in standing ? [standing.problem] : [...statusLine(standing), outlook(standing)]),
     )
-    return savedReply(saved, said, context, workingButton(row, context))
+    return savedReply(saved, headline, context, workingButton(row, context))
   },
 })
 
@@ -154,8 +154,13 @@ export const disconnect = form({
     const slo = requireChannelSlo(await sloMeant(name, context), context.asker)
     if (!slo.indicator)
       throw new Refusal('not-connected', `${slo.name} isn't connected, so it already goes by logged incidents.`, '/slo')
-    const said = text('Disconnected ', bold(slo.name), `. It goes by logged incidents again.${slipText(name, slo)}`)
-    return savedReply(await saveSlo(slo.name, { indicator: null }, context), said, context, workingButton(slo, context))
+    const headline = text('Disconnected ', bold(slo.name), `. It goes by logged incidents again.${slipText(name, slo)}`)
+    return savedReply(
+      await saveSlo(slo.name, { indicator: null }, context),
+      headline,
+      context,
+      workingButton(slo, context),
+    )
   },
 })
 
@@ -187,7 +192,7 @@ export const discover = form({
     const shown = found.slice(0, MOST_SHOWN)
     const lines = await Promise.all(
       shown.map(async ({ origin, kind }) => {
-        const figure = kind === 'ratio' ? await prometheus.ownFigure(origin, now) : undefined
+        const figure = kind === 'ratio' ? await prometheus.recordedFigure(origin, now) : undefined
         const says = figure === undefined ? '' : `, which says ${percentText(figure)} is spent`
         return spans(
           bold(shownName(origin.name)),

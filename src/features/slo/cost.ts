@@ -176,8 +176,8 @@ export async function incidentCosts(
   const costs: (Cost | Unmeasured)[] = []
   for (const group of Map.groupBy(incidents, ({ slo }) => JSON.stringify([slo.place, slo.key, slo.name])).values()) {
     const { slo } = group[0] as (typeof group)[number]
-    const own = inOrder(group.map(({ incident }) => incident))
-    for (const window of windowsTouched(slo, own, clock, other)) costs.push(await costInWindow(window, sources))
+    const ofSlo = inOrder(group.map(({ incident }) => incident))
+    for (const window of windowsTouched(slo, ofSlo, clock, other)) costs.push(await costInWindow(window, sources))
   }
   return costs
 }

@@ -57,14 +57,17 @@ export function incidentToOutage(
   }
 }
 
-export type ToldIncident = Incident & { readonly told: readonly Outage[] }
+export type ReportedIncident = Incident & { readonly reported: readonly Outage[] }
 
-/** Groups outages into incidents, each with its outages in `told`. Phases that no longer fit together become separate incidents. */
-export const incidentsOfOutages = (outages: readonly Outage[], clock: Clock): readonly ToldIncident[] =>
-  groupedByIncident(outages).flatMap((told) => {
-    const phases = told.map((outage): ToldIncident => ({ ...outageToIncident(outage, clock), told: [outage] }))
+/** Groups outages into incidents, each with its outages in `reported`. Phases that no longer fit together become separate incidents. */
+export const incidentsOfOutages = (outages: readonly Outage[], clock: Clock): readonly ReportedIncident[] =>
+  groupedByIncident(outages).flatMap((reported) => {
+    const phases = reported.map(
+      (outage): ReportedIncident => ({ ...outageToIncident(outage, clock), reported: [outage] }),
+    )
     return (
-      (phases.length > 1 && unlessRefused(() => withPhases({ ...outageToIncident(told[0], clock), told }, phases))) ||
+      (phases.length > 1 &&
+        unlessRefused(() => withPhases({ ...outageToIncident(reported[0], clock), reported }, phases))) ||
       phases
     )
   })
@@ -95,7 +98,7 @@ function withChangedPhases<T extends Incident>(before: T, change: Change, clock:
   if (change.seconds !== undefined) throw badWhen('It has several phases. Tell me when it started or ended instead.')
   const { startsAt, endsAt, planned, share, shareOf } = changed({ ...before, phases: null }, change, clock)
   const { factor = 1 } = change
-  const own = splitIntoPhases(before).map((phase) =>
+  const phases = splitIntoPhases(before).map((phase) =>
     change.percent === undefined ? phase : { ...phase, share, shareOf },
   )
   const by = startsAt - before.startsAt
@@ -103,12 +106,12 @@ function withChangedPhases<T extends Incident>(before: T, change: Change, clock:
   if (movesWhole || factor !== 1)
     return withPhases(
       { ...before, planned },
-      retimed(own, (at) => startsAt + Math.round((at - before.startsAt) * factor)),
+      retimed(phases, (at) => startsAt + Math.round((at - before.startsAt) * factor)),
     )
-  const stretched = own.map((phase, at) => ({
+  const stretched = phases.map((phase, at) => ({
     ...phase,
     ...(at === 0 && { startsAt }),
-    ...(at === own.length - 1 && { endsAt }),
+    ...(at === phases.length - 1 && { endsAt }),
   }))
   return withPhases({ ...before, planned }, phasesBetween(stretched, startsAt, endsAt ?? Number.POSITIVE_INFINITY))
 }

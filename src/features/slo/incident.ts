@@ -94,8 +94,9 @@ export function extentText(incident: Incident): string {
   const [unit, ...others] = new Set(
     splitIntoPhases(incident).flatMap((phase) => (phase.share === '1/1' ? [] : phase.shareOf || '')),
   )
-  const said = changes.length > MOST_SHARES ? `up to ${shareText(shareAsRatio(incident))}` : changes.join(', then ')
-  return `${said} ${unit && others.length === 0 ? `of ${unit}` : 'affected'}`
+  const sharesText =
+    changes.length > MOST_SHARES ? `up to ${shareText(shareAsRatio(incident))}` : changes.join(', then ')
+  return `${sharesText} ${unit && others.length === 0 ? `of ${unit}` : 'affected'}`
 }
 
 /** Whether everybody was affected in every phase of the incident. */

@@ -57,8 +57,10 @@ export const termsUntil = (slo: SloRow, end: Ms, now: Ms): Terms => (end < now ?
  */
 export function periodTraffic(slo: SloRow, { from, to, kind }: Period, now: Ms): Ratio | undefined {
   if (!slo.traffic || slo.indicator) return undefined
-  const told = to < now ? termsHistory(slo).filter(({ traffic }) => traffic) : []
-  const lasting = told.filter(({ since }, at) => (told[at + 1]?.since ?? Number.POSITIVE_INFINITY) - since >= SLIP_MS)
+  const withTraffic = to < now ? termsHistory(slo).filter(({ traffic }) => traffic) : []
+  const lasting = withTraffic.filter(
+    ({ since }, at) => (withTraffic[at + 1]?.since ?? Number.POSITIVE_INFINITY) - since >= SLIP_MS,
+  )
   const then = lasting.findLast(({ since }) => since < to) ?? lasting[0]
   return eventsPerSecond(then?.traffic ?? slo.traffic, kind === 'calendar' ? (to - from) / 1000 : undefined)
 }
@@ -216,7 +218,7 @@ export interface Reading {
   readonly indicator: Indicator
   readonly steps: readonly Step[]
   /** The share of the budget that Sloth or Pyrra says is spent. */
-  readonly ownFigure?: number | undefined
+  readonly recordedFigure?: number | undefined
 }
 
 export interface Measured extends Reading, Counts {

@@ -14,7 +14,7 @@ import { badWhen } from '../../values/outage/report.ts'
 import { localOf } from '../../values/time.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
 import { incidentText } from './incident.ts'
-import { checkTime, incidentsOfOutages, outageToIncident, type ToldIncident } from './incident-time.ts'
+import { checkTime, incidentsOfOutages, outageToIncident, type ReportedIncident } from './incident-time.ts'
 import { withPhases } from './phases.ts'
 
 /** Whether two incidents may be the same one: they're equally long, and start together or, if one has no time of day, on the same day. */
@@ -55,7 +55,7 @@ export function readIncidents(
     ...details
   }: Details & { readonly share?: string | undefined; readonly planned?: string | undefined },
   clock: Clock,
-): readonly ToldIncident[] {
+): readonly ReportedIncident[] {
   const impact = share === undefined ? {} : readImpact(share, clock)
   const outages = (isOne ? readParts(text, clock) : readOutages(text, clock)).map((outage): Outage => {
     const shared = isOne ? { ...impact, ...outage } : { ...outage, ...impact }
@@ -75,7 +75,7 @@ export function readIncidents(
 /** The outages of a call in words, with their severity and note, for the question before they're saved. */
 export function outagesText({ when = '', phases, note, ...values }: Raw, clock: Clock): string {
   const incidents = readIncidents(phases ?? when, phases !== undefined, values, clock).map(
-    (each) => (!each.clocked && each.told[0]?.written) || incidentText(each, clock),
+    (each) => (!each.clocked && each.reported[0]?.written) || incidentText(each, clock),
   )
   const severity = values.severity ? `, ${values.severity}` : ''
   return `${incidents.join('; ')}${severity}${note ? `, with the note ${quoted(note, 200)}` : ''}`

@@ -101,16 +101,16 @@ export function gapsText([gap, ...others]: readonly Span[], { clock }: SloPeriod
  * Quotes Sloth's or Pyrra's own figure and explains why it differs from ours. If the two are close, the figure is only
  * quoted for an SLO that we read as an error ratio.
  */
-export function ownFigureText(status: MeasuredStatus): string {
+export function recordedFigureText(status: MeasuredStatus): string {
   const {
     indicator: { origin, kind },
-    ownFigure,
+    recordedFigure,
   } = status.measured
-  if (!origin || ownFigure === undefined) return ''
+  if (!origin || recordedFigure === undefined) return ''
   const ours = toNumber(div(status.spent, status.budget))
-  const says = `${origin.tool} says ${percentText(ownFigure)} is spent`
-  if (Math.abs(ownFigure - ours) < 0.03) return kind === 'ratio' ? `${says}.` : ''
-  const isLogged = Math.abs(ownFigure - budgetShareSpent(status, sumOf(status.measured.steps).bad)) < 0.03
+  const says = `${origin.tool} says ${percentText(recordedFigure)} is spent`
+  if (Math.abs(recordedFigure - ours) < 0.03) return kind === 'ratio' ? `${says}.` : ''
+  const isLogged = Math.abs(recordedFigure - budgetShareSpent(status, sumOf(status.measured.steps).bad)) < 0.03
   const why = isLogged
     ? "it doesn't know what you've logged"
     : kind === 'ratio'

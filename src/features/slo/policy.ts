@@ -20,11 +20,11 @@ const EXAMPLE_POLICY =
 
 /** Words the channel's policy as a sentence, or returns `otherwise` if the team hasn't set a policy. */
 export async function policyText(context: Context, otherwise = EXAMPLE_POLICY): Promise<string> {
-  const own = await ownPolicy(context)
-  return own === DEFAULT ? otherwise : `Your policy: ${own}`
+  const stored = await loadPolicy(context)
+  return stored === DEFAULT ? otherwise : `Your policy: ${stored}`
 }
 
-const ownPolicy = async (context: Context): Promise<string> =>
+const loadPolicy = async (context: Context): Promise<string> =>
   (await withStore(context, ({ slos }) => slos.policy(context.asker.workspace, placeOf(context.asker)))) ?? DEFAULT
 
 export const policy = form({
@@ -46,7 +46,7 @@ export const restore = form({
   changes: true,
   options: { text: needed(note, 'The policy before'), since: needed(note, 'The policy that replaced it') },
   async run({ text: before, since }, context) {
-    if ((await ownPolicy(context)) === since) return save(before, context)
+    if ((await loadPolicy(context)) === since) return save(before, context)
     throw new Refusal(
       'changed-since',
       `I can't undo that, because it has changed since. ${await policyText(context)}`,
@@ -64,10 +64,10 @@ async function save(given: string, context: Context): Promise<Reply> {
   if (given.length > LONGEST)
     throw new Refusal('too-long', `A policy can have ${LONGEST} characters at most.`, '/slo policy')
   const { asker } = context
-  const before = await ownPolicy(context)
-  const own = given.toLowerCase() === DEFAULT ? null : given
-  await withStore(context, ({ slos }) => slos.setPolicy({ ...placeKey(asker), text: own, setBy: asker.person }))
+  const before = await loadPolicy(context)
+  const custom = given.toLowerCase() === DEFAULT ? null : given
+  await withStore(context, ({ slos }) => slos.setPolicy({ ...placeKey(asker), text: custom, setBy: asker.person }))
   const rule = await policyText(context)
-  const undo = context.button('Undo', sloCall('restore', { text: before, since: own ?? DEFAULT }))
+  const undo = context.button('Undo', sloCall('restore', { text: before, since: custom ?? DEFAULT }))
   return { ...shown(rule), public: true, blocks: [text('Saved. ', rule), ...buttons([undo])] }
 }

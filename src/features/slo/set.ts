@@ -170,7 +170,7 @@ export async function hiddenSloText({ key, name, place }: SloRow, context: Conte
 }
 
 /** Tells the channel of a change, with an Undo and maybe one more button. */
-export function savedReply({ row, before }: Saved, said: Block, context: Context, more?: Button): Reply {
+export function savedReply({ row, before }: Saved, headline: Block, context: Context, more?: Button): Reply {
   const { name, removed, revision } = row
   const undo = sloCall('undo', { name, revision: String(revision) })
   return {
@@ -180,7 +180,7 @@ export function savedReply({ row, before }: Saved, said: Block, context: Context
       undo,
       ...(removed === 1 && { subject: undefined }),
     },
-    blocks: [said, ...buttons([context.button('Undo', undo), more])],
+    blocks: [headline, ...buttons([context.button('Undo', undo), more])],
     answer: buildSloAnswer(row, removed ? 'removed' : before ? 'changed' : 'new', context.asker.now),
   }
 }
@@ -271,7 +271,7 @@ export const set = form({
       window === '30d' && /month/i.test(over ?? '')
         ? context.button('Calendar month', sloCall('set', { name, target: row.target, window: 'calendar month' }))
         : undefined
-    const said = text(
+    const headline = text(
       before ? 'Changed: ' : 'Saved: ',
       bold(row.name),
       ` is ${promiseText(row)}${row.shared > 0 ? ', and other channels can read it, with the notes of its incidents' : ''}.`,
@@ -279,7 +279,7 @@ export const set = form({
       unitText(row, before),
       before ? '' : await hiddenSloText(row, context),
     )
-    return savedReply(saved, said, context, calendar)
+    return savedReply(saved, headline, context, calendar)
   },
 })
 
@@ -352,7 +352,7 @@ export const forget = form({
     const slo = requireChannelSlo(await sloMeant(name, context), context.asker)
     const { workspace, place, key } = slo
     await withStore(context, ({ reviews }) => asUpkeep(() => reviews.handOver({ workspace, place, slo: key })))
-    const said = text('Forgotten: ', bold(slo.name), ` (${promiseText(slo)}).${slipText(name, slo)}`)
-    return savedReply(await saveSlo(slo.name, { removed: 1 }, context), said, context)
+    const headline = text('Forgotten: ', bold(slo.name), ` (${promiseText(slo)}).${slipText(name, slo)}`)
+    return savedReply(await saveSlo(slo.name, { removed: 1 }, context), headline, context)
   },
 })

@@ -43,13 +43,13 @@ async function measure(
     throw new NoData("That's too long to read from Prometheus. Ask for a year or less.")
   const { origin } = indicator
   const isComparable = origin?.target === target && period.to === now && now - period.from === origin.days * DAY_MS
-  const [ownFigure, steps] = await Promise.all([
-    isComparable ? prometheus.ownFigure(origin, now) : undefined,
+  const [recordedFigure, steps] = await Promise.all([
+    isComparable ? prometheus.recordedFigure(origin, now) : undefined,
     prometheus.steps(indicator, span, now, waitMs),
   ])
   const impossible = impossibleText(sumOf(steps))
   if (impossible) throw new NoData(impossible)
-  return measuredStatus(of, { indicator, steps, ownFigure })
+  return measuredStatus(of, { indicator, steps, recordedFigure })
 }
 
 /** An SLO's logged incidents in a period, the earliest first. One without a time of day only belongs to the period that has its start. */

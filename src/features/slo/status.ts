@@ -42,8 +42,8 @@ import {
   gapsText,
   impactText,
   measuredWorking,
-  ownFigureText,
   periodText,
+  recordedFigureText,
   sourceText,
   troubleText,
   unloggedGaps,
@@ -177,12 +177,12 @@ export function outlook(status: SloStatus): string {
     const notes = [
       trouble && `${slo.name} ${trouble}.`,
       gapsText(unloggedGaps(status), status),
-      ownFigureText(status),
+      recordedFigureText(status),
     ].filter(Boolean)
     return notes.length > 0 ? `\n${notes.join(' ')}` : ''
   }
-  const own = periodAt(slo, clock.now)
-  if (own.from !== period.from || own.to !== period.to) return ''
+  const currentWindow = periodAt(slo, clock.now)
+  if (currentWindow.from !== period.from || currentWindow.to !== period.to) return ''
   const counted = incidents.filter(({ planned }) => !planned)
   const running = counted.find(({ endsAt }) => endsAt === null)
   if (running)

@@ -153,17 +153,17 @@ const INCIDENT = /^(?:last|#?\d+)(?=\s|$)(?! (?:%|(?:m|mins?|minutes?|h|hours?|s
 
 function readEdit({ text, given, isTail, slos, clock }: Words): Call {
   const [name, more = text] = quotedName(text) ?? savedName(text, slos) ?? []
-  const [own, rest] = name !== undefined && findName(name, slos) ? [name, more] : [undefined, text]
+  const [sloName, rest] = name !== undefined && findName(name, slos) ? [name, more] : [undefined, text]
   const isDay = isTail && valuesIn(rest).some((value) => value.from === 0 && namesDay(value))
   const [incident = ''] = (!isDay && INCIDENT.exec(rest)) || []
   const words = rest.slice(incident.length).trim()
-  const which = { name: own, incident }
+  const which = { name: sloName, incident }
   const change = askingOn(sloCall('edit', which), () => withDifference(words))
   // The values come first, and any number after a word is a part of the note.
   if (startsWithValue(change)) return readValues(change, clock, (report) => editCall(which, report, change))
   // The words are only a new note if the incident is known. Otherwise they may be a mistyped "last", so they name the incident.
   const isNote = incident !== '' || isTail || given.incident !== undefined
-  return sloCall('edit', isNote ? { ...which, note: words } : { name: own, incident: rest })
+  return sloCall('edit', isNote ? { ...which, note: words } : { name: sloName, incident: rest })
 }
 
 /** Runs `read`. If that asks a question back, the question keeps `call`, so that its answer completes the call. */

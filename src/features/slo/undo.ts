@@ -44,8 +44,8 @@ export const undo = form({
       })
       return kept === undefined ? undoneReply(all, '', context) : backInReview(all, kept, context)
     }
-    const own = await withStore(context, (store) => loadChannelSlos(store, context.asker))
-    const slo = own.find((each) => each.name === name)
+    const channelSlos = await withStore(context, (store) => loadChannelSlos(store, context.asker))
+    const slo = channelSlos.find((each) => each.name === name)
     if (!slo) throw new Refusal('changed-since', "There's nothing to undo here.", '/slo')
     const doubt = sure !== 'yes' && slo.revision === Number(revision) && (await doubtAboutSlo(slo, context))
     if (doubt) throw confirmUndo(doubt, sloCall('undo', raw))
@@ -63,13 +63,18 @@ export interface Undone {
 }
 
 /** An incident as it was before this revision, with its SLO. Throws a Refusal if it has changed since. */
-async function undone(number: number, revision: number, own: readonly SloRow[], context: Context): Promise<Undone> {
+async function undone(
+  number: number,
+  revision: number,
+  channelSlos: readonly SloRow[],
+  context: Context,
+): Promise<Undone> {
   const { asker } = context
   const row = await withStore(context, ({ slos }) =>
-    slos.incident(asker.workspace, own[0]?.place ?? placeOf(asker), number),
+    slos.incident(asker.workspace, channelSlos[0]?.place ?? placeOf(asker), number),
   )
   const next = row && { ...earlier(row), ...changedBy(asker) }
-  const slo = own.find(({ key }) => key === next?.slo)
+  const slo = channelSlos.find(({ key }) => key === next?.slo)
   if (!row || !next || !slo) throw noIncident(`#${number}`)
   if (slo.removed) throw changedSince(slo.name, 'forgotten')
   if (!isAsLeftBy(row, revision))
@@ -84,9 +89,9 @@ export async function undoneIncidents(
   name: string | undefined,
   context: Context,
 ): Promise<Undone[]> {
-  const own = await withStore(context, (store) => loadChannelSlos(store, context.asker))
-  const isGuest = name !== undefined && !own.some((each) => each.name === name && !each.removed)
-  const slos = isGuest ? [writableSlo(await sloMeant(name, context), context.asker)] : own
+  const channelSlos = await withStore(context, (store) => loadChannelSlos(store, context.asker))
+  const isGuest = name !== undefined && !channelSlos.some((each) => each.name === name && !each.removed)
+  const slos = isGuest ? [writableSlo(await sloMeant(name, context), context.asker)] : channelSlos
   return Promise.all(
     numbers
       .split(',', MOST_OUTAGES)

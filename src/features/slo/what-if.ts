@@ -23,7 +23,7 @@ import { clockForTimes } from './ask-zone.ts'
 import { slipText, sloMeant } from './command-context.ts'
 import { type Condition, conditionalReply } from './condition.ts'
 import { incidentText, threadAboutSlo } from './incident.ts'
-import { changed, incidentsOfOutages, outageToIncident, type ToldIncident } from './incident-time.ts'
+import { changed, incidentsOfOutages, outageToIncident, type ReportedIncident } from './incident-time.ts'
 import { incidentLength, type SloStatus, targetAsRatio } from './ledger.ts'
 import { isAlike } from './log-incident.ts'
 import { withIncidents } from './measured.ts'
@@ -86,10 +86,10 @@ interface WhatIf {
   /** The SLO's status with only the logged incidents. */
   readonly real: SloStatus
   /** The unlogged outages that the thread knew before this call. */
-  readonly remembered: readonly ToldIncident[]
+  readonly remembered: readonly ReportedIncident[]
   /** `given` has all the outages of this call, and `extra` has only those that aren't logged already. */
-  readonly given: readonly ToldIncident[]
-  readonly extra: readonly ToldIncident[]
+  readonly given: readonly ReportedIncident[]
+  readonly extra: readonly ReportedIncident[]
 }
 
 const findLoggedTwin = (outage: Incident, { real, clock }: Pick<WhatIf, 'real' | 'clock'>): Incident | undefined =>
@@ -156,7 +156,9 @@ function suppose(whatIf: WhatIf, change: Change, { subject }: Thread): Suppositi
 function unloggedOutages({ extra }: WhatIf, { subject }: Thread): Outage[] {
   const findInThread = ({ from, seconds }: Outage): Outage | undefined =>
     subject?.told.find((each) => each.from === from && (from !== undefined || each.seconds === seconds))
-  return extra.flatMap((each) => each.told).map((outage) => ({ ...detailsOf(findInThread(outage) ?? {}), ...outage }))
+  return extra
+    .flatMap((each) => each.reported)
+    .map((outage) => ({ ...detailsOf(findInThread(outage) ?? {}), ...outage }))
 }
 
 /** Whether the call's outage at this index is the one that the thread already had there. */

@@ -228,7 +228,7 @@ export async function loadMaterial(
     const facts = [...start, ...record, ...lines, ...today, ...past, ...thread.lines]
     return {
       text: [...facts, ...fittingCalls, ...asked, ...made].join('\n'),
-      facts: [...facts, ...asked, ...results.map(({ facts: own }) => own)].join('\n'),
+      facts: [...facts, ...asked, ...results.map(({ facts: resultFacts }) => resultFacts)].join('\n'),
       messages: thread.seen,
       isThreadCut: thread.isThreadCut,
     }

@@ -8,68 +8,68 @@ interface Naming {
   /** A pattern. */
   readonly labels: string
   /** Completes "Kept as ...". */
-  readonly said: string
+  readonly phrase: string
   readonly title: string
 }
 
 export const KINDS: Readonly<Record<LineKind, Naming>> = {
   timeline: {
     labels: 'time ?line(?: entry| item| event)?|tl|chronology',
-    said: 'a timeline line',
+    phrase: 'a timeline line',
     title: 'Timeline',
   },
   factor: {
     labels: 'contributing(?: factors?| causes?)?|contributors?|(?:aggravating )?factors?',
-    said: 'a contributing factor',
+    phrase: 'a contributing factor',
     title: 'Contributing factor',
   },
   cause: {
     labels:
       '(?:root[ -]?|underlying |main )?causes?|rca?|rfo|culprit|reason|why it (?:happened|broke|failed|went down)|what broke',
-    said: 'the cause',
+    phrase: 'the cause',
     title: 'Cause',
   },
-  trigger: { labels: 'triggers?|triggered by', said: 'the trigger', title: 'Trigger' },
-  guess: { labels: 'guess(?:es)?|hypothes[ie]s|theory|hunch|suspicion', said: 'a guess', title: 'Guess' },
-  'ruled-out': { labels: 'ruled[ -]out|red herring|not the cause', said: 'something ruled out', title: 'Ruled out' },
-  impact: { labels: '(?:customer |user |business )?impact|symptoms?', said: 'the impact', title: 'Impact' },
-  fix: { labels: 'fix|resolution|mitigation|workaround|what fixed it', said: 'the fix', title: 'Fix' },
+  trigger: { labels: 'triggers?|triggered by', phrase: 'the trigger', title: 'Trigger' },
+  guess: { labels: 'guess(?:es)?|hypothes[ie]s|theory|hunch|suspicion', phrase: 'a guess', title: 'Guess' },
+  'ruled-out': { labels: 'ruled[ -]out|red herring|not the cause', phrase: 'something ruled out', title: 'Ruled out' },
+  impact: { labels: '(?:customer |user |business )?impact|symptoms?', phrase: 'the impact', title: 'Impact' },
+  fix: { labels: 'fix|resolution|mitigation|workaround|what fixed it', phrase: 'the fix', title: 'Fix' },
   badly: {
     labels:
       "(?:what )?(?:(?:went|(?<!\\b(?:i|that|it|this) )was)[ -](?:badly|bad|wrong|poorly)|did(?: not|n'?t) (?:go well|work)|could (?:have gone|be|go) better|went less well)|badly|to improve|negatives?(?: points?)?|pain points?|lowlights?",
-    said: 'what went badly',
+    phrase: 'what went badly',
     title: 'What went badly',
   },
   well: {
     labels: '(?:what )?(?:went[ -](?:well|right)|worked well|was good)|what worked|www|positives?(?: points?)?',
-    said: 'what went well',
+    phrase: 'what went well',
     title: 'What went well',
   },
   lucky: {
     labels: '(?:where )?(?:we )?(?:got |were )?lucky?|near miss',
-    said: 'where we got lucky',
+    phrase: 'where we got lucky',
     title: 'Where we got lucky',
   },
   lesson: {
     labels: 'lessons?(?: learn(?:ed|t))?|learnings?|(?:key )?take-?aways?|(?:what we )?learn(?:ed|t)',
-    said: 'a lesson',
+    phrase: 'a lesson',
     title: 'Lessons',
   },
   action: {
     labels:
       '(?:corrective |preventive |follow[ -]?up )?actions?(?:[ -](?:items?|points?|list))?|a/?is?|ap|to[ -]?dos?|follow[ -]?ups?(?: items?| tasks?)?|next steps?|tasks?|remediation(?: items?)?|countermeasures?',
-    said: 'an action',
+    phrase: 'an action',
     title: 'Actions',
   },
   note: {
     labels:
       'notes?|nb|for the (?:record|notes|minutes|post-?mortem|write-?up|review|report|doc)|obs(?:ervation)?|finding|decision|open question|detection',
-    said: 'a note',
+    phrase: 'a note',
     title: 'Notes',
   },
-  title: { labels: 'title', said: 'the title', title: 'Title' },
-  zone: { labels: '(?!)', said: 'the time zone', title: 'Time zone' },
-  detected: { labels: '(?!)', said: 'the detection', title: 'Detected' },
+  title: { labels: 'title', phrase: 'the title', title: 'Title' },
+  zone: { labels: '(?!)', phrase: 'the time zone', title: 'Time zone' },
+  detected: { labels: '(?!)', phrase: 'the detection', title: 'Detected' },
 }
 
 /** A review has one of each, apart from its lines. */

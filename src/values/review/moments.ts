@@ -26,17 +26,17 @@ const MOMENTS: readonly (readonly [Role, RegExp, string])[] = [
 export interface Moment {
   readonly role: Role | undefined
   /** Completes "The timeline doesn't say when ...". */
-  readonly said: string | undefined
+  readonly clause: string | undefined
   /** Its other words, which may stand in a line. */
   readonly rest: string
 }
 
 export function momentIn(phrase: string): Moment {
-  const [role, pattern, said] = MOMENTS.find(([, words]) => phrase.search(words) >= 0) ?? []
+  const [role, pattern, clause] = MOMENTS.find(([, words]) => phrase.search(words) >= 0) ?? []
   const rest = pattern ? phrase.replace(pattern, ' ') : phrase
   return {
     role,
-    said,
+    clause,
     rest: rest.replace(/\b(?:full\w*|service|someone|somebody|anyone|fir(?:ed|ing)|going|went)\b/gi, ' '),
   }
 }

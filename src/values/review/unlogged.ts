@@ -34,7 +34,7 @@ function areSame(a: Phases, b: Phases): boolean {
 }
 
 /** Differs whenever people would see a difference. */
-export const toldText = (outages: Phases): string =>
+export const outagesFingerprint = (outages: Phases): string =>
   [printOutages(outages) || 'none', ...outages.flatMap((outage) => Object.entries(detailsOf(outage)).flat())].join(' ')
 
 /** Each of `others` takes only one away, since two outages may be equal. */
@@ -121,7 +121,10 @@ export async function readUnlogged(
 }
 
 /** The subject with the outages of these rows. */
-export function withTold({ saved: _, toldOfOthers: __, ...subject }: Subject, rows: readonly Unlogged[]): Subject {
+export function withUnloggedOutages(
+  { saved: _, toldOfOthers: __, ...subject }: Subject,
+  rows: readonly Unlogged[],
+): Subject {
   const own = rows.filter((row) => isOfSubject(row, subject))
   const others = Map.groupBy(
     rows.filter((row) => !row.removed && !own.includes(row)),
@@ -150,7 +153,12 @@ export const unloggedWrites = (rows: readonly Unlogged[], now: Temporal.Instant)
     }))
 
 /** Stores what a thread's `told` has and its review's rows don't. */
-export async function saveTold(store: Store, key: ReviewKey, subject: Subject, now: Temporal.Instant): Promise<void> {
+export async function saveUnloggedOutages(
+  store: Store,
+  key: ReviewKey,
+  subject: Subject,
+  now: Temporal.Instant,
+): Promise<void> {
   for (;;) {
     const unlogged = unloggedWrites(await readUnlogged(store, key, subject, now), now)
     if (await store.reviews.commit({ unlogged })) return

@@ -27,26 +27,26 @@ export async function understand(
 ): Promise<(Candidate & { readonly translation: Translation }) | Decision> {
   const { model } = scene.context
   const loaded = model && !(await isPlain(message, scene)) && (await whole())
-  const ownReading = (): Promise<Decision> => readMessage(message, scene, isPasted)
-  if (!loaded) return ownReading()
+  const readWithoutModel = (): Promise<Decision> => readMessage(message, scene, isPasted)
+  if (!loaded) return readWithoutModel()
   const translation = await model.translate(message.text, loaded, isPasted).catch((error: unknown) => {
     if (!isStoreDown(error) && !(error instanceof TimeoutError)) throw error
   })
-  if (!translation) return ownReading()
+  if (!translation) return readWithoutModel()
   const checked = isPasted ? translation.candidates : withTranslationChecked(translation.candidates, message, loaded)
   const candidates = await withOneQuestion(checked, scene.context)
   const [first] = candidates
   const isUsable = translation.candidates.some(({ isDoubted }) => !isDoubted)
   if (first && isUsable) return { ...first, translation: { ...translation, candidates } }
-  const own = await readMessage(message, scene, true)
+  const builtIn = await readMessage(message, scene, true)
   // A weak model mustn't silence a plain question, or spoil it with values of its own.
   const isOwnBetter = first
-    ? message.asks && isSure(own, message, scene)
-    : isSure(own, message, scene) || (await isLabelled(message, scene))
+    ? message.asks && isSure(builtIn, message, scene)
+    : isSure(builtIn, message, scene) || (await isLabelled(message, scene))
   if (!isOwnBetter) {
     const reading = first ?? (await DIRECT_MESSAGE.apply(QUIET, message, scene)) ?? QUIET
     return { ...reading, translation: { ...translation, candidates } }
   }
   model.overrule(first ? 'guards' : 'silent')
-  return own
+  return builtIn
 }

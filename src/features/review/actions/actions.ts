@@ -188,24 +188,24 @@ export const myActionsForm = form({
   async run(_, context) {
     const { workspace, person } = context.asker
     const owned = await withStore(context, ({ actions }) => actions.open({ workspace, owner: mention(person) }))
-    const own = await ifAnswered(readable(owned, context))
-    if (!own)
+    const visible = await ifAnswered(readable(owned, context))
+    if (!visible)
       throw new Refusal(
         'not-now',
         "I can't check which channels you're in right now. Ask again in a minute.",
         '/slo actions',
       )
     const clock = await clockOf(context)
-    const items = own.map((action) => actionText({ ...action, owner: null }, clock))
+    const items = visible.map((action) => actionText({ ...action, owner: null }, clock))
     return {
       private: true,
       blocks:
-        own.length > 0
-          ? [text(bold(`You have ${plural(own.length, 'open action')}.`)), ...listed(items)]
+        visible.length > 0
+          ? [text(bold(`You have ${plural(visible.length, 'open action')}.`)), ...listed(items)]
           : [text('You have no open actions.')],
       answer: {
         type: 'actions',
-        actions: own.map(({ kind, number, text, due, ticket }) => ({
+        actions: visible.map(({ kind, number, text, due, ticket }) => ({
           kind,
           number,
           text,

@@ -29,7 +29,7 @@ export function draftButton(reader: string, which: Which, context: Context, labe
 }
 
 /** Returns the call for the text that Nines writes for this reader without a model. */
-export const ownWordsCall = (reader: string, which: Which): Call =>
+export const callWithoutModel = (reader: string, which: Which): Call =>
   reader === POSTMORTEM
     ? sloCall('postmortem', { ...which })
     : sloCall('review', { ...which, part: isForCustomers(reader) ? 'customers' : 'summary' })

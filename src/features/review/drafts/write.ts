@@ -40,7 +40,7 @@ import { documentText, fileName } from '../views/postmortem-parts.ts'
 import { delegateTo } from '../views/state.ts'
 import { assumedText, buildReviewAnswer } from '../views/summary.ts'
 import { numbersText } from '../views/wording.ts'
-import { CUSTOMERS, draftButton, isForCustomers, MANAGERS, ownWordsCall, POSTMORTEM } from './calls.ts'
+import { CUSTOMERS, callWithoutModel, draftButton, isForCustomers, MANAGERS, POSTMORTEM } from './calls.ts'
 
 /** What the thread remembers of the last draft, for a follow-up such as "shorter". */
 interface LastDraft {
@@ -93,7 +93,7 @@ const unconfirmedText = ({ waiting }: Review): string =>
 const isPrivateFor = (name: string, { asker }: Context): boolean => isForCustomers(name) && !asker.direct
 
 async function inOwnWords(why: keyof typeof WHY_NOT, name: string, which: Which, context: Context): Promise<Reply> {
-  const call = ownWordsCall(name, which)
+  const call = callWithoutModel(name, which)
   const reply = await delegateTo(call, context)
   const [first, ...rest] = reply.blocks
   const lead =
@@ -227,7 +227,7 @@ export const writeForm = form({
         ...(await markedBlocks(words)),
         ...buttons([
           isPrivate && context.shareButton(repeatCall(words)),
-          context.button('In our own words', ownWordsCall(name, which)),
+          context.button('In our own words', callWithoutModel(name, which)),
           ...next,
         ]),
       ],

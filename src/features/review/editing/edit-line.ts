@@ -24,7 +24,7 @@ import { clockText } from '../../slo/incident-time.ts'
 import { addLine, changedSince, type Edit, type LineChange } from '../record/edits.ts'
 import { ACTION_FIELDS, fieldOptions, givenFields } from '../record/fields.ts'
 import { findReview, optionsToFindReview, POINTER, pointedReview } from '../record/find.ts'
-import { freeText, lineKind, ownWords } from '../record/options.ts'
+import { freeText, lineKind, prose } from '../record/options.ts'
 import { linesOfKind, type Review } from '../record/review.ts'
 import { bestMatches } from '../views/events.ts'
 import { shortened } from '../views/wording.ts'
@@ -148,8 +148,8 @@ const STATES = ['done', 'open', 'drop'] as const
 
 const OPTIONS = {
   line: needed(freeText, 'Such as "action 2", "cause", 14:22, or words that it has', 'Which line do you mean?'),
-  to: optional({ ...ownWords, likely: STATES }, '"done", "open" or "drop"'),
-  text: optional(ownWords, 'Its new text; several lines split it'),
+  to: optional({ ...prose, likely: STATES }, '"done", "open" or "drop"'),
+  text: optional(prose, 'Its new text; several lines split it'),
   time: optional(freeText, 'Its new time in the timeline'),
   kind: optional(lineKind, 'What it should be instead'),
   ...fieldOptions(ACTION_FIELDS),

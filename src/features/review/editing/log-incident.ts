@@ -42,7 +42,7 @@ interface SloTimes {
 /** Lists the unlogged times of each service in the review that has an SLO on which the asker may log. */
 export const loggableParts = (review: Review, { asker }: Context): SloTimes[] =>
   byService(review).flatMap((service) => {
-    const words = printOutages(unloggedIncidents(service).flatMap(({ told = [] }) => told))
+    const words = printOutages(unloggedIncidents(service).flatMap(({ reported = [] }) => reported))
     return service.slo && words && mayLog(service.slo, asker) ? { slo: service.slo, words } : []
   })
 
@@ -60,7 +60,7 @@ async function timesToLog(
 
 const isSameOutage = (unlogged: ReviewedIncident, logged: Incident, { zone }: Clock): boolean =>
   isAlike(logged, unlogged, zone) ||
-  (!unlogged.told?.[0]?.day && incidentLength(unlogged, 0) === incidentLength(logged, 0))
+  (!unlogged.reported?.[0]?.day && incidentLength(unlogged, 0) === incidentLength(logged, 0))
 
 /**
  * Lists the unlogged incidents that logging on this SLO may move to the ledger. If the review has one service and
@@ -76,7 +76,7 @@ function movableIncidents(review: Review | undefined, slo: SloRow): ReviewedInci
 function ledgerEntries({ slo, words }: SloTimes, values: Raw, review: Review | undefined, clock: Clock): Entry[] {
   const { name, when, phases, note = '', after, joins, ...others } = values
   let unmatched = movableIncidents(review, slo)
-  return readIncidents(words, phases !== undefined, others, clock).map(({ told, ...incident }) => {
+  return readIncidents(words, phases !== undefined, others, clock).map(({ reported, ...incident }) => {
     const was = unmatched.find((each) => isSameOutage(each, incident, clock))
     unmatched = unmatched.filter((each) => each !== was)
     return {
@@ -111,7 +111,7 @@ function subjectAfter(before: Subject, review: Review | undefined, { logged }: M
   const stillUnlogged = unloggedIncidents({ incidents: firstServiceIncidents }).filter(
     ({ id }) => !logged.some(({ was }) => was === id),
   )
-  const outages = stillUnlogged.flatMap((each) => each.told ?? [])
+  const outages = stillUnlogged.flatMap((each) => each.reported ?? [])
   if (isSeveral) return { ...review.subject, incidents, told: outages, saved: outages }
   const { zone, firstZone } = before
   return {

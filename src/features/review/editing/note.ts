@@ -30,7 +30,7 @@ import { entryFor } from '../questions/failures.ts'
 import { addLine, type Draft, type Edit } from '../record/edits.ts'
 import { ACTION_FIELDS, fieldOptions } from '../record/fields.ts'
 import { findReview, pointerTo, type Which } from '../record/find.ts'
-import { freeText, lineKind, NOTE_EXAMPLE, ownWords } from '../record/options.ts'
+import { freeText, lineKind, NOTE_EXAMPLE, prose } from '../record/options.ts'
 import { distanceTo, linesOfKind, type Review } from '../record/review.ts'
 import { type Saved, saveEdits } from '../record/save.ts'
 import { addedReply } from './reply.ts'
@@ -71,7 +71,7 @@ export const noteForm = form({
   changes: true,
   stakes: 'adds',
   options: {
-    text: needed(ownWords, 'Such as "cause: the disk filled up" or "14:22 rollback started"', 'What should I keep?'),
+    text: needed(prose, 'Such as "cause: the disk filled up" or "14:22 rollback started"', 'What should I keep?'),
     kind: optional(lineKind, 'What it is. Its text is then kept as it stands'),
     time: optional(time, 'When it happened, such as 14:22 or "now"'),
     ...fieldOptions(ACTION_FIELDS),
@@ -88,7 +88,7 @@ export const noteForm = form({
       name && `on ${name}`,
     ]).join(', ')
     const line = quoted(text, LONGEST_QUOTE)
-    const what = kind ? `keep ${line} as ${KINDS[kind].said}` : `add this to the review: ${line}`
+    const what = kind ? `keep ${line} as ${KINDS[kind].phrase}` : `add this to the review: ${line}`
     const question = `Should I ${what}${details && ` (${details})`}?`
     return { question, ...(text.length > LONGEST_QUOTE && { isSummary: true }) }
   },

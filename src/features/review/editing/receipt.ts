@@ -57,7 +57,7 @@ function tagText(incidents: readonly ReviewedIncident[], review: Snapshot): stri
 /** "47 minutes, today 14:02". An outage that was told without a day doesn't get one. */
 function outageText(incident: ReviewedIncident, { clock }: Snapshot): string {
   const { length, start, details } = incidentWords(incident, clock)
-  const hasNoDay = incident.told?.some(({ from, day }) => (from ?? day) === undefined)
+  const hasNoDay = incident.reported?.some(({ from, day }) => (from ?? day) === undefined)
   return present([length, !hasNoDay && start, ...details]).join(', ')
 }
 
@@ -169,7 +169,7 @@ function detailsText({ before, after, isDetour }: Receipt, changes: readonly Cha
   const fields = changes.filter(
     ({ topic, isNew }) => topic === 'field' || (topic === 'terms' && !(isNew && hasFigures)),
   )
-  const details = sentences(...new Set(fields.map(({ said }) => said)), linesText(changes, before, after))
+  const details = sentences(...new Set(fields.map(({ sentence }) => sentence)), linesText(changes, before, after))
   const [incident] = loggedIncidents(after)
   if (!details || !isDetour || hasFigures || !incident) return details
   return `${details} That's for${tagText([incident], after)} (${dayText(incident.startsAt, after.clock)}).`

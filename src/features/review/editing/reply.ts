@@ -244,7 +244,7 @@ export function describeEffect(before: Review, edits: readonly Edit[], call: Cal
   }
   const old = before.incidents.find((incident) => !after.incidents.includes(incident))
   const changes = changesBetween(before, after)
-    .map((change) => change.said)
+    .map((change) => change.sentence)
     .join(' ')
   if (!old) return changes ? { question: `Should I make this change? ${changes}`, call } : undefined
   const next = after.incidents.find(({ id }) => id === old.id)

@@ -14,7 +14,7 @@ import type { ReviewLine } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { FIELDS, KINDS } from '../../../values/review/kinds.ts'
-import { readUnlogged, toldText, type Unlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
+import { outagesFingerprint, readUnlogged, type Unlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { earlier, isAsLeftBy } from '../../slo/history.ts'
@@ -25,7 +25,7 @@ import { loadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { NO_SUBJECT, type Review } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
-import { heldSchema, withTermsRestored } from '../record/undo.ts'
+import { termsUndoSchema, withTermsRestored } from '../record/undo.ts'
 import { balancesAndButtons } from '../views/state.ts'
 import { linesReply, withReceipt } from './reply.ts'
 
@@ -91,7 +91,7 @@ async function earlierLogged(
  */
 async function earlierSubject(values: Values, context: Context): Promise<Subject | undefined> {
   const { review, told: addedStarts, before, after, target } = values
-  const terms = parsedAs(heldSchema, values.held ?? '')
+  const terms = parsedAs(termsUndoSchema, values.held ?? '')
   const threadSubject = context.thread.subject?.review === review ? context.thread.subject : undefined
   const subject = terms && threadSubject ? withTermsRestored(threadSubject, terms) : threadSubject
   if (!subject) {
@@ -100,7 +100,7 @@ async function earlierSubject(values: Values, context: Context): Promise<Subject
   }
   if (after === undefined)
     return { ...subject, told: subject.told.filter(({ from }) => !addedStarts?.split(' ').includes(String(from))) }
-  if (after !== toldText(subject.told)) throw changedSince()
+  if (after !== outagesFingerprint(subject.told)) throw changedSince()
   const outages = before ? readOutages(before, await clockOf(context)) : []
   const withDetails = outages.map((outage, nth) => ({ ...outage, ...terms?.details?.[nth] }))
   return { ...subject, told: withDetails, ...(target && { target: Number(target) }) }
@@ -110,7 +110,7 @@ function linesText(undone: readonly ReviewLine[]): string {
   const [first, second] = undone
   const verb = undone.every(({ removed }) => removed) ? 'removed' : 'restored'
   if (!first || second) return `${verb} ${first ? plural(undone.length, 'line') : 'the outage'}`
-  if (FIELDS.includes(first.kind)) return `${verb} ${KINDS[first.kind].said}`
+  if (FIELDS.includes(first.kind)) return `${verb} ${KINDS[first.kind].phrase}`
   return `${verb} ${first.kind === 'action' ? `action ${first.number}, ` : ''}${quoted(first.text)}`
 }
 

@@ -147,14 +147,14 @@ const meanText = ({ mean, count }: Spread, period: Period | false): string =>
  * minutes (8 incidents). That's faster." With `isFirst`, for a reply's first line, the text also names the periods.
  */
 export function comparedText(time: Time, now: Figures, before: Figures, isFirst = false): string {
-  const [own, other] = [now[time], before[time]]
-  if (!own)
+  const [current, other] = [now[time], before[time]]
+  if (!current)
     return other
       ? `No incident ${now.period.text} has a time to ${time}. The mean was ${meanText(other, before.period)}.`
       : `No incident of either period has a time to ${time}.`
-  const lead = `Mean time to ${time}: ${meanText(own, isFirst && now.period)}`
+  const lead = `Mean time to ${time}: ${meanText(current, isFirst && now.period)}`
   if (!other) return `${lead}, with none ${before.period.text} to compare.`
-  const trend = compareSpreads(own, other)
-  const medians = trend === 'mixed' ? ` The medians are ${tookText(own.median)} and ${tookText(other.median)}.` : ''
+  const trend = compareSpreads(current, other)
+  const medians = trend === 'mixed' ? ` The medians are ${tookText(current.median)} and ${tookText(other.median)}.` : ''
   return `${lead}, against ${meanText(other, isFirst && before.period)}.${medians} ${TRENDS[trend]}`
 }

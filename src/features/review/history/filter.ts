@@ -15,17 +15,17 @@ import { oneOf } from '../record/options.ts'
 import { lineTexts, type PastIncident } from './load.ts'
 
 const GAPS = {
-  cause: { kinds: ['cause'], said: 'without a cause' },
-  actions: { kinds: ['action'], said: 'without actions' },
-  lessons: { kinds: LESSONS, said: 'without lessons' },
-  review: { kinds: [...CAUSES, ...LESSONS, 'action'], said: 'without a review' },
-} as const satisfies Record<string, { readonly kinds: readonly LineKind[]; readonly said: string }>
+  cause: { kinds: ['cause'], phrase: 'without a cause' },
+  actions: { kinds: ['action'], phrase: 'without actions' },
+  lessons: { kinds: LESSONS, phrase: 'without lessons' },
+  review: { kinds: [...CAUSES, ...LESSONS, 'action'], phrase: 'without a review' },
+} as const satisfies Record<string, { readonly kinds: readonly LineKind[]; readonly phrase: string }>
 type Gap = keyof typeof GAPS
 
 const gap = oneOf('gap', Object.keys(GAPS) as Gap[], (given): Gap | undefined => {
   const kind = kindOfLabel(given)
   if (['reviews', 'postmortem'].includes(given.toLowerCase())) return 'review'
-  return (['cause', 'actions', 'lessons'] as const).find((each) => GAPS[each].kinds.some((own) => own === kind))
+  return (['cause', 'actions', 'lessons'] as const).find((each) => GAPS[each].kinds.some((gapKind) => gapKind === kind))
 })
 
 export const FILTERS = {
@@ -54,8 +54,8 @@ const hasSeverity = ({ severity }: PastIncident, wanted: readonly string[]): boo
  * without a lead.
  */
 function hasLead({ lead }: PastIncident, wanted: string): boolean {
-  const [own = '', name = ''] = [lead ?? '', wanted].map((each) => nameKey(each).replace(/^@/, ''))
-  return own === name || (name !== '' && own.startsWith(`${name} `))
+  const [leadName = '', name = ''] = [lead ?? '', wanted].map((each) => nameKey(each).replace(/^@/, ''))
+  return leadName === name || (name !== '' && leadName.startsWith(`${name} `))
 }
 
 export const passes = (incident: PastIncident, { severity, about, missing, lead }: Filter): boolean =>
@@ -72,7 +72,7 @@ export const filterText = ({ severity, about, missing, lead }: Filter): string =
         (severity.join() === NO_SEVERITY ? 'without a severity' : `with severity ${listText(severity, 'or')}`),
       lead !== undefined && (lead ? `led by ${lead}` : 'without a lead'),
       about && `with ${quoted(about.text)} in the cause or note`,
-      missing && GAPS[missing].said,
+      missing && GAPS[missing].phrase,
     ]),
   )
 

@@ -96,8 +96,8 @@ export function worstIncidents(incidents: readonly PastIncident[], now: Ms): Pas
 export function pastLine(incident: PastIncident, clock: Clock, name: string | undefined): string {
   const line = incidentLine({ ...incident, note: '' }, clock, name)
   const reasons = new Set(present([incident.note, ...lineTexts(incident, CAUSES).slice(0, 2)]))
-  const said = [...reasons].map((each) => shortened(each.replace(/\.$/, ''), 140)).join('; ')
-  return `${line}${incident.severity ? ` (${incident.severity})` : ''}${said && ` – ${said}`}`
+  const reasonsText = [...reasons].map((each) => shortened(each.replace(/\.$/, ''), 140)).join('; ')
+  return `${line}${incident.severity ? ` (${incident.severity})` : ''}${reasonsText && ` – ${reasonsText}`}`
 }
 
 /** Like `pastLine`, for an outage of several services. It gives each service's times, and the cause only once. */

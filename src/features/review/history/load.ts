@@ -40,12 +40,14 @@ function groupByReview(incidents: readonly Incident[], lines: readonly PastLine[
   const byReview = new Map(findings.map(({ review, incident }) => [review, incident]))
   const byStart = new Map(lines.filter(({ role }) => role === 'start').map((line) => [line.happenedAt, line.incident]))
   const groups = Map.groupBy(incidents, ({ number, startsAt }) => {
-    const [own] = byNumber.get(number) ?? []
-    return hasFindings.has(number) ? number : ((own ? byReview.get(own.review) : byStart.get(startsAt)) ?? number)
+    const [firstLine] = byNumber.get(number) ?? []
+    return hasFindings.has(number)
+      ? number
+      : ((firstLine ? byReview.get(firstLine.review) : byStart.get(startsAt)) ?? number)
   })
-  return [...groups.values()].map((own) => ({
-    incidents: own,
-    lines: own.flatMap(({ number }) => byNumber.get(number) ?? []),
+  return [...groups.values()].map((group) => ({
+    incidents: group,
+    lines: group.flatMap(({ number }) => byNumber.get(number) ?? []),
   }))
 }
 
@@ -58,15 +60,17 @@ async function withSharedReviews(all: readonly PastIncident[], context: Context)
   const linked = await withStore(context, ({ slos }) => slos.ofOutages(asker.workspace, outages))
   const rows = linked.filter((row) => readable.some(({ place, key }) => place === row.place && key === row.slo))
   const shared = new Map<unknown, Partial<PastIncident>>()
-  for (const [outage, own] of Map.groupBy(rows, (row) => row.outage)) {
-    const found = await withStore(context, ({ reviews }) => reviews.lines({ ...placeKey(asker), review: '' }, own))
+  for (const [outage, outageRows] of Map.groupBy(rows, (row) => row.outage)) {
+    const found = await withStore(context, ({ reviews }) =>
+      reviews.lines({ ...placeKey(asker), review: '' }, outageRows),
+    )
     const lines = found.filter((line) => isShown(line, asker))
     // Giving each row a service makes the record treat them as one outage of several services, which has one detection.
     const record = assembleRecord(
-      own.map((row) => ({ ...row, service: { name: row.slo } })),
+      outageRows.map((row) => ({ ...row, service: { name: row.slo } })),
       lines,
     )
-    const severity = own.find((row) => row.severity)?.severity
+    const severity = outageRows.find((row) => row.severity)?.severity
     shared.set(outage, { lines, severity, timeToDetect: timeToDetect(record, record.incidents[0] as ReviewedIncident) })
   }
   return all.map((incident) => (incident.outage ? { ...incident, ...shared.get(incident.outage) } : incident))

@@ -59,24 +59,26 @@ export async function recurringCauses(
   before: readonly PastIncident[],
   context: Pick<Context, 'library'>,
 ): Promise<readonly Recurring[]> {
-  const told = [...before, ...now].flatMap((incident) => causesOrNote(incident).map((cause) => ({ incident, cause })))
+  const withCauses = [...before, ...now].flatMap((incident) =>
+    causesOrNote(incident).map((cause) => ({ incident, cause })),
+  )
   const readings = await readCauses(
-    told.map(({ cause }) => cause),
+    withCauses.map(({ cause }) => cause),
     context,
   )
-  const read = told.map((each) => ({ ...each, ...(readings.get(each.cause) as Reading) }))
+  const read = withCauses.map((each) => ({ ...each, ...(readings.get(each.cause) as Reading) }))
   const slos = [...new Set(now.map(({ owner }) => owner))]
   const isNow = new Set(now)
   return [...Map.groupBy(read, ({ failure, words }) => failure ?? words).values()]
-    .flatMap((own): Recurring[] => {
-      const all = separateOutages(own.map(({ incident }) => incident))
+    .flatMap((group): Recurring[] => {
+      const all = separateOutages(group.map(({ incident }) => incident))
       const { incidents = [], earlier = [] } = Object.groupBy(all, (each) =>
         isNow.has(each) ? 'incidents' : 'earlier',
       )
-      const [{ cause, failure }] = own as [(typeof own)[number]]
+      const [{ cause, failure }] = group as [(typeof group)[number]]
       // Skip a cause that has no words beyond a service's name, such as "Incident with checkout".
       if (incidents.length === 0 || all.length < 2 || searchWords(cause, slos).length === 0) return []
-      const alike = new Set(own.map(({ words }) => words)).size > 1 ? failure : undefined
+      const alike = new Set(group.map(({ words }) => words)).size > 1 ? failure : undefined
       const isOfNotes = all.every((each) => recordedCauses(each).length === 0)
       return [{ name: alike?.title ?? cause, isAlike: alike !== undefined, isOfNotes, incidents, earlier }]
     })

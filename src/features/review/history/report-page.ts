@@ -72,7 +72,7 @@ export function bySeverity(incidents: readonly PastIncident[]): Map<string | nul
   return new Map(
     groups
       .sort(([a], [b]) => rank(a) - rank(b) || a.localeCompare(b))
-      .map(([, own]) => [own[0]?.severity ?? null, own]),
+      .map(([, group]) => [group[0]?.severity ?? null, group]),
   )
 }
 
@@ -91,7 +91,7 @@ const isUntracked = ({ slo, period, incidents }: Standing): boolean =>
 /** Words the report's headline, as in "November 2026: checkout was over budget; search was within budget." */
 export function headline(report: Report): string {
   const { standings, figures } = report
-  const names = (own: readonly Standing[]): string => fewText(own.map(({ slo }) => slo.name))
+  const names = (group: readonly Standing[]): string => fewText(group.map(({ slo }) => slo.name))
   const {
     met = [],
     missed = [],
@@ -100,8 +100,8 @@ export function headline(report: Report): string {
   } = Object.groupBy(standings, (each) =>
     'problem' in each ? 'unknown' : isUntracked(each) ? 'untracked' : each.met ? 'met' : 'missed',
   )
-  const verb = (own: readonly Standing[]): string =>
-    (isRunning(report) ? ['is', 'are'] : ['was', 'were'])[Number(own.length > 1)] ?? ''
+  const verb = (group: readonly Standing[]): string =>
+    (isRunning(report) ? ['is', 'are'] : ['was', 'were'])[Number(group.length > 1)] ?? ''
   const parts = present([
     missed.length > 0 && `${names(missed)} ${verb(missed)} over budget`,
     met.length > 0 &&
@@ -116,10 +116,10 @@ export function summaryLines(report: Report): readonly string[] {
   const { figures, before, recurring, overdue, unreviewed } = report
   const down = ({ downtime }: Figures): string => (downtime > 0 ? ` (${tookText(downtime)} down)` : '')
   const trends = TIMES.flatMap((time) => {
-    const [own, trend] = [figures[time], compareSpreads(figures[time], before[time])]
+    const [current, trend] = [figures[time], compareSpreads(figures[time], before[time])]
     const change = trend === 'faster' || trend === 'slower' ? `, ${trend} than before` : ''
-    if (!own) return []
-    return ` ${own.count > 1 ? 'Mean time' : 'Time'} to ${time}: ${tookText(own.mean)} (${plural(own.count, 'incident')})${change}.`
+    if (!current) return []
+    return ` ${current.count > 1 ? 'Mean time' : 'Time'} to ${time}: ${tookText(current.mean)} (${plural(current.count, 'incident')})${change}.`
   })
   const [count, earlier] = [figures.began.length, before.began.length]
   const logged = `${count > 0 ? plural(count, 'incident') : 'No incidents'} logged${down(figures)}`
@@ -216,7 +216,7 @@ function incidentBlocks(report: Report, named: Named): Maybe<Block>[] {
   const { figures, before, planned } = report
   const { began } = figures
   const earlier = Map.groupBy(before.began, ({ severity }) => severity?.toLowerCase())
-  const own = Map.groupBy(began, ({ severity }) => severity?.toLowerCase())
+  const current = Map.groupBy(began, ({ severity }) => severity?.toLowerCase())
   const severities = [...bySeverity([...began, ...before.began]).keys()]
   const hasEarlier = before.began.length > 0
   const head = ['Severity', 'Incidents', 'Their length', ...(hasEarlier ? [`Incidents in ${periodName(before)}`] : [])]
@@ -227,7 +227,7 @@ function incidentBlocks(report: Report, named: Named): Maybe<Block>[] {
       ? periodDowntime(linked.get(each.outage) ?? [], figures.period, reportTime(report))
       : incidentLength(each, reportTime(report))
   const rows = severities.slice(0, MOST.severities).map((severity) => {
-    const these = own.get(severity?.toLowerCase()) ?? []
+    const these = current.get(severity?.toLowerCase()) ?? []
     const length = these.reduce((sum, each) => sum + outageLength(each), 0)
     return [
       severity ?? 'No severity',

@@ -62,10 +62,12 @@ const MOST_RECURRING = 20
 
 async function gather(name: string | undefined, asked: string, context: Context): Promise<Report> {
   const slos = await slosMeant(name, context)
-  const own = await clockOf(context)
+  const askerClock = await clockOf(context)
   const first = slos[0] as SloRow
-  const zone = slos.every(({ window, zone }) => isCalendar(window) && zone === first.zone) ? first.zone : own.zone
-  const clock = zone === own.zone ? own : { now: own.now, zone }
+  const zone = slos.every(({ window, zone }) => isCalendar(window) && zone === first.zone)
+    ? first.zone
+    : askerClock.zone
+  const clock = zone === askerClock.zone ? askerClock : { now: askerClock.now, zone }
   const now = clock.now.epochMilliseconds
   const period = await readPeriod(
     ['month', 'quarter'].includes(asked.toLowerCase()) ? `this ${asked}` : asked,
@@ -119,7 +121,7 @@ function reportJson(report: Report, markdown: string): z.infer<typeof reportAnsw
       source: each.slo.indicator ? 'prometheus' : 'ledger',
     })),
     ...figureFields(figures),
-    severities: [...bySeverity(figures.began)].map(([severity, own]) => ({ severity, count: own.length })),
+    severities: [...bySeverity(figures.began)].map(([severity, group]) => ({ severity, count: group.length })),
     before: figureFields(before),
     trend: {
       repair: compareSpreads(figures.repair, before.repair),

@@ -22,7 +22,7 @@ import type { Review } from '../record/review.ts'
 import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
 import { buildOfferAnswer, MOST_TICKS, newProposals, type Offer, previewBlocks, reviewHere } from './preview.ts'
 import { byRules, splitIntoItems } from './proposals.ts'
-import { heldForModel, modelFailed } from './read-file.ts'
+import { loadUploadForModel, modelFailed } from './read-file.ts'
 
 declare module '../../../declarations/thread.ts' {
   interface Thread {
@@ -164,8 +164,8 @@ async function modelOffer(review: Review, context: Context): Promise<Block[]> {
   const stretch: Stretch = { ...history, source: 'held', after, since: after }
   const id = randomBytes(9).toString('base64url')
   const { workspace, place, now } = context.asker
-  const held = { workspace, place, id: `transcript/${id}`, at: now.epochMilliseconds, text: JSON.stringify(stretch) }
-  await withStore(context, ({ imports }) => imports.hold(held))
+  const upload = { workspace, place, id: `transcript/${id}`, at: now.epochMilliseconds, text: JSON.stringify(stretch) }
+  await withStore(context, ({ imports }) => imports.hold(upload))
   return fileOffer(context.button(READ_WITH_MODEL, sloCall('read-transcript', { upload: id })))
 }
 
@@ -203,8 +203,8 @@ export const readHeldTranscript = form({
   options: { upload: needed(freeText, 'The file') },
   async run({ upload }, context): Promise<Reply> {
     const review = await reviewHere(context)
-    const { model, held } = await heldForModel(`transcript/${upload}`, context)
-    const stretch: Stretch = JSON.parse(held)
+    const { model, content } = await loadUploadForModel(`transcript/${upload}`, context)
+    const stretch: Stretch = JSON.parse(content)
     const reading = await read(stretch, review, model)
     if (reading.by !== 'model') throw modelFailed()
     return replyTo(stretch, reading, review, context)

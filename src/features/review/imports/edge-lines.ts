@@ -28,13 +28,13 @@ export function lineFeatures(lines: readonly string[]): number[][] {
     const { start, end, noticed, still, closes } = cuesOf(line)
     return [`start ${start}`, `end ${end}`, `${noticed} ${still} ${closes}`]
   })
-  return all.map((own, at) => {
+  return all.map((lineWords, at) => {
     const tagged = (tag: string, features: readonly string[] = []): string[] => features.map((each) => `${tag}:${each}`)
     const features = [
       `first ${Math.min(at, 4)}`,
       `last ${Math.min(all.length - 1 - at, 4)}`,
-      ...own,
-      ...own.map((word, nth) => `${own[nth - 1]} ${word}`),
+      ...lineWords,
+      ...lineWords.map((word, nth) => `${lineWords[nth - 1]} ${word}`),
       ...tagged('own', cues[at]),
       ...tagged('before', [...(all[at - 1] ?? []), ...(cues[at - 1] ?? [])]),
       ...tagged('after', [...(all[at + 1] ?? []), ...(cues[at + 1] ?? [])]),
@@ -68,11 +68,11 @@ function findLikelierLine(
 ): TimelineLine | undefined {
   const isUnusual = lines.filter(({ role }) => role === 'start')[1] || stretches[1] || lines.some(({ until }) => until)
   const ranked = isUnusual ? [] : rankedAs(edge, lines)
-  const own = ranked.find(({ line }) => taken.includes(line.at))?.chance ?? 0
+  const takenChance = ranked.find(({ line }) => taken.includes(line.at))?.chance ?? 0
   // A rival for the detection needs a higher chance, because many timelines have no detection and the rival is accepted
   // without a question.
   const least = edge === 'detected' ? 0.5 : LEAST
-  return ranked.find(({ chance }) => chance > Math.max(least, RIVAL * own))?.line
+  return ranked.find(({ chance }) => chance > Math.max(least, RIVAL * takenChance))?.line
 }
 
 /** The edges to ask about: those that the rules are unsure of, and those for which another line is much likelier. */
@@ -84,19 +84,19 @@ export function doubtfulEdges(roles: Roles): readonly Doubt[] {
     end: lineAs('end'),
   }
   return (['start', 'end'] as const).flatMap((about) => {
-    const own = doubt?.about === about ? doubt.choices : [taken[about] ?? []].flat()
+    const candidates = doubt?.about === about ? doubt.choices : [taken[about] ?? []].flat()
     const rival =
-      own[0] &&
+      candidates[0] &&
       findLikelierLine(
         about,
-        own.map(({ at }) => at),
+        candidates.map(({ at }) => at),
         roles,
       )
-    if (rival) return { about, choices: [rival, ...own] }
+    if (rival) return { about, choices: [rival, ...candidates] }
     if (doubt?.about !== about) return []
     const ranked = about === 'end' ? rankedAs(about, lines) : []
     const chanceOf = ({ at }: TimelineLine): number => ranked.find(({ line }) => line.at === at)?.chance ?? 0
-    return { ...doubt, choices: own.toSorted((a, b) => chanceOf(b) - chanceOf(a)) }
+    return { ...doubt, choices: candidates.toSorted((a, b) => chanceOf(b) - chanceOf(a)) }
   })
 }
 

@@ -53,7 +53,7 @@ export interface Step {
   readonly fact: Fact
   readonly edits: readonly Edit[]
   /** The change in words, from the old value to the new one. It's empty if the fact changes nothing or is refused. */
-  readonly said: string
+  readonly sentence: string
 }
 
 /**
@@ -65,15 +65,15 @@ export function factsToSteps(facts: readonly Fact[], review: Review): Step[] {
   return facts.map((fact) => {
     const edits = factEdits(fact, before)
     const after = unlessRefused(() => applyEdits(before, edits))
-    if (!after) return { fact, edits: [], said: '' }
-    const said = changesBetween(before, after).map((change) => change.said)
+    if (!after) return { fact, edits: [], sentence: '' }
+    const sentences = changesBetween(before, after).map((change) => change.sentence)
     const added = after.incidents.find(({ id }) => !before.incidents.some((old) => old.id === id))
     // List the phases, because "down for 5 hours in 3 phases" wouldn't show what is being accepted.
     if (added)
-      said.push(
+      sentences.push(
         `That's ${listText(splitIntoPhases(added).map((phase) => phaseText(phase, added.startsAt, review.clock.zone)))}.`,
       )
     before = after
-    return { fact, edits, said: said.join(' ') }
+    return { fact, edits, sentence: sentences.join(' ') }
   })
 }

@@ -222,9 +222,9 @@ export async function readWithModel(
   // A quote that is a cause or a fix keeps its time, so it needn't stand in the timeline too.
   const lines = reading.lines.toSorted((a, b) => a.item - b.item).flatMap((line) => readLine(line, source))
   const proposals = [...Map.groupBy(lines, ({ text, at, link }) => `${at} ${link} ${text}`).values()].map((same) => {
-    const own = same.find(({ kind }) => kind !== 'timeline') ?? (same[0] as Proposal)
-    const timed = own.kind === 'action' ? undefined : same.find(({ happenedAt }) => happenedAt !== null)
-    return timed ? { ...own, happenedAt: timed.happenedAt, isInferred: timed.isInferred } : own
+    const preferred = same.find(({ kind }) => kind !== 'timeline') ?? (same[0] as Proposal)
+    const timed = preferred.kind === 'action' ? undefined : same.find(({ happenedAt }) => happenedAt !== null)
+    return timed ? { ...preferred, happenedAt: timed.happenedAt, isInferred: timed.isInferred } : preferred
   })
   const fields = new Map(reading.fields.map((field) => [field.name, field]))
   return {

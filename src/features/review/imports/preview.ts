@@ -150,7 +150,7 @@ export const newProposals = (
   review: Review,
   { facts = [], proposals }: Offer,
 ): Required<Pick<Offer, 'facts' | 'proposals'>> => ({
-  facts: factsToSteps(facts, review).flatMap(({ fact, said }) => (said ? fact : [])),
+  facts: factsToSteps(facts, review).flatMap(({ fact, sentence }) => (sentence ? fact : [])),
   proposals: proposals.filter((each) => proposalEdits(each, review).length > 0),
 })
 
@@ -181,7 +181,7 @@ function quote(proposal: Proposal, review: Review): Text {
 
 const factTexts = ({ facts = [] }: Offer, review: Review): string[] =>
   factsToSteps(facts, review).map(
-    ({ fact, said }) => `${said || 'No change any more.'}${fact.isInferred ? INFERRED : ''}`,
+    ({ fact, sentence }) => `${sentence || 'No change any more.'}${fact.isInferred ? INFERRED : ''}`,
   )
 
 /** Returns the numbers of the facts and lines that are ticked by default. */
@@ -218,16 +218,16 @@ export async function previewBlocks(
 ): Promise<Block[]> {
   const id = randomBytes(9).toString('base64url')
   const { workspace, place, review: key } = review.key
-  const held = {
+  const storedOffer = {
     workspace,
     place,
     id,
     at: context.asker.now.epochMilliseconds,
     text: JSON.stringify({ ...offer, review: key }),
   }
-  await withStore(context, ({ imports }) => imports.hold(held))
+  await withStore(context, ({ imports }) => imports.hold(storedOffer))
   const items = [
-    ...factTexts(offer, review).map((said) => spans(said)),
+    ...factTexts(offer, review).map((fact) => spans(fact)),
     ...offer.proposals.map((each) => quote(each, review)),
   ]
   const noun = offer.facts?.length ? 'change' : 'line'
@@ -252,10 +252,10 @@ const offerId = needed(freeText, 'The offer')
 
 async function heldOffer(id: string, review: Review, context: Context): Promise<Offer> {
   const { workspace, place } = review.key
-  const held = await withStore(context, ({ imports }) =>
+  const storedOffer = await withStore(context, ({ imports }) =>
     imports.held({ workspace, place, id }, context.asker.now.epochMilliseconds),
   )
-  const offer = held === undefined ? undefined : (JSON.parse(held) as Offer & { readonly review: string })
+  const offer = storedOffer === undefined ? undefined : (JSON.parse(storedOffer) as Offer & { readonly review: string })
   if (offer?.review === review.key.review) return offer
   throw new Refusal('unknown-button', 'That offer was answered, or it has expired. Ask me to read it again.', EXAMPLE)
 }

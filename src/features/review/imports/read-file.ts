@@ -59,14 +59,14 @@ export const modelFailed = (): Refusal =>
  * Returns the file that was stored for a press on Read with the model, and the model that will read it. Throws a
  * Refusal if either is gone.
  */
-export async function heldForModel(id: string, context: Context): Promise<{ model: Model; held: string }> {
+export async function loadUploadForModel(id: string, context: Context): Promise<{ model: Model; content: string }> {
   const { asker, model } = context
   if (!model) throw cannot('I have no language model here any more.')
   // The key uses the thread's own place, so that a private thread's file can't be read from its channel.
   const key = { workspace: asker.workspace, place: asker.place, id }
-  const held = await withStore(context, ({ imports }) => imports.held(key, asker.now.epochMilliseconds))
-  if (held === undefined) throw cannot('I only keep a file for a day. Upload it again.')
-  return { model, held }
+  const content = await withStore(context, ({ imports }) => imports.held(key, asker.now.epochMilliseconds))
+  if (content === undefined) throw cannot('I only keep a file for a day. Upload it again.')
+  return { model, content }
 }
 
 /**
@@ -121,8 +121,8 @@ export const readFile = form({
   options: { upload: needed(freeText, 'The file') },
   async run({ upload }, context): Promise<Reply> {
     const review = await reviewHere(context)
-    const { model, held } = await heldForModel(upload, context)
-    const items = splitDocument(held, context.asker.now.epochMilliseconds)
+    const { model, content } = await loadUploadForModel(upload, context)
+    const items = splitDocument(content, context.asker.now.epochMilliseconds)
     if (sizeForModel(items) > FOR_MODEL.request)
       throw cannot('That file is too long for the model. Upload its main part.')
     if (sizeForModel(items) > roomForItems(model))
@@ -139,7 +139,7 @@ export const readFile = form({
       offer,
       review,
       'The model read the file.',
-      checkText(held, reading.facts, review),
+      checkText(content, reading.facts, review),
       context,
     )
     return { public: true, blocks, answer, thread: { subject: review.subject } }

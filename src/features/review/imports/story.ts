@@ -29,8 +29,8 @@ export function leftOverInStory(
   function ofLength({ text, value }: Mention): LeftOver[] {
     const length = (value?.value ?? 0) * 1000
     if (moments.values().some((at) => moments.has(at + length))) return []
-    const own = lines.findLast((line) => line.text.includes(text))?.at ?? 0
-    const instead = only && !relapse ? [{ from: only.from, to: Math.max(only.to, own) + length }] : undefined
+    const mentionedAt = lines.findLast((line) => line.text.includes(text))?.at ?? 0
+    const instead = only && !relapse ? [{ from: only.from, to: Math.max(only.to, mentionedAt) + length }] : undefined
     return [{ kind: 'length', text, instead, isUnlikely: true }]
   }
   const { of } = readReport(story, clock).change

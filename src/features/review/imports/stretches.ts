@@ -30,12 +30,12 @@ export function stretchEdits(
   const [only, ...others] = unloggedIncidents(review)
   const untimed = stretches.length > 0 && others.length === 0 && !only?.clocked ? only : undefined
   const added = stretches.map((stretch): Edit => {
-    const outage = { ...timedAs(untimed?.told?.[0], stretch, zone), ...share }
+    const outage = { ...timedAs(untimed?.reported?.[0], stretch, zone), ...share }
     const incident = outageToIncident(outage, review.clock)
     // Leave out `told` if there are details, because it holds no severity or lead and would override the incident's.
     return {
       op: 'add-incident',
-      incident: Object.keys(details).length > 0 ? { ...incident, ...details } : { ...incident, told: [outage] },
+      incident: Object.keys(details).length > 0 ? { ...incident, ...details } : { ...incident, reported: [outage] },
     }
   })
   return untimed ? [...added, { op: 'drop-incident', id: untimed.id }] : added

@@ -8,7 +8,7 @@ import { buttons, menu, type Reply, text } from '../../../declarations/reply.ts'
 import { zone } from '../../../values/asker-zone.ts'
 import { KINDS } from '../../../values/review/kinds.ts'
 import { threadReview } from '../record/load.ts'
-import { oneOf, ownWords } from '../record/options.ts'
+import { oneOf, prose } from '../record/options.ts'
 import { meantText, ofParts, zoneChoice } from './offer-lines.ts'
 
 const REPLIES = {
@@ -48,7 +48,7 @@ export const cannot = form({
   options: {
     what: needed(oneOf('verb', ['know', 'guess', 'part', 'do']), "What it can't"),
     zone: optional(zone, 'A time zone that it names'),
-    text: optional(ownWords, 'The request'),
+    text: optional(prose, 'The request'),
     first: optional(oneOf('request', REQUEST_NAMES), 'What it most likely wants'),
   },
   async run({ what, zone: named, text: request = '', first }, context): Promise<Reply> {
@@ -57,7 +57,7 @@ export const cannot = form({
     // Offer to keep the message as a line, because a request that the bot can't meet may be a task for a person, and a
     // message without a question mark may be a statement.
     const keeps = (request && (what === 'do' || !request.includes('?')) ? KEPT_AS : []).map((kind) => ({
-      label: `Keep as ${KINDS[kind].said}`,
+      label: `Keep as ${KINDS[kind].phrase}`,
       call: sloCall('note', { text: request, kind }),
     }))
     const parts = named ? [zoneChoice(named)] : ofParts(request, review, true)

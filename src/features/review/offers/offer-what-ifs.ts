@@ -113,14 +113,14 @@ export function inPlaceOfReal(text: string, values: readonly Scanned[], review: 
 export function withShiftedStep(
   fields: readonly Choice[],
   at: Ms,
-  said: string,
+  words: string,
   incident: Incident,
   review: Review,
 ): Choice[] {
   const lines = linesOfKind(review, 'timeline')
   const [step] = bestMatches(
     lines.filter(({ role }) => role !== 'start' && role !== 'end'),
-    said,
+    words,
   )
   const endBy = (at - (step?.happenedAt ?? at)) / 1000
   const ends = fields.toSorted((a, b) => Number('end' in b.call.raw) - Number('end' in a.call.raw))

@@ -11,7 +11,7 @@ import { KINDS, kindOfLabel, LINE_KINDS, type LineKind } from '../../../values/r
 import { linesToKeep } from '../../../values/review/labels.ts'
 import { pointerTo } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
-import { oneOf, ownWords } from '../record/options.ts'
+import { oneOf, prose } from '../record/options.ts'
 import { cannot } from './cannot.ts'
 import { meantText, ofParts, otherKeeps, withKeeps } from './offer-lines.ts'
 import { valueChoices, withColons } from './offer-values.ts'
@@ -42,7 +42,7 @@ async function offerWhatIfs(remark: Remark, context: Context): Promise<Reply> {
 }
 
 function keepQuestion(kind: LineKind | undefined, canEdit: boolean): string {
-  if (kind && kind !== 'note') return `Keep that as ${KINDS[kind].said}?`
+  if (kind && kind !== 'note') return `Keep that as ${KINDS[kind].phrase}?`
   return `What should I keep that as?${canEdit ? ' To change what the review has, press Edit.' : ''}`
 }
 
@@ -70,7 +70,7 @@ export const offerLine = form({
   about: 'If unsure whether a remark in a review corrects it or is to be kept: offers what it could be',
   hidden: 'askable',
   options: {
-    text: needed(ownWords, 'The remark, word for word'),
+    text: needed(prose, 'The remark, word for word'),
     kind: optional(
       oneOf<Hint>('kind', [...LINE_KINDS, ...MOMENTS, 'what-if', 'question'], kindOfLabel),
       'What it most likely is',

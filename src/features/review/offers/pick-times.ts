@@ -167,14 +167,14 @@ export const timesForm = form({
     const fixed = review.incidents.filter(({ number, clocked }) => number > 0 || clocked)
     const incident = nearest(fixed, picked ?? 0)
     if (picked === undefined && incident) return picker(review, context)
-    const own = { ...context, thread: { ...context.thread, subject } }
+    const withSubject = { ...context, thread: { ...context.thread, subject } }
     if (incident) {
       const values = drop({
         start: start && utcText(start),
         detected: detected && utcText(detected),
         end: end && utcText(end),
       })
-      return editIncident.call(defined({ ...optionsToFindOutage(incident, review), ...values } as Raw), own)
+      return editIncident.call(defined({ ...optionsToFindOutage(incident, review), ...values } as Raw), withSubject)
     }
     const timeOf = (role: Role): Ms | undefined => events.find((event) => event.role === role)?.at
     const roles = findRoles(events)

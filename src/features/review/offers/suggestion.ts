@@ -6,7 +6,7 @@ import { callSchema, parsedAs } from '../../../declarations/call.ts'
 import { form } from '../../../declarations/form.ts'
 import { needed } from '../../../declarations/option.ts'
 import { threadReview } from '../record/load.ts'
-import { ownWords } from '../record/options.ts'
+import { prose } from '../record/options.ts'
 import { offerReply } from './reply.ts'
 
 const choices = z.array(z.object({ label: z.string().min(1).max(75), call: callSchema }))
@@ -23,7 +23,7 @@ export type Suggestion = z.infer<typeof schema>
 export const suggestion = form({
   about: 'Offers what a message may have meant',
   hidden: 'plumbing',
-  options: { offer: needed(ownWords, 'The question and its choices, as JSON') },
+  options: { offer: needed(prose, 'The question and its choices, as JSON') },
   async run({ offer }, context) {
     const found = parsedAs(schema, offer)
     if (!found) throw badButton()

@@ -30,11 +30,11 @@ export function eventsFor(phrase: string, review: Review): readonly TimelineEven
     const { at } = timedLine(phrase, review, review.clock.zone)
     return [kept.find((event) => event.at === at) ?? { at, text: '' }]
   }
-  const { role, rest: own } = momentIn(phrase)
+  const { role, rest: otherWords } = momentIn(phrase)
   const [incident] = review.incidents
   const detected = role === 'detected' && incident && detectedAt(review, incident)
   const ofRole = events.find((event) => role && event.role === role) ?? events.find(({ at }) => at === detected)
-  const alike = bestMatches(bestMatches(kept, own), phrase)
+  const alike = bestMatches(bestMatches(kept, otherWords), phrase)
   const word = alike.filter(({ text }) => text.toLowerCase().includes(phrase.toLowerCase()))
   const matches = word.length === 1 && phrase.split(' ').length > 2 ? word : alike
   if (matches[0])
@@ -65,10 +65,10 @@ function isRole(phrase: string, { slo }: Review): boolean {
 
 /** Returns the event that a phrase most likely means, or else a sentence that says what the timeline lacks. */
 export function eventFor(phrase: string, review: Review): TimelineEvent | string {
-  const { role, said } = momentIn(phrase)
+  const { role, clause } = momentIn(phrase)
   return (
     eventsFor(phrase, review)[0] ??
-    `The timeline doesn't say when ${isRole(phrase, review) && said ? said : `${quoted(phrase)} was`}. Tell me with a line like “timeline: 14:10 ${role === 'detected' ? 'paged' : '…'}”.`
+    `The timeline doesn't say when ${isRole(phrase, review) && clause ? clause : `${quoted(phrase)} was`}. Tell me with a line like “timeline: 14:10 ${role === 'detected' ? 'paged' : '…'}”.`
   )
 }
 

@@ -16,7 +16,7 @@ import { findReview, pointerTo, type Which } from '../record/find.ts'
 import { fieldsOfLine, lineFields } from '../record/json.ts'
 import { threadReview } from '../record/load.ts'
 import { timeBeside } from '../record/moments.ts'
-import { freeText, ownWords } from '../record/options.ts'
+import { freeText, prose } from '../record/options.ts'
 import { hasOutage, type Review } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
 import { bestMatches } from '../views/events.ts'
@@ -129,7 +129,7 @@ export const askForm = form({
   hidden: 'askable',
   waits: true,
   options: {
-    question: optional(ownWords, 'The question'),
+    question: optional(prose, 'The question'),
     lines: optional(freeText, 'Lines that answer it, such as "cause 1; timeline 4", or "none"'),
     term: optional(freeText, 'A term to look up in the library for it'),
     ...WHICH,

@@ -12,7 +12,7 @@ import { listText } from '../../../format/text.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { printOutages } from '../../../values/outage/print.ts'
-import { toldText } from '../../../values/review/unlogged.ts'
+import { outagesFingerprint } from '../../../values/review/unlogged.ts'
 import { outagesInWords } from '../../slo/calls.ts'
 import { sloMeant } from '../../slo/command-context.ts'
 import { extentText, isFullOutage } from '../../slo/incident.ts'
@@ -93,7 +93,7 @@ async function budgetAhead(
   const now = Temporal.Instant.fromEpochMilliseconds(Math.max(...ahead.map((each) => each.endsAt ?? each.startsAt)))
   const then = applyEdits(
     { ...imagined, clock: { ...imagined.clock, now } },
-    ahead.map((each) => ({ op: 'add-incident', incident: { ...each, told: undefined } })),
+    ahead.map((each) => ({ op: 'add-incident', incident: { ...each, reported: undefined } })),
   )
   const standing = await budgetToday(then, context, {
     target: args.target && targetToPercent(args.target),
@@ -156,7 +156,8 @@ interface Supposed extends Changed, Found {
   readonly outages: readonly Outage[]
 }
 
-const hasOtherOutages = ({ outages, review }: Supposed): boolean => toldText(outages) !== toldText(review.subject.told)
+const hasOtherOutages = ({ outages, review }: Supposed): boolean =>
+  outagesFingerprint(outages) !== outagesFingerprint(review.subject.told)
 
 /** If the what-if changes a logged incident, returns that incident's number and the version that counts instead. */
 const changedLogged = ({ incident, next }: Supposed) =>

@@ -30,7 +30,7 @@ export interface Change {
   /** Names what changed without quoting anybody's text, such as "the times" or "action 2". */
   readonly what: string
   /** The change as a sentence, such as "End 14:49 → 14:55, so 47 → 53 minutes." */
-  readonly said: string
+  readonly sentence: string
   /** The same without a line's new words, for whoever has just written them. */
   readonly brief?: string
   /** The line after the change. It's absent if the line was dropped. */
@@ -119,9 +119,9 @@ function fieldChanges<Name extends string>(
     const [old, next] = records.map((record) => record[name] || undefined)
     const what = `the ${label.toLowerCase()}`
     if (old === next) return []
-    if (next === undefined) return { topic: 'field', what, said: `Dropped ${what}.`, removes: true }
-    if (old === undefined) return { topic: 'field', what, said: `${label}: ${shown(next)}.`, isNew: true }
-    return { topic: 'field', what, said: `${label} ${shown(old)} → ${shown(next)}.` }
+    if (next === undefined) return { topic: 'field', what, sentence: `Dropped ${what}.`, removes: true }
+    if (old === undefined) return { topic: 'field', what, sentence: `${label}: ${shown(next)}.`, isNew: true }
+    return { topic: 'field', what, sentence: `${label} ${shown(old)} → ${shown(next)}.` }
   })
 }
 
@@ -138,10 +138,10 @@ function incidentChanges(
   const outage = { topic: 'outage', what: 'an outage', spends: true } as const
   const isSeveral = hasSeveralServices(before)
   const of = isSeveral ? ` for ${affectedService(before, old).name}` : ''
-  if (!next) return old ? [{ ...outage, said: `Removed${of}: ${incidentText(old, clock)}.`, removes: true }] : []
+  if (!next) return old ? [{ ...outage, sentence: `Removed${of}: ${incidentText(old, clock)}.`, removes: true }] : []
   // Leave the count of failed events out of the details, because the outage's own sentence already gives it.
   const details = fieldChanges({ ...INCIDENT_FIELDS, ...NOTE_FIELD }, { ...old, failed: next.failed }, next)
-  if (!old) return [{ ...outage, said: `Down: ${incidentText(next, clock)}.`, isNew: true }, ...details]
+  if (!old) return [{ ...outage, sentence: `Down: ${incidentText(next, clock)}.`, isNew: true }, ...details]
   const [from, to] = [affectedService(before, old), affectedService(after, next)]
   const withService = (words: string): string => (isSeveral ? `${from.name}: ${words}` : words)
   const terms = fieldChanges(TERMS, ...[from, to].map(({ name, target }) => ({ service: name, target })))
@@ -149,11 +149,11 @@ function incidentChanges(
   const [was, is] = [detectedAt(before, old), detectedAt(after, next)]
   const isDetectionSet = was !== is && old.detected !== next.detected
   return present<Change>([
-    difference && { ...outage, what: 'the outage', said: withService(difference) },
+    difference && { ...outage, what: 'the outage', sentence: withService(difference) },
     ...(isSeveral ? terms : []).map(
-      ({ said }): Change => ({ topic: 'terms', what: 'the outage', said: withService(said), spends: true }),
+      ({ sentence }): Change => ({ topic: 'terms', what: 'the outage', sentence: withService(sentence), spends: true }),
     ),
-    isDetectionSet && { topic: 'detection', what: 'the detection', said: detectionText(was, is, next, clock) },
+    isDetectionSet && { topic: 'detection', what: 'the detection', sentence: detectionText(was, is, next, clock) },
     ...details,
   ])
 }
@@ -197,7 +197,7 @@ function lengthsText(old: string, next: string): string {
 /** Says how an incident's times, shares or count of failed events have changed. Returns '' if none of them has. */
 export function differenceText(before: Incident, after: Incident, clock: Clock): string {
   const [count] = fieldChanges({ failed: INCIDENT_FIELDS.failed }, before, after)
-  return present([timesDifference(before, after, clock), count?.said]).join(' ')
+  return present([timesDifference(before, after, clock), count?.sentence]).join(' ')
 }
 
 /**
@@ -222,8 +222,8 @@ function timesDifference(before: Incident, after: Incident, clock: Clock): strin
     return `${minutes} ${minutes === 1 ? 'minute' : 'minutes'}`
   }
   // Name only the phases that one version has and the other lacks.
-  const only = (own: readonly Incident[], others: readonly Incident[]): string =>
-    own
+  const only = (version: readonly Incident[], others: readonly Incident[]): string =>
+    version
       .filter((phase) => !others.some((other) => haveSamePhases(phase, other)))
       .map((phase) => phaseText(phase, after.startsAt, clock.zone))
       .join(', ')
@@ -237,13 +237,13 @@ function timesDifference(before: Incident, after: Incident, clock: Clock): strin
 
 /** Says how an incident's times and share have changed, such as "End 18:46 → 18:50, so 101 → 105 minutes." */
 function phaseDifference(before: Incident, after: Incident, { now, zone }: Clock): string {
-  const pair = (label: string, said: (own: Incident, other: Incident) => string): string[] => {
-    const [old, next] = [said(before, after), said(after, before)]
+  const pair = (label: string, describe: (version: Incident, other: Incident) => string): string[] => {
+    const [old, next] = [describe(before, after), describe(after, before)]
     return old === next ? [] : [`${label}${lengthsText(old, next)}`]
   }
-  const time = (edge: 'startsAt' | 'endsAt') => (own: Incident, other: Incident) => {
-    const at = own[edge]
-    return at === null ? 'still down' : own.clocked ? timeAgainst(at, other[edge] ?? at, zone) : 'unknown'
+  const time = (edge: 'startsAt' | 'endsAt') => (version: Incident, other: Incident) => {
+    const at = version[edge]
+    return at === null ? 'still down' : version.clocked ? timeAgainst(at, other[edge] ?? at, zone) : 'unknown'
   }
   const hasEnded = before.endsAt === null && after.endsAt !== null
   const end = hasEnded ? [`back at ${timeBeside(after.endsAt, after.startsAt, zone)}`] : pair('end ', time('endsAt'))
@@ -270,7 +270,7 @@ export function lineTitle({ kind, number, happenedAt }: ReviewLine, { zone }: Cl
   if (kind === 'action') return `action ${number}`
   return kind === 'timeline'
     ? `the line at ${clockText(happenedAt ?? 0, zone)}`
-    : KINDS[kind].said.replace(/^an? /, 'the ')
+    : KINDS[kind].phrase.replace(/^an? /, 'the ')
 }
 
 /** Says how one line was added, dropped or edited. Returns an empty list if nothing visible has changed. */
@@ -279,12 +279,12 @@ function lineChanges(old: ReviewLine | undefined, next: ReviewLine | undefined, 
   const line = (old ?? next) as ReviewLine
   const what = lineTitle(line, clock)
   const words = (each: ReviewLine): string => withStop(shortened(each.text, 200))
-  if (!next) return [{ topic: 'line', what, said: `Dropped ${what}: ${words(line)}`, removes: true }]
+  if (!next) return [{ topic: 'line', what, sentence: `Dropped ${what}: ${words(line)}`, removes: true }]
   if (old?.kind !== next.kind) {
-    const said = next.kind === 'action' ? withStop(actionText(next, clock)) : words(next)
-    const kept = `Kept as ${KINDS[next.kind].said}${old ? ` instead of ${KINDS[old.kind].said}` : ''}`
-    const sentence = `${next.kind === 'ruled-out' ? 'Ruled out' : kept}: ${said}`
-    return [{ topic: 'line', what, said: sentence, line: next, ...(!old && { isNew: true }) }]
+    const content = next.kind === 'action' ? withStop(actionText(next, clock)) : words(next)
+    const kept = `Kept as ${KINDS[next.kind].phrase}${old ? ` instead of ${KINDS[old.kind].phrase}` : ''}`
+    const sentence = `${next.kind === 'ruled-out' ? 'Ruled out' : kept}: ${content}`
+    return [{ topic: 'line', what, sentence: sentence, line: next, ...(!old && { isNew: true }) }]
   }
   const was = {
     owner: `It was ${old.owner}'s.`,
@@ -301,7 +301,7 @@ function lineChanges(old: ReviewLine | undefined, next: ReviewLine | undefined, 
       `Moved ${quoted(next.text)} ${timeBeside(from, to, clock.zone)} → ${timeBeside(to, from, clock.zone)}.`,
   ].filter(Boolean)
   const change = { topic: 'line', what, line: next } as const
-  if (next.text === old.text) return others.length > 0 ? [{ ...change, said: others.join(' ') }] : []
+  if (next.text === old.text) return others.length > 0 ? [{ ...change, sentence: others.join(' ') }] : []
   const rest = [`It was ${quoted(old.text, 120)}.`, ...others].join(' ')
-  return [{ ...change, said: `Changed ${what} to: ${words(next)} ${rest}`, brief: `Changed ${what}. ${rest}` }]
+  return [{ ...change, sentence: `Changed ${what} to: ${words(next)} ${rest}`, brief: `Changed ${what}. ${rest}` }]
 }

@@ -23,12 +23,12 @@ export function detectedAt(
     timeline.some(
       ({ role, happenedAt: start }) => role === 'start' && start && start > (incident.endsAt ?? start) && start <= at,
     )
-  const own = timeline
+  const detections = timeline
     .flatMap(({ role, happenedAt }) => (role === 'detected' && happenedAt) || [])
     .filter(
       (at) => at !== incident.endsAt && !isLeftBehind(at) && incidentDetectedAt(review.incidents, at) === incident,
     )
     .sort((a, b) => a - b)
-  const since = (earliest: Ms): Ms | undefined => own.find((at) => at >= earliest)
+  const since = (earliest: Ms): Ms | undefined => detections.find((at) => at >= earliest)
   return incident.clocked ? (since(incident.startsAt) ?? since(incident.startsAt - EARLIEST_WARNING_MS)) : undefined
 }

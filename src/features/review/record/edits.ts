@@ -81,7 +81,7 @@ export function applyEdits(before: Review, edits: readonly Edit[]): Review {
   const subject = {
     ...before.subject,
     incidents: before.subject.incidents.filter((number) => !dropped.some((each) => each.number === number)),
-    told: unloggedIncidents(first).flatMap(({ told = [] }) => told),
+    told: unloggedIncidents(first).flatMap(({ reported = [] }) => reported),
     ...(after.target !== before.target && { target: after.target ? Number(after.target) : undefined }),
     ...(after.service !== before.service && { service: after.service ?? undefined, slo: undefined }),
   }
@@ -230,15 +230,15 @@ function settled(edited: ReviewedIncident, { incidents, clock }: Review): Review
   const incident = withPhases(edited, splitIntoPhases(edited))
   const old = incidents.find(({ id }) => id === incident.id)
   // A logged incident needs no `told`, and a new incident of the first service may have brought its own.
-  if (incident.number > 0 || (!old && incident.told && !incident.service)) return incident
-  const { day, written } = (old ?? incident).told?.[0] ?? {}
+  if (incident.number > 0 || (!old && incident.reported && !incident.service)) return incident
+  const { day, written } = (old ?? incident).reported?.[0] ?? {}
   // If nobody has given the incident's day or zone, an edit of something else mustn't make one up.
   const isUndated =
-    !incident.clocked && day === undefined && incident.startsAt === (old ?? (incident.told && incident))?.startsAt
+    !incident.clocked && day === undefined && incident.startsAt === (old ?? (incident.reported && incident))?.startsAt
   const isZoneOpen = written !== undefined && clock.isAssumed === true
-  const asTold = (outage: Outage): Outage =>
+  const asReported = (outage: Outage): Outage =>
     rewritten(isUndated ? drop({ ...outage, day: undefined }) : outage, isZoneOpen)
-  return { ...incident, told: incidentToOutages(incident, clock).map(asTold) }
+  return { ...incident, reported: incidentToOutages(incident, clock).map(asReported) }
 }
 
 function checkLength(text: string | null | undefined): void {

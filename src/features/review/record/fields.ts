@@ -19,7 +19,7 @@ import { failedCount } from '../../../values/traffic.ts'
 import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import { readName } from '../../slo/set.ts'
 import { zoneLabel } from '../views/wording.ts'
-import { ownWords } from './options.ts'
+import { prose } from './options.ts'
 import type { ReviewFields } from './review.ts'
 
 export interface FieldDeclaration extends Pick<Field, 'label' | 'placeholder' | 'picks'> {
@@ -45,7 +45,7 @@ export const REVIEW_FIELDS: Declarations<keyof ReviewFields> = {
   title: {
     label: 'Title',
     about: "The review's title",
-    kind: { ...ownWords, read: (text) => text.replace(/\s+/g, ' ') },
+    kind: { ...prose, read: (text) => text.replace(/\s+/g, ' ') },
     shown: (title) => quoted(title, 100),
   },
   zone: {

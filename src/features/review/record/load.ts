@@ -16,7 +16,13 @@ import type { Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { FIELDS, type LineKind } from '../../../values/review/kinds.ts'
-import { isOfSubject, readUnlogged, revisedUnlogged, type Unlogged, withTold } from '../../../values/review/unlogged.ts'
+import {
+  isOfSubject,
+  readUnlogged,
+  revisedUnlogged,
+  type Unlogged,
+  withUnloggedOutages,
+} from '../../../values/review/unlogged.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
 import { loadSlos, usualSlos, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
@@ -49,10 +55,10 @@ async function findLoggedTwin(
   clock: Clock,
   store: Store,
 ) {
-  const [own] = incidentsOfOutages(row.outages, clock)
+  const [unlogged] = incidentsOfOutages(row.outages, clock)
   // Only unplanned incidents with times of day are matched.
-  if (!own?.clocked || own.planned) return undefined
-  const [from, to] = [own.startsAt, own.endsAt ?? clock.now.epochMilliseconds]
+  if (!unlogged?.clocked || unlogged.planned) return undefined
+  const [from, to] = [unlogged.startsAt, unlogged.endsAt ?? clock.now.epochMilliseconds]
   const twin = (await store.slos.incidents(workspace, place, key, from, to)).find(
     ({ number, clocked, planned, startsAt, endsAt }) =>
       clocked &&
@@ -147,9 +153,9 @@ export const detectionRow = <T extends Row>(
  */
 function detectedIncident({ happenedAt, incident }: Row, incidents: readonly Incident[]): Incident | undefined {
   const at = happenedAt ?? 0
-  const [found, own] = [incidentDetectedAt(incidents, at), incidents.find(({ number }) => number === incident)]
-  const fitsAsWell = found && own?.slo === found.slo && distanceTo(own, at) <= distanceTo(found, at)
-  return fitsAsWell ? own : found
+  const [found, filedUnder] = [incidentDetectedAt(incidents, at), incidents.find(({ number }) => number === incident)]
+  const fitsAsWell = found && filedUnder?.slo === found.slo && distanceTo(filedUnder, at) <= distanceTo(found, at)
+  return fitsAsWell ? filedUnder : found
 }
 
 export const UNKNOWN = 'none'
@@ -198,7 +204,7 @@ function updatedSubject(rows: Rows, { slo, subject }: Source): Subject {
   const incidents = rows.incidents.flatMap((row) => (isOn(slo, row) ? row.number : []))
   const found = incidents.filter((number) => !subject.incidents.includes(number))
   const named = slo && found.length > 0 ? { slo: slo.name, incidents: [...subject.incidents, ...found] } : {}
-  return withTold({ ...subject, ...named }, rows.unlogged)
+  return withUnloggedOutages({ ...subject, ...named }, rows.unlogged)
 }
 
 /** Loads the review that a subject describes, with its incidents, lines, SLO and time zone. */

@@ -19,7 +19,7 @@ export const freeText: Kind<string> = {
 }
 
 /** Text that is kept with the review. */
-export const ownWords: Kind<string> = { ...freeText, prose: true }
+export const prose: Kind<string> = { ...freeText, prose: true }
 
 /** A point in time in epoch milliseconds. Only buttons and menus send such a value. */
 export const instant: Kind<Ms> = {

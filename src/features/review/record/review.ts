@@ -32,7 +32,7 @@ export interface ReviewedIncident extends Incident {
    */
   readonly detected?: Ms | null | undefined
   /** An unlogged incident's phases, in the form in which people described them. */
-  readonly told?: readonly Outage[] | undefined
+  readonly reported?: readonly Outage[] | undefined
 }
 
 /** The fields that a review has only once. Each is declared in `fields.ts`. */

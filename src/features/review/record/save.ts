@@ -14,8 +14,8 @@ import type { IncidentRow, ReviewLine, SloRow } from '../../../store/schema.ts'
 import { FIELDS } from '../../../values/review/kinds.ts'
 import {
   newUnlogged,
+  outagesFingerprint,
   revisedUnlogged,
-  toldText,
   type Unlogged,
   unloggedWrites,
 } from '../../../values/review/unlogged.ts'
@@ -136,7 +136,7 @@ const differing = <T>(old: T, next: T, columns: readonly (keyof T)[]): (keyof T)
 const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] =>
   rows.incidents.flatMap((row) => {
     const incident = after.incidents.find(({ id }) => id === incidentId(row, rows, after.slo))
-    const { id, detected, told, service, ...columns } = incident ?? {}
+    const { id, detected, reported, service, ...columns } = incident ?? {}
     const next: IncidentRow = incident ? { ...row, ...columns } : { ...row, removed: 1 }
     if (differing(row, next, INCIDENT_COLUMNS).length === 0) return []
     writableSlo(rows.slos.find(({ place, key }) => place === row.place && key === row.slo) as SloRow, asker)
@@ -147,7 +147,7 @@ const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] 
 function unloggedAfter(rows: Rows, before: Review, after: Review): Unlogged[] {
   const rowValues = (incident: ReviewedIncident) => {
     const { name = null, target = null } = hasSeveralServices(after) ? affectedService(after, incident) : {}
-    return { outages: incident.told ?? [], service: name, target }
+    return { outages: incident.reported ?? [], service: name, target }
   }
   const isKnown = (id: number): boolean => before.incidents.some((each) => each.id === id)
   const all = rows.unlogged.map((row) => {
@@ -156,7 +156,9 @@ function unloggedAfter(rows: Rows, before: Review, after: Review): Unlogged[] {
     if (!incident) return revisedUnlogged(row, { removed: 1 })
     const next = rowValues(incident)
     const isSame =
-      toldText(row.outages) === toldText(next.outages) && row.service === next.service && row.target === next.target
+      outagesFingerprint(row.outages) === outagesFingerprint(next.outages) &&
+      row.service === next.service &&
+      row.target === next.target
     return isSame ? row : revisedUnlogged(row, next)
   })
   for (const incident of unloggedIncidents(after).filter(({ id }) => !isKnown(id)))

@@ -23,7 +23,7 @@ export function serviceNamed(name: string | undefined, review: Review): Reviewed
 export function onlyService(review: Review, service: ReviewedService): Review {
   const { name, slo, target } = service
   const terms = { slo: slo?.name, service: slo ? undefined : name, target: target ? Number(target) : undefined }
-  const told = unloggedIncidents(service).flatMap((incident) => incident.told ?? [])
+  const told = unloggedIncidents(service).flatMap((incident) => incident.reported ?? [])
   const { detected } = review.incidents[0] ?? {}
   const logged = loggedIncidents(service).map(({ number }) => number)
   return {

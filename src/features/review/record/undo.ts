@@ -23,7 +23,7 @@ const termsSchema = z.object({
  * A subject's terms before a change, with the terms after the change in `left`. Only buttons from earlier releases have
  * `details`.
  */
-export const heldSchema = termsSchema.extend({
+export const termsUndoSchema = termsSchema.extend({
   details: z.array(z.partialRecord(z.enum(DETAILS), z.string())).optional(),
   left: termsSchema,
 })
@@ -31,10 +31,10 @@ export const heldSchema = termsSchema.extend({
 const pickTerms = ({ incidents, slo, service, target }: Subject) => ({ incidents, slo, service, target })
 
 /** Restores the terms that a change touched. Returns undefined if one of them has changed again since. */
-export function withTermsRestored(subject: Subject, held: z.infer<typeof heldSchema>): Subject | undefined {
-  const touched = termsSchema.keyof().options.filter((name) => !isDeepStrictEqual(held[name], held.left[name]))
-  if (touched.some((name) => !isDeepStrictEqual(subject[name], held.left[name]))) return undefined
-  return { ...subject, ...Object.fromEntries(touched.map((name) => [name, held[name]])) }
+export function withTermsRestored(subject: Subject, undo: z.infer<typeof termsUndoSchema>): Subject | undefined {
+  const touched = termsSchema.keyof().options.filter((name) => !isDeepStrictEqual(undo[name], undo.left[name]))
+  if (touched.some((name) => !isDeepStrictEqual(subject[name], undo.left[name]))) return undefined
+  return { ...subject, ...Object.fromEntries(touched.map((name) => [name, undo[name]])) }
 }
 
 export const changesUnlogged = ({ before, review, unlogged }: Omit<Saved, 'changes'>): boolean =>
@@ -57,9 +57,9 @@ export function undoCall(saved: Omit<Saved, 'changes'>, context: Context): Call 
   // A change to another incident than the thread's own leaves the thread's subject alone, so there's none to restore.
   const isOfThread = context.asker.conversation && threadAfter(review, context).subject
   const hasOtherTerms = (changesUnlogged(saved) || hasOtherIncidents) && !isDeepStrictEqual(old, left)
-  const held = hasOtherTerms && isOfThread ? printJson({ ...old, left }) : undefined
+  const oldTerms = hasOtherTerms && isOfThread ? printJson({ ...old, left }) : undefined
   const isSeveral = [before, review].some(hasSeveralServices)
-  const isOfReview = held !== undefined || unlogged.length > 0 || (isSeveral && incidents.length > 0)
+  const isOfReview = oldTerms !== undefined || unlogged.length > 0 || (isSeveral && incidents.length > 0)
   const name = review.slo?.name ?? before.slo?.name
   // For one incident alone, `ledgerChange` has an Undo that is short enough for a button.
   if (lines.length === 0 && !isOfReview) return incidents.length > 1 ? undoCallFor(incidents, name) : undefined
@@ -70,6 +70,6 @@ export function undoCall(saved: Omit<Saved, 'changes'>, context: Context): Call 
     at: String(Math.floor(context.asker.now.epochMilliseconds / 1000)),
     ...(incidents.length > 0 && undoCallFor(incidents, name).raw),
     names: isSeveral && incidents[0] ? printJson(incidents.map((row) => findSloName(row, before, review))) : undefined,
-    held,
+    held: oldTerms,
   })
 }

@@ -60,7 +60,7 @@ export const addMessage = form({
         name: 'kind',
         label: 'Keep it as',
         picks: 'choice',
-        options: LINE_KINDS.map((kind) => ({ label: capitalized(KINDS[kind].said), value: kind })),
+        options: LINE_KINDS.map((kind) => ({ label: capitalized(KINDS[kind].phrase), value: kind })),
         optional: true,
         ...(!another && isMessage && { value: labelled?.kind ?? 'timeline' }),
       },
@@ -87,7 +87,7 @@ export const addMessage = form({
           ] as const)),
     ]
     const about = `Keep it as a line of the timeline, a cause, a lesson or an action. Times are in ${zoneLabel(zone)}.`
-    const own = { ...which, author, link }
+    const origin = { ...which, author, link }
     return {
       private: true,
       // The call leaves out the message's text, because a long call is stored even if the form is cancelled.
@@ -96,8 +96,8 @@ export const addMessage = form({
           'Add to review',
           about,
           fields,
-          sloCall('added', own),
-          sloCall('add', { ...own, sent: sent?.toString() }),
+          sloCall('added', origin),
+          sloCall('add', { ...origin, sent: sent?.toString() }),
         ),
       ],
       answer: { type: 'review-form' },

@@ -144,13 +144,13 @@ function headerFacts(review: Review): string[] {
 /** Lists the card's buttons. `isPublic` marks those whose reply the whole thread sees. */
 async function cardChoices(review: Review, context: Context): Promise<readonly (Choice & { isPublic?: true })[]> {
   const { thread, channel } = context.asker
-  const own = pointerTo(review)
+  const pointer = pointerTo(review)
   const isUnlogged = loggedIncidents(review).length < review.incidents.length
   const mayLog = isUnlogged && (await loadSlos(context)).length > 0
   const share = shareChoice(review, context.asker)
   return present([
-    { label: 'Edit', call: sloCall('record', own) },
-    { label: 'Add', call: sloCall('add', own) },
+    { label: 'Edit', call: sloCall('record', pointer) },
+    { label: 'Add', call: sloCall('add', pointer) },
     review.incidents.length > 0 && {
       label: 'Postmortem',
       call: sloCall('postmortem', { ...optionsToFindReview(review) }),
@@ -185,11 +185,11 @@ export const card = form({
   hidden: 'plumbing',
   options: { ...POINTER, again: optional(yesOrNo, 'Whether somebody has asked for it') },
   async run({ again, ...pointer }, context): Promise<Reply> {
-    const told = await pointedReview(pointer, context)
-    const [first] = told.incidents
-    if (!first && told.lines.length === 0) throw noOutage()
-    const costs = await costsOfReview(told, context)
-    const review = asMeasured(told, costs)
+    const stored = await pointedReview(pointer, context)
+    const [first] = stored.incidents
+    if (!first && stored.lines.length === 0) throw noOutage()
+    const costs = await costsOfReview(stored, context)
+    const review = asMeasured(stored, costs)
     const lines = [
       headerFacts(review).join(' · '),
       ...(hasSeveralServices(review) ? serviceRows : incidentLines)(review, costs),
@@ -203,7 +203,7 @@ export const card = form({
       const short = { ...action, text: shortened(action.text, 100) }
       return spans(`Action ${action.number}: ${actionText(short, review.clock, 'due')}`)
     })
-    const choices = await cardChoices(told, context)
+    const choices = await cardChoices(stored, context)
     return {
       blocks: [
         heading(shortened(reviewTitle(review), 120)),
@@ -213,9 +213,9 @@ export const card = form({
           choices.map(({ label, call, isPublic }) => (isPublic ? context.answerButton : context.button)(label, call)),
         ),
       ],
-      answer: buildReviewAnswer('card', told, costs),
-      card: { ...buildCard(told, choices), ...(again === 'yes' && { again: true }) },
-      ...(again === 'yes' && { thread: threadAfter(told, context) }),
+      answer: buildReviewAnswer('card', stored, costs),
+      card: { ...buildCard(stored, choices), ...(again === 'yes' && { again: true }) },
+      ...(again === 'yes' && { thread: threadAfter(stored, context) }),
     }
   },
 })

@@ -58,8 +58,12 @@ export function costText(cost: Cost, all: Costs, precision: Precision = 'chat'):
 /** Says what the target and the window were at the time, if the SLO has changed since. */
 export function formerTermsText(cost: Cost): string {
   const { slo, target, period } = cost
-  const own = slo.key === '' ? period : periodAt(slo, Temporal.Instant.fromEpochMilliseconds(period.to - 1))
-  const isSame = target === slo.target && own.kind === period.kind && own.to - own.from === period.to - period.from
+  const withCurrentTerms =
+    slo.key === '' ? period : periodAt(slo, Temporal.Instant.fromEpochMilliseconds(period.to - 1))
+  const isSame =
+    target === slo.target &&
+    withCurrentTerms.kind === period.kind &&
+    withCurrentTerms.to - withCurrentTerms.from === period.to - period.from
   return isSame ? '' : ` The SLO was ${termsText(cost)} then.`
 }
 
@@ -75,13 +79,13 @@ export function overlapText({ incidents, end, traffic, clock }: Cost): string {
   if (isMeasured(end)) return ''
   const goesByTime = ({ planned, failed }: Incident): boolean => !planned && !(traffic && failed)
   const now = clock.now.epochMilliseconds
-  const own = sortedPhases(incidents).filter(goesByTime)
+  const timedPhases = sortedPhases(incidents).filter(goesByTime)
   const earlier = end.incidents.slice(
     0,
     end.incidents.findLastIndex((each) => incidents.includes(each)),
   )
   const overlapping = sortedPhases(earlier.filter((each) => !incidents.includes(each) && goesByTime(each))).filter(
-    (other) => own.some((phase) => overlapOf(incidentSpan(phase, now), incidentSpan(other, now)) > 0),
+    (other) => timedPhases.some((phase) => overlapOf(incidentSpan(phase, now), incidentSpan(other, now)) > 0),
   )
   const numbers = [...new Set(overlapping.map(({ number }) => `#${number}`))]
   return numbers.length > 0 ? ` That leaves out what ${listText(numbers.slice(0, 5))} spent at the same time.` : ''

@@ -53,10 +53,10 @@ export function timelineEvents(review: Review, lines = linesOfKind(review, 'time
   })
   for (const moment of moments) {
     const there = events.filter(({ at, line }) => line && isSameMinute(at, moment.at))
-    const own = there.find(({ line }) => line?.role === moment.role) ?? there.find(({ role }) => !role) ?? there[0]
-    const isTaken = own?.role === 'start' || own?.role === 'detected'
-    if (!own) events.splice(moment.role === 'start' ? 0 : events.length, 0, moment)
-    else if (!isTaken || moment.role === 'end') events[events.indexOf(own)] = { ...own, role: moment.role }
+    const match = there.find(({ line }) => line?.role === moment.role) ?? there.find(({ role }) => !role) ?? there[0]
+    const isTaken = match?.role === 'start' || match?.role === 'detected'
+    if (!match) events.splice(moment.role === 'start' ? 0 : events.length, 0, moment)
+    else if (!isTaken || moment.role === 'end') events[events.indexOf(match)] = { ...match, role: moment.role }
   }
   return events.sort((a, b) => a.at - b.at)
 }
@@ -121,11 +121,11 @@ function phaseEvents(review: Review): TimelineEvent[] {
  */
 export function timelineItems(
   review: Review,
-  told = timelineEvents(review),
+  recorded = timelineEvents(review),
 ): readonly { readonly time: string; readonly event: TimelineEvent }[] {
   const { zone } = review.clock
-  const untold = phaseEvents(review).filter((change) => !told.some(({ at }) => isSameMinute(at, change.at)))
-  const events = [...told, ...untold].sort((a, b) => a.at - b.at)
+  const implied = phaseEvents(review).filter((change) => !recorded.some(({ at }) => isSameMinute(at, change.at)))
+  const events = [...recorded, ...implied].sort((a, b) => a.at - b.at)
   const days = events.map(({ at }) => dateText(at, zone))
   return events.map((event, nth) => ({
     event,

@@ -65,7 +65,7 @@ function namesOfKind(kind: LineKind, lines: readonly ReviewLine[], before: Snaps
     return [`${length === 1 ? `a ${noun[0]}` : plural(length, ...noun)}${times}`]
   }
   // "The cause" would sound as if it had replaced the one before.
-  const name = linesOfKind(before, kind).length > 0 ? `more on ${KINDS[kind].said}` : KINDS[kind].said
+  const name = linesOfKind(before, kind).length > 0 ? `more on ${KINDS[kind].phrase}` : KINDS[kind].phrase
   return [length === 1 ? name : `${name} (${length} lines)`]
 }
 
@@ -81,7 +81,7 @@ export function linesText(changes: readonly Change[], before: Snapshot, after: S
   const rest = others.slice(MOST_NAMED)
   return present([
     names.length > 0 && `Kept ${listText(names)}.`,
-    ...[...dropped, ...others.slice(0, MOST_NAMED)].map(({ said, brief = said }) => brief),
+    ...[...dropped, ...others.slice(0, MOST_NAMED)].map(({ sentence, brief = sentence }) => brief),
     rest.length > 0 && `I also changed ${listText(rest.map(({ what }) => what))}.`,
   ]).join(' ')
 }

@@ -148,13 +148,13 @@ export function impactBlocks(review: Review, more: readonly (string | Text)[]): 
   const parts = hasSeveralServices(review)
     ? `across ${byService(review).length} services`
     : `in ${phases.length} phases`
-  const told = phases.length > 1 ? [`${duration}, ${parts}.`] : [`${duration}.`, extent && `Extent: ${extent}.`]
+  const sentences = phases.length > 1 ? [`${duration}, ${parts}.`] : [`${duration}.`, extent && `Extent: ${extent}.`]
   const counts = review.incidents.flatMap((incident) => {
     const service = hasSeveralServices(review) ? ` on ${affectedService(review, incident).name}` : ''
     return incident.failed ? `${countText(Number(incident.failed))}${service}` : []
   })
   const failed = counts.length > 0 && `Failed events: ${listText(counts)}.`
-  return [...bullets([...told, failed, ...more]), ...(phases.length > 1 ? phaseTable(review) : [])]
+  return [...bullets([...sentences, failed, ...more]), ...(phases.length > 1 ? phaseTable(review) : [])]
 }
 
 export function detectionItems(review: Review): readonly string[] {

@@ -79,8 +79,8 @@ export const postmortemAnswer = z.strictObject({
 
 const lineText = (line: Pick<ReviewLine, 'text' | 'link'>): Span[] => [...written(line.text), ...sourceLink(line)]
 
-const normalizeWords = (said: string): string =>
-  said
+const normalizeWords = (phrase: string): string =>
+  phrase
     .toLowerCase()
     .replace(/[^\p{L}\d]+/gu, ' ')
     .trim()
@@ -254,10 +254,10 @@ async function withNames(review: Review, { asker }: Context): Promise<Review> {
  * incident.
  */
 export async function loadPostmortem(
-  told: Review,
+  stored: Review,
   context: Context,
 ): Promise<Postmortem & { readonly answer: z.infer<typeof postmortemAnswer> }> {
-  const named = await withNames(told, context)
+  const named = await withNames(stored, context)
   const {
     incidents: [first],
     slo,

@@ -78,8 +78,8 @@ function incidentFormFields(incident: ReviewedIncident | undefined, at: number, 
   const { clock } = review
   const [suffix, of] = [fieldSuffix(at), review.incidents.length > 1 ? `, ${outageName(review, at)}` : '']
   const day = dateTimeText(incident?.startsAt ?? clock.now.epochMilliseconds, clock.zone).slice(0, 10)
-  const time = (name: string, label: string, own: Ms | null | undefined): Field =>
-    field(name + suffix, label + of, incident?.clocked && own ? dateTimeText(own, clock.zone) : undefined, {
+  const time = (name: string, label: string, moment: Ms | null | undefined): Field =>
+    field(name + suffix, label + of, incident?.clocked && moment ? dateTimeText(moment, clock.zone) : undefined, {
       placeholder: `${day} 14:02`,
     })
   const detected = time('detected', 'Detected', incident && detectedAt(review, incident))
@@ -228,10 +228,10 @@ export const recordForm = form({
         : part === undefined && all.length <= most
           ? all
           : parts.find((each) => each.fields.some(({ name }) => name === part))?.fields
-    const own = pointerTo(review)
+    const thisReview = pointerTo(review)
     if (!fields?.[0]) {
       const offered = parts.flatMap(({ label, fields: [first] }) => {
-        const button = context.button(label, sloCall('record', { ...own, part: first?.name }))
+        const button = context.button(label, sloCall('record', { ...thisReview, part: first?.name }))
         return button
           ? { ...button, ...(first?.name.startsWith('line-') && { about: shortened(first.value ?? '', 70) }) }
           : []
@@ -259,7 +259,7 @@ export const recordForm = form({
     const watched = all.filter((each) => fields.includes(each) || replaced.includes(each.name))
     // The call holds hashes and no text, because it's stored even if the form is cancelled.
     const submit = sloCall('recorded', {
-      ...own,
+      ...thisReview,
       shown: `${review.clock.zone} ${watched.map(({ name, value }) => `${name}:${hashFieldValue(value)}`).join(' ')}`,
       ...Object.fromEntries(watched.map(({ name }) => [name, UNTOUCHED])),
     })

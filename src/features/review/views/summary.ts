@@ -135,12 +135,12 @@ const joinedText = (lines: readonly ReviewLine[], most: number): string =>
  */
 export function causeText(review: Review, most: number): string {
   const kind = CAUSES.find((each) => linesOfKind(review, each).length > 0)
-  const said = kind && joinedText(linesOfKind(review, kind).slice(0, 4), most)
+  const causes = kind && joinedText(linesOfKind(review, kind).slice(0, 4), most)
   // A line such as "The reason was that …" already says what it is, so it needs no label.
-  if (said)
-    return said.split(' ', 3).some((word) => kindOfLabel(word) === kind)
-      ? capitalized(said)
-      : `${KINDS[kind].title}: ${said}`
+  if (causes)
+    return causes.split(' ', 3).some((word) => kindOfLabel(word) === kind)
+      ? capitalized(causes)
+      : `${KINDS[kind].title}: ${causes}`
   return incidentNotes(review)
     ? `Noted at the time: ${withStop(incidentNotes(review))}`
     : hiddenText(review)

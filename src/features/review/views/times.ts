@@ -62,9 +62,9 @@ export const buildTimesAnswer = (review: Review): z.infer<typeof timesAnswer> =>
 function takenText(review: Review, { startsAt, endsAt }: Incident): string {
   const events = timelineEvents(review)
   const [from, to] = [lineAt(events, startsAt, 'start'), lineAt(events, endsAt, 'end')]
-  const said = ({ text: line }: TimelineEvent): string => `“${shortened(line.replace(/\.$/, ''), LONGEST_QUOTE)}”`
-  if (from && to) return `I counted from ${said(from)} to ${said(to)}.`
-  return from ? `I counted from ${said(from)}.` : to ? `I counted up to ${said(to)}.` : ''
+  const quoteEvent = ({ text: line }: TimelineEvent): string => `“${shortened(line.replace(/\.$/, ''), LONGEST_QUOTE)}”`
+  if (from && to) return `I counted from ${quoteEvent(from)} to ${quoteEvent(to)}.`
+  return from ? `I counted from ${quoteEvent(from)}.` : to ? `I counted up to ${quoteEvent(to)}.` : ''
 }
 
 /** A line needs at least this chance of being the start, the detection or the end to appear in the menu. */

@@ -91,8 +91,8 @@ export function recogniseColumn(name: string, index: number): Column {
   if (name.length > LONGEST_NAME) return { name, index, role: undefined, rank: 0, unit: undefined }
   const unit = UNIT.exec(normalizedName(name))?.[1]
   // Jira exports a team's own fields as "Custom field (Incident start)".
-  const own = /^custom ?field ?\((.+)\)$/i.exec(name.normalize('NFKC').trim())?.[1] ?? name
-  const words = normalizedName(own.replace(/\(.*\)|\[.*\]/, ''))
+  const fieldName = /^custom ?field ?\((.+)\)$/i.exec(name.normalize('NFKC').trim())?.[1] ?? name
+  const words = normalizedName(fieldName.replace(/\(.*\)|\[.*\]/, ''))
     .replace(UNIT, '')
     .trim()
   // "Minutes" and "Minutes down" are lengths, although "Time" and "Down" are starts.

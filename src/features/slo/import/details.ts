@@ -32,8 +32,10 @@ const LONGEST = { lead: 80, cause: 1000 }
  * Marks the column "failed" as a count if Nines wrote the table. In other tables, a column of that name says yes or no.
  */
 export function withOwnCounts(table: Table): Table {
-  const isOwn = ['slo', 'seconds', 'share', 'failed'].every((own) => table.columns.some(({ name }) => name === own))
-  if (!isOwn) return table
+  const isNinesExport = ['slo', 'seconds', 'share', 'failed'].every((required) =>
+    table.columns.some(({ name }) => name === required),
+  )
+  if (!isNinesExport) return table
   return {
     ...table,
     columns: table.columns.map((each) => (each.name === 'failed' ? { ...each, role: 'failed' } : each)),

@@ -103,7 +103,7 @@ function isSummary(row: Row, sheet: Sheet): boolean {
 
 const hasNinesFormat = ({ columns, rows, cells }: Sheet): boolean =>
   columns.some(({ role }) => role === 'slo') &&
-  columns.every(({ name }) => name === '' || COLUMNS.some((own) => own === name.toLowerCase())) &&
+  columns.every(({ name }) => name === '' || COLUMNS.some((exported) => exported === name.toLowerCase())) &&
   rows.every((row) => INSTANT.test(cells(row, 'start')[0]?.text.replace(/ day$/, 'Z') ?? ''))
 
 /** Refuses an exported list of SLOs, whose "created" and "updated" times would otherwise be read as outages. */

@@ -49,15 +49,13 @@ const headerScore = ({ columns }: Header): number =>
 
 /** The line and the separator that give the most known columns. Undefined if no line names a start and something else. */
 export function findHeader(text: string): Header | undefined {
-  const headers = text
-    .split(/\r\n?|\n/, TITLE_LINES)
-    .flatMap((names, line) =>
-      SEPARATORS.map((separator) => ({
-        line,
-        separator,
-        columns: names.split(separator, MOST_COLUMNS).map(recogniseColumn),
-      })),
-    )
+  const headers = text.split(/\r\n?|\n/, TITLE_LINES).flatMap((names, line) =>
+    SEPARATORS.map((separator) => ({
+      line,
+      separator,
+      columns: names.split(separator, MOST_COLUMNS).map(recogniseColumn),
+    })),
+  )
   return headers
     .filter((header) => header.columns.some(({ role }) => role === 'start') && headerScore(header) > 1)
     .sort((a, b) => headerScore(b) - headerScore(a))[0]
@@ -68,8 +66,12 @@ function anyHeader(text: string): Header | undefined {
   const lines = text.split(/\r\n?|\n/, TITLE_LINES)
   const headers = lines.slice(0, -1).flatMap((names, line) =>
     SEPARATORS.flatMap((separator) => {
-      const [own = [], below = []] = [names, lines[line + 1] ?? ''].map((each) => each.split(separator, MOST_COLUMNS))
-      return own.length > 1 && below.length >= own.length ? { line, separator, columns: own.map(recogniseColumn) } : []
+      const [header = [], below = []] = [names, lines[line + 1] ?? ''].map((each) =>
+        each.split(separator, MOST_COLUMNS),
+      )
+      return header.length > 1 && below.length >= header.length
+        ? { line, separator, columns: header.map(recogniseColumn) }
+        : []
     }),
   )
   return headers.sort((a, b) => a.line - b.line || b.columns.length - a.columns.length)[0]

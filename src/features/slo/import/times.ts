@@ -66,10 +66,10 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
    */
   function withYear(day: string | undefined, row: Row): string | undefined {
     if (day === undefined || /\d{4}|[/-]\p{L}+[/-]\d\d$/u.test(day)) return day
-    const [own] = sheet.cells(row, 'year')
-    if (own) sheet.used.add(own.column)
-    const year = own?.text ?? (otherYear ? undefined : tableYear)
-    if (!own) sheet.assumptions.add(`I read dates without a year as ${year ?? 'being in the last 12 months'}.`)
+    const [yearCell] = sheet.cells(row, 'year')
+    if (yearCell) sheet.used.add(yearCell.column)
+    const year = yearCell?.text ?? (otherYear ? undefined : tableYear)
+    if (!yearCell) sheet.assumptions.add(`I read dates without a year as ${year ?? 'being in the last 12 months'}.`)
     return year ? `${day} ${year}` : day
   }
 
@@ -92,10 +92,10 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   }
 
   function rowZone(row: Row): string {
-    const [own] = sheet.cells(row, 'zone')
-    if (own) {
-      sheet.used.add(own.column)
-      return own.text
+    const [zoneCell] = sheet.cells(row, 'zone')
+    if (zoneCell) {
+      sheet.used.add(zoneCell.column)
+      return zoneCell.text
     }
     if (tableZone === undefined && clock.isAssumed)
       throw new Doubt(
@@ -194,9 +194,9 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
    * times, for example, are later than the outage's.
    */
   function noteStandIn(row: Row, role: 'start' | 'end'): void {
-    const [own, best] = [sheet.cells(row, role)[0]?.column, usual[role]]
-    if (own && best && own !== best)
-      sheet.assumptions.add(`If ${quoted(best.name)} is empty, I took ${quoted(own.name)} as the ${role}.`)
+    const [used, best] = [sheet.cells(row, role)[0]?.column, usual[role]]
+    if (used && best && used !== best)
+      sheet.assumptions.add(`If ${quoted(best.name)} is empty, I took ${quoted(used.name)} as the ${role}.`)
   }
 
   /** Throws a Refusal for a year or a length that can't be right, and a Doubt for a very long one that only the times or only the duration give. */
