@@ -23,7 +23,10 @@ export const labelledFiles = (): string[] =>
     .sort()
     .map((name) => join(LINES, name))
 
-/** What the weights depend on: the labelled lines, and the code that makes features of them. */
+/**
+ * Hashes the labelled lines, and the code that makes features of them. It leaves out the sample of `training/asked` that training
+ * borrows, so that a new term doesn't make the weights stale. Training again can therefore give other weights for the same digest.
+ */
 export function digest(): string {
   const hash = createHash('sha256')
   for (const path of [...labelledFiles(), SPEECH_LINES, ...CODE.map((name) => join(ROOT, 'src', name))])

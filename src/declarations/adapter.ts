@@ -4,12 +4,13 @@ import { withNames } from './names.ts'
 import type { Reply } from './reply.ts'
 
 export type Posted =
-  /** `reference` says where the message stands: enough to edit it later, on any replica. */
+  /** `reference` locates the message well enough to edit it later, from any replica. */
   | { readonly outcome: 'posted'; readonly reference: string }
   /**
-   * Certainly not posted, and it will not work however often it is tried. `place`: whatever is sent there is refused, since the
-   * place is gone, archived or closed to us. `form`: it is the way the message is made up that is refused, so a plainer one may do.
-   * `gone`: the message that was to be edited has been deleted, or can't be edited any more.
+   * The message wasn't posted, and retrying won't help. A flag may say why:
+   * - `place`: the channel is gone, archived or closed to us, so any message would be refused.
+   * - `form`: the platform refused the message's layout, so a plainer one may work.
+   * - `gone`: the message to edit has been deleted, or can't be edited any more.
    */
   | {
       readonly outcome: 'refused'
@@ -18,15 +19,15 @@ export type Posted =
       readonly form?: true
       readonly gone?: true
     }
-  /** It may have been posted: whoever tries again may post it twice. */
+  /** The message may have been posted, so a retry could post it twice. */
   | { readonly outcome: 'unknown'; readonly reason: string }
-  /** It was certainly not posted; it may work after so many seconds. */
+  /** The message wasn't posted, but a retry may work after this many seconds. */
   | { readonly outcome: 'later'; readonly seconds: number }
 
 /** Why a message didn't go out. */
 export type Failure = Exclude<Posted, { readonly outcome: 'posted' }>
 
-/** What became of an edit. Repeating one does no harm, so `unknown` may be tried again as `later` may. */
+/** The result of an edit. Repeating an edit is harmless, so `unknown` can be retried just like `later`. */
 export type Edited = Posted
 
 /** The platform can't be reached, or fails: no setting can fix that. */
@@ -42,7 +43,7 @@ export class Unreachable extends Error {
 /** Logs a problem that nobody in the chat sees. */
 export type LogProblem = (level: 'warn' | 'error', message: string, error?: unknown) => void
 
-/** Where in a place a post goes. Each is empty if there's none. */
+/** The thread and the conversation that a post goes to. Each is empty if there's none. */
 export interface Within {
   /** The platform's id of a thread. */
   readonly thread: string
@@ -50,52 +51,55 @@ export interface Within {
   readonly conversation: string
 }
 
-/** What scheduled posts and cards need of the platforms, whichever has the workspace. */
+/** Sends scheduled posts and cards through whichever platform the workspace is on. */
 export interface Poster {
   /** `key` is unique within the place. */
   post(workspace: string, place: string, reply: Reply, key: string, within?: Within): Promise<Posted>
   edit(workspace: string, reference: string, reply: Reply): Promise<Edited>
   /**
-   * For how many milliseconds after it was first sent a post may be sent again under the same key without ever standing twice.
-   * 0, and the same where this is missing: the platform can't tell.
+   * For how many milliseconds the platform drops a second post with the same key. If it's 0 or missing, the platform
+   * doesn't deduplicate posts.
    */
   repeatable?(workspace: string): number
-  /** As an Asker's, for when nobody asks. */
+  /** Like `Asker.names` and `Asker.isIn`, for posts that nobody asked for. */
   names?(workspace: string, people: readonly string[]): Promise<ReadonlyMap<string, string>>
   isIn?(workspace: string, place: string, person: string): Promise<boolean | undefined>
 }
 
-/** A page that an operator's tools ask for. An adapter that listens on a port serves these beside its own. */
+/** An HTTP endpoint for an operator's tools. An adapter that listens on a port serves these beside its own. */
 export interface Page {
   readonly path: string
   read(): Promise<{ readonly status: number; readonly type: string; readonly body: string }>
 }
 
 export interface Adapter extends Pick<Poster, 'names' | 'isIn'> {
-  /** Connects. Throws a ConfigError where the platform refuses the credentials, and Unreachable where it does not answer. */
+  /** Connects. Throws a ConfigError if the platform refuses the credentials, and Unreachable if it doesn't answer. */
   start(): Promise<void>
-  /** Takes nothing new in, finishes what is in flight, disconnects. */
+  /** Stops taking requests, finishes those in flight, and disconnects. */
   stop(): Promise<void>
-  /** Whether what people do there reaches us just now. */
+  /** Whether the platform's events are reaching us right now. */
   connected(): boolean
   /**
-   * Posts to a place, or to a person where it begins with "@". `key` names the post: the same key is never posted twice where the
-   * platform can tell. `workspace` is where the place is; it may be missing where the credentials are for one workspace alone.
+   * Posts to a channel, or to a person if `place` begins with "@". If the platform can deduplicate, the same `key` is
+   * never posted twice. `workspace` may be missing if the credentials are for a single workspace.
    */
   post(place: string, reply: Reply, key: string, workspace?: string, within?: Within): Promise<Posted>
   edit(reference: string, reply: Reply, workspace?: string): Promise<Edited>
-  /** As `repeatable` of a Poster; 0 where it is missing. */
+  /** See `Poster.repeatable`. It's 0 by default. */
   readonly repeatableMs?: number
 }
 
-// One way to post for all platforms: the adapter is told by the beginning of the workspace's id.
+// Posting works the same on all platforms. The prefix of a workspace's id picks the adapter.
 
 export type Route = Pick<Adapter, 'post' | 'edit' | 'repeatableMs' | 'names' | 'isIn'>
 
-/** How long a workspace whose adapter is not running waits. */
+/** The result for a workspace whose adapter isn't running. */
 const ABSENT: Posted = { outcome: 'later', seconds: 600 }
 
-/** `routes` are by the beginning of a workspace's id, up to its colon. Workspaces of no route are for later: it may come back. */
+/**
+ * `routes` is keyed by the prefix of a workspace's id, up to its colon. A post for an unknown prefix is retried later,
+ * because its adapter may be turned on again.
+ */
 export function createPoster(routes: Readonly<Record<string, Route>>): Poster {
   const routeOf = (workspace: string): Route | undefined => {
     const [beginning = ''] = workspace.split(':')
@@ -122,13 +126,13 @@ export interface Event {
   readonly command?: string
   readonly form?: string
   readonly outcome: string
-  /** Of a refusal. */
+  /** The refusal's code. */
   readonly code?: string
   /** Which limit turned the call away. */
   readonly limit?: 'person' | 'workspace' | 'load'
   /** From its arrival to its answer, in milliseconds. */
   readonly ms?: number
-  /** Of a request to the language model, and why it failed. */
+  /** The tokens that a request to the language model used. `reason` says why it failed. */
   readonly tokens?: { readonly input: number; readonly cached: number; readonly output: number }
   readonly reason?: string
   readonly reference?: string

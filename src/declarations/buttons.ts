@@ -20,7 +20,7 @@ type Act = keyof typeof MARKS
 export type CallPress = { readonly act: Act; readonly call: Call }
 export type Press = CallPress | { readonly act: 'take-back'; readonly person: string }
 
-/** What a token says of a call that is kept elsewhere. */
+/** A press whose call is too long for a token, and is in the database under this hash. */
 export interface StoredPress {
   readonly act: 'kept'
   readonly as: Act
@@ -34,7 +34,7 @@ const decoded = (text: string): string =>
     .replaceAll('+', ' ')
     .replace(/%([0-9a-f]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
 
-/** The token of a press; undefined where it would be too long. */
+/** Encodes a press as a token. Returns undefined if the token would be too long. */
 export function encodePress(press: Press): string | undefined {
   const token = press.act === 'take-back' ? `1-${encoded(press.person)}` : packCall(press.act, press.call)
   return token.length <= LONGEST_TOKEN ? token : undefined
@@ -48,7 +48,7 @@ function packCall(act: Act, call: Call): string {
   return `1${MARKS[act]}${call.command}.${call.form}${query}`
 }
 
-/** The token of a call that is too long for one, and what is to be kept for it: the same for the same call everywhere. */
+/** Encodes a call that's too long for a token. Returns a token with its hash, and the text to store under that hash. */
 export function encodeStored(press: CallPress): { token: string; hash: string; text: string } {
   const text = packCall('call', press.call)
   const hash = createHash('sha256').update(text).digest('base64url').slice(0, HASH_LENGTH)
@@ -67,7 +67,7 @@ const HASH_LENGTH = 22
 export const badButton = (what = 'button'): Refusal =>
   new Refusal('bad-button', `I can't read this ${what}. Ask again to get a new one.`)
 
-/** Throws a Refusal for what no version of this program has written, or a later one has. */
+/** Decodes a token. Throws a Refusal if it's malformed, or comes from a later version of Nines. */
 export function decodePress(token: string): Press | StoredPress {
   const parts = /^(\d+)([:+!*-])([\s\S]*)$/.exec(token)
   if (!parts) throw badButton()

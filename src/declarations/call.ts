@@ -2,18 +2,18 @@
 
 import { z } from 'zod'
 
-/** Always text; several values of one kind are one text, separated by ";". */
+/** A call's arguments by option name, as unparsed text. Several values of one option are separated by ";". */
 export type Raw = Readonly<Record<string, string>>
 
 export type Call = { readonly command: string; readonly form: string; readonly raw: Raw }
 
-/** A whole call to press, in words. */
+/** A call that's offered as a button, with its label. */
 export interface Choice {
   readonly label: string
   readonly call: Call
 }
 
-/** Without the options that are empty. */
+/** Returns the arguments without the empty ones. */
 export const defined = (raw: Readonly<Record<string, string | undefined>>): Raw =>
   Object.fromEntries(Object.entries(raw).filter((entry): entry is [string, string] => !!entry[1]))
 
@@ -61,7 +61,7 @@ export const withArguments = <R extends Texts>(call: Call, changed: R & Only<R, 
   raw: defined({ ...call.raw, ...changed }),
 })
 
-/** The home command: it reaches all others. */
+/** The name of the main command, from which all the others can be reached. */
 export const HOME = 'nines'
 
 export const homeCall: CallBuilder<typeof HOME> = builder(HOME)
@@ -74,11 +74,14 @@ export const quizCall: CallBuilder<'quiz'> = builder('quiz')
 
 export const callSchema = z.object({ command: z.string(), form: z.string(), raw: z.record(z.string(), z.string()) })
 
-/** A value as the text of an option. Its curly quotes would be straightened there, and end the string. */
+/**
+ * Writes a value as JSON for an option. Curly quotes are escaped, because parsing an option straightens them, which
+ * would end the JSON string.
+ */
 export const printJson = (value: unknown): string =>
   JSON.stringify(value).replaceAll('“', '\\u201c').replaceAll('”', '\\u201d')
 
-/** An option's value that is JSON. Undefined if it's anything else than the schema says. */
+/** Parses an option's value as JSON. Returns undefined if it doesn't match the schema. */
 export function parsedAs<T>(schema: z.ZodType<T>, json: string): T | undefined {
   try {
     return schema.parse(JSON.parse(json))
@@ -101,6 +104,6 @@ export function allOf(calls: readonly Call[]): Call {
 
 export const isSeveral = ({ command, form }: Call): boolean => command === HOME && form === 'several'
 
-/** Whether the reader has made nothing of a message. */
+/** Whether the call means that a message wasn't understood, or needs no answer. */
 export const isDeclined = ({ command, form }: Call): boolean =>
   command === HOME && ['quiet', 'unsure', 'unable'].includes(form)

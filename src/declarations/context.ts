@@ -9,10 +9,10 @@ import type { Button, Field, Reply } from './reply.ts'
 import type { Thread } from './thread.ts'
 import type { Clock } from './values.ts'
 
-/** The messages that go on with one another: a thread, a chain of replies, direct messages. Ids are the platform's, unique in a place. */
+/** A thread, a chain of replies, or a direct chat. Its ids are the platform's, and are unique within a channel. */
 interface Conversation {
   readonly id: string
-  /** The id under which the message before this one stands, where that is another one: in a chain of replies each message has its own. */
+  /** The id of the previous message's conversation, if it differs. In a chain of replies, each message has its own id. */
   readonly before?: string
   /** Makes this message a part of the conversation before it, for good. */
   readonly join?: () => Promise<void>
@@ -30,8 +30,8 @@ interface Conversation {
 }
 
 /**
- * How a command is typed: its values in any order, or each after the name of its option. Where they are `named`, a command with several forms
- * can't be sent without the name of one.
+ * How commands are typed on a platform: with `plain` values in any order, or each after its `named` option. With
+ * `named`, a command that has several forms can't be sent without picking one.
  */
 export type Notation = 'plain' | 'named'
 
@@ -41,11 +41,11 @@ export interface Asker {
   readonly person: string
   readonly name: string
   readonly place: string
-  /** The channel that the place is a thread of, where a thread is a place of its own. */
+  /** The parent channel, if the place is a thread that the platform treats as a channel, as Discord does. */
   readonly channel?: string | undefined
   /** The place is a thread that not everybody in its channel can read. */
   readonly isPrivateThread?: boolean | undefined
-  /** The platform's id of the thread, where a thread isn't a place of its own. */
+  /** The platform's id of the thread, if threads live inside their channel, as in Slack. */
   readonly thread?: string
   readonly direct: boolean
   /** How many fields a form can have there, if that's few. */
@@ -54,7 +54,7 @@ export interface Asker {
   readonly notation?: Notation
   /** False for a message that can't be answered to its author alone. */
   readonly canWhisper?: false
-  /** The bot is no member there: it answers who asks, and can't post by itself. */
+  /** The bot isn't a member of the place, so it can answer but can't post on its own. */
   readonly isGuest?: boolean
   /** The workspace is the asker's alone, as in direct messages on some platforms. */
   readonly isAlone?: boolean
@@ -63,12 +63,12 @@ export interface Asker {
   readonly readOnly?: string | undefined
   /** Another company's user in a shared channel, who may only read what belongs to that channel. */
   readonly isOutsider?: true
-  /** Known to be one who may manage the place. */
+  /** The person is known to have the right to manage the channel. */
   readonly manager: boolean
   readonly zone?: () => Promise<string | undefined>
-  /** Whether the person manages the workspace, where that has to be fetched. */
+  /** Asks the platform whether the person manages the workspace. */
   readonly manages?: () => Promise<boolean>
-  /** What people are called, by their id, as far as that is known. */
+  /** Looks up people's names by their ids. Unknown ones are left out. */
   readonly names?: (people: readonly string[]) => Promise<ReadonlyMap<string, string>>
   /** Whether the asker, or another person, can read a channel or a private thread. Undefined if there's no way to know. Rejects if the platform fails. */
   readonly isIn?: (place: string, person?: string) => Promise<boolean | undefined>
@@ -93,7 +93,7 @@ export interface Asker {
   readonly repliedTo?: ThreadMessage
   /** Whether people of another company can read the place. True if that's unknown. It's missing where no place is shared like that. */
   readonly hasOutsiders?: () => Promise<boolean>
-  /** What keeps the bot from posting in the place, with what to do about it; undefined where nothing does, as far as is known. */
+  /** Says what keeps the bot from posting here, and how to fix it. Undefined if nothing is known to. */
   readonly barred?: () => Promise<string | undefined>
   /** Shows that an answer is on its way, until the function that it returns is called. Never throws. */
   readonly showWorking?: () => () => void
@@ -101,11 +101,11 @@ export interface Asker {
 }
 
 /**
- * What runs behind the commands. Each feature adds its own part beside its code (`declare module` in concepts/library.ts and quiz/quiz.ts),
- * and the program hands all of them in, so that this file and the bot know no feature.
+ * The services that commands use. Each feature adds its own with `declare module`, as in concepts/library.ts and
+ * quiz/quiz.ts, so this file and the bot import no feature.
  */
 export interface Services {
-  /** What outlives a restart, opened when it is first needed. */
+  /** The database, which is opened when it's first needed. */
   store(): Promise<Store>
 }
 
@@ -131,17 +131,17 @@ export interface Context extends Services {
   readonly termCache: TermCache
   /** A line such as "/concept cap" as it is typed here, where commands may have been renamed. */
   typed(line: string): string
-  /** What works the number of a concept, each with a call that shows it on an example. */
+  /** Lists the calculations for a concept, each with a call that shows an example. */
   worked(concept: string): readonly { readonly name: string; readonly call: Call }[]
   /** A button that makes this call. */
   button(label: string, call: Call): Button | undefined
-  /** A button that answers a question back, so the whole thread sees what comes of it. */
+  /** A button that answers a question back. The whole thread sees its reply. */
   answerButton(label: string, call: Call): Button | undefined
   /** A form whose texts are added to the call's arguments. `reopen` shows it again, if `call` without the texts doesn't. */
   form(title: string, about: string, fields: readonly Field[], call: Call, reopen?: Call): Reply['blocks'][number]
 }
 
-/** What a message is read against. */
+/** The background for reading a sentence: the thread so far, the channel's SLOs and the asker's clock. */
 export interface Scene {
   readonly context: Context
   readonly thread: Thread

@@ -35,7 +35,7 @@ export interface ModelRequest<T> {
   readonly system?: string
   /** The task, in fixed words. They follow the part that all requests share, which providers cache. Missing for a message to translate. */
   readonly instructions?: string
-  /** Ours and the model's in turn, ours first. Mentions in them are sent as "@1" and "@2". */
+  /** The chat's messages, alternating between ours and the model's, ours first. Mentions in them are sent as "@1" and "@2". */
   readonly turns: readonly string[]
   /** Providers want an object at the root, every field required, and no unions or bounds. */
   readonly schema: z.ZodType<T>
@@ -117,7 +117,10 @@ export interface Model {
   write(task: Task, context: Context): Promise<Written | undefined>
   /** Records that the built-in reader answers although the model did: the guards stopped it, or it took a question for small talk. */
   overrule(reason: 'guards' | 'silent'): void
-  /** A call as its thread may keep it. Undefined if it says nothing about the next message. */
+  /**
+   * Writes a call without people's words, so that the thread can keep it for follow-ups. Undefined if it's of no use
+   * for the next message.
+   */
   remember(call: Call, context: Context): string | undefined
   /** A line for `ask --explain`. */
   explain(line: string): void

@@ -2,7 +2,7 @@
 
 import type { Context, Scene } from './context.ts'
 import type { Message } from './message.ts'
-import type { Place, Quantity } from './values.ts'
+import type { Quantity, TextRange } from './values.ts'
 
 export interface Suggestion {
   readonly label: string
@@ -10,34 +10,34 @@ export interface Suggestion {
 }
 
 /** Where a value stands in a text: `from` (included) and `to` (not) are offsets, `text` is what `read` gets. */
-export interface Spot extends Place {
+export interface Spot extends TextRange {
   readonly text: string
 }
 
-/** A text from which some values have been taken: their place is filled with `TAKEN`, so that offsets stay as they were. */
+/** A text from which values are being taken. Those already taken are overwritten with `TAKEN`, so that offsets stay the same. */
 export interface Passage {
   readonly text: string
-  /** The text before anything was taken from it: what it speaks of. */
+  /** The original text, before any value was taken. */
   readonly whole: string
   /** `line` is a typed command, `sentence` is plain words. */
-  readonly door: 'line' | 'sentence'
-  /** First only what is certainly meant is taken; then what nothing else has claimed. */
+  readonly origin: 'line' | 'sentence'
+  /** True in the first pass, which only takes what is certain. The second pass takes what no option has claimed. */
   readonly sure: boolean
-  /** Those that are not taken yet. */
+  /** The quantities that haven't been taken yet. */
   readonly quantities: readonly Quantity[]
-  /** The one that belongs to the option at hand, by its label or because nothing else fits. */
+  /** The quantity that belongs to the current option, by its label or because nothing else fits. */
   readonly own?: Quantity | undefined
 }
 
 export const TAKEN = '\u0001'
 
 /** A word that may label a value, with its offsets in the text. */
-export interface Claim extends Place {
+export interface Claim extends TextRange {
   readonly quantity: Quantity
   readonly score: number
 }
 
-/** What a kind says about the values it could have. */
+/** Describes which quantities could be a value of a kind. */
 export interface Wants {
   takes(quantity: Quantity, passage: Passage): boolean
   claims(quantity: Quantity, passage: Passage): readonly Claim[]
@@ -64,11 +64,11 @@ export interface Kind<T> {
   readonly rest?: true
   /** Its text may hold @-mentions. All other kinds get theirs without them. */
   readonly mentions?: true
-  /** Looked for before the others, since they would take what is its own. */
+  /** It's looked for first, because other kinds would take its values. */
   readonly early?: true
-  /** It has words of its own, and what is taken for sure is taken by them: "mtbf 1000h". */
+  /** It has label words, as in "mtbf 1000h", and only a labelled value counts as certain. */
   readonly known?: boolean
-  /** The words beside a value that it is known by, as a pattern: on a line they are read with it. */
+  /** A pattern for the words that label its value. On a typed line, they're read together with the value. */
   readonly words?: string
   /** For a single quantity: which ones it could be. */
   readonly wants?: Wants
@@ -78,7 +78,10 @@ export interface Kind<T> {
   leading?(text: string): LeadingValue | undefined
   /** Any words are a value of it, as they are of prose. So its text on a typed line may have swallowed another value. */
   readonly anyWords?: true
-  /** The text without what depends on when and by whom it is read: "this month" becomes one month. Done before a button is made. */
+  /**
+   * Rewrites the text so that it doesn't depend on when or by whom it's read: "this month" becomes a fixed month. It
+   * runs before a button is made.
+   */
   pin?(text: string, context: Context): string | Promise<string>
   /** The value, if a message answers a question back for it. `before` is what the option held. */
   answer?(message: Message, before: string, scene: Scene): string | undefined

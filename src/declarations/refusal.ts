@@ -4,21 +4,21 @@ import { cut } from '../format/text.ts'
 import type { Call, Choice } from './call.ts'
 import type { Question } from './question.ts'
 
-/** Stands for an example: the line that makes the call which a refusal asks about. */
+/** Pass this as a refusal's example to show the command line of the call that it asks about. */
 export const ITS_LINE = ''
 
-/** An example that works when it is pasted back, with what the example gives to press or type. */
+/** A problem or a question for the asker, with an example line that works and maybe some answers to press. */
 export class Refusal extends Error {
   override readonly name = 'Refusal'
   readonly code: string
   readonly example: string
-  /** What was probably meant instead: texts for the option at fault, offered to press. */
+  /** Likely values for the option at fault, which are offered as buttons. */
   readonly likely: readonly string[]
   /** The option at fault, where there is one. */
   readonly option: string | undefined
-  /** What the whole message may have meant, where that is the question. */
+  /** The calls that the message may have meant, if that's the question. */
   readonly choices: readonly Choice[] = []
-  /** What was understood so far, for the answer to go on from. */
+  /** What was understood so far. The asker's answer is added to it. */
   readonly understood: { readonly call: Call; readonly question?: Question } | undefined = undefined
 
   /**
@@ -42,7 +42,7 @@ export class Refusal extends Error {
     )
   }
 
-  /** The same refusal, with what is likely of a part of a value put into the whole of it. */
+  /** The same refusal, with each likely value expanded from a part of the option's text to the whole of it. */
   suggesting(whole: (part: string) => string): Refusal {
     return new Refusal(this.code, this.message, this.example, this.likely.map(whole), this.option)
   }
@@ -54,7 +54,7 @@ export class Refusal extends Error {
   }
 }
 
-/** Undefined if reading ends in a refusal. */
+/** Runs `read`, and returns undefined if it throws a Refusal. */
 export function unlessRefused<T>(read: () => T): T | undefined {
   try {
     return read()
@@ -64,7 +64,7 @@ export function unlessRefused<T>(read: () => T): T | undefined {
   }
 }
 
-/** After these refusals nothing else is to be typed: it is the place, the person or the moment that is wrong. */
+/** Refusals that get no example line, because the problem is the channel, the person or the time, and not what was typed. */
 const WITHOUT_EXAMPLE = new Set([
   'bad-button',
   'barred',

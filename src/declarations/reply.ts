@@ -54,7 +54,7 @@ export interface Card {
   /** The key of the review's lines, and its logged incidents. A card that has any of these is the same card. */
   readonly review: string
   readonly incidents: readonly { readonly place: string; readonly number: number }[]
-  /** Its reply is the card as it is by then. It's made in the card's thread with nobody asking, and must change nothing. */
+  /** The call that redraws the card. It runs in the card's thread with nobody asking, and must change nothing. */
   readonly call: Call
   /** The zone in which the review's actions are due. */
   readonly zone: string
@@ -88,7 +88,7 @@ interface Blocks {
   facts: { readonly facts: readonly { readonly label: string; readonly value: Text }[] }
   /** `caption` says what the table is, for those who hear it read. */
   table: { readonly caption: string; readonly head: readonly string[]; readonly rows: readonly (readonly Text[])[] }
-  /** Arithmetic with the numbers put in, or a figure made of characters: shown in one width, line breaks kept. */
+  /** A worked formula or a text diagram. It's shown in a monospace font, with its line breaks. */
   formula: { readonly text: string }
   /** Verbatim text that somebody copies. */
   code: { readonly text: string }
@@ -96,9 +96,12 @@ interface Blocks {
   file: { readonly name: string; readonly text: string; readonly instead?: readonly Block[] }
   /** `alt` states the finding in a sentence. */
   chart: { readonly chart: ChartData; readonly alt: string }
-  /** `menu`: they are many, so they are shown as a list to choose one from, under this label. */
+  /** With `menu`, the buttons are shown as a drop-down list with that label. */
   buttons: { readonly buttons: readonly Button[]; readonly menu?: string }
-  /** Asks for named texts: `submit` is answered with them, `open` shows the form again where it can't be shown at once. */
+  /**
+   * A form. Its fields' texts are added to the `submit` call. `open` is a button that shows the form, for when it can't
+   * open at once.
+   */
   form: {
     readonly title: string
     readonly about: string
@@ -127,8 +130,8 @@ export interface Receipt {
 }
 
 /**
- * `private` keeps a reply to the asker and unshareable, wherever it was asked. `again` is a shorter call that gives the same
- * reply, where the one that was made would not fit a button.
+ * With `private`, only the asker sees the reply and can't share it. `again` is a shorter call that gives the same
+ * reply, for when the original wouldn't fit a button.
  */
 export interface Reply<A extends Answer = Answer> {
   readonly private?: true
@@ -209,7 +212,7 @@ export const insteadOf = ({ text, instead }: BlockOf<'file'>): readonly Block[] 
 
 export const hasFile = ({ blocks }: Pick<Reply, 'blocks'>): boolean => blocks.some(({ kind }) => kind === 'file')
 
-/** What may not apply: `isLate && 'It is late.'` */
+/** A part that may be left out, as in `isLate && 'It is late.'` */
 export type Maybe<T> = T | '' | false | null | undefined
 
 export const present = <T>(all: readonly Maybe<T>[]): T[] => all.filter((each): each is T => Boolean(each))

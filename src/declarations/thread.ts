@@ -19,7 +19,10 @@ export interface Subject {
   readonly window?: string | undefined
   /** The numbers of its logged incidents, which are read from the ledger for every answer. */
   readonly incidents: readonly number[]
-  /** The outages of that SLO or service that aren't logged, one for each phase. A review's are read from its rows with the thread. */
+  /**
+   * The outages that people have reported but not logged, one for each phase. In a review, they're loaded from its rows
+   * together with the thread.
+   */
   readonly told: readonly Outage[]
   /** `told` as those rows had it, if there are any. What a calculation changes in `told` is written to them after the reply. */
   readonly saved?: readonly Outage[] | undefined
@@ -29,7 +32,7 @@ export interface Subject {
   readonly toldOfOthers?: Readonly<Record<string, readonly Outage[]>> | undefined
   /** It began as a burn that Prometheus showed, so the next one may take its place. */
   readonly isBurn?: boolean | undefined
-  /** Somebody has said that a told outage isn't the logged one that it looks like. */
+  /** Somebody has said that an unlogged outage isn't the logged one that it looks like. */
   readonly isApart?: boolean | undefined
   /** The zone of its pasted timeline, in which everybody's times are read from then on. */
   readonly zone?: string | undefined
@@ -45,7 +48,7 @@ export interface Subject {
 export interface Scenario {
   readonly target?: string | undefined
   readonly period?: string | undefined
-  /** Takes the place of the subject's told outages. */
+  /** Imagined outages, which replace the subject's unlogged ones. */
   readonly outages?: readonly Outage[] | undefined
   /** Those outages were only guessed from a sentence, so no later answer may count them. */
   readonly isGuess?: true | undefined
@@ -90,7 +93,7 @@ export interface Thread {
   readonly service?: string | undefined
   /** Takes back the write of the last exchange. Any other answer clears it. */
   readonly undo?: Call | undefined
-  /** It has been told what I can read without a language model. */
+  /** The thread has had the hint on what Nines can read without a language model. */
   readonly isHinted?: boolean | undefined
   /** The `type` of the last answer, which says what "that" is. */
   readonly answered?: string | undefined

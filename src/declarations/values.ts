@@ -3,7 +3,7 @@
 import type { Ratio } from '../math/rational.ts'
 
 /** A part of a text. `from` is included and `to` isn't. */
-export interface Place {
+export interface TextRange {
   readonly from: number
   readonly to: number
 }
@@ -47,7 +47,7 @@ export type ScannedKind =
   /** Kilometres. */
   | 'distance'
 
-export interface Scanned extends Place {
+export interface Scanned extends TextRange {
   readonly kind: ScannedKind
   readonly text: string
   /** Exactly what is written. Times, dates and versions have none. */
@@ -79,5 +79,5 @@ type Amount =
   /** "1:30" without a unit: hours and minutes, or minutes and seconds. */
   | { readonly kind: 'colon' }
 
-export type Placed = Amount & Place
+export type Placed = Amount & TextRange
 export type Quantity = Placed & { readonly text: string }

@@ -2,7 +2,7 @@
 
 import type { Scene } from '../declarations/context.ts'
 import { type Clause, type Message, NAME } from '../declarations/message.ts'
-import type { Place } from '../declarations/values.ts'
+import type { TextRange } from '../declarations/values.ts'
 import { CAUSE, clausesIn, noteStart } from '../values/outage/clauses.ts'
 import { readReport } from '../values/outage/report.ts'
 import { isCommonWord, strangerIn } from '../values/outage/vocabulary.ts'
@@ -46,7 +46,7 @@ const ORDER =
 export const LONGEST_SENTENCE = 600
 
 /** "count" isn't a slip for an SLO called "mount". */
-const namesIn = (text: string, slos: readonly SloName[]): readonly Place[] =>
+const namesIn = (text: string, slos: readonly SloName[]): readonly TextRange[] =>
   mentionsIn(text.slice(0, LONGEST_SENTENCE), slos).filter(({ from, to }) => {
     const word = text.slice(from, to)
     return !isCommonWord(word) || findName(word, slos)?.key === nameKey(word)
@@ -74,8 +74,8 @@ export function analyse(
   const own = ownWords(text)
   const mentions = slos.length > 0 ? namesIn(text, slos) : []
   const values = valuesIn(text)
-  function clauseAt({ from, to }: Place): Clause {
-    const isInside = (each: Place): boolean => from <= each.from && each.to <= to
+  function clauseAt({ from, to }: TextRange): Clause {
+    const isInside = (each: TextRange): boolean => from <= each.from && each.to <= to
     const named = mentions.filter(isInside)
     const masked = named.reduceRight(
       (rest, each) => rest.slice(0, each.from) + NAME + rest.slice(each.to),

@@ -6,7 +6,7 @@ import type { Scene } from '../declarations/context.ts'
 import { pinRaw, pinSome } from '../declarations/form.ts'
 import type { Message, Report } from '../declarations/message.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
-import type { Place } from '../declarations/values.ts'
+import type { TextRange } from '../declarations/values.ts'
 import { hasOutage } from '../features/review/record/review.ts'
 import { sharedWords } from '../features/review/views/events.ts'
 import { withStore } from '../features/slo/command-context.ts'
@@ -28,7 +28,7 @@ import { LINK } from './analyse.ts'
 import { asking } from './readers/ask-back.ts'
 
 /** The clauses that say something and aren't used, as a sentence. */
-export function leftOutText({ text }: Message, isUsed: (clause: Place) => boolean): string {
+export function leftOutText({ text }: Message, isUsed: (clause: TextRange) => boolean): string {
   const { used, unused = [] } = Object.groupBy(
     clausesIn(text.replace(LINK, (link) => 'x'.repeat(link.length))),
     (clause) => (isUsed(clause) ? 'used' : 'unused'),
@@ -50,7 +50,7 @@ export function leftOutText({ text }: Message, isUsed: (clause: Place) => boolea
 }
 
 /** A clause with values is used if one of them is, and any other if the offered calls have some of its words. */
-function isInOffer(offer: string, { from, to }: Place, { text, report }: Message, { form }: Call): boolean {
+function isInOffer(offer: string, { from, to }: TextRange, { text, report }: Message, { form }: Call): boolean {
   const isOfOutage = ['log', 'once', 'edit', 'tell'].includes(form)
   const isPlaced = ({ role, value }: Report['roles'][number]): boolean =>
     isOfOutage && from <= value.from && value.to <= to && role !== 'aside' && role !== 'doubt'

@@ -2,13 +2,13 @@
 //
 // The model only says where the text stands, so a typo stays as its author made it.
 
-import type { Place } from '../declarations/values.ts'
+import type { TextRange } from '../declarations/values.ts'
 import { excerpt, type Purpose, wordsIn } from '../values/review/excerpt.ts'
 
 export { stemsIn } from '../values/review/excerpt.ts'
 
 /** The shortest stretch of the message that has all words of the text. */
-function locate(text: string, message: string): Place | undefined {
+function locate(text: string, message: string): TextRange | undefined {
   const missing = (): Set<string> => new Set(wordsIn(text))
   const tokens = [...message.matchAll(/\S+/g)].map(({ 0: token, index }) => ({
     from: index,
@@ -32,7 +32,7 @@ function locate(text: string, message: string): Place | undefined {
 /**
  * Finds where the message has a text letter for letter, ignoring case and spacing. A match inside a word doesn't count.
  */
-export function findExactly(text: string, message: string): Place | undefined {
+export function findExactly(text: string, message: string): TextRange | undefined {
   const pattern = text.split(/\s+/).map(RegExp.escape).join('\\s+')
   const found = new RegExp(`(?<![\\p{L}\\p{N}'’])${pattern}(?![\\p{L}\\p{N}'’])`, 'iu').exec(message)
   return found ? { from: found.index, to: found.index + found[0].length } : undefined

@@ -62,7 +62,7 @@ export function amount<T>(spec: AmountSpec, given: Taking<T>): Kind<T> {
     wants: { takes, claims: known ? claimsOf(spec) : () => [], labelledOnly: spec.labelledOnly, usual: spec.usual },
     spot(passage): Spot[] {
       // Without words of its own it takes its kind at once. With them, order only counts on a typed line, after all labels.
-      const byOrder = !known || (passage.door === 'line' && !passage.sure && !spec.labelledOnly)
+      const byOrder = !known || (passage.origin === 'line' && !passage.sure && !spec.labelledOnly)
       const own = passage.quantities.find((each) => each === passage.own && !(passage.sure && spec.unsure?.(each)))
       const found = own ?? (byOrder ? passage.quantities.find((each) => takes(each, passage)) : undefined)
       return found ? [found] : []

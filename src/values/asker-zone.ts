@@ -122,13 +122,13 @@ export const zoneBeside: Kind<string> = {
   ...named,
   example: '/quiz daily 09:00 Europe/Berlin weekdays',
   likely: ['Europe/Berlin', 'Europe/London', 'America/New_York', 'UTC'],
-  spot({ text, door }) {
+  spot({ text, origin }) {
     const [full] = fullNames(text)
     if (full) return [full]
     const short = SHORT_ZONE.exec(text)
     if (short && /\d/.test(short[0])) return matched(short)
     // Christmas and Easter are islands too.
-    const words = matchesOf(text, door === 'line' ? WORD : NAME).filter(
+    const words = matchesOf(text, origin === 'line' ? WORD : NAME).filter(
       ([word]) => !/^(?:christmas|easter)$/i.test(word),
     )
     for (const [at, match] of words.entries()) {
@@ -139,7 +139,7 @@ export const zoneBeside: Kind<string> = {
       if (isCity(word) || (word.includes('/') && (/^[A-Z]/.test(word) || zoneNamed(word)))) return matched(match)
     }
     // In plain words small letters may be any word.
-    return door === 'line' || short?.[0] === short?.[0].toUpperCase() ? matched(short) : []
+    return origin === 'line' || short?.[0] === short?.[0].toUpperCase() ? matched(short) : []
   },
 }
 

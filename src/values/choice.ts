@@ -26,8 +26,8 @@ export function choice<const W extends string>(
       const found = list.find((word) => word === text.trim().toLowerCase())
       return found ?? refuse(name, text, expects, example)
     },
-    spot({ text, door }): Spot[] {
-      const last = door === 'line' ? /(?<=\S\s+)\S+(?=\s*$)/.exec(text) : null
+    spot({ text, origin }): Spot[] {
+      const last = origin === 'line' ? /(?<=\S\s+)\S+(?=\s*$)/.exec(text) : null
       const word = last?.[0].toLowerCase()
       return list.includes(word as W) ? matched(last, word) : []
     },

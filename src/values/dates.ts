@@ -130,10 +130,10 @@ export const period: Kind<Period> = {
     if (found) return found
     throw new Refusal('unknown-date', `I can't read ${quoted(text)}. I need ${period.expects}.`, PERIOD_EXAMPLE)
   },
-  spot({ text, door }): Spot[] {
+  spot({ text, origin }): Spot[] {
     const found = PERIOD_SPOT.exec(text)
     // "/quiz mon-fri 9:00" names the days of a schedule.
-    return door === 'line' && readDays(found?.[0] ?? '') ? [] : matched(found)
+    return origin === 'line' && readDays(found?.[0] ?? '') ? [] : matched(found)
   },
 }
 

@@ -45,7 +45,7 @@ export function claimsOf(label: Label): Wants['claims'] {
     const setting = { quantity, before, after, reach: isOne(quantity) ? 0 : 3 }
     return [
       ...labelsBefore(setting, leading()),
-      ...labelsAfter(setting, trailing(), label.trails === true && passage.door === 'line'),
+      ...labelsAfter(setting, trailing(), label.trails === true && passage.origin === 'line'),
       ...namesAfter(setting, leading()),
     ]
   }

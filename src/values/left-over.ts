@@ -1,14 +1,14 @@
 // Refuses an option's text if a part of it has no place in the value. "47m except Friday" must not count as 47 minutes.
 
 import { quoted, Refusal } from '../declarations/refusal.ts'
-import type { Place } from '../declarations/values.ts'
+import type { TextRange } from '../declarations/values.ts'
 import { blanked } from './values.ts'
 
 /** These say nothing in any value. */
 const FILLERS = 'a an the our of and about around roughly approx approximately just only is was were'
 
 /** The first word or number outside the spans that isn't a filler or one of `words`, which stand apart by spaces. */
-export function leftOver(text: string, used: readonly Place[], words = ''): string | undefined {
+export function leftOver(text: string, used: readonly TextRange[], words = ''): string | undefined {
   const known = `${FILLERS} ${words}`.split(/\s+/)
   const rest = blanked(text, used)
   return text.matchAll(/[\p{L}\p{N}]+(?:[-:.'’][\p{L}\p{N}]+)*/gu).find(({ 0: word, index }) => {
@@ -19,7 +19,7 @@ export function leftOver(text: string, used: readonly Place[], words = ''): stri
 }
 
 /** Throws a Refusal that names what's left over. */
-export function refuseLeftOver(text: string, used: readonly Place[], words?: string): void {
+export function refuseLeftOver(text: string, used: readonly TextRange[], words?: string): void {
   const word = leftOver(text, used, words)
   if (word !== undefined)
     throw new Refusal('left-over', `I can't tell how ${quoted(word)} fits into ${quoted(text)}.`, '/nines help')

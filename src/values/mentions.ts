@@ -4,7 +4,7 @@
 // value, and ask about the rest if it could change the figure: `english/left-over.ts` for a sentence, `timeline/left-over.ts` for a paste or
 // a document, and `features/slo/import/left-over.ts` for a table.
 
-import type { Place, Scanned, ScannedKind } from '../declarations/values.ts'
+import type { Scanned, ScannedKind, TextRange } from '../declarations/values.ts'
 import { type Placement, placeValues } from './outage/place.ts'
 import { AUDIENCE, type OutageRole, TROUBLE } from './outage/roles.ts'
 import { severitiesIn } from './review/severity.ts'
@@ -14,7 +14,7 @@ import { mentionsIn, type SloName } from './slo-names.ts'
 
 export type MentionKind = 'date' | 'period' | 'time' | 'length' | 'share' | 'count' | 'severity' | 'name'
 
-export interface Mention extends Place {
+export interface Mention extends TextRange {
   readonly kind: MentionKind
   readonly text: string
   /** The part of its sentence that it stands in, and the whole sentence. */
@@ -43,7 +43,7 @@ const KINDS: Partial<Record<ScannedKind, MentionKind>> = {
 const SENTENCE = /\S.{0,400}?(?:(?<!\b[ap]\.m)[.!?](?=\s)|$)|\S.{0,400}(?=\s)|\S{1,400}/gm
 
 function mentionsInSentence(sentence: string, names: readonly SloName[]): Mention[] {
-  const named = (kind: MentionKind, { from, to }: Place): Mention => ({
+  const named = (kind: MentionKind, { from, to }: TextRange): Mention => ({
     kind,
     from,
     to,

@@ -83,7 +83,7 @@ const spotBare = (passage: Passage): Spot[] =>
     .filter(
       (each) =>
         each.kind === 'number' &&
-        (passage.door === 'line' ||
+        (passage.origin === 'line' ||
           // What looks like a target is one that has no place here.
           (!/^9\d[.,]\d/.test(each.digits) &&
             /(?:down|outage|lasted|for|after|of|by)\s*$/.test(around(passage, each).before))),

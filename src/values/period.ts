@@ -1,7 +1,7 @@
 // The period that a question means: "this month", "October", "yesterday", "the last 30 days", "since Monday".
 
 import type { Context } from '../declarations/context.ts'
-import type { Place, Scanned } from '../declarations/values.ts'
+import type { Scanned, TextRange } from '../declarations/values.ts'
 import { aboutText } from '../format/numbers.ts'
 import { ratio, toNumber } from '../math/rational.ts'
 import type { Ms } from '../store/schema.ts'
@@ -59,7 +59,7 @@ export async function readPeriod(text: string, context: Context, zone: string): 
 }
 
 /** The period in a sentence, as `readPeriod` takes it. Days aren't looked for, as they may be an outage's. */
-export function periodIn(text: string): (Place & { readonly period: string | undefined }) | undefined {
+export function periodIn(text: string): (TextRange & { readonly period: string | undefined }) | undefined {
   for (const value of scan(text)) {
     const { kind, from, to } = value
     const isNamed = kind === 'period' || (kind === 'number' && /^20[23]\d$/.test(value.text))

@@ -83,7 +83,7 @@ export const orNothing = (kind: Kind<Ratio>): Kind<Ratio> =>
 export const mentioned = <T>(kind: Kind<T>, words: RegExp): Kind<T> => ({
   ...kind,
   spot(passage) {
-    if (passage.door === 'line') return kind.spot?.(passage) ?? []
+    if (passage.origin === 'line') return kind.spot?.(passage) ?? []
     if (!words.test(passage.whole)) return []
     return (kind.spot?.(passage) ?? []).filter(({ text }) => !/^(?:an?|one)\s+\p{L}+$/iu.test(text))
   },
@@ -94,7 +94,7 @@ export const implied = <T>(kind: Kind<T>, words: RegExp, question: string): Kind
   ...kind,
   spot(passage) {
     const found = kind.spot?.(passage) ?? []
-    const isUnsaid = found.length === 0 && passage.door === 'sentence' && !passage.sure && words.test(passage.whole)
+    const isUnsaid = found.length === 0 && passage.origin === 'sentence' && !passage.sure && words.test(passage.whole)
     return isUnsaid ? [{ from: 0, to: 0, text: UNSAID }] : found
   },
   question,

@@ -21,10 +21,10 @@ export function perSecond(
     expects: `a rate such as ${spec.sample}`,
     take: (quantity) =>
       quantity.kind === 'rate' ? quantity.perSecond : quantity.kind === 'number' ? quantity.value : undefined,
-    fits(quantity, { door, sure, quantities }) {
+    fits(quantity, { origin, sure, quantities }) {
       if (quantity.kind === 'rate') return true
       const rates = quantities.filter(({ kind }) => kind === 'rate')
-      if (door === 'line') return rates.length === 0 && (!sure || spec.before !== undefined)
+      if (origin === 'line') return rates.length === 0 && (!sure || spec.before !== undefined)
       // Beside "9000/min", a bare 500 is hardly per second.
       return (
         spec.besideRate === true &&
@@ -85,8 +85,8 @@ export const burnRateKind: Kind<Ratio> = {
   expects: 'a burn rate such as 14.4x',
   words: 'burn[ -]?rate|burn(?:s|ing|ed)?',
   read: (text, context) => bareBurnRate.read(text.trim().replace(/\s?(?:[x×]|times)$/i, ''), context),
-  spot({ text, whole, door }: Passage): Spot[] {
-    if (door === 'sentence' && !/burn/i.test(whole)) return []
+  spot({ text, whole, origin }: Passage): Spot[] {
+    if (origin === 'sentence' && !/burn/i.test(whole)) return []
     const match = TIMES.exec(text) ?? NAMED.exec(text)
     if (!match) return []
     const [said, named = said] = match

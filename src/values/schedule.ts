@@ -147,14 +147,14 @@ export const days: Kind<DayChange> = {
       throw new Refusal('missing', 'On which days of the week?', DAYS_EXAMPLE, ['mon', 'tue,thu', 'mon,wed,fri'])
     throw new Refusal('unknown-days', `I can't read ${quoted(text)}. I need ${days.expects}.`, DAYS_EXAMPLE)
   },
-  spot({ text, door }): Spot[] {
+  spot({ text, origin }): Spot[] {
     const rhythm = OTHER_RHYTHM.exec(text)
     if (rhythm) return matched(rhythm)
     const lists = [...text.matchAll(DAYS_SPOT)].filter(({ 0: said, 1: list = '', index }) => {
       const before = text.slice(0, index)
       return !(BEFORE_DATE.test(before) || (/\bfrom $/i.test(before) && said === list && readDays(list)?.length === 1))
     })
-    const daily = door === 'line' && /\bdaily\b/i.exec(text)
+    const daily = origin === 'line' && /\bdaily\b/i.exec(text)
     if (daily) lists.unshift(daily)
     const weekly = WEEKLY.exec(text)
     const isEveryDay = lists.every(({ 0: said }) => /^(?:every|each) ?day$/i.test(said))
@@ -192,11 +192,11 @@ export const timeOfDay: Kind<string> = {
     if (found !== undefined) return found
     throw new Refusal('unknown-time', `I can't read ${quoted(text)}. I need ${timeOfDay.expects}.`, TIME_EXAMPLE)
   },
-  spot({ text, sure, door }): Spot[] {
+  spot({ text, sure, origin }): Spot[] {
     // On a line "25:00" is meant as a time, and is told to be none.
     const found = matchesOf(text, TIME_SPOT).filter(({ index }) => !/(?:UTC|GMT) ?[+−-] ?$/i.test(text.slice(0, index)))
-    const first = found.find(([time]) => readTimeOfDay(time)) ?? (door === 'line' ? found[0] : undefined)
-    const moved = door === 'sentence' ? MOVED.exec(text) : null
+    const first = found.find(([time]) => readTimeOfDay(time)) ?? (origin === 'line' ? found[0] : undefined)
+    const moved = origin === 'sentence' ? MOVED.exec(text) : null
     return moved ? matched(moved, moved[1]) : matched(first ?? (sure ? null : HOUR.exec(text)))
   },
   suggest: (typed) =>

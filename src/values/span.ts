@@ -1,7 +1,7 @@
 // A period that is made of others: "2026-11-01 to 2026-12-10", "1-10 Dec", "October and November", "Q3 through Q4".
 
 import { quoted, Refusal } from '../declarations/refusal.ts'
-import type { Place } from '../declarations/values.ts'
+import type { TextRange } from '../declarations/values.ts'
 import { listText } from '../format/text.ts'
 import type { Ms } from '../store/schema.ts'
 import { MONTHS, monthOf } from './day.ts'
@@ -103,7 +103,7 @@ export async function readSpan(
 }
 
 /** The first run of days or periods in a sentence, as `splitSpan` takes it. */
-export function spanIn(text: string): (Place & { readonly period: string }) | undefined {
+export function spanIn(text: string): (TextRange & { readonly period: string }) | undefined {
   const found = findMentions(text).filter(({ kind }) => kind === 'date' || kind === 'period')
   for (const [at, { from, to: own, value }] of found.entries()) {
     // The scanner only sees the first month of "Oct-Dec".

@@ -257,7 +257,7 @@ export const system: Kind<SystemPart> = {
       return size(part) > 1 ? together(passage.quantities, writeExpression(part)) : []
     } catch {
       // A line with the signs of a system is meant as one, so it's taken, and reading it will say what's wrong.
-      return passage.door === 'line' && SIGNS.test(text) ? together(passage.quantities, text) : []
+      return passage.origin === 'line' && SIGNS.test(text) ? together(passage.quantities, text) : []
     }
   },
 }

@@ -36,9 +36,9 @@ function turns(options: Options): { name: string; kind: Kind<unknown>; sure: boo
 export function takeSpots(
   options: Options,
   text: string,
-  door: Passage['door'],
+  origin: Passage['origin'],
   given: Raw = {},
-  all = door === 'sentence',
+  all = origin === 'sentence',
 ): Taken {
   const raw: Record<string, string> = { ...given }
   let left = text
@@ -47,11 +47,11 @@ export function takeSpots(
   const guessed: string[] = []
   const named: string[] = []
   const open = (): Options => Object.fromEntries(declared.filter(([name]) => raw[name] === undefined))
-  const labelled = matchLabels(open(), { text, whole: text, door, sure: true, quantities })
+  const labelled = matchLabels(open(), { text, whole: text, origin, sure: true, quantities })
   for (const { name, kind, sure } of turns(options)) {
     if (raw[name] !== undefined || !kind.spot || (kind.rest && !all)) continue
-    const passage = { text: left, whole: text, door, sure, quantities }
-    const mayGuess = !sure && door === 'sentence'
+    const passage = { text: left, whole: text, origin, sure, quantities }
+    const mayGuess = !sure && origin === 'sentence'
     const own = labelled.get(name) ?? (mayGuess ? onlyFit(name, open(), passage) : undefined)
     const spots = kind.spot({ ...passage, own })
     if (spots.length === 0) continue

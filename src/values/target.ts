@@ -83,7 +83,7 @@ export function targetKind(name: string, label?: Label): Kind<Target> {
     read: (text) => readTarget(text, name),
     spot(passage): Spot[] {
       const all = candidates(passage)
-      const isLine = passage.door === 'line'
+      const isLine = passage.origin === 'line'
       const named = all.find((each) => (ours ?? NAMED)(passage, each))
       const sure = ours ? named : (exactly(all, named) ?? (isLine ? all[0] : all.find(telling)))
       const found = sure || passage.sure ? sure : (all.find((each) => isLine || hasNine(each)) ?? misplaced(passage))
@@ -99,10 +99,10 @@ const exactly = (all: readonly Quantity[], named: Quantity | undefined): Quantit
     : named
 
 /** A number at the beginning of a line is meant as the target, and is told why it is none. */
-function misplaced({ quantities, door, text }: Passage): Quantity | undefined {
+function misplaced({ quantities, origin, text }: Passage): Quantity | undefined {
   const [first] = quantities
   const leads = first && text.slice(0, first.from).trim() === ''
-  return door === 'line' && leads && (first.kind === 'number' || first.kind === 'percent') ? first : undefined
+  return origin === 'line' && leads && (first.kind === 'number' || first.kind === 'percent') ? first : undefined
 }
 
 /** The denominator of a target with 28 decimals of a percent: beyond, results are no numbers that a machine can print. */
@@ -192,7 +192,7 @@ function attainedIn(passage: Passage): Quantity | undefined {
   const isOther = (each: Quantity): boolean =>
     quantitiesIn(passage.whole).filter((one) => isHigh(one) && equal(shareOf(one) ?? ONE, shareOf(each) ?? ONE))
       .length === 1
-  return passage.door === 'line' && !passage.sure
+  return passage.origin === 'line' && !passage.sure
     ? high.find((each) => each.kind === 'percent' && isOther(each))
     : undefined
 }

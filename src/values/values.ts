@@ -1,6 +1,6 @@
 // Finds the values of a message: what the scanner sees, with neighbours joined ("1 of 4", "2 days ago") and look-alikes left out.
 
-import type { Place, Scanned } from '../declarations/values.ts'
+import type { Scanned, TextRange } from '../declarations/values.ts'
 import { cacheRecent } from '../runtime/recent.ts'
 import { MERIDIEM, WITHOUT_COLON } from './clock-time.ts'
 import { withLooseZone } from './loose-zones.ts'
@@ -140,7 +140,7 @@ export const isShare = ({ kind }: Scanned): boolean => kind === 'percent' || kin
 export const hasTime = (text: string): boolean => valuesIn(text).some(isTimed)
 
 /** The text with spaces in these places, so that everything else stays where it is. */
-export const blanked = (text: string, places: readonly Place[], blank = ' '): string =>
+export const blanked = (text: string, places: readonly TextRange[], blank = ' '): string =>
   places.reduce((rest, place) => replaced(rest, place, blank.repeat(place.to - place.from)), text)
 
 /** "The doc says 47 minutes but it was really 58", "it used to be 99.5, now it's 99.9" */

@@ -109,7 +109,7 @@ export const window: Kind<Window> = {
   early: true,
   likely: ['30d', '28d', 'this month', '90d'],
   spot(passage): Spot[] {
-    const { text, quantities, sure, door } = passage
+    const { text, quantities, sure, origin } = passage
     // "three outages this week, 99.9 over 30d": what is called the window is it.
     const called = rollingAt(passage)
     if (called && /(?:over|rolling|window(?: of)?)\s*$/u.test(around(passage, called).before)) return [called]
@@ -118,7 +118,7 @@ export const window: Kind<Window> = {
     const named = matchesOf(text, CALENDAR).find(({ index }) => !isInside('clock', index))
     if (named) return matched(named, named[0].replace(/['’]s$/, ''))
     if (called) return eitherAt(passage, called) ?? [{ ...called, text: apart(called.text) }]
-    for (const pattern of IN_A_WORD.slice(0, door === 'line' ? 3 : 2)) {
+    for (const pattern of IN_A_WORD.slice(0, origin === 'line' ? 3 : 2)) {
       const match = pattern.exec(text)
       // "2 million requests a month" may be a count, whose month is left for the window.
       if (match && !(sure && isInside('rate', match.index))) return matched(match, match[1]?.toLowerCase())

@@ -1,7 +1,7 @@
 // The numbers of a question with the part that each plays, and what they are worth in it.
 
 import type { Facts, Wanted } from '../../declarations/question.ts'
-import type { Clock, Place, Scanned } from '../../declarations/values.ts'
+import type { Clock, Scanned, TextRange } from '../../declarations/values.ts'
 import { sideOf } from '../../values/outage/share.ts'
 import { exact, numberOf } from '../../values/scan/numbers.ts'
 import type { Role } from '../models/labels.ts'
@@ -75,7 +75,7 @@ export class LabelledMessage {
 }
 
 /** The words on both sides of a place, as far as the nearest border. */
-export const wordsAround = (text: string, { from, to }: Place, border: RegExp): string =>
+export const wordsAround = (text: string, { from, to }: TextRange, border: RegExp): string =>
   `${text.slice(0, from).split(border).at(-1)} ${text.slice(to).split(border)[0]}`
 
 export const isPercent = ({ kind }: Scanned): boolean => kind === 'percent' || kind === 'nines' || kind === 'part'

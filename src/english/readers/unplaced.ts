@@ -34,7 +34,7 @@ export function unplaced(
   said: string,
   options: Options = {},
 ): readonly string[] {
-  const passage = { text: said, whole: said, door: 'sentence', sure: true, quantities: over } as const
+  const passage = { text: said, whole: said, origin: 'sentence', sure: true, quantities: over } as const
   const values = Object.values(raw)
   const counts = new Set(values.map((text) => String(text.split(';').length)))
   const unclear = over.find((each) => {

@@ -87,9 +87,9 @@ const table: Kind<string> = {
   name: 'table',
   expects: 'the name of a table, such as orders or shop.orders',
   example: EXAMPLE,
-  spot({ text, door }) {
+  spot({ text, origin }) {
     const found =
-      door === 'sentence'
+      origin === 'sentence'
         ? /\btable(?:=| (?:is )?(?!please)(?=[\w.]+\s*(?:[,:;?]|$)))(\w+(?:\.\w+)?)/i.exec(text)
         : null
     return found ? [{ from: found.index, to: found.index + found[0].length, text: found[1] ?? '' }] : []

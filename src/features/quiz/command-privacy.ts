@@ -32,8 +32,8 @@ const FILLER = /\b(?:please|me|my|all|of|it|from|the|boards?|answers?|data|every
 const act: typeof acts = {
   ...acts,
   spot(passage) {
-    const { text, door } = passage
-    if (door === 'sentence') return []
+    const { text, origin } = passage
+    if (origin === 'sentence') return []
     return (acts.spot?.(passage) ?? []).filter(
       ({ from, to }) => `${text.slice(0, from)}${text.slice(to)}`.replace(FILLER, '') === '',
     )

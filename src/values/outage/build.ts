@@ -3,13 +3,13 @@
 import type { Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
-import type { Clock, Place, Scanned } from '../../declarations/values.ts'
+import type { Clock, Scanned, TextRange } from '../../declarations/values.ts'
 import { dayOf, readDay } from '../day.ts'
 import { WEEKDAY } from '../scan/times.ts'
 import { isAbsolute, localOf, partAskedAbout, type Range, rangeBetween, readRange, readTime } from '../time.ts'
 import { readZone, ZONE_NAME } from '../time-zones.ts'
 
-export interface Share extends Place {
+export interface Share extends TextRange {
   readonly percent: number
   readonly of?: Outage['of']
 }
@@ -30,7 +30,7 @@ interface OutageValues<S extends Share = Share> {
   readonly isRunning?: boolean
 }
 
-export interface PlacedOutage<S extends Share = Share> extends Place {
+export interface PlacedOutage<S extends Share = Share> extends TextRange {
   readonly outage: Outage
   /** The values that it was built from. */
   readonly length: Scanned | undefined
@@ -42,20 +42,24 @@ export interface PlacedOutage<S extends Share = Share> extends Place {
 /** Before a time, these make it the end. What falls over or blows up has only begun. */
 const ENDS =
   /(?<!\b(?:fell|falls?|fallen|keeled|tipped|blew|piled|backed|showed) )\b(?:until|till?|end(?:ed|ing|s)?|finished|back|over|recover(?:ed|y)|resolved|restored|fixed|mitigated|up|clear|normal|(?:working|serving|healthy|fine) again|stopped)(?:\s+(?:again|at|on|\w+day|morning|afternoon|evening|night|since|by|around|about|as of|was|is|it|time|to|only|already|should|be))*:?\s+$/i
-export const isEnd = (text: string, { from }: Place): boolean => ENDS.test(text.slice(Math.max(0, from - 60), from))
+export const isEnd = (text: string, { from }: TextRange): boolean => ENDS.test(text.slice(Math.max(0, from - 60), from))
 
-export const between = (text: string, a: Place, b: Place): string =>
+export const between = (text: string, a: TextRange, b: TextRange): string =>
   text.slice(Math.min(a.to, b.to), Math.max(a.from, b.from))
 
 /** How far apart two values stand. Another clause is far. */
-function distance(text: string, share: Place, time: Place): number {
+function distance(text: string, share: TextRange, time: TextRange): number {
   const gap = between(text, share, time)
   if (time.from < share.to && /^ ?(?:at|[@(]) ?$/.test(gap)) return 0
   return gap.length + 30 * (gap.match(/[;.?!](?!\d)|;|\band\b|,(?!\d)|\bthen\b|\bplus\b|[\n+|•]/gi)?.length ?? 0)
 }
 
 /** Gives each time the value that stands closest to it, the closest pair first. */
-function pairUp<T extends Place, V extends Place>(text: string, times: readonly T[], values: readonly V[]): Map<T, V> {
+function pairUp<T extends TextRange, V extends TextRange>(
+  text: string,
+  times: readonly T[],
+  values: readonly V[],
+): Map<T, V> {
   const pairs = values
     .flatMap((value) => {
       const next = times.findIndex(({ from }) => from >= value.to)
@@ -169,7 +173,7 @@ const standIn = ({ kind, value }: Scanned, written: string): Outage =>
   kind === 'length' ? { seconds: value } : { seconds: 3600, written }
 
 /** The nearest day in the same clause. */
-const dayBeside = (place: Place, days: readonly Scanned[], text: string): string | undefined =>
+const dayBeside = (place: TextRange, days: readonly Scanned[], text: string): string | undefined =>
   days
     .filter((each) => !/[,;.?\n]|\b(?:and|plus)\b/i.test(between(text, each, place)))
     .sort((a, b) => between(text, a, place).length - between(text, b, place).length)[0]?.text
@@ -244,7 +248,7 @@ export function buildOutages<S extends Share>(
     kept.every(
       (each, at) =>
         !each.length &&
-        (at === 0 || /^,? and (?:again )?(?:from )?$/i.test(between(text, kept[at - 1] as Place, each))),
+        (at === 0 || /^,? and (?:again )?(?:from )?$/i.test(between(text, kept[at - 1] as TextRange, each))),
     )
   return {
     placed: kept.map((each) => {

@@ -1,6 +1,6 @@
 // Splits a text into clauses, and finds where its note begins.
 
-import type { Place } from '../../declarations/values.ts'
+import type { TextRange } from '../../declarations/values.ts'
 import { isTimed, valuesIn } from '../values.ts'
 
 const CLAUSE_START =
@@ -11,7 +11,7 @@ const PHRASE_START = new RegExp(
   'gi',
 )
 
-function split(text: string, starts: RegExp, values: readonly Place[]): readonly Place[] {
+function split(text: string, starts: RegExp, values: readonly TextRange[]): readonly TextRange[] {
   const cuts = [...text.matchAll(starts)]
     .map(({ index }) => index)
     .filter((at) => at > 0 && at < text.length && !values.some(({ from, to }) => from < at && at < to))
@@ -19,8 +19,8 @@ function split(text: string, starts: RegExp, values: readonly Place[]): readonly
 }
 
 /** Together they cover the text, and none ends inside a value. */
-export const clausesIn = (text: string): readonly Place[] => split(text, CLAUSE_START, valuesIn(text))
-export const phrasesIn = (text: string): readonly Place[] => split(text, PHRASE_START, valuesIn(text))
+export const clausesIn = (text: string): readonly TextRange[] => split(text, CLAUSE_START, valuesIn(text))
+export const phrasesIn = (text: string): readonly TextRange[] => split(text, PHRASE_START, valuesIn(text))
 
 /** The colon after the values of an incident. In "log this: search was down 12 minutes: bad index" it's the second one. */
 export function noteStart(text: string): number {

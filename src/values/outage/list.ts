@@ -2,7 +2,7 @@
 // their lengths and shares stay exact, and no word may be left over.
 
 import { quoted, Refusal } from '../../declarations/refusal.ts'
-import type { Clock, Place, Quantity, Scanned } from '../../declarations/values.ts'
+import type { Clock, Quantity, Scanned, TextRange } from '../../declarations/values.ts'
 import { durationText } from '../../format/numbers.ts'
 import { compare, complement, ONE, type Ratio, ratio, toNumber } from '../../math/rational.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
@@ -30,12 +30,12 @@ const MANY = ratio(1000)
 const SEPARATOR = /;|,(?!\d)|\n|\s(?:and|then|plus|&)\s/i
 
 /** Where the shares stand that an outage didn't hit: "92% good". */
-export const sparedIn = cacheRecent((text): readonly Place[] =>
+export const sparedIn = cacheRecent((text): readonly TextRange[] =>
   placeValues(text).flatMap(({ role, value }) => (role === 'spared' ? value : [])),
 )
 
 /** The shares among the quantities. "12m; 8300 of 12M" has none, because a count that stands apart says nothing of the outage. */
-export const sharesIn = (text: string, quantities: readonly Quantity[], times: readonly Place[]): ListedShare[] =>
+export const sharesIn = (text: string, quantities: readonly Quantity[], times: readonly TextRange[]): ListedShare[] =>
   quantities.flatMap((each) => {
     const share = partOf(each)
     const isCount = each.kind === 'of' && compare(each.whole, MANY) >= 0
@@ -67,7 +67,7 @@ export function areRivals(text: string, one: PlacedOutage, next: PlacedOutage): 
 }
 
 /** The place of both, with the bracket that closes the second. */
-export const bothOf = (text: string, one: Place, next: Place): Place => ({
+export const bothOf = (text: string, one: TextRange, next: TextRange): TextRange => ({
   from: one.from,
   to: next.to + Number(text[next.to] === ')'),
 })

@@ -1,6 +1,6 @@
 // Runs the rules of `roles.ts` over the values of a report.
 
-import type { Place, Scanned } from '../../declarations/values.ts'
+import type { Scanned, TextRange } from '../../declarations/values.ts'
 import { minutesOf } from '../clock-time.ts'
 import { keywords } from '../review/keywords.ts'
 import { isTimed, valuesIn } from '../values.ts'
@@ -59,7 +59,7 @@ export function placeValues(text: string, isTyped = false): readonly Placement[]
   let typed: Beside['typed'] = isTyped ? 'values' : undefined
   const placed: Placement[] = []
   for (const [at, found] of values.entries()) {
-    const { from, to } = phrases.find((each) => found.from < each.to) as Place
+    const { from, to } = phrases.find((each) => found.from < each.to) as TextRange
     const start = values[at - 1]?.to ?? 0
     if (typed && isLater && !isPlainReport(text.slice(start, found.from))) typed = 'note'
     const beside: Beside = {

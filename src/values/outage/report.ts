@@ -5,7 +5,7 @@ import type { Report } from '../../declarations/message.ts'
 import type { Change, Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
-import type { Clock, Place, Scanned } from '../../declarations/values.ts'
+import type { Clock, Scanned, TextRange } from '../../declarations/values.ts'
 import { listText } from '../../format/text.ts'
 import { exact } from '../scan/numbers.ts'
 import { matchesOf } from '../scan/patterns.ts'
@@ -104,7 +104,7 @@ function problemOf(
  * @param taken places that are known to be something else, such as names and targets
  * @param isTyped the values of a command, where everything after them is the note
  */
-export function readReport(written: string, clock: Clock, taken: readonly Place[] = [], isTyped = false): Report {
+export function readReport(written: string, clock: Clock, taken: readonly TextRange[] = [], isTyped = false): Report {
   if (valuesIn(written).length > 2 * MOST_OUTAGES)
     return { ...NOTHING, problem: badWhen(`I can only read ${MOST_OUTAGES} outages at once.`) }
   const colon = noteStart(written)
@@ -113,7 +113,7 @@ export function readReport(written: string, clock: Clock, taken: readonly Place[
   const all = placeValues(text, isTyped)
   const playing = (...roles: readonly OutageRole[]): Placement[] => all.filter(({ role }) => roles.includes(role))
   const valuesOf = (role: OutageRole): Scanned[] => playing(role).map(({ value }) => value)
-  const textOf = ({ from, to }: Place): string => written.slice(from, to).trim()
+  const textOf = ({ from, to }: TextRange): string => written.slice(from, to).trim()
   const shares = playing('hit', 'spared').map(shareOf)
   const times = valuesOf('time').filter(({ kind, value }) => kind !== 'length' || value * 1000 <= 366 * DAY_MS)
   const isLastWeek = /(?<!\b(?:like|as|than|since|from|unlike) )\blast week\b(?!['’]s)/i.test(written.slice(0, colon))
@@ -125,7 +125,7 @@ export function readReport(written: string, clock: Clock, taken: readonly Place[
   )
   const phrases = readPhrases(text, placed, valuesOf('deducted'), isTyped)
   const { outages, unused } = applyAdjustments(phrases.outages, playing('deducted', 'repeats'), text)
-  const doubts: Place[] = [
+  const doubts: TextRange[] = [
     ...valuesOf('doubt'),
     ...loose.slice(placed.length > 0 ? 0 : 1),
     ...unclear(placed, all, text, clock),
@@ -171,12 +171,12 @@ export function readReport(written: string, clock: Clock, taken: readonly Place[
  * Marks the outages that a phrase calls planned. It's a doubt if an outage recurs ("every night"), or if it's unclear which was planned.
  * @param deducted lengths to take off. "Planned" in their phrase is about them, and not about the outage.
  */
-function readPhrases(text: string, placed: readonly PlacedOutage[], deducted: readonly Place[], isTyped: boolean) {
-  const doubts: Place[] = []
+function readPhrases(text: string, placed: readonly PlacedOutage[], deducted: readonly TextRange[], isTyped: boolean) {
+  const doubts: TextRange[] = []
   let planned: boolean | undefined
   let outages = placed.map(({ outage }) => outage)
   for (const phrase of phrasesIn(text)) {
-    const isInPhrase = ({ from }: Place): boolean => phrase.from <= from && from < phrase.to
+    const isInPhrase = ({ from }: TextRange): boolean => phrase.from <= from && from < phrase.to
     const words = text.slice(phrase.from, phrase.to)
     const hasOutage = placed.some(isInPhrase)
     if (!isTyped && hasOutage && RECURS.test(words)) doubts.push(phrase)
@@ -185,7 +185,7 @@ function readPhrases(text: string, placed: readonly PlacedOutage[], deducted: re
     if (saysPlanned === 'doubt' || (saysPlanned && placed.length > 1 && !hasOutage))
       doubts.push({ ...phrase, from: phrase.from + Math.max(0, words.search(PLANNED)) })
     else planned = saysPlanned
-    const isMeant = (at: number): boolean => placed.length === 1 || isInPhrase(placed[at] as Place)
+    const isMeant = (at: number): boolean => placed.length === 1 || isInPhrase(placed[at] as TextRange)
     if (saysPlanned === true) outages = outages.map((each, at) => (isMeant(at) ? { ...each, planned: true } : each))
   }
   return { outages, planned, doubts }
@@ -194,7 +194,7 @@ function readPhrases(text: string, placed: readonly PlacedOutage[], deducted: re
 /** Takes off lengths that don't count, and repeats an outage that happened several times. `unused` are the values that don't fit. */
 function applyAdjustments(given: readonly Outage[], adjustments: readonly Placement[], text: string) {
   let outages = given
-  const unused: Place[] = []
+  const unused: TextRange[] = []
   for (const each of adjustments) {
     const adjusted = each.role === 'deducted' ? deduct(outages, each.value.value) : repeat(outages, each, text)
     if (adjusted) outages = adjusted
@@ -238,11 +238,11 @@ const overlapping = (placed: readonly PlacedOutage[]): PlacedOutage[] =>
 
 const VAGUE_SHARE =
   /\b(?:partially|partly|(?:a handful of|a few|some)(?: of)?(?: our| the)? (?:users|customers)(?= (?:from|for|between)\b)|every (?:other|third|fourth|fifth|tenth)(?= (?:\w+ )?request))\b/gi
-const vagueShares = (text: string): Place[] =>
+const vagueShares = (text: string): TextRange[] =>
   matchesOf(text, VAGUE_SHARE).map(({ 0: words, index }) => ({ from: index, to: index + words.length }))
 
 /** The values whose role is known, but not how they go together with the rest. */
-function unclear(placed: readonly PlacedOutage[], all: readonly Placement[], text: string, clock: Clock): Place[] {
+function unclear(placed: readonly PlacedOutage[], all: readonly Placement[], text: string, clock: Clock): TextRange[] {
   // Two times are two outages only if something joins them. "14:02-14:49 (57 min)" contradicts itself.
   const unjoined = placed.filter((each, at) => {
     const last = placed[at - 1]

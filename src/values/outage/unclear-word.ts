@@ -1,7 +1,7 @@
 // Finds a word that may be a value of an outage, or the start of its note: "10:00-10:30 Berlin datacenter lost power".
 
 import { quoted, unlessRefused } from '../../declarations/refusal.ts'
-import type { Clock, Place, Scanned } from '../../declarations/values.ts'
+import type { Clock, Scanned, TextRange } from '../../declarations/values.ts'
 import { distance } from '../../format/distance.ts'
 import { capitalized } from '../../format/text.ts'
 import { daysMeant, todayOf, weekdayText } from '../day.ts'
@@ -12,7 +12,7 @@ import { leadingPlace } from '../time-zones.ts'
 import { isShare, isTimed, namesDay, valuesIn } from '../values.ts'
 import { noteStart } from './clauses.ts'
 
-export interface UnclearWord extends Place {
+export interface UnclearWord extends TextRange {
   readonly question: string
   /** The text with each reading made plain. With only one there's nothing to ask. `note` goes in front of the note that it has then. */
   readonly readings: readonly { readonly label: string; readonly text: string; readonly note?: string }[]
@@ -22,7 +22,7 @@ type Finder = (text: string, values: readonly Scanned[], clock: Clock) => Unclea
 
 const IN_NOTE = 'Part of the note'
 
-function inNoteOr(text: string, place: Place, what: string, label: string, plain: string): UnclearWord {
+function inNoteOr(text: string, place: TextRange, what: string, label: string, plain: string): UnclearWord {
   const word = text.slice(place.from, place.to)
   return {
     ...place,

@@ -3,7 +3,7 @@
 // The model's cut stands, unless it could change the meaning. So "it wasn't DNS" can't become the cause "DNS", while a lead-in or a due
 // day that it left out stays out.
 
-import type { Place } from '../../declarations/values.ts'
+import type { TextRange } from '../../declarations/values.ts'
 import { clausesIn, phrasesIn } from '../outage/clauses.ts'
 import { stem } from '../scan/words.ts'
 import { blanked, isTimed, namesDay, valuesIn } from '../values.ts'
@@ -110,7 +110,7 @@ function isRemark(clause: string, purpose: Purpose): boolean {
 }
 
 /** The pieces of a message that a place begins and ends in, and those on both sides of them. */
-function piecesAround(place: Place, pieces: readonly Place[]) {
+function piecesAround(place: TextRange, pieces: readonly TextRange[]) {
   const first = pieces.findLastIndex(({ from }) => from <= place.from)
   const last = pieces.findIndex(({ to }) => to >= place.to)
   return {
@@ -124,8 +124,8 @@ function piecesAround(place: Place, pieces: readonly Place[]) {
 const endsSentence = (text: string): boolean => /[.!?;\n]\s*$/.test(text)
 
 /** The text at a place in a message, with as much around it as its meaning needs. */
-export function excerpt(message: string, place: Place, purpose: Purpose = {}): string {
-  const textAt = ({ from, to }: Place): string => message.slice(from, to)
+export function excerpt(message: string, place: TextRange, purpose: Purpose = {}): string {
+  const textAt = ({ from, to }: TextRange): string => message.slice(from, to)
   const [clause, phrase] = [piecesAround(place, clausesIn(message)), piecesAround(place, phrasesIn(message))]
   const afterLabel = Math.max(phrase.from, message.lastIndexOf(': ', place.from - 1) + 1)
   const [lead, tail] = [message.slice(afterLabel, place.from), message.slice(place.to, phrase.to)]
@@ -134,7 +134,7 @@ export function excerpt(message: string, place: Place, purpose: Purpose = {}): s
     droppedWords(dropped).some((word) => !FILLER.has(word) && !otherValues.has(word) && !isQualifier(word, {}))
   // No list has every way to deny a thing, so "the cache" keeps all that its clause says about it.
   const isFragment = wordsIn(textAt(place)).length < SHORTEST_STATEMENT || AUXILIARIES.has(stemsIn(tail)[0] ?? '')
-  const isRelated = (neighbour: Place, earlier: Place): boolean =>
+  const isRelated = (neighbour: TextRange, earlier: TextRange): boolean =>
     !endsSentence(textAt(earlier)) && isRemark(textAt(neighbour), purpose)
 
   function start(): number {

@@ -1,7 +1,7 @@
 // Reads an incident's severity. It's the team's own word, and only the numbered ones are spelled one way.
 
 import { Refusal } from '../../declarations/refusal.ts'
-import type { Place } from '../../declarations/values.ts'
+import type { TextRange } from '../../declarations/values.ts'
 import { matchesOf } from '../scan/patterns.ts'
 
 const LONGEST = 30
@@ -20,7 +20,7 @@ export function readSeverity(given: string): string {
 }
 
 /** Where a text names numbered severities: "sev 3", "SEV1s". */
-export const severitiesIn = (text: string): readonly Place[] =>
+export const severitiesIn = (text: string): readonly TextRange[] =>
   matchesOf(text, /\bsev(?:erity)?[ -]?\d(?=s?\b)/gi).map(({ 0: word, index }) => ({
     from: index,
     to: index + word.length,

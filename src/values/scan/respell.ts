@@ -3,7 +3,7 @@
 // The learned weights depend on the scanner, so it knows only the spellings that they were trained with. Any other gets a stand-in that
 // it knows, and the values come back with the words that were written.
 
-import type { Place, Scanned } from '../../declarations/values.ts'
+import type { Scanned, TextRange } from '../../declarations/values.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { MERIDIEM } from '../clock-time.ts'
 import { leadingPlace, ZONE_NAME } from '../time-zones.ts'
@@ -12,7 +12,7 @@ import { scan } from './scan.ts'
 import { MONTH, WEEKDAY } from './times.ts'
 
 /** A part of a text, and what the scanner gets instead. */
-export interface Respelling extends Place {
+export interface Respelling extends TextRange {
   readonly spelled: string
 }
 
@@ -31,7 +31,7 @@ export function scanRespelled(text: string, parts: readonly Respelling[], scanne
   return scanner(whole + text.slice(end)).map((each) => ({ ...each, from: typedAt(each.from), to: typedAt(each.to) }))
 }
 
-const placeOf = ({ index, 0: whole }: RegExpExecArray): Place => ({ from: index, to: index + whole.length })
+const placeOf = ({ index, 0: whole }: RegExpExecArray): TextRange => ({ from: index, to: index + whole.length })
 
 /** In characters. */
 export const LONGEST_ZONE = 60
@@ -44,8 +44,8 @@ export const AFTER_ZONE = new RegExp(
 )
 
 /** The zones behind clock times, and the words there that only the scanner would take for one: "14:02 west region fails". */
-function zonesAndOthers(text: string): { readonly zones: Place[]; readonly others: Place[] } {
-  const [zones, others]: [Place[], Place[]] = [[], []]
+function zonesAndOthers(text: string): { readonly zones: TextRange[]; readonly others: TextRange[] } {
+  const [zones, others]: [TextRange[], TextRange[]] = [[], []]
   for (const { index: from } of matchesOf(text, BEHIND_TIME)) {
     const rest = text.slice(from, from + LONGEST_ZONE)
     const [name] = ZONE_FIRST.exec(rest) ?? []
@@ -94,7 +94,7 @@ const STAND_IN = /9999-\d\d-\d\d| Etc\/_+/g
 
 function scanWithStandIns(text: string): readonly Scanned[] {
   const standIns = new Map<string, string>()
-  const standingIn = (places: readonly Place[], nth: (count: number) => string): Respelling[] =>
+  const standingIn = (places: readonly TextRange[], nth: (count: number) => string): Respelling[] =>
     places.map(({ from, to }) => ({ from, to, spelled: standInFor(text.slice(from, to), nth) }))
   function standInFor(written: string, nth: (count: number) => string): string {
     if (!standIns.has(written)) standIns.set(written, nth(standIns.size))

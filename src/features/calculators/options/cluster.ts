@@ -129,7 +129,7 @@ export const split: Kind<Split> = {
     if (groups && counted) return together(all, `${counted.text} into ${groups.join(' ')}`)
     if (!first || others.length === 0) return []
     // "301 vs 302" compares status codes.
-    const isBare = passage.door === 'sentence' && first.from === 0 && text.split(' ').length < 2 * numbers.length
+    const isBare = passage.origin === 'sentence' && first.from === 0 && text.split(' ').length < 2 * numbers.length
     if (isBare && numbers.every((each) => sizeOf(each) >= 100)) return []
     const texts = numbers.map((each) => each.text)
     const whole = isWhole(text.slice(0, numbers.at(-1)?.from), first, numbers.map(sizeOf))

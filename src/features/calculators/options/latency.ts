@@ -95,7 +95,7 @@ export const threshold: Kind<Ratio> = {
     if (known) return [known]
     if (passage.sure) return []
     // In a sentence it stands apart from the samples.
-    const run = passage.door === 'sentence' ? RUN.exec(passage.text) : null
+    const run = passage.origin === 'sentence' ? RUN.exec(passage.text) : null
     const first = times.find(
       ({ kind, from }) => kind === 'duration' && !(run && from >= run.index && from < run.index + run[0].length),
     )
@@ -146,7 +146,7 @@ export const slowShare: Kind<Ratio> = {
     const found = bareShare.spot?.(passage) ?? []
     const name = PERCENTILE.exec(passage.text)
     // "Are 63% slow with 100 calls at p99?": a share that disagrees with the percentile is left over, and so asked about.
-    const tail = name && passage.door === 'sentence' && shareOfPercentile(name[0])
+    const tail = name && passage.origin === 'sentence' && shareOfPercentile(name[0])
     const disagrees =
       tail && passage.quantities.some((each) => each.kind === 'percent' && compare(each.share, tail) !== 0)
     return found.length > 0 && !disagrees ? found : matched(name)
