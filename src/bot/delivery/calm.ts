@@ -93,8 +93,8 @@ export function placed(outcome: Outcome, { on, token }: Used): Placed {
   const { to, act, writes, isMinor, isDropped, isQuestion, isUndo, keepsButton, answers } = outcome
   const reply = forChat(outcome)
   if (on === 'question' && isDropped) return { sent: { to: 'place', act: 'replace', reply } }
-  if (on === undefined && isDropped && answers && token)
-    return { amendment: { isSpent: () => true, blocks: withoutButtons(reply).blocks } }
+  const dropsByButton = on === undefined && isDropped && answers && token
+  if (dropsByButton) return { amendment: { isSpent: () => true, blocks: withoutButtons(reply).blocks } }
   if (to !== 'place' || act !== 'post') return { sent: { ...outcome, reply } }
   // A file can't be put into a message that is there already.
   if (on === 'question' && !hasFile(reply)) return { sent: { ...outcome, act: 'replace', reply } }

@@ -19,7 +19,9 @@ export const isUnder = ({ ref }: ReviewCard, asker: Asker): boolean => ref?.spli
  * found again, so it gets no card.
  */
 export function wantedCard({ card, writes, outcome }: Answered, isMessage: boolean, asker: Asker): Card | undefined {
-  if (!card || asker.readOnly || !(asker.conversation || card.incidents[0])) return undefined
+  if (!card || asker.readOnly) return undefined
+  const canBeFoundAgain = asker.conversation || card.incidents[0]
+  if (!canBeFoundAgain) return undefined
   const isPublic = card.again ? isMessage : writes || outcome.to === 'place'
   return isPublic ? card : undefined
 }

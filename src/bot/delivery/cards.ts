@@ -122,7 +122,8 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     const isMoved = shown?.startsWith(MOVED)
     const edited = ref === null || isMoved ? undefined : await poster.edit(workspace, ref, reply)
     // Whoever deleted a card doesn't want it back because another review changed the budget.
-    if (edited && !(edited.outcome === 'refused' && edited.gone && isWanted)) return edited
+    const needsReposting = edited?.outcome === 'refused' && edited.gone && isWanted
+    if (edited && !needsReposting) return edited
     const key = `card-${hash('sha256', `${id} ${ref} ${isMoved && shown}`, 'base64url').slice(0, 12)}`
     const posted = await poster.post(workspace, place, reply, key, { thread: room, conversation: thread ?? '' })
     if (posted.outcome === 'posted' && isMoved && ref !== null)

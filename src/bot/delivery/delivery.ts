@@ -91,10 +91,8 @@ export function deliver(
   if ('say' in input || act === 'answer' || reply.public)
     return { to: reply.private ? 'asker' : 'place', act: 'post', reply: visible }
   const isSeenAnyway = asker.direct || asker.canWhisper === false
-  const share =
-    reply.private || reply.answer.type === 'unknown' || isSeenAnyway || formOf(visible)
-      ? undefined
-      : toButton('Share', { act: 'share', call: again })
+  const isShareable = !reply.private && reply.answer.type !== 'unknown' && !formOf(visible)
+  const share = isShareable && !isSeenAnyway ? toButton('Share', { act: 'share', call: again }) : undefined
   return privately(input, share ? { ...visible, blocks: withButton(visible.blocks, share) } : visible)
 }
 

@@ -31,14 +31,10 @@ export function awaitedBy(
   const form = call && findForm(commands, call)
   // Even if the built-in reader can't read a write's missing value, a button, a form or the language model can give it.
   const lacksValue = form?.changes && choices.length === 0 && (code === 'missing' || likely.length > 0)
+  const isAboutOneOption = option !== undefined && choices.every((each) => option in each.call.raw)
+  const canBeAnswered = isAboutOneOption && (form?.options[option]?.kind.answer || lacksValue)
   // A calculation doesn't wait for a value here, because the follow-up message is read for its values anyway.
-  if (
-    call &&
-    option !== undefined &&
-    choices.every((each) => option in each.call.raw) &&
-    (form?.options[option]?.kind.answer || lacksValue) &&
-    !isCalculation(commands, call)
-  ) {
+  if (call && canBeAnswered && !isCalculation(commands, call)) {
     const bad = unreadableOptions(call, context)
     if (bad.some((name) => name !== option)) return undefined
     return {
@@ -74,7 +70,8 @@ export function withDetails(question: QuestionBack | undefined, { askedAbout }: 
  */
 export function askAwaited({ awaits, facts }: Question, { command, form, raw }: Call, inThread: boolean): void {
   const count = facts.parts?.[1] ? facts.parts.length : (facts.copies ?? 0)
-  if (form === 'compose' && count > 1 && !facts.need && !facts.joined) {
+  const saysHowManyAreNeeded = facts.need || facts.joined
+  if (form === 'compose' && count > 1 && !saysHowManyAreNeeded) {
     const all = count === 2 ? 'both' : `all ${count}`
     const as = (joined: Join): Call => ({ command, form, raw: { system: systemText({ ...facts, joined }) ?? '' } })
     throw new Refusal('missing', `Do you need ${all}, or is one enough?`, `/availability ${raw.system}`).offering([
@@ -90,7 +87,8 @@ export function askAwaited({ awaits, facts }: Question, { command, form, raw }: 
       facts.outages ? LENGTHS.map((each) => `${raw.outages}; ${each}`) : LENGTHS,
       'outages',
     )
-  if (inThread && form === 'sla-credit' && raw.tiers === undefined && (raw.downtime ?? raw.availability) !== undefined)
+  const lacksOnlyTiers = raw.tiers === undefined && (raw.downtime ?? raw.availability) !== undefined
+  if (inThread && form === 'sla-credit' && lacksOnlyTiers)
     throw new Refusal(
       'missing',
       'Which credits does the contract give?',

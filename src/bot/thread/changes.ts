@@ -20,13 +20,9 @@ import { triesTarget } from '../../english/thread/question.ts'
 function withSubject(question: Question, thread: Thread, message: Message | undefined): Thread {
   const { subject, scenario } = thread
   const { outages = [], target, window } = knownIn(question)
-  if (
-    question.isSaved ||
-    question.unsure ||
-    isOnLedger(subject) ||
-    (outages.length === 0 && subject?.told[0] && !question.facts.outages)
-  )
-    return {}
+  const isAboutSavedSlo = question.isSaved || isOnLedger(subject)
+  const ignoresKnownOutages = outages.length === 0 && subject?.told[0] && !question.facts.outages
+  if (isAboutSavedSlo || question.unsure || ignoresKnownOutages) return {}
   // In a review another target is a what-if too. Elsewhere it simply replaces the old one.
   const isOtherSlo =
     subject?.review !== undefined &&
@@ -36,7 +32,8 @@ function withSubject(question: Question, thread: Thread, message: Message | unde
   const isChanged = !isDeepStrictEqual(outages, subject?.told ?? [])
   // A button or a typed line only calculates, and leaves a review's record alone. A change to the record would have to
   // be announced and have an Undo.
-  if (subject?.review !== undefined && subject.told[0] && !message && (isChanged || target === undefined))
+  const reviewsUnlogged = subject?.review !== undefined && subject.told[0]
+  if (reviewsUnlogged && !message && (isChanged || target === undefined))
     return { scenario: isChanged && target !== undefined ? { outages } : undefined }
   const isImagined =
     isChanged &&
@@ -63,7 +60,8 @@ function withSubject(question: Question, thread: Thread, message: Message | unde
  */
 function withProposedZone({ call, ask, isAnswer }: Candidate, context: Context, message: Message | undefined): Thread {
   const { subject = { incidents: [], told: [] } } = context.thread
-  if (ask || (message && !isAnswer) || subject.incidents.length > 0) return {}
+  const isPressOrAnswer = !message || isAnswer
+  if (ask || !isPressOrAnswer || subject.incidents.length > 0) return {}
   const { zone } = openQuestions(context).find((each) => answersTo(each).some(({ form }) => form === call.form)) ?? {}
   return zone ? { subject: { ...subject, zone: subject.zone ?? zone } } : {}
 }

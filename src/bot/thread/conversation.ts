@@ -143,8 +143,8 @@ export async function saveThread(
 export async function joiningReview(asker: Asker, before: Thread, changes: Thread): Promise<Asker> {
   const { before: id, join } = asker.conversation ?? {}
   const review = before.subject?.review
-  if (!join || id === undefined || review === undefined || { ...before, ...changes }.subject?.review !== review)
-    return asker
+  const continuesReview = review !== undefined && { ...before, ...changes }.subject?.review === review
+  if (!join || id === undefined || !continuesReview) return asker
   await join()
   return { ...asker, conversation: { id } }
 }

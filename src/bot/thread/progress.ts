@@ -70,7 +70,8 @@ export function createProgress(
     ).catch(onStoreProblem)
 
   async function keepMessage(reply: string): Promise<void> {
-    if (!key || !id || !model?.keepsMessages || (!message && !reply)) return
+    const mayKeep = key && id && model?.keepsMessages
+    if (!mayKeep || (!message && !reply)) return
     const text = cut(message ?? '', LONGEST_PASTE)
     const isForeign = asker.readOnly !== undefined || asker.isOutsider || 'isPasted' in input || hasForeignText(text)
     const words = { text, isTrusted: isForeign ? 0 : 1 } as const

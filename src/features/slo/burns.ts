@@ -177,8 +177,9 @@ function totalsText(status: MeasuredStatus): string {
  * is reviewing something else keeps its subject.
  */
 function burnAsSubject([burn, second]: readonly Found[], { subject }: Thread): Thread {
-  if (subject && (!subject.isBurn || subject.review || subject.told.length !== 1 || subject.incidents.length > 0))
-    return {}
+  const isOnlyEarlierBurn =
+    subject?.isBurn && !subject.review && subject.told.length === 1 && subject.incidents.length === 0
+  if (subject && !isOnlyEarlierBurn) return {}
   if (!burn || second || burn.isInGap) return { subject: undefined }
   const { status, logged, from, to, bad, total } = burn
   const percent = Number(((100 * bad) / total).toPrecision(2))

@@ -60,9 +60,10 @@ export function conditionalReply(condition: Condition, raw: Raw, context: Contex
   const isImagined = raw.imagined !== undefined
   const { answer } = statusReply(status, context, [])
   const { spentSeconds, remainingSeconds } = balanceInSeconds(known)
+  const isInReviewOfSlo = subject?.review && subject.slo === name
   // The review may be corrected before the button is pressed. So the button adds only the guessed outages, and doesn't restate the others.
   const count =
-    subject?.review && subject.slo === name && log && !isInstead
+    isInReviewOfSlo && log && !isInstead
       ? sloCall('tell', {
           name,
           when: printOutages(readOutages(raw.outages ?? '', known.clock).slice(-guessed.length)),

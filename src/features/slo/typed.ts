@@ -100,8 +100,8 @@ function onlyName({ text, isTail, slos }: Words): { readonly name: string } {
 
 export function whichIncident(words: Words): { readonly name?: string; readonly incident?: string } {
   const [name, incident] = nameFirst(words)
-  if (words.isTail && incident !== '' && !/^(?:last$|#?\d)/i.test(incident) && !valuesIn(incident).some(namesDay))
-    throw noPlaceFor(words.text)
+  const namesIncident = (): boolean => /^(?:last$|#?\d)/i.test(incident) || valuesIn(incident).some(namesDay)
+  if (words.isTail && incident !== '' && !namesIncident()) throw noPlaceFor(words.text)
   return defined({ name, incident })
 }
 

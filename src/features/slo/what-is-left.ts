@@ -11,13 +11,10 @@ import { loadStatus } from './standing.ts'
 /** Adds the SLO's real balance to a calculation of a burn rate or of repeated outages, which would otherwise start from a full budget. */
 export async function withWhatIsLeft(call: Call, slo: SloRow, context: Context): Promise<Call> {
   const { left: given, gone, spends, target = slo.target, window } = call.raw
-  if (
-    !(['burn', 'rate'].includes(call.form) || call.raw.each) ||
-    (given ?? gone ?? spends) ||
-    target !== slo.target ||
-    window !== windowAsTyped(slo)
-  )
-    return call
+  const drainsBudget = ['burn', 'rate'].includes(call.form) || call.raw.each
+  const statesBalance = given ?? gone ?? spends
+  const hasSloTerms = target === slo.target && window === windowAsTyped(slo)
+  if (!drainsBudget || statesBalance || !hasSloTerms) return call
   const { left, spent, budget } = await loadStatus(slo, context, await clockOf(context))
   if (call.raw.each) {
     const used = sign(spent) === 0 ? '' : `${Number((toNumber(div(spent, budget)) * 100).toFixed(9))}% used`

@@ -59,7 +59,8 @@ const lastNumeral = (text: string): string => text.match(NUMERAL)?.at(-1)?.repla
 function roundingMargin({ kind, text, value }: Scanned): number {
   const [numeral = '', second] = text.match(NUMERAL)?.map((each) => each.replaceAll(',', '')) ?? []
   if (second !== undefined) return kind === 'length' ? 30 : 0
-  if (!Number(numeral) || (kind === 'percent' && value > 0.99 && value <= 1)) return 0
+  const isAvailability = kind === 'percent' && value > 0.99 && value <= 1
+  if (!Number(numeral) || isAvailability) return 0
   const [whole = '', places = ''] = numeral.split('.')
   // "About 170,000" is rounded to its last digit that isn't 0, but "100,000" doesn't stand for 140,000.
   const zeros = places === '' && whole.length > 3 ? Math.min(whole.length - 2, /0*$/.exec(whole)?.[0].length ?? 0) : 0

@@ -22,7 +22,8 @@ const unreadText = (files: readonly UnreadFile[]): string =>
 export function withFilesPasted(input: Input): Input {
   if (!('say' in input)) return input
   const [first = '', ...pasted] = input.say.split('\n')
-  if (CATCH_UP.test(first) && (pasted.length > 0 || input.files) && !input.edited) {
+  const bringsTranscript = CATCH_UP.test(first) && (pasted.length > 0 || input.files)
+  if (bringsTranscript && !input.edited) {
     const files = [...(input.files ?? []), { name: 'transcript', text: pasted.join('\n'), isPasted: true as const }]
     return { call: sloCall('catch-up'), files }
   }

@@ -36,7 +36,8 @@ export async function readAsReply(
 ): Promise<(Decision & { readonly message: Message; readonly scene: Scene }) | undefined> {
   const { text = '', forwarded } = context.asker.repliedTo ?? {}
   const before = withoutMentions(clean(text || forwarded || ''))
-  if (!before || before.length > LONGEST_TEXT || !message.asks || isReview(context.thread)) return undefined
+  const isUsable = before !== '' && before.length <= LONGEST_TEXT
+  if (!isUsable || !message.asks || isReview(context.thread)) return undefined
   const isAboutNumbers = calculates(alone, context) || READINGS_WITHOUT_NUMBERS.includes(alone.call.form)
   const lacksNumbers = alone.ask !== undefined || (isAboutNumbers && valuesIn(message.text).length === 0)
   if (!lacksNumbers || valuesIn(before).length === 0) return undefined

@@ -91,7 +91,8 @@ async function decides(token: string, { context, lookups }: Turn): Promise<boole
 export async function typedPress(turn: Turn): Promise<Input | undefined> {
   const { input, context } = turn
   const { thread, asker } = context
-  if (!('say' in input) || input.edited || input.files?.length || input.say.length > LONGEST_LABEL) return undefined
+  const couldBeLabel = 'say' in input && !input.edited && !input.files?.length && input.say.length <= LONGEST_LABEL
+  if (!couldBeLabel) return undefined
   const key = labelKey(input.say)
   const mine = thread.privateButtons?.waitsFor === asker.person ? thread.privateButtons : undefined
   const shown = [mine, thread.buttons].find((each) => each?.tokens[key])

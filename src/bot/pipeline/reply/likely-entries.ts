@@ -22,7 +22,8 @@ export function withLikelyEntries(reply: Reply, message: Message | undefined, co
   const room = Math.max(MOST_BUTTONS - kept.length, reply.answer.type === 'review-offer' ? 1 : 0)
   const isInReview = thread.subject !== undefined || reply.thread?.subject?.review !== undefined
   // A follow-up or a message in a review is about its thread, so it gets no entries.
-  if (!message || thread.question || isInReview || room === 0) return reply
+  const isAboutThread = thread.question !== undefined || isInReview
+  if (!message || isAboutThread || room === 0) return reply
   const { own, speech, targets } = message
   if (own.length > LONGEST || targets.length > 0 || speech.numbers > SURE_SUM) return reply
   const entries = likelyEntries(own, speech.term, library).slice(0, room)

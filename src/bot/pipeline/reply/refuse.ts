@@ -129,8 +129,9 @@ export async function refuse(
 ): Promise<Answered> {
   const { input, context, buttons } = turn
   const { commands, asker } = context
-  const read =
-    request && 'call' in request && !(request.ask && request.call.form === 'unsure') ? request.call : undefined
+  const hasCall = request && 'call' in request
+  const isNotUnderstood = hasCall && request.ask && request.call.form === 'unsure'
+  const read = hasCall && !isNotUnderstood ? request.call : undefined
   if (!(error instanceof Refusal)) return bug(error, input, logged(commands, read))
   const { code, option, message, understood } = error
   const call = understood?.call ?? read
@@ -147,7 +148,9 @@ export async function refuse(
   const short = await withNoteWarning(asksBack ? questionBack(whole, asker.direct, fill) : whole, error.choices, turn)
   const calculates = call !== undefined && isCalculation(commands, call)
   const isOutage = code === 'confirm' && call?.command === 'slo' && ['log', 'once'].includes(call.form)
-  const words = (calculates || isOutage) && request && 'message' in request ? request.message : undefined
+  // Such a guess may be wrong, because a question about a term can have numbers too.
+  const mayBeAboutTerm = calculates || isOutage
+  const words = mayBeAboutTerm && request && 'message' in request ? request.message : undefined
   const reply = await buttons.keep(withLikelyEntries(short, words, context))
   const { question, calculation } = changes
   return {

@@ -44,7 +44,8 @@ async function hasOverheard({ asker, overhears }: Context): Promise<boolean> {
 async function needsWords(made: readonly Answered[], undone: readonly Candidate[], context: Context): Promise<boolean> {
   const last = made.at(-1) as Answered
   const { message, translation } = last.request ?? {}
-  if (!message || !translation || !writerOf(context) || FINAL.test(last.event.code ?? '')) return false
+  const canModelAnswer = message && translation && writerOf(context)
+  if (!canModelAnswer || FINAL.test(last.event.code ?? '')) return false
   if (isRefused(last)) {
     const isAsked = undone.some(({ call }) => call.form === 'ask') || (message.asks && isReview(context.thread))
     return (isAsked && onlyReads(last, context)) || hasOverheard(context)

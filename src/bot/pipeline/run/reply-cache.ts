@@ -66,13 +66,8 @@ export function createReplyCache(library: () => Services['library'], commands: C
       const { input, context, buttons } = turn
       // All workspaces share the cache, so one with terms of its own stays out of it.
       // A thread that is about a term stays out too, because an answer may follow up on the term.
-      if (
-        request.act !== 'call' ||
-        !findForm(commands, request.call)?.timeless ||
-        context.library.teamTerms.length > 0 ||
-        context.thread.term
-      )
-        return runCall(request, turn)
+      const isCacheable = request.act === 'call' && findForm(commands, request.call)?.timeless
+      if (!isCacheable || context.library.teamTerms.length > 0 || context.thread.term) return runCall(request, turn)
       const current = library()
       const key = cacheKey(request, request.message !== undefined, input, context.asker, context.model)
       const answered = get(key) ?? (await runCall(request, turn))

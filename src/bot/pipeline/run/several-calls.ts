@@ -181,7 +181,8 @@ export async function withOtherCalls(first: Answered, context: Context, make: Ma
     const made = reason ? undefined : await repaired(await makeCall(next), next)
     // A second question can be asked later, if its call changed nothing and isn't slow or costly to make again.
     const canWait = made && !made.writes && !findForm(context.commands, next.call)?.waits
-    if (!made || (run.question && isQuestion(made) && canWait)) putOff(next, reason ?? 'turn', run)
+    const isSecondQuestion = made && run.question && isQuestion(made)
+    if (!made || (isSecondQuestion && canWait)) putOff(next, reason ?? 'turn', run)
     else record(made, run)
   }
   const { shown, notMade } = await withWords(inOrderShown(run), [...run.notMade.keys()], run.context, makeCall)

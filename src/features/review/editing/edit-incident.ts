@@ -161,7 +161,8 @@ const incidentAfterEdits = ({ review, edits, incident }: Plan): ReviewedIncident
 /** Offers to change only the start or only the end, because the writer may have named the other time just to rule it out. */
 function singleTimeChoices(plan: Plan): Choice[] {
   const [{ call, incident: old }, next] = [plan, incidentAfterEdits(plan)]
-  if (!call.raw.start || !call.raw.end || !old || !next) return []
+  const setsBothTimes = call.raw.start && call.raw.end
+  if (!setsBothTimes || !old || !next) return []
   return [
     ...((next.endsAt ?? 0) > old.startsAt
       ? [{ label: 'Only the end', call: withArguments(call, { start: undefined }) }]

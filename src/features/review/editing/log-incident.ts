@@ -52,7 +52,8 @@ async function timesToLog(
   context: Context,
 ): Promise<SloTimes[]> {
   if (when && phases) throw badWhen('Tell me either when it was, or its phases.')
-  const all = !when && !phases && review && hasSeveralServices(review) ? loggableParts(review, context) : []
+  const hasTimes = when || phases
+  const all = !hasTimes && review && hasSeveralServices(review) ? loggableParts(review, context) : []
   if (all[0] && name === undefined) return all
   const slo = writableSlo(await sloMeant(name, context), context.asker)
   return [{ slo, words: when ?? phases ?? all.find((part) => part.slo.name === slo.name)?.words ?? '' }]
@@ -175,7 +176,8 @@ export async function logIncident(values: Raw, context: Context): Promise<Reply>
   }
   const key = { ...placeKey(context.asker), review: '' }
   const empty = { key, subject: NO_SUBJECT, slo: parts[0]?.slo, incidents: [], lines: [], clock }
-  const record = belongs && existingReview && (isNew || hasSeveralServices(existingReview)) ? existingReview : empty
+  const addsToReview = belongs && existingReview && (isNew || hasSeveralServices(existingReview))
+  const record = addsToReview ? existingReview : empty
   const receipt = { before: record, after: recordAfter(record, moved), lead: isNew ? undefined : 'I already have' }
   return withReceipt(figures, { ...receipt, remark: leftOutText(review, context) }, context)
 }

@@ -171,7 +171,8 @@ function detailsText({ before, after, isDetour }: Receipt, changes: readonly Cha
   )
   const details = sentences(...new Set(fields.map(({ sentence }) => sentence)), linesText(changes, before, after))
   const [incident] = loggedIncidents(after)
-  if (!details || !isDetour || hasFigures || !incident) return details
+  const mustNameIncident = details && isDetour && !hasFigures
+  if (!mustNameIncident || !incident) return details
   return `${details} That's for${tagText([incident], after)} (${dayText(incident.startsAt, after.clock)}).`
 }
 

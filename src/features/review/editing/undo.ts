@@ -95,7 +95,8 @@ async function earlierSubject(values: Values, context: Context): Promise<Subject
   const threadSubject = context.thread.subject?.review === review ? context.thread.subject : undefined
   const subject = terms && threadSubject ? withTermsRestored(threadSubject, terms) : threadSubject
   if (!subject) {
-    if (threadSubject || after !== undefined || (terms && !values.unlogged)) throw changedSince()
+    const needsThread = after !== undefined || (terms && !values.unlogged)
+    if (threadSubject || needsThread) throw changedSince()
     return undefined
   }
   if (after === undefined)

@@ -180,8 +180,10 @@ function readPhases(written: Reading['phases'], source: Source): Fact[] {
   const phases: Phase[] = []
   for (const { start, end, percent, of } of written) {
     const [from, to] = [readTime(start, source), readTime(end, source)]
+    const isEndUnreadable = !to && end !== ''
+    const isShareValid = percent >= 0.001 && percent <= 100
     // Drop all phases if one can't be read, because the rest would give a wrong length.
-    if (!from || (!to && end !== '') || !(percent >= 0.001 && percent <= 100)) return []
+    if (!from || isEndUnreadable || !isShareValid) return []
     const isShareSaid = percent === 100 || shares.some((share) => Math.abs(share * 100 - percent) < 0.5)
     isInferred ||= from.isInferred || to?.isInferred === true || !isShareSaid
     const shareOf = of === 'users' || of === 'requests' ? of : ''
@@ -201,8 +203,10 @@ function readField({ name, value }: Reading['fields'][number], source: Source): 
     const squeezed = (text: string): string => text.toLowerCase().replace(/erity|[ :-]/g, '')
     return severity && squeezed(source.words).includes(squeezed(severity)) ? [{ what: name, value: severity }] : []
   }
-  const named = name === 'lead' || name === 'service' ? readPerson(value, source) : undefined
-  return named && (name === 'lead' || (name === 'service' && !hasMention(named))) ? [{ what: name, value: named }] : []
+  if (name !== 'lead' && name !== 'service') return []
+  const named = readPerson(value, source)
+  const isPersonAsService = name === 'service' && named && hasMention(named)
+  return named && !isPersonAsService ? [{ what: name, value: named }] : []
 }
 
 /**

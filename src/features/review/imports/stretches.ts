@@ -32,7 +32,7 @@ export function stretchEdits(
   const added = stretches.map((stretch): Edit => {
     const outage = { ...timedAs(untimed?.reported?.[0], stretch, zone), ...share }
     const incident = outageToIncident(outage, review.clock)
-    // Leave out `told` if there are details, because it holds no severity or lead and would override the incident's.
+    // Leave out `reported` if there are details, because it holds no severity or lead and would override the incident's.
     return {
       op: 'add-incident',
       incident: Object.keys(details).length > 0 ? { ...incident, ...details } : { ...incident, reported: [outage] },

@@ -74,7 +74,8 @@ function movedStep(text: string, review: Review): Choice[] {
     valuesIn(each).filter(({ kind }) => kind === 'time'),
   )
   const real = all.find(({ from }) => from !== imagined?.from)
-  if (!imagined || !real || other || all.length > 2) return []
+  const hasMoreTimes = other || all.length > 2
+  if (!imagined || !real || hasMoreTimes) return []
   const [at, old] = [imagined, real].map((each) =>
     unlessRefused(() => timedLine(each.text, review, review.clock.zone).at),
   )

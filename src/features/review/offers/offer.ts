@@ -51,7 +51,8 @@ function offerChanges(remark: Remark, hasHint: boolean, context: Context): Reply
   const { typed, hint, review } = remark
   const { choices, value } = valueChoices(remark)
   const [line, second] = linesToKeep(typed)
-  const labelled = line && !second && !line.isLoose && hint === 'note' ? line : undefined
+  const isOneLabelledLine = line && !second && !line.isLoose
+  const labelled = isOneLabelledLine && hint === 'note' ? line : undefined
   const kind = LINE_KINDS.find((each) => each === (labelled?.kind ?? hint) && each !== 'timeline')
   const fields = withoutRepeats([...ofParts(typed, review), ...choices])
   const all = withKeeps(fields, labelled?.text ?? typed, review, hasHint || labelled ? kind : undefined)

@@ -57,7 +57,8 @@ export const prevent = form({
     const ranked = [...new Set([...all.slice(0, 1), ...all.filter(isTopic), ...all])]
     const offered = buttonsFor(ranked, { aspect: 'prevent' }, context)
     const [best] = ranked
-    if ((questionNamesFailure || cause) && best && best.score >= LIKELY) {
+    const isLikely = best && best.score >= LIKELY
+    if ((questionNamesFailure || cause) && isLikely) {
       const term = { ids: [best.entry.id], shown: [], isGuess: !questionNamesFailure }
       const reply = await delegateTo(answerCall({ aspect: 'prevent' }), {
         ...context,

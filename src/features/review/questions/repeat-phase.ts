@@ -58,7 +58,8 @@ export function withRepeatedPhase(args: Imagined, { review, incident }: Found, c
   const { clock } = review
   if (another) return on ? args : { ...args, another: withoutRealTimes(another, review.incidents, clock) }
   const repeats = times === undefined ? Number(on !== undefined) : Number(times) - 1
-  if (!incident || phase === undefined || phase === 'all' || repeats < 1) return args
+  const namesOnePhase = phase !== undefined && phase !== 'all'
+  if (!incident || !namesOnePhase || repeats < 1) return args
   const once = phasesNamed(phase, incident, clock, call).map((each) =>
     changed(each, incidentChange({ length, share }, each, clock), clock),
   )
@@ -76,7 +77,8 @@ export function askIfPhaseIsReal(
   const { phase, another, target, period, failed } = args
   const hasOnlyStretch =
     phase !== undefined && !namesPhase(phase) && (another ?? target ?? period ?? failed) === undefined
-  if (!hasOnlyStretch || !real || !imagined || !haveSamePhases(real, imagined)) return
+  const changesNothing = hasOnlyStretch && real && imagined && haveSamePhases(real, imagined)
+  if (!changesNothing) return
   const question = 'That phase is how it really went. Do you mean that it happens once more?'
   throw new Refusal('which', question, '/slo what-if phase=2 times=2').offering([
     { label: 'Once more', call: withArguments(call, { times: '2' }) },

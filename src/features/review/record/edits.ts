@@ -223,14 +223,15 @@ function joined(all: readonly ReviewedIncident[]): ReviewedIncident {
 }
 
 /**
- * Puts an edited incident's phases in order. For an unlogged incident it also rebuilds `told`, the list of outages that
+ * Puts an edited incident's phases in order. For an unlogged incident it also rebuilds `reported`, the list of outages that
  * the incident is stored as.
  */
 function settled(edited: ReviewedIncident, { incidents, clock }: Review): ReviewedIncident {
   const incident = withPhases(edited, splitIntoPhases(edited))
   const old = incidents.find(({ id }) => id === incident.id)
-  // A logged incident needs no `told`, and a new incident of the first service may have brought its own.
-  if (incident.number > 0 || (!old && incident.reported && !incident.service)) return incident
+  const isLogged = incident.number > 0
+  const broughtItsOutages = !old && incident.reported && !incident.service
+  if (isLogged || broughtItsOutages) return incident
   const { day, written } = (old ?? incident).reported?.[0] ?? {}
   // If nobody has given the incident's day or zone, an edit of something else mustn't make one up.
   const isUndated =

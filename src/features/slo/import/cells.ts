@@ -94,8 +94,10 @@ export function readMoment(cell: string, dayFirst: boolean): Moment {
   const [day, otherDay] = values.filter(({ kind }) => kind === 'day').map((each) => each.text)
   const [clock, other] = values.filter(({ kind }) => kind !== 'day')
   const { parts = {} } = clock ?? {}
-  // Refuse a day without digits too, because "yesterday" meant another day when the file was written.
-  if (values.length === 0 || other || otherDay || !/\d/.test(day ?? parts.day ?? '0')) throw unreadable()
+  // "Yesterday" meant another day when the file was written.
+  const isRelativeDay = !/\d/.test(day ?? parts.day ?? '0')
+  const isAmbiguous = other || otherDay
+  if (values.length === 0 || isAmbiguous || isRelativeDay) throw unreadable()
   if (!clock) return { day }
   if (parts.time) return { day: parts.day ?? parts.onDay ?? day, time: parts.time, zone: parts.zone }
   if (!parts.fromTime) throw unreadable()

@@ -142,7 +142,9 @@ async function importFile(
   const plan = await planImport(file, answers, context)
   const key = waitingFileKey(hash('sha256', file, 'base64url').slice(0, 16), context)
   const { imports } = await context.store()
-  if (!(plan instanceof Doubt) && (when === 'now' || (plan.isCertain && (when === 'if-certain' || plan.fresh === 0)))) {
+  const isReady = !(plan instanceof Doubt)
+  const needsNoPreview = isReady && plan.isCertain && (when === 'if-certain' || plan.fresh === 0)
+  if (isReady && (when === 'now' || needsNoPreview)) {
     const reply = await stored(plan, context)
     // The import still counts if releasing the file fails, and the file expires anyway.
     await imports.release(key).catch(() => {})

@@ -109,7 +109,8 @@ const hasNinesFormat = ({ columns, rows, cells }: Sheet): boolean =>
 /** Refuses an exported list of SLOs, whose "created" and "updated" times would otherwise be read as outages. */
 function refuseListOfSlos({ columns, rows: [first], cells }: Sheet): void {
   const has = (role: Column['role']): boolean => columns.some((column) => column.role === role)
-  if (!first || !has('target') || has('end') || has('length') || has('up') || has('down')) return
+  const hasOutageColumns = (['end', 'length', 'up', 'down'] as const).some(has)
+  if (!first || !has('target') || hasOutageColumns) return
   const target = cells(first, 'target').find(({ text }) => /^9\d(?:\.\d+)?%?$/.test(text))?.text
   const name = [...cells(first, 'slo'), ...cells(first, 'note')][0]?.text ?? 'checkout'
   const byHand = target ? ` You can save one with /slo set ${cut(name.replace(/\s+/g, '-'), 60)} ${target}.` : ''

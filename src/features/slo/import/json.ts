@@ -50,8 +50,8 @@ const hasStartAndEnd = (value: Fields): boolean =>
 function flatten(item: Fields, depth = DEPTH): Cell[] {
   if (Object.keys(item).length > MOST_ROWS) throw tooManyKeys()
   return Object.entries(item).flatMap(([key, value]): Cell[] => {
-    if (isFields(value) && depth > 0 && (WRAPPERS.includes(key) || hasStartAndEnd(value)))
-      return flatten(value, depth - 1)
+    const isWrapper = isFields(value) && (WRAPPERS.includes(key) || hasStartAndEnd(value))
+    if (isWrapper && depth > 0) return flatten(value, depth - 1)
     if (!Array.isArray(value)) return [[key, displayText(value)]]
     const named = value.flatMap((each): Cell[] => {
       const text = textUnder(each, ['value', 'occurred_at'])

@@ -65,7 +65,9 @@ export function createRunningCheck(sheet: Sheet): (row: Row) => boolean {
   return (row) => {
     const [length] = sheet.cells(row, 'length')
     const text = stateText(row)
-    if (!length || !text || hasEnd(row) || statesOfEnded.has(text) || OVER.test(text) || UP.test(text)) return false
+    if (!length || !text) return false
+    const isOver = hasEnd(row) || statesOfEnded.has(text) || OVER.test(text) || UP.test(text)
+    if (isOver) return false
     if (!sheet.answers.open)
       throw new Doubt(
         'open',

@@ -120,7 +120,9 @@ export async function createRowReader(
   function whyNotRunning(row: Row, startsAt: Ms): string | undefined {
     if (sheet.cells(row, 'kind').some(({ text }) => OVER.test(text))) return 'over, but without an end'
     const { running } = sheet.answers
-    if (isNinesCsv || now - startsAt <= DAY_MS || running === 'yes' || isRunning(row)) return undefined
+    const isRecent = now - startsAt <= DAY_MS
+    const isSaidToRun = running === 'yes' || isRunning(row)
+    if (isNinesCsv || isRecent || isSaidToRun) return undefined
     if (running) return 'no end'
     throw new Doubt('running', `${row.where} has no end, and started over a day ago. Is it still running?`, {
       no: 'Leave such rows out',

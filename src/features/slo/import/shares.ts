@@ -26,7 +26,8 @@ function findScale({ name, rank }: Column, cells: readonly string[], answer: str
     return isNamedShare || isPercent || cells.some((cell) => readShare(cell) !== undefined) ? 100 : undefined
   if (answer !== undefined) return Number(answer) || undefined
   if (most <= 1 && (!isPercent || /^share$/i.test(name))) return 1
-  if (most > 1 && (isPercent || (isNamedShare && numbers.every((each) => each > 1)))) return 100
+  const looksLikePercent = isPercent || (isNamedShare && numbers.every((each) => each > 1))
+  if (most > 1 && looksLikePercent) return 100
   if (most > 100 && !isNamedShare) return undefined
   const other =
     most <= 1 ? { 1: `It means ${Number((most * 100).toPrecision(12))}%` } : { none: 'Count all users instead' }

@@ -121,8 +121,8 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     })
     const instant = (moment: Moment, near?: Ms): Ms => moment.at ?? readTime(parts(moment), clock, { near })
     if (!isTimed(end)) return { from: instant(start) }
-    if (start.time && end.time && !end.day && end.time !== start.time)
-      return readRange(rangeBetween(parts(start), parts(end)), clock)
+    const isClockRange = start.time && end.time && !end.day && end.time !== start.time
+    if (isClockRange) return readRange(rangeBetween(parts(start), parts(end)), clock)
     const from = instant(start)
     return { from, to: instant(end, from) }
   }
@@ -136,7 +136,8 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   function readDuration(row: Row, between: Ms | undefined): Ms | undefined {
     const [cell, second] = sheet.cells(row, 'length')
     // The length of an incident with phases leaves out the gaps between them.
-    if (!cell || (between !== undefined && (hasPhases(row) || answers.trust === 'times'))) return undefined
+    const goesByTimes = between !== undefined && (hasPhases(row) || answers.trust === 'times')
+    if (!cell || goesByTimes) return undefined
     const { column, text } = cell
     sheet.used.add(column)
     const readings = Object.entries(readLengths(text, column.unit, sheet.hasDecimalPoints)).map(
@@ -180,10 +181,10 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     })
     if (at === undefined)
       sheet.assumptions.add(`I left out the times under ${quoted(cell.column.name)} that I can't read.`)
+    if (at === undefined || at <= from) return undefined
+    const hasDate = /\d{4}|\p{L}{3}|\//u.test(cell.text)
     // A time of day before the start is read as the next day's, which nobody meant.
-    return at !== undefined && at > from && (/\d{4}|\p{L}{3}|\//u.test(cell.text) || at - from < DAY_MS / 2)
-      ? at
-      : undefined
+    return hasDate || at - from < DAY_MS / 2 ? at : undefined
   }
 
   const bestFilled = (role: Role) => withRole(columns, role).find((column) => rows.some((row) => cellText(row, column)))
@@ -202,7 +203,8 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   /** Throws a Refusal for a year or a length that can't be right, and a Doubt for a very long one that only the times or only the duration give. */
   function checkPlausible(row: Row, from: Ms, length: Ms, isUnconfirmed: boolean): void {
     if (from < Date.UTC(2000, 0) || length > 3660 * DAY_MS) throw badFile("Its year or its duration can't be right.")
-    if (length > LONGEST_LIKELY_MS && isUnconfirmed && !hasPhases(row) && !answers.long)
+    const isSuspiciouslyLong = length > LONGEST_LIKELY_MS && isUnconfirmed && !hasPhases(row)
+    if (isSuspiciouslyLong && !answers.long)
       throw new Doubt(
         'long',
         `${row.where} lasts ${tookText(length)}. Is that right? If not, fix it and send me the file again.`,
