@@ -26,7 +26,8 @@ export interface Loopback {
   close(): void
 }
 
-const DEFER_UPDATE = 6
+/** The responses that only say that an answer will follow, to a command and to a press. */
+const DEFERRED: readonly unknown[] = [5, 6]
 const LIMIT = { total: 1000, remaining: 999, reset_after: 14_400_000, max_concurrency: 1 }
 const done: Answer = { status: 204 }
 const ok = (body: unknown): Answer => ({ status: 200, body })
@@ -73,7 +74,7 @@ export async function openLoopback(refuse?: (request: Request) => Answer | undef
     if (refusal) return refusal
     if (method === 'DELETE') return done
     if (door === 'interactions') {
-      if (body.type !== DEFER_UPDATE) came(token, body.data as Json, request)
+      if (!DEFERRED.includes(body.type)) came(token, body.data as Json, request)
       return done
     }
     if (door === 'webhooks') {
