@@ -1,23 +1,9 @@
 // Reviews that two people hold with a model: who answers a question, what a figure rests on, and what "log it" saves.
 
-import { afterAll, describe, expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel } from '../support/model.ts'
+import { describe, expect, test } from 'vitest'
+import { reviewsWithModel } from '../support/model-review.ts'
 
-const model = await serveModel()
-const { bot } = await openModelBot(model.env)
-afterAll(() => model.close())
-
-/** A thread in which the model turns each message into the given calls. */
-async function openReview(...typed: string[]) {
-  const chat = openChat({}, bot)
-  for (const line of typed) await chat.say(line)
-  const tell = (message: string, written: string, person?: string) => {
-    model.says(calls(written))
-    return chat.say(message, person ? { person } : {})
-  }
-  return { ...chat, tell }
-}
+const { openReview } = await reviewsWithModel()
 
 async function openOutage() {
   const chat = await openReview('/slo set api 99.9 30d')

@@ -1,25 +1,11 @@
 // The reply to a message that changes a review: built once, short, and with nothing left unsaid.
 
 import fc from 'fast-check'
-import { afterAll, describe, expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel } from '../support/model.ts'
+import { describe, expect, test } from 'vitest'
+import { reviewsWithModel } from '../support/model-review.ts'
 import { runsOf } from '../support/sweeps.ts'
 
-const model = await serveModel()
-const { bot } = await openModelBot(model.env)
-afterAll(() => model.close())
-
-/** A thread in which the model turns each message into the given calls. */
-async function openReview(...typed: string[]) {
-  const chat = openChat({}, bot)
-  for (const line of typed) await chat.say(line)
-  const tell = (message: string, written: string) => {
-    model.says(calls(written))
-    return chat.say(message)
-  }
-  return { ...chat, tell }
-}
+const { openReview } = await reviewsWithModel()
 
 const SLO = '/slo set api 99.9 30d'
 
