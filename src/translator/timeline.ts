@@ -32,7 +32,7 @@ export function withTimelineKept(
     form === 'note' && (raw.kind === 'timeline' || labelled.some((line) => line.text.includes(raw.text ?? '')))
   // The paste comes after the outage, or it would add a full outage of its own. The paste keeps all the times, so none
   // is reported as ignored.
-  const all = candidates.toSpliced(after, 0, { call: sloCall('paste', { text }) })
+  const all = candidates.toSpliced(after, 0, { call: sloCall('paste', { text, stated: 'yes' }) })
   return {
     candidates: all.filter((each) => !isKeptByPaste(each)).map((each) => ({ ...each, unread: ignoredShares(each) })),
   }

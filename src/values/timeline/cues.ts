@@ -18,6 +18,8 @@ export interface Cues {
   /** It says that the trouble goes on, if only for some. */
   readonly still: boolean
   readonly relapse: boolean
+  /** It says in so many words that the trouble is back: "down again". */
+  readonly comesBack: boolean
   /** It says that the incident is closed, whatever else it says. */
   readonly closes: boolean
   /** The words of its clauses that tell of trouble, and of those that say nothing known. "Images load" answers "images break". */
@@ -154,6 +156,7 @@ export function cuesOf(line: string): Cues {
     causeFound,
     still,
     relapse: end <= END.better && !words.AFTERMATH.test(affirmed) && (start === START.stated || rest.some(comesBack)),
+    comesBack: rest.some(comesBack),
     closes: clauses.some((each) => each.end === END.closed),
     broken: clauses.filter((each) => each.start >= START.fault).flatMap(stemsOf),
     neutral: clauses.filter(isNeutral).flatMap(stemsOf),

@@ -3,25 +3,29 @@
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { quoted } from '../../../declarations/refusal.ts'
-import type { Reply } from '../../../declarations/reply.ts'
+import { type Maybe, present, type Reply } from '../../../declarations/reply.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
-import { printImpact } from '../../../values/outage/print.ts'
+import { printImpact, printOutages } from '../../../values/outage/print.ts'
 import type { Timeline } from '../../../values/timeline/timeline.ts'
 import { targetsIn } from '../../../values/values.ts'
 import { isFullOutage } from '../../slo/incident.ts'
-import { withChanged } from '../editing/reply.ts'
+import { clockText } from '../../slo/incident-time.ts'
+import { addedReply, withChanged } from '../editing/reply.ts'
 import { askForLine } from '../offers/pick-times.ts'
-import { loggedIncidents } from '../record/review.ts'
+import { carried } from '../record/find.ts'
+import { loggedIncidents, type Review } from '../record/review.ts'
 import type { saveEdits } from '../record/save.ts'
+import { threadAboutReview } from '../record/thread.ts'
 import { undoCall } from '../record/undo.ts'
 import { withUncounted } from '../record/waiting.ts'
-import { timesCall, timesReply } from '../views/times.ts'
+import { logButton, timesCall, timesReply } from '../views/times.ts'
 import { fromToText, zoneLabel } from '../views/wording.ts'
 import { sentencesWithFigures } from './paste-check.ts'
-import type { Paste, Plan } from './paste-times.ts'
+import { overlaps, type Paste, type Plan } from './paste-times.ts'
 import { offerToModel } from './read-file.ts'
 import { namesRemark, offerReadings, shareRemark } from './readings.ts'
+import { timedAs } from './stretches.ts'
 
 export interface Kept {
   readonly saved: Awaited<ReturnType<typeof saveEdits>>
@@ -41,6 +45,9 @@ export function skippedText(skipped: readonly string[]): string {
   return named.length > 0 ? ` I didn't keep ${listText([...named, ...more])}.` : ''
 }
 
+const unreadText = ({ unread }: Timeline): string =>
+  unread > 0 ? ` I left out ${plural(unread, 'line')} whose time I can't read.` : ''
+
 function keptText({ before, timeline }: Plan, { saved, service, skipped }: Kept): string {
   const added = saved.lines
   const expires = before.lines.length === 0 && loggedIncidents(before).length === 0
@@ -49,8 +56,7 @@ function keptText({ before, timeline }: Plan, { saved, service, skipped }: Kept)
       ? 'I already had those lines.'
       : `I kept ${plural(added.length, 'line')} with the review${expires ? ", for 30 days unless it's logged" : ''}.`
   const kept = service ? `Service: ${service}. ${ofLines}` : ofLines
-  const unread = `${timeline.unread > 0 ? ` I left out ${plural(timeline.unread, 'line')} whose time I can't read.` : ''}${skippedText(skipped)}`
-  return `${kept}${unread}`
+  return `${kept}${unreadText(timeline)}${skippedText(skipped)}`
 }
 
 /** Returns the request to answer once the outage is known, if there is one. */
@@ -96,9 +102,53 @@ function assumptions({ lines, stretches, guessed }: Timeline): readonly (string 
   ]
 }
 
+/** Names the timeline's outages that overlap none of the review's, and offers to count those that have an end. */
+function uncountedOutages({ lines, stretches, unsettled, guessed }: Timeline, review: Review, context: Context) {
+  const { incidents, clock } = review
+  const startsOutright = (from: number): boolean =>
+    lines.some((line) => line.at === from && line.role === 'start' && !guessed.some(({ at }) => at === from))
+  const uncounted = (unsettled ?? stretches).filter(
+    ({ from, to = from }) => startsOutright(from) && !incidents.some((incident) => overlaps(incident, { from, to })),
+  )
+  if (uncounted.length === 0) return undefined
+  const ended = uncounted.flatMap(({ from, to }) =>
+    to === undefined ? [] : timedAs(undefined, { from, to }, clock.zone),
+  )
+  const times = uncounted
+    .slice(0, MOST_NAMED)
+    .map(({ from, to }) => `from ${to === undefined ? clockText(from, clock.zone) : fromToText(from, to, clock.zone)}`)
+  const wayOn = ended.length < uncounted.length ? ' Paste them again once they say when it ended.' : ''
+  const count = sloCall('reading', { ...carried(review), when: printOutages(ended) })
+  return {
+    remark: `These lines also have ${times[1] ? 'outages' : 'an outage'} ${listText(times)}, which I haven't counted.${wayOn}`,
+    button: ended[0] && context.answerButton(ended[1] ? 'Count them too' : 'Count it too', count),
+  }
+}
+
+/** Says how the paste has changed the thread's time zone, or that its own zone was assumed. */
+function zoneRemarks({ current, timeline, hasZone, isOnItsClock }: Plan, { asker }: Context): readonly Maybe<string>[] {
+  const hasChanged = isOnItsClock && asker.conversation && timeline.zone !== current.clock.zone
+  return [
+    hasChanged && `Times in this thread are now in ${zoneLabel(timeline.zone)}.`,
+    !hasZone && current.clock.isAssumed && "If its times aren't UTC, undo this and paste it with its time zone on top.",
+  ]
+}
+
+/** Builds the reply to a paste whose outage is stated by another part of the same reply, so it only names what was kept. */
+export function pastedLinesReply(plan: Plan, { saved }: Kept, context: Context): Reply {
+  const { review } = saved
+  const uncounted = uncountedOutages(plan.timeline, review, context)
+  const remark = present([uncounted?.remark, unreadText(plan.timeline).trim(), ...zoneRemarks(plan, context)]).join(' ')
+  return addedReply(saved, context, {
+    remark,
+    thread: threadAboutReview(review),
+    next: uncounted?.button ?? logButton(review, context),
+  })
+}
+
 /** Builds the reply to a paste that needs no question: the outage's times, remarks on the reading, and buttons. */
 export function pasteReply(paste: Paste, plan: Plan, kept: Kept, context: Context): Reply {
-  const { current, timeline, fixed, further, edges, checked, hasZone, tellsOutage, isOnItsClock } = plan
+  const { timeline, fixed, further, edges, checked, tellsOutage } = plan
   const { saved, named, lead } = kept
   const { review } = saved
   const [undo, request] = [undoCall(saved, context), followUpRequest(paste, plan, context)]
@@ -107,7 +157,9 @@ export function pasteReply(paste: Paste, plan: Plan, kept: Kept, context: Contex
     stretch && !relapse && tellsOutage && !(edges.includes(stretch.from) && edges.includes(stretch.to))
       ? stretch
       : undefined
-  const part = review.incidents.every(isFullOutage) ? shareRemark(checked?.left ?? [], context) : undefined
+  const uncounted = fixed.length > 0 ? uncountedOutages(timeline, review, context) : undefined
+  const added = review.incidents.filter(({ id }) => !fixed.some((known) => known.id === id))
+  const part = added.every(isFullOutage) ? shareRemark(checked?.left ?? [], context) : undefined
   const isRelapse = further.length > 1 && fixed.length === 0 && context.asker.conversation
   const remarks = [
     ...(further.length > 0 ? [...assumptions(timeline), part?.remark] : []),
@@ -115,15 +167,13 @@ export function pasteReply(paste: Paste, plan: Plan, kept: Kept, context: Contex
     namesRemark(checked?.left ?? [], review),
     named && `Severity: ${named}.`,
     lead && `Lead: ${lead}.`,
-    differs && `These lines say ${fromToText(differs.from, differs.to, review.clock.zone)} instead.`,
+    uncounted?.remark ??
+      (differs && `These lines say ${fromToText(differs.from, differs.to, review.clock.zone)} instead.`),
     keptText(plan, kept),
-    isOnItsClock &&
-      context.asker.conversation &&
-      timeline.zone !== current.clock.zone &&
-      `Times in this thread are now in ${zoneLabel(timeline.zone)}.`,
-    !hasZone && current.clock.isAssumed && "If its times aren't UTC, undo this and paste it with its time zone on top.",
+    ...zoneRemarks(plan, context),
   ]
   const reply = timesReply(review, { remarks: remarks.filter(Boolean).join(' '), request }, context, [
+    uncounted?.button,
     differs && context.button('Use these times', timesCall(review, { start: differs.from, end: differs.to })),
     // After a relapse, offer the join instead of a share, because one share for several outages would need a question.
     isRelapse ? context.button("It's one incident", sloCall('join')) : part?.button,

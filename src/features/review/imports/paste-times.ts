@@ -10,6 +10,7 @@ import type { Postmortem } from '../../../values/review/document.ts'
 import { findName, mentionsIn } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
+import { cuesOf } from '../../../values/timeline/cues.ts'
 import type { Layout } from '../../../values/timeline/layout.ts'
 import { printPicks } from '../../../values/timeline/picked.ts'
 import { openQuestions } from '../../../values/timeline/questions.ts'
@@ -20,7 +21,7 @@ import { loadSlos, mayLog, sloMeant } from '../../slo/command-context.ts'
 import { findReview, type Which } from '../record/find.ts'
 import { loadReview, loadUnplannedIncidents } from '../record/load.ts'
 import { NOTE_EXAMPLE } from '../record/options.ts'
-import { distanceTo, NO_SUBJECT, type Review } from '../record/review.ts'
+import { distanceTo, hasSeveralServices, NO_SUBJECT, type Review } from '../record/review.ts'
 import { timelineEvents } from '../views/events.ts'
 import { zoneLabel } from '../views/wording.ts'
 import { withSecondOpinion } from './edge-lines.ts'
@@ -32,6 +33,8 @@ export interface Extras {
   /** The service and the lead that a language model found in the paste. They only fill what the review lacks. */
   readonly service?: string | undefined
   readonly lead?: string | undefined
+  /** Set if an earlier call of the same message has given the outage, so the reply needn't state it again. */
+  readonly stated?: string | undefined
 }
 
 export interface Paste extends Extras {
@@ -40,8 +43,18 @@ export interface Paste extends Extras {
   readonly which: Which
 }
 
-const overlaps = ({ startsAt, endsAt }: Incident, { from, to }: Stretch): boolean =>
+export const overlaps = ({ startsAt, endsAt }: Incident, { from, to }: Stretch): boolean =>
   startsAt <= to && from <= (endsAt ?? to)
+
+/**
+ * Whether a timeline goes on from the review's outages: it repeats one's start, or opens with a line such as "down again".
+ * Without that or a time zone, its times may be those of a known outage on somebody else's clock.
+ */
+function continuesReview({ lines, stretches }: Timeline, review: Review): boolean {
+  const repeatsStart = stretches.some(({ from }) => review.incidents.some(({ startsAt }) => startsAt === from))
+  const opening = lines.find(({ role }) => role === 'start')
+  return !hasSeveralServices(review) && (repeatsStart || (opening !== undefined && cuesOf(opening.text).comesBack))
+}
 
 /**
  * Finds the review that a pasted timeline belongs to. That's the thread's review if the timeline is within a day of its
@@ -158,8 +171,9 @@ export async function planPaste(paste: Paste, context: Context) {
   const second = layout.isProse || layout.picks ? read : withSecondOpinion(read)
   const timeline = fixed[0] ? { ...read, lines: second.lines } : second
   const tellsOutage = timeline.guessed.length === 0 && timeline.lines.some(({ role }) => role === 'start')
+  const mayAddOutage = tellsOutage && (hasZone || continuesReview(timeline, before))
   const isApart = (stretch: Stretch): boolean =>
-    fixed.every((incident) => tellsOutage && hasZone && incident.clocked && !overlaps(incident, stretch))
+    fixed.every((incident) => mayAddOutage && incident.clocked && !overlaps(incident, stretch))
   const apart = timeline.stretches.filter(isApart)
   const story = pasted.replace(layout.request, '')
   const slos = await loadSlos(context)

@@ -16,7 +16,7 @@ import { lineToDrafts, timelineDraft } from '../editing/timed-line.ts'
 import { addLine, type Draft, LONGEST_LINE } from '../record/edits.ts'
 import { findReview, NEW, type Which } from '../record/find.ts'
 import { saveEdits } from '../record/save.ts'
-import { askAboutPaste, type Kept, pasteReply, skippedText } from './paste-reply.ts'
+import { askAboutPaste, type Kept, pastedLinesReply, pasteReply, skippedText } from './paste-reply.ts'
 import { type Extras, type Paste, type Plan, planPaste } from './paste-times.ts'
 import { stretchEdits } from './stretches.ts'
 
@@ -114,5 +114,8 @@ export async function keepPaste(
     ],
     context,
   )
-  return (plan.isAsked ? askAboutPaste : pasteReply)(paste, plan, { ...fields, saved }, context)
+  const kept = { ...fields, saved }
+  if (plan.isAsked) return askAboutPaste(paste, plan, kept, context)
+  const addsOnlyLines = paste.stated && further.length === 0
+  return addsOnlyLines ? pastedLinesReply(plan, kept, context) : pasteReply(paste, plan, kept, context)
 }

@@ -22,12 +22,13 @@ export const pickedPaste = form({
     later: optional(instant, 'From when its times are those after the clocks went back'),
     document: optional(freeText, 'The postmortem that it is part of'),
     dated: optional(freeText, 'Whether its day was picked'),
+    stated: optional(freeText, 'Whether the same message has given its outage already'),
     request: optional(freeText, 'What to answer once that is read'),
     service: fieldOptions(REVIEW_FIELDS).service,
     lead: fieldOptions(INCIDENT_FIELDS).lead,
     ...WHICH,
   },
-  run({ text, lines, later, document, dated, request = '', service, lead, ...which }, context) {
+  run({ text, lines, later, document, dated, stated, request = '', service, lead, ...which }, context) {
     const postmortem = document === undefined ? undefined : readPostmortem(document, true)
     if (postmortem)
       return keepPostmortem(
@@ -39,6 +40,6 @@ export const pickedPaste = form({
       )
     const layout = findTimeline(text) ?? readLayout(text)
     const picked = lines === undefined ? layout : { ...layout, picks: parsePicks(lines) }
-    return keepPaste(picked, text, which, context, { secondPassFrom: later, service, lead })
+    return keepPaste(picked, text, which, context, { secondPassFrom: later, service, lead, stated })
   },
 })

@@ -52,6 +52,11 @@ export const timesCall = (review: Review, { start, detected, end, request, ended
     severity,
   })
 
+export const logButton = (review: Review, context: Context): Button | undefined =>
+  unloggedIncidents(review).length > 0
+    ? context.answerButton('Log it', sloCall('log-review', carried(review)))
+    : undefined
+
 export const buildTimesAnswer = (review: Review): z.infer<typeof timesAnswer> => ({
   type: 'timeline',
   incidents: incidentAnswers(review),
@@ -139,13 +144,7 @@ export function timesReply(
         `${isOneDay ? ` ${days[0]}` : ''} (${minutesText(total)}${incidents.length > 1 ? ' in total' : ''})${detection ? `, detected after ${minutesText(detection)}` : ''}.${logged}`,
         below && `${request ? ' ' : '\n'}${below}`,
       ),
-      ...buttons([
-        unloggedIncidents(review).length > 0
-          ? context.answerButton('Log it', sloCall('log-review', carried(review)))
-          : undefined,
-        context.button('Change times', timesCall(review)),
-        ...more,
-      ]),
+      ...buttons([logButton(review, context), context.button('Change times', timesCall(review)), ...more]),
       ...runnersUp(review, context),
     ],
     answer: buildTimesAnswer(review),
