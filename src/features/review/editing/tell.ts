@@ -39,6 +39,7 @@ import { balancesAndButtons } from '../views/state.ts'
 import { editIncident } from './edit-incident.ts'
 import { incidentEdits, NEW_VALUES } from './incident-edits.ts'
 import { PHASES } from './log.ts'
+import { checkWindow } from './own-window.ts'
 import { editReply, linesReply, withReceipt } from './reply.ts'
 import { clockForOptions } from './zones.ts'
 
@@ -69,7 +70,7 @@ export const tell = form({
     const oneOfSeveral = await serviceAmongSeveral(args, times, call, context)
     const review = oneOfSeveral?.review ?? (await loadReview(await subjectWithTerms(args, times, context), context))
     if (oneOfSeveral && times === '')
-      return editIncident.call(defined({ ...raw, name: oneOfSeveral.name, service: '' }), context)
+      return editIncident.call(defined({ ...raw, name: oneOfSeveral.name, service: '', window: '' }), context)
     const needsTimes = share !== undefined || (review.incidents.length === 0 && !args.service)
     if (times === '' && needsTimes) throw badWhen('When was it down, or for how long?')
     checkFailed(args.failed, affectedService(review, oneOfSeveral).slo, call)
@@ -164,6 +165,8 @@ async function serviceAmongSeveral({ name, service, target }: Terms, times: stri
   const review = await loadReview(subject, context)
   const services = byService(review)
   const known = serviceNamed(given, review)
+  const statedTarget = target && targetToPercent(target)
+  if (known && services[1]) checkWindow({ ...known, target: statedTarget ?? known.target }, review, call)
   // Naming the review's only service doesn't make it a review of several.
   if (known) return services[1] && { ...known, review, service: known.incidents[0]?.service }
   // If the first service has no name yet, the call names that service rather than adding another.
@@ -173,7 +176,8 @@ async function serviceAmongSeveral({ name, service, target }: Terms, times: stri
     throw new Refusal('too-long', `A review can have ${MOST_SERVICES} services.`, '/slo review card')
   const slos = await loadSlos(context)
   const slo = service || slos.length === 0 ? findName(given, slos) : await sloMeant(given, context)
-  const added = { name: slo?.name ?? given, slo, target: target && !slo ? targetToPercent(target) : undefined }
+  const added = { name: slo?.name ?? given, slo, target: slo ? undefined : statedTarget }
+  checkWindow(added, review, call)
   return { name: added.name, review, service: added, incidents: [] }
 }
 
