@@ -10,7 +10,7 @@ import { GUESSES } from './readers/guesses.ts'
 import { RECALCULATE } from './readers/recalculate.ts'
 import { AFTER_DETOUR, DOUBTFUL_VALUE, OF_ANOTHER, OPENER, UNANSWERED } from './review/fallback.ts'
 import { IMAGINE } from './review/imagine.ts'
-import { LABELLED, PASTE, TO_KEEP } from './review/keep.ts'
+import { LABELLED, LATE_REWORDING, PASTE, TO_KEEP } from './review/keep.ts'
 import { CREDIT, OF_THE_BUDGET, STANDING, TIMES } from './review/numbers.ts'
 import { FIRST_OUTAGE } from './review/opening.ts'
 import { AMEND, CORRECT } from './review/revise.ts'
@@ -49,6 +49,7 @@ export const INTENTS: readonly Intent[] = [
   TEAM_TERMS,
   FOLLOW_UP,
   TERM_QUESTION,
+  LATE_REWORDING,
   TO_KEEP,
   PICK_TIMES,
   AMEND,

@@ -13,6 +13,7 @@ export const PHRASES: Readonly<Record<string, string>> = {
   details: '[<when>] [(,|at) <users>] [, planned]',
   left: "(,|.) (what's|what is|how much [budget] is) left [?]",
   action: '(action [item] [#] {number}|the (first|second|third|last) action [item])',
+  reword: '(change|reword|update|correct|edit|replace) (<action>|[the|that|this] {label}) (to [say]|with)',
   late: '(overdue|late|past [their] due [date|day])',
   led: "({person} (is|was)|I (am|was|'m)) [the] (IC|lead|incident (commander|lead))",
   quiz: 'the [daily] quiz',

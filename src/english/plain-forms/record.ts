@@ -125,10 +125,18 @@ export const RECORD_FORMS: readonly PlainForm[] = [
   },
   {
     does: "Makes a review's incidents one",
-    templates: ['(join|merge) (them|the (outages|incidents))'],
-    examples: ['join the outages'],
+    templates: [
+      '(join|merge) (them|the (outages|incidents))',
+      '(join|merge) [incidents] [#] {number} (and|,) [#] {number}',
+    ],
+    examples: ['join the outages', 'join 1 and 2'],
     after: `${LOGGED} || /slo log checkout 15:00-15:10`,
-    read: (_, __, { thread }) => (hasOutage(thread.subject) ? sloCall('join') : undefined),
+    read(_, { text }, { thread: { subject } }) {
+      // "1 and 2" may be actions too, so the numbers have to be those of the review's incidents.
+      const numbers = text.match(/\d+/g) ?? []
+      const areIncidents = numbers.every((number) => subject?.incidents.includes(Number(number)))
+      return hasOutage(subject) && areIncidents ? sloCall('join', { incident: numbers.join(', ') }) : undefined
+    },
   },
   {
     does: 'Sets its severity or its lead',

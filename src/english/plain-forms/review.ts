@@ -1,6 +1,6 @@
 // The plain forms for the lines of a review.
 
-import { sloCall } from '../../declarations/call.ts'
+import { type Call, sloCall } from '../../declarations/call.ts'
 import type { Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isReview } from '../../declarations/thread.ts'
@@ -26,6 +26,14 @@ const actionNamed = ({ number }: Filled, { text }: Message): string =>
 /** A bare number is only an action if the review has that one. */
 const hasAction = async (line: string, { context }: Scene): Promise<boolean> =>
   findLines(line, await threadReview(context)).lines.length > 0
+
+/** The call that gives a line new words. "Change the impact to 30%" and "change the timeline to UTC" aren't about its words. */
+export function rewording(filled: Filled, message: Message, { thread }: Scene): Call | undefined {
+  const { label, text = '' } = filled
+  const isValue = foreignWords(text).length === 0 || zoneNamed(text) !== undefined
+  const line = label ? `the ${label}` : actionNamed(filled, message)
+  return isReview(thread) && !isValue ? sloCall('line', { line, to: text.replace(/^"(.*)"\.?$/, '$1') }) : undefined
+}
 
 export const REVIEW_FORMS: readonly PlainForm[] = [
   {
@@ -82,19 +90,14 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
   {
     does: 'Rewords a line',
     templates: [
-      '(change|reword) (<action>|(the|that) {label}) to [say] [:] {text}',
+      '[<sorry>] (change|reword) (<action>|(the|that) {label}) to [say] [:] {text}',
+      '[<sorry>] <reword> : {text}',
       'make <action> say [:] {text}',
       '(<action>|[the] {label}) should (say|read) : {text}',
     ],
     examples: ['change the cause to a bad regex'],
     after: WITH_ACTION,
-    read(filled, message, { thread }) {
-      const { label, text = '' } = filled
-      // "Change the impact to 30%" and "change the timeline to UTC" aren't about a line's words.
-      const isValue = foreignWords(text).length === 0 || zoneNamed(text) !== undefined
-      const line = label ? `the ${label}` : actionNamed(filled, message)
-      return isReview(thread) && !isValue ? sloCall('line', { line, to: text.replace(/^"(.*)"\.?$/, '$1') }) : undefined
-    },
+    read: rewording,
   },
   {
     does: 'Replaces words in a line',

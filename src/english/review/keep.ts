@@ -13,6 +13,8 @@ import { findTimeline } from '../../values/timeline/find.ts'
 import type { Layout } from '../../values/timeline/layout.ts'
 import { hasTime, isShare, isTimed, valuesIn } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
+import { rewording } from '../plain-forms/review.ts'
+import { matchWhole } from '../plain-forms/template.ts'
 import { knowsOutage } from './asked.ts'
 import { hasCue } from './cues.ts'
 
@@ -68,8 +70,8 @@ function isLabelled({ text }: Message): boolean {
   return endsInMark && isAside && !/[.!] [^.!]*\?$/.test(text)
 }
 
-/** "One correction to the timeline: …" doesn't ask for another line. */
-const REWORDS = /^[^:]*\b(?:correction|should|change|wrong(?<!went wrong))\b/i
+/** "One correction to the timeline: …" and "update the cause to: …" don't ask for another line. */
+const REWORDS = /^[^:]*\b(?:correction|should|change|wrong(?<!went wrong)|(?:to|with)(?=:))\b/i
 const MARK = /[:–—\]】=]| -|^#/
 
 export const LABELLED: Intent = {
@@ -78,6 +80,19 @@ export const LABELLED: Intent = {
   catches: 'root cause: the disk filled up',
   leaves: 'down 47m, slo 99.9 || follow-up: what about 99.95?',
   propose: (message, scene) => (MARK.test(message.text) && isLabelled(message) ? keeping(message, scene) : undefined),
+}
+
+/** It's no plain form, because the words before the instruction may take it back or make it a condition. */
+export const LATE_REWORDING: Intent = {
+  name: 'a rewording after other words',
+  stage: 'label',
+  catches: 'cause: dns || ah wait, change that cause to: a full disk',
+  leaves: 'cause: dns || ah wait, another cause: a full disk',
+  propose(message, scene) {
+    const filled = message.text.includes(':') && matchWhole('{term} [{term}] [,|.|!] <reword> : {text}', message, scene)
+    const call = filled && rewording(filled, message, scene)
+    return call ? { call } : undefined
+  },
 }
 
 export const TO_KEEP: Intent = {

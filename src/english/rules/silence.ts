@@ -111,16 +111,22 @@ export const SILENCE_RULES = inConversation([
   },
 ])
 
+/** A template for instructions that are only usual in a review, such as "split the outage" or "swap 1 and 2". */
+const EDITING_ORDER = `(join|merge|combine|split|separate|swap|reorder|sort|rewrite|reword|replace|correct|shorten|clear|link|reopen|count|export) (the|that|this|these|those|it|them|both|all|action|actions|incident|incidents|line|lines|[#] {number}) [{text}]`
+
 export const REPLY_RULES = inConversation([
   {
     name: 'a question or an instruction gets a reply',
     catches: 'Sara could you update the status page pls',
     leaves: 'lol, what a day',
-    apply({ call, ask, next }, message, { thread, context }) {
+    apply({ call, ask, next }, message, scene) {
+      const { thread, context } = scene
       if (ask || call.command !== HOME || (call.form !== 'quiet' && call.form !== 'unsure')) return undefined
-      if (message.mood === 'order') return { call: homeCall('unable') }
+      const isInReview = isOnLedger(thread.subject) || thread.subject?.review
+      const isOrder = message.mood === 'order' || (isInReview && matchWhole(EDITING_ORDER, message, scene))
+      if (isOrder) return { call: homeCall('unable') }
       // In a review, hardly any question is small talk.
-      const most = isOnLedger(thread.subject) || thread.subject?.review ? 0.99 : TALK.overNumbers
+      const most = isInReview ? 0.99 : TALK.overNumbers
       const isAsked = call.form === 'quiet' ? message.asks && message.speech.talk < most : !call.raw.name
       return isAsked ? { call: unsureCall(message.own, context), ...(next && { next }) } : undefined
     },

@@ -2,7 +2,7 @@
 //
 // Anybody may answer a question about numbers. A write can only be confirmed by the person who was asked, within ten minutes.
 
-import { type Call, type Choice, homeCall, isSeveral } from '../../declarations/call.ts'
+import { type Call, type Choice, homeCall, isSeveral, type Raw, withArguments } from '../../declarations/call.ts'
 import { type Candidate, findForm } from '../../declarations/command.ts'
 import type { Context, Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
@@ -10,10 +10,13 @@ import { isExpired, type OpenQuestion, openQuestion } from '../../declarations/q
 import { confirmation, Refusal } from '../../declarations/refusal.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { words } from '../../values/scan/words.ts'
+import { typedTarget } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
 import { formOf } from '../numbers/forms.ts'
+import { matchWhole } from '../plain-forms/template.ts'
 import { asking } from '../readers/ask-back.ts'
+import { windowText } from '../slo/save.ts'
 import { withoutGuess } from './question.ts'
 
 /** A button's label, "the second one", or only words of one button: "no, a different one". */
@@ -33,6 +36,18 @@ function chosen({ text, asks, agrees, values }: Message, choices: readonly Choic
   return agrees ? choices[0] : undefined
 }
 
+/** Reads "99.9 over 7 days" as the answer to "What's your SLO?", which asks for the target alone. */
+function targetWithWindow(message: Message, scene: Scene): Raw | undefined {
+  const [target] = message.targets
+  const window = message.values.find(({ kind }) => kind === 'length' || kind === 'period')
+  return target && window && matchWhole(TERMS, message, scene)
+    ? { target: typedTarget(target), window: windowText(window, message.text) }
+    : undefined
+}
+
+const TERMS =
+  "[it's|it is] {target} [,] [over|per|in|for] [a] [rolling] ({window}|[calendar] (week|month|quarter|year)) [rolling]"
+
 function answered(asked: OpenQuestion, message: Message, scene: Scene): Call | undefined {
   if (asked.kind === 'confirm')
     return message.agrees || (asked.call.form === 'once' && /^(?:just )?log it\W*$/i.test(message.text))
@@ -40,8 +55,10 @@ function answered(asked: OpenQuestion, message: Message, scene: Scene): Call | u
       : undefined
   if (asked.kind === 'choose') return chosen(message, asked.choices)?.call
   const { call, option } = asked
-  const { kind } = findForm(scene.context.commands, call)?.options[option] ?? {}
-  const value = kind?.answer?.(message, call.raw[option] ?? '', scene)
+  const { options = {} } = findForm(scene.context.commands, call) ?? {}
+  const terms = option === 'target' && options.target?.kind.answer && options.window && targetWithWindow(message, scene)
+  if (terms) return withArguments(call, terms)
+  const value = options[option]?.kind.answer?.(message, call.raw[option] ?? '', scene)
   return value === undefined ? undefined : { ...call, raw: { ...call.raw, [option]: value } }
 }
 
