@@ -79,6 +79,8 @@ export interface Candidate {
   readonly call: Call
   /** Asked instead of making the call. */
   readonly ask?: Refusal
+  /** Works out the call and its question again, because earlier calls of the same message may have changed what they're about. */
+  readonly askAgain?: (context: Context) => Promise<Candidate | undefined>
   /** Numbers that have no part in the answer. */
   readonly unread?: readonly string[]
   /** Those of them that the asker wants checked. */

@@ -39,7 +39,12 @@ export function readArgs<O extends Options>(options: O, raw: Raw, context: Conte
       .map((each) => each.trim())
       .filter(Boolean)
     const refusal = readings[0]
-      ? new Refusal('which', 'Which one do you mean?', option.kind.example, readings)
+      ? new Refusal(
+          'which',
+          `Do you mean ${readings.map((each) => quoted(each)).join(' or ')}?`,
+          option.kind.example,
+          readings,
+        )
       : new Refusal('missing', question ?? `I need ${expects}.`, option.kind.example, likely)
     throw refusal.at(name, example)
   })

@@ -106,8 +106,10 @@ async function checkCall(proposal: Proposal, form: Form | undefined, reading: Re
   const open = withArguments(call, Object.fromEntries(Object.keys(faults).map((name) => [name, UNSAID])))
   if (!isGuarded && doubts.length === 0) return { fault, candidate: { call: open, readings } }
   const mayLackValue = !isGuarded || form.schedules === true
-  const asked = await askFirst(open, form, doubts.join(' '), mayLackValue, reading.scene.context)
-  const candidate = asked.candidate && { ...asked.candidate, readings, isDoubted: doubts.length > 0 }
+  const askIn = (context: Context): Promise<Checked> => askFirst(open, form, doubts.join(' '), mayLackValue, context)
+  const asked = await askIn(reading.scene.context)
+  const askAgain = async (context: Context) => (await askIn(context)).candidate
+  const candidate = asked.candidate && { ...asked.candidate, askAgain, readings, isDoubted: doubts.length > 0 }
   return { fault: fault || (asked.fault ?? ''), ...(candidate && { candidate }) }
 }
 

@@ -25,6 +25,7 @@ import { findReview, optionsToFindReview, type Which } from '../record/find.ts'
 import { fieldsOfLine, lineFields } from '../record/json.ts'
 import { oneOf } from '../record/options.ts'
 import { hasOutage, linesOfKind } from '../record/review.ts'
+import { unconfirmedLinesText } from '../record/waiting.ts'
 
 export const actionsAnswer = z.strictObject({ type: z.literal('actions'), actions: z.array(lineFields) })
 
@@ -134,12 +135,14 @@ export const actionsForm = form({
     const all = review ? linesOfKind(review, 'action') : await openHere(which.name, context)
     const open = all.filter(({ done }) => !done)
     const answer = { type: 'actions', actions: (as ? all : open).map(fieldsOfLine) }
+    const caveat = review && unconfirmedLinesText(review, ['action'], thread)
     if (as && all.length > 0)
       return {
         blocks: [
           text(`Here ${all.length > 1 ? 'are' : 'is'} ${plural(all.length, 'action')}.`),
           await exported(all, as, context),
         ],
+        caveat,
         answer,
       }
     if (open.length === 0)
@@ -149,6 +152,7 @@ export const actionsForm = form({
             all.length > 0 ? 'All actions are done.' : review ? 'There are no actions yet.' : 'No actions are open.',
           ),
         ],
+        caveat,
         answer,
       }
     const clock = review?.clock ?? (await clockOf(context))
@@ -163,6 +167,7 @@ export const actionsForm = form({
           context.button('Checklist', sloCall('actions', { ...scope, as: 'checklist' })),
         ]),
       ],
+      caveat,
       answer,
     }
   },

@@ -13,7 +13,7 @@ import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { owner, withoutDueDay } from '../../../values/actions.ts'
 import { dueDay, dueDayIn } from '../../../values/due-day.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
-import { kindOfLabel, LINE_KINDS, type LineKind } from '../../../values/review/kinds.ts'
+import { KINDS, kindOfLabel, LINE_KINDS, type LineKind } from '../../../values/review/kinds.ts'
 import { readLineName } from '../../../values/review/line-name.ts'
 import { isTicket } from '../../../values/review/ticket.ts'
 import { withoutStamp } from '../../../values/timeline/lines.ts'
@@ -186,6 +186,13 @@ export function timeAndText(typed: string): LineValues {
   return { time: typed.slice(0, stamp.to), text: rest ? [rest, ...others].join('\n') : undefined }
 }
 
+/** What to call one of these lines in a question, such as "cause". A title such as "What went well" is no noun. */
+function nounFor(lines: readonly ReviewLine[]): string {
+  const [kind, other] = new Set(lines.map((line) => line.kind))
+  const [article = '', ...noun] = kind && !other ? KINDS[kind].phrase.split(' ') : []
+  return ['a', 'an', 'the'].includes(article) ? noun.join(' ') : 'line'
+}
+
 async function planEdits(args: Args<typeof OPTIONS>, context: Context, raw: Raw) {
   const { line: name, to, text, time, kind } = args
   const review = await findReview(args, context, sloCall('line', raw))
@@ -201,7 +208,7 @@ async function planEdits(args: Args<typeof OPTIONS>, context: Context, raw: Raw)
   if (!first) throw new Refusal('no-line', `I can't find ${quoted(name)} in this review.`, '/slo review actions')
   const setsStateOfAll = all && state
   if (lines.length > 1 && !setsStateOfAll)
-    throw new Refusal('which', 'Which one do you mean?', EXAMPLE).offering(
+    throw new Refusal('which', `Which ${nounFor(lines)} do you mean?`, EXAMPLE).offering(
       lines.slice(-3).map((line) => ({ label: shortened(line.text, 60), call: callFor(line) })),
     )
   const call: Call = lines.length > 1 ? sloCall('line', raw) : callFor(first)

@@ -24,7 +24,7 @@ import { type Logged, ledgerChange, undoCallFor } from '../../slo/edit.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { phasesBetween, splitIntoPhases } from '../../slo/phases.ts'
-import { changesBetween, differenceText, lineTitle, pairedIncidents } from '../record/changes.ts'
+import { changesBetween, differenceText, lineTitle, pairedIncidents, questionAbout } from '../record/changes.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { fieldsOfLine, type linesAnswer } from '../record/json.ts'
 import {
@@ -244,12 +244,10 @@ export function describeEffect(before: Review, edits: readonly Edit[], call: Cal
   }
   const old = before.incidents.find((incident) => !after.incidents.includes(incident))
   const changes = changesBetween(before, after)
-    .map((change) => change.sentence)
-    .join(' ')
-  if (!old) return changes ? { question: `Should I make this change? ${changes}`, call } : undefined
+  if (!old) return changes.length > 0 ? { question: questionAbout(changes, 'the review'), call } : undefined
   const next = after.incidents.find(({ id }) => id === old.id)
   if (!next) return { question: `Should I remove ${name(old)} (${incidentText(old, clock)})?`, call, removes: true }
-  const question = `Should I change ${name(old)}? ${changes}`
+  const question = questionAbout(changes, name(old))
   const isGone = ({ startsAt, endsAt }: Incident): boolean =>
     phasesBetween(splitIntoPhases(next), startsAt, endsAt ?? now).length === 0
   // A new start or end may cut a whole phase off.

@@ -5,7 +5,7 @@ import { quoted } from '../../../declarations/refusal.ts'
 import { present } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { durationText, shareText, targetText } from '../../../format/numbers.ts'
-import { capitalized } from '../../../format/text.ts'
+import { capitalized, listText } from '../../../format/text.ts'
 import { ratio, toNumber } from '../../../math/rational.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
@@ -31,7 +31,9 @@ export interface Change {
   readonly what: string
   /** The change as a sentence, such as "End 14:49 → 14:55, so 47 → 53 minutes." */
   readonly sentence: string
-  /** The same without a line's new words, for whoever has just written them. */
+  /** The change before it's made, to follow "Should I", such as "drop the severity". Without it, `sentence` fits there too. */
+  readonly proposal?: string
+  /** The same as `sentence` without a line's new words, for whoever has just written them. */
   readonly brief?: string
   /** The line after the change. It's absent if the line was dropped. */
   readonly line?: ReviewLine
@@ -58,7 +60,12 @@ export function changesBetween(before: Snapshot, after: Snapshot): readonly Chan
     ...pairedIncidents(before, after).flatMap(({ old, next }) => incidentChanges(old, next, before, after)),
     ...fieldChanges(OWN_FIELDS, shown(before), shown(after)),
     ...terms.map((change): Change => ({ ...change, topic: 'terms' })),
-    ...pairedLines(before.lines, after.lines).flatMap(([old, next]) => lineChanges(old, next, after.clock)),
+    ...pairedLines(before.lines, after.lines).flatMap(([old, next]) =>
+      lineChanges(old, next, after.clock).map((change) => ({
+        ...change,
+        proposal: lineProposal(old, next, after.clock),
+      })),
+    ),
   ]
 }
 
@@ -119,9 +126,17 @@ function fieldChanges<Name extends string>(
     const [old, next] = records.map((record) => record[name] || undefined)
     const what = `the ${label.toLowerCase()}`
     if (old === next) return []
-    if (next === undefined) return { topic: 'field', what, sentence: `Dropped ${what}.`, removes: true }
-    if (old === undefined) return { topic: 'field', what, sentence: `${label}: ${shown(next)}.`, isNew: true }
-    return { topic: 'field', what, sentence: `${label} ${shown(old)} → ${shown(next)}.` }
+    if (next === undefined)
+      return { topic: 'field', what, sentence: `Dropped ${what}.`, proposal: `drop ${what}`, removes: true }
+    const [from, to] = [old && shown(old), shown(next)]
+    if (!from)
+      return { topic: 'field', what, sentence: `${label}: ${to}.`, proposal: `set ${what} to ${to}`, isNew: true }
+    return {
+      topic: 'field',
+      what,
+      sentence: `${label} ${from} → ${to}.`,
+      proposal: `change ${what} from ${from} to ${to}`,
+    }
   })
 }
 
@@ -229,7 +244,7 @@ function timesDifference(before: Incident, after: Incident, clock: Clock): strin
       .join(', ')
   const [gone, added] = [only(old, next), only(next, old)]
   const phases =
-    gone && added ? `${capitalized(gone)} → ${added}.` : added ? `New phase: ${added}.` : `Dropped the phase ${gone}.`
+    gone && added ? `${capitalized(gone)} → ${added}.` : added ? `New phase: ${added}.` : `Without the phase ${gone}.`
   const cost =
     spent(before) !== spent(after) && `Weighted by share, that's ${lengthsText(spent(before), spent(after))}.`
   return [phases, cost, work].filter(Boolean).join(' ')
@@ -271,6 +286,34 @@ export function lineTitle({ kind, number, happenedAt }: ReviewLine, { zone }: Cl
   return kind === 'timeline'
     ? `the line at ${clockText(happenedAt ?? 0, zone)}`
     : KINDS[kind].phrase.replace(/^an? /, 'the ')
+}
+
+/** Words the change of one line to follow "Should I". */
+function lineProposal(old: ReviewLine | undefined, next: ReviewLine | undefined, clock: Clock): string {
+  const what = lineTitle((old ?? next) as ReviewLine, clock)
+  const words = (line: ReviewLine): string => quoted(line.text, 200)
+  const withDetails = (line: ReviewLine): string => actionText({ ...line, text: words(line) }, clock)
+  if (!next) return `drop ${what}, ${words(old as ReviewLine)}`
+  if (old?.kind !== next.kind)
+    return `keep ${withDetails(next)} as ${KINDS[next.kind].phrase}${old ? ` instead of ${KINDS[old.kind].phrase}` : ''}`
+  const [from, to] = [old.happenedAt ?? 0, next.happenedAt ?? 0]
+  const isReworded = old.text !== next.text || withDetails(old) !== withDetails(next)
+  const steps = [
+    isReworded && `change ${what} from ${withDetails(old)} to ${withDetails(next)}`,
+    old.done !== next.done && `mark ${what} as ${next.done ? 'done' : 'open'} (${words(next)})`,
+    from !== to &&
+      `move ${words(next)} from ${timeBeside(from, to, clock.zone)} to ${timeBeside(to, from, clock.zone)}`,
+  ]
+  return listText(present(steps))
+}
+
+/** Asks whether to make these changes. `subject` names what they change, such as "#2", if any of them is a figure. */
+export function questionAbout(changes: readonly Change[], subject: string): string {
+  const figures = changes.flatMap(({ sentence, proposal }) => (proposal ? [] : sentence))
+  const proposals = changes.flatMap(({ proposal }) => proposal ?? [])
+  if (figures.length === 0 && proposals.length > 0) return `Should I ${listText(proposals)}?`
+  const more = proposals.length > 0 && `I'd also ${listText(proposals)}.`
+  return present([`Should I change ${subject}?`, ...figures, more]).join(' ')
 }
 
 /** Says how one line was added, dropped or edited. Returns an empty list if nothing visible has changed. */

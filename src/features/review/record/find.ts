@@ -188,7 +188,7 @@ export function whichOutage(review: Review, call: Call): Refusal {
   if (review.incidents.length === 0) return noOutage()
   const isSeveral = hasSeveralServices(review)
   const { incidents } = (isSeveral && serviceNamed(call.raw.name, review)) || review
-  const question = `Which one do you mean?${isSeveral && incidents.length > MOST_CHOICES ? OTHER_SERVICES : ''}`
+  const question = `Which outage do you mean?${isSeveral && incidents.length > MOST_CHOICES ? OTHER_SERVICES : ''}`
   return new Refusal('which', question, '/slo incidents').offering(
     incidents.slice(isSeveral ? -MOST_CHOICES : -3).map((incident) => ({
       label: cut(

@@ -6,6 +6,8 @@ import { quoted } from '../../../declarations/refusal.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { listText } from '../../../format/text.ts'
 import { changeText, outline } from '../../../replies/change-text.ts'
+import type { LineKind } from '../../../values/review/kinds.ts'
+import type { Review } from './review.ts'
 
 const SPENDING = ['when', 'start', 'end', 'length', 'share', 'phase', 'phases']
 
@@ -32,10 +34,23 @@ export function withUncounted(value: string | undefined, { waiting = [] }: Threa
 }
 
 /** Builds the caveat that is shown under a figure when unconfirmed edits would change it. Returns '' if none would. */
-export function unconfirmedText({ waiting = [] }: Thread): string {
-  const spends = ({ form, options }: CallOutline): boolean =>
-    form === 'end' || (form === 'edit' && options.some((option) => SPENDING.includes(option)))
+export const unconfirmedText = (thread: Thread): string =>
+  caveatText(
+    thread,
+    ({ form, options }) => form === 'end' || (form === 'edit' && options.some((option) => SPENDING.includes(option))),
+  )
+
+/** The same for a list of the review's lines of these kinds. A waiting change to a line doesn't say which kind it has. */
+export const unconfirmedLinesText = (review: Review, kinds: readonly LineKind[], thread: Thread): string =>
+  review.waiting.length > 0 && kinds.length > 0
+    ? caveatText(
+        thread,
+        ({ form, kind }) => form === 'line' || (form === 'note' && kinds.some((each) => each === kind)),
+      )
+    : ''
+
+function caveatText({ waiting = [] }: Thread, matters: (change: CallOutline) => boolean): string {
   const changes = waiting.flatMap((entry) => [...entry.calls, ...heldWrites(entry)])
-  const names = new Set(changes.filter(spends).map(changeText))
+  const names = new Set(changes.filter(matters).map(changeText))
   return names.size > 0 ? `That's without ${listText([...names])}, which nobody has confirmed.` : ''
 }

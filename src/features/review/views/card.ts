@@ -236,7 +236,7 @@ export async function withCard(reply: Reply, context: Context): Promise<Reply> {
     card: buildCard(review, await cardChoices(review, context)),
     // The card shows its latest change, so only pass on a change that was made to this review.
     changed: isAbout(reply, review) ? reply.changed : undefined,
-    caveat: await reminderCaveat(reply, review.clock, context),
+    caveat: (await reminderCaveat(reply, review.clock, context)) || reply.caveat,
     thread: { ...reply.thread, subject: review.subject },
   }
 }

@@ -40,6 +40,7 @@ import { fieldsOfLine, incidentAnswers, lineFields, reviewedFields } from '../re
 import { oneOf } from '../record/options.ts'
 import { hasOutage, hasSeveralServices, linesOfKind, loggedIncidents, type Review } from '../record/review.ts'
 import { threadAboutReview, threadAfter, threadOfFacts } from '../record/thread.ts'
+import { unconfirmedLinesText } from '../record/waiting.ts'
 import { namedTerms } from './cost-text.ts'
 import { timelineItems, timeToDetect } from './events.ts'
 import { delegateTo } from './state.ts'
@@ -58,6 +59,14 @@ const PARTS = [
   'card',
 ] as const
 type Part = (typeof PARTS)[number]
+/** The kinds of lines that each part lists. */
+const LISTED: Readonly<Record<string, readonly LineKind[]>> = {
+  timeline: ['timeline'],
+  cause: CAUSES,
+  actions: ['action'],
+  lessons: LESSONS,
+  notes: ['note'],
+}
 export const isPart = (word: string): boolean => PARTS.includes(word.toLowerCase() as Part)
 
 export const reviewAnswer = z.strictObject({
@@ -346,6 +355,7 @@ export const reviewForm = form({
         ...WRITERS[part](asMeasured(review, costs), balances, context),
         ...buttons(next),
       ],
+      caveat: unconfirmedLinesText(review, LISTED[part] ?? [], context.thread),
       answer,
       thread:
         part === 'start'
