@@ -2,9 +2,9 @@
 
 import { allOf, type Call, type Choice, sloCall } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
-import { inDays } from '../../features/review/editing/log.ts'
 import { valueChoices, withColons } from '../../features/review/offers/offer-values.ts'
 import { type Hint, MOMENTS } from '../../features/review/offers/remark.ts'
+import { inDays } from '../../features/slo/set.ts'
 import { dateText, dayOf, weekdayNear } from '../../values/day.ts'
 import { findMentions } from '../../values/mentions.ts'
 import { readOutages } from '../../values/outage/options.ts'

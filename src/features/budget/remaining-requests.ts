@@ -6,11 +6,12 @@ import { bold, present, text } from '../../declarations/reply.ts'
 import { aboutShare, achievedText, countText, plural, shareText, targetText } from '../../format/numbers.ts'
 import { costOfOneFailure, eventBudget, requestsToShow } from '../../math/error-budget.ts'
 import { floor, ZERO } from '../../math/rational.ts'
+import { balanceLead } from '../../replies/balance-lead.ts'
 import { sloText } from '../../replies/window.ts'
 import type { Prior } from '../../values/budget-spent.ts'
 import type { Counts } from './counts.ts'
 import { type Asked, alertsToSet, sameBudget } from './options.ts'
-import { answerOf, type Left, lead, policy } from './verdict.ts'
+import { answerOf, type Left, policy } from './verdict.ts'
 
 export function inEvents(asked: Asked, { noun, said, ...counts }: Counts, used: Prior | undefined): Left {
   const { goal, over, raw } = asked
@@ -59,7 +60,7 @@ export function inEvents(asked: Asked, { noun, said, ...counts }: Counts, used: 
     blocks: [
       isUntouched
         ? text(bold(`${plural(allowed, noun)} can fail`), ` out of ${countText(total)} (${slo}).`, said)
-        : lead(balance, slo, spentRatio, met, earlier + said),
+        : text(...balanceLead(balance, slo, spentRatio, met, earlier + said)),
       next.length > 0 && text(next.join('\n')),
     ],
     formula: [

@@ -29,6 +29,7 @@ import {
   sub,
   ZERO,
 } from '../../math/rational.ts'
+import { balanceLead } from '../../replies/balance-lead.ts'
 import { refusal } from '../../replies/calculation.ts'
 import {
   allOutside,
@@ -47,7 +48,7 @@ import { endingAt, type Window } from '../../values/window.ts'
 import { budgetChart } from './chart.ts'
 import { type BudgetExtras, failedAt } from './counts.ts'
 import { type Asked, noBudget, sameBudget } from './options.ts'
-import { answerInTime, type Left, lead, policy, share } from './verdict.ts'
+import { answerInTime, type Left, policy, share } from './verdict.ts'
 
 /** The outages that were given, and what they come to in the window. */
 interface Tally {
@@ -125,7 +126,7 @@ function balanceBlocks(asked: Asked, tally: Tally, extras: BudgetExtras): Block[
   const spentText = `${balance.spent} ${used || list.some(isPartial) ? 'used' : 'down'}`
   const worst = total.counted.map(({ seconds, impact }) => mul(seconds, impact)).reduce(most, ZERO)
   return [
-    lead({ ...balance, spent: spentText }, slo, spentRatio, met, remarks),
+    text(...balanceLead({ ...balance, spent: spentText }, slo, spentRatio, met, remarks)),
     text(
       `Your availability is ${achievedText(availability, goal.ratio)}.`,
       ...(over.kind === 'rolling' && list.length > 0 ? [' ', ...returns(over, total.pieces)] : []),

@@ -1,10 +1,9 @@
 // What budgets in time and in requests share: the first lines, Google's example policy, and the answer for machines.
 
 import { z } from 'zod'
-import { type Block, bold, text } from '../../declarations/reply.ts'
-import { aboutShare, shareText } from '../../format/numbers.ts'
+import { shareText } from '../../format/numbers.ts'
 import type { TimeBudget } from '../../math/error-budget.ts'
-import { compare, mul, ONE, type Ratio, ratio } from '../../math/rational.ts'
+import { compare, mul, type Ratio, ratio } from '../../math/rational.ts'
 import type { ResultOf } from '../../replies/calculation.ts'
 import { type Asked, sloAnswer, sloSchema } from './options.ts'
 
@@ -12,35 +11,6 @@ import { type Asked, sloAnswer, sloSchema } from './options.ts'
 const POSTMORTEM = ratio(1, 5)
 
 export const share = (part: Ratio | null): string => (part === null ? '' : ` (${shareText(part)})`)
-
-/**
- * "Over budget by 4 minutes: 47 down, 43 allowed (99.9% over 30 days)", then the share that is used.
- *
- * @param more further sentences, each with a space before it
- */
-export function lead(
-  { gap, spent, allowed }: { gap: string; spent: string; allowed: string },
-  slo: string,
-  spentRatio: Ratio | null,
-  met: boolean,
-  more: string,
-): Block {
-  if (spentRatio === null)
-    return text(
-      bold(met ? 'No error budget' : `Over budget by ${gap}`),
-      `: your SLO allows no failures at all (${slo}).`,
-      more,
-    )
-  const isUsedUp = compare(spentRatio, ONE) === 0
-  return text(
-    bold(!met ? `Over budget by ${gap}` : isUsedUp ? 'No budget left' : `${gap} left`),
-    `: ${spent}, ${allowed} allowed (${slo}).\n`,
-    isUsedUp
-      ? "You've only just met the SLO."
-      : `You've used ${aboutShare(spentRatio)} of the budget${met ? '' : ' and missed the SLO'}.`,
-    more,
-  )
-}
 
 /** What the Workbook's example policy would do next. `worst` is the largest incident, in the unit of `whole`. */
 export function policy(whole: Ratio, worst: Ratio, met: boolean): string {

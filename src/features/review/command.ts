@@ -38,6 +38,7 @@ import { measureAnswer } from './questions/measure-budget.ts'
 import { nameIt, prevent } from './questions/prevent.ts'
 import { askForm, quotesAnswer } from './questions/quote.ts'
 import { searchAnswer, searchForm } from './questions/search.ts'
+import { balanceForm } from './questions/unsaved-budget.ts'
 import { whatIf } from './questions/what-if.ts'
 import { wouldInReview } from './questions/would.ts'
 import { linesAnswer } from './record/json.ts'
@@ -76,6 +77,7 @@ export const sloWithReviews = command({
     tell,
     would: wouldInReview,
     'what-if': whatIf,
+    balance: balanceForm,
     'start-over': startOver,
     'start-review': startReview,
     card,

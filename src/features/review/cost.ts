@@ -3,15 +3,20 @@
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import type { Context } from '../../declarations/context.ts'
+import { unlessRefused } from '../../declarations/refusal.ts'
 import { div, mul, sign, toNumber } from '../../math/rational.ts'
 import type { SloRow } from '../../store/schema.ts'
+import type { Incident } from '../../store/slos.ts'
+import type { Period } from '../../values/period.ts'
 import { readPeriod } from '../../values/period.ts'
 import { isEstimated } from '../slo/amounts.ts'
 import { type Cost, incidentCosts, including, type OtherTerms, overAt } from '../slo/cost.ts'
 import { FIRST_REVISION } from '../slo/history.ts'
-import { isoText } from '../slo/incident-time.ts'
+import { incidentsOfOutages, isoText } from '../slo/incident-time.ts'
 import { isCalendar, periodAt, type SloPeriod, type Standing, targetAsRatio, type Unmeasured } from '../slo/ledger.ts'
+import { inDays, readWindow } from '../slo/set.ts'
 import { loadStandingForPeriod } from '../slo/standing.ts'
+import { calendarUnit } from './history/periods.ts'
 import { affectedService, hasSeveralServices, type Review, type ReviewedIncident } from './record/review.ts'
 
 /** For each SLO and window, the earliest window first. Empty if no target is known. */
@@ -29,7 +34,11 @@ export interface Asked {
 }
 
 /** The saved SLO that an incident counts against, or one that stands in for its target. Undefined if there's neither. */
-function sloOfIncident(review: Review, incident: ReviewedIncident | undefined, asked?: string): SloRow | undefined {
+export function sloOfIncident(
+  review: Review,
+  incident: ReviewedIncident | undefined,
+  asked?: string,
+): SloRow | undefined {
   const { subject, key, clock } = review
   const {
     slo,
@@ -39,9 +48,21 @@ function sloOfIncident(review: Review, incident: ReviewedIncident | undefined, a
   const target = asked ?? statedTarget
   if (slo || target === undefined) return slo
   const unsaved = { workspace: key.workspace, place: key.place, key: '', setBy: '', since: 0, ...FIRST_REVISION }
-  const terms = { target, window: subject.window ?? '30d', zone: clock.zone }
+  // The window is read as `/slo set` reads it, so saving the SLO changes no figure. A period such as "October" stays text.
+  const { window: statedWindow = '30d' } = subject
+  const window = unlessRefused(() => readWindow(inDays(statedWindow))) ?? statedWindow
+  const terms = { target, window, zone: clock.zone }
   return { ...unsaved, ...terms, name: hasSeveralServices(review) ? name : '', shared: 0 }
 }
+
+const hasNoDays = ({ subject }: Review): boolean => subject.told.every(({ day, from }) => (day ?? from) === undefined)
+
+/** Whether an outage that isn't logged is known to lie outside a period, wholly or in part. */
+const reachesOutside = (review: Review, { from, to }: Period): boolean =>
+  !hasNoDays(review) &&
+  incidentsOfOutages(review.subject.told, review.clock).some(
+    (incident) => incident.startsAt < from || overAt([incident], review.clock.now.epochMilliseconds) > to,
+  )
 
 /** The target and window that were asked for. "28d" or "month" is the window that the incident is in, and any other period has fixed dates. */
 async function termsAsked(
@@ -52,19 +73,24 @@ async function termsAsked(
 ): Promise<OtherTerms> {
   const window = period ?? slo.window
   if (isCalendar(window) || /^\d+d$/.test(window)) return { target, window: period }
-  return { target, window: await readPeriod(window, context, isCalendar(slo.window) ? slo.zone : review.clock.zone) }
+  const zone = isCalendar(slo.window) ? slo.zone : review.clock.zone
+  const fixed = await readPeriod(window, context, zone)
+  // A thread stores "per calendar month" as the month in which it was said, and the outage may be in another.
+  const unit = period === undefined && reachesOutside(review, fixed) ? calendarUnit(fixed, zone) : undefined
+  return { target, window: unit ?? fixed }
 }
 
 /** An outage without a day counts as today's. If it was told with a period that is over, such as "last month", it counts in that. */
-function inStatedPeriod(
-  incident: ReviewedIncident,
-  { subject }: Review,
+export function inStatedPeriod<T extends Incident>(
+  incident: T,
+  review: Review,
   asked: Asked,
   window: OtherTerms['window'],
-): ReviewedIncident {
+): T {
   const { number, clocked, startsAt, endsAt } = incident
-  const hasNoDay = number === 0 && !clocked && subject.told.every(({ day }) => day === undefined)
-  const isAfterPeriod = asked.period === undefined && typeof window === 'object' && startsAt >= window.to
+  const hasNoDay = number === 0 && !clocked && hasNoDays(review)
+  const isAfterPeriod =
+    asked.period === undefined && typeof window === 'object' && window.kind === 'calendar' && startsAt >= window.to
   if (!hasNoDay || !isAfterPeriod || endsAt === null) return incident
   return { ...incident, startsAt: window.from, endsAt: window.from + endsAt - startsAt }
 }
@@ -85,21 +111,22 @@ export async function costsOfReview(review: Review, context: Context, asked: Ask
   return hasSeveralServices(review) ? costs.map((cost) => ({ ...cost, isOneOfSeveral: true })) : costs
 }
 
-/** Where the review's first SLO stands today, with the incidents that aren't logged. Without a saved SLO, it's the budget at their end. */
+/** Where an SLO of the review stands today with only its logged incidents, or in the fixed period that was named as its window. */
+export async function storedToday(slo: SloRow, review: Review, context: Context, asked: Asked = {}): Promise<Standing> {
+  const { clock } = review
+  const { window = slo.window } = await termsAsked(asked, slo, review, context)
+  const period = typeof window === 'string' ? periodAt({ window, zone: slo.zone }, clock.now) : window
+  return loadStandingForPeriod(slo, context, clock, period)
+}
+
+/** Where the review's first SLO stands today, with the incidents that aren't logged. */
 export async function budgetToday(review: Review, context: Context, asked: Asked = {}): Promise<Standing | undefined> {
   const slo = sloOfIncident(review, undefined, asked.target)
   if (!slo) return undefined
-  const { clock, incidents } = review
-  const { window = slo.window } = await termsAsked(asked, slo, review, context)
-  const at =
-    review.slo || incidents.length === 0
-      ? clock.now
-      : Temporal.Instant.fromEpochMilliseconds(overAt(incidents, clock.now.epochMilliseconds))
-  const period = typeof window === 'string' ? periodAt({ window, zone: slo.zone }, at) : window
-  const standing = await loadStandingForPeriod(slo, context, clock, period)
-  const unlogged = incidents
+  const standing = await storedToday(slo, review, context, asked)
+  const unlogged = review.incidents
     .filter(({ number, service }) => number === 0 && !service)
-    .map((incident) => inStatedPeriod(incident, review, asked, window))
+    .map((incident) => inStatedPeriod(incident, review, asked, standing.period))
   return 'problem' in standing ? standing : including(standing, unlogged, asked.target)
 }
 

@@ -36,6 +36,8 @@ export interface Cost extends SloPeriod {
    * what came later.
    */
   readonly window: SloStatus
+  /** That window as it's stored, without any incident that isn't logged. A what-if starts from it. */
+  readonly stored: SloStatus
 }
 
 /**
@@ -63,7 +65,7 @@ export const overAt = (incidents: readonly Incident[], now: Ms): Ms =>
  * Returns the latest windows that these incidents touch, the earliest first. The incidents must be sorted by their
  * starts.
  */
-export function windowsTouched(
+function windowsTouched(
   slo: SloRow,
   incidents: readonly Incident[],
   clock: Clock,
@@ -132,7 +134,7 @@ async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unm
       all.filter((each) => !isAskedAbout(each)),
     )
     const [start, end] = [measuredAt(window, startsAt, 'start'), measuredAt(window, endsAt, 'end')]
-    return { ...of, spent: sub(window.spent, without.spent), start, end, window }
+    return { ...of, spent: sub(window.spent, without.spent), start, end, window, stored }
   }
 
   const balance = (counted: readonly Incident[], until: Ms, over = period): SloStatus => ({
@@ -159,6 +161,7 @@ async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unm
     ),
     end: balance(all.filter(hasBegunBy(endsAt, throughLast.length)), endsAt),
     window,
+    stored,
   }
 }
 

@@ -24,7 +24,8 @@ function whenBack(status: SloStatus, seconds: Ratio): Ms {
 
 export function recoveryText(status: SloStatus, isForDeploy: boolean): string {
   const { incidents, period, spent, budget, met, clock } = status
-  const counted = incidents.filter(({ planned }) => !planned)
+  // A review's outages are in the status even if they've already left the window.
+  const counted = incidents.filter((each) => !each.planned && (leavesAt(each, period) ?? period.to) >= period.to)
   const running = counted.find(({ endsAt }) => endsAt === null)
   if (running) return `I can't tell while ${running.number > 0 ? `#${running.number}` : 'the outage'} is running.`
   const trouble = isMeasured(status) && troubleText(status)

@@ -54,6 +54,9 @@ const windowText = (window: string): string =>
 export const promiseText = ({ target: percent, window }: Pick<SloRow, 'target' | 'window'>): string =>
   `${percent}% over ${windowText(window)}`
 
+/** Converts a period, which is stored in hours, to the days that an SLO's window uses. */
+export const inDays = (period: string): string => period.replace(/^(\d+)h$/, (_, hours) => `${hours / 24}d`)
+
 /** Reads a window as it's stored: "30d" for a rolling one, or a unit such as "month" for a calendar one. Throws a Refusal for any other. */
 export function readWindow(given: string): string {
   const low = given

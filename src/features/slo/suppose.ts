@@ -79,15 +79,19 @@ export function supposedStatus({ real, happened, extra, changed, target }: Suppo
   return withIncidents({ ...real, incidents: [...real.incidents, ...happened] }, inOrder(incidents), target, true)
 }
 
-export function supposedText(
-  { real, happened, extra, isImagined, changed, target }: Supposition,
-  clock: Clock,
-): string {
-  const now = clock.now.epochMilliseconds
+/** Sorts the outages that aren't logged into those that count in the window and those that lie outside it. */
+export function splitByWindow({ real, extra }: Supposition): Record<'inside' | 'outside', readonly Incident[]> {
+  const now = real.clock.now.epochMilliseconds
   const isInWindow = (each: Incident): boolean => periodDowntime([chargedNow(each, now)], real.period, now) > 0
   const { inside = [], outside = [] } = Object.groupBy(extra, (each) =>
     each.planned || isInWindow(each) ? 'inside' : 'outside',
   )
+  return { inside, outside }
+}
+
+export function supposedText(supposition: Supposition, clock: Clock): string {
+  const { real, happened, extra, isImagined, changed, target } = supposition
+  const { inside, outside } = splitByWindow(supposition)
   const listed = (all: readonly Incident[]): string => all.map((each) => incidentText(each, clock)).join('; ')
   const { length } = real.incidents.filter(({ number }) => number !== changed?.number || changed.instead)
   const besides =

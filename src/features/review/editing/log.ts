@@ -23,7 +23,7 @@ import {
   window,
   yesOrNo,
 } from '../../slo/options.ts'
-import { promiseText, readWindow, set } from '../../slo/set.ts'
+import { inDays, promiseText, readWindow, set } from '../../slo/set.ts'
 import { fieldOptions, INCIDENT_FIELDS } from '../record/fields.ts'
 import { CARRIED, carriedReview } from '../record/find.ts'
 import { loadReview } from '../record/load.ts'
@@ -81,9 +81,6 @@ const once = form({
   },
   run: (values, context) => logIncident(defined(values), context),
 })
-
-/** Converts a period, which is stored in hours, to the days that an SLO's window uses. */
-export const inDays = (period: string): string => period.replace(/^(\d+)h$/, (_, hours) => `${hours / 24}d`)
 
 /** Checks that there's an SLO to log on. If the review names a service, it must be that service's SLO. */
 async function hasSlo(context: Context): Promise<boolean> {

@@ -2,9 +2,8 @@
 
 import { allOf, type Call, sloCall, withArguments } from '../../../declarations/call.ts'
 import { confirmation, unlessRefused } from '../../../declarations/refusal.ts'
-import { promiseText, readWindow } from '../../slo/set.ts'
+import { inDays, promiseText, readWindow } from '../../slo/set.ts'
 import type { Review, Service } from '../record/review.ts'
-import { inDays } from './log.ts'
 
 /**
  * Throws a Refusal if a `tell` call gives an unsaved service another window than the review's. The Refusal offers to save

@@ -169,6 +169,11 @@ function spentOn(review: Review, costs: readonly Cost[], today: Standing): Measu
   return { status: last.end, sentence: [...lead, ...after] }
 }
 
+const usedToday = (today: SloStatus): Measured => ({
+  status: today,
+  sentence: [bold(`${aboutShare(div(today.spent, today.budget))} of the budget is used.`), todayText(today)],
+})
+
 const balancesBefore = (costs: readonly Cost[]): Measured => ({
   status: (costs.at(-1) as Cost).window,
   sentence: costs.flatMap((cost, at) => [
@@ -231,7 +236,7 @@ function verdictOn(
   if (isOfToday(costs, today) && (!differs || what === 'availability'))
     return judged(what, known(today), '', hasTarget, review)
   const service = others.some(({ slo }) => slo.key !== worst.slo.key) ? ` on ${worst.slo.name}` : ''
-  const where = worst.period.kind === 'calendar' ? ` ${worst.period.text}` : review.slo ? ' at the time' : ''
+  const where = worst.period.kind === 'calendar' ? ` ${worst.period.text}` : ' at the time'
   const first = judged(what, worst, `${service}${where}`, hasTarget, review)
   const rest = others.map((other) =>
     hasTarget
@@ -260,12 +265,11 @@ export async function budgetMeasure(
   const today = await budgetToday(review, context, asked)
   if (!today) throw noTarget()
   if (what === 'compare') return compared(review, context, asked)
-  if (what === 'used' && 'met' in today && sign(today.budget) > 0)
-    return {
-      status: today,
-      sentence: [bold(`${aboutShare(div(today.spent, today.budget))} of the budget is used.`), todayText(today)],
-    }
+  if (what === 'used' && review.slo && 'met' in today && sign(today.budget) > 0) return usedToday(today)
   const costs = await loadKnownCosts(review, context, asked)
+  // Nobody tracks a target that isn't saved, so there the question is about the incident's own window.
+  if (what === 'used' && sign(known(today).budget) > 0)
+    return isOfToday(costs, today) ? usedToday(known(today)) : spentOn(review, costs, today)
   switch (what) {
     case 'burn':
       return burned(asMeasured(review, costs), costs[0] as Cost)

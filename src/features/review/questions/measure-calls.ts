@@ -132,15 +132,12 @@ async function budgetReply(
   context: Context,
 ): Promise<Reply> {
   const terms = { target: percent, period }
-  const call = budgetLeftCall(review, review.subject.told, { ...terms, ...(what !== 'left' && { [what]: 'yes' }) })
+  const call = budgetLeftCall(review, { ...terms, ...(what !== 'left' && { [what]: 'yes' }) })
   const reply = await delegateTo(call as Call, context)
   const [first, ...rest] = reply.blocks
-  if (first?.kind !== 'text') return reply
-  // Only the answer for a saved SLO already says whether to deploy, so the verdict is added here for a plain target.
-  const needsVerdict = what === 'deploy' && !review.slo
-  const verdict = 'met' in reply.answer && reply.answer.met ? "Yes, there's budget for it. " : 'No, hold releases. '
-  const outlook = isRunning(review) && runsOutText(await budgetToday(review, context, terms))
-  return { ...reply, blocks: [text(needsVerdict && verdict, ...first.text, outlook), ...rest] }
+  // The answer for a target that isn't saved already says when the budget runs out.
+  if (first?.kind !== 'text' || !review.slo || !isRunning(review)) return reply
+  return { ...reply, blocks: [text(...first.text, runsOutText(await budgetToday(review, context, terms))), ...rest] }
 }
 
 /** How many more outages of a given length the budget allows. */

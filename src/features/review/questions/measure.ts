@@ -6,6 +6,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { form } from '../../../declarations/form.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
 import { type Block, bold, buttons, present, type Reply, text } from '../../../declarations/reply.ts'
+import type { Thread } from '../../../declarations/thread.ts'
 import { listText } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
@@ -19,12 +20,13 @@ import { lineLabel } from '../../../values/timeline/timeline.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { failedEventsText, isFullOutage } from '../../slo/incident.ts'
 import { clockText, isoText } from '../../slo/incident-time.ts'
-import { incidentLength } from '../../slo/ledger.ts'
+import { incidentLength, windowAsTyped } from '../../slo/ledger.ts'
 import { impactText } from '../../slo/measured-text.ts'
 import { when } from '../../slo/options.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { balanceInSeconds, statusReply } from '../../slo/status.ts'
+import type { Asked } from '../cost.ts'
 import { costsOfReview, knownCosts } from '../cost.ts'
 import { findReview, NTH, noOutage } from '../record/find.ts'
 import { utcText } from '../record/moments.ts'
@@ -217,6 +219,13 @@ const OPTIONS = {
   ...WHICH,
 }
 
+/** The first target that anyone names becomes the review's target, so that nobody is asked for it again. */
+function threadWithFirstTarget(review: Review, { target, period }: Asked, context: Context): Thread | undefined {
+  if (!target || review.slo || review.target || !threadAfter(review, context).subject) return undefined
+  const window = period && windowAsTyped({ window: period })
+  return threadAboutReview({ ...review, subject: { ...review.subject, target: Number(target), window } })
+}
+
 /** Answers a question about a review that has one service, or about the outage as a whole. */
 async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Reply> {
   const { what: asked, from = 'start', to = 'end', length: limit, tiers, zone: named, nth, target, period } = args
@@ -228,11 +237,7 @@ async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context:
   const review = picked && pointerIn(to).ordinal === undefined ? onlyWith(picked, whole) : whole
   if (review.incidents.length === 0 && !['between', 'step', 'when'].includes(asked)) throw noOutage()
   const percent = target && targetToPercent(target)
-  // The first target that anyone names becomes the review's target, so that nobody is asked for it again.
-  const isFirst = percent && !whole.slo && !whole.target && threadAfter(whole, context).subject
-  const withTarget = isFirst
-    ? threadAboutReview({ ...whole, subject: { ...whole.subject, target: Number(percent), window: period } })
-    : undefined
+  const withTarget = threadWithFirstTarget(whole, { target: percent, period }, context)
   if (isByCalculator(asked))
     return {
       ...(await byCalculator(asked, { limit, tiers, percent, period }, review, context)),

@@ -1,67 +1,86 @@
-// Works out a what-if's budget in today's window, or in the incident's own windows if the incident lies outside
-// today's.
+// Works out a what-if's budget in today's window, or in the windows of the incident's cost if the incident lies outside
+// today's. The figures are the same whether or not the SLO is saved.
 
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { bold, type Reply } from '../../../declarations/reply.ts'
+import type { Reply } from '../../../declarations/reply.ts'
 import { capitalized } from '../../../format/text.ts'
-import { sign, sub, sum } from '../../../math/rational.ts'
+import { type Ratio, sign, sub } from '../../../math/rational.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { amountText, bareAmountText, partText } from '../../slo/amounts.ts'
-import { including, inOrder, windowsTouched } from '../../slo/cost.ts'
+import { bareAmountText } from '../../slo/amounts.ts'
+import { including } from '../../slo/cost.ts'
 import { threadAboutSlo } from '../../slo/incident.ts'
-import { periodAt } from '../../slo/ledger.ts'
+import type { SloStatus } from '../../slo/ledger.ts'
 import { withIncidents } from '../../slo/measured.ts'
 import { loadStatusOver, withVerdict, worstFirst } from '../../slo/remaining.ts'
-import { loadStatus } from '../../slo/standing.ts'
+import { known } from '../../slo/standing.ts'
 import { leftText, statusLine, statusReply } from '../../slo/status.ts'
 import { type Supposition, supposedStatus, supposedText } from '../../slo/suppose.ts'
-import { type Asked, costsOfReview, isOfToday, knownCosts } from '../cost.ts'
-import { type Review, unloggedIncidents } from '../record/review.ts'
-import { termsText, windowText } from '../views/cost-text.ts'
+import { type Asked, costsOfReview, inStatedPeriod, isOfToday, storedToday } from '../cost.ts'
+import { type Review, type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
+import { pastWindowText, windowText } from '../views/cost-text.ts'
 
 export interface WhatIf extends Asked, Pick<Supposition, 'extra' | 'isImagined' | 'changed'> {
   /**
    * The real and imagined incidents whose windows the what-if is about. Empty if the what-if is about today's window.
    */
-  readonly concerned: readonly Incident[]
-  readonly asksSaving: boolean
-  readonly asksDeploy: boolean
+  readonly concerned: readonly ReviewedIncident[]
+  readonly asksSaving?: boolean
+  readonly asksDeploy?: boolean
 }
 
-/** The windows that the what-if is about, with only their logged incidents, the worst first. */
-async function loadWindows(slo: SloRow, { concerned, period }: WhatIf, { clock }: Review, context: Context) {
-  const today = await loadStatusOver(slo, period, context)
-  const windows = period ? [] : windowsTouched(slo, inOrder(concerned), clock)
-  if (isOfToday(windows, today)) return [today]
-  const statuses = windows.map(async ({ period, target }) => {
-    const status = await loadStatus(slo, context, clock, period)
-    return withIncidents(status, status.incidents, target)
+/** What a what-if comes to in one window. */
+export interface Outcome {
+  readonly supposition: Supposition
+  readonly status: SloStatus
+  /** The seconds of budget that it spends less than what really happened. */
+  readonly saved: Ratio
+}
+
+export type Outcomes = readonly [Outcome, ...Outcome[]]
+
+/** The windows that the what-if is about, with only their logged incidents. */
+async function loadWindows(slo: SloRow, { concerned, period }: WhatIf, review: Review, context: Context) {
+  if (period) return [await loadStatusOver(slo, period, context)]
+  const today = known(await storedToday(slo, review, context))
+  const costs = await costsOfReview({ ...review, slo, incidents: concerned }, context)
+  if (isOfToday(costs, today)) return [today]
+  return costs.map(known).map(({ stored, target }) => withIncidents(stored, stored.incidents, target))
+}
+
+/**
+ * Works out a what-if in each window that it's about. The window in which the real incidents left the least comes first.
+ * @param slo the review's saved SLO, or the one that stands in for its target
+ */
+export async function loadOutcomes(slo: SloRow, whatIf: WhatIf, review: Review, context: Context): Promise<Outcomes> {
+  const outcomes = (await loadWindows(slo, whatIf, review, context)).map((real) => {
+    const placed = (incidents: readonly Incident[]) =>
+      incidents.map((incident) => inStatedPeriod(incident, review, whatIf, real.period))
+    const happened = placed(unloggedIncidents(review))
+    const supposition = { ...whatIf, real, happened, extra: placed(whatIf.extra), target: whatIf.target ?? real.target }
+    const [actual, status] = [including(real, happened), supposedStatus(supposition)]
+    return { ...actual, supposition, status, saved: sub(actual.spent, status.spent) }
   })
-  return worstFirst(await Promise.all(statuses))
+  return worstFirst(outcomes) as readonly Outcome[] as Outcomes
 }
 
-export const savingText = (amount: string): string => ` That would have saved ${amount} of the budget.`
+/** The sentences that close a what-if: what it would have saved, and the balances in its other windows. */
+export const closingText = ([{ status, saved }, ...others]: Outcomes, { asksSaving }: WhatIf): string =>
+  [
+    asksSaving && sign(saved) > 0 ? ` That would have saved ${bareAmountText(status, saved)} of the budget.` : '',
+    ...others.map((other) => ` ${capitalized(windowText(other.status))}: ${leftText(other.status).toLowerCase()}.`),
+  ].join('')
 
 export async function savedSloWhatIf(slo: SloRow, whatIf: WhatIf, review: Review, context: Context): Promise<Reply> {
-  const { clock } = review
-  const happened = unloggedIncidents(review)
-  const outcomes = (await loadWindows(slo, whatIf, review, context)).map((real) => {
-    const supposition = { ...whatIf, real, happened, target: whatIf.target ?? real.target }
-    const status = supposedStatus(supposition)
-    return { supposition, status, saved: sub(including(real, happened).spent, status.spent) }
-  })
-  const [{ supposition, status, saved }, ...others] = outcomes as [(typeof outcomes)[number], ...typeof outcomes]
-  const isPast = status.period.kind === 'rolling' && status.period.to < clock.now.epochMilliseconds
-  const saving = whatIf.asksSaving && sign(saved) > 0
-  const assumed = supposedText(supposition, clock)
+  const outcomes = await loadOutcomes(slo, whatIf, review, context)
+  const [{ supposition, status }] = outcomes
+  const assumed = supposedText(supposition, review.clock)
   const numbers = [
     ...statusLine(status),
-    isPast ? ` That's ${windowText(status)}.` : '',
+    pastWindowText(status),
     assumed && `\n${assumed}`,
-    saving ? savingText(bareAmountText(status, saved)) : '',
-    ...others.map((other) => ` ${capitalized(windowText(other.status))}: ${leftText(other.status).toLowerCase()}.`),
+    closingText(outcomes, whatIf),
   ]
   const lead = whatIf.asksDeploy ? await withVerdict([status], numbers, context, false) : numbers
   const last = whatIf.extra.at(-1) ?? whatIf.changed?.instead ?? status.incidents.at(-1)
@@ -73,34 +92,4 @@ export async function savedSloWhatIf(slo: SloRow, whatIf: WhatIf, review: Review
       last,
     ),
   }
-}
-
-/**
- * Answers a what-if for a review with a target but no saved SLO, when an incident started before today's rolling
- * window. A plain calculation would miss that downtime, so this uses the incidents' own windows, as their cost does.
- * Returns undefined in any other case.
- */
-export async function pastTargetWhatIf(
-  review: Review,
-  imagined: Review,
-  { target, asksSaving }: Pick<WhatIf, 'target' | 'asksSaving'>,
-  context: Context,
-): Promise<Reply | undefined> {
-  const { clock, subject, incidents } = review
-  const { window = '30d' } = subject
-  if (!/^\d+d$/.test(window)) return undefined
-  const today = periodAt({ window, zone: clock.zone }, clock.now)
-  if (incidents.every(({ startsAt }) => startsAt >= today.from)) return undefined
-  const costsIn = async (each: Review) => knownCosts(await costsOfReview(each, context, { target }))
-  const [real, costs] = [await costsIn(review), await costsIn(imagined)]
-  const [worst, ...others] = worstFirst(costs.map(({ end }) => end))
-  if (!worst) return undefined
-  const saved = sub(sum(real.map(({ spent }) => spent)), sum(costs.map(({ spent }) => spent)))
-  return statusReply(worst, context, [
-    'As a what-if: ',
-    bold(leftText(worst)),
-    `: ${partText(worst, worst.spent)} spent (${termsText(worst)}). That's ${windowText(worst)}.`,
-    asksSaving && sign(saved) > 0 ? savingText(amountText(worst, saved)) : '',
-    ...others.map((other) => ` ${capitalized(windowText(other))}: ${leftText(other).toLowerCase()}.`),
-  ])
 }

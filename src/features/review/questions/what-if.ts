@@ -22,7 +22,7 @@ import { targetToPercent } from '../../slo/set.ts'
 import { known } from '../../slo/standing.ts'
 import { balanceInSeconds, leftText } from '../../slo/status.ts'
 import { checkFailed } from '../../slo/traffic.ts'
-import { budgetToday } from '../cost.ts'
+import { budgetToday, sloOfIncident } from '../cost.ts'
 import { applyEdits } from '../record/edits.ts'
 import { findOutage, whichOutage } from '../record/find.ts'
 import { loadReview } from '../record/load.ts'
@@ -38,7 +38,6 @@ import { onlyService, serviceNamed, whichService } from '../record/services.ts'
 import { threadAfter } from '../record/thread.ts'
 import { unconfirmedText } from '../record/waiting.ts'
 import { termsText } from '../views/cost-text.ts'
-import { budgetLeftCall, delegateTo } from '../views/state.ts'
 import { minutesText } from '../views/wording.ts'
 import {
   type Changed,
@@ -53,7 +52,8 @@ import {
 } from './imagine.ts'
 import { noTarget } from './measure-budget.ts'
 import { askIfPhaseIsReal, withRepeatedPhase } from './repeat-phase.ts'
-import { pastTargetWhatIf, savedSloWhatIf, savingText } from './what-if-budget.ts'
+import { unsavedBudget } from './unsaved-budget.ts'
+import { savedSloWhatIf } from './what-if-budget.ts'
 
 /** The review, and its incident if the what-if is about one. */
 async function findSubject(args: Imagined, isOfIncident: boolean, context: Context): Promise<Found> {
@@ -111,31 +111,14 @@ async function budgetAhead(
   }
 }
 
-const spentSeconds = (reply: Reply): number => Number(Reflect.get(reply.answer, 'spentSeconds'))
-
-/** Answers a what-if without a saved SLO. There's no ledger then, so the answer is a plain calculation. */
-async function targetWhatIf(
-  outages: readonly Outage[],
-  asksSaving: boolean,
-  raw: Raw,
-  review: Review,
-  context: Context,
-): Promise<Reply> {
-  const terms = { target: raw.target, period: raw.period }
-  const [call, asItWas] = [outages, review.subject.told].map((each) => budgetLeftCall(review, each, terms))
-  if (!call || !asItWas) {
-    const listed = outagesInWords(outages, review.clock) || 'no outage'
-    const seconds = outages.reduce((sum, each) => sum + each.seconds, 0)
-    return {
-      blocks: [text(`As a what-if: ${listed}. Tell me your SLO, and I can work out the budget.`)],
-      answer: { type: 'review-measure', what: 'length', seconds } as Answer,
-    }
+/** Answers a what-if for which no target is known. */
+function withoutTarget(outages: readonly Outage[], { clock }: Review): Reply {
+  const listed = outagesInWords(outages, clock) || 'no outage'
+  const seconds = outages.reduce((sum, each) => sum + each.seconds, 0)
+  return {
+    blocks: [text(`As a what-if: ${listed}. Tell me your SLO, and I can work out the budget.`)],
+    answer: { type: 'review-measure', what: 'length', seconds } as Answer,
   }
-  const reply = await delegateTo(call, context)
-  const saved = asksSaving
-    ? Math.round(1000 * (spentSeconds(await delegateTo(asItWas, context)) - spentSeconds(reply)))
-    : 0
-  return withLead(reply, 'As a what-if: ', saved > 0 ? savingText(minutesText(saved)) : '')
 }
 
 /** Adds text before and after the text of the reply's first block. */
@@ -164,15 +147,12 @@ const changedLogged = ({ incident, next }: Supposed) =>
   incident && incident.number > 0 && next !== incident ? { number: incident.number, instead: next } : undefined
 
 async function budgetReply(supposed: Supposed, context: Context): Promise<Reply> {
-  const { args, raw, review, incident, imagined, next, added, outages } = supposed
+  const { args, review, incident, imagined, next, added, outages } = supposed
   const asksSaving = supposed.isOfIncident && added.length === 0
   const inReview = { ...context, thread: { ...context.thread, subject: review.subject } }
   const target = args.target && targetToPercent(args.target)
-  if (!review.slo) {
-    const isOfIncidentsAlone = added.length === 0 && !args.period
-    const past = isOfIncidentsAlone && (await pastTargetWhatIf(review, imagined, { target, asksSaving }, inReview))
-    return past || targetWhatIf(outages, asksSaving, raw, review, inReview)
-  }
+  const slo = sloOfIncident(review, undefined, target)
+  if (!slo) return withoutTarget(outages, review)
   const asksDeploy = args.deploy === 'yes'
   const isOfToday = added.length > 0 || asksDeploy
   const concerned = incident ? present([incident, next]) : review.incidents
@@ -186,7 +166,8 @@ async function budgetReply(supposed: Supposed, context: Context): Promise<Reply>
     asksSaving,
     asksDeploy,
   }
-  return savedSloWhatIf(review.slo, whatIf, review, inReview)
+  if (review.slo) return savedSloWhatIf(slo, whatIf, review, inReview)
+  return withLead((await unsavedBudget(slo, whatIf, review, inReview)).reply, 'As a what-if: ', '')
 }
 
 function assumedText({ shift, remark }: Supposed, thread: Thread): string {

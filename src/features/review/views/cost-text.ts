@@ -38,6 +38,12 @@ export function uncountedText(slo: SloRow | undefined, incidents: readonly Incid
 export const windowText = ({ period, clock }: SloPeriod): string =>
   period.kind === 'calendar' ? period.text : `in the window that ended on ${dateText(period.to, clock.zone)}`
 
+/** Names a rolling window that doesn't end now, in a sentence with a space before it. Returns '' for any other window. */
+export const pastWindowText = (status: SloPeriod): string =>
+  status.period.kind === 'rolling' && status.period.to < status.clock.now.epochMilliseconds
+    ? ` That's ${windowText(status)}.`
+    : ''
+
 /** Names a budget. That's "the budget", with the service or the window added if there are several to tell apart. */
 export function budgetName(cost: SloPeriod & OfService, all: Costs, noun = 'budget'): string {
   const ofSlo = all.filter(({ slo }) => slo.key === cost.slo.key && slo.name === cost.slo.name)

@@ -1,18 +1,20 @@
 // Works out a review's budget figures, whether its SLO is saved, only mentioned in the thread, or unknown.
 
-import { budgetCall, type Call, sloCall } from '../../../declarations/call.ts'
+import { type Call, sloCall } from '../../../declarations/call.ts'
 import { type Form, findForm } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { pinRaw } from '../../../declarations/form.ts'
-import type { Outage } from '../../../declarations/outage.ts'
 import { type Button, buttons, type Receipt, type Reply, spans } from '../../../declarations/reply.ts'
-import { outagesText, printOutages } from '../../../values/outage/print.ts'
+import type { SloRow } from '../../../store/schema.ts'
+import { printOutages } from '../../../values/outage/print.ts'
 import { balanceText, outsideText } from '../../slo/edit.ts'
-import { budgetToday, costsOfReview } from '../cost.ts'
+import { type Standing, windowAsTyped } from '../../slo/ledger.ts'
+import { type Asked, budgetToday, costsOfReview, sloOfIncident } from '../cost.ts'
+import { asItHappened, unsavedBudget, unsavedTermsText } from '../questions/unsaved-budget.ts'
 import { carried } from '../record/find.ts'
 import { affectedService, byService, hasSeveralServices, type Review, unloggedIncidents } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
-import { termsText, uncountedText } from './cost-text.ts'
+import { pastWindowText, termsText, uncountedText } from './cost-text.ts'
 import { serviceCostText } from './services.ts'
 import { buildTimesAnswer } from './times.ts'
 
@@ -24,19 +26,18 @@ export async function delegateTo(call: Call, context: Context): Promise<Reply> {
 }
 
 /**
- * Builds the call that works out the budget left, with `outages` in place of the review's unlogged incidents. Returns
- * undefined if no target is known.
- * @param more further options of `slo would`. Without a saved SLO, only `target`, `period` and `recovery` are used.
+ * Builds the call that works out the budget left after the review's incidents. Returns undefined if no target is known.
+ * @param more another target or period, and whether the question is about a deploy or about recovery
  */
 export function budgetLeftCall(
   { slo, subject }: Review,
-  outages: readonly Outage[],
-  more: Readonly<Record<string, string | undefined>> = {},
+  more: Asked & { readonly deploy?: string; readonly recovery?: string } = {},
 ): Call | undefined {
-  if (slo) return sloCall('would', { name: slo.name, outages: printOutages(outages), apart: 'yes', ...more })
-  const { target = subject.target?.toString(), period: window = subject.window, recovery } = more
-  if (target === undefined) return undefined
-  return budgetCall('left', { target, window, outages: outagesText(outages), show: recovery && 'recovery' })
+  const outages = printOutages(subject.told)
+  if (slo) return sloCall('would', { name: slo.name, outages, apart: 'yes', ...more })
+  const { target = subject.target?.toString(), period, ...asks } = more
+  const window = period === undefined ? subject.window : windowAsTyped({ window: period })
+  return target === undefined ? undefined : sloCall('balance', { target, window, outages, ...asks })
 }
 
 /** A reply that has buttons but no text yet, and the budget balances to show with the confirmation of a change. */
@@ -74,17 +75,27 @@ export async function balancesAndButtons(
       balances: new Map(wanted.map((each) => [each.name, spans(serviceCostText(each, costs))])),
     }
   }
-  const { subject, slo } = review
   const { name } = affectedService(review)
-  const call = budgetLeftCall(review, subject.told)
-  const status = call && (await budgetToday(review, context))
-  if (!call || !status) return { reply, balances: new Map([[name, []]]) }
-  const { answer } = await delegateTo(call, { ...context, thread: { ...context.thread, subject } })
+  const [call, slo] = [budgetLeftCall(review), sloOfIncident(review, undefined)]
+  if (!call || !slo) return { reply, balances: new Map([[name, []]]) }
+  const { status, answer, terms } = await loadBalance(slo, call, review, context)
   const unlogged = unloggedIncidents(review)
-  const terms = slo || subject.window ? termsText(status) : `${status.target}%, assuming 30 days`
-  const remarks = [...unlogged.slice(-1).map((each) => outsideText(each, status)), uncountedText(slo, unlogged)]
+  const outside = unlogged.slice(-1).map((each) => outsideText(each, status))
+  const remarks = [pastWindowText(status), ...outside, uncountedText(review.slo, unlogged)]
   return {
     reply: { ...reply, blocks: buttons([...row, context.button('Show the working', call)]), answer, again: call },
     balances: new Map([[name, balanceText(status, terms, remarks)]]),
   }
+}
+
+/** A saved SLO's balance is today's, since people track it. A target that isn't saved only has the balance that its outages left. */
+async function loadBalance(slo: SloRow, call: Call, review: Review, context: Context) {
+  const { subject } = review
+  if (!review.slo) {
+    const { status, reply } = await unsavedBudget(slo, asItHappened(review), review, context)
+    return { status, answer: reply.answer, terms: unsavedTermsText(status, subject.window !== undefined) }
+  }
+  const status = (await budgetToday(review, context)) as Standing
+  const { answer } = await delegateTo(call, { ...context, thread: { ...context.thread, subject } })
+  return { status, answer, terms: termsText(status) }
 }

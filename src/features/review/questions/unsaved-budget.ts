@@ -1,0 +1,117 @@
+// Words the budget of a review whose target isn't saved as an SLO. The figures come from the same code as a saved SLO's.
+
+import type { z } from 'zod'
+import type { Context } from '../../../declarations/context.ts'
+import { form } from '../../../declarations/form.ts'
+import { needed, optional } from '../../../declarations/option.ts'
+import type { Answer, Reply } from '../../../declarations/reply.ts'
+import { aboutBalance } from '../../../format/numbers.ts'
+import { div, sign } from '../../../math/rational.ts'
+import { balanceLead } from '../../../replies/balance-lead.ts'
+import type { SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { readOutages } from '../../../values/outage/options.ts'
+import { readTarget, targetKind } from '../../../values/target.ts'
+import { incidentText, isFullOutage } from '../../slo/incident.ts'
+import { incidentsOfOutages } from '../../slo/incident-time.ts'
+import type { SloStatus } from '../../slo/ledger.ts'
+import { when, window as windowKind, yesOrNo } from '../../slo/options.ts'
+import { recoveryText } from '../../slo/recovery.ts'
+import { targetToPercent } from '../../slo/set.ts'
+import { type remainingAnswer, runsOutText, statusReply } from '../../slo/status.ts'
+import { type Supposition, splitByWindow } from '../../slo/suppose.ts'
+import { sloOfIncident } from '../cost.ts'
+import { threadReview } from '../record/load.ts'
+import { NO_SUBJECT, type Review, unloggedIncidents } from '../record/review.ts'
+import { pastWindowText, termsText } from '../views/cost-text.ts'
+import { closingText, loadOutcomes, type WhatIf } from './what-if-budget.ts'
+
+/** Formats the target and the window, and says so if nobody has named the window. */
+export const unsavedTermsText = (status: SloStatus, isWindowNamed: boolean): string =>
+  isWindowNamed ? termsText(status) : `${status.target}%, assuming 30 days`
+
+const MOST_NAMED = 5
+
+/** Says which outages count, unless that's a single plain length, and which lie outside the window. */
+function countedText(supposition: Supposition, { clock }: Review): string {
+  const { inside, outside } = splitByWindow(supposition)
+  const listed = (all: readonly Incident[]): string =>
+    all.length > MOST_NAMED ? `${all.length} outages` : all.map((each) => incidentText(each, clock)).join('; ')
+  const { from, to, kind } = supposition.real.period
+  const isCut = inside.some(
+    ({ clocked, startsAt, endsAt }) => clocked && (startsAt < from || (kind === 'calendar' && (endsAt ?? 0) > to)),
+  )
+  const isObvious = inside.length <= 1 && inside.every((each) => !each.clocked && isFullOutage(each))
+  return [
+    isObvious ? '' : ` I counted this downtime (${listed(inside)}).`,
+    isCut ? ' I left out the time outside the window.' : '',
+    outside.length > 0 ? ` I left out what isn't in this window (${listed(outside)}).` : '',
+  ].join('')
+}
+
+/** Builds the reply around its first lines. The JSON answer has the fields of `/budget`, since there's no name and no ledger. */
+function unsavedReply(status: SloStatus, lines: Parameters<typeof statusReply>[2], context: Context): Reply {
+  const reply = statusReply(status, context, lines)
+  const { name, source, incidents, ...fields } = reply.answer as z.infer<typeof remainingAnswer>
+  return { ...reply, answer: { ...fields, targetText: readTarget(`${status.target}%`).text } as Answer }
+}
+
+/**
+ * Answers with the balance of a target that isn't saved.
+ * @param slo stands in for the target
+ */
+export async function unsavedBudget(
+  slo: SloRow,
+  whatIf: WhatIf & { readonly asksRecovery?: boolean },
+  review: Review,
+  context: Context,
+): Promise<{ readonly reply: Reply; readonly status: SloStatus }> {
+  const outcomes = await loadOutcomes(slo, whatIf, review, context)
+  const [{ supposition, status }] = outcomes
+  const { spent, budget, met, incidents } = status
+  const balance = aboutBalance(spent, budget)
+  const figures = balanceLead(
+    { ...balance, spent: `${balance.spent} ${incidents.every(isFullOutage) ? 'down' : 'used'}` },
+    unsavedTermsText(status, (whatIf.period ?? review.subject.window) !== undefined),
+    sign(budget) === 0 ? null : div(spent, budget),
+    met,
+    pastWindowText(status) + countedText(supposition, review) + closingText(outcomes, whatIf) + runsOutText(status),
+  )
+  const lines = [
+    whatIf.asksRecovery ? `${recoveryText(status, false)}\n` : '',
+    whatIf.asksDeploy ? `${met ? "Yes, there's budget for it" : 'No, hold releases'}. ` : '',
+    ...figures,
+  ]
+  return { reply: unsavedReply(status, lines, context), status }
+}
+
+/** The what-if that changes nothing: a review's own outages, in their own windows. */
+export const asItHappened = (review: Review): WhatIf => ({
+  extra: unloggedIncidents(review),
+  isImagined: false,
+  concerned: review.incidents,
+})
+
+export const balanceForm = form({
+  about: "What's left of a target that isn't saved, after a review's outages",
+  hidden: 'plumbing',
+  options: {
+    target: needed(targetKind('target'), 'The target'),
+    window: optional(windowKind, "That target's window"),
+    outages: optional(when, 'The outages, real or imagined'),
+    today: optional(yesOrNo, "Whether it's about today's window, wherever the outages lie"),
+    deploy: optional(yesOrNo, 'Whether the question is about a deploy'),
+    recovery: optional(yesOrNo, 'Whether the question is when the budget comes back'),
+  },
+  async run({ target, window, outages, today, deploy, recovery }, context): Promise<Reply> {
+    const thread = await threadReview(context)
+    const given = outages ? readOutages(outages, thread.clock) : []
+    const incidents = incidentsOfOutages(given, thread.clock).map((incident, at) => ({ ...incident, id: -1 - at }))
+    const review = { ...thread, slo: undefined, subject: { ...NO_SUBJECT, window, told: given }, incidents }
+    const slo = sloOfIncident(review, undefined, targetToPercent(target)) as SloRow
+    const asks = { asksDeploy: deploy === 'yes', asksRecovery: recovery === 'yes' }
+    const isOfToday = today === 'yes' || asks.asksDeploy || asks.asksRecovery
+    const whatIf = { ...asItHappened(review), ...asks, ...(isOfToday && { concerned: [] }) }
+    return (await unsavedBudget(slo, whatIf, review, context)).reply
+  },
+})

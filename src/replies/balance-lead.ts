@@ -1,0 +1,34 @@
+// Words the first lines of a budget's balance, for the calculator and for a review without a saved SLO.
+
+import { bold, spans, type Text } from '../declarations/reply.ts'
+import { aboutShare } from '../format/numbers.ts'
+import { compare, ONE, type Ratio } from '../math/rational.ts'
+
+/**
+ * "Over budget by 4 minutes: 47 down, 43 allowed (99.9% over 30 days)", then the share that is used.
+ *
+ * @param more further sentences, each with a space before it
+ */
+export function balanceLead(
+  { gap, spent, allowed }: { gap: string; spent: string; allowed: string },
+  slo: string,
+  spentRatio: Ratio | null,
+  met: boolean,
+  more: string,
+): Text {
+  if (spentRatio === null)
+    return spans(
+      bold(met ? 'No error budget' : `Over budget by ${gap}`),
+      `: your SLO allows no failures at all (${slo}).`,
+      more,
+    )
+  const isUsedUp = compare(spentRatio, ONE) === 0
+  return spans(
+    bold(!met ? `Over budget by ${gap}` : isUsedUp ? 'No budget left' : `${gap} left`),
+    `: ${spent}, ${allowed} allowed (${slo}).\n`,
+    isUsedUp
+      ? "You've only just met the SLO."
+      : `You've used ${aboutShare(spentRatio)} of the budget${met ? '' : ' and missed the SLO'}.`,
+    more,
+  )
+}
