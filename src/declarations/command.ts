@@ -21,17 +21,17 @@ declare module './context.ts' {
 export interface Form<O extends Options = Options> {
   readonly about: string
   readonly options: O
-  /** A line that works as it stands; given where a value can't be read. */
+  /** A complete command line, which is shown if a value can't be read. */
   readonly example?: string
-  /** Id of the concept whose number it works out: that one's card leads here. */
+  /** The id of the concept that this form calculates. That concept's card links to this form. */
   readonly explains?: string
-  /** What is missing where no single option is needed but some of them together are. */
+  /** Lists the missing options, for a form that needs some of its options but no particular one. */
   lacks?(raw: Raw): readonly string[]
   /** The options that **Fill it in** shows. A calculation needs no list. */
   readonly fields?: readonly string[]
   /** It takes files, and may run for a minute. */
   readonly readsFiles?: true
-  /** All that it waits for has a time limit of its own, so it gets none. */
+  /** Everything that it waits for has its own timeout, so the usual timeout doesn't apply. */
   readonly waits?: true
   /**
    * Why menus and help leave it out. Buttons reach it in any case.
@@ -40,18 +40,18 @@ export interface Form<O extends Options = Options> {
    * - `plumbing`: only a button or another form makes this call, with values that nobody could know.
    */
   readonly hidden?: 'askable' | 'fixed' | 'plumbing'
-  /** It is the answer whatever numbers are given: those in a sentence do not speak against it. */
+  /** Numbers in a sentence don't count against this form, although it has no options for them. */
   readonly regardless?: true
-  /** It changes what others see: plain words that ask something never mean it. */
+  /** It writes something that others see. A sentence that asks a question is never read as this form. */
   readonly changes?: true
   /**
    * It only adds or corrects something, and that's easy to put back. Any other change that a language model proposes needs the asker's
    * press, and so does a correction in a message with a paste or a quote.
    */
   readonly stakes?: 'adds' | 'corrects'
-  /** The arguments alone decide the reply: neither the time nor who asks. Such replies are remembered. */
+  /** The reply depends only on the arguments, and not on the time or the asker, so it's cached. */
   readonly timeless?: true
-  /** The call that plain words mean instead, if there's a better one than a command or a button gets. */
+  /** Returns another call to make instead if this one came from a sentence, and not from a command or a button. */
   inWords?(raw: Raw, context: Context): Call | undefined
   /** It sets when something is posted, which is easy to change again. So the answer to a question back may stand in for a yes. */
   readonly schedules?: true
@@ -63,7 +63,7 @@ export interface Form<O extends Options = Options> {
   call(raw: Raw, context: Context): Promise<Reply>
 }
 
-/** A figure to hold against a field of the answer: "is 43 minutes right?" */
+/** A figure that the asker wants checked against a field of the answer, as in "is 43 minutes right?". */
 export interface ClaimedFigure {
   readonly text: string
   readonly field: string
@@ -77,13 +77,13 @@ export interface ClaimedFigure {
 /** One way to understand a message: a call to make, or a question back. */
 export interface Candidate {
   readonly call: Call
-  /** Asked instead of making the call. */
+  /** A question to ask instead of making the call. */
   readonly ask?: Refusal
   /** Works out the call and its question again, because earlier calls of the same message may have changed what they're about. */
   readonly askAgain?: (context: Context) => Promise<Candidate | undefined>
-  /** Numbers that have no part in the answer. */
+  /** The message's numbers that the call doesn't use. */
   readonly unread?: readonly string[]
-  /** Those of them that the asker wants checked. */
+  /** The unused numbers that the asker wants checked. */
   readonly claims?: readonly ClaimedFigure[]
   /** What the answer takes from earlier messages, in words. */
   readonly carried?: readonly string[]
@@ -95,9 +95,9 @@ export interface Candidate {
   readonly next?: Thread
   /** A part of the message that the call leaves undone, and the button that does it. */
   readonly also?: Choice & { readonly question: string }
-  /** It can't be talk, however much it sounds like it. */
+  /** The message is certainly a request, even if it sounds like small talk. */
   readonly isCertain?: true
-  /** The message is nothing but a documented order, which is as exact as a command: "delete the last one". */
+  /** The whole message is a documented phrase such as "delete the last one", so it's trusted like a command. */
   readonly isCommand?: true
 }
 
@@ -107,7 +107,10 @@ export interface Effect {
   readonly question: string
   /** The question may leave out some of the values, so it isn't enough for a call that a language model made up. */
   readonly isSummary?: true
-  /** The call to confirm, if the given one could mean something else by then: it names what "the last one" means now. */
+  /**
+   * The call to confirm, if the original could mean something else by then. For example, it has an incident's number in
+   * place of "the last one".
+   */
   readonly call?: Call
   /** Other readings, which are offered beside the yes. */
   readonly others?: readonly Choice[]
@@ -127,7 +130,7 @@ export interface Command {
   readonly asked: Readonly<Record<string, readonly string[]>>
   /** Lines that work when they are typed as they stand. */
   readonly examples: readonly string[]
-  /** Reads a typed line, without the command's name, where its values can't be told apart without knowing `names`. */
+  /** Parses a typed line without the command's name, for a command whose values can't be told apart without knowing `names`. */
   reads?(line: string, names: readonly string[], clock: Clock): Call
   /** The names of what it has stored for the asker's channel. */
   names?(context: Pick<Context, 'asker' | 'store'>): Promise<readonly string[]>
@@ -135,9 +138,12 @@ export interface Command {
   checkSentence?(call: Call, context: Context): Promise<void>
   /** Adds to a reply of any command that wrote something or changed the thread's subject. The context has the thread as it is after. */
   afterChange?(reply: Reply, context: Context): Promise<Reply>
-  /** Words what writes have changed. `stated` names the SLOs whose budget another part of the reply gives. */
+  /** Describes what a message's writes have changed. `stated` names the SLOs whose budget another part of the reply gives. */
   drawReceipts?(receipts: readonly Receipt[], stated: readonly string[], context: Context): readonly Block[]
-  /** Its forms are many and chosen by a value: menus offer one option for the form, completed as it is typed, and one for its values. */
+  /**
+   * For a command with many forms, the name of the option that picks one. Menus then show that option with
+   * autocomplete, and a second one for all values.
+   */
   readonly picks?: string
   /** Its answers need no store, and their working waits behind a button. */
   readonly calculates?: true

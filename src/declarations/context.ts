@@ -41,11 +41,11 @@ export interface Asker {
   readonly person: string
   readonly name: string
   readonly place: string
-  /** The parent channel, if the place is a thread that the platform treats as a channel, as Discord does. */
+  /** The parent channel, if the place is a thread that the platform treats as a channel. */
   readonly channel?: string | undefined
   /** The place is a thread that not everybody in its channel can read. */
   readonly isPrivateThread?: boolean | undefined
-  /** The platform's id of the thread, if threads live inside their channel, as in Slack. */
+  /** The platform's id of the thread, if the platform doesn't treat threads as channels. */
   readonly thread?: string
   readonly direct: boolean
   /** How many fields a form can have there, if that's few. */

@@ -19,7 +19,7 @@ export function noSuchOption(name: string, options: Options, example: string | u
   )
 }
 
-/** A value that has the form ask for it. "? 47m | 57m" offers those readings. */
+/** A placeholder value that makes the form ask for the option. "? 47m | 57m" offers those two answers. */
 export const UNSAID = '?'
 const isAsked = (text: string): boolean => text === UNSAID || /^\? .+\|/.test(text)
 
@@ -51,7 +51,7 @@ export function readArgs<O extends Options>(options: O, raw: Raw, context: Conte
   return Object.fromEntries(entries) as Args<O>
 }
 
-/** Says at which option a refusal arose, with an example of the form at hand. */
+/** Runs `read`, and adds the option's name and the form's example to any refusal that it throws. */
 function blaming<T>(option: string, example: string | undefined, read: () => T): T {
   try {
     return read()
@@ -61,7 +61,10 @@ function blaming<T>(option: string, example: string | undefined, read: () => T):
   }
 }
 
-/** The same arguments, whenever and by whomever they are read. What can't be pinned is left for `readArgs` to refuse. */
+/**
+ * Rewrites arguments so that they don't depend on when or by whom they're read: "this month" becomes "2026-11". A value
+ * that can't be pinned is left for `readArgs` to refuse.
+ */
 export async function pinRaw(options: Options, raw: Raw, context: Context, example?: string): Promise<Raw> {
   const pinned: Record<string, string> = { ...raw }
   for (const [name, { kind }] of Object.entries(options)) {
@@ -76,7 +79,7 @@ export async function pinRaw(options: Options, raw: Raw, context: Context, examp
   return pinned
 }
 
-/** The same as far as it goes: what can't be pinned stays as it was written, to be asked back. Never throws. */
+/** Like `pinRaw`, but never throws. A value that can't be pinned stays as it was written, so that it can be asked about. */
 export async function pinSome(options: Options, raw: Raw, context: Context): Promise<Raw> {
   const pinned: Record<string, string> = { ...raw }
   for (const [name, option] of Object.entries(options)) {
