@@ -29,17 +29,31 @@ const UNITS = [
 /** From here on seconds say nothing. */
 const LONG = ratio(30 * 86_400)
 
+/** A number with its unit, before the two are joined. A duration in words is a list of these. */
+export interface Amount {
+  readonly count: string
+  readonly unit: string
+  /** The count is a phrase such as "less than 0.1", which needs its unit. */
+  readonly isBound?: true
+}
+
+/** A positive duration of less than a second, in the unit that suits it. */
+function fractionOfSecond(size: Ratio): Amount {
+  const power = magnitude(size) ?? 0
+  if (power < -12) return { count: numberText(size, 3), unit: 's' }
+  const scale = power >= -3 ? 3 : power >= -6 ? 6 : 9
+  const unit = scale === 3 ? 'ms' : scale === 6 ? 'µs' : 'ns'
+  return { count: toPrecision(mul(size, ratio(10n ** BigInt(scale))), 3), unit }
+}
+
 /** "43m12s", "8h45m36s", "25.92s", "864ms": seconds, exact to a hundredth below an hour and to a second above. */
 export function durationText(seconds: Ratio): string {
   const minus = seconds.n < 0n ? '−' : ''
   const size = abs(seconds)
   if (size.n === 0n) return '0s'
-  const power = magnitude(size) ?? 0
-  if (power < -12) return `${minus}${numberText(size, 3)}s`
-  if (power < 0) {
-    const scale = power >= -3 ? 3 : power >= -6 ? 6 : 9
-    const unit = scale === 3 ? 'ms' : scale === 6 ? 'µs' : 'ns'
-    return `${minus}${toPrecision(mul(size, ratio(10n ** BigInt(scale))), 3)}${unit}`
+  if (size.n < size.d) {
+    const { count, unit } = fractionOfSecond(size)
+    return `${minus}${count}${unit}`
   }
   const places = compare(size, ratio(3600)) < 0 ? 2 : 0
   const scale = 10n ** BigInt(places)
@@ -59,12 +73,27 @@ export function durationText(seconds: Ratio): string {
 
 const isBelow = (value: Ratio, limit: number | bigint): boolean => compare(value, ratio(limit)) < 0
 const toStep = (value: Ratio, step: Ratio, rounding = round): Ratio => mul(ratio(rounding(div(value, step))), step)
-const withUnit = (count: Ratio, unit: string): string => `${countText(count)} ${unit}${count.n === count.d ? '' : 's'}`
+const withUnit = (count: Ratio, unit: string): Amount => ({
+  count: countText(count),
+  unit: `${unit}${count.n === count.d ? '' : 's'}`,
+})
 
-/** "3 hours 12 minutes". A unit starts at two of it, as people say "90 minutes". The `last` unit takes the decimals. */
-function spelledOut(seconds: Ratio, last: 'minute' | 'second' = 'second'): string {
-  if (seconds.n !== 0n && isBelow(seconds, 1)) return durationText(seconds).replace(/(?<=\d)(?=\D+$)/, ' ')
-  const parts: string[] = []
+export const amountsText = (amounts: readonly Amount[]): string =>
+  amounts.map(({ count, unit }) => `${count} ${unit}`).join(' ')
+
+/** Joins two durations. If both are one number of the same unit, the unit appears once, as in "12 of 43 minutes". */
+export function pairText(first: readonly Amount[], joint: string, second: readonly Amount[]): string {
+  const [only, other] = [first, second].map(([part, more]) => (more || part?.isBound ? undefined : part))
+  const sharesUnit = only && only.unit === other?.unit
+  return `${sharesUnit ? only.count : amountsText(first)} ${joint} ${amountsText(second)}`
+}
+
+/** 3 hours and 12 minutes. A unit starts at two of it, as people say "90 minutes". The `last` unit takes the decimals. */
+function inUnits(seconds: Ratio, last: 'minute' | 'second' = 'second'): Amount[] {
+  if (seconds.n < 0n)
+    return inUnits(abs(seconds), last).map((part, at) => (at === 0 ? { ...part, count: `−${part.count}` } : part))
+  if (seconds.n > 0n && isBelow(seconds, 1)) return [fractionOfSecond(seconds)]
+  const parts: Amount[] = []
   let rest = seconds
   for (const [unit, length] of [...UNITS, ['second', 1n] as const]) {
     const exact = div(rest, ratio(length))
@@ -73,8 +102,10 @@ function spelledOut(seconds: Ratio, last: 'minute' | 'second' = 'second'): strin
     if (count.n > 0n) parts.push(withUnit(count, unit))
     rest = sub(rest, mul(count, ratio(length)))
   }
-  return parts.join(' ') || `0 ${last}s`
+  return parts.length > 0 ? parts : [{ count: '0', unit: `${last}s` }]
 }
+
+const spelledOut = (seconds: Ratio, last?: 'minute' | 'second'): string => amountsText(inUnits(seconds, last))
 
 /** A duration that somebody gave, in words and not rounded: "30 days", "1,000 hours", "47 minutes 30 seconds". */
 export function spanText(seconds: Ratio): string {
@@ -98,25 +129,28 @@ const FINE: Steps = [
 ]
 const YEAR = 365 * 86_400
 
-function rounded(size: Ratio, steps: Steps, rounding: typeof round): string {
-  if (isBelow(size, 1)) return spelledOut(size)
-  if (!isBelow(size, 3 * YEAR)) return `${numberText(toStep(div(size, ratio(YEAR)), ratio(1, 10), rounding))} years`
+function rounded(size: Ratio, steps: Steps, rounding: typeof round): Amount[] {
+  if (isBelow(size, 1)) return inUnits(size)
+  if (!isBelow(size, 3 * YEAR))
+    return [{ count: numberText(toStep(div(size, ratio(YEAR)), ratio(1, 10), rounding)), unit: 'years' }]
   const step = steps.find(([below]) => isBelow(size, below))?.[1] ?? '86400'
-  return spelledOut(toStep(size, decimal(step), rounding))
+  return inUnits(toStep(size, decimal(step), rounding))
 }
 
+/** The parts of `aboutText`, for a sentence that joins two durations. */
+export const aboutAmounts = (seconds: Ratio): Amount[] => rounded(abs(seconds), COARSE, round)
+
 /** A duration as people say it, rounded and without its sign: "43 minutes", "3 hours 12 minutes", "26 seconds". */
-export const aboutText = (seconds: Ratio): string => rounded(abs(seconds), COARSE, round)
+export const aboutText = (seconds: Ratio): string => amountsText(aboutAmounts(seconds))
 
 /** A limit, rounded so that keeping to it is safe: down, or with `ceil` up. "43 minutes 12 seconds", "8 hours 45 minutes". */
-export const limitText = (seconds: Ratio, rounding = floor): string => rounded(seconds, FINE, rounding)
+export const limitText = (seconds: Ratio, rounding = floor): string => amountsText(rounded(seconds, FINE, rounding))
 
 /**
  * What was spent, what is allowed and the gap between them, rounded together so that they add up as printed. It takes the coarsest step
- * that keeps the first two within 1% and the gap within 10%, and never rounds the allowance up. The gap is said first: if all three are
- * in minutes, only the gap has the unit.
+ * that keeps the first two within 1% and the gap within 10%, and never rounds the allowance up.
  */
-export function aboutBalance(spent: Ratio, allowed: Ratio): { spent: string; allowed: string; gap: string } {
+function roundedBalance(spent: Ratio, allowed: Ratio) {
   const isNear = (shown: Ratio, exact: Ratio, parts: number): boolean =>
     compare(mul(abs(sub(shown, exact)), ratio(parts)), abs(exact)) <= 0
   const left = sub(allowed, spent)
@@ -131,20 +165,36 @@ export function aboutBalance(spent: Ratio, allowed: Ratio): { spent: string; all
     const last = isBelow(step, 6) ? 'second' : 'minute'
     if (last === 'minute' && all.some((each) => each.n !== 0n && isBelow(each, 60))) continue
     const inMinutes = last === 'minute' && gap.n !== 0n && all.every((each) => isBelow(each, 36_000))
-    const text = (each: Ratio): string => (inMinutes ? countText(div(each, ratio(60))) : spelledOut(each, last))
-    return {
-      spent: text(down),
-      allowed: text(most),
-      gap: inMinutes ? withUnit(div(abs(gap), ratio(60)), 'minute') : text(abs(gap)),
-    }
+    return { down, most, gap: abs(gap), last, inMinutes } as const
   }
-  return { spent: spelledOut(spent), allowed: spelledOut(allowed), gap: spelledOut(abs(left)) }
+  return { down: spent, most: allowed, gap: abs(left), last: 'second', inMinutes: false } as const
 }
+
+/** Words a rounded balance. The gap is said first: if all three are in minutes, only the gap has the unit. */
+export function aboutBalance(spent: Ratio, allowed: Ratio): { spent: string; allowed: string; gap: string } {
+  const { down, most, gap, last, inMinutes } = roundedBalance(spent, allowed)
+  const text = (each: Ratio): string => (inMinutes ? countText(div(each, ratio(60))) : spelledOut(each, last))
+  return {
+    spent: text(down),
+    allowed: text(most),
+    gap: inMinutes ? amountsText([withUnit(div(gap, ratio(60)), 'minute')]) : text(gap),
+  }
+}
+
+/** Words a part of an allowance, as in "60 of 43 minutes". Both are rounded like the balance, so that they add up with it. */
+export function aboutPart(part: Ratio, allowed: Ratio): string {
+  const { down, most, last, inMinutes } = roundedBalance(part, allowed)
+  if (!inMinutes) return pairText(inUnits(down, last), 'of', inUnits(most, last))
+  return `${countText(div(down, ratio(60)))} of ${amountsText([withUnit(div(most, ratio(60)), 'minute')])}`
+}
+
+/** A share in two digits, for a label that has no room for "just under". */
+export const bareShare = (share: Ratio): string => `${numberText(mul(share, HUNDRED), 2)}%`
 
 /** A share for a sentence: "33%", "2.5%", "109%". Only all of it is "100%". */
 export function aboutShare(share: Ratio): string {
-  const shown = numberText(mul(share, HUNDRED), 2)
-  if (shown !== '100' || share.n === share.d) return `${shown}%`
+  const shown = bareShare(share)
+  if (shown !== '100%' || share.n === share.d) return shown
   return isBelow(share, 1) ? 'just under 100%' : 'just over 100%'
 }
 

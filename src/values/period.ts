@@ -17,6 +17,8 @@ export interface Period {
   readonly kind: 'rolling' | 'calendar'
   /** "over 30 days", "in November 2026" */
   readonly text: string
+  /** "November 2026", if it's one or more named periods of the calendar. */
+  readonly name?: string
 }
 
 /** A month has 30 days, but twelve are a year. */
@@ -50,7 +52,8 @@ export async function readPeriod(text: string, context: Context, zone: string): 
     .replace(/^20\d\d$/, `$&@${zone}`)
     .replace(/^calendar /i, 'this ')
   const found = windowKind.read((await windowKind.pin?.(named, inZone)) ?? named, context)
-  if (found.kind === 'calendar') return { from: found.from, to: found.to, kind: 'calendar', text: `in ${found.name}` }
+  if (found.kind === 'calendar')
+    return { from: found.from, to: found.to, kind: 'calendar', text: `in ${found.name}`, name: found.name }
   const months = toNumber(found.seconds) / (30 * 86_400)
   const isInMonths = Number.isInteger(months) && text.toLowerCase().includes('mo')
   const seconds = isInMonths ? ratio(daysInMonths(months) * 86_400) : found.seconds

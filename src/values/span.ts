@@ -58,6 +58,7 @@ interface Part {
   readonly kind: 'rolling' | 'calendar'
   /** "in November 2026", "on 3 Dec" */
   readonly text: string
+  readonly name?: string
 }
 
 const MOST_PARTS = 12
@@ -96,10 +97,8 @@ export async function readSpan(
     ])
   const year = / \d{4}$/.exec(last.text)?.[0] ?? ''
   const isOneYear = year !== '' && names.every((name) => name.endsWith(year))
-  return {
-    ...whole,
-    text: isOneYear ? `in ${listText(names.map((name) => name.replace(year, '')))}${year}` : `in ${listText(names)}`,
-  }
+  const name = isOneYear ? `${listText(names.map((each) => each.replace(year, '')))}${year}` : listText(names)
+  return { ...whole, text: `in ${name}`, name }
 }
 
 /** The first run of days or periods in a sentence, as `splitSpan` takes it. */

@@ -279,9 +279,9 @@ export function dateTimeText(at: number, zone: string): string {
 }
 
 /** "2026-11-22 14:02-14:49 UTC", as `readRange` reads it. */
-export function rangeText({ from, to }: Range, zone = 'UTC'): string {
+export function rangeText({ from, to }: Range, zone = 'UTC', suffix = ` ${zone}`): string {
   const [start, end] = [dateTimeText(from, zone), dateTimeText(to, zone)]
-  return `${start}${start.slice(0, 10) === end.slice(0, 10) ? `-${end.slice(11)}` : ` to ${end}`} ${zone}`
+  return `${start}${start.slice(0, 10) === end.slice(0, 10) ? `-${end.slice(11)}` : ` to ${end}`}${suffix}`
 }
 
 const UNITS: readonly (readonly [string, number])[] = [

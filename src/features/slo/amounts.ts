@@ -3,7 +3,17 @@
 // A chat gets round figures. A document gets minutes to one decimal, so that its sums can be checked.
 
 import { z } from 'zod'
-import { aboutBalance, aboutShare, aboutText, countText, plural } from '../../format/numbers.ts'
+import {
+  type Amount,
+  aboutBalance,
+  aboutPart,
+  aboutShare,
+  aboutText,
+  amountsText,
+  countText,
+  pairText,
+  plural,
+} from '../../format/numbers.ts'
 import { capitalized } from '../../format/text.ts'
 import {
   abs,
@@ -27,11 +37,11 @@ export type Precision = 'chat' | 'document'
 /** In documents, a budget of fewer seconds than this is given in seconds and not in minutes. */
 const SMALL_BUDGET = ratio(180)
 
-function decimalText(seconds: Ratio, budget: Ratio): string {
+function decimalAmount(seconds: Ratio, budget: Ratio): Amount {
   const [unit, length] = compare(budget, SMALL_BUDGET) < 0 ? ['second', 1] : ['minute', 60]
   const count = toFixed(div(abs(seconds), ratio(length)), 1)
-  if (count === '0' && sign(seconds) !== 0) return `less than 0.1 ${unit}s`
-  return `${count} ${unit}${count === '1' ? '' : 's'}`
+  if (count === '0' && sign(seconds) !== 0) return { count: 'less than 0.1', unit: `${unit}s`, isBound: true }
+  return { count, unit: `${unit}${count === '1' ? '' : 's'}` }
 }
 
 /** Whether a budget in events is partly estimated, because some incident has no count of failed events. */
@@ -48,7 +58,7 @@ const isShareOfBudget = (status: SloStatus): boolean =>
 export function bareAmountText(status: SloStatus, seconds: Ratio, precision: Precision = 'chat'): string {
   if (status.traffic) return plural(round(mul(abs(seconds), status.traffic)), 'event')
   if (isShareOfBudget(status)) return aboutShare(div(abs(seconds), status.budget))
-  return precision === 'document' ? decimalText(seconds, status.budget) : aboutText(seconds)
+  return precision === 'document' ? amountsText([decimalAmount(seconds, status.budget)]) : aboutText(seconds)
 }
 
 /**
@@ -72,12 +82,16 @@ export function gapText(status: Spending | SloStatus, precision: Precision = 'ch
   return met ? amountText(status, left, precision) : bareAmountText(status, left, precision)
 }
 
-/** Words the balance, as in "12 minutes left", "31% of the budget left" or "Over budget by 4 minutes". */
-export function leftText(status: Spending | Standing, precision: Precision = 'chat'): string {
+/**
+ * Words the balance, as in "12 minutes left", "31% of the budget left" or "Over budget by 4 minutes".
+ * @param ofWhat follows an amount of time or events that is left, such as " of error budget"
+ */
+export function leftText(status: Spending | Standing, precision: Precision = 'chat', ofWhat = ''): string {
   if ('problem' in status) return 'Budget unknown'
   const gap = gapText(status, precision)
   if (!status.met) return `Over budget by ${gap}`
-  return `${'slo' in status && isEstimated(status) ? capitalized(gap) : gap} left`
+  if (!('slo' in status)) return `${gap}${ofWhat} left`
+  return `${isEstimated(status) ? capitalized(gap) : gap}${isShareOfBudget(status) ? '' : ofWhat} left`
 }
 
 /**
@@ -87,13 +101,9 @@ export function leftText(status: Spending | Standing, precision: Precision = 'ch
 export function partText(status: SloStatus, part: Ratio, precision: Precision = 'chat'): string {
   if (countsRequests(status)) return ''
   if (status.traffic) return `${eventCounts(status, part, status.traffic).join(' of ')} events`
-  // In a chat both numbers are rounded like the balance beside them, so that they add up. That rounding gives minutes without their unit.
-  const { spent, allowed } =
-    precision === 'chat'
-      ? aboutBalance(part, status.budget)
-      : { spent: amountText(status, part, precision), allowed: amountText(status, status.budget, precision) }
-  const unit = /\d$/.test(allowed) ? (allowed === '1' ? ' minute' : ' minutes') : ''
-  return `${spent} of ${allowed}${unit}`.replace(/^(\S+) (\w+)(?= of \S+ \2$)/, '$1')
+  const { budget } = status
+  if (precision === 'chat') return aboutPart(part, budget)
+  return pairText([decimalAmount(part, budget)], 'of', [decimalAmount(budget, budget)])
 }
 
 const eventCounts = ({ budget }: SloStatus, part: Ratio, traffic: Ratio): readonly [part: string, allowed: string] => [

@@ -1,9 +1,9 @@
 // The chart of a budget over its window: full at first, and a step down for each incident or burn.
 
 import type { Block, ChartData } from '../../declarations/reply.ts'
-import { countText } from '../../format/numbers.ts'
+import { bareShare, countText } from '../../format/numbers.ts'
 import { cut } from '../../format/text.ts'
-import { abs, mul, type Ratio, sign, sub, toNumber } from '../../math/rational.ts'
+import { abs, fromNumber, mul, type Ratio, sign, sub, toNumber } from '../../math/rational.ts'
 import { STEP_MS } from '../../prometheus/indicator.ts'
 import { chart } from '../../replies/blocks.ts'
 import { dateText } from '../../values/day.ts'
@@ -74,7 +74,7 @@ function measuredSteps(status: MeasuredStatus, span: number): Steps {
     })),
     ...burns.map(({ to, bad }) => ({
       time: to + STEP_MS,
-      label: `${dateText(to, clock.zone)} −${percentText(budgetShareSpent(status, bad)).replace(/^\D+/, '')}`,
+      label: `${dateText(to, clock.zone)} −${bareShare(fromNumber(budgetShareSpent(status, bad)))}`,
     })),
   ]
     .sort((a, b) => a.time - b.time)

@@ -172,5 +172,11 @@ export const prepositionFor = (at: Ms, clock: Clock): string => (isNamedDay(at, 
 export const onDayText = (at: Ms, clock: Clock): string => `${prepositionFor(at, clock)}${dayText(at, clock)}`
 
 /** Writes a day and a time, such as "yesterday 14:02". The zone is added if it may not be the reader's. */
-export const timeText = (at: Ms, clock: Clock): string =>
-  `${dayText(at, clock)} ${clockText(at, clock.zone)}${clock.zone === 'UTC' || clock.isOfThread ? ` ${zoneName(clock.zone)}` : ''}`
+export const timeText = (at: Ms, clock: Clock): string => `${dayText(at, clock)} ${zonedClockText(at, clock)}`
+
+/** Like `timeText`, but without the day if that's today. */
+export const shortTimeText = (at: Ms, clock: Clock): string =>
+  localOf(at, clock.zone).toPlainDate().equals(todayOf(clock)) ? zonedClockText(at, clock) : timeText(at, clock)
+
+const zonedClockText = (at: Ms, clock: Clock): string =>
+  `${clockText(at, clock.zone)}${clock.zone === 'UTC' || clock.isOfThread ? ` ${zoneName(clock.zone)}` : ''}`

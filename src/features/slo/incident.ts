@@ -87,8 +87,9 @@ const MOST_SHARES = 4
 /**
  * Says how many were affected, as in "30% of users", or "100%, then 50% affected" for phases. The text only says "of
  * requests" or "of users" if somebody said which.
+ * @param otherwise follows the share if nobody said which
  */
-export function extentText(incident: Incident): string {
+export function extentText(incident: Incident, otherwise = ' affected'): string {
   const shares = splitIntoPhases(incident).map((phase) => shareText(shareAsRatio(phase)))
   const changes = shares.filter((share, at) => share !== shares[at - 1])
   const [unit, ...others] = new Set(
@@ -96,7 +97,7 @@ export function extentText(incident: Incident): string {
   )
   const sharesText =
     changes.length > MOST_SHARES ? `up to ${shareText(shareAsRatio(incident))}` : changes.join(', then ')
-  return `${sharesText} ${unit && others.length === 0 ? `of ${unit}` : 'affected'}`
+  return `${sharesText}${unit && others.length === 0 ? ` of ${unit}` : otherwise}`
 }
 
 /** Whether everybody was affected in every phase of the incident. */

@@ -62,25 +62,36 @@ export function coverageText(status: MeasuredStatus): string {
 export const periodText = ({ measured, period, clock }: SloStatus): string =>
   measured && period.to > clock.now.epochMilliseconds ? `${period.text} so far` : period.text
 
-/**
- * Says what's wrong right now that the budget doesn't show, such as "has had no data since 14:02". The text goes after
- * the SLO's name.
- */
-export function troubleText(status: MeasuredStatus): string | undefined {
+/** What's wrong with a service right now. A sentence needs the verb, and a list leaves it out. */
+export interface Trouble {
+  readonly verb: 'is' | 'has had'
+  readonly what: string
+}
+
+export function measuredTrouble(status: MeasuredStatus): Trouble | undefined {
   const { measured, period, clock } = status
   const now = clock.now.epochMilliseconds
   if (period.to < now) return undefined
   const stopped = findDataGaps(measured.steps, elapsedSpan(status)).find(({ to }) => to === now)
-  if (stopped) return `has had no data since ${timeText(stopped.from, clock)}`
+  if (stopped) return { verb: 'has had', what: `no data since ${timeText(stopped.from, clock)}` }
   const latest = measured.steps.filter(({ to }) => to > now - STEP_MS)
   // A dead service gets no requests and so counts no errors, which would look healthy.
   const silent = measured.steps.findLastIndex(({ total }) => total > 0)
   const before = measured.steps.slice(0, silent + 1)
   if (sumOf(latest).total === 0 && before.every(({ total }, at) => total > 0 || at === 0))
-    return `has had no requests since ${timeText(before.at(-1)?.to ?? now, clock)}`
+    return { verb: 'has had', what: `no requests since ${timeText(before.at(-1)?.to ?? now, clock)}` }
   return isFastBurn(sumOf(measured.counted.filter((step) => latest.includes(step))), allowedErrorRate(status))
-    ? 'is burning its budget fast right now'
+    ? { verb: 'is', what: 'burning its budget fast right now' }
     : undefined
+}
+
+/**
+ * Says what's wrong right now that the budget doesn't show, such as "has had no data since 14:02". The text goes after
+ * the SLO's name.
+ */
+export function troubleText(status: MeasuredStatus): string | undefined {
+  const trouble = measuredTrouble(status)
+  return trouble && `${trouble.verb} ${trouble.what}`
 }
 
 /** Gaps in the middle of the data for which nothing is logged, the longest first. The service may have been dead. */
@@ -135,19 +146,34 @@ export function sourceText(status: MeasuredStatus): string {
     .join(' ')
 }
 
-/** What Prometheus saw of an incident, as a sentence. Empty if the SLO isn't measured. */
-export function impactText(status: SloPeriod, incident: Incident): string {
-  if (!isMeasured(status) || (incident.number === 0 && !incident.clocked)) return ''
-  if (!incident.clocked) return "It has no time of day, so it doesn't change what Prometheus measured."
-  if (incident.planned) return 'I leave that time out of what Prometheus measured.'
-  if (overlapOf(incidentSpan(incident, status.clock.now.epochMilliseconds), elapsedSpan(status)) === 0) return ''
+function describeImpact(status: SloPeriod, incident: Incident): { readonly text: string; readonly isCounted?: true } {
+  if (!isMeasured(status) || (incident.number === 0 && !incident.clocked)) return { text: '' }
+  if (!incident.clocked) return { text: "It has no time of day, so it doesn't change what Prometheus measured." }
+  if (incident.planned) return { text: 'I leave that time out of what Prometheus measured.' }
+  if (overlapOf(incidentSpan(incident, status.clock.now.epochMilliseconds), elapsedSpan(status)) === 0)
+    return { text: '' }
   const estimated = spentDuringGaps({ ...status, incidents: [incident] }, status.measured.blind)
-  if (sign(estimated) > 0) return `Prometheus has a gap then, for which I estimate ${amountText(status, estimated)}.`
+  if (sign(estimated) > 0)
+    return { text: `Prometheus has a gap then, for which I estimate ${amountText(status, estimated)}.` }
   const impact = measuredImpact(status, incident)
-  if (!impact) return "Prometheus can't tell what failed at exactly that time, so it adds nothing."
+  if (!impact) return { text: "Prometheus can't tell what failed at exactly that time, so it adds nothing." }
   if (impact.share <= allowedErrorRate(status))
-    return 'Prometheus shows nothing unusual then, so it adds nothing. The failure may have been in front of the service.'
-  return `In Prometheus, ${countsRequests(status) ? '' : 'it has '}${countsText(status, impact.badEvents, impact.totalEvents)}, which spent ${percentText(impact.spentRatio)} of the budget.`
+    return {
+      text: 'Prometheus shows nothing unusual then, so it adds nothing. The failure may have been in front of the service.',
+    }
+  return {
+    text: `In Prometheus, ${countsRequests(status) ? '' : 'it has '}${countsText(status, impact.badEvents, impact.totalEvents)}, which spent ${percentText(impact.spentRatio)} of the budget.`,
+    isCounted: true,
+  }
+}
+
+/** What Prometheus saw of an incident, as a sentence. Empty if the SLO isn't measured. */
+export const impactText = (status: SloPeriod, incident: Incident): string => describeImpact(status, incident).text
+
+/** Like `impactText`, but only if Prometheus counted failures during the incident. */
+export function countedImpactText(status: SloPeriod, incident: Incident): string | undefined {
+  const { text, isCounted } = describeImpact(status, incident)
+  return isCounted && text
 }
 
 export function measuredWorking(status: MeasuredStatus): Block[] {

@@ -18,7 +18,15 @@ import { loadSlos, slipText, sloMeant, slosMeant } from './command-context.ts'
 import { threadAboutSlo } from './incident.ts'
 import { isCalendar, type SloStatus, type Standing, targetAsRatio } from './ledger.ts'
 import { countsRequests, isMeasured } from './measured.ts'
-import { coverageText, gapsText, impactText, periodText, troubleText, unloggedGaps } from './measured-text.ts'
+import {
+  coverageText,
+  gapsText,
+  impactText,
+  measuredTrouble,
+  periodText,
+  type Trouble,
+  unloggedGaps,
+} from './measured-text.ts'
 import { period as periodKind, sloName } from './options.ts'
 import { policyText } from './policy.ts'
 import { hiddenSloText } from './set.ts'
@@ -65,10 +73,11 @@ export function worstFirst<T extends Standing>(all: readonly T[]): readonly T[] 
 const isMissed = (each: Standing): boolean => 'met' in each && !each.met
 const sloNamesText = (all: readonly Standing[]): string => listText(all.map(({ slo }) => slo.name))
 
-/** Says what's wrong right now, whatever the budget says. The text goes after the SLO's name. */
-function currentTrouble(each: Standing): string | undefined {
-  if (each.incidents.some(({ endsAt, planned }) => endsAt === null && !planned)) return 'is still down'
-  return isMeasured(each) ? troubleText(each) : undefined
+/** Finds what's wrong right now, whatever the budget says. */
+function currentTrouble(each: Standing): Trouble | undefined {
+  if (each.incidents.some(({ endsAt, planned }) => endsAt === null && !planned))
+    return { verb: 'is', what: 'still down' }
+  return isMeasured(each) ? measuredTrouble(each) : undefined
 }
 
 export function overviewLine(status: Standing): Text {
@@ -76,10 +85,10 @@ export function overviewLine(status: Standing): Text {
   const { slo, target, met } = status
   const of = met && !countsRequests(status) ? ` of ${balanceWords(status).allowed}` : ''
   const source = isMeasured(status) ? `, from Prometheus with ${coverageText(status)}` : ''
-  const trouble = currentTrouble(status)?.replace(/^(?:is|has had) /, ', and ') ?? ''
+  const trouble = currentTrouble(status)
   return spans(
     bold(slo.name),
-    `: ${leftText(status).toLowerCase()}${of} (${target}% ${periodText(status)}${source})${trouble}`,
+    `: ${leftText(status).toLowerCase()}${of} (${target}% ${periodText(status)}${source})${trouble ? `, and ${trouble.what}` : ''}`,
   )
 }
 
@@ -161,7 +170,8 @@ export function deployVerdict(all: readonly Standing[], isFreeze: boolean): stri
   if (all.some(isMissed)) return isFreeze ? 'Yes, hold releases.' : 'No, hold releases.'
   if (all.some((each) => 'problem' in each)) return "I can't tell."
   const troubled = all.find(currentTrouble)
-  if (troubled) return `There's budget, but ${troubled.slo.name} ${currentTrouble(troubled)}.`
+  const trouble = troubled && currentTrouble(troubled)
+  if (trouble) return `There's budget, but ${troubled.slo.name} ${trouble.verb} ${trouble.what}.`
   return isFreeze ? "No, there's budget to deploy." : "Yes, there's budget for it."
 }
 

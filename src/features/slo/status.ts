@@ -24,7 +24,7 @@ import { placeOf } from '../../values/slo-names.ts'
 import { amountText, balanceWords, eventFields, eventsAnswer, isEstimated, leftText } from './amounts.ts'
 import { budgetChart } from './chart.ts'
 import { incidentLine, incidentWithCostToJson, listedAnswer, MOST_LISTED } from './incident.ts'
-import { dayText, isoText, onDayText, pinnedTime, timeText } from './incident-time.ts'
+import { dayText, isoText, onDayText, pinnedTime, shortTimeText, timeText } from './incident-time.ts'
 import {
   leavesAt,
   periodAt,
@@ -163,7 +163,7 @@ export function runsOutText(standing: Standing | undefined): string {
     at = now + Math.round((1000 * toNumber(add(left, backBy(standing, at)))) / share)
   }
   if (at >= horizon || period.to < now) return ''
-  return ` If it goes on like this, the budget runs out at about ${timeText(at, clock).replace('today ', '')}.`
+  return ` If it goes on like this, the budget runs out at about ${shortTimeText(at, clock)}.`
 }
 
 /**

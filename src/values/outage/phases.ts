@@ -71,14 +71,19 @@ export function readPhases(text: string, given: Clock, near?: number, usualStart
 
 /** As `readPhases` reads them, on any day and in any zone. */
 export const printPhases = (phases: readonly Outage[], zone = 'UTC'): string =>
-  phases
-    .map(({ from = 0, seconds, running, percent, of }) => {
-      const time = running
-        ? `since ${dateTimeText(from, zone)} ${zone}`
-        : rangeText({ from, to: from + seconds * 1000 }, zone)
-      return [time, printImpact(drop({ percent, of }))].filter(Boolean).join(' ')
-    })
-    .join('; ')
+  phases.map((phase) => printPhase(phase, zone)).join('; ')
+
+/** @param suffix follows the time. Pass '' where the zone is known. */
+export function printPhase(
+  { from = 0, seconds, running, percent, of }: Outage,
+  zone: string,
+  suffix = ` ${zone}`,
+): string {
+  const time = running
+    ? `since ${dateTimeText(from, zone)}${suffix}`
+    : rangeText({ from, to: from + seconds * 1000 }, zone, suffix)
+  return [time, printImpact(drop({ percent, of }))].filter(Boolean).join(' ')
+}
 
 /** A list of outages in groups, each of which is one incident. */
 export function groupedByIncident(outages: readonly Outage[]): readonly (readonly [Outage, ...Outage[]])[] {

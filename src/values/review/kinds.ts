@@ -9,7 +9,11 @@ interface Naming {
   readonly labels: string
   /** Completes "Kept as ...". */
   readonly phrase: string
+  /** Names one particular line, if `phrase` doesn't. */
+  readonly definite?: string
   readonly title: string
+  /** What one line is called, if `title` is a plural. */
+  readonly singular?: string
 }
 
 export const KINDS: Readonly<Record<LineKind, Naming>> = {
@@ -21,6 +25,7 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
   factor: {
     labels: 'contributing(?: factors?| causes?)?|contributors?|(?:aggravating )?factors?',
     phrase: 'a contributing factor',
+    definite: 'the contributing factor',
     title: 'Contributing factor',
   },
   cause: {
@@ -30,7 +35,12 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
     title: 'Cause',
   },
   trigger: { labels: 'triggers?|triggered by', phrase: 'the trigger', title: 'Trigger' },
-  guess: { labels: 'guess(?:es)?|hypothes[ie]s|theory|hunch|suspicion', phrase: 'a guess', title: 'Guess' },
+  guess: {
+    labels: 'guess(?:es)?|hypothes[ie]s|theory|hunch|suspicion',
+    phrase: 'a guess',
+    definite: 'the guess',
+    title: 'Guess',
+  },
   'ruled-out': { labels: 'ruled[ -]out|red herring|not the cause', phrase: 'something ruled out', title: 'Ruled out' },
   impact: { labels: '(?:customer |user |business )?impact|symptoms?', phrase: 'the impact', title: 'Impact' },
   fix: { labels: 'fix|resolution|mitigation|workaround|what fixed it', phrase: 'the fix', title: 'Fix' },
@@ -53,19 +63,24 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
   lesson: {
     labels: 'lessons?(?: learn(?:ed|t))?|learnings?|(?:key )?take-?aways?|(?:what we )?learn(?:ed|t)',
     phrase: 'a lesson',
+    definite: 'the lesson',
     title: 'Lessons',
+    singular: 'Lesson',
   },
   action: {
     labels:
       '(?:corrective |preventive |follow[ -]?up )?actions?(?:[ -](?:items?|points?|list))?|a/?is?|ap|to[ -]?dos?|follow[ -]?ups?(?: items?| tasks?)?|next steps?|tasks?|remediation(?: items?)?|countermeasures?',
     phrase: 'an action',
     title: 'Actions',
+    singular: 'Action',
   },
   note: {
     labels:
       'notes?|nb|for the (?:record|notes|minutes|post-?mortem|write-?up|review|report|doc)|obs(?:ervation)?|finding|decision|open question|detection',
     phrase: 'a note',
+    definite: 'the note',
     title: 'Notes',
+    singular: 'Note',
   },
   title: { labels: 'title', phrase: 'the title', title: 'Title' },
   zone: { labels: '(?!)', phrase: 'the time zone', title: 'Time zone' },
@@ -77,7 +92,7 @@ export const FIELDS: readonly LineKind[] = ['title', 'zone', 'detected']
 export const LINE_KINDS = (Object.keys(KINDS) as LineKind[]).filter((kind) => !FIELDS.includes(kind))
 
 /** What one line of a kind is called: "Lesson", though its section is "Lessons". */
-export const lineTitle = (kind: LineKind): string => KINDS[kind].title.replace(/(?<!s)s$/, '')
+export const lineTitle = (kind: LineKind): string => KINDS[kind].singular ?? KINDS[kind].title
 
 /** A pattern for the label of any kind. */
 export const LABEL = Object.values(KINDS)

@@ -36,7 +36,7 @@ export function periodBefore(period: Period, zone: string): Period {
     )
   const unit = calendarUnit(period, zone)
   const whole = unit && calendarAround(period.from, unit, zone, 1)
-  if (whole) return { from: whole.from, to: whole.to, kind: 'calendar', text: `in ${whole.name}` }
+  if (whole) return { from: whole.from, to: whole.to, kind: 'calendar', text: `in ${whole.name}`, name: whole.name }
   if (period.kind === 'rolling') {
     const from = 2 * period.from - period.to
     // It's marked as a calendar period so that it leaves out its last instant, which belongs to the later period.

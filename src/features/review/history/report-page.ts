@@ -57,7 +57,7 @@ const MOST = { names: 3, worst: 5, causes: 8, examples: 3, actions: 25, unreview
 /** Puts people's names in place of their mentions. */
 type Named = (text: string) => string
 
-const periodName = ({ period }: Figures): string => period.text.replace(/^in /, '')
+export const periodName = ({ period }: Figures): string => period.name ?? period.text
 const reportTime = ({ clock }: Report): Ms => clock.now.epochMilliseconds
 const isRunning = (report: Report): boolean => report.figures.period.to > reportTime(report)
 

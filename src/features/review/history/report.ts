@@ -29,7 +29,7 @@ import { lacks } from './filter.ts'
 import { loadHistory } from './load.ts'
 import { calendarUnit, periodBefore } from './periods.ts'
 import { recurringCauses } from './recurring.ts'
-import { bySeverity, headline, type Report, reportPage, summaryLines } from './report-page.ts'
+import { bySeverity, headline, periodName, type Report, reportPage, summaryLines } from './report-page.ts'
 
 export const reportAnswer = figuresAnswer.extend({
   type: z.literal('slo-report'),
@@ -170,7 +170,7 @@ export const report = form({
         { kind: 'file', name: `reliability-${id}.md`, text: markdown },
         ...drawn.slice(0, MOST_CHARTS).flatMap(([, blocks]) => blocks),
         ...buttons([
-          context.button(before.period.text.replace(/^in /, ''), sloCall('report', { name, period: earlier })),
+          context.button(periodName(before), sloCall('report', { name, period: earlier })),
           overdue.length > 0 &&
             context.button('Overdue actions', sloCall('actions', { incident: 'all', name, overdue: 'yes' })),
           gathered.unreviewed.length > 0 &&

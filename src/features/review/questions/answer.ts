@@ -21,7 +21,7 @@ import { markdownReply } from '../../../replies/markdown.ts'
 import { repeatCall, uncheckedText, withoutUnchecked } from '../../../replies/model-words.ts'
 import { plainBlock } from '../../../replies/plain-text.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
-import { KINDS, LINE_KINDS } from '../../../values/review/kinds.ts'
+import { LINE_KINDS, lineTitle } from '../../../values/review/kinds.ts'
 import { unpinned } from '../../../values/unpinned.ts'
 import type { Which } from '../record/find.ts'
 
@@ -46,7 +46,7 @@ function proposalText({ form, raw: { kind, ...raw } }: Call, clock: Clock): Text
   const lineKind = form === 'note' ? LINE_KINDS.find((each) => each === kind) : undefined
   const { text: words, ...others } = lineKind ? raw : { ...raw, ...(kind && { kind }) }
   const values = Object.entries(others).map(([name, value]) => `${name} ${unpinned(value, clock)}`)
-  const label = lineKind ? KINDS[lineKind].title.replace(/s$/, '') : (VERBS[form] ?? 'Keep')
+  const label = lineKind ? lineTitle(lineKind) : (VERBS[form] ?? 'Keep')
   const details = values.join(', ')
   return spans(
     bold(`${label}${words || details ? ':' : ''}`),

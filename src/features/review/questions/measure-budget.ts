@@ -195,9 +195,17 @@ function verdictText(what: Verdict, { met, target, period, clock }: SloStatus, w
   return `${met ? within : over}, ${stands}`
 }
 
-/** Says whether one window met the target. `where` names the window, and is empty for today's window. */
-function judged(what: Verdict, status: SloStatus, where: string, hasTarget: boolean, review: Review): Measured {
+/** Says whether one window met the target. `apart` is given for any window but today's, with the words that name its service. */
+function judged(
+  what: Verdict,
+  status: SloStatus,
+  apart: { readonly service: string } | undefined,
+  hasTarget: boolean,
+  review: Review,
+): Measured {
   const { met, availability, target, period } = status
+  const namesPeriod = apart !== undefined && period.kind === 'calendar'
+  const [service, then] = [apart?.service ?? '', apart && !namesPeriod ? ' at the time' : '']
   const isOpen = period.to > review.clock.now.epochMilliseconds
   const unless = isRunning(review) ? 'it ends now' : 'nothing else happens'
   const caveat = isOpen && !status.measured ? `, if ${unless}` : ''
@@ -210,11 +218,12 @@ function judged(what: Verdict, status: SloStatus, where: string, hasTarget: bool
   }
   if (what === 'availability') {
     const meets = hasTarget ? ` That ${met ? 'meets' : 'misses'} the target of ${target}%.` : ''
-    return { ...fields, sentence: [bold(achieved), `${where.replace(` ${period.text}`, '')}${caveat}.`, meets] }
+    return { ...fields, sentence: [bold(achieved), `${service}${then}${caveat}.`, meets] }
   }
   const shown = balanceWords(status)
   const numbers = countsRequests(status) ? '' : `: ${shown.spent}, ${shown.allowed} allowed`
-  const figures = `. ${leftText(status)}${numbers}. That's ${where.includes(period.text) ? share : achieved}${caveat}.${runsOutText(status)}`
+  const figures = `. ${leftText(status)}${numbers}. That's ${namesPeriod ? share : achieved}${caveat}.${runsOutText(status)}`
+  const where = `${service}${namesPeriod ? ` ${period.text}` : then}`
   return { ...fields, sentence: [bold(verdictText(what, status, where)), figures] }
 }
 
@@ -234,10 +243,9 @@ function verdictOn(
   // If the incident is in today's window, today's figures answer the question, unless their verdict differs from the
   // worst window's. A question about availability asks for no verdict, so a difference doesn't matter there.
   if (isOfToday(costs, today) && (!differs || what === 'availability'))
-    return judged(what, known(today), '', hasTarget, review)
+    return judged(what, known(today), undefined, hasTarget, review)
   const service = others.some(({ slo }) => slo.key !== worst.slo.key) ? ` on ${worst.slo.name}` : ''
-  const where = worst.period.kind === 'calendar' ? ` ${worst.period.text}` : ' at the time'
-  const first = judged(what, worst, `${service}${where}`, hasTarget, review)
+  const first = judged(what, worst, { service }, hasTarget, review)
   const rest = others.map((other) =>
     hasTarget
       ? ` ${leftText(other)} (${namedTerms(other, costs)}).`

@@ -37,9 +37,6 @@ function symptomText(review: Review, { library, thread }: Context): string {
   return [...(term?.kind === 'failure' ? [term.title] : []), ...lines.map((line) => line.text)].join('. ')
 }
 
-/** Puts "on" before a sentence that starts with a date, but not before "yesterday". */
-const withOn = (sentence: string): string => sentence.replace(/^\d/, 'on $&')
-
 function foundBlocks(first: Match, others: readonly Match[], clock: Clock, context: Context): Block[] {
   const summaryButton = ({ slo, incident }: Match) =>
     context.button(
@@ -49,8 +46,8 @@ function foundBlocks(first: Match, others: readonly Match[], clock: Clock, conte
   return [
     text(
       bold(first.isClose ? 'Yes' : 'Possibly'),
-      `${first.isClose ? ',' : '. The closest was'} ${withOn(similarText(first, clock))}`,
-      ...others.map((each) => `\nAlso ${withOn(similarText(each, clock))}`),
+      `${first.isClose ? ',' : '. The closest was'} ${similarText(first, clock)}`,
+      ...others.map((each) => `\nAlso ${similarText(each, clock)}`),
     ),
     ...buttons([first, ...others].map(summaryButton)),
   ]
@@ -69,7 +66,7 @@ async function previousIncidentText(
   const last = (await loadUnplannedIncidents(affected[0] ? affected : slos, 0, until, context)).at(-1)
   if (!last)
     return `No earlier incident is logged${affected[0] ? ` on ${listText(affected.map(({ name }) => name))}` : ''}.`
-  const previous = withOn(similarText({ ...last, text: last.incident.note, open: [] }, clock))
+  const previous = similarText({ ...last, text: last.incident.note, open: [] }, clock)
   return `I've found nothing similar, but I don't know the cause yet. Tell me with “cause: …”. The incident before was ${previous}`
 }
 

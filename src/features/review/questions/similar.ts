@@ -15,7 +15,7 @@ import type { Period } from '../../../values/period.ts'
 import { keywords, patternsOf } from '../../../values/review/keywords.ts'
 import { CAUSES } from '../../../values/review/kinds.ts'
 import { withStore } from '../../slo/command-context.ts'
-import { dayText } from '../../slo/incident-time.ts'
+import { onDayText } from '../../slo/incident-time.ts'
 import { exclusiveEnd, incidentLength } from '../../slo/ledger.ts'
 import { isShown, loadUnplannedIncidents } from '../record/load.ts'
 import { linesOfKind, type Review } from '../record/review.ts'
@@ -172,12 +172,12 @@ export const joinedCauses = (review: Review): string =>
     .join('. ')
 
 /**
- * Describes an earlier incident and its open actions, as in "20 Aug: 18 minutes on web (#1), connection saturation."
+ * Describes an earlier incident and its open actions, as in "on 20 Aug: 18 minutes on web (#1), connection saturation."
  */
 export function similarText(
   { slo, incident, text, open }: Omit<Similar, 'isClose' | 'shared'>,
   clock: Clock,
-  day = dayText(incident.startsAt, clock),
+  day = onDayText(incident.startsAt, clock),
 ): string {
   const what = `${day}: ${minutesText(incidentLength(incident, clock.now.epochMilliseconds))} on ${slo.name} (#${incident.number})${text && `, ${shortened(text, 140)}`}`
   const actions = open.slice(0, 2).map((line) => shortened(line.text.replace(/\.$/, ''), 70))

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { quoted } from '../../../declarations/refusal.ts'
 import { present } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import { durationText, shareText, targetText } from '../../../format/numbers.ts'
+import { type Amount, amountsText, durationText, pairText, shareText, targetText } from '../../../format/numbers.ts'
 import { capitalized, listText } from '../../../format/text.ts'
 import { ratio, toNumber } from '../../../math/rational.ts'
 import { actionText } from '../../../replies/action-text.ts'
@@ -18,7 +18,7 @@ import { incidentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength, meanShare } from '../../slo/ledger.ts'
 import { barePhase, haveSamePhases, retimed, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
-import { minutesText, shortened, sinceStartText, withStop } from '../views/wording.ts'
+import { lengthAmounts, shortened, sinceStartText, withStop } from '../views/wording.ts'
 import { detectedAt } from './detection.ts'
 import { ACTION_FIELDS, type FieldDeclaration, fieldEntries, INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
 import { timeBeside } from './moments.ts'
@@ -203,11 +203,9 @@ export function phaseText(phase: Incident, beside: Ms, zone: string): string {
   return `${time} at ${impactText(phase)}`
 }
 
-/** Joins an old and a new value with an arrow. If both are minutes, the unit appears once: "47 → 53 minutes". */
-function lengthsText(old: string, next: string): string {
-  const areMinutes = [old, next].every((each) => each.split(' ').slice(1).join() === 'minutes')
-  return `${areMinutes ? old.split(' ')[0] : old} → ${next}`
-}
+/** Joins an old and a new length with an arrow. If both are minutes, the unit appears once: "47 → 53 minutes". */
+const lengthsText = (old: readonly Amount[], next: readonly Amount[]): string =>
+  old[0]?.unit === 'minutes' ? pairText(old, '→', next) : `${amountsText(old)} → ${amountsText(next)}`
 
 /** Says how an incident's times, shares or count of failed events have changed. Returns '' if none of them has. */
 export function differenceText(before: Incident, after: Incident, clock: Clock): string {
@@ -232,9 +230,9 @@ function timesDifference(before: Incident, after: Incident, clock: Clock): strin
   if (isOnlyMoved || hasOnlyEnded || old.length + next.length === 2)
     return [phaseDifference(before, after, clock), work].filter(Boolean).join(' ')
   const now = clock.now.epochMilliseconds
-  const spent = (each: Incident): string => {
+  const spent = (each: Incident): Amount[] => {
     const minutes = Math.round((incidentLength(each, now) * toNumber(meanShare(each, now))) / 6000) / 10
-    return `${minutes} ${minutes === 1 ? 'minute' : 'minutes'}`
+    return [{ count: String(minutes), unit: minutes === 1 ? 'minute' : 'minutes' }]
   }
   // Name only the phases that one version has and the other lacks.
   const only = (version: readonly Incident[], others: readonly Incident[]): string =>
@@ -246,7 +244,8 @@ function timesDifference(before: Incident, after: Incident, clock: Clock): strin
   const phases =
     gone && added ? `${capitalized(gone)} → ${added}.` : added ? `New phase: ${added}.` : `Without the phase ${gone}.`
   const cost =
-    spent(before) !== spent(after) && `Weighted by share, that's ${lengthsText(spent(before), spent(after))}.`
+    !isDeepStrictEqual(spent(before), spent(after)) &&
+    `Weighted by share, that's ${lengthsText(spent(before), spent(after))}.`
   return [phases, cost, work].filter(Boolean).join(' ')
 }
 
@@ -254,7 +253,7 @@ function timesDifference(before: Incident, after: Incident, clock: Clock): strin
 function phaseDifference(before: Incident, after: Incident, { now, zone }: Clock): string {
   const pair = (label: string, describe: (version: Incident, other: Incident) => string): string[] => {
     const [old, next] = [describe(before, after), describe(after, before)]
-    return old === next ? [] : [`${label}${lengthsText(old, next)}`]
+    return old === next ? [] : [`${label}${old} → ${next}`]
   }
   const time = (edge: 'startsAt' | 'endsAt') => (version: Incident, other: Incident) => {
     const at = version[edge]
@@ -265,9 +264,13 @@ function phaseDifference(before: Incident, after: Incident, { now, zone }: Clock
   const times = after.clocked
     ? [...pair('start ', time('startsAt')), ...end]
     : pair('day ', ({ startsAt }) => dateText(startsAt, zone))
-  const length = (each: Incident): string => minutesText(incidentLength(each, now.epochMilliseconds))
-  const inAll = after.phases ? `${length(after)} in all` : `after ${length(after)}`
-  const lengths = hasEnded ? [inAll] : pair(after.clocked && times.length > 0 ? 'so ' : '', length)
+  const length = (each: Incident): Amount[] => lengthAmounts(incidentLength(each, now.epochMilliseconds))
+  const [oldLength, newLength] = [length(before), length(after)]
+  const inAll = after.phases ? `${amountsText(newLength)} in all` : `after ${amountsText(newLength)}`
+  const newLengths = isDeepStrictEqual(oldLength, newLength)
+    ? []
+    : [`${after.clocked && times.length > 0 ? 'so ' : ''}${lengthsText(oldLength, newLength)}`]
+  const lengths = hasEnded ? [inAll] : newLengths
   const rounded = [[...times, ...lengths].join(', '), ...pair('share ', impactText)]
   // If the rounded values look the same, show the exact ones so that the change is still reported.
   const exact = [
@@ -285,7 +288,7 @@ export function lineTitle({ kind, number, happenedAt }: ReviewLine, { zone }: Cl
   if (kind === 'action') return `action ${number}`
   return kind === 'timeline'
     ? `the line at ${clockText(happenedAt ?? 0, zone)}`
-    : KINDS[kind].phrase.replace(/^an? /, 'the ')
+    : (KINDS[kind].definite ?? KINDS[kind].phrase)
 }
 
 /** Words the change of one line to follow "Should I". */

@@ -12,10 +12,9 @@ import type { Cost } from '../../slo/cost.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { periodAt, type SloPeriod } from '../../slo/ledger.ts'
 import { countsRequests, incidentSpan, isMeasured } from '../../slo/measured.ts'
-import { impactText } from '../../slo/measured-text.ts'
+import { countedImpactText } from '../../slo/measured-text.ts'
 import { sortedPhases } from '../../slo/phases.ts'
 import { type Costs, knownCosts, type OfService } from '../cost.ts'
-import { asOpening } from './wording.ts'
 
 export const termsText = ({ target, period }: SloPeriod): string => `${target}% ${period.text}`
 
@@ -44,12 +43,15 @@ export const pastWindowText = (status: SloPeriod): string =>
     ? ` That's ${windowText(status)}.`
     : ''
 
-/** Names a budget. That's "the budget", with the service or the window added if there are several to tell apart. */
-export function budgetName(cost: SloPeriod & OfService, all: Costs, noun = 'budget'): string {
+/**
+ * Names a budget. That's "the budget", with the service or the window added if there are several to tell apart.
+ * @param unnamed what it's called without a service
+ */
+export function budgetName(cost: SloPeriod & OfService, all: Costs, noun = 'budget', unnamed = `the ${noun}`): string {
   const ofSlo = all.filter(({ slo }) => slo.key === cost.slo.key && slo.name === cost.slo.name)
   // Name the service even if there's only one cost, because the review's other services may have no target.
   const isNamed = ofSlo.length < all.length || cost.isOneOfSeveral
-  const name = isNamed ? `${cost.slo.name}'s ${noun}` : `the ${noun}`
+  const name = isNamed ? `${cost.slo.name}'s ${noun}` : unnamed
   return ofSlo.length > 1 ? `${name} ${windowText(cost)}` : name
 }
 
@@ -121,12 +123,13 @@ function methodText(cost: Cost): string {
 /** Builds a document's bullet points about the error budget. `label` introduces the target. */
 export function costItems(costs: Costs, label: string): readonly string[] {
   return costs.flatMap((cost) => {
-    if ('problem' in cost) return `${asOpening(budgetName(cost, costs, 'error budget'))} is unknown. ${cost.problem}`
+    if ('problem' in cost)
+      return `${budgetName(cost, costs, 'error budget', 'The error budget')} is unknown. ${cost.problem}`
     const { incidents, start, end, window } = cost
     const [before, after] = [start, end].map((balance) => leftText(balance, 'document').toLowerCase())
-    const name = budgetName(cost, costs, 'error budget').replace('the error', 'Error')
+    const name = budgetName(cost, costs, 'error budget', 'Error budget')
     return [
-      ...incidents.map((incident) => impactText(window, incident)).filter((impact) => impact.startsWith('In ')),
+      ...incidents.flatMap((incident) => countedImpactText(window, incident) ?? []),
       `${label}: ${namedTerms(cost, costs)}. This took ${costText(cost, [cost], 'document')}${methodText(cost)}.${overlapText(cost)}${uncountedText(cost.slo, cost.incidents)}`,
       `${name}: ${before} before, ${after} after.${meanwhileText(cost)}`,
     ]

@@ -105,7 +105,7 @@ function phaseEvents(review: Review): TimelineEvent[] {
         return {
           at: ended,
           role: undefined,
-          text: `the impact${hasSeveralServices(review) ? ` on ${name}` : ''} changed to ${extentText(phase).replace(' affected', '')}`,
+          text: `the impact${hasSeveralServices(review) ? ` on ${name}` : ''} changed to ${extentText(phase, '')}`,
         }
       return [
         { at: ended, role: undefined, text: `${name} was back for a while` },

@@ -105,7 +105,7 @@ export function factsLine(review: Review): Block {
  */
 function affectedText(phase: Incident, { failed, phases }: Incident): string {
   const isCounted = failed && !phases && phase.share === '1/1'
-  return isCounted ? failedEventsText(failed) : extentText(phase).replace(' affected', '')
+  return isCounted ? failedEventsText(failed) : extentText(phase, '')
 }
 
 function phaseTable(review: Review): Block[] {
@@ -162,7 +162,7 @@ export function detectionItems(review: Review): readonly string[] {
   return incidents.flatMap((incident) => {
     const at = detectedAt(review, incident)
     if (at === undefined) return []
-    const since = sinceStartText(at, incident).replace('the start', 'it started')
+    const since = sinceStartText(at, incident, 'it started')
     // One outage of several services is over when the last of them is back.
     const ends = (hasSeveralServices(review) ? incidents : [incident]).map(({ endsAt }) => endsAt ?? Number.NaN)
     const end = Math.max(...ends)

@@ -9,7 +9,7 @@ import { type Block, buttons, type Field, type Reply, text } from '../../../decl
 import { capitalized, clean, cut, listText } from '../../../format/text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
-import { printPhases } from '../../../values/outage/phases.ts'
+import { printPhase } from '../../../values/outage/phases.ts'
 import { printImpact } from '../../../values/outage/print.ts'
 import { CAUSES, KINDS, LESSONS, type LineKind, lineTitle, SUSPECTS } from '../../../values/review/kinds.ts'
 import { dateTimeText } from '../../../values/time.ts'
@@ -63,8 +63,8 @@ const declaredFields = <Name extends string>(
  * Names an outage in a label, as "outage 2" or by its service if the review has several. The name is kept short because
  * a label has room for 45 characters.
  */
-function outageName(review: Review, at: number): string {
-  if (!hasSeveralServices(review)) return `outage ${at + 1}`
+function outageName(review: Review, at: number, noun = 'outage'): string {
+  if (!hasSeveralServices(review)) return `${noun} ${at + 1}`
   const { name } = affectedService(review, review.incidents[at])
   const isOnly = serviceNamed(name, review)?.incidents.length === 1
   return `${cut(name, 20)}${isOnly ? '' : ` (${at + 1})`}`
@@ -85,7 +85,9 @@ function incidentFormFields(incident: ReviewedIncident | undefined, at: number, 
   const detected = time('detected', 'Detected', incident && detectedAt(review, incident))
   const listed =
     incident?.phases &&
-    printPhases(incidentToOutages(incident, clock), clock.zone).replaceAll(` ${clock.zone}`, '').replaceAll('; ', '\n')
+    incidentToOutages(incident, clock)
+      .map((phase) => printPhase(phase, clock.zone, ''))
+      .join('\n')
   const phases = field(`phases${suffix}`, `Phases${of}`, listed, {
     long: true,
     placeholder: 'One a line, if the share changed: 14:02-14:20 95%',
@@ -112,6 +114,10 @@ function incidentFormFields(incident: ReviewedIncident | undefined, at: number, 
     [phases, ...details],
   ]
 }
+
+/** The label of one of the first incident's details, without the name of its outage. */
+const detailLabel = (name: string): string =>
+  name === 'phases' ? 'Phases' : INCIDENT_FIELDS[name as keyof typeof INCIDENT_FIELDS].label
 
 const STATES = [
   { label: 'Open', value: 'open' },
@@ -156,11 +162,11 @@ function fieldGroups(review: Review): readonly Group[] {
       ],
     },
     {
-      label: capitalized(listText(details.map(({ label }) => label.toLowerCase().replace(/,.*/, '')))),
+      label: capitalized(listText(details.map(({ name }) => detailLabel(name).toLowerCase()))),
       fields: details,
     },
     ...others.map((fields, at) => ({
-      label: outageName(review, at + 1).replace(/^outage/, 'Outage'),
+      label: outageName(review, at + 1, 'Outage'),
       fields: fields.flat(),
     })),
     { label: 'Time zone', fields: declaredFields({ zone }, review.clock) },

@@ -199,7 +199,7 @@ function balanceSpans(balance: Standing, all: readonly Standing[], { incidents, 
   const now = clock.now.epochMilliseconds
   const isRecent = incidents.length === 0 || now - overAt(incidents, now) < DAY_MS
   const asOf = isRecent ? '' : balance.period.to < now || all.length > 1 ? ' when it was over' : ' as of today'
-  const left = leftText(balance).replace(/(?<!budget) left$/, ' of error budget left')
+  const left = leftText(balance, 'chat', ' of error budget')
   return spans(' ', bold(left), `${asOf} (${namedTerms(balance, all)}).`)
 }
 

@@ -10,7 +10,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { lineLabel } from '../../../values/timeline/timeline.ts'
-import { clockText, dayText } from '../../slo/incident-time.ts'
+import { clockText, onDayText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { EDGES, rankedAs } from '../imports/edge-lines.ts'
 import { totalDowntime } from '../questions/budget.ts'
@@ -113,7 +113,7 @@ export function timesReply(
   const { incidents, clock } = review
   const { zone } = clock
   const first = incidents[0] as Incident
-  const days = incidents.map(({ startsAt }) => dayText(startsAt, clock).replace(/^\d/, 'on $&'))
+  const days = incidents.map(({ startsAt }) => onDayText(startsAt, clock))
   const isOvernight = ({ startsAt, endsAt }: Incident): boolean =>
     dateText(endsAt ?? startsAt, zone) !== dateText(startsAt, zone)
   const isOneDay = new Set(days).size === 1 && !incidents.some(isOvernight)

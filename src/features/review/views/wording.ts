@@ -1,12 +1,12 @@
 // The sentences that summaries and postmortems share: what failed, when, and for whom.
 
-import { plural, shareText } from '../../../format/numbers.ts'
+import { type Amount, aboutAmounts, amountsText, shareText } from '../../../format/numbers.ts'
 import { cut, listText } from '../../../format/text.ts'
+import { ratio } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { localOf } from '../../../values/time.ts'
-import { tookText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { shareAsRatio, sortedPhases } from '../../slo/phases.ts'
@@ -38,8 +38,8 @@ export const zoneLabel = (zone: string): string =>
     ? `${zone.split('/').at(-1)?.replaceAll('_', ' ')} time`
     : zone.replace(/^[+-]/, 'UTC$&').replace('Etc/GMT-', 'UTC+').replace('Etc/GMT+', 'UTC-')
 
-/** Capitalizes a leading "the" for the start of a sentence. A service's name stays as it's written. */
-export const asOpening = (words: string): string => words.replace(/^the /, 'The ')
+/** Writes a service's name for the start of a sentence. Only a leading "the" gets a capital, since a name stays as it's written. */
+const openingName = (name: string): string => name.replace(/^the /, 'The ')
 
 export const withStop = (sentence: string): string => (/[.!?…]$/.test(sentence) ? sentence : `${sentence}.`)
 
@@ -47,14 +47,19 @@ export const shortened = (line: string, most: number): string =>
   line.length > most ? `${cut(line, most).replace(/\s+\S*$/, '')}…` : line
 
 /** Formats a length of time. Up to three hours it stays in minutes, because people compare it with their budget. */
-export const minutesText = (length: Ms): string =>
-  length >= 3_600_000 && length < 3 * 3_600_000 ? plural(Math.round(length / 60_000), 'minute') : tookText(length)
+export const minutesText = (length: Ms): string => amountsText(lengthAmounts(length))
+
+/** The parts of `minutesText`, for a sentence that joins two lengths. */
+export const lengthAmounts = (length: Ms): Amount[] =>
+  length >= 3_600_000 && length < 3 * 3_600_000
+    ? [{ count: String(Math.round(length / 60_000)), unit: 'minutes' }]
+    : aboutAmounts(ratio(Math.round(length), 1000))
 
 /** Says how far a time is from the start, such as "8 minutes after the start". Returns '' for less than a minute. */
-export const sinceStartText = (at: Ms, { startsAt }: Incident): string =>
+export const sinceStartText = (at: Ms, { startsAt }: Incident, start = 'the start'): string =>
   Math.abs(at - startsAt) < 60_000
     ? ''
-    : `${minutesText(Math.abs(at - startsAt))} ${at < startsAt ? 'before' : 'after'} the start`
+    : `${minutesText(Math.abs(at - startsAt))} ${at < startsAt ? 'before' : 'after'} ${start}`
 
 const VERBS = {
   began: { down: 'went', failed: 'began to fail' },
@@ -66,15 +71,22 @@ const VERBS = {
  * Describes an incident's effect, such as "30% of requests to api failed". It only mentions requests or users if
  * somebody said what the share is of.
  */
-export function effectText(incident: Incident, name: string, tense: keyof typeof VERBS, down = 'down'): string {
+export function effectText(
+  incident: Incident,
+  name: string,
+  tense: keyof typeof VERBS,
+  down = 'down',
+  opensSentence = false,
+): string {
+  const subject = opensSentence ? openingName(name) : name
   const verbs = VERBS[tense]
   const share = shareText(shareAsRatio(incident))
   if (incident.failed && incident.share === '1/1' && tense === 'began') return `events of ${name} ${verbs.failed}`
-  if (incident.share === '1/1') return `${name} ${verbs.down} ${down}`
+  if (incident.share === '1/1') return `${subject} ${verbs.down} ${down}`
   if (incident.shareOf === 'requests') return `${share} of requests to ${name} ${verbs.failed}`
   return incident.shareOf === 'users'
-    ? `${name} ${verbs.down} ${down} for ${share} of users`
-    : `${name} ${verbs.down} partly ${down} (${share})`
+    ? `${subject} ${verbs.down} ${down} for ${share} of users`
+    : `${subject} ${verbs.down} partly ${down} (${share})`
 }
 
 /** Formats a range such as "14:02 to 14:49", and adds the end's day if the range ends on another day. */
@@ -121,13 +133,16 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
   const down = hasOwnImpact(review) ? 'disrupted' : usual
   const { zone, now } = review.clock
   const phases = sortedPhases(review.incidents)
-  const describeEffect = (incident: Incident): string =>
-    effectText(incident, serviceNamesText(review), incident.endsAt === null ? 'running' : 'over', down)
-  const opening = (incident: Incident): string => {
-    const effect = describeEffect(incident)
+  const describeEffect = (incident: Incident, opensSentence = false): string =>
+    effectText(incident, serviceNamesText(review), incident.endsAt === null ? 'running' : 'over', down, opensSentence)
+  const dayToName = (incident: Incident): string | undefined => {
     const hasDay = incident.endsAt !== null && (incident.number > 0 || incident.clocked || !isUndated(review))
     const day = longDate(incident.startsAt, zone)
-    return hasDay && day !== knownDay ? `On ${day}, ${effect}` : asOpening(effect)
+    return hasDay && day !== knownDay ? day : undefined
+  }
+  const opening = (incident: Incident): string => {
+    const day = dayToName(incident)
+    return day ? `On ${day}, ${describeEffect(incident)}` : describeEffect(incident, true)
   }
   const time = (incident: Incident, label: string): string => {
     const { startsAt, endsAt, clocked, planned } = incident
@@ -145,11 +160,11 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
   }
   const sentence = (run: readonly Incident[], at: number): string => {
     const [first, before] = [run[0] as Incident, runs[at - 1]?.at(-1)]
-    const lead = opening(first)
-    const isSameDay = before && lead.startsWith('On ') && lead.split(',')[0] === opening(before).split(',')[0]
+    const day = dayToName(first)
+    const isSameDay = before && day !== undefined && day === dayToName(before)
     const joint = before?.endsAt === first.startsAt ? 'Then' : isSameDay && 'Later,'
     const times = run.map((each, nth) => time(each, at + nth === 0 ? ` ${zoneLabel(zone)}` : ''))
-    const effect = joint ? `${joint} ${describeEffect(first)}` : lead
+    const effect = joint ? `${joint} ${describeEffect(first)}` : opening(first)
     return `${effect} ${listText(times, 'and again')}.`
   }
   return runs.map(sentence).join(' ')
@@ -175,8 +190,8 @@ export function reviewTitle(review: Review): string {
     )
   }
   // No share holds for all phases, so the title names none.
-  const mixed = `${serviceNamesText(review)} ${VERBS[tense].down} ${shares.has('1/1') ? 'fully or ' : ''}partly ${down}`
+  const mixed = `${openingName(serviceNamesText(review))} ${VERBS[tense].down} ${shares.has('1/1') ? 'fully or ' : ''}partly ${down}`
   const effect =
-    shares.size > 1 ? mixed : first ? effectText(first, serviceNamesText(review), tense, down) : 'Incident review'
-  return review.title ?? asOpening(effect)
+    shares.size > 1 ? mixed : first ? effectText(first, serviceNamesText(review), tense, down, true) : 'Incident review'
+  return review.title ?? effect
 }
