@@ -17,7 +17,7 @@ import { triesTarget } from '../../english/thread/question.ts'
  * Returns the thread's changes for a question's outages. Outages that really happened become the thread's subject, and
  * imagined ones its scenario.
  */
-function withSubject(question: Question, thread: Thread, message: Message | undefined): Thread {
+function withSubject(question: Question, { thread, asker }: Context, message: Message | undefined): Thread {
   const { subject, scenario } = thread
   const { outages = [], target, window } = knownIn(question)
   const isAboutSavedSlo = question.isSaved || isOnLedger(subject)
@@ -30,16 +30,16 @@ function withSubject(question: Question, thread: Thread, message: Message | unde
     (target !== subject.target || window !== subject.window)
   if (isOtherSlo && message && triesTarget(message)) return { scenario: { outages } }
   const isChanged = !isDeepStrictEqual(outages, subject?.told ?? [])
-  // A button or a typed line only calculates, and leaves a review's record alone. A change to the record would have to
-  // be announced and have an Undo.
-  const reviewsUnlogged = subject?.review !== undefined && subject.told[0]
-  if (reviewsUnlogged && !message && (isChanged || target === undefined))
+  // A button or a typed line only calculates, and so does a sentence from somebody who may not write. A change to a
+  // review's record would have to be announced and have an Undo.
+  const isStoredReview = subject?.review !== undefined
+  if (isStoredReview && (!message || asker.readOnly) && (isChanged || target === undefined))
     return { scenario: isChanged && target !== undefined ? { outages } : undefined }
   const isImagined =
     isChanged &&
     message !== undefined &&
     (message.mood === 'hypothetical'
-      ? subject?.told[0] !== undefined
+      ? isStoredReview || subject?.told[0] !== undefined
       : scenario !== undefined && (message.asks || isDeepStrictEqual(outages, scenario.outages)))
   return {
     subject: {
@@ -85,7 +85,7 @@ export function threadChanges(candidate: Candidate, context: Context, message?: 
   if (thread.question && question?.facts.outages?.some(({ written, from }) => written && from === undefined)) return {}
   if (question)
     return {
-      ...withSubject(question, thread, message),
+      ...withSubject(question, context, message),
       ...(!question.isSaved && { about: undefined }),
       calculation: undefined,
       ...next,

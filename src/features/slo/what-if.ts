@@ -212,11 +212,13 @@ async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloSt
  * Works out how the thread's state changes. Outages that really happened become the thread's subject, and whatever was
  * only supposed becomes its scenario, for a follow-up.
  */
-function threadChanges(whatIf: WhatIf, change: Change, unlogged: readonly Outage[], { subject }: Thread): Thread {
+function threadChanges(whatIf: WhatIf, change: Change, unlogged: readonly Outage[], context: Context): Thread {
+  const { subject } = context.thread
   const { args, raw, slo, given, extra } = whatIf
   const { period, incident, as, outages, again } = args
+  const mayWrite = !context.asker.readOnly || subject?.review === undefined
   // An outage of another SLO than the one under review doesn't join the review.
-  const isFact = !raw.imagined && (!isOnLedger(subject) || subject?.slo === slo.name)
+  const isFact = mayWrite && !raw.imagined && (!isOnLedger(subject) || subject?.slo === slo.name)
   const scenario = drop({
     target: raw.target,
     period,
@@ -271,7 +273,7 @@ export const would = form({
     return {
       ...reply,
       answer: { ...reply.answer, ...(isHypothetical && { hypothetical: true }) },
-      thread: { ...topic, ...threadChanges(whatIf, change, unlogged, context.thread) },
+      thread: { ...topic, ...threadChanges(whatIf, change, unlogged, context) },
     }
   },
 })
