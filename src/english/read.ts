@@ -1,18 +1,19 @@
 // The built-in reader as a whole: it decides what a message means, and adds the suggestions of a review. Unless the message is plain, a
 // write then waits for a Yes, and an outage is only a condition.
 
-import { type Call, sloCall, withArguments } from '../declarations/call.ts'
+import { type Call, withArguments } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { isOnLedger, isReview } from '../declarations/thread.ts'
 import { hasOutage } from '../features/review/record/review.ts'
-import { outagesText, printOutages } from '../values/outage/print.ts'
+import { printOutages } from '../values/outage/print.ts'
 import { isWrite } from './is-write.ts'
 import { withLeftOverChecked } from './left-over.ts'
 import { knownIn } from './numbers/thread.ts'
 import { offerWrite } from './offer.ts'
 import { orQuestionBack } from './readers/ask-back.ts'
+import { answeredByReview } from './review/unsaved-target.ts'
 import { APART_FROM_LEDGER } from './slo/saved-target.ts'
 import { toldOutages } from './slo/subject.ts'
 import { withSuggestion } from './suggest/suggest.ts'
@@ -43,24 +44,6 @@ function withoutKeeping(read: Candidate, { thread, slos }: Scene): Candidate {
   return { ...apart, ...read, ...(next && { next }) }
 }
 
-/**
- * In a review without a saved SLO, a sentence about the budget is read as a calculation. The calculator only knows today's
- * window, so the review answers instead, with the same target and outages.
- */
-function answeredByReview<T extends Candidate>(read: T, { thread }: Scene): T {
-  const { call, ask, next } = read
-  const { target, window, outages: listed, show, ...others } = call.raw
-  const { outages = [] } = next?.question?.facts ?? {}
-  const isUnsavedReview = isReview(thread) && hasOutage(thread.subject) && !isOnLedger(thread.subject)
-  const isBalance = call.command === 'budget' && call.form === 'left' && target && Object.keys(others).length === 0
-  const hasPlainOutages = listed === outagesText(outages) && outages.every(({ written, times }) => !written && !times)
-  if (ask || !isUnsavedReview || !isBalance || !hasPlainOutages) return read
-  // A further outage is one of today, as it is for a saved SLO.
-  const today = outages.length > (thread.subject?.told.length ?? 0) ? 'yes' : undefined
-  const raw = { target, window, outages: printOutages(outages), today, recovery: show && 'yes' }
-  return { ...read, call: sloCall('balance', raw) }
-}
-
 /** What becomes of a reading that wasn't plain. */
 async function asProposal(read: Candidate, message: Message, scene: Scene): Promise<Candidate> {
   const { call, ask, next: { subject, ...others } = {} } = read
@@ -75,9 +58,9 @@ async function asProposal(read: Candidate, message: Message, scene: Scene): Prom
 export async function readMessage(message: Message, scene: Scene, isPasted: boolean): Promise<Decision> {
   const decided = await decide(message, scene)
   const read = await withSuggestion(decided, message, scene)
-  if (decided.isPlain) return answeredByReview(read, scene)
+  if (decided.isPlain) return { ...answeredByReview(read, message, scene), steps: read.steps }
   const candidate = await asProposal(isPasted ? read : withLeftOverChecked(read, message, scene), message, scene)
   const isSame = candidate.call === read.call && candidate.ask === read.ask
   const steps = isSame ? read.steps : [...read.steps, { name: 'it is only proposed', candidate }]
-  return { ...answeredByReview(candidate, scene), steps }
+  return { ...answeredByReview(candidate, message, scene), steps }
 }

@@ -151,3 +151,46 @@ test('the cost, the measures and each kind of what-if are the same with a saved 
 
   await fc.assert(property, { seed: 1, numRuns: 25, endOnFailure: true })
 })
+
+test.each([
+  ['yesterday 14:00-15:00', 'how much was left last month?', '2026-10-01T00:00:00Z'],
+  ['yesterday 14:00-15:00', 'what about october?', '2026-10-01T00:00:00Z'],
+  ['yesterday 14:00-15:00', 'what about last week?', '2026-11-09T00:00:00Z'],
+  [OLD, 'how much is left this month?', '2026-11-01T00:00:00Z'],
+  [OLD, 'how much budget do we have left right now?', null],
+  [OLD, 'how much is left today?', null],
+])("a period that is asked about isn't swapped for the incident's: %s, %s", async (when, question, from) => {
+  const { chat } = await withTarget(when)
+
+  expect((await chat.say(question)).answer).toMatchObject({ from, spentSeconds: 0 })
+})
+
+test('the working names no SLO', async () => {
+  const { chat, receipt } = await withTarget(OLD)
+
+  expect((await chat.press(receipt.tokenOf('Show the working'))).text).toContain('The budget went from 43 minutes')
+})
+
+describe('with two services that each have a target', () => {
+  async function withTwo() {
+    const { chat } = await withTarget('yesterday 14:00-14:10', { service: 'web' })
+    await chat.send(slo('tell', { when: 'yesterday 14:00-14:20', service: 'db', target: '99.5' }))
+    return chat
+  }
+
+  test("what's left is answered for both", async () => {
+    expect((await (await withTwo()).say("what's left?")).text).toMatch(/db: 196 minutes left.*web: 33 minutes left/s)
+  })
+
+  test("a what-if on the second isn't worked out with the first's target", async () => {
+    const chat = await withTwo()
+    const asked = await chat.say('what if db had been down 5 minutes?')
+    const which = await chat.press(asked.tokenOf('What if 5 minutes in all?'))
+
+    expect((await chat.press(which.tokenOf(which.row[0] ?? ''))).answer).toMatchObject({
+      budgetSeconds: 12_960,
+      spentSeconds: 300,
+    })
+    expect((await chat.say('when do we get the budget back?')).text).toMatch(/db: .*web: /s)
+  })
+})

@@ -108,14 +108,16 @@ export function budgetChart(status: SloStatus): Block[] {
       label: stepsHere.length > 1 ? `${date} −${rounded(before - value)}` : (stepsHere[0]?.label ?? date),
     }
   })
+  // A target that isn't saved has no name.
+  const ofSlo = slo.name && ` of ${slo.name}`
   const drawn = chart({
-    title: cut(`Error budget of ${slo.name}`, 50),
+    title: cut(`Error budget${ofSlo}`, 50),
     shape: 'line',
     unit: measured ? '% left' : `${status.traffic ? 'events' : 'minutes'} left`,
     labels: points.map(({ label }) => label),
     series: [{ name: 'budget left', values: points.map(({ value }) => value) }],
     stepped: { axis: [0, 0.5, 1].map((at) => dateText(period.from + span * at, zone)), start: full, steps },
-    alt: `The budget of ${slo.name} went from ${amount(budget)} to ${amount(abs(left))}${met ? '' : ' below zero'}.`,
+    alt: `The budget${ofSlo} went from ${amount(budget)} to ${amount(abs(left))}${met ? '' : ' below zero'}.`,
   })
   return [drawn]
 }

@@ -127,8 +127,8 @@ function shortened(reply: Reply, { act, call, message }: CallRequest, calculates
 
 /** Marks a calculation as a what-if. Only the thread knows that its outage is imagined. */
 function asWhatIf(reply: Reply, { call, message }: CallRequest, { scenario, subject }: Thread): Reply {
-  const isCalculation = call.command === 'budget' || call.form === 'balance'
-  if (!message || !scenario || !subject?.review || !isCalculation || reply.answer.type !== 'error-budget') return reply
+  const isBudget = call.command === 'budget' || call.form === 'balance'
+  if (!message || !scenario || !subject?.review || !isBudget || reply.answer.type !== 'error-budget') return reply
   const [first, ...rest] = reply.blocks
   const blocks = first?.kind === 'text' ? [text('As a what-if: ', ...first.text), ...rest] : reply.blocks
   return { ...reply, blocks, answer: { ...reply.answer, hypothetical: true } as Reply['answer'] }
