@@ -71,7 +71,8 @@ function isLabelled({ text }: Message): boolean {
 }
 
 /** "One correction to the timeline: …" and "update the cause to: …" don't ask for another line. */
-const REWORDS = /^[^:]*\b(?:correction|should|change|wrong(?<!went wrong)|(?:to|with)(?=:))\b/i
+const REWORDS =
+  /^[^:]*\b(?:correction|should|change|wrong(?<!went wrong)|replace|(?:update|edit|reword|correct) .* to(?=:))\b/i
 const MARK = /[:–—\]】=]| -|^#/
 
 export const LABELLED: Intent = {

@@ -5,7 +5,7 @@ import type { Form } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { form } from '../../../declarations/form.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
-import { quoted, Refusal } from '../../../declarations/refusal.ts'
+import { confirmation, quoted, Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { MENTION } from '../../../format/mentions.ts'
 import { audienceOf } from '../../../store/audience.ts'
@@ -193,6 +193,18 @@ function nounFor(lines: readonly ReviewLine[]): string {
   return ['a', 'an', 'the'].includes(article) ? noun.join(' ') : 'line'
 }
 
+/** Says that there's no such line. If the name is only a kind, as in "the fix", it offers to keep the new words as one. */
+function noLine(name: string, newText: string | undefined, review: Review): Refusal {
+  const { kind, numbers, words } = readLineName(name)
+  const isOnlyKind = kind && LINE_KINDS.includes(kind) && numbers.length === 0 && !words
+  if (!isOnlyKind || !newText)
+    return new Refusal('no-line', `I can't find ${quoted(name)} in this review.`, '/slo review actions')
+  return confirmation(
+    `This review has nothing to change there yet. Should I keep ${quoted(newText)} as ${KINDS[kind].phrase}?`,
+    sloCall('note', { ...optionsToFindReview(review), kind, text: newText }),
+  )
+}
+
 async function planEdits(args: Args<typeof OPTIONS>, context: Context, raw: Raw) {
   const { line: name, to, text, time, kind } = args
   const review = await findReview(args, context, sloCall('line', raw))
@@ -205,7 +217,7 @@ async function planEdits(args: Args<typeof OPTIONS>, context: Context, raw: Raw)
   const callFor = ({ id }: ReviewLine): Call =>
     sloCall('line', { ...raw, ...optionsToFindReview(review), line: `id${id}` })
   const [first] = lines
-  if (!first) throw new Refusal('no-line', `I can't find ${quoted(name)} in this review.`, '/slo review actions')
+  if (!first) throw noLine(name, state ? undefined : (text ?? to), review)
   const setsStateOfAll = all && state
   if (lines.length > 1 && !setsStateOfAll)
     throw new Refusal('which', `Which ${nounFor(lines)} do you mean?`, EXAMPLE).offering(
