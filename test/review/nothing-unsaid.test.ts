@@ -134,6 +134,11 @@ describe('the answer to "What\'s your SLO?"', () => {
     ['99.95%, 28d', '99.95% over 28 days'],
     ['three nines per calendar month', '99.9% over a calendar month'],
     ['99.5 over 4 weeks', '99.5% over 28 days'],
+    ['99.9 per quarter', '99.9% over 90 days'],
+    ['99.9 per year', '99.9% over 365 days'],
+    ['99.9 quarterly', '99.9% over 90 days'],
+    ['99.9 weekly', '99.9% over 7 days'],
+    ['99.9 monthly', '99.9% over 30 days'],
     ['99.9', '99.9% over 30 days'],
   ])('may have the window too: %s', async (answer, terms) => {
     expect((await played(`/slo set shop || ${answer}`)).reply.text).toContain(`Saved: shop is ${terms}`)

@@ -39,14 +39,15 @@ function chosen({ text, asks, agrees, values }: Message, choices: readonly Choic
 /** Reads "99.9 over 7 days" as the answer to "What's your SLO?", which asks for the target alone. */
 function targetWithWindow(message: Message, scene: Scene): Raw | undefined {
   const [target] = message.targets
-  const window = message.values.find(({ kind }) => kind === 'length' || kind === 'period')
-  return target && window && matchWhole(TERMS, message, scene)
-    ? { target: typedTarget(target), window: windowText(window, message.text) }
-    : undefined
+  if (!target || !matchWhole(TERMS, message, scene)) return undefined
+  const value = message.values.find(({ kind }) => kind === 'length' || kind === 'period')
+  // "Per quarter" and "quarterly" are no values, but `/slo set` reads their last word.
+  const window = value ? windowText(value, message.text) : words(message.text).findLast((word) => UNITS.includes(word))
+  return { target: typedTarget(target), window: window ?? '' }
 }
 
-const TERMS =
-  "[it's|it is] {target} [,] [over|per|in|for] [a] [rolling] ({window}|[calendar] (week|month|quarter|year)) [rolling]"
+const UNITS = ['week', 'month', 'quarter', 'year'].flatMap((unit) => [unit, `${unit}ly`])
+const TERMS = `[it's|it is] {target} [,] [over|per|in|for|each|every] [a] [rolling] ({window}|[calendar] (${UNITS.join('|')})) [rolling]`
 
 function answered(asked: OpenQuestion, message: Message, scene: Scene): Call | undefined {
   if (asked.kind === 'confirm')
