@@ -4,14 +4,19 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Candidate, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
+import type { Outage } from '../../declarations/outage.ts'
 import type { Question } from '../../declarations/question.ts'
 import { answersTo, openQuestions } from '../../declarations/question-back.ts'
-import { isOnLedger, type Thread } from '../../declarations/thread.ts'
+import { isOnLedger, type Scenario, type Thread } from '../../declarations/thread.ts'
 import { questionOf } from '../../english/numbers/recall.ts'
 import { knownIn } from '../../english/numbers/thread.ts'
 import { awaiting } from '../../english/numbers/untold.ts'
 import { withoutText } from '../../english/readers/recalculate.ts'
 import { triesTarget } from '../../english/thread/question.ts'
+
+/** Whether a message has its outages from the last what-if. One that states them itself says that they happened. */
+const carriesScenarioOn = ({ report }: Message, outages: readonly Outage[], scenario: Scenario): boolean =>
+  report.outages.length === 0 && isDeepStrictEqual(outages, scenario.outages)
 
 /**
  * Returns the thread's changes for a question's outages. Outages that really happened become the thread's subject, and
@@ -40,7 +45,7 @@ function withSubject(question: Question, { thread, asker }: Context, message: Me
     message !== undefined &&
     (message.mood === 'hypothetical'
       ? isStoredReview || subject?.told[0] !== undefined
-      : scenario !== undefined && (message.asks || isDeepStrictEqual(outages, scenario.outages)))
+      : scenario !== undefined && (message.asks || carriesScenarioOn(message, outages, scenario)))
   return {
     subject: {
       ...subject,

@@ -15,6 +15,7 @@ import { end } from './editing/end.ts'
 import { logFirst, logOnce, logOutage, logReview } from './editing/log.ts'
 import { noteForm, postmortemFile } from './editing/note.ts'
 import { drawReceipts } from './editing/receipt.ts'
+import { replaceOutages } from './editing/replace-outages.ts'
 import { recorded } from './editing/save-form.ts'
 import { settle } from './editing/settle.ts'
 import { shareLines } from './editing/share-lines.ts'
@@ -75,6 +76,7 @@ export const sloWithReviews = command({
     join: joinIncidents,
     remove: removeOutage,
     tell,
+    'replace-outages': replaceOutages,
     would: wouldInReview,
     'what-if': whatIf,
     balance: balanceForm,

@@ -3,12 +3,14 @@
 import { type Call, callSchema, parsedAs, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { buttons, type Reply, text } from '../../declarations/reply.ts'
+import type { Subject } from '../../declarations/thread.ts'
 import { achievedText } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { sign, sub } from '../../math/rational.ts'
 import type { Incident } from '../../store/slos.ts'
 import { readOutages } from '../../values/outage/options.ts'
 import { printOutages } from '../../values/outage/print.ts'
+import { outagesFingerprint } from '../../values/review/unlogged.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { gapText } from './amounts.ts'
 import { incidentWords } from './incident.ts'
@@ -48,12 +50,25 @@ function outcomeText({ known, status }: Condition, wantsUptime: boolean): string
   return `${status.met ? 'that leaves' : "you're over budget by"} ${gapText(status)}${uptime}`
 }
 
+/** The call that puts `outages` in place of a review's unlogged ones, unless those change before it's made. */
+export const replaceCall = (name: string, outages: string, { told }: Subject): Call =>
+  sloCall('replace-outages', { name, outages, before: outagesFingerprint(told) })
+
+/** The call that counts the guessed outages in a stored review. It's an edit, so it has an Undo. */
+function editCall({ known, guessed, isInstead, log }: Condition, { outages = '' }: Raw, subject: Subject): Call {
+  const { name } = known.slo
+  // The call that would log them has only the outages that aren't logged yet.
+  if (isInstead) return replaceCall(name, log?.raw.when ?? outages, subject)
+  // The review may be corrected before the button is pressed. So the button adds only the guessed outages, and doesn't restate the others.
+  return sloCall('tell', { name, when: printOutages(readOutages(outages, known.clock).slice(-guessed.length)) })
+}
+
 /**
  * Answers with the known budget, and then with what would be left if the guessed outages are right.
  * @param raw the arguments of `slo would`
  */
 export function conditionalReply(condition: Condition, raw: Raw, context: Context): Reply {
-  const { known, status, guessed, isInstead, ifSo, log } = condition
+  const { known, status, guessed, ifSo, log } = condition
   const { unsure, alone, ...sure } = raw
   const { name, target } = known.slo
   const { subject } = context.thread
@@ -61,14 +76,7 @@ export function conditionalReply(condition: Condition, raw: Raw, context: Contex
   const { answer } = statusReply(status, context, [])
   const { spentSeconds, remainingSeconds } = balanceInSeconds(known)
   const isInReviewOfSlo = subject?.review && subject.slo === name
-  // The review may be corrected before the button is pressed. So the button adds only the guessed outages, and doesn't restate the others.
-  const count =
-    isInReviewOfSlo && log && !isInstead
-      ? sloCall('tell', {
-          name,
-          when: printOutages(readOutages(raw.outages ?? '', known.clock).slice(-guessed.length)),
-        })
-      : sloCall('would', { ...sure, name })
+  const count = isInReviewOfSlo && log ? editCall(condition, raw, subject) : sloCall('would', { ...sure, name })
   const aloneCall = parsedAs(callSchema, alone ?? '')
   const choices = [
     ...(isImagined ? [] : [{ label: 'Count it', call: count }]),
