@@ -136,8 +136,8 @@ export function checkTime(
   now: Ms,
 ): void {
   if (endsAt !== null && endsAt <= startsAt) throw badWhen('That would end before it starts.')
-  if (!planned && (startsAt > now || (clocked && (endsAt ?? now) > now + 60_000)))
-    throw badWhen("That's in the future. Log it once it has happened, or call it planned.")
+  const isInFuture = startsAt > now || (clocked && (endsAt ?? now) > now + 60_000)
+  if (!planned && isInFuture) throw badWhen("That's in the future. Log it once it has happened, or call it planned.")
   if (Math.abs(startsAt - now) > 5 * 366 * DAY_MS) throw badWhen("That's more than five years away.")
 }
 

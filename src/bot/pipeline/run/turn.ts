@@ -117,8 +117,8 @@ function shortened(reply: Reply, { act, call, message }: CallRequest, calculates
   const hasNumbers = isRead && calculates && !findForm(context.commands, call)?.changes
   const change = hasNumbers ? changeButton(call, context.commands, buttons.button) : undefined
   if (reply.answer.type === 'review-offer') return withLikelyEntries(reply, message, context)
-  if (act === 'answer' || (context.asker.conversation && (message || (calculates && 'say' in input))))
-    return brief(reply, call, buttons.button, change)
+  const isChatMessage = context.asker.conversation && (message || (calculates && 'say' in input))
+  if (act === 'answer' || isChatMessage) return brief(reply, call, buttons.button, change)
   if (!calculates) return reply
   return 'press' in input && act === 'call'
     ? withCommandLine(reply, call, context)

@@ -136,7 +136,8 @@ const isSameIncident = (known: Incident, reported: Incident, { zone }: Clock): b
 function repeatedPhaseNumber({ startsAt, endsAt }: Incident, { phases }: Incident): string | undefined {
   const index = phases?.findIndex((phase) => phase.startsAt === startsAt) ?? -1
   const next = phases?.[index + 1]
-  return index > 0 || (index === 0 && endsAt && endsAt <= (next?.startsAt ?? 0)) ? String(index + 1) : undefined
+  const isOnlyFirstPhase = index === 0 && endsAt && endsAt <= (next?.startsAt ?? 0)
+  return index > 0 || isOnlyFirstPhase ? String(index + 1) : undefined
 }
 
 interface Terms {

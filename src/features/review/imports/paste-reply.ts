@@ -153,10 +153,8 @@ export function pasteReply(paste: Paste, plan: Plan, kept: Kept, context: Contex
   const { review } = saved
   const [undo, request] = [undoCall(saved, context), followUpRequest(paste, plan, context)]
   const [stretch, relapse] = timeline.stretches
-  const differs =
-    stretch && !relapse && tellsOutage && !(edges.includes(stretch.from) && edges.includes(stretch.to))
-      ? stretch
-      : undefined
+  const hasKnownTimes = stretch && edges.includes(stretch.from) && edges.includes(stretch.to)
+  const differs = !relapse && tellsOutage && !hasKnownTimes ? stretch : undefined
   const uncounted = fixed.length > 0 ? uncountedOutages(timeline, review, context) : undefined
   const added = review.incidents.filter(({ id }) => !fixed.some((known) => known.id === id))
   const part = added.every(isFullOutage) ? shareRemark(checked?.left ?? [], context) : undefined

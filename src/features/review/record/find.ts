@@ -73,8 +73,8 @@ export async function findReview({ incident, name }: Which, context: Context, ca
   const { asker, thread } = context
   const { subject = NO_SUBJECT } = thread
   const isSameSlo = name === undefined || subject.slo === undefined || nameKey(name) === nameKey(subject.slo)
-  if (incident === NEW || (incident === undefined && isSameSlo && hasOwnReview(context)))
-    return loadReview(subject, context)
+  const meansThreadsReview = incident === undefined && isSameSlo && hasOwnReview(context)
+  if (incident === NEW || meansThreadsReview) return loadReview(subject, context)
   const ofSeveral = incident === undefined && (await reviewWith(name, context))
   if (ofSeveral) return ofSeveral
   if (incident !== undefined) {
@@ -151,7 +151,8 @@ export async function findOutage(
   const isInReview = hasOwnReview(context) || (mayBegin && context.asker.conversation)
   const isSameSlo = name === undefined || subject.slo === undefined || nameKey(name) === nameKey(subject.slo)
   const ofSeveral = which === undefined && (await reviewWith(name, context))
-  if (ofSeveral || (which === undefined && isSameSlo && isInReview)) {
+  const meansThreadsReview = which === undefined && isSameSlo && isInReview
+  if (ofSeveral || meansThreadsReview) {
     const review = ofSeveral || (await loadReview(subject, context))
     const [only, other] = ((ofSeveral && serviceNamed(name, review)) || review).incidents
     const incident = nth === undefined ? (other ? undefined : only) : review.incidents[Number(nth) - 1]

@@ -322,8 +322,8 @@ export const reviewForm = form({
   async run({ part: asked, ...which }, context, raw): Promise<Reply> {
     const { subject } = context.thread
     const isInReview = hasOutage(subject) || subject?.review !== undefined
-    if (asked === 'actions' && (which.incident === 'all' || (which.incident === undefined && !isInReview)))
-      return allActions(which.name, context)
+    const isAcrossReviews = which.incident === 'all' || (which.incident === undefined && !isInReview)
+    if (asked === 'actions' && isAcrossReviews) return allActions(which.name, context)
     if (asked === 'times') return measureForm.call(sloCall('measure', { ...which, what: 'metrics' }).raw, context)
     const review = await findReview(which, context, sloCall('review', raw))
     if (asked === 'card')
