@@ -44,6 +44,7 @@ test('a database that goes away and comes back takes nothing with it but the tim
 
   async function say(line: string): Promise<string> {
     const [command = '', ...rest] = line.split(' ')
+    const from = slack.sent.length
     const body = await delivery.command(
       payload('slash-command', {
         command,
@@ -53,7 +54,12 @@ test('a database that goes away and comes back takes nothing with it but the tim
         response_url: slack.responseUrl(origin),
       }),
     )
-    return textOf({ via: 'ack', body, origin })
+    const inAck = textOf({ via: 'ack', body, origin })
+    if (inAck) return inAck
+    // A slow reply misses the acknowledgement, and goes to the response URL.
+    const later = (): Sent | undefined => slack.sent.slice(from).find(({ via }) => via === 'response')
+    await expect.poll(later).toBeDefined()
+    return textOf(later() as Sent)
   }
 
   /** Presses a letter of the question that was posted, as somebody, and gives what they are told. */
