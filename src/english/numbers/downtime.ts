@@ -9,6 +9,7 @@ import { applyChange } from '../../values/outage/change.ts'
 import { INSIDE } from '../../values/outage/roles.ts'
 import { exact, numberOf } from '../../values/scan/numbers.ts'
 import { isAbsolute, readRange } from '../../values/time.ts'
+import { cuesOf } from '../../values/timeline/cues.ts'
 import { COUNTED, impossible, type LabelledMessage, percentOf, secondsOf } from './parts.ts'
 import { sharesOf } from './shares.ts'
 
@@ -125,11 +126,19 @@ function checkIsDowntime(message: LabelledMessage, quantity: Scanned): void {
   if (/^(?:a |one )?quarter$/i.test(text)) impossible('rather a share than three months')
   const isGap = /^ (?:later|ago|afterwards)\b/i.test(after) && !/\b(?:for|another|plus|of|down|lost) $/i.test(before)
   if (message.wanted === 'add' && isGap) impossible('a gap')
+  // "It went down 10 minutes ago" gives a length, but "we recovered 10 minutes ago" only gives a time.
+  const isAgo = after.toLowerCase().startsWith(' ago')
+  if (isAgo && !saysItBegan(`${before}${text}${after}`)) impossible('the time of another event')
   if (/^(?:one|second)$/i.test(text) || (message.known.outages && text === 'a second')) impossible('a pronoun')
   if (WAS_UP.test(before) && kind === 'length' && !/^ down/.test(after)) impossible('uptime as an outage')
   if (/\b(?:between|leaves(?: us)?) $/i.test(before) && kind !== 'range' && kind !== 'time')
     impossible('a bound or a rest as an outage')
   if (/\bmt[tb]f\W*$/i.test(before)) impossible('the time between failures as an outage')
+}
+
+function saysItBegan(words: string): boolean {
+  const { start, end, onset } = cuesOf(words)
+  return onset || start > end
 }
 
 function bareNumberAsLength(message: LabelledMessage, number: Scanned): Scanned {
