@@ -138,6 +138,10 @@ test('a story that begins with "we need to" is no action', async () => {
 
 test.each([
   ['what if it had ended at 14:20?', 'That would have saved 29 minutes of the budget.'],
+  [
+    '/slo edit share=35% || what if it had been 10 minutes shorter?',
+    'That would have saved 3.5 minutes of the budget.',
+  ],
   ['log it || what if it had ended at 14:20?', 'That would have saved 29 minutes of the budget.'],
   [
     'it was 50% of requests || what if it had been 10 minutes shorter?',

@@ -68,7 +68,9 @@ export async function loadOutcomes(slo: SloRow, whatIf: WhatIf, review: Review, 
 /** The sentences that close a what-if: what it would have saved, and the balances in its other windows. */
 export const closingText = ([{ status, saved }, ...others]: Outcomes, { asksSaving }: WhatIf): string =>
   [
-    asksSaving && sign(saved) > 0 ? ` That would have saved ${bareAmountText(status, saved)} of the budget.` : '',
+    asksSaving && sign(saved) > 0
+      ? ` That would have saved ${bareAmountText(status, saved, 'document')} of the budget.`
+      : '',
     ...others.map((other) => ` ${capitalized(windowText(other.status))}: ${leftText(other.status).toLowerCase()}.`),
   ].join('')
 
