@@ -1,4 +1,4 @@
-// Helpers for every write: the revisions that Undo goes back through, and a retry if somebody else wrote first.
+// Keeps the revisions that Undo goes back through, and retries a write if somebody else wrote first.
 
 import type { Asker } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'

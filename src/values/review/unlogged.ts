@@ -37,15 +37,17 @@ function areSame(a: Phases, b: Phases): boolean {
 export const outagesFingerprint = (outages: Phases): string =>
   [printOutages(outages) || 'none', ...outages.flatMap((outage) => Object.entries(detailsOf(outage)).flat())].join(' ')
 
-/** Each of `others` takes only one away, since two outages may be equal. */
-function without(all: readonly Phases[], others: readonly Phases[]): Phases[] {
+/** Removes one match from `all` for each of `others`, and no more, since two outages may be equal. */
+export function withoutEach<T, U>(all: readonly T[], others: readonly U[], isSame: (a: T, b: U) => boolean): T[] {
   const left = [...all]
   for (const other of others) {
-    const at = left.findIndex((each) => areSame(each, other))
+    const at = left.findIndex((each) => isSame(each, other))
     if (at >= 0) left.splice(at, 1)
   }
   return left
 }
+
+const without = (all: readonly Phases[], others: readonly Phases[]): Phases[] => withoutEach(all, others, areSame)
 
 export const newUnlogged = (
   { workspace, place, review }: ReviewKey,

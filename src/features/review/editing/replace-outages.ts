@@ -5,7 +5,7 @@ import { needed } from '../../../declarations/option.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { readOutages } from '../../../values/outage/options.ts'
-import { outagesFingerprint } from '../../../values/review/unlogged.ts'
+import { outagesFingerprint, withoutEach } from '../../../values/review/unlogged.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import { sloName } from '../../slo/options.ts'
 import { haveSamePhases, splitIntoPhases } from '../../slo/phases.ts'
@@ -33,7 +33,7 @@ export const replaceOutages = form({
       unloggedIncidents(service),
       incidentsOfOutages(readOutages(outages, review.clock), review.clock),
     ]
-    const [gone, added] = [without(old, next), without(next, old)]
+    const [gone, added] = [unmatchedIncidents(old, next), unmatchedIncidents(next, old)]
     const edits = [
       // An outage that has a successor is corrected, so that it keeps its severity and its lead.
       ...gone.flatMap(({ id }, at): Edit[] => {
@@ -52,10 +52,6 @@ export const replaceOutages = form({
   },
 })
 
-/** Each of `others` only takes one away, since two outages may be equal. */
-export function without<T extends Incident>(all: readonly T[], others: readonly Incident[]): readonly T[] {
-  return others.reduce((left, other) => {
-    const at = left.findIndex((each) => haveSamePhases(each, other) && each.planned === other.planned)
-    return at < 0 ? left : left.toSpliced(at, 1)
-  }, all)
-}
+/** The incidents of `all` that have no equal among `others`. */
+export const unmatchedIncidents = <T extends Incident>(all: readonly T[], others: readonly Incident[]): readonly T[] =>
+  withoutEach(all, others, (a, b) => haveSamePhases(a, b) && a.planned === b.planned)

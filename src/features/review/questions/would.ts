@@ -9,7 +9,7 @@ import { printOutages } from '../../../values/outage/print.ts'
 import { slo } from '../../slo/command.ts'
 import { replaceCall } from '../../slo/condition.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
-import { without } from '../editing/replace-outages.ts'
+import { unmatchedIncidents } from '../editing/replace-outages.ts'
 import { threadReview } from '../record/load.ts'
 import { onlyService, serviceNamed } from '../record/services.ts'
 
@@ -21,7 +21,7 @@ async function keepingOutages(reply: Reply, context: Context): Promise<Reply> {
   // An outage that turns out to be a logged incident isn't lost.
   if (!before?.review || !after?.slo || after.incidents.length > before.incidents.length) return reply
   const clock = await clockOf(context)
-  const lost = without(incidentsOfOutages(before.told, clock), incidentsOfOutages(after.told, clock))
+  const lost = unmatchedIncidents(incidentsOfOutages(before.told, clock), incidentsOfOutages(after.told, clock))
   if (lost.length === 0) return reply
   // A bare length without any kept line is still a calculation, whose numbers people may simply change.
   const isRecorded = lost.some(({ clocked }) => clocked) || (await threadReview(context)).lines.length > 0
