@@ -524,6 +524,8 @@ test('whatever the model replies, no word of its own is shown or kept, and no nu
     words: /zanzibar|🦄/iu,
     numbers: [/(?<![\da-f])7351(?![\da-f])/, /(?<![\w.:])83 ?(?:m|%)/, /03:41/],
   }
+  // Stored messages get random ids, which the seed doesn't fix. Now and then a part of one is 7351.
+  const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g
   const said = fc.constantFrom('', '', '12 minutes', 'half past', 'a few', 'zanzibar', 'the pool', '12 | a few')
   const piece = fc.constantFrom(
     ...['zanzibar', 'Zanzibar is to blame', '7351', '83m', '83%', '03:41', '🦄', '#7351', '"zanzibar"', '+ zanzibar'],
@@ -592,7 +594,7 @@ test('whatever the model replies, no word of its own is shown or kept, and no nu
       writes += Number(labels.includes('Undo'))
 
       expect(answer.type).not.toBe('bug')
-      const everything = JSON.stringify([text, answer, labels.map(tokenOf), stored])
+      const everything = JSON.stringify([text, answer, labels.map(tokenOf), stored]).replace(UUID, 'id')
       expect(everything).not.toMatch(INVENTED.words)
       // A write's own reply shows its values.
       const shown = labels.includes('Undo') ? text : (text.match(/(?:I took|I'm not sure) .*/g)?.join(' ') ?? '')
