@@ -22,9 +22,10 @@ export const CLOCK_SPELLINGS: readonly Rewrite[] = [
     (_, hour = '', minute, joins, toHour, toMinute) =>
       `${hour.replace(/\D/, '')}:${minute}${joins}${toHour}:${toMinute}`,
   ),
+  // "Ended 14h30", "until 14h", "ended at 14h". Without its "at", a whole hour may be a length: "it ended 2h into the call".
   rule(
-    String.raw`(?<=\b(?:started|began|finished|ended|until|till)(?: at)? )([01]?\d|2[0-3])h([0-5]\d)\b(?! (?:ago|earlier|later|after|before))`,
-    (_, hour, minute) => `${hour}:${minute}`,
+    String.raw`(?<=\b(?:started|began|finished|ended|until|till)(?: at)? )([01]?\d|2[0-3])h([0-5]\d|(?<=(?:at|l) \w+)(?! \d))\b(?! (?:ago|earlier|later|after|before))`,
+    (_, hour, minute) => `${hour}:${minute || '00'}`,
   ),
   rule(String.raw`(?<![\d.])(1?\d)\.([0-5]\d)(?=${MERIDIEM})`, (_, hour, minute) => `${hour}:${minute}`),
   rule(String.raw`(?<=\d:[0-5]\d)[ap]\b`, (half) => `${half}m`),
@@ -46,6 +47,8 @@ const SPELLINGS: readonly Rewrite[] = [
     String.raw`(?<=\b(?:at|since|until|till) )([01]?\d|2[0-3])(?: o'?clock|(?=$|[,;!]\B| (?:this|today|yesterday|last|on|for|and|utc)\b))`,
     (_, hour) => `${hour}:00`,
   ),
+  // "At 13h". An hour under 6 is more often a length, as in "the lag peaked at 2h".
+  rule(String.raw`(?<=\bat )(0?[6-9]|1\d|2[0-3])h\b(?! ?\d)`, (_, hour) => `${hour}:00`),
   // The scanner would take "rolled back at 14:20, recovered at 14:30" for a range.
   rule(String.raw`(?<=\b(?:roll\w* ?back|restart\w*|deploy\w*|failed over|fix) (?:at )?\d\d?:\d\d),`, () => '.'),
   rule(String.raw`\bevery other(?= (?:request|call|user|customer|login|order|attempt)\b)`, () => '50% of'),

@@ -25,6 +25,10 @@ describe('a typed line', () => {
     // These are the same instant either way.
     ['10:00-10:30 Paris datacenter lost power', '20T09:00', 'Paris datacenter lost power'],
     ['10:00-10:30 Friday deploy went wrong', '20T09:00', 'Friday deploy went wrong'],
+    ['10:30 until 11h db', '20T09:30', 'db'],
+    ['at 13h for 30m', '20T12:00', ''],
+    ['10:00-10:30 lag was at 2h', '20T09:00', 'lag was at 2h'],
+    ['10:00-10:30 ports 1000-2000 closed', '20T09:00', 'ports 1000-2000 closed'],
   ])('logs %s without a question', async (values, from, note) => {
     const { reply } = await played(`${SET} || /slo log api ${values}`)
     expect(reply.answer).toMatchObject({ from: `2026-11-${from}:00Z`, seconds: 1800, note })
@@ -41,11 +45,51 @@ describe('a typed line', () => {
     ['3/11 10:00-10:30 db', '3 Nov 2026 10:00-10:30', '03T09:00', 'db'],
     ['Mon 17 Nov 10:00-10:30', '16 Nov 2026 10:00-10:30', '16T09:00', ''],
     ['10:00 IST for 30m', '10:00 Asia/Kolkata for 30m', '20T04:30', ''],
+    ['13.00-13.30 db', '13:00-13:30', '20T12:00', 'db'],
+    ['yesterday 1430-1500', '14:30-15:00', '19T13:30', ''],
+    ['13h-13:30', '13:00-13:30', '20T12:00', ''],
+    ['from 13h30 to 14h', '13:30 to 14:00', '20T12:30', ''],
+    ['since 1630', '16:30', '20T15:30', ''],
   ])('asks about %s, and takes %s', async (values, label, from, note) => {
     const { chat, press } = await played(`${SET} || /slo log api ${values}`)
     expect(await chat.spent('api')).toBe(0)
     expect((await press(label)).answer).toMatchObject({ from: `2026-11-${from}:00Z`, seconds: 1800, note })
   })
+
+  test.each([
+    ['since 13h', 'since 13:00', 240],
+    ['since 2h', 'since 2 hours ago', 120],
+    ['13h-15h', '13:00-15:00', 120],
+  ])('asks whether the hours of %s are a time of day, and takes %s', async (values, label, minutes) => {
+    const { chat, press } = await played(`${SET} || /slo log api ${values}`)
+    expect(await chat.spent('api')).toBe(0)
+    await press(label)
+    expect(await chat.spent('api')).toBe(minutes)
+  })
+
+  test.each([
+    ['/slo edit 1 until 15h', 60],
+    ['/slo edit 1 2h', 120],
+    ['/slo edit 1 when="until 15h"', 60],
+    ['/slo log api 2h - 50%', 90],
+    ['/slo edit 1 since 13h', 30],
+    ['/slo log name=api when="since 13h"', 30],
+    ['/slo log api until 15h', 30],
+    ['it ended at 15h', 60],
+  ])('after a half-hour outage, %s leaves %d minutes spent', async (line, minutes) => {
+    const chat = openChat()
+    await chat.agree(`${LOGGED} || ${line}`)
+    expect(await chat.spent('api')).toBe(minutes)
+  })
+
+  test.each(['yesterday since 13h', 'since 13h until 14h'])(
+    'offers no answer that drops a part of %s',
+    async (when) => {
+      const { reply } = await played(`${SET} || /slo log api ${when}`)
+      expect(reply.text).toContain('Do you mean “since 13:00”, or “since 13 hours ago”?')
+      expect(reply.labels.join()).not.toContain('since')
+    },
+  )
 
   test('shows the note that it kept', async () => {
     expect((await played(`${SET} || /slo log api 20m ystrdy`)).reply.text).toContain('“ystrdy”')

@@ -11,6 +11,7 @@ import { isAbsolute, readRange, readTime } from '../time.ts'
 import { leadingPlace } from '../time-zones.ts'
 import { isShare, isTimed, namesDay, valuesIn } from '../values.ts'
 import { noteStart } from './clauses.ts'
+import { placeValues } from './place.ts'
 
 export interface UnclearWord extends TextRange {
   readonly question: string
@@ -100,11 +101,32 @@ const unclearFraction: Finder = (text, values, clock) => {
   return days[0] && { from, to, question: `Is ${quoted(value.text)} the day, or the share that was hit?`, readings }
 }
 
+const LOOSE_TIME = String.raw`(?:(?:[01]?\d|2[0-3])(?:[.:h][0-5]\d|h)|(?:[01]\d|2[0-3])[0-5]\d)`
+const LOOSE_TIMES = new RegExp(
+  String.raw`(?<!\S)(?:${LOOSE_TIME}(?: ?[-–] ?| to )|(?<=\b(?:since|until|till) )(?!\d+h))${LOOSE_TIME}(?![^\s,])`,
+  'gi',
+)
+
+/** Times of day that the scanner takes for numbers or lengths: "13.00-15.00", "13h-15h", "since 1430". */
+const unclearTimes: Finder = (text) => {
+  const suspects = placeValues(text, true).filter(
+    ({ role, value }) => role !== 'aside' && (value.kind === 'number' || value.kind === 'length'),
+  )
+  const found = [...text.matchAll(LOOSE_TIMES)].find(({ 0: words, index }) =>
+    suspects.some(({ value }) => index <= value.from && value.to <= index + words.length),
+  )
+  if (!found) return undefined
+  const { 0: words, index } = found
+  const times = words.replace(/(\d\d?)h\b/gi, '$1:00').replace(/(\d\d?)[.h]?(\d\d)/gi, '$1:$2')
+  const unclear = inNoteOr(text, { from: index, to: index + words.length }, 'the time', times, times)
+  return { ...unclear, question: `Do you mean ${times}?` }
+}
+
 /** The first such word in the values of a typed line, up to the colon that begins its note for sure. */
 export function unclearWordIn(text: string, clock: Clock): UnclearWord | undefined {
   const colon = noteStart(text)
   const values = valuesIn(text).filter(({ to }) => to <= colon)
-  return [unclearPlace, unclearWeekday, mistypedDay, unclearFraction]
+  return [unclearPlace, unclearWeekday, mistypedDay, unclearFraction, unclearTimes]
     .map((find) => find(text, values, clock))
     .find((word) => word && word.to <= colon)
 }
