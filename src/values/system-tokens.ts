@@ -47,7 +47,7 @@ const TOKEN = new RegExp(
     String.raw`(?<open>\()|(?<close>\))`,
     String.raw`(?<![\p{L}\d.])(?:any |needs? )?(?<k>${COUNT})[ -](?:out )?of[ -](?<n>${COUNT})(?![\p{L}\d.])(?:\s*(?:x|×)(?![\p{L}]))?(?:\s+(?:${COPIES})(?![\p{L}]))?(?:\s+(?:of|at|with|each)(?![\p{L}]))?`,
     String.raw`(?<![\p{L}\d])(?:needs?|needing|needed|require[sd]?|at least|(?:needs? )?(?:a )?(?:quorum|majority) of)\s*=?\s*(?<need>${COUNT})(?![\p{L}\d.]|[ -](?:out )?of[ -](?:${COUNT})(?!\p{L}))(?:\s+(?:up|alive|needed))?`,
-    String.raw`(?<![\p{L}\d.])(?<needed>${COUNT})\s+(?:(?:are|is|must|have|has|of|them|need|needs|to|be|must be)\s+)+(?:needed|required|up|alive|enough|suffices?)(?!\p{L})`,
+    String.raw`(?<![\p{L}\d.])(?<needed>${COUNT})\s+(?:(?:are|is|must|have|has|of|them|needs?|to|be|must be)\s+)+(?:needed|required|up|alive|enough|suffices?)(?!\p{L})`,
     String.raw`(?<pair>(?<!\p{L})(?:(?:a |an )?(?:[\p{L}/-]+ )?(?:pair|couple)(?: of)?|twin)(?!\p{L})(?=[^,;>|()]*?\d))|[x×]\s?(?<times>\d+)(?![\d.%\p{L}])|(?<![\p{L}\d.])(?!(?:[5-9]\d|100) x\d+(?![\d.%])|[7-9]\d ?[x×] ?[5-9]\d(?![.\d])|9\d ?[x×] ?9\d|9\d (?:\p{L}*[^\Ws\d][ =:]+){1,2}\d)(?<count>${COUNT})\s?(?:[x×](?=\s*(?:[5-9]\d|100|0?\.\d|\(|[\p{L}]{2,}))|(?:(?!(?:or|and|then|plus|with|behind)\s)[\p{L}]+\s+)?(?<noun>${COPIES}|${DISTINCT})(?!\p{L})(?=(?:,\s*(?:each|both|all|every))?[^,;>|()]*?\d|\s*,\s*\d[\d.]*\s?%? each)|(?:[\p{L}-]+\s+){1,3}?(?=(?:at|of|with)\s\d[\d.]*\s?%?\s(?:each|apiece)(?!\p{L}))|(?<![5-9]\d|100)(?=\s\d\d(?:[.%\s]|$)))(?:\s+(?:of|at|with|each)(?![\p{L}]))*`,
     String.raw`(?<target>(?<![\p{L}\d.])${NINES}(?!\p{L})|(?<![\p{L}\d.])\d+(?:[.,]\d+)?\s?%?(?![\p{L}\d]))`,
     String.raw`(?<word>[\p{L}_][\p{L}\p{N}_-]*)`,
@@ -75,7 +75,7 @@ const NUMBERS = /\d+(?:\.\d+)?/g
 
 /** What says that one of the parts is enough, or that all are needed. */
 const ONE_IS_ENOUGH =
-  /(?<!\p{L})(?:(?:in |mode[ =])?parallel|^\s*(?:failover|any of|either)(?= \d)|side by side|active[-/ ]active|active[-/ ]passive|(?:hot|warm|cold) standby|redundant(?:ly)?(?: pair)?|redundancy|failover between(?: them)?|any one (?:of them )?(?:is enough|suffices|will do|can serve)|one (?:of them )?is enough|either of|either one(?: (?:can serve|is enough|will do|suffices))?|any of (?:them|which)|(?<=(?<!\p{L})(?:both|all|every) [^;?!]{0,80})(?:have|has|need|needs|must)(?: to)? (?:both |all )?(?:fail|go down|be down|die)(?: at once| together)?)(?!\p{L})/iu
+  /(?<!\p{L})(?:(?:in |mode[ =])?parallel|^\s*(?:failover|any of|either)(?= \d)|side by side|active[-/ ]active|active[-/ ]passive|(?:hot|warm|cold) standby|redundant(?:ly)?(?: pair)?|redundancy|failover between(?: them)?|any one (?:of them )?(?:is enough|suffices|will do|can serve)|one (?:of them )?is enough|either of|either one(?: (?:can serve|is enough|will do|suffices))?|any of (?:them|which)|(?<=(?<!\p{L})(?:both|all|every) [^;?!]{0,80})(?:have|has|needs?|must)(?: to)? (?:both |all )?(?:fail|go down|be down|die)(?: at once| together)?)(?!\p{L})/iu
 const ALL_ARE_NEEDED =
   /(?<!\p{L})(?:in (?:series|a row|serial|a chain|sequence)|(?:mode[ =])?(?:serial(?:ly)?|series|sequential(?:ly)?)|multiply|chained|all (?:are )?(?:needed|required)|all (?:of them )?(?:have to|need to|must) be up|one after (?:the other|another)|depends on|relies on|chain of|both (?:are )?needed)(?!\p{L})/iu
 /** "If any of them is down we count it as down", "one down means we're down": all are needed. */

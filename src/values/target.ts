@@ -47,7 +47,7 @@ const hasNine = (quantity: Quantity): boolean => compare(ratioOf(quantity) ?? HA
 
 /** What follows or precedes a share that is no target. */
 const NOT_AFTER =
-  /^\s*(?:%|percent)?\s*(?:errors?|error|used|left|remaining|remains|spent|burned|burnt|consumed|gone|eaten|fail|failed|failing|failures?|loss|lost|impact|degraded|degradation|headroom|shared|parallel|parallelizable|utili[sz]ation|slow|5xx|of (?:(?:the|our|all) )?(?:budget|users|customers|traffic))\b/
+  /^\s*(?:%|percent)?\s*(?:errors?|used|left|remain(?:ing|s)|spent|burned|burnt|consumed|gone|eaten|fail(?:ed|ing|ures?)?|los[st]|impact|degrad(?:ed|ation)|headroom|shared|parallel(?:izable)?|utili[sz]ation|slow|5xx|of (?:(?:the|our|all) )?(?:budget|users|customers|traffic))\b/
 /** "1% per hour" is a rate, "99.9 % per 30 days" a target over a window. */
 const PER = /^\s*(?:%|percent)?\s*per\b/
 const NOT_BEFORE =

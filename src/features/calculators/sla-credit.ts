@@ -29,7 +29,7 @@ import { billingPeriod, type CreditSteps, creditSteps, money, tiers } from './op
 
 /** Words that show that a sentence is about a credit. */
 const SUBJECT =
-  /\d\s?% back\b|\b(?:credits?|payouts?|refund\w*|money back|(?:pays?|gets?|got|money) back|under (?:the|our|their) sla|reimburs\w*|compensat\w*|owes?|(?:sla|slas|contract|agreement|provider|vendor)\b[^.?!]*\b(?:pays?|gives?|grants?))\b/i
+  /\d\s?% back\b|\b(?:credits?|payouts?|refund\w*|(?:pays?|gets?|got|money) back|under (?:the|our|their) sla|reimburs\w*|compensat\w*|owes?|(?:slas?|contract|agreement|provider|vendor)\b[^.?!]*\b(?:pays?|gives?|grants?))\b/i
 
 const CLAIMED = 'the credit is claimed, and none of the downtime was planned maintenance'
 const LONGEST_MONTH = ratio(32 * 86_400)
