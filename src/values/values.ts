@@ -24,7 +24,7 @@ export const CLOCK_SPELLINGS: readonly Rewrite[] = [
   ),
   // "Ended 14h30", "until 14h", "ended at 14h". Without its "at", a whole hour may be a length: "it ended 2h into the call".
   rule(
-    String.raw`(?<=\b(?:started|began|finished|ended|until|till)(?: at)? )([01]?\d|2[0-3])h([0-5]\d|(?<=(?:at|l) \w+)(?! \d))\b(?! (?:ago|earlier|later|after|before))`,
+    String.raw`(?<=\b(?:started|began|finished|ended|until|till)(?: at)? )([01]?\d|2[0-3])h([0-5]\d|(?<=(?:at|l) \w+)(?! \d(?![\d.]*%)))\b(?! (?:ago|earlier|later|after|before|of\b))`,
     (_, hour, minute) => `${hour}:${minute || '00'}`,
   ),
   rule(String.raw`(?<![\d.])(1?\d)\.([0-5]\d)(?=${MERIDIEM})`, (_, hour, minute) => `${hour}:${minute}`),
@@ -48,12 +48,12 @@ const SPELLINGS: readonly Rewrite[] = [
     (_, hour) => `${hour}:00`,
   ),
   // "At 13h". An hour under 6 is more often a length, as in "the lag peaked at 2h".
-  rule(String.raw`(?<=\bat )(0?[6-9]|1\d|2[0-3])h\b(?! ?\d)`, (_, hour) => `${hour}:00`),
+  rule(String.raw`(?<=\bat )(0?[6-9]|1\d|2[0-3])h\b(?! ?\d(?![\d.]*%)| of\b)`, (_, hour) => `${hour}:00`),
   // The scanner would take "rolled back at 14:20, recovered at 14:30" for a range.
   rule(String.raw`(?<=\b(?:roll\w* ?back|restart\w*|deploy\w*|failed over|fix) (?:at )?\d\d?:\d\d),`, () => '.'),
   rule(String.raw`\bevery other(?= (?:request|call|user|customer|login|order|attempt)\b)`, () => '50% of'),
   // "20m 429s" holds a status code, and no seconds.
-  rule(String.raw`(?<=(?:\dm|min|mins|minutes) )[45]\d\ds\b`, () => 'errors'),
+  rule(String.raw`(?<=(?:\dm|mins?|minutes) )[45]\d\ds\b`, () => 'errors'),
   // "09:00 UTC (10:00 CET)" is one moment.
   rule(String.raw`(?<=\d(?: ?[ap]m)? [a-z]{2,4}) \(\d\d?:\d\d(?: ?[ap]m)? (?:utc|[a-z]{1,3}t)\)`, () => ''),
 ]

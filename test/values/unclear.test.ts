@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { sloCall } from '../../src/declarations/call.ts'
 import { mention } from '../../src/format/mentions.ts'
+import { valuesIn } from '../../src/values/values.ts'
 import { openChat, played } from '../support/chat.ts'
 
 const SET = '/slo set api 99.9 30d'
@@ -69,6 +70,7 @@ describe('a typed line', () => {
 
   test.each([
     ['/slo edit 1 until 15h', 60],
+    ['/slo edit 1 until 16h 50%', 60],
     ['/slo edit 1 2h', 120],
     ['/slo edit 1 when="until 15h"', 60],
     ['/slo log api 2h - 50%', 90],
@@ -240,5 +242,53 @@ describe('on Tuesday 24 November, a pause', () => {
 
   test.each(['24 Nov', '20 Nov', 'Thu 27 Nov', '3/12'])('until %s is asked about', async (until) => {
     expect((await pause(until)).answer).toMatchObject({ type: 'refusal' })
+  })
+})
+
+describe('an hour that may be a time of day or a length', () => {
+  test.each([
+    ['/slo log api from 13h until 14h', 'from 13:00 until 14:00', 90],
+    ['/slo log api 12h until 13h db', 'from 12:00 until 13:00', 90],
+    ['/slo log api 12h30 until 13:00', 'from 12:30 until 13:00', 60],
+    ['/slo log name=api when="12h until 13h"', 'from 12:00 until 13:00', 90],
+    ['/slo log api 8h until 13:00', 'for 8 hours until 13:00', 510],
+    ['/slo log api since 15h UTC', 'since 15:00 UTC', 90],
+    ['/slo log api since 16:00h', 'since 16:00', 90],
+    ['/slo log api since 1600 hrs', 'since 16:00', 90],
+    ['/slo log api since 16.30h', 'since 16:30', 60],
+    ['/slo log api de 12h à 13h', '12:00 à 13:00', 90],
+    ['/slo edit 1 ended 15h', 'ended 15:00', 60],
+    ['/slo edit 1 end 15h10', 'end 15:10', 70],
+    ['/slo edit 1 start 13h', 'start 13:00', 90],
+    ['/slo edit 1 from 13h', 'from 13:00', 90],
+    ['/slo edit 1 until 15 hrs', 'until 15:00', 60],
+    ['/slo edit 1 until 15:00h', 'until 15:00', 60],
+    ['/slo log api from 12h until 13h 50%', 'from 12:00 until 13:00', 60],
+  ])('%s is asked about, and %s leaves %d minutes spent', async (line, label, minutes) => {
+    const { chat, press } = await played(`${LOGGED} || ${line}`)
+    expect(await chat.spent('api')).toBe(30)
+    await press(label)
+    expect(await chat.spent('api')).toBe(minutes)
+  })
+
+  test.each([
+    ['/slo log api 2h until 13:00', 150],
+    ['/slo log api for 8h until 13:00', 510],
+    ['/slo log api 8h', 510],
+    ['/slo log api 8h, back at 13:00', 510],
+    ['/slo log api since 2 hrs', 150],
+    ['/slo edit 1 started 8h earlier', 510],
+  ])('%s is a length for sure', async (line, minutes) => {
+    const { chat } = await played(`${LOGGED} || ${line}`)
+    expect(await chat.spent('api')).toBe(minutes)
+  })
+
+  test('a share after the hour is not taken for its minutes', async () => {
+    const { reply } = await played(`${SET} || /slo log api 20m at 9h 30%`)
+    expect(reply.answer).toMatchObject({ from: '2026-11-20T08:00:00Z', seconds: 1200 })
+  })
+
+  test.each(['how long until 2h of budget is gone', "we're at 6h of downtime"])('%s has a length', (text) => {
+    expect(valuesIn(text)).toMatchObject([{ kind: 'length' }])
   })
 })

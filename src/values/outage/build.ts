@@ -2,13 +2,13 @@
 
 import type { Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
-import { quoted, Refusal, unlessRefused } from '../../declarations/refusal.ts'
+import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock, Scanned, TextRange } from '../../declarations/values.ts'
-import { plural } from '../../format/numbers.ts'
 import { dayOf, readDay } from '../day.ts'
 import { WEEKDAY } from '../scan/times.ts'
 import { isAbsolute, localOf, partAskedAbout, type Range, rangeBetween, readRange, readTime } from '../time.ts'
 import { readZone, ZONE_NAME } from '../time-zones.ts'
+import { timeOrLengthQuestion } from './time-or-length.ts'
 
 export interface Share extends TextRange {
   readonly percent: number
@@ -96,18 +96,6 @@ const ZONE_OF_ALL = new RegExp(
   `(?:times?(?: are| is)?(?: all)?(?: in)?|\\((?:in )?)(?<zone> ?${ZONE_NAME}| Central\\b)`,
   'iu',
 )
-
-/** Throws a Refusal for "since 13h". That's 13:00 to many Europeans, but they also say "since 2h" for the last two hours. */
-function refuseHourAfterSince(group: readonly [Scanned, Scanned?], text: string, day: string | undefined): void {
-  const hour = group.find((each) => each && /\bsince (?:[01]?\d|2[0-3])h$/i.test(text.slice(0, each.to)))
-  if (hour?.kind !== 'length') return
-  const count = hour.value / 3600
-  const readings = [`since ${count}:00`, `since ${plural(count, 'hour')} ago`]
-  const question = `Do you mean ${readings.map((each) => quoted(each)).join(', or ')}?`
-  // A reading stands for the whole time, so it mustn't push out an end or a day.
-  const likely = (group[1] ?? day) ? [] : readings
-  throw new Refusal('bad-when', question, '/slo log checkout since 14:02', likely, 'when')
-}
 
 function timeOf(
   [first, second]: readonly [Scanned, Scanned?],
@@ -224,16 +212,18 @@ export function buildOutages<S extends Share>(
   const clock = zone === undefined ? asker : { now: asker.now, zone }
   // So does a day: "yesterday 10:04-10:16 and 15:40-15:58".
   let shared = onlyDay(days, clock) ?? times.at(-1)?.parts?.onDay ?? times.at(-1)?.parts?.toOnDay
+  const startsWithDay = (days[0]?.from ?? 0) < (times[0]?.from ?? 0)
   const all = groups.map((group): PlacedOutage<S> => {
     const [first, last = first] = group
     const length = last.kind === 'length' ? last : undefined
     const place = { from: Math.min(first.from, last.from), to: Math.max(first.to, last.to), length }
-    const isShared = first.kind !== 'length' || groups.length === 1 || (days[0]?.from ?? 0) < (times[0]?.from ?? 0)
+    const isShared = first.kind !== 'length' || groups.length === 1 || startsWithDay
     const day = dayBeside(place, days, text) ?? (isShared ? shared : undefined)
     shared = ownDay(first) ?? shared
     const written = writtenAs(group, text, day)
+    const question = timeOrLengthQuestion(group, text, { day, isReport: values.isReport, hasEnd: isEnd(text, first) })
+    if (question) return { ...place, problem: question, outage: standIn(first, written) }
     try {
-      refuseHourAfterSince(group, text, day)
       // An unclear zone that holds for all times is asked about like any other.
       if (first.kind !== 'length') readZone(named, asker.zone)
       // A lone time that isn't an outage changes one, and is then read near it.

@@ -103,7 +103,7 @@ const unclearFraction: Finder = (text, values, clock) => {
 
 const LOOSE_TIME = String.raw`(?:(?:[01]?\d|2[0-3])(?:[.:h][0-5]\d|h)|(?:[01]\d|2[0-3])[0-5]\d)`
 const LOOSE_TIMES = new RegExp(
-  String.raw`(?<!\S)(?:${LOOSE_TIME}(?: ?[-–] ?| to )|(?<=\b(?:since|until|till) )(?!\d+h))${LOOSE_TIME}(?![^\s,])`,
+  String.raw`(?<!\S)(?:${LOOSE_TIME}(?: ?[-–] ?| (?:to|à) )|(?<=\b(?:since|until|till) )(?!\d+h))${LOOSE_TIME}(?![^\s,])`,
   'gi',
 )
 
