@@ -292,3 +292,19 @@ describe('an hour that may be a time of day or a length', () => {
     expect(valuesIn(text)).toMatchObject([{ kind: 'length' }])
   })
 })
+
+describe('a correction with a time of day', () => {
+  test.each([
+    ['length=1:30', '1h30m', 90],
+    ['length=0:45', '45m', 45],
+    ['length=01:30:00', '1h30m', 90],
+    ['length=12:30', '12m30s', 12.5],
+    ['to 14:45', 'ended 14:45', 45],
+  ])('%s changes nothing, until %s is picked', async (values, label, minutes) => {
+    const { chat, press, record } = await played(`${LOGGED} || /slo edit 1 ${values}`)
+    const { record: untouched } = await played(LOGGED)
+    expect(await record()).toEqual(await untouched())
+    await press(label)
+    expect(await chat.spent('api')).toBe(minutes)
+  })
+})

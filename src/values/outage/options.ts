@@ -5,6 +5,7 @@ import type { Change, Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
+import { lengthText } from '../time.ts'
 import { isShare, namesDay, valuesIn } from '../values.ts'
 import { applyChange } from './change.ts'
 import { placeValues } from './place.ts'
@@ -50,7 +51,12 @@ export function withDifference(text: string): string {
 export function refuseBareTime(text: string): void {
   const roles = placeValues(text, true)
   const [only, other] = roles.filter(({ role }) => role === 'time')
-  if (only?.value.kind !== 'time' || other || /\w/.test(only.before) || roles.some(({ value }) => namesDay(value)))
+  if (
+    only?.value.kind !== 'time' ||
+    other ||
+    /\w/.test(only.before.replace(/^to $/i, '')) ||
+    roles.some(({ value }) => namesDay(value))
+  )
     return
   const time = only.value.text
   throw badWhen(`Is ${time} when it ended, or when it started?`, [`ended ${time}`, `started ${time}`])
@@ -60,6 +66,15 @@ export function refuseBareTime(text: string): void {
 export function readCorrection(text: string, clock: Clock): Change {
   refuseBareTime(text)
   return readChange(text, clock)
+}
+
+/** The `length` of a correction. Throws a Refusal for "1:30", which would be read as a time of day. */
+export function readNewLength(text: string, clock: Clock): Change {
+  if (!/^\d\d?(?::\d\d){1,2}$/.test(text)) return readChange(text, clock)
+  const parts = text.split(':').map(Number)
+  const seconds = parts.reduce((sum, part) => 60 * sum + part)
+  const readings = (parts.length > 2 || seconds === 0 ? [seconds] : [60 * seconds, seconds]).map(lengthText)
+  throw new Refusal('bad-when', `Is that ${readings.join(' or ')}?`, '/slo edit last 57m', readings, 'length')
 }
 
 export function readChange(text: string, clock: Clock): Change {

@@ -11,7 +11,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import { capitalized, listText } from '../../../format/text.ts'
 import type { Detail, Ms, Phase } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { readChange, readCorrection, readImpact } from '../../../values/outage/options.ts'
+import { readCorrection, readImpact, readNewLength } from '../../../values/outage/options.ts'
 import { readPhases } from '../../../values/outage/phases.ts'
 import { badWhen } from '../../../values/outage/report.ts'
 import { meansRunning, namesPhase } from '../../../values/review/words.ts'
@@ -61,7 +61,7 @@ export function incidentChange(values: NewValues, incident: Incident, clock: Clo
     const day = clocked ? undefined : incidentToOutage(incident, clock).day
     return utcText(readMoment(given, option, clocked ? old : undefined, clock, day))
   }
-  const parsed = { ...readCorrection(values.when ?? '', clock), ...readChange(values.length ?? '', clock) }
+  const parsed = { ...readCorrection(values.when ?? '', clock), ...readNewLength(values.length ?? '', clock) }
   const start = read('start', startsAt)
   // An unlogged incident that seems to have run for days was reported late, so its end is read on the day it began.
   const isForgotten = incident.number === 0 && now - startsAt > 2 * DAY_MS
