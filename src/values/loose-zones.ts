@@ -5,7 +5,8 @@ import { AFTER_ZONE, LONGEST_ZONE } from './scan/respell.ts'
 import { ABBREVIATION, IANA_NAME, leadingPlace, UTC_OFFSET } from './time-zones.ts'
 
 const NAME = `(?:${UTC_OFFSET}|${IANA_NAME}|(?!z\\b)${ABBREVIATION})`
-const LEAD = /^,?(?: in)? \(?/i
+/** What may stand before the zone. The "hrs" of "14:30 hrs IST" belongs to the time. */
+const LEAD = /^(?: ?h(?:rs)?)?,?(?: in)? \(?/i
 const NAME_FIRST = new RegExp(String.raw`^(${NAME})(?: time\b)?`, 'i')
 const NAME_LAST = new RegExp(String.raw`(?<!\S)(${NAME}) $`, 'i')
 

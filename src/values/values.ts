@@ -52,6 +52,7 @@ const SPELLINGS: readonly Rewrite[] = [
   // The scanner would take "rolled back at 14:20, recovered at 14:30" for a range.
   rule(String.raw`(?<=\b(?:roll\w* ?back|restart\w*|deploy\w*|failed over|fix) (?:at )?\d\d?:\d\d),`, () => '.'),
   rule(String.raw`\bevery other(?= (?:request|call|user|customer|login|order|attempt)\b)`, () => '50% of'),
+  rule('％', () => '%'),
   // "20m 429s" holds a status code, and no seconds.
   rule(String.raw`(?<=(?:\dm|mins?|minutes) )[45]\d\ds\b`, () => 'errors'),
   // "09:00 UTC (10:00 CET)" is one moment.
@@ -88,6 +89,14 @@ function joined(first: Scanned, second: Scanned, text: string): Scanned | undefi
   return undefined
 }
 
+/** "10m x 3" and "10 min * 3" say how often. In "10m x 3 replicas", the number counts something else. */
+function asRepeats(value: Scanned, last: Scanned | undefined, text: string): Scanned {
+  if (last?.kind !== 'length' || value.kind !== 'number') return value
+  const words = text.slice(last.to, value.to).trimStart()
+  const isRepeats = /^[x×*] ?\d+$/.test(words) && /^(?:$|[,;:] )/.test(text.slice(value.to))
+  return isRepeats ? { ...value, kind: 'times', from: value.to - words.length, text: words } : value
+}
+
 /** Words and names that only look like a value: "the second one", "a daily job", "INC-4711", "503s". */
 function isLookAlike({ kind, from, to, text: own }: Scanned, text: string): boolean {
   const before = text.slice(Math.max(0, from - 9), from)
@@ -122,7 +131,7 @@ function findValues(text: string): readonly Scanned[] {
     const last = found.at(-1)
     const both = last && joined(last, each, text)
     if (both) found.splice(-1, 1, both)
-    else if (each.kind !== 'length' || !/^ ago\b/i.test(text.slice(each.to))) found.push(each)
+    else if (each.kind !== 'length' || !/^ ago\b/i.test(text.slice(each.to))) found.push(asRepeats(each, last, text))
     else if (each.value % 86_400 === 0)
       found.push({ ...each, kind: 'day', to: each.to + 4, text: `${each.value / 86_400} days ago` })
     else

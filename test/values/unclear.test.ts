@@ -308,3 +308,33 @@ describe('a correction with a time of day', () => {
     expect(await chat.spent('api')).toBe(minutes)
   })
 })
+
+describe('a value that used to end up in the note', () => {
+  test.each([
+    ['10m x 3', 30],
+    ['10m*3', 30],
+    ['10 min x 3', 30],
+    ['10m × 3, db failover', 30],
+    ['10m x 3 replicas', 10],
+    ['20m 30％', 6],
+  ])('%s spends %d minutes', async (values, minutes) => {
+    const { chat } = await played(`${SET} || /slo log api ${values}`)
+    expect(await chat.spent('api')).toBe(minutes)
+  })
+
+  test.each(['10:00-10:30 hrs KST', '10:00-10:30h KST'])('%s is in that zone', async (values) => {
+    const { reply } = await played(`${SET} || /slo log api ${values}`)
+    expect(reply.answer).toMatchObject({ from: '2026-11-20T01:00:00Z', note: '' })
+  })
+
+  test.each(['20m 16.11.', '20m 16.11.26 db'])('asks whether %s has the day', async (values) => {
+    const { chat, press } = await played(`${SET} || /slo log api ${values}`)
+    expect(await chat.spent('api')).toBe(0)
+    expect((await press('Mon 16 Nov')).text).toContain('16 Nov')
+  })
+
+  test.each(['20m 1.2.26', '20m upgrade to 16.11.26'])('%s keeps its version in the note', async (values) => {
+    const { reply } = await played(`${SET} || /slo log api ${values}`)
+    expect(reply.answer.note).toBe(values.slice(4))
+  })
+})

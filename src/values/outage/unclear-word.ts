@@ -101,6 +101,18 @@ const unclearFraction: Finder = (text, values, clock) => {
   return days[0] && { from, to, question: `Is ${quoted(value.text)} the day, or the share that was hit?`, readings }
 }
 
+/** "20m 16.11." and "20m 16.11.26". A version such as "1.2.26" has no two digits in each part. */
+const dottedDay: Finder = (text, values, clock) => {
+  const found = /(?<!\S)(\d\d?\.\d\d?\.)(?!\S)|(?<!\S)(\d\d\.\d\d\.)(\d\d)(?!\S)/.exec(text)
+  if (!found || values.some(namesDay)) return undefined
+  const { 0: word, 1: withoutYear, 2: dayAndMonth, 3: year, index: from } = found
+  const today = todayOf(clock)
+  const [day] = daysMeant(withoutYear ?? `${dayAndMonth}20${year}`, today)
+  const isAfterValue = values.some(({ to }) => to + 1 === from)
+  if (!day || !isAfterValue) return undefined
+  return inNoteOr(text, { from, to: from + word.length }, 'the day', weekdayText(day, today), day.toString())
+}
+
 const LOOSE_TIME = String.raw`(?:(?:[01]?\d|2[0-3])(?:[.:h][0-5]\d|h)|(?:[01]\d|2[0-3])[0-5]\d)`
 const LOOSE_TIMES = new RegExp(
   String.raw`(?<!\S)(?:${LOOSE_TIME}(?: ?[-–] ?| (?:to|à) )|(?<=\b(?:since|until|till) )(?!\d+h))${LOOSE_TIME}(?![^\s,])`,
@@ -126,7 +138,7 @@ const unclearTimes: Finder = (text) => {
 export function unclearWordIn(text: string, clock: Clock): UnclearWord | undefined {
   const colon = noteStart(text)
   const values = valuesIn(text).filter(({ to }) => to <= colon)
-  return [unclearPlace, unclearWeekday, mistypedDay, unclearFraction, unclearTimes]
+  return [unclearPlace, unclearWeekday, mistypedDay, unclearFraction, dottedDay, unclearTimes]
     .map((find) => find(text, values, clock))
     .find((word) => word && word.to <= colon)
 }
