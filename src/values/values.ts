@@ -93,7 +93,7 @@ function joined(first: Scanned, second: Scanned, text: string): Scanned | undefi
 function asRepeats(value: Scanned, last: Scanned | undefined, text: string): Scanned {
   if (last?.kind !== 'length' || value.kind !== 'number') return value
   const words = text.slice(last.to, value.to).trimStart()
-  const isRepeats = /^[x×*] ?\d+$/.test(words) && /^(?:$|[,;:] )/.test(text.slice(value.to))
+  const isRepeats = /^[x×*] ?\d+$/.test(words) && /^(?:$|[,;:] | [\d.]+%)/.test(text.slice(value.to))
   return isRepeats ? { ...value, kind: 'times', from: value.to - words.length, text: words } : value
 }
 

@@ -74,6 +74,7 @@ describe('a typed line', () => {
     ['/slo edit 1 2h', 120],
     ['/slo edit 1 when="until 15h"', 60],
     ['/slo log api 2h - 50%', 90],
+    ['/slo log api 10m x 3 50%', 45],
     ['/slo edit 1 since 13h', 30],
     ['/slo log name=api when="since 13h"', 30],
     ['/slo log api until 15h', 30],
@@ -92,6 +93,16 @@ describe('a typed line', () => {
       expect(reply.labels.join()).not.toContain('since')
     },
   )
+
+  test.each([
+    ['10m x2 db failover', 'x2'],
+    ['20m 10-20%', '10'],
+    ['20m 10 to 20% of users', '10'],
+  ])('asks before it logs %s without its %s', async (values, unused) => {
+    const { chat, reply } = await played(`${SET} || /slo log api ${values}`)
+    expect(reply.text).toContain(`I can't tell how “${unused}” fits in.`)
+    expect(await chat.spent('api')).toBe(0)
+  })
 
   test('shows the note that it kept', async () => {
     expect((await played(`${SET} || /slo log api 20m ystrdy`)).reply.text).toContain('“ystrdy”')

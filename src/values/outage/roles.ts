@@ -294,6 +294,17 @@ export const ROLE_RULES: readonly RoleRule[] = [
         : /^ ?[x×*] ?$|^ (?:\w+ )?(?:outage|incident|blip)s\b/i.test(after)),
   },
   {
+    name: 'a number that may change the value beside it',
+    kinds: ['number', 'times'],
+    role: 'doubt',
+    catches: '20 minutes, 10-20% of users',
+    leaves: '20 minutes, 3-4 pods died',
+    holds: ({ value, before, phrase, isWhole }) =>
+      // A larger factor is more likely part of a name, such as x86 or x509.
+      (isWhole && /^ ?[x×]\d$/.test(before + value.text)) ||
+      (before.trim() === '' && phrase.match(/[\d.]+(?=(?:[-–]| to )[\d.]+ ?%)/)?.[0] === value.text),
+  },
+  {
     name: 'a count of something else',
     kinds: ['number', 'times', 'money', 'bytes', 'bandwidth', 'distance'],
     role: 'aside',
