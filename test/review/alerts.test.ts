@@ -37,6 +37,8 @@ test.each([
   ],
   ['Monitor is UP again. It was down for 12 minutes.', '2026-11-20 16:48 for 12m', ''],
   ['Resolved at 15:30 after 20 min', '2026-11-20 15:10 for 20m', ''],
+  ['Monitor is UP again. It was down for 8h.', '2026-11-20 09:00 for 8h', ''],
+  ['Resolved at 15:30 after 6h30', '2026-11-20 09:00 for 6h30m', ''],
   ['yesterday we were down 14:02-14:49 for half of the users', '2026-11-19 14:02 for 47m', 'half of the users'],
   ['disk 95% full on db-3, p99 latency 2s over the last 5m', 'since 2026-11-20 17:00', ''],
   ['Recovered', '', ''],

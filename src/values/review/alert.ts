@@ -97,10 +97,10 @@ function possibleTimes(text: string, values: readonly Scanned[], state: State): 
   const [first, second] = textsOfKind(values, 'time')
   const [length] = textsOfKind(values, 'length')
   if (state === 'firing') return [range, `since ${first ?? 'now'}`, 'since now']
-  if (first === undefined) return state ? [range, length && `${length} until now`] : [range, length, 'since now']
+  if (first === undefined) return state ? [range, length && `for ${length} until now`] : [range, length, 'since now']
   const lead = text.slice(0, text.indexOf(first))
   const isFirstTheEnd = ENDED_AT.test(lead) || (state === 'resolved' && !second && !STARTED_AT.test(lead))
-  if (isFirstTheEnd) return [range, second && `${second} until ${first}`, length && `${length} until ${first}`]
+  if (isFirstTheEnd) return [range, second && `${second} until ${first}`, length && `for ${length} until ${first}`]
   const openEnded = state ? `${first} until now` : `since ${first}`
   return [range, second && `${first} until ${second}`, length && `${length} from ${first}`, openEnded]
 }
