@@ -12,6 +12,9 @@ import type { Counts } from './steps.ts'
 /** A pod that crashes in a loop resets its counters about 12 times an hour. */
 const MOST_RESETS = 15
 
+/** The name that the series of one histogram share. */
+const familyOf = (metric: string): string => metric.replace(/_(?:bucket|count)$/, '')
+
 /** Resolves to whether it matches any series, which only errors needn't. */
 async function checkSelector(
   client: Client,
@@ -33,7 +36,7 @@ async function checkSelector(
   if ((metric.endsWith('_bucket') && !isBucket(selector)) || !(await exists(matched))) {
     if (!(await exists(metric))) {
       // A native histogram has one series under the bare name, in place of these.
-      const bare = metric.replace(/_(?:bucket|count)$/, '')
+      const bare = familyOf(metric)
       if (bare !== metric && (await exists(bare))) await refuseNative(bare)
       throw badSelector(option, `Prometheus has no metric called ${quoted(metric)}.`)
     }
@@ -80,9 +83,8 @@ export async function checkSelectors(
 
 /** The labels that narrow the total but not its part, which may then hold other services' requests. Another metric may have other labels. */
 export function labelsOnlyOfTotal({ selector, total }: Indicator): readonly string[] {
-  const family = (each: string): string => metricOf(each).replace(/_(?:bucket|count)$/, '')
   const labelsOf = (each: string): string[] => each.replace(/"(?:\\.|[^"\\])*"/g, '').match(/(?<=[{,])\w+/g) ?? []
-  if (total === undefined || family(selector) !== family(total)) return []
+  if (total === undefined || familyOf(metricOf(selector)) !== familyOf(metricOf(total))) return []
   return labelsOf(total).filter((label) => !labelsOf(selector).includes(label))
 }
 

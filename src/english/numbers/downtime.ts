@@ -10,7 +10,7 @@ import { INSIDE } from '../../values/outage/roles.ts'
 import { exact, numberOf } from '../../values/scan/numbers.ts'
 import { isAbsolute, readRange } from '../../values/time.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
-import { COUNTED, impossible, type LabelledMessage, percentOf, secondsOf } from './parts.ts'
+import { COUNTED, impossible, isQuarter, type LabelledMessage, percentOf, secondsOf, wantsPace } from './parts.ts'
 import { sharesOf } from './shares.ts'
 
 export function outagesOf(message: LabelledMessage): {
@@ -32,7 +32,7 @@ export function outagesOf(message: LabelledMessage): {
   const isBurning =
     rate &&
     !another &&
-    /burn|runout/.test(message.wanted) &&
+    wantsPace(message.wanted) &&
     times.every(({ to }) => /(?:[,.;]|\band|\bbut) .*\b(?:now|currently)\b/i.test(message.text.slice(to, rate.from)))
   const lone = times.filter(({ kind }) => kind === 'time').length % 2 === 1
   if (lone && times.length > 1) impossible('half a range')
@@ -123,7 +123,7 @@ function timesOf(message: LabelledMessage): Scanned[] {
 function checkIsDowntime(message: LabelledMessage, quantity: Scanned): void {
   const { kind, text } = quantity
   const [before, after] = [message.before(quantity), message.after(quantity)]
-  if (/^(?:a |one )?quarter$/i.test(text)) impossible('rather a share than three months')
+  if (isQuarter(text)) impossible('rather a share than three months')
   const isGap = /^ (?:later|ago|afterwards)\b/i.test(after) && !/\b(?:for|another|plus|of|down|lost) $/i.test(before)
   if (message.wanted === 'add' && isGap) impossible('a gap')
   // "It went down 10 minutes ago" gives a length, but "we recovered 10 minutes ago" only gives a time.

@@ -10,6 +10,7 @@ import { exact } from '../../values/scan/numbers.ts'
 import { MORE, type Role } from '../models/labels.ts'
 import { type Formed, formOf } from './forms.ts'
 import { weighed } from './option-texts.ts'
+import { wantsPace } from './parts.ts'
 import { EACH } from './read.ts'
 import { knownIn, merge, tellsCase, undone } from './thread.ts'
 
@@ -221,8 +222,8 @@ function addsToThread(before: Question, { wanted, facts }: Question, text: strin
   // "We've already spent 25 minutes" doesn't say how long the errors last.
   const isSpent =
     /\b(?:spent|used|burn(?:ed|t)|outage|downtime)\b/i.test(text) && !/\b(?:going|running|been)\b/i.test(text)
-  if (/burn|runout/.test(before.wanted) && known.errors && !known.outages && facts.outages && isSpent) return true
-  const isRate = facts.errors && /burn|runout/.test(wanted)
+  if (wantsPace(before.wanted) && known.errors && !known.outages && facts.outages && isSpent) return true
+  const isRate = facts.errors && wantsPace(wanted)
   if (wanted !== 'correct' && ON_TOP.test(text) && facts.target === undefined && !isRate) return true
   return before.awaits === 'outages' && known.outages !== undefined && facts.outages !== undefined
 }

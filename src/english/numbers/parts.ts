@@ -83,9 +83,15 @@ export const isPercent = ({ kind }: Scanned): boolean => kind === 'percent' || k
 export const isCount = ({ kind, value }: Scanned): boolean =>
   (kind === 'number' || kind === 'times') && Number.isInteger(value)
 
+/** The scanner takes these words for three months, but they may mean 25%. */
+export const isQuarter = (text: string): boolean => /^(?:a |one )?quarter$/i.test(text)
+
+/** Whether a question is about the pace at which the budget goes. */
+export const wantsPace = (wanted: Wanted): boolean => wanted === 'burn' || wanted === 'runout'
+
 export function percentOf({ kind, value, text }: Scanned): number {
   if (isPercent({ kind } as Scanned)) return exact(value * 100)
-  if (/^(?:a |one )?quarter$/i.test(text)) return 25
+  if (isQuarter(text)) return 25
   if (/^99,\d{3}$/.test(text)) return exact(value / 1000)
   if (kind !== 'number' || !Number.isFinite(value)) return impossible('no percentage')
   return exact(value <= 1 && /[.,]/.test(text) ? value * 100 : value)

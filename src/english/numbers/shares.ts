@@ -3,7 +3,7 @@
 import type { Scanned } from '../../declarations/values.ts'
 import type { Share } from '../../values/outage/build.ts'
 import { exact } from '../../values/scan/numbers.ts'
-import { COUNTED, impossible, isCount, isPercent, type LabelledMessage, percentOf } from './parts.ts'
+import { COUNTED, impossible, isCount, isPercent, isQuarter, type LabelledMessage, percentOf } from './parts.ts'
 
 /** "0.00083" is a ratio, and so is any fraction that is called one or stands beside a target like 0.999. "1.4" is a percentage. */
 const isRatio = ({ value, text: own }: Scanned, text: string): boolean =>
@@ -15,7 +15,7 @@ function percentHit(message: LabelledMessage, one: Scanned): number {
   // "Half of them were fine" weighs the thread's outage by the others.
   if (message.side(one) === 'good')
     return outages && isPercent(one) ? exact(100 - percentOf(one)) : impossible('a failure rate that succeeded')
-  if (isPercent(one) || /^(?:a |one )?quarter$/i.test(one.text)) return percentOf(one)
+  if (isPercent(one) || isQuarter(one.text)) return percentOf(one)
   const isBare = one.kind === 'number' && one.value < 99 && !COUNTED.test(message.after(one))
   const isRate = errors === undefined ? !Number.isInteger(one.value) : !/\b(?:period|window)\b/i.test(message.text)
   return isBare && isRate
