@@ -6,6 +6,7 @@ import { MERIDIEM, WITHOUT_COLON } from './clock-time.ts'
 import { withLooseZone } from './loose-zones.ts'
 import { isOneIn } from './quantity.ts'
 import { severitiesIn } from './review/severity.ts'
+import { UNIT } from './scan/lengths.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { scanFully, scanRespelled } from './scan/respell.ts'
 import { scan } from './scan/scan.ts'
@@ -13,6 +14,20 @@ import { replaced } from './spots.ts'
 
 export type Rewrite = readonly [pattern: RegExp, spell: (...match: string[]) => string]
 export const rule = (source: string, spell: Rewrite[1]): Rewrite => [new RegExp(source, 'gi'), spell]
+
+/** A pattern for the words after which a time of day is expected. */
+const AT_TIME = String.raw`(?<=\b(?:at|since|from|until|till|to) )`
+
+/** Minutes from the hour that follows the words. */
+const PARTS_OF_HOUR: Readonly<Record<string, number>> = { 'quarter past': 15, 'half past': 30, 'quarter to': -15 }
+
+/** "2:45pm" for "quarter to 3pm". Without am or pm, the time stays as open as it was. */
+function spokenTime(words: string, hour: number, half: string): string {
+  const minutes = PARTS_OF_HOUR[words.toLowerCase()] ?? 0
+  if (minutes > 0) return `${hour}:${minutes}${half}`
+  const otherHalf = half && (/a/i.test(half) ? 'pm' : 'am')
+  return `${hour === 1 ? 12 : hour - 1}:${60 + minutes}${hour === 12 ? otherHalf : half}`
+}
 
 /** Clock times that the scanner doesn't know, and that can't be anything else. */
 export const CLOCK_SPELLINGS: readonly Rewrite[] = [
@@ -29,7 +44,20 @@ export const CLOCK_SPELLINGS: readonly Rewrite[] = [
   ),
   rule(String.raw`(?<![\d.])(1?\d)\.([0-5]\d)(?=${MERIDIEM})`, (_, hour, minute) => `${hour}:${minute}`),
   rule(String.raw`(?<=\d:[0-5]\d)[ap]\b`, (half) => `${half}m`),
+  // "Quarter to 3" is a time only where one is expected, or with am or pm. "From a quarter to 5%" has no hour.
+  rule(
+    String.raw`(?:${AT_TIME}|\b(?=\D{1,15}\d\d?${MERIDIEM}))(?:a )?(${Object.keys(PARTS_OF_HOUR).join('|')}) ([1-9]|1\d|2[0-3])(${MERIDIEM}|(?![\w:%]|[.,]\d| (?:%|${UNIT})))`,
+    (_, words = '', hour, half = '') => spokenTime(words, Number(hour), half),
+  ),
 ]
+
+const FRACTIONS: Readonly<Record<string, string>> = {
+  '¼': 'a quarter',
+  '¾': 'three quarters',
+  '⅓': 'a third',
+  '⅔': 'two thirds',
+  '⅕': 'a fifth',
+}
 
 const withColon = (time: string): string => time.replace(/[.h]/i, ':')
 
@@ -38,7 +66,7 @@ const SPELLINGS: readonly Rewrite[] = [
   ...CLOCK_SPELLINGS,
   rule(String.raw`(?<=:\d\d:\d\d)(?:\.\d+)? ?([+-]\d\d):?(\d\d)(?![:\d])(?: UTC)?`, (_, h, m) => ` UTC${h}:${m}`),
   rule(String.raw`(?<=:\d\d:\d\d)\.\d+`, () => ''),
-  rule(String.raw`(?<=\b(?:at|since|from|until|till|to) )${WITHOUT_COLON}\b(?! ?[hmx])`, withColon),
+  rule(String.raw`${AT_TIME}${WITHOUT_COLON}\b(?! ?[hmx])`, withColon),
   rule(
     String.raw`\b([012]\d)([0-5]\d) ?- ?([012]\d)([0-5]\d)(?= ?(?:utc|z)\b)`,
     (_, a, b, c, d) => `${a}:${b}-${c}:${d}`,
@@ -52,7 +80,8 @@ const SPELLINGS: readonly Rewrite[] = [
   // The scanner would take "rolled back at 14:20, recovered at 14:30" for a range.
   rule(String.raw`(?<=\b(?:roll\w* ?back|restart\w*|deploy\w*|failed over|fix) (?:at )?\d\d?:\d\d),`, () => '.'),
   rule(String.raw`\bevery other(?= (?:request|call|user|customer|login|order|attempt)\b)`, () => '50% of'),
-  rule('％', () => '%'),
+  rule(String.raw`％|(?<=\d)pc\b`, () => '%'),
+  rule(String.raw`(?<!\d ?)[${Object.keys(FRACTIONS).join('')}](?= of )`, (sign) => FRACTIONS[sign] ?? sign),
   // "20m 429s" holds a status code, and no seconds.
   rule(String.raw`(?<=(?:\dm|mins?|minutes) )[45]\d\ds\b`, () => 'errors'),
   // "09:00 UTC (10:00 CET)" is one moment.

@@ -349,3 +349,104 @@ describe('a value that used to end up in the note', () => {
     expect(reply.answer.note).toBe(values.slice(4))
   })
 })
+
+describe('a word that changes the value beside it', () => {
+  test.each([
+    'planned: no',
+    'planned? no',
+    'planned no',
+    'Planned: false',
+    'maintenance: no',
+    'planned: no, db failover',
+  ])('20m %s counts', async (words) => {
+    const { chat, reply } = await played(`${SET} || /slo log api 20m ${words}`)
+    expect([await chat.spent('api'), reply.answer.note]).toEqual([20, words.split(', ')[1] ?? ''])
+  })
+
+  test('"planned: no" counts in a sentence too', async () => {
+    const chat = openChat()
+    await chat.agree(`${SET} || log 20 minutes on api, planned: no`)
+    expect(await chat.spent('api')).toBe(20)
+  })
+
+  test('a note keeps its "planned? no" as it was typed', async () => {
+    const { chat, reply } = await played(`${SET} || /slo log api 20m: planned? no, a bad deploy`)
+    expect([await chat.spent('api'), reply.answer.note]).toEqual([20, 'planned? no, a bad deploy'])
+  })
+
+  test('"planned: no impact on users" is planned work with a note', async () => {
+    const { reply } = await played(`${SET} || /slo log api 20m planned: no impact on users`)
+    expect(reply.answer).toMatchObject({ planned: true, note: 'no impact on users' })
+  })
+
+  test.each([
+    ['since quarter to 3pm', 135],
+    ['since a quarter past 4pm', 45],
+    ['since half past 16', 30],
+    ['since quarter to 1pm', 255],
+    ['since quarter to 12pm', 315],
+    ['from half past 11 to 12:00', 30],
+    ['half past 2pm to 3pm', 30],
+    ['from quarter to 10 until quarter past 10', 30],
+    ['30m ⅓ of users', 10],
+    ['20m ¾ of requests', 15],
+    ['20m 30pc', 6],
+    ['1.25h', 75],
+    ['1.5h', 90],
+    ['20m job ran 1.30h', 20],
+  ])('%s spends %d minutes', async (values, minutes) => {
+    const { chat } = await played(`${SET} || /slo log api ${values}`)
+    expect(await chat.spent('api')).toBeCloseTo(minutes)
+  })
+
+  test.each(['from this quarter to 3 nines', 'from a quarter to 5%', 'from a quarter to 10 minutes'])(
+    '%s has no time of day',
+    (text) => {
+      expect(valuesIn(text).map(({ kind }) => kind)).not.toContain('time')
+    },
+  )
+
+  test.each([
+    ['1.30h', '1h30m', 90],
+    ['1.30h db failover', '1h18m', 78],
+    ['0.45 hours', '45m', 45],
+    [',5h', '30m', 30],
+    [',5h', '5h', 300],
+    ['at 13h 20m', 'At 13:00 for 20m', 20],
+    ['at 13h 20m', '13h20m', 800],
+    ['1400 hrs for 20m', '14:00', 20],
+  ])('%s is asked about, and %s spends %d minutes', async (values, label, minutes) => {
+    const { chat, press } = await played(`${SET} || /slo log api ${values}`)
+    expect(await chat.spent('api')).toBe(0)
+    await press(label)
+    expect(await chat.spent('api')).toBe(minutes)
+  })
+
+  test.each([
+    ['1h minus 10m', '10m'],
+    ['14:00-15:00 except 10m', '10m'],
+    ['1h without 10m db failover', '10m'],
+    ['10m each, 3 times', '3 times'],
+    ['14:00-14:20 Japanese time', 'Japanese time'],
+  ])('asks before it logs %s without its %s', async (values, unused) => {
+    const { chat, reply } = await played(`${SET} || /slo log api ${values}`)
+    expect(reply.text).toContain(`I can't tell how “${unused}” fits in.`)
+    expect(await chat.spent('api')).toBe(0)
+  })
+
+  test.each(['14:00-14:20 Response time spiked', '14:00-14:20 paged 3 times'])('%s has a note', async (values) => {
+    const { reply } = await played(`${SET} || /slo log api ${values}`)
+    expect(reply.answer).toMatchObject({ seconds: 1200, note: values.slice(12) })
+  })
+
+  test('a zone may follow "Uhr"', async () => {
+    const { reply } = await played(`${SET} || /slo log api 10:00-10:30 Uhr KST`)
+    expect(reply.answer).toMatchObject({ from: '2026-11-20T01:00:00Z', note: '' })
+  })
+
+  test.each(['1400 hrs', '14:00-14:30 || /slo edit 1 start 5h'])('%s stores no such length', async (values) => {
+    const { chat, reply } = await played(`${SET} || /slo log api ${values}`)
+    expect(reply.answer.type).toBe('refusal')
+    expect(await chat.spent('api')).toBeLessThanOrEqual(30)
+  })
+})

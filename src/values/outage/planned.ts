@@ -13,6 +13,12 @@ const NOT_QUITE = /\b(?:after|outside|before|past|beyond|over(?:ran|run)?|wrong|
 const OF_OUTAGE =
   /^(?:\P{L}|\b(?:theservice|log|record|add|mark|please|can you|oh|sorry|actually|what if|if|it|it's|that|that's|this|one|which|we|had|was|were|is|been|all|of|an?|the|as|on|for|from|at|with|and|but|plus|then|another|inside|within|down(?:time)?|outage|incident|users|requests)\b)*$/iu
 
+const ANSWERED_NO = new RegExp(`${PLANNED.source}[:?]? (?:no|false)(?=$|[,;.])`, 'gi')
+
+/** "Planned: no" and "planned? no" as one word of the same length, so that their mark starts no note and no new clause. */
+export const withAnsweredPlanned = (text: string): string =>
+  text.replace(ANSWERED_NO, (words) => 'unplanned'.padStart(words.length))
+
 /** In "postmortem scheduled" and "maintenance script crashed" the word belongs to something else. */
 export function plannedIn(phrase: string): boolean | 'doubt' | undefined {
   if (!/plan|schedul|maint|count|exclude/i.test(phrase)) return undefined

@@ -16,10 +16,10 @@ import { lasting } from './change.ts'
 import { noteStart, phrasesIn } from './clauses.ts'
 import { noteOf, valuesInNote } from './note.ts'
 import { type Placement, placeValues } from './place.ts'
-import { PLANNED, plannedIn } from './planned.ts'
+import { PLANNED, plannedIn, withAnsweredPlanned } from './planned.ts'
 import type { OutageRole } from './roles.ts'
 import { badShare, EVERYBODY } from './share.ts'
-import { unclearPlace } from './unclear-word.ts'
+import { unclearPlace, unknownZones } from './unclear-word.ts'
 
 export const badWhen = (message: string, likely: readonly string[] = []): Refusal =>
   new Refusal('bad-when', message, '/slo log checkout 14:02-14:49', likely, 'when')
@@ -107,8 +107,9 @@ function problemOf(
 export function readReport(written: string, clock: Clock, taken: readonly TextRange[] = [], isTyped = false): Report {
   if (valuesIn(written).length > 2 * MOST_OUTAGES)
     return { ...NOTHING, problem: badWhen(`I can only read ${MOST_OUTAGES} outages at once.`) }
-  const colon = noteStart(written)
-  const head = blanked(written, taken).slice(0, colon)
+  const spelled = withAnsweredPlanned(written)
+  const colon = noteStart(spelled)
+  const head = blanked(spelled, taken).slice(0, colon)
   const text = isTyped ? head : withoutDenied(head)
   const all = placeValues(text, isTyped)
   const playing = (...roles: readonly OutageRole[]): Placement[] => all.filter(({ role }) => roles.includes(role))
@@ -132,6 +133,7 @@ export function readReport(written: string, clock: Clock, taken: readonly TextRa
     // A typed line asks about a place in its own way.
     ...(isTyped ? [] : [unclearPlace(text, times, clock) ?? []].flat()),
     ...(isTyped ? [] : [...overlapping(placed), ...(placed[0] && !shares[0] ? vagueShares(text) : [])]),
+    ...unknownZones(text, times),
     ...phrases.doubts,
     ...unused,
   ]

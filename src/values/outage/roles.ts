@@ -72,6 +72,8 @@ const METRIC = /\b(?:cpu|disk|mem(?:ory)?|heap|ram|utili[sz]\w+|usage|hit rate|p
 const TWO_SIDED =
   /\b(?:not?|never|except|but|up|back|left|remain\w*|still|could|able|serv\w+ing|served|online|availab\w+|uptime|sli|reachable|alive|running|normal|stable|green|recovered|restored|succe\w+|ok|okay|fine|good|healthy|work\w*|budget|more|(?:dropped|fell|down|dipped) (?:to|by))\b|n't\b/i
 
+const TAKES_OFF: ReadonlySet<string> = new Set(['minus', 'except', 'excluding', 'without'])
+
 const nextWord = (after: string): string => /^\s*\S*/.exec(after)?.[0] ?? ''
 const isSaidOfOutage = ({ before, after }: Beside): boolean =>
   (isPlainReport(before) && isPlainReport(nextWord(after))) || TROUBLE.test(before.split(' ').slice(-4).join(' '))
@@ -90,6 +92,17 @@ export const ROLE_RULES: readonly RoleRule[] = [
         METRIC.test(before + nextWord(after)) &&
         !/^ (?:of|errors)\b/i.test(after) &&
         !TROUBLE.test(before.slice(before.search(METRIC)))),
+  },
+  {
+    name: 'arithmetic on its length',
+    kinds: ['length', 'times'],
+    role: 'doubt',
+    catches: '1 hour minus 10 minutes',
+    leaves: '1 hour plus 10 minutes',
+    holds: ({ value, before, after, isWhole, typed }) =>
+      value.kind === 'times'
+        ? isWhole && typed === 'note' && `${before}${after}`.trim() === ''
+        : isWhole && TAKES_OFF.has(before.trim().toLowerCase()),
   },
   {
     name: 'a time in the note',

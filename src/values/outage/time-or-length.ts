@@ -8,7 +8,7 @@ import { ZONE_NAME } from '../time-zones.ts'
 
 /** "13h", "13h30", "13.30h", "13:30 hrs", "1330 hrs" */
 const LIKE_A_TIME = /^([01]?\d|2[0-3])(?:h([0-5]\d)|(?:(?:[:.]|(?<=\d\d))([0-5]\d))? ?h(?:rs)?)$/i
-const WORD_BEFORE_TIME = /\b(since|from|until|till|(?:start|end)(?:ed)?) $/i
+export const WORD_BEFORE_TIME = /\b(since|from|until|till|(?:start|end)(?:ed)?) $/i
 const ZONE_FIRST = new RegExp(`^ ${ZONE_NAME}`, 'i')
 
 /** An earlier hour without a leading zero is more often a length, as in "2h until 15:00". */
@@ -39,7 +39,8 @@ export function timeOrLengthQuestion(
   const time = `${hour}:${minute ?? '00'}${ZONE_FIRST.exec(after)?.[0] ?? ''}`
   const hours = minute ? lengthText(length.value) : plural(Number(hour), 'hour')
   const word = WORD_BEFORE_TIME.exec(before)?.[1]?.toLowerCase()
-  const mayBeTime = isReport && (Number(hour) >= EARLIEST_HOUR || hour.length === 2) && !/^ (?:after|of)\b/i.test(after)
+  const isLikelyTime = Number(hour) >= EARLIEST_HOUR || hour.length === 2 || word === 'start' || word === 'end'
+  const mayBeTime = isReport && isLikelyTime && !/^ (?:after|of)\b/i.test(after)
   // A reading stands for the whole time, so it mustn't push out an end or a day.
   const isAlone = !second && day === undefined
 

@@ -5,13 +5,15 @@ import type { Clock, Scanned, TextRange } from '../../declarations/values.ts'
 import { distance } from '../../format/distance.ts'
 import { capitalized } from '../../format/text.ts'
 import { daysMeant, todayOf, weekdayText } from '../day.ts'
+import { AFTER_ZONE } from '../scan/respell.ts'
 import { WEEKDAY } from '../scan/times.ts'
 import { replaced } from '../spots.ts'
-import { isAbsolute, readRange, readTime } from '../time.ts'
+import { isAbsolute, lengthText, readRange, readTime } from '../time.ts'
 import { leadingPlace } from '../time-zones.ts'
 import { isShare, isTimed, namesDay, valuesIn } from '../values.ts'
 import { noteStart } from './clauses.ts'
 import { placeValues } from './place.ts'
+import { WORD_BEFORE_TIME } from './time-or-length.ts'
 
 export interface UnclearWord extends TextRange {
   readonly question: string
@@ -48,6 +50,14 @@ export const unclearPlace: Finder = (text, values, clock) => {
   if (own === theirs && own !== undefined && !clock.isAssumed) return undefined
   return inNoteOr(text, { from: to + 1, to: to + 1 + name.length }, 'the time zone', `${capitalized(name)} time`, zone)
 }
+
+/** A name behind a clock time that reads like a zone, but isn't one that we know: "14:00-14:20 Japanese time". */
+export const unknownZones = (text: string, values: readonly Scanned[]): TextRange[] =>
+  values.flatMap(({ kind, to }) => {
+    const [words] = /^ \p{Lu}\p{L}+ time\b/u.exec(text.slice(to)) ?? []
+    const end = to + (words?.length ?? 0)
+    return kind !== 'length' && words && AFTER_ZONE.test(text.slice(end)) ? { from: to, to: end } : []
+  })
 
 const LAST_WEEKDAY = new RegExp(
   String.raw`(?<=[\w%] )(?<!\b(?:on|last|this|since|until|to) )${WEEKDAY}(?:['’]s)?$`,
@@ -134,11 +144,59 @@ const unclearTimes: Finder = (text) => {
   return { ...unclear, question: `Do you mean ${times}?` }
 }
 
+interface TwoReadings {
+  readonly pattern: RegExp
+  /** Gets the pattern's groups. Each reading is a label, and the text that says it plainly if that's another. */
+  readings(first: string, second: string): readonly (readonly [label: string, plain?: string])[]
+}
+
+const decimalHours = (hours: string): string => lengthText(Math.round(Number(hours) * 3600))
+
+const UNCLEAR_LENGTHS: readonly TwoReadings[] = [
+  // "1.30h". Other digits than these, as in "1.25h" and "0.33h", are hardly minutes.
+  {
+    pattern: /^(\d\d?)\.(?!00|25)([0-5][05]) ?h[a-z]*$/i,
+    readings: (hours, digits) => [
+      [lengthText(3600 * Number(hours) + 60 * Number(digits))],
+      [decimalHours(`${hours}.${digits}`)],
+    ],
+  },
+  // ",5h"
+  { pattern: /^,(\d\d?) ?h[a-z]*$/i, readings: (digits) => [[decimalHours(`.${digits}`)], [`${digits}h`]] },
+  // "at 13h 20m"
+  {
+    pattern: /^at ([01]?\d|2[0-3])h (\d\d?) ?m[a-z]*$/i,
+    readings: (hour, minutes) => [[`At ${hour}:00 for ${minutes}m`], [`${hour}h${minutes}m`]],
+  },
+  // "1400 hrs"
+  {
+    pattern: /^([01]\d|2[0-3])([0-5]\d) ?h(?:rs)?$/i,
+    readings: (hour, minute) => [[`${hour}:${minute}`, `at ${hour}:${minute}`], [`${Number(hour + minute)} hours`]],
+  },
+]
+
+/** A length that the scanner reads in one way, and many people in another. After "since" or "until", `time-or-length.ts` asks. */
+const unclearLength: Finder = (text) =>
+  placeValues(text, true).flatMap(({ role, value: { kind, from: start, to } }) => {
+    const before = text.slice(0, start)
+    if (role === 'aside' || kind !== 'length' || WORD_BEFORE_TIME.test(before)) return []
+    const from = start - (/(?<!\S)(?:,|at )$/i.exec(before)?.[0].length ?? 0)
+    return UNCLEAR_LENGTHS.flatMap(({ pattern, readings: read }) => {
+      const [words, first = '', second = ''] = pattern.exec(text.slice(from, to)) ?? []
+      if (words === undefined) return []
+      const readings = read(first, second).map(([label, plain = label]) => ({
+        label,
+        text: replaced(text, { from, to }, plain),
+      }))
+      return { from, to, question: `What do you mean by ${quoted(words)}?`, readings }
+    })
+  })[0]
+
 /** The first such word in the values of a typed line, up to the colon that begins its note for sure. */
 export function unclearWordIn(text: string, clock: Clock): UnclearWord | undefined {
   const colon = noteStart(text)
   const values = valuesIn(text).filter(({ to }) => to <= colon)
-  return [unclearPlace, unclearWeekday, mistypedDay, unclearFraction, dottedDay, unclearTimes]
+  return [unclearPlace, unclearWeekday, mistypedDay, unclearFraction, dottedDay, unclearTimes, unclearLength]
     .map((find) => find(text, values, clock))
     .find((word) => word && word.to <= colon)
 }
