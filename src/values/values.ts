@@ -80,7 +80,8 @@ const SPELLINGS: readonly Rewrite[] = [
   // The scanner would take "rolled back at 14:20, recovered at 14:30" for a range.
   rule(String.raw`(?<=\b(?:roll\w* ?back|restart\w*|deploy\w*|failed over|fix) (?:at )?\d\d?:\d\d),`, () => '.'),
   rule(String.raw`\bevery other(?= (?:request|call|user|customer|login|order|attempt)\b)`, () => '50% of'),
-  rule(String.raw`％|(?<=\d)pc\b`, () => '%'),
+  // "30pc" is a share, but "2PC" and "3PC" are commit protocols.
+  rule(String.raw`％|(?<=[\d.]\d|[14-9])pc\b`, () => '%'),
   rule(String.raw`(?<!\d ?)[${Object.keys(FRACTIONS).join('')}](?= of )`, (sign) => FRACTIONS[sign] ?? sign),
   // "20m 429s" holds a status code, and no seconds.
   rule(String.raw`(?<=(?:\dm|mins?|minutes) )[45]\d\ds\b`, () => 'errors'),

@@ -439,6 +439,11 @@ describe('a word that changes the value beside it', () => {
     expect(reply.answer).toMatchObject({ seconds: 1200, note: values.slice(12) })
   })
 
+  test.each(['2PC coordinator stuck', '2pc deadlock', '3PC timeout'])('%s is a note, and no share', async (note) => {
+    const { chat, reply } = await played(`${SET} || /slo log api 20m ${note}`)
+    expect([await chat.spent('api'), reply.answer.note]).toEqual([20, note])
+  })
+
   test('a zone may follow "Uhr"', async () => {
     const { reply } = await played(`${SET} || /slo log api 10:00-10:30 Uhr KST`)
     expect(reply.answer).toMatchObject({ from: '2026-11-20T01:00:00Z', note: '' })
