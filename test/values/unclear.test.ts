@@ -444,6 +444,16 @@ describe('a word that changes the value beside it', () => {
     expect([await chat.spent('api'), reply.answer.note]).toEqual([20, note])
   })
 
+  test.each([
+    ['20m planned || /slo edit 1 30m, postmortem scheduled: no', 'postmortem scheduled: no'],
+    ['20m planned || /slo edit 1 30m postmortem scheduled? no', 'postmortem scheduled? no'],
+    ['20m planned rollback planned: no', 'rollback planned: no'],
+    ['20m planned maintenance no.5', 'maintenance no.5'],
+  ])('%s stays planned', async (values, note) => {
+    const { chat, reply } = await played(`${SET} || /slo log api ${values}`)
+    expect([await chat.spent('api'), reply.answer.note]).toEqual([0, note])
+  })
+
   test('a zone may follow "Uhr"', async () => {
     const { reply } = await played(`${SET} || /slo log api 10:00-10:30 Uhr KST`)
     expect(reply.answer).toMatchObject({ from: '2026-11-20T01:00:00Z', note: '' })

@@ -1,6 +1,8 @@
 // Tells whether a phrase calls an outage planned work, which spends no budget.
 
-import { CAUSE } from './clauses.ts'
+import type { TextRange } from '../../declarations/values.ts'
+import { blanked } from '../values.ts'
+import { CAUSE, phrasesIn } from './clauses.ts'
 import { foreignWords, isCommonWord, withoutValues } from './vocabulary.ts'
 
 export const PLANNED = /\b(?:planned|scheduled|maintenance)\b/i
@@ -13,11 +15,22 @@ const NOT_QUITE = /\b(?:after|outside|before|past|beyond|over(?:ran|run)?|wrong|
 const OF_OUTAGE =
   /^(?:\P{L}|\b(?:theservice|log|record|add|mark|please|can you|oh|sorry|actually|what if|if|it|it's|that|that's|this|one|which|we|had|was|were|is|been|all|of|an?|the|as|on|for|from|at|with|and|but|plus|then|another|inside|within|down(?:time)?|outage|incident|users|requests)\b)*$/iu
 
-const ANSWERED_NO = new RegExp(`${PLANNED.source}[:?]? (?:no|false)(?=$|[,;.])`, 'gi')
+/** The "no" of "maintenance no. 5" stands for "number". */
+const ANSWERED_NO = new RegExp(
+  String.raw`(?:${PLANNED.source} )?${PLANNED.source}(?! no\. ?\S*\d)[:?]? (?:no|false)(?=$|[,;.])`,
+  'gi',
+)
 
-/** "Planned: no" and "planned? no" as one word of the same length, so that their mark starts no note and no new clause. */
-export const withAnsweredPlanned = (text: string): string =>
-  text.replace(ANSWERED_NO, (words) => 'unplanned'.padStart(words.length))
+/**
+ * "Planned: no" and "planned? no" as one word of the same length, so that their mark starts no note and no new clause.
+ * "Postmortem scheduled: no" isn't about the outage, and stays.
+ * @param taken places that something else has read, such as the SLO's name
+ */
+export const withAnsweredPlanned = (text: string, taken: readonly TextRange[]): string =>
+  text.replace(ANSWERED_NO, (words, at: number) => {
+    const before = blanked(text, taken).slice(phrasesIn(text).find(({ to }) => at < to)?.from, at)
+    return OF_OUTAGE.test(withoutValues(before)) ? 'unplanned'.padStart(words.length) : words
+  })
 
 /** In "postmortem scheduled" and "maintenance script crashed" the word belongs to something else. */
 export function plannedIn(phrase: string): boolean | 'doubt' | undefined {

@@ -107,7 +107,7 @@ function problemOf(
 export function readReport(written: string, clock: Clock, taken: readonly TextRange[] = [], isTyped = false): Report {
   if (valuesIn(written).length > 2 * MOST_OUTAGES)
     return { ...NOTHING, problem: badWhen(`I can only read ${MOST_OUTAGES} outages at once.`) }
-  const spelled = withAnsweredPlanned(written)
+  const spelled = withAnsweredPlanned(written, taken)
   const colon = noteStart(spelled)
   const head = blanked(spelled, taken).slice(0, colon)
   const text = isTyped ? head : withoutDenied(head)
