@@ -46,7 +46,7 @@ export const CLOCK_SPELLINGS: readonly Rewrite[] = [
   rule(String.raw`(?<=\d:[0-5]\d)[ap]\b`, (half) => `${half}m`),
   // "Quarter to 3" is a time only where one is expected, or with am or pm. "From a quarter to 5%" has no hour.
   rule(
-    String.raw`(?:${AT_TIME}|\b(?=\D{1,15}\d\d?${MERIDIEM}))(?:a )?(${Object.keys(PARTS_OF_HOUR).join('|')}) ([1-9]|1\d|2[0-3])(${MERIDIEM}|(?![\w:%]|[.,]\d| (?:%|${UNIT})))`,
+    String.raw`(?:${AT_TIME}|\b(?=\D{1,15}\d\d?${MERIDIEM}))(?:a )?(${Object.keys(PARTS_OF_HOUR).join('|')}) ([1-9]|1\d|2[0-3])(${MERIDIEM}|(?![\w:%/]|[.,]\d|[ -](?:%|per|(?:in|of|out of) \d|${UNIT})))`,
     (_, words = '', hour, half = '') => spokenTime(words, Number(hour), half),
   ),
 ]

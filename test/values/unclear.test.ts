@@ -454,6 +454,13 @@ describe('a word that changes the value beside it', () => {
     expect([await chat.spent('api'), reply.answer.note]).toEqual([0, note])
   })
 
+  test.each(['20 percent', '1/3 of users', '1 in 10', '2 of 3 zones', '7-day windows'])(
+    'from a quarter to %s has no time of day',
+    (words) => {
+      expect(valuesIn(`from a quarter to ${words}`).map(({ kind }) => kind)).not.toContain('time')
+    },
+  )
+
   test('a zone may follow "Uhr"', async () => {
     const { reply } = await played(`${SET} || /slo log api 10:00-10:30 Uhr KST`)
     expect(reply.answer).toMatchObject({ from: '2026-11-20T01:00:00Z', note: '' })
