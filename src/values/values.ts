@@ -21,6 +21,11 @@ const AT_TIME = String.raw`(?<=\b(?:at|since|from|until|till|to) )`
 /** Minutes from the hour that follows the words. */
 const PARTS_OF_HOUR: Readonly<Record<string, number>> = { 'quarter past': 15, 'half past': 30, 'quarter to': -15 }
 
+const PART_OF_HOUR = `(${Object.keys(PARTS_OF_HOUR).join('|')})`
+
+/** A time in words that doesn't say its half of the day. */
+export const OPEN_HOUR = new RegExp(String.raw`${PART_OF_HOUR} (?:\d|1[0-2])\b(?!${MERIDIEM})`, 'i')
+
 /** "2:45pm" for "quarter to 3pm". Without am or pm, the time stays as open as it was. */
 function spokenTime(words: string, hour: number, half: string): string {
   const minutes = PARTS_OF_HOUR[words.toLowerCase()] ?? 0
@@ -46,7 +51,7 @@ export const CLOCK_SPELLINGS: readonly Rewrite[] = [
   rule(String.raw`(?<=\d:[0-5]\d)[ap]\b`, (half) => `${half}m`),
   // "Quarter to 3" is a time only where one is expected, or with am or pm. "From a quarter to 5%" has no hour.
   rule(
-    String.raw`(?:${AT_TIME}|\b(?=\D{1,15}\d\d?${MERIDIEM}))(?:a )?(${Object.keys(PARTS_OF_HOUR).join('|')}) ([1-9]|1\d|2[0-3])(${MERIDIEM}|(?![\w:%/]|[.,]\d|[ -](?:%|per|(?:in|of|out of) \d|${UNIT})))`,
+    String.raw`(?:${AT_TIME}|\b(?=\D{1,15}\d\d?${MERIDIEM}))(?:a )?${PART_OF_HOUR} ([1-9]|1\d|2[0-3])(${MERIDIEM}|(?![\w:%/]|[.,]\d|[ -](?:%|per|(?:in|of|out of) \d|${UNIT})))`,
     (_, words = '', hour, half = '') => spokenTime(words, Number(hour), half),
   ),
 ]

@@ -461,6 +461,14 @@ describe('a word that changes the value beside it', () => {
     },
   )
 
+  test.each(['from 00:10 to quarter to 1', 'from 00:10 to half past 12', 'since half past 1'])(
+    'asks before it takes %s for over 12 hours',
+    async (values) => {
+      const { chat } = await played(`${SET} || /slo log api ${values}`)
+      expect(await chat.spent('api')).toBe(0)
+    },
+  )
+
   test('a zone may follow "Uhr"', async () => {
     const { reply } = await played(`${SET} || /slo log api 10:00-10:30 Uhr KST`)
     expect(reply.answer).toMatchObject({ from: '2026-11-20T01:00:00Z', note: '' })
