@@ -56,13 +56,7 @@ export const CLOCK_SPELLINGS: readonly Rewrite[] = [
   ),
 ]
 
-const FRACTIONS: Readonly<Record<string, string>> = {
-  '¼': 'a quarter',
-  '¾': 'three quarters',
-  '⅓': 'a third',
-  '⅔': 'two thirds',
-  '⅕': 'a fifth',
-}
+const FRACTIONS: Readonly<Record<string, number>> = { '¼': 1 / 4, '¾': 3 / 4, '⅓': 1 / 3, '⅔': 2 / 3, '⅕': 1 / 5 }
 
 const withColon = (time: string): string => time.replace(/[.h]/i, ':')
 
@@ -87,7 +81,12 @@ const SPELLINGS: readonly Rewrite[] = [
   rule(String.raw`\bevery other(?= (?:request|call|user|customer|login|order|attempt)\b)`, () => '50% of'),
   // "30pc" is a share, but "2PC" and "3PC" are commit protocols.
   rule(String.raw`％|(?<=[\d.]\d|[14-9])pc\b`, () => '%'),
-  rule(String.raw`(?<!\d ?)[${Object.keys(FRACTIONS).join('')}](?= of )`, (sign) => FRACTIONS[sign] ?? sign),
+  // A share in words would take the next noun out of the note, so "¼ of the pods" becomes a percentage. "¼ of an hour" is a length.
+  rule(
+    String.raw`(?<!\d ?)[${Object.keys(FRACTIONS).join('')}](?= of (?!an? ))`,
+    (sign) => `${(100 * (FRACTIONS[sign] ?? 1)).toFixed(10).replace(/\.0+$/, '')}%`,
+  ),
+  rule(String.raw`(?<!\d ?)[¼¾](?= of an? )`, (sign) => (sign === '¼' ? 'a quarter' : 'three quarters')),
   // "20m 429s" holds a status code, and no seconds.
   rule(String.raw`(?<=(?:\dm|mins?|minutes) )[45]\d\ds\b`, () => 'errors'),
   // "09:00 UTC (10:00 CET)" is one moment.

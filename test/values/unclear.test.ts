@@ -469,6 +469,16 @@ describe('a word that changes the value beside it', () => {
     },
   )
 
+  test.each([
+    ['20m ¼ of EU users', 5, 'of EU users'],
+    ['20m ¾ of the pods died', 15, 'of the pods died'],
+    ['20m ¼ of the way through the deploy', 0, undefined],
+    ['at 14:00 for ¼ of an hour', 15, ''],
+  ])('%s spends %d minutes, and loses no words', async (values, minutes, note) => {
+    const { chat, reply } = await played(`${SET} || /slo log api ${values}`)
+    expect([await chat.spent('api'), reply.answer.note]).toEqual([minutes, note])
+  })
+
   test('a zone may follow "Uhr"', async () => {
     const { reply } = await played(`${SET} || /slo log api 10:00-10:30 Uhr KST`)
     expect(reply.answer).toMatchObject({ from: '2026-11-20T01:00:00Z', note: '' })
