@@ -8,7 +8,7 @@ import { isOneIn } from './quantity.ts'
 import { severitiesIn } from './review/severity.ts'
 import { UNIT } from './scan/lengths.ts'
 import { matchesOf } from './scan/patterns.ts'
-import { scanFully, scanRespelled } from './scan/respell.ts'
+import { AFTER_ZONE, scanFully, scanRespelled } from './scan/respell.ts'
 import { scan } from './scan/scan.ts'
 import { replaced } from './spots.ts'
 
@@ -49,9 +49,10 @@ export const CLOCK_SPELLINGS: readonly Rewrite[] = [
   ),
   rule(String.raw`(?<![\d.])(1?\d)\.([0-5]\d)(?=${MERIDIEM})`, (_, hour, minute) => `${hour}:${minute}`),
   rule(String.raw`(?<=\d:[0-5]\d)[ap]\b`, (half) => `${half}m`),
-  // "Quarter to 3" is a time only where one is expected, or with am or pm. "From a quarter to 5%" has no hour.
+  // "Quarter to 3" is a time only where one is expected, or with am or pm. "From a quarter to 5 percent" has no hour,
+  // so the number has to end the value, as a zone does.
   rule(
-    String.raw`(?:${AT_TIME}|\b(?=\D{1,15}\d\d?${MERIDIEM}))(?:a )?${PART_OF_HOUR} ([1-9]|1\d|2[0-3])(${MERIDIEM}|(?![\w:%/]|[.,]\d|[ -](?:%|per|(?:in|of|out of) \d|${UNIT})))`,
+    String.raw`(?:${AT_TIME}|\b(?=\D{1,15}\d\d?${MERIDIEM}))(?:a )?${PART_OF_HOUR} ([1-9]|1\d|2[0-3])(${MERIDIEM}|(?![\w:%/]|[.,]\d|[ -](?:%|${UNIT}))(?:(?<!to \d\d?)|(?=${AFTER_ZONE.source.slice(1)})))`,
     (_, words = '', hour, half = '') => spokenTime(words, Number(hour), half),
   ),
 ]
