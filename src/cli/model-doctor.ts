@@ -8,7 +8,7 @@ import { countText } from '../format/numbers.ts'
 import { type Finding, fine, wrong } from '../ops/findings.ts'
 import { shellLine } from '../runtime/shell-line.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
-import { createClient } from '../translator/client.ts'
+import { ABOUT_REASONING, createClient } from '../translator/client.ts'
 import type { ModelConfig } from '../translator/config.ts'
 import { CALLS, cachedCatalogue } from '../translator/prompt.ts'
 import { REPLY_TOKENS } from '../translator/size.ts'
@@ -29,7 +29,7 @@ const FIXES: readonly (readonly [RegExp, string])[] = [
     /max_tokens.*max_completion_tokens|temperature/is,
     'It seems to be a reasoning model under another name. Start NINES_MODEL with openai/, and set NINES_MODEL_REASONING=low',
   ],
-  [/reasoning|think/i, 'Set NINES_MODEL_REASONING to a level that this model takes, or to default'],
+  [ABOUT_REASONING, 'Set NINES_MODEL_REASONING to a level that this model takes, or to default'],
   [/^HTTP 413|context|too long|too many tokens/i, LONGER_CONTEXT],
   [/schema|response_format|structured|output_config/i, 'Use a model and a server that take a JSON schema'],
   [/^HTTP 4/, "Check the model's name in NINES_MODEL, and the server's own log"],

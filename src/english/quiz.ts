@@ -15,6 +15,9 @@ import { takeSpots } from '../values/take-values.ts'
 import type { Intent, Rule } from './intent.ts'
 import { isUnanswered } from './readers/ask-back.ts'
 
+/** A day other than today, as in "yesterday's question", points to the daily quiz. */
+const meansDailyQuestion = (text: string): boolean => /(?<!to)day/i.test(text)
+
 /** A letter counts only if no noun follows, because "a" is a word too. */
 const WHY_LETTER =
   /\b(?:why|how come|what'?s wrong with|what is wrong with|explain)(?: (?:is|was|it|it'?s|not|isn'?t|wasn'?t|can'?t|be|the|answer|option|yesterday'?s))* ([a-d])(?: (?:is|was|not|the|wrong|right|correct|incorrect|answer|then|though|yesterday|(?:and not|instead of) [a-d]))*\W*$/i
@@ -34,7 +37,7 @@ export const EXPLAIN_QUESTION: Intent = {
     const letter = WHY_LETTER.exec(said)?.[1]?.toLowerCase()
     if (letter === undefined && (!THE_ANSWER.test(said) || (isElsewhere(thread) && !/quiz|day/i.test(said))))
       return undefined
-    const which = /(?<!to)day/i.test(said) ? 'daily' : /\b(?:last|previous)\b/i.test(said) ? 'closed' : 'latest'
+    const which = meansDailyQuestion(said) ? 'daily' : /\b(?:last|previous)\b/i.test(said) ? 'closed' : 'latest'
     return { call: whyCall(which, letter) }
   },
 }
@@ -153,6 +156,6 @@ export const UNFAIR_QUESTION: Intent = {
   leaves: 'down 47m, slo 99.9 || that question was wrong',
   propose({ own }, { thread }) {
     if ((isElsewhere(thread) && !/quiz/i.test(own)) || !COMPLAINT.test(own)) return undefined
-    return { call: quizCall('complain', { which: /(?<!to)day/i.test(own) ? 'daily' : 'latest' }) }
+    return { call: quizCall('complain', { which: meansDailyQuestion(own) ? 'daily' : 'latest' }) }
   },
 }

@@ -13,6 +13,9 @@ import type { ModelRequest } from '../declarations/model.ts'
 import { usesProxy } from '../runtime/proxy.ts'
 import { ANSWER_TIMEOUTS, type ModelConfig } from './config.ts'
 
+/** In a server's error, these words blame the reasoning setting. */
+export const ABOUT_REASONING = /reasoning|think/i
+
 export interface Tokens {
   readonly input: number
   /** The input tokens that the server had cached, if the server reports them. */
@@ -165,7 +168,7 @@ export async function createClient(config: ModelConfig, shared: string): Promise
     const done = await send(request, signal)
     if (done.outcome !== 'error') return done
     // Some servers refuse any reasoning setting. Unless the operator set one, it's left out from then on.
-    const refusesSetting = /^HTTP (?:400|422)$/.test(done.reason) && /reasoning|think/i.test(done.message ?? '')
+    const refusesSetting = /^HTTP (?:400|422)$/.test(done.reason) && ABOUT_REASONING.test(done.message ?? '')
     const dropsSetting = refusesSetting && !config.reasoning && sentWith === 'none'
     if (dropsSetting) reasoning = 'default'
     return dropsSetting || STALE_CONNECTION.test(done.reason) ? send(request, signal) : done

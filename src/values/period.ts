@@ -24,11 +24,13 @@ export interface Period {
 /** A month has 30 days, but twelve are a year. */
 export const daysInMonths = (months: number): number => (months % 12 === 0 ? (months / 12) * 365 : months * 30)
 
+export const isAllTime = (text: string): boolean => /^all(?: time)?$/i.test(text)
+
 /** Throws a Refusal for what isn't a period. Days and calendar periods are those of `zone`. */
 export async function readPeriod(text: string, context: Context, zone: string): Promise<Period> {
   const { now } = context.asker
   const to = now.epochMilliseconds
-  if (/^all(?: time)?$/i.test(text)) return { from: 0, to, kind: 'rolling', text: 'so far' }
+  if (isAllTime(text)) return { from: 0, to, kind: 'rolling', text: 'so far' }
   if (/^since /i.test(text)) {
     const { from } = await readPeriod(text.slice(6), context, zone)
     return { from, to, kind: 'rolling', text: `since ${dateText(from, zone)}` }

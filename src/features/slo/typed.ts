@@ -11,6 +11,7 @@ import { businessHoursIn } from '../../values/business-hours.ts'
 import { refuseBareTime, withDifference } from '../../values/outage/options.ts'
 import { badWhen, doubtText, readReport } from '../../values/outage/report.ts'
 import { unclearWordIn } from '../../values/outage/unclear-word.ts'
+import { isAllTime } from '../../values/period.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { findName, type SloName } from '../../values/slo-names.ts'
 import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
@@ -117,7 +118,7 @@ function nameAndPeriod(words: Words): { readonly name: string | undefined; reado
 /** Whether the text is only a period. A length under a day isn't taken for one, as in "timeout after 30s". */
 function isPeriod(text: string): boolean {
   const [only, other] = valuesIn(text)
-  if (!only) return /^all(?: time)?$/i.test(text)
+  if (!only) return isAllTime(text)
   const isAlone = !other && only.to === text.length && (only.from === 0 || PERIOD.test(text))
   return isAlone && (only.kind === 'length' ? only.value >= 86_400 : only.kind === 'period' || only.kind === 'day')
 }

@@ -17,7 +17,7 @@ import {
   tidy,
   withoutStamp,
 } from './lines.ts'
-import { dayIn, daysLaterIn, type Stamp, stampsIn, zoneNamesIn } from './stamps.ts'
+import { dayIn, daysLaterIn, isAboutZone, type Stamp, stampsIn, zoneNamesIn } from './stamps.ts'
 
 export interface Entry {
   readonly stamp: Stamp
@@ -205,7 +205,7 @@ function collectEntries(lines: readonly Line[], shape: Shape, firstDay: string |
 /** The zone for all times: from the nearest line above them, or else from a remark such as "all times UTC", or else from the request. */
 function findZoneName(lines: readonly Line[], { top, firstListed }: Shape, request: string): string | undefined {
   const above = lines.slice(0, Math.max(top, firstListed, 0)).filter(({ stamps }) => stamps.length === 0)
-  const remarks = lines.filter(({ text }) => /\btimes\b|time ?zone/i.test(text))
+  const remarks = lines.filter(({ text }) => isAboutZone(text))
   const texts = [...above.toReversed(), ...remarks].map(({ text }) => text)
   return [...texts, request].map((text) => zoneNamesIn(text)[0]).find(Boolean)
 }

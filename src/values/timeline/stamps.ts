@@ -124,3 +124,6 @@ export function zoneNamesIn(line: string): readonly string[] {
 export const daysLaterIn = (text: string): number =>
   Number(/\b(?:next|following) (?:day|morning)\b/i.test(text)) -
   Number(/\b(?:day|night|evening) before\b(?! \w)/i.test(text))
+
+/** Whether a line may be a remark such as "all times UTC". */
+export const isAboutZone = (line: string): boolean => /\btimes\b|time ?zone/i.test(line)

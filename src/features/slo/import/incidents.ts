@@ -5,6 +5,7 @@ import { quoted } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { cut } from '../../../format/text.ts'
 import type { SloRow } from '../../../store/schema.ts'
+import { isAboutZone } from '../../../values/timeline/stamps.ts'
 import { COLUMNS } from '../csv.ts'
 import { INSTANT } from './cells.ts'
 import { type Column, hasTimes } from './columns.ts'
@@ -55,9 +56,7 @@ export async function readIncidents(
   }
   const whole = openSheet(table, answers)
   const rows = table.rows.flatMap((row) => (isSummary(row, whole) ? leave(row, 'a total or a remark') : row))
-  const onZones = [...leftOut.values()]
-    .flat()
-    .flatMap(({ cells }) => cells.filter((cell) => /\btimes\b|time ?zone/i.test(cell)))
+  const onZones = [...leftOut.values()].flat().flatMap(({ cells }) => cells.filter((cell) => isAboutZone(cell)))
   const sheet = { ...whole, rows, title: trimCell([...onZones, table.title].join('\n')) }
   const isNinesCsv = hasNinesFormat(sheet)
   refuseListOfSlos(sheet)
