@@ -1,11 +1,18 @@
-// The one reader of clock times: "14:02", "2:02 p.m.", "14h02", "9am", "7:21p", "noon". `time.ts` puts them on a day and in a zone.
+// The one reader of clock times: "14:02", "2:02 p.m.", "14h02", "9am", "7:21p", "noon", "half past 2pm".
+// `time.ts` puts them on a day and in a zone.
 
 import { TIME as SCANNED_TIME } from './scan/times.ts'
 
-/** A pattern, like the next three. It needs the `i` flag. */
+/** Minutes from the hour that follows the words. */
+const PARTS_OF_HOUR: Readonly<Record<string, number>> = { 'quarter past': 15, 'half past': 30, 'quarter to': -15 }
+
+/** A pattern, like the next four. It needs the `i` flag. */
 export const MERIDIEM = String.raw`\s?(?:[ap]m(?![a-zà-ž])|[ap]\.m\b\.?)`
+export const PART_OF_HOUR = `(?:${Object.keys(PARTS_OF_HOUR).join('|')})`
+/** "A quarter to 3pm". Without am or pm, such words are often no time at all: "from a quarter to 5 percent". */
+export const SPOKEN_TIME = String.raw`\b(?:a )?${PART_OF_HOUR} (?:[1-9]|1[0-2])${MERIDIEM}`
 /** A time of day that can't be taken for anything else. Impossible ones are found too, so that they can be refused. */
-export const TIME = String.raw`(?:(?<![\d.])\d\d?(?:\.[0-5]\d${MERIDIEM}|:[0-5]\d[ap]\b)|${SCANNED_TIME}(?:(?<=:\d\d:\d\d)\.\d{1,9})?)`
+export const TIME = String.raw`(?:${SPOKEN_TIME}|(?<![\d.])\d\d?(?:\.[0-5]\d${MERIDIEM}|:[0-5]\d[ap]\b)|${SCANNED_TIME}(?:(?<=:\d\d:\d\d)\.\d{1,9})?)`
 /** "14.02" and "14h02" may be a number and a length, so they're times only where one is expected. */
 export const WITHOUT_COLON = String.raw`(?:[01]?\d|2[0-3])[.h][0-5]\d(?!\d| ?(?:%|[hmsx]\b|ms\b|min|sec|hour|req))`
 
@@ -20,6 +27,9 @@ export const DAY_MINUTES = 1440
 /** Minutes since midnight, up to 1440 for "24:00". NaN unless the whole text is a time that exists. */
 export function minutesOf(text: string): number {
   const low = text.trim().toLowerCase()
+  const [, words = '', ofHour = ''] = /^(?:a )?(\D+) (\d.*)$/.exec(low) ?? []
+  const shift = Object.hasOwn(PARTS_OF_HOUR, words) ? PARTS_OF_HOUR[words] : undefined
+  if (shift !== undefined) return (minutesOf(ofHour) + shift + DAY_MINUTES) % DAY_MINUTES
   const [, written, minute = '0', second = '0', half] = PARTS.exec(low) ?? []
   if (written === undefined) return NAMED.get(low) ?? Number.NaN
   const [hour, seconds] = [Number(written), Number(second.replace(',', '.'))]
@@ -47,6 +57,12 @@ export function timeOfDayText(minutes: number): string {
   return [Math.floor(seconds / 3600) % 24, Math.floor(seconds / 60) % 60, ...(seconds % 60 ? [seconds % 60] : [])]
     .map((part) => String(part).padStart(2, '0'))
     .join(':')
+}
+
+/** "2:45pm" for "quarter to 3pm". */
+export function inFigures(spoken: string): string {
+  const minutes = minutesOf(spoken)
+  return `${Math.floor(minutes / 60) % 12 || 12}:${minutes % 60}${minutes < DAY_MINUTES / 2 ? 'am' : 'pm'}`
 }
 
 /** What the clocks show at this time on this day, to the second. */

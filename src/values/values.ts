@@ -2,37 +2,17 @@
 
 import type { Scanned, TextRange } from '../declarations/values.ts'
 import { cacheRecent } from '../runtime/recent.ts'
-import { MERIDIEM, WITHOUT_COLON } from './clock-time.ts'
+import { inFigures, MERIDIEM, SPOKEN_TIME, WITHOUT_COLON } from './clock-time.ts'
 import { withLooseZone } from './loose-zones.ts'
 import { isOneIn } from './quantity.ts'
 import { severitiesIn } from './review/severity.ts'
-import { UNIT } from './scan/lengths.ts'
 import { matchesOf } from './scan/patterns.ts'
-import { AFTER_ZONE, scanFully, scanRespelled } from './scan/respell.ts'
+import { scanFully, scanRespelled } from './scan/respell.ts'
 import { scan } from './scan/scan.ts'
 import { replaced } from './spots.ts'
 
 export type Rewrite = readonly [pattern: RegExp, spell: (...match: string[]) => string]
 export const rule = (source: string, spell: Rewrite[1]): Rewrite => [new RegExp(source, 'gi'), spell]
-
-/** A pattern for the words after which a time of day is expected. */
-const AT_TIME = String.raw`(?<=\b(?:at|since|from|until|till|to) )`
-
-/** Minutes from the hour that follows the words. */
-const PARTS_OF_HOUR: Readonly<Record<string, number>> = { 'quarter past': 15, 'half past': 30, 'quarter to': -15 }
-
-const PART_OF_HOUR = `(${Object.keys(PARTS_OF_HOUR).join('|')})`
-
-/** A time in words that doesn't say its half of the day. */
-export const OPEN_HOUR = new RegExp(String.raw`${PART_OF_HOUR} (?:\d|1[0-2])\b(?!${MERIDIEM})`, 'i')
-
-/** "2:45pm" for "quarter to 3pm". Without am or pm, the time stays as open as it was. */
-function spokenTime(words: string, hour: number, half: string): string {
-  const minutes = PARTS_OF_HOUR[words.toLowerCase()] ?? 0
-  if (minutes > 0) return `${hour}:${minutes}${half}`
-  const otherHalf = half && (/a/i.test(half) ? 'pm' : 'am')
-  return `${hour === 1 ? 12 : hour - 1}:${60 + minutes}${hour === 12 ? otherHalf : half}`
-}
 
 /** Clock times that the scanner doesn't know, and that can't be anything else. */
 export const CLOCK_SPELLINGS: readonly Rewrite[] = [
@@ -49,15 +29,8 @@ export const CLOCK_SPELLINGS: readonly Rewrite[] = [
   ),
   rule(String.raw`(?<![\d.])(1?\d)\.([0-5]\d)(?=${MERIDIEM})`, (_, hour, minute) => `${hour}:${minute}`),
   rule(String.raw`(?<=\d:[0-5]\d)[ap]\b`, (half) => `${half}m`),
-  // "Quarter to 3" is a time only where one is expected, or with am or pm. "From a quarter to 5 percent" has no hour,
-  // so the number has to end the value, as a zone does.
-  rule(
-    String.raw`(?:${AT_TIME}|\b(?=\D{1,15}\d\d?${MERIDIEM}))(?:a )?${PART_OF_HOUR} ([1-9]|1\d|2[0-3])(${MERIDIEM}|(?![\w:%/]|[.,]\d|[ -](?:%|${UNIT}))(?:(?<!to \d\d?)|(?=${AFTER_ZONE.source.slice(1)})))`,
-    (_, words = '', hour, half = '') => spokenTime(words, Number(hour), half),
-  ),
+  rule(SPOKEN_TIME, inFigures),
 ]
-
-const FRACTIONS: Readonly<Record<string, number>> = { '¼': 1 / 4, '¾': 3 / 4, '⅓': 1 / 3, '⅔': 2 / 3, '⅕': 1 / 5 }
 
 const withColon = (time: string): string => time.replace(/[.h]/i, ':')
 
@@ -66,7 +39,7 @@ const SPELLINGS: readonly Rewrite[] = [
   ...CLOCK_SPELLINGS,
   rule(String.raw`(?<=:\d\d:\d\d)(?:\.\d+)? ?([+-]\d\d):?(\d\d)(?![:\d])(?: UTC)?`, (_, h, m) => ` UTC${h}:${m}`),
   rule(String.raw`(?<=:\d\d:\d\d)\.\d+`, () => ''),
-  rule(String.raw`${AT_TIME}${WITHOUT_COLON}\b(?! ?[hmx])`, withColon),
+  rule(String.raw`(?<=\b(?:at|since|from|until|till|to) )${WITHOUT_COLON}\b(?! ?[hmx])`, withColon),
   rule(
     String.raw`\b([012]\d)([0-5]\d) ?- ?([012]\d)([0-5]\d)(?= ?(?:utc|z)\b)`,
     (_, a, b, c, d) => `${a}:${b}-${c}:${d}`,
@@ -82,12 +55,6 @@ const SPELLINGS: readonly Rewrite[] = [
   rule(String.raw`\bevery other(?= (?:request|call|user|customer|login|order|attempt)\b)`, () => '50% of'),
   // "30pc" is a share, but "2PC" and "3PC" are commit protocols.
   rule(String.raw`％|(?<=[\d.]\d|[14-9])pc\b`, () => '%'),
-  // A share in words would take the next noun out of the note, so "¼ of the pods" becomes a percentage. "¼ of an hour" is a length.
-  rule(
-    String.raw`(?<!\d ?)[${Object.keys(FRACTIONS).join('')}](?= of (?!an? ))`,
-    (sign) => `${(100 * (FRACTIONS[sign] ?? 1)).toFixed(10).replace(/\.0+$/, '')}%`,
-  ),
-  rule(String.raw`(?<!\d ?)[¼¾](?= of an? )`, (sign) => (sign === '¼' ? 'a quarter' : 'three quarters')),
   // "20m 429s" holds a status code, and no seconds.
   rule(String.raw`(?<=(?:\dm|mins?|minutes) )[45]\d\ds\b`, () => 'errors'),
   // "09:00 UTC (10:00 CET)" is one moment.

@@ -382,15 +382,13 @@ describe('a word that changes the value beside it', () => {
   test.each([
     ['since quarter to 3pm', 135],
     ['since a quarter past 4pm', 45],
-    ['since half past 16', 30],
     ['since quarter to 1pm', 255],
     ['since quarter to 12pm', 315],
-    ['from half past 11 to 12:00', 30],
     ['half past 2pm to 3pm', 30],
-    ['from quarter to 10 until quarter past 10', 30],
-    ['30m ⅓ of users', 10],
-    ['20m ¾ of requests', 15],
+    ['from quarter to 10am until quarter past 10am', 30],
     ['20m 30pc', 6],
+    ['20m planned: no 30%', 6],
+    ['20m planned: no: db failover', 20],
     ['1.25h', 75],
     ['1.5h', 90],
     ['20m job ran 1.30h', 20],
@@ -415,6 +413,10 @@ describe('a word that changes the value beside it', () => {
     ['at 13h 20m', 'At 13:00 for 20m', 20],
     ['at 13h 20m', '13h20m', 800],
     ['1400 hrs for 20m', '14:00', 20],
+    ['yesterday 1400 hrs 20m', '14:00', 20],
+    ['at 1400 hrs for 20m', '14:00', 20],
+    ['1,30h', '1h30m', 90],
+    ['20m at 13.30h', 'At 13:30', 20],
   ])('%s is asked about, and %s spends %d minutes', async (values, label, minutes) => {
     const { chat, press } = await played(`${SET} || /slo log api ${values}`)
     expect(await chat.spent('api')).toBe(0)
@@ -427,6 +429,10 @@ describe('a word that changes the value beside it', () => {
     ['14:00-15:00 except 10m', '10m'],
     ['1h without 10m db failover', '10m'],
     ['10m each, 3 times', '3 times'],
+    ['30m ⅓ of users', '⅓'],
+    ['14:00-14:20 ⅓ of users', '⅓'],
+    ['¾ of an hour', '¾'],
+    ['from half past 11 to 12:00', 'half past'],
     ['14:00-14:20 Japanese time', 'Japanese time'],
   ])('asks before it logs %s without its %s', async (values, unused) => {
     const { chat, reply } = await played(`${SET} || /slo log api ${values}`)
@@ -434,9 +440,16 @@ describe('a word that changes the value beside it', () => {
     expect(await chat.spent('api')).toBe(0)
   })
 
-  test.each(['14:00-14:20 Response time spiked', '14:00-14:20 paged 3 times'])('%s has a note', async (values) => {
-    const { reply } = await played(`${SET} || /slo log api ${values}`)
-    expect(reply.answer).toMatchObject({ seconds: 1200, note: values.slice(12) })
+  test.each([
+    'Response time spiked',
+    'Response time 5s',
+    'Connection time-outs',
+    'First time this happened',
+    'paged 3 times',
+    'traffic spike, 10x',
+  ])('%s is a note', async (note) => {
+    const { reply } = await played(`${SET} || /slo log api 14:00-14:20 ${note}`)
+    expect(reply.answer).toMatchObject({ seconds: 1200, note })
   })
 
   test.each(['2PC coordinator stuck', '2pc deadlock', '3PC timeout'])('%s is a note, and no share', async (note) => {
@@ -470,13 +483,12 @@ describe('a word that changes the value beside it', () => {
   )
 
   test.each([
-    ['20m ¼ of EU users', 5, 'of EU users'],
-    ['20m ¾ of the pods died', 15, 'of the pods died'],
-    ['20m ¼ of the way through the deploy', 0, undefined],
-    ['at 14:00 for ¼ of an hour', 15, ''],
-  ])('%s spends %d minutes, and loses no words', async (values, minutes, note) => {
-    const { chat, reply } = await played(`${SET} || /slo log api ${values}`)
-    expect([await chat.spent('api'), reply.answer.note]).toEqual([minutes, note])
+    'half past 2pm api down\n2:40pm paged\nquarter to 3pm api recovered',
+    `${SET} || api went down at half past 2pm. It recovered at a quarter to 3pm.`,
+    '/budget 99.9 from half past 2pm to quarter to 3pm',
+    '/budget 99.9 30d from half past 2pm to quarter to 3pm',
+  ])('%j has 15 minutes', async (said) => {
+    expect((await played(said)).reply.text).toMatch(/\b15 (?:minutes|down)/)
   })
 
   test('a zone may follow "Uhr"', async () => {

@@ -17,7 +17,7 @@ const OF_OUTAGE =
 
 /** The "no" of "maintenance no. 5" stands for "number". */
 const ANSWERED_NO = new RegExp(
-  String.raw`(?:${PLANNED.source} )?${PLANNED.source}(?! no\. ?\S*\d)[:?]? (?:no|false)(?=$|[,;.])`,
+  String.raw`(?:${PLANNED.source} )?${PLANNED.source}(?! no\. ?\S*\d)[:?]? (?:no|false)(?=$|[,;.:]| [\d.]+%)`,
   'gi',
 )
 

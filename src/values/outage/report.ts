@@ -10,7 +10,7 @@ import { listText } from '../../format/text.ts'
 import { exact } from '../scan/numbers.ts'
 import { matchesOf } from '../scan/patterns.ts'
 import { DAY_MS } from '../time.ts'
-import { blanked, hasTime, OPEN_HOUR, valuesIn, withoutDenied } from '../values.ts'
+import { blanked, hasTime, valuesIn, withoutDenied } from '../values.ts'
 import { between, buildOutages, isDayOfAny, isEnd, JOINS, type PlacedOutage, type Share } from './build.ts'
 import { lasting } from './change.ts'
 import { noteStart, phrasesIn } from './clauses.ts'
@@ -19,7 +19,7 @@ import { type Placement, placeValues } from './place.ts'
 import { PLANNED, plannedIn, withAnsweredPlanned } from './planned.ts'
 import type { OutageRole } from './roles.ts'
 import { badShare, EVERYBODY } from './share.ts'
-import { unclearPlace, unknownZones } from './unclear-word.ts'
+import { unclearPlace, unreadWords } from './unclear-word.ts'
 
 export const badWhen = (message: string, likely: readonly string[] = []): Refusal =>
   new Refusal('bad-when', message, '/slo log checkout 14:02-14:49', likely, 'when')
@@ -133,11 +133,7 @@ export function readReport(written: string, clock: Clock, taken: readonly TextRa
     // A typed line asks about a place in its own way.
     ...(isTyped ? [] : [unclearPlace(text, times, clock) ?? []].flat()),
     ...(isTyped ? [] : [...overlapping(placed), ...(placed[0] && !shares[0] ? vagueShares(text) : [])]),
-    ...unknownZones(text, times),
-    // "From 00:10 to quarter to 1" may as well be 12 hours shorter.
-    ...placed.filter(
-      ({ outage, from, to }) => 1000 * outage.seconds > DAY_MS / 2 && OPEN_HOUR.test(text.slice(from, to)),
-    ),
+    ...unreadWords(text, all),
     ...phrases.doubts,
     ...unused,
   ]

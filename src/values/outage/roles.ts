@@ -101,7 +101,7 @@ export const ROLE_RULES: readonly RoleRule[] = [
     leaves: '1 hour plus 10 minutes',
     holds: ({ value, before, after, isWhole, typed }) =>
       value.kind === 'times'
-        ? isWhole && typed === 'note' && `${before}${after}`.trim() === ''
+        ? isWhole && typed === 'note' && / times$/i.test(value.text) && `${before}${after}`.trim() === ''
         : isWhole && TAKES_OFF.has(before.trim().toLowerCase()),
   },
   {

@@ -39,7 +39,8 @@ export function timeOrLengthQuestion(
   const time = `${hour}:${minute ?? '00'}${ZONE_FIRST.exec(after)?.[0] ?? ''}`
   const hours = minute ? lengthText(length.value) : plural(Number(hour), 'hour')
   const word = WORD_BEFORE_TIME.exec(before)?.[1]?.toLowerCase()
-  const isLikelyTime = Number(hour) >= EARLIEST_HOUR || hour.length === 2 || word === 'start' || word === 'end'
+  const isLabel = before.trim().toLowerCase() === word && (word === 'start' || word === 'end')
+  const isLikelyTime = Number(hour) >= EARLIEST_HOUR || hour.length === 2 || isLabel
   const mayBeTime = isReport && isLikelyTime && !/^ (?:after|of)\b/i.test(after)
   // A reading stands for the whole time, so it mustn't push out an end or a day.
   const isAlone = !second && day === undefined

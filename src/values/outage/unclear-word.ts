@@ -4,15 +4,16 @@ import { quoted, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock, Scanned, TextRange } from '../../declarations/values.ts'
 import { distance } from '../../format/distance.ts'
 import { capitalized } from '../../format/text.ts'
+import { PART_OF_HOUR } from '../clock-time.ts'
 import { daysMeant, todayOf, weekdayText } from '../day.ts'
-import { AFTER_ZONE } from '../scan/respell.ts'
+import { matchesOf } from '../scan/patterns.ts'
 import { WEEKDAY } from '../scan/times.ts'
 import { replaced } from '../spots.ts'
 import { isAbsolute, lengthText, readRange, readTime } from '../time.ts'
 import { leadingPlace } from '../time-zones.ts'
 import { isShare, isTimed, namesDay, valuesIn } from '../values.ts'
 import { noteStart } from './clauses.ts'
-import { placeValues } from './place.ts'
+import { type Placement, placeValues } from './place.ts'
 import { WORD_BEFORE_TIME } from './time-or-length.ts'
 
 export interface UnclearWord extends TextRange {
@@ -51,13 +52,17 @@ export const unclearPlace: Finder = (text, values, clock) => {
   return inNoteOr(text, { from: to + 1, to: to + 1 + name.length }, 'the time zone', `${capitalized(name)} time`, zone)
 }
 
-/** A name behind a clock time that reads like a zone, but isn't one that we know: "14:00-14:20 Japanese time". */
-export const unknownZones = (text: string, values: readonly Scanned[]): TextRange[] =>
-  values.flatMap(({ kind, to }) => {
-    const [words] = /^ \p{Lu}\p{L}+ time\b/u.exec(text.slice(to)) ?? []
-    const end = to + (words?.length ?? 0)
-    return kind !== 'length' && words && AFTER_ZONE.test(text.slice(end)) ? { from: to, to: end } : []
-  })
+/** A fraction sign, "half past" and the like, or a name such as "Japanese time" between a clock time and the end of its clause. */
+const MAY_CHANGE_VALUE = new RegExp(
+  String.raw`[¼¾⅐-⅞]|\b(?i:${PART_OF_HOUR})(?= \d)|(?<=(?::\d\d|\d ?[ap]m) )\p{Lu}\p{L}+ time(?= *(?:$|[,;]))`,
+  'gu',
+)
+
+/** The words that would change a figure, and that no value has taken. */
+export const unreadWords = (text: string, placed: readonly Placement[]): TextRange[] =>
+  matchesOf(text, MAY_CHANGE_VALUE)
+    .map(({ 0: words, index }) => ({ from: index, to: index + words.length }))
+    .filter(({ from }) => !placed.some(({ value }) => value.from <= from && from < value.to))
 
 const LAST_WEEKDAY = new RegExp(
   String.raw`(?<=[\w%] )(?<!\b(?:on|last|this|since|until|to) )${WEEKDAY}(?:['’]s)?$`,
@@ -153,9 +158,14 @@ interface TwoReadings {
 const decimalHours = (hours: string): string => lengthText(Math.round(Number(hours) * 3600))
 
 const UNCLEAR_LENGTHS: readonly TwoReadings[] = [
+  // "at 13.30h"
+  {
+    pattern: /^at ([01]?\d|2[0-3])\.([0-5]\d) ?h[a-z]*$/i,
+    readings: (hour, minute) => [[`At ${hour}:${minute}`], [decimalHours(`${hour}.${minute}`)]],
+  },
   // "1.30h". Other digits than these, as in "1.25h" and "0.33h", are hardly minutes.
   {
-    pattern: /^(\d\d?)\.(?!00|25)([0-5][05]) ?h[a-z]*$/i,
+    pattern: /^(\d\d?)[.,](?!00|25)([0-5][05]) ?h[a-z]*$/i,
     readings: (hours, digits) => [
       [lengthText(3600 * Number(hours) + 60 * Number(digits))],
       [decimalHours(`${hours}.${digits}`)],
@@ -168,9 +178,9 @@ const UNCLEAR_LENGTHS: readonly TwoReadings[] = [
     pattern: /^at ([01]?\d|2[0-3])h (\d\d?) ?m[a-z]*$/i,
     readings: (hour, minutes) => [[`At ${hour}:00 for ${minutes}m`], [`${hour}h${minutes}m`]],
   },
-  // "1400 hrs"
+  // "1400 hrs", and "1400 hrs 20m", which the scanner adds up.
   {
-    pattern: /^([01]\d|2[0-3])([0-5]\d) ?h(?:rs)?$/i,
+    pattern: /^(?:at )?([01]\d|2[0-3])([0-5]\d) ?h(?:rs)?\b/i,
     readings: (hour, minute) => [[`${hour}:${minute}`, `at ${hour}:${minute}`], [`${Number(hour + minute)} hours`]],
   },
 ]
@@ -184,11 +194,12 @@ const unclearLength: Finder = (text) =>
     return UNCLEAR_LENGTHS.flatMap(({ pattern, readings: read }) => {
       const [words, first = '', second = ''] = pattern.exec(text.slice(from, to)) ?? []
       if (words === undefined) return []
+      const place = { from, to: from + words.length }
       const readings = read(first, second).map(([label, plain = label]) => ({
         label,
-        text: replaced(text, { from, to }, plain),
+        text: replaced(text, place, plain),
       }))
-      return { from, to, question: `What do you mean by ${quoted(words)}?`, readings }
+      return { ...place, question: `What do you mean by ${quoted(words)}?`, readings }
     })
   })[0]
 
