@@ -15,6 +15,7 @@ import { ifAnswered } from '../runtime/timeout.ts'
 import { unlessSlow } from '../store/attempt.ts'
 import type { Ms, WeeklyRow } from '../store/schema.ts'
 import type { Store } from '../store/store.ts'
+import { inFigures, SPOKEN_TIME } from '../values/clock-time.ts'
 import { limitIn } from '../values/dates.ts'
 import { readDays, readTimeOfDay, refuseOtherRhythm } from '../values/schedule.ts'
 import { zoneNamed } from '../values/time-zones.ts'
@@ -146,7 +147,8 @@ async function readChange(
 }
 
 /** Throws a Refusal unless the words are one day, and at most one time and one zone. */
-function readWeeklyTime(when: string, example: string): { day: string; time?: string; zone?: string } {
+function readWeeklyTime(written: string, example: string): { day: string; time?: string; zone?: string } {
+  const when = written.replace(new RegExp(SPOKEN_TIME, 'gi'), inFigures)
   const askBack = (question: string) => new Refusal('missing', question, example, ['mon 09:00', 'fri 15:00'], 'when')
   const found: { day?: string; time?: string; zone?: string } = {}
   for (const word of when.split(/(?<!\b(?:new|los|san|sao|hong|tel))[\s,]+(?![ap]\.?m\b)/i)) {

@@ -8,7 +8,8 @@ const PARTS_OF_HOUR: Readonly<Record<string, number>> = { 'quarter past': 15, 'h
 
 /** A pattern, like the next four. It needs the `i` flag. */
 export const MERIDIEM = String.raw`\s?(?:[ap]m(?![a-zà-ž])|[ap]\.m\b\.?)`
-export const PART_OF_HOUR = `(?:${Object.keys(PARTS_OF_HOUR).join('|')})`
+/** Not after the words of "this quarter to 10am" and "the half past 2 deploy". */
+export const PART_OF_HOUR = String.raw`(?<!\b(?:the|this|next|last) )(?:${Object.keys(PARTS_OF_HOUR).join('|')})`
 /** "A quarter to 3pm". Without am or pm, such words are often no time at all: "from a quarter to 5 percent". */
 export const SPOKEN_TIME = String.raw`\b(?:a )?${PART_OF_HOUR} (?:[1-9]|1[0-2])${MERIDIEM}`
 /** A time of day that can't be taken for anything else. Impossible ones are found too, so that they can be refused. */

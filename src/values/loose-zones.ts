@@ -2,7 +2,7 @@
 
 import type { Scanned } from '../declarations/values.ts'
 import { AFTER_ZONE, LONGEST_ZONE } from './scan/respell.ts'
-import { ABBREVIATION, IANA_NAME, isLocal, leadingPlace, UTC_OFFSET } from './time-zones.ts'
+import { ABBREVIATION, IANA_NAME, leadingPlace, UTC_OFFSET } from './time-zones.ts'
 
 const NAME = `(?:${UTC_OFFSET}|${IANA_NAME}|(?!z\\b)${ABBREVIATION})`
 /** What may stand before the zone. The "hrs" of "14:30 hrs IST" belongs to the time. */
@@ -25,7 +25,9 @@ function leadingZone(text: string): { readonly name: string; readonly length: nu
 }
 
 const isClocked = ({ parts = {} }: Scanned): boolean => (parts.time ?? parts.fromTime) !== undefined
-const hasZone = ({ parts = {} }: Scanned): boolean => !isLocal(parts.zone ?? parts.fromZone ?? parts.toZone ?? '')
+/** The scanner takes the "Uhr" of "14:00 Uhr CET" for the zone, but it names none. */
+const hasZone = ({ parts = {} }: Scanned): boolean =>
+  [parts.zone, parts.fromZone, parts.toZone].some((name) => name !== undefined && name.trim().toLowerCase() !== 'uhr')
 
 /** If no clock time has a zone, one that stands beside any value holds for all of them. That value then covers it. */
 export function withLooseZone(values: readonly Scanned[], text: string): readonly Scanned[] {

@@ -53,8 +53,8 @@ const SPELLINGS: readonly Rewrite[] = [
   // The scanner would take "rolled back at 14:20, recovered at 14:30" for a range.
   rule(String.raw`(?<=\b(?:roll\w* ?back|restart\w*|deploy\w*|failed over|fix) (?:at )?\d\d?:\d\d),`, () => '.'),
   rule(String.raw`\bevery other(?= (?:request|call|user|customer|login|order|attempt)\b)`, () => '50% of'),
-  // "30pc" is a share, but "2PC" and "3PC" are commit protocols.
-  rule(String.raw`％|(?<=[\d.]\d|[14-9])pc\b`, () => '%'),
+  // "30pc of users" is a share, but "2PC" and "3PC" are commit protocols, and a "24pc bundle" has pieces.
+  rule(String.raw`％|(?<=[\d.]\d|[4-9])pc(?=$|[,;]| of )`, () => '%'),
   // "20m 429s" holds a status code, and no seconds.
   rule(String.raw`(?<=(?:\dm|mins?|minutes) )[45]\d\ds\b`, () => 'errors'),
   // "09:00 UTC (10:00 CET)" is one moment.

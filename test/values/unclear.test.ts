@@ -374,11 +374,6 @@ describe('a word that changes the value beside it', () => {
     expect([await chat.spent('api'), reply.answer.note]).toEqual([20, 'planned? no, a bad deploy'])
   })
 
-  test('"planned: no impact on users" is planned work with a note', async () => {
-    const { reply } = await played(`${SET} || /slo log api 20m planned: no impact on users`)
-    expect(reply.answer).toMatchObject({ planned: true, note: 'no impact on users' })
-  })
-
   test.each([
     ['since quarter to 3pm', 135],
     ['since a quarter past 4pm', 45],
@@ -433,7 +428,6 @@ describe('a word that changes the value beside it', () => {
     ['14:00-14:20 ⅓ of users', '⅓'],
     ['¾ of an hour', '¾'],
     ['from half past 11 to 12:00', 'half past'],
-    ['14:00-14:20 Japanese time', 'Japanese time'],
   ])('asks before it logs %s without its %s', async (values, unused) => {
     const { chat, reply } = await played(`${SET} || /slo log api ${values}`)
     expect(reply.text).toContain(`I can't tell how “${unused}” fits in.`)
@@ -443,6 +437,7 @@ describe('a word that changes the value beside it', () => {
   test.each([
     'Response time spiked',
     'Response time 5s',
+    'Response time, db slow',
     'Connection time-outs',
     'First time this happened',
     'paged 3 times',
@@ -502,3 +497,72 @@ describe('a word that changes the value beside it', () => {
     expect(await chat.spent('api')).toBeLessThanOrEqual(30)
   })
 })
+
+describe('a word that only looks like a value', () => {
+  test.each(['PST customers hit', 'US/Eastern region only', 'Asia/Pacific customers', 'UTC offset bug'])(
+    '"local time" stays local before %s',
+    async (note) => {
+      const { reply } = await played(`${SET} || /slo log api 14:00-14:30 local time, ${note}`)
+      expect(reply.answer).toMatchObject({ from: '2026-11-20T13:00:00Z', note })
+    },
+  )
+
+  test.each(['6pc nuggets missing', '24pc bundle broke the cart', '1PC commit stuck', 'the half past 2pm cron job'])(
+    '%s is a note',
+    async (note) => {
+      const { chat, reply } = await played(`${SET} || /slo log api 20m ${note}`)
+      expect([await chat.spent('api'), reply.answer.note]).toEqual([20, note])
+    },
+  )
+
+  test.each(['the 2:30pm cron job did it', 'the 15:00 deploy did it', 'until the 14:45 rollback'])(
+    '%s moves no outage',
+    async (note) => {
+      const { reply } = await played(`${LOGGED} || /slo edit 1 ${note}`)
+      expect(reply.text).toContain('when it ended, or when it started?')
+    },
+  )
+
+  test('the "no." of a number leaves planned work planned', async () => {
+    const { reply } = await played(`${SET} || /slo log api 20m planned maintenance: no. of replicas raised`)
+    expect(reply.answer).toMatchObject({ planned: true, note: 'no. of replicas raised' })
+  })
+
+  test.each(['this', 'next', 'the rest of the'])('%s quarter is no part of an hour', (which) => {
+    expect(valuesIn(`move the quiz for ${which} quarter to 10am`).at(-1)?.text).toBe('10am')
+  })
+
+  test('a sentence may name "the half past 2 deploy"', async () => {
+    const { reply } = await played(`${SET} || api was down for 20 minutes after the half past 2 deploy`)
+    expect(reply.text).not.toContain('What should I count?')
+  })
+})
+
+describe('"planned: no" before a note', () => {
+  test.each(['- disk full', '(disk full)', '\ndisk full'])('counts before %j', async (note) => {
+    const { chat } = await played(`${SET} || /slo log api 20m planned: no ${note}`.replace(' \n', '\n'))
+    expect(await chat.spent('api')).toBe(20)
+  })
+
+  test.each([
+    ['disk full', 'Not planned', 20, 'disk full'],
+    ['impact on users', 'Planned', 0, 'no impact on users'],
+  ])('is asked about before %j', async (words, label, minutes, note) => {
+    const { chat, reply, press } = await played(`${SET} || /slo log api 20m planned: no ${words}`)
+    expect(reply.answer.type).toBe('refusal')
+    expect((await press(label)).answer.note).toBe(note)
+    expect(await chat.spent('api')).toBe(minutes)
+  })
+
+  test('a typed "yes" says that it was planned', async () => {
+    const { reply } = await played(`${SET} || /slo log api 20m planned: no impact on users || yes`)
+    expect(reply.answer.planned).toBe(true)
+  })
+})
+
+test.each(['/slo weekly mon quarter to 9am UTC', `${LOGGED} || /slo edit 1 detected=quarter past 2pm`])(
+  '%s is read',
+  async (said) => {
+    expect((await played(`${SET} || ${said}`)).reply.text).toMatch(/08:45|14:15|15 minutes/)
+  },
+)

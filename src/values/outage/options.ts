@@ -47,6 +47,9 @@ export function withDifference(text: string): string {
   return value.kind === 'length' ? `${value.text} ${word}${rest}` : text
 }
 
+/** Words before a time that don't make it the start, as in "to 14:45" and "the 15:00 deploy did it". */
+const UNCLEAR_LEADS: ReadonlySet<string> = new Set(['to', 'the', 'to the', 'until the', 'till the'])
+
 /** Throws a Refusal for a correction that's a time of day and nothing else, because that may be the start or the end. */
 export function refuseBareTime(text: string): void {
   const roles = placeValues(text, true)
@@ -54,7 +57,7 @@ export function refuseBareTime(text: string): void {
   if (
     only?.value.kind !== 'time' ||
     other ||
-    /\w/.test(only.before.replace(/^to $/i, '')) ||
+    (/\w/.test(only.before) && !UNCLEAR_LEADS.has(only.before.trim().toLowerCase())) ||
     roles.some(({ value }) => namesDay(value))
   )
     return

@@ -15,9 +15,9 @@ const NOT_QUITE = /\b(?:after|outside|before|past|beyond|over(?:ran|run)?|wrong|
 const OF_OUTAGE =
   /^(?:\P{L}|\b(?:theservice|log|record|add|mark|please|can you|oh|sorry|actually|what if|if|it|it's|that|that's|this|one|which|we|had|was|were|is|been|all|of|an?|the|as|on|for|from|at|with|and|but|plus|then|another|inside|within|down(?:time)?|outage|incident|users|requests)\b)*$/iu
 
-/** The "no" of "maintenance no. 5" stands for "number". */
+/** The "no" of "maintenance no. 5" and "no. of replicas" stands for "number". */
 const ANSWERED_NO = new RegExp(
-  String.raw`(?:${PLANNED.source} )?${PLANNED.source}(?! no\. ?\S*\d)[:?]? (?:no|false)(?=$|[,;.:]| [\d.]+%)`,
+  String.raw`(?:${PLANNED.source} )?${PLANNED.source}[:?]? (?:no(?!\. ?(?:of |\S*\d))|false)(?=$|[,;.:\n]| (?:[-–—(]|[\d.]+%))`,
   'gi',
 )
 

@@ -52,11 +52,8 @@ export const unclearPlace: Finder = (text, values, clock) => {
   return inNoteOr(text, { from: to + 1, to: to + 1 + name.length }, 'the time zone', `${capitalized(name)} time`, zone)
 }
 
-/** A fraction sign, "half past" and the like, or a name such as "Japanese time" between a clock time and the end of its clause. */
-const MAY_CHANGE_VALUE = new RegExp(
-  String.raw`[¼¾⅐-⅞]|\b(?i:${PART_OF_HOUR})(?= \d)|(?<=(?::\d\d|\d ?[ap]m) )\p{Lu}\p{L}+ time(?= *(?:$|[,;]))`,
-  'gu',
-)
+/** A fraction sign, or "half past" and the like. */
+const MAY_CHANGE_VALUE = new RegExp(String.raw`[¼¾⅐-⅞]|\b(?i:${PART_OF_HOUR})(?= \d)`, 'gu')
 
 /** The words that would change a figure, and that no value has taken. */
 export const unreadWords = (text: string, placed: readonly Placement[]): TextRange[] =>
@@ -203,11 +200,25 @@ const unclearLength: Finder = (text) =>
     })
   })[0]
 
+/** "20m planned: no disk full" answers a question, but "20m planned: no impact" begins a note. */
+const unclearNo: Finder = (text, values) =>
+  values.flatMap(({ to: from }) => {
+    const [whole, word = ''] = /^(,? planned): no (?=\p{L})/iu.exec(text.slice(from)) ?? []
+    if (whole === undefined) return []
+    const place = { from, to: from + whole.length }
+    const readings = [
+      // A typed "yes" takes the first.
+      { label: 'Planned', text: replaced(text, place, ' planned: no ') },
+      { label: 'Not planned', text: replaced(text, place, ' unplanned: ') },
+    ]
+    return { from, to: from + word.length, question: 'Was that planned work, which spends no budget?', readings }
+  })[0]
+
 /** The first such word in the values of a typed line, up to the colon that begins its note for sure. */
 export function unclearWordIn(text: string, clock: Clock): UnclearWord | undefined {
   const colon = noteStart(text)
   const values = valuesIn(text).filter(({ to }) => to <= colon)
-  return [unclearPlace, unclearWeekday, mistypedDay, unclearFraction, dottedDay, unclearTimes, unclearLength]
+  return [unclearPlace, unclearWeekday, mistypedDay, unclearFraction, dottedDay, unclearTimes, unclearLength, unclearNo]
     .map((find) => find(text, values, clock))
     .find((word) => word && word.to <= colon)
 }
