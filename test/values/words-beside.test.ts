@@ -223,3 +223,11 @@ test.each(['/slo weekly mon quarter to 9am UTC', `${LOGGED} || /slo edit 1 detec
     expect((await played(`${SET} || ${said}`)).reply.text).toMatch(/08:45|14:15|15 minutes/)
   },
 )
+
+test.each([
+  ['planned', 0, ''],
+  ['planned: no - bad index', 25, 'bad index'],
+])('a spoken time leaves "%s" about the outage', async (words, minutes, note) => {
+  const { chat, reply } = await played(`${SET} || /slo log api quarter past 4pm to 4:40pm ${words}`)
+  expect([await chat.spent('api'), reply.answer.note]).toEqual([minutes, note])
+})

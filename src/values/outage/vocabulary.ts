@@ -6,6 +6,7 @@ import { NAME } from '../../declarations/message.ts'
 import { severitiesIn } from '../review/severity.ts'
 import { matchesOf } from '../scan/patterns.ts'
 import { scanFully } from '../scan/respell.ts'
+import { CLOCK_SPELLINGS } from '../values.ts'
 
 const wordsOf = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/))
 
@@ -45,10 +46,13 @@ const PHRASES =
 
 const WORD = /\p{L}[\p{L}\p{N}']*(?:[-_.][\p{L}\p{N}]+)*/gu
 
-export const withoutValues = (text: string): string =>
-  scanFully(text)
+export function withoutValues(written: string): string {
+  // The scanner alone would leave the words of "quarter past 4pm".
+  const text = CLOCK_SPELLINGS.reduce((each, [pattern, spell]) => each.replace(pattern, spell), written)
+  return scanFully(text)
     .filter(({ kind, text: own }) => kind !== 'number' || /^\p{L}/u.test(own))
     .reduceRight((left, { from, to }) => `${left.slice(0, from)} · ${left.slice(to)}`, text)
+}
 
 /** The words of a text that don't belong in the report of an incident. Whoever a share is "of" does. */
 export const foreignWords = (text: string): readonly string[] =>

@@ -7,7 +7,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
 import { DAY_MS, dateTimeText, readTimeOption } from '../../../values/time.ts'
-import { blanked, valuesIn } from '../../../values/values.ts'
+import { valuesIn } from '../../../values/values.ts'
 import { clockText } from '../../slo/incident-time.ts'
 
 /**
@@ -16,7 +16,7 @@ import { clockText } from '../../slo/incident-time.ts'
  */
 export function readMoment(given: string, option: string, near: Ms | undefined, clock: Clock, day?: string): Ms {
   const [value, other] = valuesIn(given)
-  if (value?.kind === 'time' && !other && foreignWords(blanked(given, [value])).length === 0)
+  if (value?.kind === 'time' && !other && foreignWords(given).length === 0)
     return readTimeOption(value, option, clock, { near, day })
   const message = `I can't read ${quoted(given)} as a time. Write it like 14:02 or 2026-11-02 14:02.`
   throw new Refusal('bad-when', message, '/slo edit end=14:55', [], option)
