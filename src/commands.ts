@@ -16,7 +16,7 @@ import { nines } from './features/help/command.ts'
 import { quiz } from './features/quiz/command.ts'
 import { privacy, privacyAnswer } from './features/quiz/command-privacy.ts'
 import { sloWithReviews } from './features/review/command.ts'
-import { documentsAnswer, searchForms } from './features/review/questions/search.ts'
+import { documentsAnswer, searchForms } from './features/review/search/search.ts'
 
 /** /nines has forms of other features too. `privacy` deletes all of a person's data, so it's where somebody who never plays the quiz would look. */
 const home = command({

@@ -94,3 +94,8 @@ export function columns(text: string): number {
 
 /** Fills up with spaces to so many columns. */
 export const padded = (text: string, width: number): string => text + ' '.repeat(Math.max(0, width - columns(text)))
+
+export const withStop = (sentence: string): string => (/[.!?…]$/.test(sentence) ? sentence : `${sentence}.`)
+
+export const shortened = (line: string, most: number): string =>
+  line.length > most ? `${cut(line, most).replace(/\s+\S*$/, '')}…` : line

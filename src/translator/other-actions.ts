@@ -2,9 +2,9 @@
 
 import type { Context } from '../declarations/context.ts'
 import { incidentKeys, type Review } from '../features/review/record/review.ts'
-import { shortened } from '../features/review/views/wording.ts'
 import { withStore } from '../features/slo/command-context.ts'
 import { mention } from '../format/mentions.ts'
+import { shortened } from '../format/text.ts'
 import { audienceOf } from '../store/audience.ts'
 import type { ReviewLine, SloRow } from '../store/schema.ts'
 import { terms } from '../values/scan/words.ts'

@@ -38,6 +38,27 @@ const MAY: Readonly<Record<string, readonly string[]>> = {
 }
 const KNOW_ALL = ['cli', 'commands.ts', 'main.ts']
 
+const REVIEW = 'src/features/review/'
+/** The parts of a review's code, from the record up. Each may import only those before it. */
+const REVIEW_PARTS = [
+  'record',
+  'wording',
+  'cost',
+  'timeline',
+  'search',
+  'actions',
+  'editing',
+  'imports',
+  'notes',
+  'questions',
+  'offers',
+  'views',
+  'drafts',
+  'history',
+  'typed.ts',
+  'command.ts',
+]
+
 interface Import {
   readonly from: string
   readonly to: string
@@ -80,6 +101,25 @@ test('imports go one way, so no two folders import each other', () => {
   const against = imports.filter((each) => !isAllowed(each))
 
   expect(against.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
+})
+
+describe('inside the review feature', () => {
+  const isInside = (file: string): boolean => file.startsWith(REVIEW)
+  const partOf = (file: string): string => file.slice(REVIEW.length).split('/')[0] ?? ''
+  const levelOf = (file: string): number => REVIEW_PARTS.indexOf(partOf(file))
+
+  test('every part has its place in the order', () => {
+    const parts = new Set(files.filter(isInside).map(partOf))
+
+    expect([...parts].toSorted()).toEqual(REVIEW_PARTS.toSorted())
+  })
+
+  test('imports go one way, from the record up', () => {
+    const inside = imports.filter(({ from, to }) => isInside(from) && isInside(to))
+    const against = inside.filter(({ from, to }) => levelOf(to) > levelOf(from))
+
+    expect(against.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
+  })
 })
 
 test('no file imports itself, by whatever way', () => {

@@ -2,9 +2,9 @@
 
 import { type Call, type Choice, defined, sloCall } from '../../declarations/call.ts'
 import { linesOfKind } from '../../features/review/record/review.ts'
-import { sharedWords } from '../../features/review/views/events.ts'
-import { shortened } from '../../features/review/views/wording.ts'
+import { sharedWords } from '../../features/review/timeline/events.ts'
 import { hasMention, mention } from '../../format/mentions.ts'
+import { shortened } from '../../format/text.ts'
 import { actionText } from '../../replies/action-text.ts'
 import type { ReviewLine } from '../../store/schema.ts'
 import { actionsIn, asOrder } from '../../values/actions.ts'

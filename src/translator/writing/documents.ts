@@ -9,7 +9,7 @@ import { parseQuery } from '../../features/documents/query.ts'
 import { MOST_HITS, rankPassages } from '../../features/documents/rank.ts'
 import { type Corpus, documentsIn } from '../../features/documents/readable.ts'
 import { type DocumentHit, unmatchedWords } from '../../features/documents/search.ts'
-import type { Found } from '../../features/review/questions/similar.ts'
+import type { Found } from '../../features/review/search/similar.ts'
 import { estimateLinesTokens, fitting } from '../size.ts'
 import type { Printed } from './results.ts'
 

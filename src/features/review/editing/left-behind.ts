@@ -9,7 +9,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { pointerTo } from '../record/find.ts'
 import type { ReviewedIncident } from '../record/review.ts'
 import { nearest, type Review } from '../record/review.ts'
-import { lineAt, timelineEvents } from '../views/events.ts'
+import { lineAt, timelineEvents } from '../timeline/events.ts'
 
 type Times = Pick<Incident, 'startsAt' | 'endsAt'>
 

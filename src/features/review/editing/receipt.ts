@@ -28,7 +28,7 @@ import {
   type ReviewedIncident,
   type Snapshot,
 } from '../record/review.ts'
-import { linesText, showLinesButton } from '../views/kept-lines.ts'
+import { linesText, showLinesButton } from './kept-lines.ts'
 
 declare module '../../../declarations/reply.ts' {
   interface Receipt {

@@ -41,7 +41,7 @@ import {
 import { type Saved, saveEdits } from '../record/save.ts'
 import { threadAfter } from '../record/thread.ts'
 import { changesUnlogged, undoCall } from '../record/undo.ts'
-import { balancesAndButtons, type Figures } from '../views/state.ts'
+import { balancesAndButtons, type Figures } from './balances.ts'
 import { linesLeftBehind } from './left-behind.ts'
 
 /** Picks the verb that tells the SLO's channel what happened to its logged incidents. */

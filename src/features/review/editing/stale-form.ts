@@ -4,7 +4,7 @@ import { type Call, type Raw, sloCall } from '../../../declarations/call.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import type { Field } from '../../../declarations/reply.ts'
 import { changedSince } from '../record/edits.ts'
-import { fieldsReplacedBy, hashFieldValue, NEW_LINES, UNTOUCHED } from '../views/record-form.ts'
+import { fieldsReplacedBy, hashFieldValue, NEW_LINES, UNTOUCHED } from './record-form.ts'
 
 export interface SentForm {
   /** The options that identify the form's review. */

@@ -33,7 +33,7 @@ import { fieldOptions, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.t
 import { loadReview } from '../record/load.ts'
 import { affectedService, byService, hasOutage, NO_SUBJECT, type Review } from '../record/review.ts'
 import { serviceNamed, whichService } from '../record/services.ts'
-import { balancesAndButtons } from '../views/state.ts'
+import { balancesAndButtons } from './balances.ts'
 import { editIncident } from './edit-incident.ts'
 import { incidentEdits, NEW_VALUES } from './incident-edits.ts'
 import { PHASES } from './log.ts'

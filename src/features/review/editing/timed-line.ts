@@ -21,7 +21,7 @@ import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import type { Draft } from '../record/edits.ts'
 import { distanceTo, isRunning, type Review } from '../record/review.ts'
-import { timelineEvents } from '../views/events.ts'
+import { timelineEvents } from '../timeline/events.ts'
 
 /** Reads a time of day on the day of the incident. Throws a Refusal if the text has none. */
 export function timedLine(line: string, review: Review, askerZone: string): TimedLine & { readonly zone: string } {

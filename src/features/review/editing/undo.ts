@@ -37,7 +37,7 @@ import { freeText } from '../record/options.ts'
 import { NO_SUBJECT, type Review } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
 import { parseRevisions, printRevisions, termsUndoSchema, withTermsRestored } from '../record/undo.ts'
-import { balancesAndButtons } from '../views/state.ts'
+import { balancesAndButtons } from './balances.ts'
 import { linesReply, withReceipt } from './reply.ts'
 
 const OPTIONS = {

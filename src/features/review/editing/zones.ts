@@ -13,8 +13,8 @@ import { valuesIn } from '../../../values/values.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { distanceTo, loggedIncidents, type Review } from '../record/review.ts'
-import { isSameMinute, timelineItems } from '../views/events.ts'
-import { zoneLabel } from '../views/wording.ts'
+import { zoneLabel } from '../record/time-text.ts'
+import { isSameMinute, timelineItems } from '../timeline/events.ts'
 
 /** One reading only wins if the other is at least this much further from the incident. */
 const TOO_CLOSE_MS = 30 * 60_000

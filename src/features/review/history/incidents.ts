@@ -8,7 +8,7 @@ import { type Args, optional } from '../../../declarations/option.ts'
 import { type Block, bold, buttons, list, present, type Reply, spans, text } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { countText, plural } from '../../../format/numbers.ts'
-import { listText } from '../../../format/text.ts'
+import { listText, shortened } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -27,7 +27,6 @@ import {
 import { incidentLength, isCalendar, meanShare, periodAt, windowAsTyped } from '../../slo/ledger.ts'
 import { period as periodKind, sloName, yesOrNo } from '../../slo/options.ts'
 import { oneOf } from '../record/options.ts'
-import { shortened } from '../views/wording.ts'
 import {
   comparedText,
   compareSpreads,

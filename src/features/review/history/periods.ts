@@ -2,24 +2,10 @@
 
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { readCalendar } from '../../../values/calendar.ts'
-import { calendarName } from '../../../values/calendar-names.ts'
+import { calendarAround, calendarUnit } from '../../../values/calendar-unit.ts'
 import { dateText } from '../../../values/day.ts'
 import type { Period } from '../../../values/period.ts'
 import { localOf } from '../../../values/time.ts'
-
-const UNITS = ['week', 'month', 'quarter', 'year'] as const
-
-function calendarAround(at: Ms, unit: string, zone: string, back: number) {
-  return readCalendar(`${calendarName(unit, localOf(at, zone).toPlainDate(), back)}@${zone}`)
-}
-
-/** Returns the unit if the period is a whole week, month, quarter or year in this zone, and otherwise undefined. */
-export const calendarUnit = ({ from, to }: Period, zone: string): (typeof UNITS)[number] | undefined =>
-  UNITS.find((unit) => {
-    const whole = calendarAround(from, unit, zone, 0)
-    return whole?.from === from && whole.to === to
-  })
 
 /**
  * Returns the period to compare with, such as the previous month or day, or an equally long stretch before a rolling

@@ -4,8 +4,8 @@ import { setImmediate as turn } from 'node:timers/promises'
 import type { Concept } from '../../../content/entry.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { keywords } from '../../../values/review/keywords.ts'
-import { createFailureFinder } from '../questions/failures.ts'
-import { searchWords } from '../questions/incident-index.ts'
+import { createFailureFinder } from '../search/failures.ts'
+import { searchWords } from '../search/incident-index.ts'
 import { lineTexts, type PastIncident } from './load.ts'
 
 export interface Recurring {

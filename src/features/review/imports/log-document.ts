@@ -25,7 +25,7 @@ import { hasOwnReview } from '../record/find.ts'
 import { loadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { NO_SUBJECT } from '../record/review.ts'
-import { minutesText } from '../views/wording.ts'
+import { minutesText } from '../record/time-text.ts'
 import { savePostmortemLines } from './paste.ts'
 import { hasOtherTitle } from './postmortem-checks.ts'
 

@@ -13,7 +13,7 @@ import type { Timeline } from '../../../values/timeline/timeline.ts'
 import type { Which } from '../record/find.ts'
 import { NOTE_EXAMPLE } from '../record/options.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
-import { numbersText } from '../views/wording.ts'
+import { numbersText } from '../wording/what-happened.ts'
 
 interface Sent {
   readonly postmortem: Postmortem

@@ -22,6 +22,7 @@ import {
   withFirstButton,
 } from '../../../declarations/reply.ts'
 import { mention, personOf } from '../../../format/mentions.ts'
+import { shortened } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import { grouped } from '../../../replies/plain-text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
@@ -36,8 +37,7 @@ import { freeText } from '../record/options.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
 import { threadAfter } from '../record/thread.ts'
-import { timesCall } from '../views/times.ts'
-import { shortened } from '../views/wording.ts'
+import { timesCall } from '../timeline/times.ts'
 import { type Fact, factsToSteps } from './facts.ts'
 import type { Proposal } from './proposals.ts'
 

@@ -22,8 +22,9 @@ import { loadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
-import { timesReply } from '../views/times.ts'
-import { fromToText, minutesText, serviceNamesText } from '../views/wording.ts'
+import { fromToText, minutesText } from '../record/time-text.ts'
+import { timesReply } from '../timeline/times.ts'
+import { serviceNamesText } from '../wording/what-happened.ts'
 import { timedAs } from './stretches.ts'
 
 /** One way to count the outage. */

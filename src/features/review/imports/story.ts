@@ -6,7 +6,7 @@ import { findMentions, type Mention, percentHit } from '../../../values/mentions
 import { readReport } from '../../../values/outage/report.ts'
 import type { LeftOver } from '../../../values/timeline/left-over.ts'
 import type { Timeline } from '../../../values/timeline/timeline.ts'
-import { fromToText } from '../views/wording.ts'
+import { fromToText } from '../record/time-text.ts'
 
 /**
  * Lists what a story mentions beyond the counted outage: other time ranges, shares, and lengths that don't match the

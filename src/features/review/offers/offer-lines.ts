@@ -7,7 +7,7 @@ import { matchesOf } from '../../../values/scan/patterns.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
 import { stampsIn, zonesIn } from '../../../values/timeline/stamps.ts'
 import { isRunning, linesOfKind, type Review } from '../record/review.ts'
-import { zoneLabel } from '../views/wording.ts'
+import { zoneLabel } from '../record/time-text.ts'
 
 export const meantText = ({ label, call }: Choice): string =>
   `${call.form === 'note' ? 'Add that to the timeline' : call.form === 'line' ? label : `Do you mean ${quoted(label)}`}? I haven't changed anything yet.`

@@ -17,7 +17,7 @@ import { detectedAt } from '../record/detection.ts'
 import { optionsToFindOutage } from '../record/find.ts'
 import { momentText, timeBeside, utcText } from '../record/moments.ts'
 import { linesOfKind, nearest, type Review, type ReviewedIncident } from '../record/review.ts'
-import { bestMatches, lineAt, timelineEvents } from '../views/events.ts'
+import { bestMatches, lineAt, timelineEvents } from '../timeline/events.ts'
 import { withShiftedStep } from './offer-what-ifs.ts'
 import { choice, isMoment, MOMENTS, MOST_OFFERED, type Moment, type Remark } from './remark.ts'
 

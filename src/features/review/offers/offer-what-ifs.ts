@@ -4,6 +4,7 @@ import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { unlessRefused } from '../../../declarations/refusal.ts'
 import type { Scanned } from '../../../declarations/values.ts'
+import { shortened } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { printChange } from '../../../values/outage/print.ts'
@@ -17,8 +18,7 @@ import { optionsToFindOutage } from '../record/find.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import { utcText } from '../record/moments.ts'
 import { linesOfKind, type Review } from '../record/review.ts'
-import { bestMatches, timelineEvents } from '../views/events.ts'
-import { shortened } from '../views/wording.ts'
+import { bestMatches, timelineEvents } from '../timeline/events.ts'
 
 const whatIf = (label: string, raw: Parameters<typeof sloCall>[1]): Choice => ({ label, call: sloCall('what-if', raw) })
 

@@ -21,10 +21,10 @@ import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { known } from '../../slo/standing.ts'
 import { balanceInSeconds, leftText, runsOutText, secondsAnswer } from '../../slo/status.ts'
-import { type Asked, budgetToday, costsOfReview, isOfToday } from '../cost.ts'
+import { type Asked, budgetToday, costsOfReview, isOfToday } from '../cost/cost.ts'
+import { costText, namedTerms, overlapText, termsText, uncountedText, windowText } from '../cost/cost-text.ts'
+import { asMeasured, totalDowntime, withCountedShare } from '../cost/impact.ts'
 import { affectedService, hasSeveralServices, isRunning, type Review } from '../record/review.ts'
-import { costText, namedTerms, overlapText, termsText, uncountedText, windowText } from '../views/cost-text.ts'
-import { asMeasured, totalDowntime, withCountedShare } from './budget.ts'
 
 export const measureAnswer = z.strictObject({
   type: z.literal('review-measure'),

@@ -9,8 +9,8 @@ import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
 import type { ReviewedIncident } from '../record/review.ts'
 import { nearest, type Review } from '../record/review.ts'
-import { bestMatches, sharedWords, type TimelineEvent, timelineEvents } from '../views/events.ts'
-import { searchWords } from './incident-index.ts'
+import { searchWords } from '../search/incident-index.ts'
+import { bestMatches, sharedWords, type TimelineEvent, timelineEvents } from '../timeline/events.ts'
 
 /** Narrows a review to one incident and the lines that are nearest to that incident in time. */
 export const onlyWith = (incident: ReviewedIncident, review: Review): Review => ({

@@ -7,14 +7,13 @@ import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { type Button, buttons, menu, type Reply, text } from '../../../declarations/reply.ts'
 import { answerCall } from '../../../replies/calls.ts'
+import { delegateTo } from '../../../replies/delegate.ts'
 import { pointerTo } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
-import { linesOfKind } from '../record/review.ts'
-import { delegateTo } from '../views/state.ts'
-import { LIKELY, rankFailures } from './failures.ts'
-import { searchWords } from './incident-index.ts'
-import { joinedCauses } from './similar.ts'
+import { joinedCauses, linesOfKind } from '../record/review.ts'
+import { LIKELY, rankFailures } from '../search/failures.ts'
+import { searchWords } from '../search/incident-index.ts'
 
 const [MOST_BUTTONS, MOST_OFFERED] = [3, 12]
 /** A question with fewer search words than this doesn't describe a failure, as in "how do we prevent this?". */

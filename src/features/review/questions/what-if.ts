@@ -23,7 +23,10 @@ import { targetToPercent } from '../../slo/set.ts'
 import { known } from '../../slo/standing.ts'
 import { balanceInSeconds, leftText } from '../../slo/status.ts'
 import { checkFailed } from '../../slo/traffic.ts'
-import { budgetToday, sloOfIncident } from '../cost.ts'
+import { budgetToday, sloOfIncident } from '../cost/cost.ts'
+import { termsText } from '../cost/cost-text.ts'
+import { unsavedBudget } from '../cost/unsaved-budget.ts'
+import { savedSloWhatIf } from '../cost/what-if-budget.ts'
 import { applyEdits } from '../record/edits.ts'
 import { findOutage, whichOutage } from '../record/find.ts'
 import { loadReview } from '../record/load.ts'
@@ -37,9 +40,8 @@ import {
 } from '../record/review.ts'
 import { onlyService, serviceNamed, whichService } from '../record/services.ts'
 import { threadAfter } from '../record/thread.ts'
+import { minutesText } from '../record/time-text.ts'
 import { unconfirmedText } from '../record/waiting.ts'
-import { termsText } from '../views/cost-text.ts'
-import { minutesText } from '../views/wording.ts'
 import {
   type Changed,
   changedReview,
@@ -53,8 +55,6 @@ import {
 } from './imagine.ts'
 import { noTarget } from './measure-budget.ts'
 import { askIfPhaseIsReal, withRepeatedPhase } from './repeat-phase.ts'
-import { unsavedBudget } from './unsaved-budget.ts'
-import { savedSloWhatIf } from './what-if-budget.ts'
 
 /** The review, and its incident if the what-if is about one. */
 async function findSubject(args: Imagined, isOfIncident: boolean, context: Context): Promise<Found> {

@@ -18,9 +18,9 @@ import { readTarget } from '../../../values/target.ts'
 import { failedCount } from '../../../values/traffic.ts'
 import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import { readName } from '../../slo/set.ts'
-import { zoneLabel } from '../views/wording.ts'
 import { prose } from './options.ts'
 import type { ReviewFields } from './review.ts'
+import { zoneLabel } from './time-text.ts'
 
 export interface FieldDeclaration extends Pick<Field, 'label' | 'placeholder' | 'picks'> {
   /** The description of the field's option, shown in menus and to a language model. */

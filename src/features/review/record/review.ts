@@ -157,3 +157,15 @@ export function incidentDetectedAt<T extends Incident & Pick<ReviewedIncident, '
 
 export const nearest = <T extends Incident>(incidents: readonly T[], at: Ms): T | undefined =>
   incidents.toSorted((a, b) => distanceTo(a, at) - distanceTo(b, at))[0]
+
+export const openActions = (review: Review): readonly ReviewLine[] =>
+  linesOfKind(review, 'action').filter(({ done }) => !done)
+
+export const incidentNotes = ({ incidents }: Review): string =>
+  [...new Set(incidents.map(({ note }) => note))].filter(Boolean).join('; ')
+
+/** Joins a review's cause lines and its incidents' notes into one text. */
+export const joinedCauses = (review: Review): string =>
+  [...linesOfKind(review, ...CAUSES).map((line) => line.text), ...review.incidents.map((incident) => incident.note)]
+    .filter(Boolean)
+    .join('. ')

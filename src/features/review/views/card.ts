@@ -7,7 +7,7 @@ import { optional } from '../../../declarations/option.ts'
 import { buttons, type Card, heading, list, present, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
-import { listText } from '../../../format/text.ts'
+import { listText, shortened } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
@@ -19,23 +19,33 @@ import { incidentLength } from '../../slo/ledger.ts'
 import { yesOrNo } from '../../slo/options.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
 import { reminderCaveat } from '../actions/reminders.ts'
-import { type Costs, costsOfReview } from '../cost.ts'
+import { type Costs, costsOfReview } from '../cost/cost.ts'
+import { cardCostText, serviceCostText } from '../cost/cost-text.ts'
+import { asMeasured } from '../cost/impact.ts'
 import { shareChoice } from '../editing/share-lines.ts'
-import { asMeasured } from '../questions/budget.ts'
-import { joinedCauses } from '../questions/similar.ts'
 import { phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
 import { carried, noOutage, optionsToFindReview, POINTER, pointedReview, pointerTo } from '../record/find.ts'
+import { findGaps } from '../record/gaps.ts'
 import { loadReview } from '../record/load.ts'
 import { timeBeside } from '../record/moments.ts'
-import type { Review, ReviewedIncident } from '../record/review.ts'
-import { byService, hasSeveralServices, incidentKeys, linesOfKind, loggedIncidents } from '../record/review.ts'
+import {
+  byService,
+  hasSeveralServices,
+  incidentKeys,
+  joinedCauses,
+  linesOfKind,
+  loggedIncidents,
+  openActions,
+  type Review,
+  type ReviewedIncident,
+} from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
-import { cardCostText } from './cost-text.ts'
-import { serviceCostText } from './services.ts'
-import { buildReviewAnswer, causeText, findGaps, hiddenText, openActions } from './summary.ts'
-import { isUndated, minutesText, reviewTitle, shortened, zoneLabel } from './wording.ts'
+import { minutesText, zoneLabel } from '../record/time-text.ts'
+import { hiddenText } from '../wording/caveats.ts'
+import { isUndated, reviewTitle } from '../wording/what-happened.ts'
+import { buildReviewAnswer, causeText } from './summary.ts'
 
 /** The most phases on a card, so that it fits a phone's screen. The form and the postmortem show all. */
 const MOST_PHASES = 6

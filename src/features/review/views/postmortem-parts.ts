@@ -29,24 +29,22 @@ import { extentText, failedEventsText, isFullOutage } from '../../slo/incident.t
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { shareAsRatio, sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
-import { type Costs, knownCosts } from '../cost.ts'
-import { totalDowntime } from '../questions/budget.ts'
+import { type Costs, knownCosts } from '../cost/cost.ts'
+import { costItems } from '../cost/cost-text.ts'
+import { totalDowntime } from '../cost/impact.ts'
 import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
 import { timeBeside } from '../record/moments.ts'
-import { affectedService, byService, hasSeveralServices, linesOfKind, type Review } from '../record/review.ts'
-import { costItems } from './cost-text.ts'
-import { incidentNotes } from './summary.ts'
 import {
-  hasOwnImpact,
-  isUndated,
-  longDate,
-  minutesText,
-  numbersText,
-  reviewTitle,
-  sinceStartText,
-  zoneLabel,
-} from './wording.ts'
+  affectedService,
+  byService,
+  hasSeveralServices,
+  incidentNotes,
+  linesOfKind,
+  type Review,
+} from '../record/review.ts'
+import { longDate, minutesText, sinceStartText, zoneLabel } from '../record/time-text.ts'
+import { hasOwnImpact, isUndated, numbersText, reviewTitle } from '../wording/what-happened.ts'
 
 export interface Postmortem {
   /** The review, with the shares that Prometheus measured. It has at least one incident. */

@@ -7,7 +7,7 @@ import { form } from '../../../declarations/form.ts'
 import { naming } from '../../../declarations/people.ts'
 import { type Block, bold, buttons, heading, type Reply, type Span, spans, text } from '../../../declarations/reply.ts'
 import { plural } from '../../../format/numbers.ts'
-import { capitalized, listText } from '../../../format/text.ts'
+import { capitalized, listText, withStop } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { detailsOf } from '../../../store/schema.ts'
@@ -15,25 +15,32 @@ import { CAUSES, KINDS, LESSONS, type LineKind } from '../../../values/review/ki
 import { loadSlos } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { incidentFields, incidentToJson, tookText } from '../../slo/incident.ts'
-import { costAnswers, costFields, costsOfReview, knownCosts } from '../cost.ts'
-import { draftButton, draftCall, POSTMORTEM } from '../drafts/calls.ts'
-import { asMeasured, firstPage } from '../questions/budget.ts'
-import { joinedCauses, searchHistory, similarText } from '../questions/similar.ts'
+import { costAnswers, costFields, costsOfReview, knownCosts } from '../cost/cost.ts'
+import { costItems, sharesText, termsText } from '../cost/cost-text.ts'
+import { asMeasured, firstPage } from '../cost/impact.ts'
 import { findReview, noOutage, optionsToFindReview, pointerTo } from '../record/find.ts'
+import { findGaps } from '../record/gaps.ts'
 import { incidentAnswers, reviewedFields } from '../record/json.ts'
 import { timeBeside } from '../record/moments.ts'
 import {
   affectedService,
   byService,
   hasSeveralServices,
+  incidentNotes,
+  joinedCauses,
   linesOfKind,
+  openActions,
   openGuesses,
   type Review,
 } from '../record/review.ts'
 import { threadOfFacts } from '../record/thread.ts'
-import { costItems, sharesText, termsText } from './cost-text.ts'
-import { roleMark, timelineEvents, timelineItems } from './events.ts'
-import { withExpiryNote } from './expiry-note.ts'
+import { longDate, zoneLabel } from '../record/time-text.ts'
+import { searchHistory, similarText } from '../search/similar.ts'
+import { roleMark, timelineEvents, timelineItems } from '../timeline/events.ts'
+import { assumedText, hiddenText, waitingText } from '../wording/caveats.ts'
+import { withExpiryNote } from '../wording/expiry-note.ts'
+import { customerText, numbersText, storyText } from '../wording/what-happened.ts'
+import { draftButton, draftCall, POSTMORTEM } from './draft-calls.ts'
 import {
   actionTable,
   bullets,
@@ -50,17 +57,7 @@ import {
   WORDED_MARK,
   written,
 } from './postmortem-parts.ts'
-import {
-  assumedText,
-  causeText,
-  detectionText,
-  fillButton,
-  findGaps,
-  hiddenText,
-  incidentNotes,
-  openActions,
-} from './summary.ts'
-import { customerText, longDate, numbersText, storyText, withStop, zoneLabel } from './wording.ts'
+import { causeText, detectionText, fillButton } from './summary.ts'
 
 export const postmortemAnswer = z.strictObject({
   type: z.literal('postmortem'),
@@ -198,9 +195,6 @@ function summaryBlock({ review, costs }: Postmortem): Block {
       : '',
   )
 }
-
-export const waitingText = ({ waiting }: Review): string =>
-  waiting.length > 0 ? `Left out, because nobody has confirmed it yet: ${listText(waiting)}.` : ''
 
 const missingParts = (review: Review): string[] => (hiddenText(review) ? [] : findGaps(review)).map(({ what }) => what)
 

@@ -11,15 +11,16 @@ import {
   type Button,
   bold,
   buttons,
-  list,
   type Reply,
   spans,
   type Text,
   text,
 } from '../../../declarations/reply.ts'
 import { plural } from '../../../format/numbers.ts'
-import { capitalized, listText } from '../../../format/text.ts'
+import { capitalized, listText, shortened, withStop } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
+import { listed } from '../../../replies/blocks.ts'
+import { delegateTo } from '../../../replies/delegate.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { CAUSES, KINDS, kindOfLabel, LESSONS, type LineKind, lineTitle } from '../../../values/review/kinds.ts'
 import { DAY_MS } from '../../../values/time.ts'
@@ -28,23 +29,32 @@ import { WHICH } from '../../slo/edit.ts'
 import type { Standing } from '../../slo/ledger.ts'
 import { balanceInSeconds, leftText, secondsAnswer } from '../../slo/status.ts'
 import type { actionsAnswer } from '../actions/actions.ts'
-import { budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost.ts'
-import { CUSTOMERS, draftButton, draftCall } from '../drafts/calls.ts'
-import { asMeasured } from '../questions/budget.ts'
-import { entryFor } from '../questions/failures.ts'
+import { budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost/cost.ts'
+import { namedTerms } from '../cost/cost-text.ts'
+import { asMeasured } from '../cost/impact.ts'
 import { measureForm } from '../questions/measure.ts'
-import { joinedCauses } from '../questions/similar.ts'
-import { detectedAt } from '../record/detection.ts'
-import { findReview, optionsToFindReview, pointerTo, type Which } from '../record/find.ts'
+import { findReview, optionsToFindReview, pointerTo } from '../record/find.ts'
+import { findGaps } from '../record/gaps.ts'
 import { fieldsOfLine, incidentAnswers, lineFields, reviewedFields } from '../record/json.ts'
 import { oneOf } from '../record/options.ts'
-import { hasOutage, hasSeveralServices, linesOfKind, loggedIncidents, type Review } from '../record/review.ts'
+import {
+  hasOutage,
+  hasSeveralServices,
+  incidentNotes,
+  joinedCauses,
+  linesOfKind,
+  loggedIncidents,
+  openActions,
+  type Review,
+} from '../record/review.ts'
 import { threadAboutReview, threadAfter, threadOfFacts } from '../record/thread.ts'
+import { minutesText, zoneLabel } from '../record/time-text.ts'
 import { unconfirmedLinesText } from '../record/waiting.ts'
-import { namedTerms } from './cost-text.ts'
-import { timelineItems, timeToDetect } from './events.ts'
-import { delegateTo } from './state.ts'
-import { customerText, minutesText, serviceNamesText, shortened, storyText, withStop, zoneLabel } from './wording.ts'
+import { entryFor } from '../search/failures.ts'
+import { timelineItems, timeToDetect } from '../timeline/events.ts'
+import { assumedText, hiddenText } from '../wording/caveats.ts'
+import { customerText, serviceNamesText, storyText } from '../wording/what-happened.ts'
+import { CUSTOMERS, draftButton, draftCall } from './draft-calls.ts'
 
 const PARTS = [
   'summary',
@@ -82,44 +92,6 @@ export const reviewAnswer = z.strictObject({
   /** A short text that a language model drafted, if that was asked for. */
   draft: z.string().optional(),
 })
-
-export const openActions = (review: Review): readonly ReviewLine[] =>
-  linesOfKind(review, 'action').filter(({ done }) => !done)
-
-export const incidentNotes = ({ incidents }: Review): string =>
-  [...new Set(incidents.map(({ note }) => note))].filter(Boolean).join('; ')
-
-/** Lists what the review still lacks. Each gap has its form field and an example of a message that would fill it. */
-export function findGaps(
-  review: Review,
-): readonly { readonly what: string; readonly field: string; readonly say: string }[] {
-  const { incidents } = review
-  const lacks = (...kinds: readonly LineKind[]): boolean => linesOfKind(review, ...kinds).length === 0
-  const gaps = [
-    [
-      incidents.length === 0 || incidents.some(({ clocked }) => !clocked),
-      'when it started and ended',
-      'start',
-      'it was down 14:02 to 14:49',
-    ],
-    [incidents.some(({ endsAt }) => endsAt === null), 'when it ended', 'end', 'it was back at 14:49'],
-    [!incidents.some((each) => detectedAt(review, each)), 'when it was detected', 'detected', 'we got paged at 14:10'],
-    [lacks('cause'), 'the root cause', 'cause', 'cause: …'],
-    [lacks('fix'), 'the fix', 'fix', 'fix: …'],
-    [lacks('lesson'), 'lessons', 'lesson', 'lesson: …'],
-    [lacks('action'), 'actions', 'action', 'action: …'],
-  ] as const
-  return gaps.flatMap(([isMissing, what, field, say]) => (isMissing ? { what, field, say } : []))
-}
-
-/**
- * Explains why a review shows no lines when its SLO belongs to another channel, which keeps its lines to itself.
- * Returns '' in any other case.
- */
-export const hiddenText = ({ slo, key, lines, subject }: Review): string =>
-  slo && slo.place !== key.place && lines.length === 0 && subject.incidents.length > 0
-    ? `The lines of its review stay with the channel of ${slo.name}.`
-    : ''
 
 /** Builds the button that opens one form for everything that's missing. Returns undefined if nothing is. */
 export const fillButton = (review: Review, context: Context): Button | undefined =>
@@ -170,12 +142,6 @@ function actionsText(review: Review): string {
 }
 
 const NO_OUTAGE = "I don't know yet when it was down."
-
-/** Renders items as a list, or as a file if they're long, so that nothing is cut off. */
-export const listed = (name: string, items: readonly string[]): Block =>
-  items.join('').length > 2500
-    ? { kind: 'file', name: `${name}.txt`, text: items.join('\n') }
-    : list(items.map((item) => spans(item)))
 
 function keptLines(review: Review, kinds: readonly LineKind[], none: string): Block[] {
   const lines = linesOfKind(review, ...kinds).map((line) => `${lineTitle(line.kind)}: ${line.text}`)
@@ -278,14 +244,6 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
       ),
     ]
   },
-}
-
-/** Says which incident the bot assumed, if neither the thread nor the asker named one. */
-export function assumedText(review: Review, { incident }: Which, { thread: { subject }, asker }: Context): Block[] {
-  const [taken] = loggedIncidents(review)
-  return taken && asker.conversation && incident === undefined && !hasOutage(subject)
-    ? [text(`I only see messages that mention me, so this is about the latest logged incident, #${taken.number}.`)]
-    : []
 }
 
 /** Lists the open actions of all incidents, which is the default outside a review. */

@@ -14,7 +14,9 @@ import { periodAt, type SloPeriod } from '../../slo/ledger.ts'
 import { countsRequests, incidentSpan, isMeasured } from '../../slo/measured.ts'
 import { countedImpactText } from '../../slo/measured-text.ts'
 import { sortedPhases } from '../../slo/phases.ts'
-import { type Costs, knownCosts, type OfService } from '../cost.ts'
+import { isRunning } from '../record/review.ts'
+import type { ReviewedService } from '../record/services.ts'
+import { type Costs, knownCosts, type OfService } from './cost.ts'
 
 export const termsText = ({ target, period }: SloPeriod): string => `${target}% ${period.text}`
 
@@ -142,3 +144,16 @@ export function costItems(costs: Costs, label: string, hasBalance = (_: Cost): b
  */
 export const sharesText = (costs: Costs): string =>
   listText(knownCosts(costs).map((cost) => `${costShare(cost)} of ${budgetName(cost, costs, 'error budget')}`))
+
+/**
+ * Describes a service's cost, such as "Took 42% of the budget. 25 minutes left after it." Returns '' while the service
+ * is still down, because the figures would go stale.
+ */
+export function serviceCostText(service: ReviewedService, all: Costs): string {
+  const costs = all.filter(({ slo }) => slo.name === service.name).map((cost) => ({ ...cost, isOneOfSeveral: false }))
+  if (costs.length === 0) return 'It has no SLO yet.'
+  if (isRunning(service)) return ''
+  return costs
+    .map((cost) => ('problem' in cost ? 'The budget is unknown right now.' : cardCostText(cost, costs)))
+    .join(' ')
+}

@@ -1,44 +1,19 @@
 // Works out a review's budget figures, whether its SLO is saved, only mentioned in the thread, or unknown.
 
 import { type Call, sloCall } from '../../../declarations/call.ts'
-import { type Form, findForm } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { pinRaw } from '../../../declarations/form.ts'
 import { type Button, buttons, type Receipt, type Reply, spans } from '../../../declarations/reply.ts'
+import { delegateTo } from '../../../replies/delegate.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import { printOutages } from '../../../values/outage/print.ts'
 import { balanceText, outsideText } from '../../slo/edit.ts'
-import { type Standing, windowAsTyped } from '../../slo/ledger.ts'
-import { type Asked, budgetToday, costsOfReview, sloOfIncident } from '../cost.ts'
-import { asItHappened, unsavedBudget, unsavedTermsText } from '../questions/unsaved-budget.ts'
+import type { Standing } from '../../slo/ledger.ts'
+import { budgetLeftCall, budgetToday, costsOfReview, sloOfIncident } from '../cost/cost.ts'
+import { pastWindowText, serviceCostText, termsText, uncountedText } from '../cost/cost-text.ts'
+import { asItHappened, unsavedBudget, unsavedTermsText } from '../cost/unsaved-budget.ts'
 import { carried } from '../record/find.ts'
 import { affectedService, byService, hasSeveralServices, type Review, unloggedIncidents } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
-import { pastWindowText, termsText, uncountedText } from './cost-text.ts'
-import { serviceCostText } from './services.ts'
-import { buildTimesAnswer } from './times.ts'
-
-/** Runs another call and returns its reply. Show the working then repeats that call, and not the one that led here. */
-export async function delegateTo(call: Call, context: Context): Promise<Reply> {
-  const form = findForm(context.commands, call) as Form
-  const raw = await pinRaw(form.options, call.raw, context)
-  return { again: { ...call, raw }, ...(await form.call(raw, context)) }
-}
-
-/**
- * Builds the call that works out the budget left after the review's incidents. Returns undefined if no target is known.
- * @param more another target or period, and whether the question is about a deploy or about recovery
- */
-export function budgetLeftCall(
-  { slo, subject }: Review,
-  more: Asked & { readonly deploy?: string; readonly recovery?: string } = {},
-): Call | undefined {
-  const outages = printOutages(subject.told)
-  if (slo) return sloCall('would', { name: slo.name, outages, apart: 'yes', ...more })
-  const { target = subject.target?.toString(), period, ...asks } = more
-  const window = period === undefined ? subject.window : windowAsTyped({ window: period })
-  return target === undefined ? undefined : sloCall('balance', { target, window, outages, ...asks })
-}
+import { buildTimesAnswer } from '../timeline/times.ts'
 
 /** A reply that has buttons but no text yet, and the budget balances to show with the confirmation of a change. */
 export interface Figures extends Pick<Receipt, 'balances'> {

@@ -1,4 +1,4 @@
-// Figures that several questions about a review share: its total length, its measured shares, and when an alert would have paged.
+// How hard a review's incidents hit: their total length, their measured shares, and when an alert would have paged.
 
 import { pagesAfter } from '../../../math/alerts.ts'
 import { ratio, toNumber } from '../../../math/rational.ts'
@@ -9,8 +9,8 @@ import { incidentLength, periodDowntime, type SloPeriod, targetAsRatio } from '.
 import { allowedErrorRate, countsRequests, isMeasured, measuredImpact } from '../../slo/measured.ts'
 import { failedText } from '../../slo/measured-text.ts'
 import { shareAsRatio, splitIntoPhases, withPhases } from '../../slo/phases.ts'
-import { type Costs, knownCosts } from '../cost.ts'
 import type { Review } from '../record/review.ts'
+import { type Costs, knownCosts } from './cost.ts'
 
 /**
  * Gives the incident a share of failed traffic, worked out from its failed events and the usual traffic, because burn

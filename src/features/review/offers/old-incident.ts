@@ -9,8 +9,8 @@ import { readPostmortem } from '../../../values/review/document.ts'
 import { findTimeline } from '../../../values/timeline/timeline.ts'
 import { withStore } from '../../slo/command-context.ts'
 import { changesIncident } from '../questions/imagine.ts'
-import { findOutage, findReview, hasOwnReview, whichIncident } from './find.ts'
-import { loggedIncidents, type Review } from './review.ts'
+import { findOutage, findReview, hasOwnReview, whichIncident } from '../record/find.ts'
+import { loggedIncidents, type Review } from '../record/review.ts'
 
 /**
  * Returns the review that a call would pick by default. Returns undefined for a call that picks none, such as a pasted

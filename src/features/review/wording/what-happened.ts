@@ -1,12 +1,8 @@
 // The sentences that summaries and postmortems share: what failed, when, and for whom.
 
-import { type Amount, aboutAmounts, amountsText, shareText } from '../../../format/numbers.ts'
-import { cut, listText } from '../../../format/text.ts'
-import { ratio } from '../../../math/rational.ts'
-import type { Ms } from '../../../store/schema.ts'
+import { shareText } from '../../../format/numbers.ts'
+import { listText } from '../../../format/text.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { dateText } from '../../../values/day.ts'
-import { localOf } from '../../../values/time.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { shareAsRatio, sortedPhases } from '../../slo/phases.ts'
@@ -19,6 +15,7 @@ import {
   type Review,
 } from '../record/review.ts'
 import { onlyService } from '../record/services.ts'
+import { fromToText, longDate, minutesText, zoneLabel } from '../record/time-text.ts'
 
 /** Names the review's services, such as "api" or "api and web". */
 export const serviceNamesText = (review: Review): string =>
@@ -33,33 +30,8 @@ export function numbersText(review: Review): string {
   return listText(parts)
 }
 
-export const zoneLabel = (zone: string): string =>
-  /^(?!Etc).*\//.test(zone)
-    ? `${zone.split('/').at(-1)?.replaceAll('_', ' ')} time`
-    : zone.replace(/^[+-]/, 'UTC$&').replace('Etc/GMT-', 'UTC+').replace('Etc/GMT+', 'UTC-')
-
 /** Writes a service's name for the start of a sentence. Only a leading "the" gets a capital, since a name stays as it's written. */
 const openingName = (name: string): string => name.replace(/^the /, 'The ')
-
-export const withStop = (sentence: string): string => (/[.!?…]$/.test(sentence) ? sentence : `${sentence}.`)
-
-export const shortened = (line: string, most: number): string =>
-  line.length > most ? `${cut(line, most).replace(/\s+\S*$/, '')}…` : line
-
-/** Formats a length of time. Up to three hours it stays in minutes, because people compare it with their budget. */
-export const minutesText = (length: Ms): string => amountsText(lengthAmounts(length))
-
-/** The parts of `minutesText`, for a sentence that joins two lengths. */
-export const lengthAmounts = (length: Ms): Amount[] =>
-  length >= 3_600_000 && length < 3 * 3_600_000
-    ? [{ count: String(Math.round(length / 60_000)), unit: 'minutes' }]
-    : aboutAmounts(ratio(Math.round(length), 1000))
-
-/** Says how far a time is from the start, such as "8 minutes after the start". Returns '' for less than a minute. */
-export const sinceStartText = (at: Ms, { startsAt }: Incident, start = 'the start'): string =>
-  Math.abs(at - startsAt) < 60_000
-    ? ''
-    : `${minutesText(Math.abs(at - startsAt))} ${at < startsAt ? 'before' : 'after'} ${start}`
 
 const VERBS = {
   began: { down: 'went', failed: 'began to fail' },
@@ -88,15 +60,6 @@ export function effectText(
     ? `${subject} ${verbs.down} ${down} for ${share} of users`
     : `${subject} ${verbs.down} partly ${down} (${share})`
 }
-
-/** Formats a range such as "14:02 to 14:49", and adds the end's day if the range ends on another day. */
-export function fromToText(from: Ms, to: Ms, zone: string): string {
-  const day = dateText(to, zone) === dateText(from, zone) ? '' : `${dateText(to, zone)} `
-  return `${clockText(from, zone)} to ${day}${clockText(to, zone)}`
-}
-
-export const longDate = (at: Ms, zone: string): string =>
-  localOf(at, zone).toPlainDate().toLocaleString('en-GB', { dateStyle: 'long' })
 
 /** Whether the review has an outage whose day nobody has given. */
 export const isUndated = ({ subject }: Review): boolean =>

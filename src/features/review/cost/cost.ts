@@ -2,22 +2,32 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
-import type { Context } from '../../declarations/context.ts'
-import { unlessRefused } from '../../declarations/refusal.ts'
-import { div, mul, sign, toNumber } from '../../math/rational.ts'
-import type { SloRow } from '../../store/schema.ts'
-import type { Incident } from '../../store/slos.ts'
-import type { Period } from '../../values/period.ts'
-import { readPeriod } from '../../values/period.ts'
-import { isEstimated } from '../slo/amounts.ts'
-import { type Cost, incidentCosts, including, type OtherTerms, overAt } from '../slo/cost.ts'
-import { FIRST_REVISION } from '../slo/history.ts'
-import { incidentsOfOutages, isoText } from '../slo/incident-time.ts'
-import { isCalendar, periodAt, type SloPeriod, type Standing, targetAsRatio, type Unmeasured } from '../slo/ledger.ts'
-import { inDays, readWindow } from '../slo/set.ts'
-import { loadStandingForPeriod } from '../slo/standing.ts'
-import { calendarUnit } from './history/periods.ts'
-import { affectedService, hasSeveralServices, type Review, type ReviewedIncident } from './record/review.ts'
+import { type Call, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { unlessRefused } from '../../../declarations/refusal.ts'
+import { div, mul, sign, toNumber } from '../../../math/rational.ts'
+import type { SloRow } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { calendarUnit } from '../../../values/calendar-unit.ts'
+import { printOutages } from '../../../values/outage/print.ts'
+import type { Period } from '../../../values/period.ts'
+import { readPeriod } from '../../../values/period.ts'
+import { isEstimated } from '../../slo/amounts.ts'
+import { type Cost, incidentCosts, including, type OtherTerms, overAt } from '../../slo/cost.ts'
+import { FIRST_REVISION } from '../../slo/history.ts'
+import { incidentsOfOutages, isoText } from '../../slo/incident-time.ts'
+import {
+  isCalendar,
+  periodAt,
+  type SloPeriod,
+  type Standing,
+  targetAsRatio,
+  type Unmeasured,
+  windowAsTyped,
+} from '../../slo/ledger.ts'
+import { inDays, readWindow } from '../../slo/set.ts'
+import { loadStandingForPeriod } from '../../slo/standing.ts'
+import { affectedService, hasSeveralServices, type Review, type ReviewedIncident } from '../record/review.ts'
 
 /** For each SLO and window, the earliest window first. Empty if no target is known. */
 export type Costs = readonly ((Cost | Unmeasured) & OfService)[]
@@ -194,3 +204,18 @@ function costAnswer(cost: Cost): z.infer<typeof costFields> {
 
 /** Without the windows for which Prometheus has no numbers. */
 export const costAnswers = (costs: Costs): z.infer<typeof costFields>[] => knownCosts(costs).map(costAnswer)
+
+/**
+ * Builds the call that works out the budget left after the review's incidents. Returns undefined if no target is known.
+ * @param more another target or period, and whether the question is about a deploy or about recovery
+ */
+export function budgetLeftCall(
+  { slo, subject }: Review,
+  more: Asked & { readonly deploy?: string; readonly recovery?: string } = {},
+): Call | undefined {
+  const outages = printOutages(subject.told)
+  if (slo) return sloCall('would', { name: slo.name, outages, apart: 'yes', ...more })
+  const { target = subject.target?.toString(), period, ...asks } = more
+  const window = period === undefined ? subject.window : windowAsTyped({ window: period })
+  return target === undefined ? undefined : sloCall('balance', { target, window, outages, ...asks })
+}

@@ -16,11 +16,11 @@ import { linesToKeep } from '../../../values/review/labels.ts'
 import { localOf } from '../../../values/time.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { keepText } from '../editing/note.ts'
 import { carriedReview, POINTER } from '../record/find.ts'
 import { loadReview } from '../record/load.ts'
 import { freeText, instant, lineKind, NOTE_EXAMPLE } from '../record/options.ts'
-import { zoneLabel } from './wording.ts'
+import { zoneLabel } from '../record/time-text.ts'
+import { keepText } from './note.ts'
 
 export const addAnswer = z.strictObject({ type: z.literal('review-form') })
 

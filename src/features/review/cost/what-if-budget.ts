@@ -17,9 +17,9 @@ import { loadStatusOver, withVerdict, worstFirst } from '../../slo/remaining.ts'
 import { known } from '../../slo/standing.ts'
 import { leftText, statusLine, statusReply } from '../../slo/status.ts'
 import { type Supposition, supposedStatus, supposedText } from '../../slo/suppose.ts'
-import { type Asked, costsOfReview, inStatedPeriod, isOfToday, storedToday } from '../cost.ts'
 import { type Review, type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
-import { pastWindowText, windowText } from '../views/cost-text.ts'
+import { type Asked, costsOfReview, inStatedPeriod, isOfToday, storedToday } from './cost.ts'
+import { pastWindowText, windowText } from './cost-text.ts'
 
 export interface WhatIf extends Asked, Pick<Supposition, 'extra' | 'isImagined' | 'changed'> {
   /**

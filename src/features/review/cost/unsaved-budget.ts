@@ -20,10 +20,10 @@ import { recoveryText } from '../../slo/recovery.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { type remainingAnswer, runsOutText, statusReply } from '../../slo/status.ts'
 import { type Supposition, splitByWindow } from '../../slo/suppose.ts'
-import { sloOfIncident } from '../cost.ts'
 import { threadReview } from '../record/load.ts'
 import { NO_SUBJECT, type Review, unloggedIncidents } from '../record/review.ts'
-import { pastWindowText, termsText } from '../views/cost-text.ts'
+import { sloOfIncident } from './cost.ts'
+import { pastWindowText, termsText } from './cost-text.ts'
 import { closingText, loadOutcomes, type WhatIf } from './what-if-budget.ts'
 
 /** Formats the target and the window, and says so if nobody has named the window. */

@@ -17,7 +17,7 @@ import {
   type Review,
   type ReviewedIncident,
 } from '../record/review.ts'
-import { effectText } from './wording.ts'
+import { effectText } from '../wording/what-happened.ts'
 
 export interface TimelineEvent extends TimelineLine {
   /** The stored line behind the event. It's undefined for an event that is derived from the incident's own times. */

@@ -8,15 +8,13 @@ import { type Kind, needed, optional } from '../../../declarations/option.ts'
 import { drop } from '../../../declarations/question.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { present, type Reply } from '../../../declarations/reply.ts'
-import { countText } from '../../../format/numbers.ts'
-import { clean } from '../../../format/text.ts'
 import { actionDetails } from '../../../replies/action-text.ts'
 import { beginsWithVerb } from '../../../values/actions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { dueDay } from '../../../values/due-day.ts'
 import { leadingWords } from '../../../values/leading.ts'
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
-import { LONGEST_POSTMORTEM, readPostmortem } from '../../../values/review/document.ts'
+import { readPostmortem } from '../../../values/review/document.ts'
 import { CAUSES, KINDS, kindOfLabel, type LineKind } from '../../../values/review/kinds.ts'
 import { BULLET, type LineToKeep, linesToKeep } from '../../../values/review/labels.ts'
 import { JUST_NOW, meansNow } from '../../../values/review/words.ts'
@@ -25,17 +23,24 @@ import { lacksZero } from '../../../values/timeline/relative.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { findTimeline } from '../../../values/timeline/timeline.ts'
 import { WHICH } from '../../slo/edit.ts'
+import { addedReply, describeOverwrite } from '../editing/reply.ts'
+import {
+  asGivenByModel,
+  checkTimesAreClear,
+  impliedTime,
+  lineToDrafts,
+  timedLine,
+  timeOfLine,
+} from '../editing/timed-line.ts'
+import { clockForOptions, type Reading } from '../editing/zones.ts'
 import { keepPaste, keepPostmortem } from '../imports/paste.ts'
-import { entryFor } from '../questions/failures.ts'
 import { addLine, type Draft, type Edit } from '../record/edits.ts'
 import { ACTION_FIELDS, fieldOptions } from '../record/fields.ts'
 import { findReview, pointerTo, type Which } from '../record/find.ts'
 import { freeText, lineKind, NOTE_EXAMPLE, prose } from '../record/options.ts'
 import { distanceTo, linesOfKind, type Review } from '../record/review.ts'
 import { type Saved, saveEdits } from '../record/save.ts'
-import { addedReply, describeOverwrite } from './reply.ts'
-import { asGivenByModel, checkTimesAreClear, impliedTime, lineToDrafts, timedLine, timeOfLine } from './timed-line.ts'
-import { clockForOptions, type Reading } from './zones.ts'
+import { entryFor } from '../search/failures.ts'
 
 /** Checks whether a note has exactly one time of day and it falls within an incident. Such a note belongs in the timeline. */
 function isDuringIncident(note: string, review: Review, zone: string): boolean {
@@ -235,19 +240,3 @@ function keptReply(saved: Saved, remark: string, context: Context): Reply {
     : undefined
   return addedReply(saved, context, { remark, thread: term, next: assign })
 }
-
-export const postmortemFile = form({
-  about: 'Keep an uploaded postmortem as a review',
-  hidden: 'plumbing',
-  changes: true,
-  readsFiles: true,
-  options: { request: optional(freeText, 'What to answer once it is read') },
-  run({ request = '' }, context) {
-    const [file, other] = context.files
-    const postmortem =
-      file && !other && file.text.length <= LONGEST_POSTMORTEM && readPostmortem(clean(file.text), true, file.name)
-    if (postmortem) return keepPostmortem(postmortem, request, {}, context)
-    const message = `I can read one postmortem at a time, in Markdown and of up to ${countText(LONGEST_POSTMORTEM)} characters. To keep more for searching, send them with “import this”.`
-    throw new Refusal('unread-file', message, '/slo import')
-  },
-})

@@ -5,13 +5,13 @@ import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
+import { editIncident } from '../editing/edit-incident.ts'
+import { linesReply } from '../editing/reply.ts'
+import { noteForm } from '../notes/note.ts'
 import { changedSince } from '../record/edits.ts'
 import { optionsToFindOutage } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
 import { freeText, oneOf } from '../record/options.ts'
-import { editIncident } from './edit-incident.ts'
-import { noteForm } from './note.ts'
-import { linesReply } from './reply.ts'
 
 async function editOptions(correction: string, context: Context): Promise<Raw> {
   const [start = '', ...change] = correction.split(' ')

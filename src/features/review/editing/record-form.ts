@@ -6,7 +6,7 @@ import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { drop } from '../../../declarations/question.ts'
 import { type Block, buttons, type Field, type Reply, text } from '../../../declarations/reply.ts'
-import { capitalized, clean, cut, listText } from '../../../format/text.ts'
+import { capitalized, clean, cut, listText, shortened } from '../../../format/text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { printPhase } from '../../../values/outage/phases.ts'
@@ -17,12 +17,19 @@ import { clockText, incidentToOutage, incidentToOutages } from '../../slo/incide
 import { detectedAt } from '../record/detection.ts'
 import { ACTION_FIELDS, type FieldDeclaration, fieldEntries, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
 import { optionsToFindReview, POINTER, pointedReview, pointerTo } from '../record/find.ts'
+import { findGaps } from '../record/gaps.ts'
 import { freeText } from '../record/options.ts'
-import type { ReviewedIncident } from '../record/review.ts'
-import { affectedService, hasSeveralServices, linesOfKind, type Review } from '../record/review.ts'
+import {
+  affectedService,
+  hasSeveralServices,
+  linesOfKind,
+  openActions,
+  type Review,
+  type ReviewedIncident,
+} from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
-import { findGaps, openActions } from './summary.ts'
-import { reviewTitle, shortened, zoneLabel } from './wording.ts'
+import { zoneLabel } from '../record/time-text.ts'
+import { reviewTitle } from '../wording/what-happened.ts'
 
 /** Even the platform with the largest forms only takes 100 blocks in one. */
 const MOST_FIELDS = 90

@@ -9,6 +9,7 @@ import { type Button, present, type Reply, text } from '../../../declarations/re
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { actionDetails, actionText } from '../../../replies/action-text.ts'
+import { listed } from '../../../replies/blocks.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { CAUSES, KINDS, type LineKind, lineTitle } from '../../../values/review/kinds.ts'
 import type { Change } from '../record/changes.ts'
@@ -17,8 +18,7 @@ import { fieldsOfLine, type linesAnswer } from '../record/json.ts'
 import { timeBeside } from '../record/moments.ts'
 import { freeText } from '../record/options.ts'
 import { linesOfKind, nearest, type Snapshot } from '../record/review.ts'
-import { listed } from './summary.ts'
-import { zoneLabel } from './wording.ts'
+import { zoneLabel } from '../record/time-text.ts'
 
 /** A reply names at most this many new lines of one kind, and spells out at most this many edited lines. */
 const MOST_NAMED = 4

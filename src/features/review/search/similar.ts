@@ -2,10 +2,10 @@
 
 import type { Context } from '../../../declarations/context.ts'
 import type { Clock } from '../../../declarations/values.ts'
+import { shortened, withStop } from '../../../format/text.ts'
 import type { ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { Period } from '../../../values/period.ts'
-import { CAUSES } from '../../../values/review/kinds.ts'
 import type { Document } from '../../documents/document.ts'
 import { parseQuery, type Query, tellingLines } from '../../documents/query.ts'
 import { byScore, type Hit, rank } from '../../documents/rank.ts'
@@ -15,8 +15,8 @@ import { placeKey, withStore } from '../../slo/command-context.ts'
 import { onDayText } from '../../slo/incident-time.ts'
 import { exclusiveEnd, incidentLength } from '../../slo/ledger.ts'
 import { isShown, loadUnplannedIncidents } from '../record/load.ts'
-import { incidentKeys, linesOfKind, type Review } from '../record/review.ts'
-import { minutesText, shortened, withStop } from '../views/wording.ts'
+import { incidentKeys, type Review } from '../record/review.ts'
+import { minutesText } from '../record/time-text.ts'
 import { type IndexedIncident, incidentId, indexIncidents } from './incident-index.ts'
 
 export interface Similar extends Pick<IndexedIncident, 'text' | 'isClose' | 'shared'> {
@@ -124,12 +124,6 @@ export async function searchHistory(words: string, scope: Scope, context: Contex
   const matches = new Set(ranked.map((match) => (isIncident(match) && match.document) || match))
   return { query, corpus, incidents, documents, matches: [...matches] }
 }
-
-/** Joins a review's cause lines and its incidents' notes into one text. */
-export const joinedCauses = (review: Review): string =>
-  [...linesOfKind(review, ...CAUSES).map((line) => line.text), ...review.incidents.map((incident) => incident.note)]
-    .filter(Boolean)
-    .join('. ')
 
 /**
  * Describes an earlier incident and its open actions, as in "on 20 Aug: 18 minutes on web (#1), connection saturation."

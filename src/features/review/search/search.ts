@@ -28,10 +28,10 @@ import { incidentFields, incidentToJson } from '../../slo/incident.ts'
 import { period, yesOrNo } from '../../slo/options.ts'
 import { loadUnplannedIncidents, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
-import { byService, linesOfKind, loggedIncidents, type Review } from '../record/review.ts'
+import { byService, joinedCauses, linesOfKind, loggedIncidents, type Review } from '../record/review.ts'
 import { searchWords } from './incident-index.ts'
 import { allMatchesBlocks, bestMatchBlocks } from './search-reply.ts'
-import { type Found, isIncident, joinedCauses, type Match, type Scope, searchHistory, similarText } from './similar.ts'
+import { type Found, isIncident, type Match, type Scope, searchHistory, similarText } from './similar.ts'
 
 const incidentsField = z.array(
   incidentFields.extend({ matched: z.string(), close: z.boolean(), openActions: z.array(z.string()) }),

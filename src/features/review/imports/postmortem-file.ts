@@ -1,0 +1,26 @@
+// Keeps an uploaded postmortem as a review.
+
+import { form } from '../../../declarations/form.ts'
+import { optional } from '../../../declarations/option.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import { countText } from '../../../format/numbers.ts'
+import { clean } from '../../../format/text.ts'
+import { LONGEST_POSTMORTEM, readPostmortem } from '../../../values/review/document.ts'
+import { freeText } from '../record/options.ts'
+import { keepPostmortem } from './paste.ts'
+
+export const postmortemFile = form({
+  about: 'Keep an uploaded postmortem as a review',
+  hidden: 'plumbing',
+  changes: true,
+  readsFiles: true,
+  options: { request: optional(freeText, 'What to answer once it is read') },
+  run({ request = '' }, context) {
+    const [file, other] = context.files
+    const postmortem =
+      file && !other && file.text.length <= LONGEST_POSTMORTEM && readPostmortem(clean(file.text), true, file.name)
+    if (postmortem) return keepPostmortem(postmortem, request, {}, context)
+    const message = `I can read one postmortem at a time, in Markdown and of up to ${countText(LONGEST_POSTMORTEM)} characters. To keep more for searching, send them with “import this”.`
+    throw new Refusal('unread-file', message, '/slo import')
+  },
+})

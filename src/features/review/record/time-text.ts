@@ -1,0 +1,38 @@
+// Formats a review's lengths, time ranges, dates and zones.
+
+import { type Amount, aboutAmounts, amountsText } from '../../../format/numbers.ts'
+import { ratio } from '../../../math/rational.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { dateText } from '../../../values/day.ts'
+import { localOf } from '../../../values/time.ts'
+import { clockText } from '../../slo/incident-time.ts'
+
+export const zoneLabel = (zone: string): string =>
+  /^(?!Etc).*\//.test(zone)
+    ? `${zone.split('/').at(-1)?.replaceAll('_', ' ')} time`
+    : zone.replace(/^[+-]/, 'UTC$&').replace('Etc/GMT-', 'UTC+').replace('Etc/GMT+', 'UTC-')
+
+/** Formats a length of time. Up to three hours it stays in minutes, because people compare it with their budget. */
+export const minutesText = (length: Ms): string => amountsText(lengthAmounts(length))
+
+/** The parts of `minutesText`, for a sentence that joins two lengths. */
+export const lengthAmounts = (length: Ms): Amount[] =>
+  length >= 3_600_000 && length < 3 * 3_600_000
+    ? [{ count: String(Math.round(length / 60_000)), unit: 'minutes' }]
+    : aboutAmounts(ratio(Math.round(length), 1000))
+
+/** Says how far a time is from the start, such as "8 minutes after the start". Returns '' for less than a minute. */
+export const sinceStartText = (at: Ms, { startsAt }: Incident, start = 'the start'): string =>
+  Math.abs(at - startsAt) < 60_000
+    ? ''
+    : `${minutesText(Math.abs(at - startsAt))} ${at < startsAt ? 'before' : 'after'} ${start}`
+
+/** Formats a range such as "14:02 to 14:49", and adds the end's day if the range ends on another day. */
+export function fromToText(from: Ms, to: Ms, zone: string): string {
+  const day = dateText(to, zone) === dateText(from, zone) ? '' : `${dateText(to, zone)} `
+  return `${clockText(from, zone)} to ${day}${clockText(to, zone)}`
+}
+
+export const longDate = (at: Ms, zone: string): string =>
+  localOf(at, zone).toPlainDate().toLocaleString('en-GB', { dateStyle: 'long' })

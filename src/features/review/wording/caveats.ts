@@ -1,0 +1,27 @@
+// Says what a reply about a review has assumed or left out.
+
+import type { Context } from '../../../declarations/context.ts'
+import { type Block, text } from '../../../declarations/reply.ts'
+import { listText } from '../../../format/text.ts'
+import type { Which } from '../record/find.ts'
+import { hasOutage, loggedIncidents, type Review } from '../record/review.ts'
+
+/**
+ * Explains why a review shows no lines when its SLO belongs to another channel, which keeps its lines to itself.
+ * Returns '' in any other case.
+ */
+export const hiddenText = ({ slo, key, lines, subject }: Review): string =>
+  slo && slo.place !== key.place && lines.length === 0 && subject.incidents.length > 0
+    ? `The lines of its review stay with the channel of ${slo.name}.`
+    : ''
+
+/** Says which incident the bot assumed, if neither the thread nor the asker named one. */
+export function assumedText(review: Review, { incident }: Which, { thread: { subject }, asker }: Context): Block[] {
+  const [taken] = loggedIncidents(review)
+  return taken && asker.conversation && incident === undefined && !hasOutage(subject)
+    ? [text(`I only see messages that mention me, so this is about the latest logged incident, #${taken.number}.`)]
+    : []
+}
+
+export const waitingText = ({ waiting }: Review): string =>
+  waiting.length > 0 ? `Left out, because nobody has confirmed it yet: ${listText(waiting)}.` : ''
