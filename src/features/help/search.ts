@@ -51,28 +51,37 @@ function vectorOf(text: string): Vector {
   return new Map(terms.map((term) => [term, weightOf(term) / length]))
 }
 
-function cosine(a: Vector, b: Vector): number {
-  let sum = 0
-  for (const [term, weight] of a) sum += weight * (b.get(term) ?? 0)
-  return sum
-}
-
 const index = ENTRIES.map((entry) => {
   const { title, answer, asked, keywords } = entry
   const terms = [title, answer, ...asked, ...keywords].flatMap((text) => [...termsOf(text)])
+  const postings = asked.flatMap((text, question) =>
+    Array.from(vectorOf(text), ([term, weight]) => ({ term, question, weight })),
+  )
   return {
     entry,
-    questions: asked.map(vectorOf),
+    postings: Map.groupBy(postings, ({ term }) => term),
     keywords: termsOf(keywords.join(' ')),
     mentions: Map.groupBy(terms, (term) => term),
   }
 })
 
-function scoreOf(query: Vector, { questions, keywords, mentions }: (typeof index)[number]): number {
+type IndexedEntry = (typeof index)[number]
+
+/** The cosine between the query and the entry's nearest question. */
+function highestCosine(query: Vector, { entry, postings }: IndexedEntry): number {
+  const cosines = entry.asked.map(() => 0)
+  for (const [term, queryWeight] of query)
+    for (const { question, weight } of postings.get(term) ?? [])
+      cosines[question] = (cosines[question] ?? 0) + weight * queryWeight
+  return Math.max(...cosines)
+}
+
+function scoreOf(query: Vector, indexed: IndexedEntry): number {
+  const { keywords, mentions } = indexed
   let covered = 0
   // An entry may have a word by chance, and each further mention halves that doubt.
   for (const [term, weight] of query) covered += weight ** 2 * (1 - 0.5 ** (mentions.get(term)?.length ?? 0))
-  const nearest = Math.max(...questions.map((question) => cosine(question, query)))
+  const nearest = highestCosine(query, indexed)
   const score = NEAREST_WEIGHT * nearest + (1 - NEAREST_WEIGHT) * covered
   const gain = keywords.isDisjointFrom(query) ? 0 : KEYWORD_GAIN * score * (1 - score)
   // A question that is nearly one of the entry's own needs no other evidence.
@@ -87,6 +96,7 @@ export function rankEntries(question: string): HelpHit[] {
   const whole = vectorOf(question)
   const clauses = question
     .split(/[,.!?:;] /)
+    .filter((clause) => clause !== question)
     .map(vectorOf)
     .filter(({ size }) => size > 2)
   const hits = index.map((indexed) => {
