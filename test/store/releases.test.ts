@@ -1,0 +1,76 @@
+// The buttons and typed lines of each earlier release get the answers that they got there, on a store that the release wrote.
+// @module-tag slow
+
+import { copyFileSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { openChat } from '../support/chat.ts'
+import { openBot, remembering } from '../support/world.ts'
+
+type Turn = { now: string; thread?: string; answer: { type: string } } & ({ say: string } | { press: string })
+
+const FOLDER = join(import.meta.dirname, '../stored/releases')
+const RELEASES = globSync('*.db', { cwd: FOLDER }).map((file) => basename(file, '.db'))
+
+/** By an answer's type, the fields that only have to exist: wording, rankings, and what follows the library or the quiz's questions. */
+const MAY_DIFFER: Readonly<Record<string, readonly string[]>> = {
+  postmortem: ['markdown', 'missing'],
+  'quiz-question': ['question', 'topic', 'concept', 'difficulty', 'options'],
+  review: ['missing'],
+  'similar-incidents': ['incidents'],
+  'slo-export': ['text'],
+  terms: ['ids'],
+  topics: ['ids'],
+}
+
+function expectedAnswer({ answer }: Turn): object {
+  const fields = (MAY_DIFFER[answer.type] ?? []).filter((field) => field in answer)
+  return { ...answer, ...Object.fromEntries(fields.map((field) => [field, expect.anything()])) }
+}
+
+/** The release's channel, in a fresh copy of its store. */
+async function openRelease(release: string) {
+  const folder = mkdtempSync(join(tmpdir(), 'nines-release-'))
+  const file = join(folder, 'nines.db')
+  copyFileSync(join(FOLDER, `${release}.db`), file)
+  const parts = remembering({ store: { engine: 'sqlite', file } })
+  await parts.store()
+  onTestFinished(async () => {
+    await parts.close()
+    rmSync(folder, { recursive: true })
+  })
+  return openChat({ workspace: 'W1', manager: true }, await openBot(parts))
+}
+
+async function replay(chat: ReturnType<typeof openChat>, turn: Turn) {
+  const who = { now: Temporal.Instant.from(turn.now), conversation: { id: turn.thread ?? turn.now } }
+  const reply = await ('say' in turn ? chat.send({ say: turn.say }, who) : chat.press(turn.press, who))
+  // A released button that deletes or replaces something asks once more.
+  if ('press' in turn && reply.answer.code === 'confirm') return chat.press(reply.tokenOf('Yes'), who)
+  // Version 0.1.0 wrote the postmortem of the latest incident without asking, which is the first choice.
+  if (turn.answer.type === 'postmortem' && reply.answer.code === 'which')
+    return chat.press(reply.tokenOf(reply.labels[0] ?? ''), who)
+  return reply
+}
+
+describe.each(RELEASES)('version %s', (release) => {
+  const recorded: Turn[] = readFileSync(join(FOLDER, `${release}.jsonl`), 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line))
+
+  test.each([
+    ['buttons', 'press'],
+    ['typed lines', 'say'],
+  ])('its %s get the same answers', async (_, key) => {
+    const chat = await openRelease(release)
+    const turns = recorded.filter((turn) => key in turn)
+
+    expect(turns.length).toBeGreaterThan(10)
+    for (const turn of turns) {
+      const { answer } = await replay(chat, turn)
+      expect.soft(answer, 'say' in turn ? turn.say : turn.press).toMatchObject(expectedAnswer(turn))
+    }
+  })
+})
