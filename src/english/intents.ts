@@ -8,6 +8,7 @@ import { AMEND_TIME, EXPLAIN_QUESTION, QUIZ_RULES, UNFAIR_QUESTION } from './qui
 import { OVERLAP, TOO_LONG, TOO_MANY, TWO_TARGETS } from './readers/ask-back.ts'
 import { GUESSES } from './readers/guesses.ts'
 import { RECALCULATE } from './readers/recalculate.ts'
+import { OUTAGE_WITHOUT_LENGTH } from './readers/without-length.ts'
 import { AFTER_DETOUR, DOUBTFUL_VALUE, OF_ANOTHER, OPENER, UNANSWERED } from './review/fallback.ts'
 import { IMAGINE } from './review/imagine.ts'
 import { LABELLED, LATE_REWORDING, PASTE, TO_KEEP } from './review/keep.ts'
@@ -17,6 +18,7 @@ import { AMEND, CORRECT } from './review/revise.ts'
 import { HISTORY, SHOW, START_REVIEW } from './review/show.ts'
 import { PICK_TIMES, RELATIVE } from './review/times.ts'
 import { DECIDING_WORD_RULES } from './rules/deciding-words.ts'
+import { DURING_MAINTENANCE } from './rules/maintenance.ts'
 import { OTHER_OBJECTIVE } from './rules/objectives.ts'
 import { ADDRESSED, REPLY_RULES, SILENCE_RULES } from './rules/silence.ts'
 import { MISSED_CHANGE, THREAD_RULES } from './rules/thread.ts'
@@ -72,6 +74,7 @@ export const INTENTS: readonly Intent[] = [
   CORRECT,
   TELL_OUTAGE,
   OTHER_TARGET,
+  OUTAGE_WITHOUT_LENGTH,
   QUERY,
   STANDING,
   EXPLAIN_QUESTION,
@@ -85,6 +88,7 @@ export const RULES: readonly Rule[] = [
   ...SILENCE_RULES,
   MISSED_CHANGE,
   IN_THREAD,
+  DURING_MAINTENANCE,
   ...SAVED_SLO_RULES,
   OVERLAP,
   FREEZE,

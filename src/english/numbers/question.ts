@@ -173,7 +173,7 @@ export function sameNumbers({ wanted, facts }: Question): string {
   return JSON.stringify([ALIKE.has(wanted) ? 'budget' : wanted, over, Object.entries(others).sort()])
 }
 
-const sumOf = (readings: readonly WeighedReading[]): number =>
+export const sumOf = (readings: readonly WeighedReading[]): number =>
   readings.reduce((sum, { probability }) => sum + probability, 0)
 
 const DISCOUNTS =

@@ -8,13 +8,15 @@ import type { Scene } from '../../declarations/context.ts'
 import type { Question } from '../../declarations/question.ts'
 import { factsIn } from '../../declarations/question.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
+import { readReport } from '../../values/outage/report.ts'
 import { nearestUnit } from '../../values/scan/lengths.ts'
 import { matchesOf } from '../../values/scan/patterns.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { missingOf } from '../../values/take-values.ts'
 import { speechOf } from '../models/speech.ts'
 import { CHECKS } from '../numbers/claims.ts'
-import { type Answerable, readQuestion, verdictOn } from '../numbers/question.ts'
+import { weighed } from '../numbers/option-texts.ts'
+import { type Answerable, readQuestion, verdictOn, type WeighedReading } from '../numbers/question.ts'
 import { awaiting } from '../numbers/untold.ts'
 import { askUntold, askWindow, offerLine, which } from './ask-back.ts'
 import { ASKS_WHY, routed } from './forms.ts'
@@ -75,8 +77,19 @@ function likeliest(text: string, scene: Scene): Candidate {
   if (readings[0] && !isComplete && !isBeyondDoubt && !DEPENDS.test(text) && isForLibrary(text))
     return routedElsewhere(text, scene)
   if (sure) return fromSureReading(sure, text, scene)
+  if (readings[0] && isConfirmedByRules(readings[0], text, scene)) return understood(readings[0])
   const offTopicChance = readings.find(({ wanted }) => wanted === 'other')?.probability ?? 0
   return offered[0] ? fromUnsureReadings(offered, offTopicChance, text, scene) : fromRouter(offTopicChance, text, scene)
+}
+
+/** The rules for outages place every value, and find the same length and share. Then only the SLO is left to ask for. */
+function isConfirmedByRules(reading: WeighedReading, text: string, { clock }: Scene): reading is Answerable {
+  const { wanted, missing, unused, doubt, facts } = reading
+  if (wanted !== 'budget' || !missing.includes('target') || unused.length > 0 || doubt) return false
+  const { outages, doubts, aside, problem } = readReport(text, clock)
+  if (problem || doubts.length > 0 || aside.length > 0) return false
+  // A length without a share may be that of anything.
+  return outages.some(({ percent }) => percent) && weighed(outages) === weighed(facts.outages ?? [])
 }
 
 function fromSureReading(sure: Answerable, text: string, scene: Scene): Candidate {

@@ -13,6 +13,7 @@ import { mistyped } from '../../typed/typos.ts'
 import { NAMED_HOURS } from '../../values/business-hours.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
 import { scan } from '../../values/scan/scan.ts'
+import { words } from '../../values/scan/words.ts'
 import { withoutQuantities } from '../../values/take-values.ts'
 import { withoutRetracted } from '../../values/values.ts'
 import { unquoted } from '../analyse.ts'
@@ -20,6 +21,7 @@ import type { Intent } from '../intent.ts'
 import { saysNothingSpent } from '../numbers/parts.ts'
 import { readQuestion, verdictCall } from '../numbers/question.ts'
 import { changedBy, isRelative } from '../numbers/relative.ts'
+import { OF_BUDGET } from '../slo/subject.ts'
 import { questionBefore } from '../thread/question.ts'
 import { notUnderstood } from './ask-back.ts'
 import { isOurs, readAsked, readWithoutNumbers } from './budget-question.ts'
@@ -54,6 +56,16 @@ const isQuiz = ({ own }: Message): boolean =>
   /\bquiz\b/i.test(own) && !/\b(?:down|outage|sl[oa]|budget|9\d)\b/i.test(own)
 /** "What's an SLO" of "What's an SLO? I'm new here". */
 const openingOf = ({ own }: Message): string => /^what\D{0,80}?(?=[?,] \D+$)/i.exec(own)?.[0] ?? ''
+
+const CONDITIONS = ['when', 'if', 'once', 'after']
+
+/** "What do we do if the budget is gone?" has the words of a sum, but no figure answers it. */
+export function asksWhatToDo(message: Message): boolean {
+  const said = words(message.own)
+  const condition = said.findIndex((word) => CONDITIONS.includes(word))
+  const [subject = '', verb] = said.slice(0, Math.max(0, condition)).slice(-2)
+  return said.includes('what') && ['we', 'i', 'to'].includes(subject) && verb === 'do' && !hasNumbers(message)
+}
 
 export const asksForTerm = (message: Message, { library }: Context): boolean =>
   library.isName(openingOf(message)) ||
@@ -157,6 +169,13 @@ const INTENTS: readonly Omit<Intent, 'stage'>[] = [
     leaves: 'down 20 minutes in business hours, slo 99.9',
     propose: (message) =>
       hasNumbers(message) && SERVICE_HOURS.test(sentenceOf(message)) ? { call: homeCall('no-hours') } : undefined,
+  },
+  {
+    name: 'what to do about the budget',
+    catches: 'what should we do when the budget runs out?',
+    leaves: 'when does the budget run out?',
+    propose: (message) =>
+      asksWhatToDo(message) && OF_BUDGET.test(message.own) ? lookUp(sentenceOf(message)) : undefined,
   },
   {
     name: 'a follow-up',

@@ -4,16 +4,18 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Candidate } from '../../declarations/command.ts'
 import { drop, type Facts, factsIn, type Question, without } from '../../declarations/question.ts'
 import type { Clock } from '../../declarations/values.ts'
+import { readReport } from '../../values/outage/report.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { rivalsOf } from '../numbers/doubts.ts'
 import { formOf } from '../numbers/forms.ts'
 import { carriedOver } from '../numbers/paraphrase.ts'
 import { saysNothingSpent } from '../numbers/parts.ts'
-import { type Answerable, readQuestion, verdictOn } from '../numbers/question.ts'
+import { type Answerable, readQuestion, sumOf, verdictOn, type WeighedReading } from '../numbers/question.ts'
 import { questionOf } from '../numbers/recall.ts'
 import { changedBy, isRelative } from '../numbers/relative.ts'
 import { knownIn, tellsCase } from '../numbers/thread.ts'
 import { awaiting } from '../numbers/untold.ts'
+import { OF_BUDGET } from '../slo/subject.ts'
 import { askHowLong, notUnderstood, which } from './ask-back.ts'
 import { ASKS_NAME, understood } from './budget-question.ts'
 import { ASKS_WHY } from './forms.ts'
@@ -73,9 +75,25 @@ function readAnnouncedOutage(text: string, before: Question): Candidate | undefi
   return { call: formed.call, next: { question: { ...settled, awaits: 'outages' } }, isCertain: true }
 }
 
+/** After an outage, "75% of users were fine" says whom it spared. The weights may also take that for a target or an uptime. */
+function possibleReadings(text: string, clock: Clock, before: Question): readonly WeighedReading[] {
+  const readings = readQuestion(text, { ...clock, before })
+  const { outages, target, attained } = knownIn(before)
+  if (!outages || !tellsSparedUsers(text, clock)) return readings
+  const isRuledOut = (reading: WeighedReading): boolean =>
+    reading.call !== undefined && (knownIn(reading).target !== target || knownIn(reading).attained !== attained)
+  const rest = 1 - sumOf(readings.filter(isRuledOut))
+  return readings.flatMap((each) => (isRuledOut(each) ? [] : { ...each, probability: each.probability / rest }))
+}
+
+function tellsSparedUsers(text: string, clock: Clock): boolean {
+  const { roles, change } = readReport(text, clock)
+  return roles.length === 1 && roles[0]?.role === 'spared' && change.of === 'users' && !OF_BUDGET.test(text)
+}
+
 /** The reading of the learned weights. Throws a Refusal that offers the likeliest ones if there's any doubt. */
 function readByWeights(text: string, clock: Clock, before: Question): Candidate | undefined {
-  const readings = readQuestion(text, { ...clock, before })
+  const readings = possibleReadings(text, clock, before)
   if (readings[0]?.wanted === 'adjust' && !before.isSaved) throw notUnderstood(text, before)
   const { sure, offered } = verdictOn(readings, before)
   const changesNothing = (reading: Question): boolean => hasSameFacts(reading, before)

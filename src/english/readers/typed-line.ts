@@ -24,6 +24,7 @@ import { isStop, terms, words } from '../../values/scan/words.ts'
 import { missingOf, withoutQuantities } from '../../values/take-values.ts'
 import { blanked, CLOCK_SPELLINGS } from '../../values/values.ts'
 import { type Answerable, readQuestion, verdictOn } from '../numbers/question.ts'
+import { askAboutMaintenance } from '../rules/maintenance.ts'
 import { comparisonIn, offer, offerLine, which } from './ask-back.ts'
 import { isBare, understood } from './budget-question.ts'
 import { asksForMore, budgetOfLine } from './outage-budget.ts'
@@ -83,9 +84,14 @@ export function readTyped(text: string, clock: Clock, grammar: Grammar): Candida
     typed = readLine(`${slash}${command.name} ${values}`, commands, prefix)
   } catch (error) {
     if (!(error instanceof Refusal) || !MISFITS.includes(error.code) || misnames(values, command, named)) throw error
-    return readRefusedLine(line, error)
+    return withMaintenanceChecked(readRefusedLine(line, error), line)
   }
-  return typed && checkAgainstWords(typed, line)
+  return typed && withMaintenanceChecked(checkAgainstWords(typed, line), line)
+}
+
+function withMaintenanceChecked(read: Candidate, { values, clock }: Line): Candidate {
+  askAboutMaintenance(read.call, values, clock)
+  return read
 }
 
 /** "99.9 vs 99.95" compares two targets, but "99.85 vs an SLO of 99.9" says what was reached. */

@@ -17,7 +17,7 @@ import { matchWhole } from '../plain-forms/template.ts'
 import { wantsQuiz } from '../quiz.ts'
 import { isOurs, readWithoutNumbers } from '../readers/budget-question.ts'
 import { lookUp } from '../readers/forms.ts'
-import { EXPLAIN } from '../readers/guesses.ts'
+import { asksWhatToDo, EXPLAIN } from '../readers/guesses.ts'
 import { questionBefore } from '../thread/question.ts'
 import { CHANCE_OF_CHANGE } from './thread.ts'
 import { ASKS, likeliestOf, QUIET, TALK, wantsCard, withoutCard } from './weak-guess.ts'
@@ -97,6 +97,7 @@ export const SILENCE_RULES = inConversation([
     apply(candidate, message, scene) {
       const { own } = message
       if (!isLookUp(candidate) || scene.thread.question || !OF_SLOS.test(own) || EXPLAIN.test(own)) return undefined
+      if (asksWhatToDo(message)) return undefined
       return message.speech.numbers >= LEAST_NUMBERS && !scene.context.library.isName(own)
         ? readWithoutNumbers(own, scene)
         : undefined

@@ -19,7 +19,7 @@ import { EXPLAIN } from '../readers/guesses.ts'
 /** How likely a message must be talk to get no reply: more if it reads as numbers than if it would only be asked about. */
 export const TALK = { overNumbers: 0.9, overQuestionBack: 0.35 }
 export const ASKS =
-  /\?|^\W*(?:(?:so|ok|okay|and|but|then)\W+){0,2}(?:what|how|why|who|which|when|where|whats|is|are|was|were|do|does|did|can|could|will|would|should|has|have|explain|define|compare)\b/i
+  /\?|^\W*(?:(?:so|ok|okay|and|but|then)\W+){0,2}(?:whats?|how|why|who|which|when|where|is|are|was|were|do|does|did|can|could|will|would|should|has|have|explain|define|compare)\b/i
 
 export const QUIET: Candidate = { call: homeCall('quiet') }
 

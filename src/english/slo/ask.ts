@@ -44,6 +44,7 @@ function readQuery(message: Message, scene: Scene): Call | Promise<Call> | undef
   refuseOtherDay(query)
   const topic = isRecovery ? 'left' : (certainTopic(query) ?? guessedTopic(query))
   if (!topic || onlySoundsLike(topic, query)) return undefined
+  if (topic === 'list' && asksUnloggedCause(query)) return undefined
   if (scene.slos.length === 0 && !scene.thread.question && asksForOurSlos(topic, query)) return sloCall('show')
   if (isForCalculator(topic, query)) return undefined
   return isRecovery ? recoveryCall(query) : CALL_BY_TOPIC[topic](query)
@@ -132,6 +133,12 @@ function onlySoundsLike(topic: Topic, { scene, text, hasNumbers }: Query): boole
   if (isReviewed && topic === 'list' && hasRareWords(text) && !OF_LEDGER.test(text)) return true
   // A number does no harm in "can we deploy at 5?".
   return hasNumbers && (topic !== 'deploy' || /down|outage|\d\.\d|%|min/i.test(text))
+}
+
+/** "What caused this?" only asks for the list of incidents if there's a ledger, and a word points to it. */
+function asksUnloggedCause({ message, scene, text, period }: Query): boolean {
+  const pointsToLedger = message.names.length > 0 || period !== undefined || OF_LEDGER.test(text)
+  return message.speech.cause > 0.5 && (scene.slos.length === 0 || !pointsToLedger)
 }
 
 const asksForOurSlos = (topic: Topic, { text }: Query): boolean =>

@@ -235,7 +235,8 @@ function readValues(text: string, clock: Clock, toCall: (report: Report) => Call
     const call = unlessRefused(() => callFor(words, note))
     return call ? { label, call } : []
   })
-  if (choices.length === 0) return callFor(text)
+  // If no reading works, what's wrong with the line as it was typed goes first.
+  if (choices.length === 0) callFor(text)
   throw new Refusal('bad-when', unclear.question, '/slo log checkout 14:02-14:49: database failover').offering(choices)
 }
 

@@ -20,7 +20,7 @@ import { PLANNED, plannedIn, withAnsweredPlanned } from './planned.ts'
 import type { OutageRole } from './roles.ts'
 import { badShare, EVERYBODY } from './share.ts'
 import { readTimes } from './times.ts'
-import { unclearPlace, unreadWords } from './unclear-word.ts'
+import { minutesBesideHour, unclearPlace, unreadWords } from './unclear-word.ts'
 
 export const badWhen = (message: string, likely: readonly string[] = []): Refusal =>
   new Refusal('bad-when', message, '/slo log checkout 14:02-14:49', likely, 'when')
@@ -130,6 +130,8 @@ export function readReport(written: string, clock: Clock, taken: readonly TextRa
     ...(isTyped ? [] : [unclearPlace(text, times, clock) ?? []].flat()),
     ...(isTyped ? [] : [...overlapping(placed), ...(placed[0] && !shares[0] ? vagueShares(text) : [])]),
     ...unreadWords(text, all),
+    ...minutesBesideHour(text, all),
+    ...(isTyped ? plannedDuringOutage(placed, phrases.outages) : []),
     ...phrases.doubts,
     ...unused,
   ]
@@ -226,13 +228,23 @@ function repeat(
   return isEach ? Array(count).fill(only) : undefined
 }
 
+export function overlapInTime(a: Outage, b: Outage): boolean {
+  if (a.from === undefined || b.from === undefined) return false
+  return a.from < b.from + 1000 * b.seconds && b.from < a.from + 1000 * a.seconds
+}
+
 /** Two ranges at once are mostly those of two services, unless their shares differ. */
 const overlapping = (placed: readonly PlacedOutage[]): PlacedOutage[] =>
   placed.filter(({ outage: b }, at) => {
     const a = placed[at - 1]?.outage
-    if (a?.from === undefined || b.from === undefined || a.percent !== b.percent) return false
-    return a.from < b.from + 1000 * b.seconds && b.from < a.from + 1000 * a.seconds
+    return a !== undefined && a.percent === b.percent && overlapInTime(a, b)
   })
+
+/** Some teams count an outage during planned work, and some don't. */
+const plannedDuringOutage = (placed: readonly PlacedOutage[], marked: readonly Outage[]): PlacedOutage[] =>
+  placed.filter(
+    ({ outage }, at) => marked[at]?.planned && marked.some((each) => !each.planned && overlapInTime(each, outage)),
+  )
 
 const VAGUE_SHARE =
   /\b(?:partially|partly|(?:a handful of|a few|some)(?: of)?(?: our| the)? (?:users|customers)(?= (?:from|for|between)\b)|every (?:other|third|fourth|fifth|tenth)(?= (?:\w+ )?request))\b/gi

@@ -6,6 +6,7 @@ import { distance } from '../../format/distance.ts'
 import { capitalized } from '../../format/text.ts'
 import { PART_OF_HOUR } from '../clock-time.ts'
 import { daysMeant, todayOf, weekdayText } from '../day.ts'
+import { foreignDate, foreignDayName } from '../foreign-days.ts'
 import { matchesOf } from '../scan/patterns.ts'
 import { WEEKDAY } from '../scan/times.ts'
 import { isStop } from '../scan/words.ts'
@@ -58,6 +59,15 @@ export const unclearPlace: Finder = (text, values, clock) => {
 /** A fraction sign, or "half past" and the like. */
 const MAY_CHANGE_VALUE = new RegExp(String.raw`[¼¾⅐-⅞]|\b(?i:${PART_OF_HOUR})(?= \d)`, 'gu')
 
+/** "Ten to 3pm". The scanner finds a number and a time, and the time by itself is the wrong one. */
+export const minutesBesideHour = (text: string, placed: readonly Placement[]): TextRange[] =>
+  placed.flatMap(({ role, value: minutes }, at) => {
+    const hour = placed[at + 1]?.value
+    if (role !== 'aside' || minutes.kind !== 'number' || minutes.value >= 60 || !hour || !isTimed(hour)) return []
+    const isLinked = [' to ', ' past '].includes(text.slice(minutes.to, hour.from).toLowerCase())
+    return isLinked && hour.kind !== 'length' ? { from: minutes.from, to: hour.to } : []
+  })
+
 /** The words that would change a figure, and that no value has taken. */
 export const unreadWords = (text: string, placed: readonly Placement[]): TextRange[] =>
   matchesOf(text, MAY_CHANGE_VALUE)
@@ -101,6 +111,26 @@ const mistypedDay: Finder = (text, values) => {
   })
   return found[0]
 }
+
+/** "20m gestern", "15 Okt 14:00-14:20" */
+const foreignDay: Finder = (text, values, clock) => {
+  if (values.some(namesDay)) return undefined
+  const today = todayOf(clock)
+  for (const { 0: words, 1: dayOfMonth, 2: name = '', 3: year = '', index: from } of text.matchAll(LIKE_A_DAY)) {
+    const to = from + words.length
+    const isBeside = values.some((each) => isNear(text, each.to, from) || isNear(text, to, each.from))
+    const english = isBeside && (dayOfMonth ? foreignDate(dayOfMonth, name) : foreignDayName(name))
+    const [day] = english ? daysMeant(`${english}${year}`, today) : []
+    if (day) return inNoteOr(text, { from, to }, 'the day', weekdayText(day, today), day.toString())
+  }
+  return undefined
+}
+
+/** A word, perhaps with a day of the month before it and a year behind it. "15 de octubre" has a short word in between. */
+const LIKE_A_DAY = /(?<!\S)(?:(\d\d?)\.? ?(?:\p{L}{2} )?)?(\p{L}[\p{L}-]{2,})\.?( 20\d\d)?(?![^\s,:])/gu
+
+/** At most a comma and a short word, such as a preposition, stand between the two places. */
+const isNear = (text: string, from: number, to: number): boolean => /^,? (?:\p{L}{1,2} )?$/u.test(text.slice(from, to))
 
 /** Nobody writes a share in elevenths, so "3/11 20m" is more likely a date. "1/3" and "3/10" stay shares. */
 const unclearFraction: Finder = (text, values, clock) => {
@@ -206,7 +236,7 @@ const UNCLEAR_LENGTHS: readonly TwoReadings[] = [
   },
   // "1.30h". Other digits than these, as in "1.25h" and "0.33h", are hardly minutes.
   {
-    pattern: /^(\d\d?)[.,](?!00|25)([0-5][05]) ?h[a-z]*$/i,
+    pattern: /^(\d\d?)[.,](?!00|25)([0-5][05]) ?h[a-z]*\b/i,
     readings: (hours, digits) => [
       [lengthText(3600 * Number(hours) + 60 * Number(digits))],
       [decimalHours(`${hours}.${digits}`)],
@@ -250,7 +280,7 @@ export const unclearTimeIn = (text: string): UnclearWord | undefined => unclearT
 /** "20m planned: no disk full" answers a question, but "20m planned: no impact" begins a note. */
 const unclearNo: Finder = (text, values) =>
   values.flatMap(({ to: from }) => {
-    const [whole, word = ''] = /^(,? planned): no (?=\p{L})/iu.exec(text.slice(from)) ?? []
+    const [whole, word = ''] = /^(,? planned)[:?]? no (?=\p{L})/iu.exec(text.slice(from)) ?? []
     if (whole === undefined) return []
     const place = { from, to: from + whole.length }
     const readings = [
@@ -269,6 +299,7 @@ export function unclearWordIn(text: string, clock: Clock): UnclearWord | undefin
     unclearPlace,
     unclearWeekday,
     mistypedDay,
+    foreignDay,
     unclearFraction,
     dottedDay,
     dashedDay,

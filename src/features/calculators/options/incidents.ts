@@ -13,6 +13,7 @@ import { exactSeconds, type Listed, listIn, timesOf, WORDS } from '../../../valu
 import { outageQuantitiesIn } from '../../../values/outage/quantities.ts'
 import { doubtText } from '../../../values/outage/report.ts'
 import { takesOff } from '../../../values/outage/roles.ts'
+import { unclearTimeIn } from '../../../values/outage/unclear-word.ts'
 import { pinned } from '../../../values/outages.ts'
 import { quantitiesIn } from '../../../values/quantity.ts'
 import { words } from '../../../values/scan/words.ts'
@@ -107,6 +108,16 @@ function askAboutPeriod(given: string, items: readonly Spot[]): void {
   ])
 }
 
+/** Throws a Refusal for "1.5h 30m". The scanner adds them up, but a length with a fraction hardly goes on in a smaller unit. */
+function askAboutFraction(given: string, items: readonly Spot[]): void {
+  for (const item of items) {
+    const [, first, rest] = /^(\d+\.\d+ ?\p{L}+) (\d.*)$/u.exec(item.text) ?? []
+    if (!first || unclearTimeIn(first)) continue
+    const likely = [replaced(given, item, `${first}, ${rest}`)]
+    throw new Refusal('bad-list', `Is ${quoted(item.text)} two incidents?`, EXAMPLE, likely)
+  }
+}
+
 /** Where each outage of a list stands. Throws a Refusal for any other figure. */
 function itemsIn(given: string): Spot[] {
   const text = given.replace(/`|\b\d+ (?:incidents?|outages?|alerts?|pages|tickets?)\b/gi, (found) =>
@@ -128,6 +139,7 @@ function itemsIn(given: string): Spot[] {
   if (other) throw refusal(`${quoted(other.text)} isn't a length of time.`)
   if (found.length === 0) throw refusal(`I can't read ${quoted(given)}. I need ${EXPECTS}.`)
   askAboutPeriod(given, found)
+  askAboutFraction(given, found)
   const items: Spot[] = []
   for (const item of found) {
     const last = items.at(-1)

@@ -1,0 +1,28 @@
+// Everyday sentences that the weights are nearly undecided on. Rules settle them, so that retraining doesn't change their answers.
+
+import { expect, test } from 'vitest'
+import { played } from '../support/chat.ts'
+
+const SAVED = '/slo set api 99.9'
+const DOWN = 'we were down 20 minutes, slo 99.9 over 30 days'
+
+test.each([
+  ['what should we do when the budget runs out?', 'You follow your error budget policy'],
+  [`${DOWN} || what should we do when the budget runs out?`, 'You follow your error budget policy'],
+  ['what do we do if the error budget is gone?', 'policy'],
+  ['what caused this?', "I don't know what caused it"],
+  ['what caused our outage?', "I don't know what caused it"],
+  [`${SAVED} || what caused this?`, "I don't know what caused it"],
+  [`${SAVED} || api was down for a while`, 'How long was it down?'],
+])('a message that no figure answers gets none: %s', async (messages, words) => {
+  expect((await played(messages)).reply.text).toContain(words)
+})
+
+test.each([
+  ['the site was down for a while || 20 minutes || 99.9', 20],
+  ['we were offline for a bit || 20 minutes || 99.9', 20],
+  [`${SAVED} || /slo log api 10m yesterday || ^we were down for a while || 20 minutes`, 30],
+  ['checkout success rate dropped by 15% for 40 minutes today || 99.9', 6],
+])('an outage is counted once the rest is told: %s', async (messages, minutes) => {
+  expect((await played(messages)).reply.answer.spentSeconds).toBe(60 * minutes)
+})
