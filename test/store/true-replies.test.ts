@@ -1,8 +1,9 @@
 // On a database that is locked or goes away, the rows are exactly those that the replies confirmed.
 // @module-tag slow
 
+import { syncBuiltinESMExports } from 'node:module'
 import { DatabaseSync } from 'node:sqlite'
-import { setTimeout as sleep } from 'node:timers/promises'
+import timers from 'node:timers/promises'
 import pg from 'pg'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { SLOW, stopWaitingForWrites } from '../../src/bot/pipeline/run/dispatch.ts'
@@ -22,6 +23,21 @@ import { openBot, remembering } from '../support/world.ts'
 
 beforeEach(expectFaults)
 
+const { setTimeout: pause } = timers
+
+// The clock runs by itself for the real databases, and a test skips ahead once a write is stuck.
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'], shouldAdvanceTime: true })
+  // Fake timers don't reach the store's pauses between retries, so those are cut short.
+  const pauses = vi.spyOn(timers, 'setTimeout').mockImplementation((_, value, options) => pause(1, value, options))
+  syncBuiltinESMExports()
+  return () => {
+    pauses.mockRestore()
+    syncBuiltinESMExports()
+    vi.useRealTimers()
+  }
+})
+
 const USUAL_MS = SLOW.moreMs
 /** How much longer a slow write is waited for. */
 const waitFor = (ms: number) => vi.spyOn(SLOW, 'moreMs', 'get').mockReturnValue(ms)
@@ -32,12 +48,27 @@ async function lock(config: StoreConfig, table: string, mode = 'share'): Promise
   if (config.engine === 'sqlite') {
     const database = new DatabaseSync(config.file, { timeout: 5000 })
     database.exec('begin immediate')
+    vi.mocked(timers.setTimeout).mockClear()
     return async () => database.close()
   }
   const client = new pg.Client({ connectionString: config.url })
   await client.connect()
   await client.query(`begin; lock table ${table} in ${mode} mode`)
   return () => client.end()
+}
+
+const BLOCKED = "pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'"
+
+/** Waits until a query has run into the lock. On SQLite, that shows as a pause before its retry. */
+async function untilBlocked(config: StoreConfig): Promise<void> {
+  if (config.engine === 'sqlite') await expect.poll(() => timers.setTimeout).toHaveBeenCalled()
+  else await expect.poll(() => count(config, BLOCKED)).toBeGreaterThan(0)
+}
+
+/** Lets a query wait for the lock for three seconds, which is longer than a call's first time limit. */
+async function holdUp(config: StoreConfig): Promise<void> {
+  await untilBlocked(config)
+  await vi.advanceTimersByTimeAsync(3000)
 }
 
 async function openTeam(config: StoreConfig, moreMs = USUAL_MS) {
@@ -67,7 +98,9 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await using team = await openTeam(config)
     const unlock = await lock(config, 'incidents', mode)
     const replies = Array.from({ length: 6 }, (_, at) => team.type(`/slo log api ${at + 1}m`))
-    await sleep(3000)
+    await holdUp(config)
+    // SQLite counts its retries, and the first write has none left after three seconds.
+    if (config.engine === 'sqlite') await Promise.race(replies)
     await unlock()
 
     const answers = (await Promise.all(replies)).map(({ answer }) => answer)
@@ -89,8 +122,10 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await using team = await openTeam(config, 100)
     const before = await count(config, table)
     const unlock = await lock(config, table)
+    const reply = team.type(line)
+    await holdUp(config)
 
-    expect((await team.type(line)).answer).toMatchObject({ code: 'not-now' })
+    expect((await reply).answer).toMatchObject({ code: 'not-now' })
     await unlock()
     await untilIdle(config, team.store, table)
     expect(await count(config, table)).toBe(before)
@@ -105,8 +140,10 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await team.type('/slo log api 25m')
     await team.type('/slo note cause: a full disk')
     const unlock = await lock(config, 'incidents')
+    const reply = team.type('/slo edit 1 +10m')
+    await holdUp(config)
 
-    expect((await team.type('/slo edit 1 +10m')).answer).toMatchObject({ code: 'not-now' })
+    expect((await reply).answer).toMatchObject({ code: 'not-now' })
     await unlock()
     await untilIdle(config, team.store, 'incidents')
     expect(await direct(config, 'select revision from incidents')).toEqual([{ revision: 1 }])
@@ -118,7 +155,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const unlock = await lock(config, 'incidents')
     const began = performance.now()
     const reply = team.type('/slo log api 25m')
-    await sleep(3000)
+    await holdUp(config)
     stopWaitingForWrites()
 
     expect((await reply).answer).toMatchObject({ code: 'not-now' })
@@ -136,15 +173,19 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const press = () => team.chat.press(preview.tokenOf(preview.labels[0] ?? ''))
     const rows = async () => [await count(config, 'incidents'), await count(config, 'review_lines')]
     const unlock = await lock(config, 'review_lines')
+    const reply = press()
+    await untilBlocked(config)
+    // An import waits until the database gives up. Cancelling gives the same error code as the server's timeout.
+    if (config.engine === 'postgres') await direct(config, `select pg_cancel_backend(pid) from ${BLOCKED}`)
 
-    expect((await press()).answer).toMatchObject({ code: 'not-now' })
+    expect((await reply).answer).toMatchObject({ code: 'not-now' })
     await unlock()
     await untilIdle(config, team.store, 'review_lines')
     expect(await rows()).toEqual([0, 0])
     await expect.poll(async () => (await press()).answer.type).not.toBe('refusal')
     await press()
     expect(await rows()).toEqual([1, 1])
-  }, 120_000)
+  })
 
   test("if the second of two calls fails, the reply doesn't ask for both again", async () => {
     const config = await fresh()
@@ -196,7 +237,7 @@ describe.runIf(hasPostgres)('on PostgreSQL', () => {
     const first = team.type('/slo log api 25m')
     const waiting = "select 1 from pg_locks where not granted and relation = 'incidents'::regclass"
     await expect.poll(() => direct(config, waiting)).toHaveLength(1)
-    await sleep(2600)
+    await vi.advanceTimersByTimeAsync(2600)
 
     expect((await team.type('/slo log api 25m')).text).toContain("I'm still saving that")
     await unlock()
@@ -252,6 +293,7 @@ describe.runIf(hasPostgres)('on PostgreSQL', () => {
     [false, "wasn't stored", 'incident'],
   ])("if that isn't known in time (arrived: %s), it's settled afterwards", async (hasArrived, notice, ofRetry) => {
     await using team = await breakingAtCommit(hasArrived, 100)
+    await vi.advanceTimersByTimeAsync(3000)
 
     expect((await team.reply).text).toContain("I can't tell yet if it's stored")
     await team.proxy.comeBack()
@@ -276,7 +318,9 @@ describe.runIf(hasPostgres)('a thread stays with its incident', () => {
     const say = await openReview(team)
     waitFor(100)
     const unlock = await lock(config, 'threads')
-    const { answer } = await say('log it')
+    const reply = say('log it')
+    await holdUp(config)
+    const { answer } = await reply
     await unlock()
     await untilIdle(config, team.store, 'incidents')
 
