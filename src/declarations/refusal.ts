@@ -1,6 +1,6 @@
 // An error that we explain to the asker. Anything else that is thrown is a bug, and is logged with a reference.
 
-import { cut } from '../format/text.ts'
+import { cut, oneLine } from '../format/text.ts'
 import type { Call, Choice } from './call.ts'
 import type { Question } from './question.ts'
 
@@ -99,7 +99,7 @@ export const storeIsDown = (lasting?: 'full' | 'read-only'): Refusal =>
 
 /** A person's own words inside a sentence of ours: one line, cut to a readable length. */
 export function quoted(given: string, most = 60): string {
-  const line = given.replace(/\s+/g, ' ').trim()
+  const line = oneLine(given)
   return `“${line.length > most ? `${cut(line, most - 1)}…` : line}”`
 }
 

@@ -7,9 +7,9 @@ import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { Refusal } from '../declarations/refusal.ts'
 import type { Library } from '../features/concepts/library.ts'
-import { oneLine } from '../features/concepts/lookup.ts'
 import { isTermName } from '../features/concepts/team-entries.ts'
 import { EXAMPLE } from '../features/concepts/team-terms.ts'
+import { oneLine } from '../format/text.ts'
 import { isStop, words } from '../values/scan/words.ts'
 import type { Intent } from './intent.ts'
 
@@ -33,7 +33,7 @@ const WRITTEN_AS_NAME = /\p{L}[\p{Lu}\d]/u
 
 /** "Means" far more often states a consequence ("that means we're over budget"), so only what clearly names something is sure. */
 function parseDefinition(said: string, library: Library): Definition | undefined {
-  const line = said.replace(/\s+/g, ' ').trim().replace(ASIDE, '')
+  const line = oneLine(said).replace(ASIDE, '')
   const [, subject, verb = '', meaning] = SENTENCE.exec(line.replace(REQUEST, '')) ?? []
   if (subject === undefined || meaning === undefined || /\?(?!\w)/.test(meaning)) return undefined
   const inQuotes = QUOTED.exec(subject)?.[1]

@@ -99,3 +99,6 @@ export const withStop = (sentence: string): string => (/[.!?…]$/.test(sentence
 
 export const shortened = (line: string, most: number): string =>
   line.length > most ? `${cut(line, most).replace(/\s+\S*$/, '')}…` : line
+
+/** One space for many: patterns that begin with space must not try each of a run. */
+export const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim()

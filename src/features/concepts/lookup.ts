@@ -1,6 +1,7 @@
 // Looks up a text in the library: as a name, a mistyped name, a comparison, or else by search.
 
 import { type Entry, nameKey } from '../../content/entry.ts'
+import { oneLine } from '../../format/text.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
 import { isStop, terms, words } from '../../values/scan/words.ts'
 import { askedName } from './asked-name.ts'
@@ -71,9 +72,6 @@ export const isNearName = (text: string, tools: Pick<Tools, 'names' | 'search'>)
 
 /** The keys of an entry's search words, such as products and error messages. */
 const searchWordsOf = cachePerObject((entry: Entry) => new Set(entry.words.map(nameKey)))
-
-/** One space for many: patterns that begin with space must not try each of a run. */
-export const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim()
 
 export function look(asked: string, tools: Tools): Found {
   const { names } = tools

@@ -2,9 +2,10 @@
 
 import { type Entry, shown } from '../../content/entry.ts'
 import { distance } from '../../format/distance.ts'
+import { oneLine } from '../../format/text.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import type { Library } from './library.ts'
-import { type Found, oneLine, unframed } from './lookup.ts'
+import { type Found, unframed } from './lookup.ts'
 import { parseQuestion } from './question.ts'
 
 const MOST_WORDS = 4

@@ -11,10 +11,10 @@ import { checkOwner, namesOf } from '../../declarations/people.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Block, bold, buttons, code, person, type Reply, text } from '../../declarations/reply.ts'
 import { plural } from '../../format/numbers.ts'
+import { oneLine } from '../../format/text.ts'
 import { defineCall, showCall } from '../../replies/calls.ts'
 import type { TermRow } from '../../store/schema.ts'
 import { plainText } from '../../values/literals.ts'
-import { oneLine } from './lookup.ts'
 import { isTermName, LONGEST_NAME, teamId } from './team-entries.ts'
 
 export const termAnswer = z.strictObject({

@@ -9,7 +9,7 @@ import { type Kind, optional } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Button, bold, code, list, type Reply, spans, text } from '../../declarations/reply.ts'
 import { plural } from '../../format/numbers.ts'
-import { clean, cut } from '../../format/text.ts'
+import { clean, cut, oneLine } from '../../format/text.ts'
 import { toNumber } from '../../math/rational.ts'
 import { labelsOnlyOfTotal } from '../../prometheus/check.ts'
 import { LIMITS } from '../../prometheus/client.ts'
@@ -37,7 +37,7 @@ const selector: Kind<string> = {
 const toolsName: Kind<string> = { ...selector, name: 'name', expects: 'a name from /slo discover', read: unwrapped }
 
 /** Cleans and shortens a name from Prometheus, where a label's value can hold anything. */
-const shownName = (name: string): string => cut(clean(name).replace(/\s+/g, ' ').trim(), LONGEST_NAME)
+const shownName = (name: string): string => cut(oneLine(clean(name)), LONGEST_NAME)
 const discoveredTerms = ({ target, days }: Origin) => ({ target, window: `${days}d` })
 
 /** Somebody from another company in a shared channel may read its SLOs, but not look around in Prometheus. */

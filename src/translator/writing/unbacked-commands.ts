@@ -2,13 +2,12 @@
 
 import { quoted } from '../../declarations/refusal.ts'
 import { parseParagraphs, splitAtCode } from '../../features/documents/paragraphs.ts'
-import { clean, listText } from '../../format/text.ts'
+import { clean, listText, oneLine } from '../../format/text.ts'
 
 const MOST_NAMED = 3
 
 /** A command is the same if it's broken into lines differently. */
 const joined = (code: string): string => clean(code).replace(/\\\n/g, ' ')
-const spaced = (code: string): string => code.replace(/\s+/g, ' ').trim()
 
 /** Each line of a code block, and inline code of several words. */
 function commandsIn(markdown: string): string[] {
@@ -17,12 +16,12 @@ function commandsIn(markdown: string): string[] {
     const inline = splitAtCode(text).filter((part, at) => at % 2 === 1 && part.includes(' '))
     return inline.map((part) => joined(part).replace(/^`+|`+$/g, ''))
   })
-  return commands.map(spaced).filter((command) => command !== '' && !command.startsWith('# '))
+  return commands.map(oneLine).filter((command) => command !== '' && !command.startsWith('# '))
 }
 
 /** Returns a warning, or an empty text if the material has all commands. */
 export function unbackedCommandsText(markdown: string, material: string): string {
-  const known = spaced(joined(material))
+  const known = oneLine(joined(material))
   // "rm -r /var" isn't backed by "rm -r /var/cache".
   const isBacked = (command: string): boolean =>
     known

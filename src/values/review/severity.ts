@@ -2,13 +2,14 @@
 
 import { Refusal } from '../../declarations/refusal.ts'
 import type { TextRange } from '../../declarations/values.ts'
+import { oneLine } from '../../format/text.ts'
 import { matchesOf } from '../scan/patterns.ts'
 
 const LONGEST = 30
 
 /** "sev 1", "Sev-1" and a bare 1 are SEV1, and "p2" is P2. Throws a Refusal for more than a few words. */
 export function readSeverity(given: string): string {
-  const word = given.replace(/\s+/g, ' ').trim()
+  const word = oneLine(given)
   const [, scale = 'sev', level] = /^(?:(sev|p|s)(?:erity)?[ -]?)?(\d)$/i.exec(word) ?? []
   if (level !== undefined) return `${scale.toUpperCase()}${level}`
   if (word.length <= LONGEST) return word

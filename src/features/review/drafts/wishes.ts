@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto'
 import type { Context } from '../../../declarations/context.ts'
 import type { Kind } from '../../../declarations/option.ts'
 import { MENTION, mention, mentionsIn, withoutMentions } from '../../../format/mentions.ts'
+import { oneLine } from '../../../format/text.ts'
 import { asUpkeep } from '../../../store/attempt.ts'
 import { plainText } from '../../../values/literals.ts'
 import { SET_EXAMPLE, withStore } from '../../slo/command-context.ts'
@@ -14,7 +15,7 @@ const BETWEEN_WISHES = '; '
 const SHORTER = 'shorter'
 const AUTHOR = new RegExp(`~${MENTION.source}$`)
 
-export const wordsOf = (wish: string): string => withoutMentions(wish.replace(AUTHOR, '')).replace(/\s+/g, ' ').trim()
+export const wordsOf = (wish: string): string => oneLine(withoutMentions(wish.replace(AUTHOR, '')))
 
 export const printWishes = (wishes: readonly string[]): string => wishes.join(BETWEEN_WISHES)
 
