@@ -41,7 +41,7 @@ export interface Recent {
 
 export const MOST_MESSAGES = 1000
 /** How long reading may wait for a platform's rate limit. A reply to a button has to come within 15 minutes. */
-export const READING_SECONDS = 300
+const READING_SECONDS = 300
 
 export const cannotRead = (why: string): Refusal =>
   new Refusal('no-history', why, '/slo note cause: the disk filled up')

@@ -22,7 +22,7 @@ const VALUE_IN_CODE = /(?<![`\w])`(\d[\d.,:]* ?[%a-z]{0,7})`(?!`)/g
 export const unquoted = (text: string): string => text.replace(/[`>]/g, ' ').trim()
 
 /** The part of a message that its author says to us. */
-export function ownWords(text: string): string {
+function ownWords(text: string): string {
   const own = NOT_THEIRS.reduce((left, pattern) => left.replace(pattern, ' '), text.replace(VALUE_IN_CODE, '$1')).trim()
   return own === '' ? unquoted(text) : own
 }

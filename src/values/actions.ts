@@ -21,7 +21,7 @@ export interface Action {
 const LONGEST_OWNER = 80
 const EXAMPLE = '/slo actions'
 
-export const SPEAKER = /^(?:i|me|myself|mine)$/i
+const SPEAKER = /^(?:i|me|myself|mine)$/i
 
 const ownerOf = (name: string, speaker: string): string | null =>
   NONE.test(name) ? null : SPEAKER.test(name) ? mention(speaker) : name

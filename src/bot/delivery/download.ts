@@ -10,9 +10,9 @@ export interface UnreadFile {
 }
 export type SentFile = TextFile | UnreadFile
 
-export const MOST_BYTES = 5 * 1024 * 1024
-export const TOO_LARGE = "it's over 5 MB"
-export const NOT_TEXT = 'I can only read text files'
+const MOST_BYTES = 5 * 1024 * 1024
+const TOO_LARGE = "it's over 5 MB"
+const NOT_TEXT = 'I can only read text files'
 const ELSEWHERE = "it's stored somewhere else. Upload the file itself"
 export const WEB_PAGE = "it's a web page or a canvas. Paste its text"
 /** Pictures and documents have these problems. Such files often come with a question that doesn't need them. */

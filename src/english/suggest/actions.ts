@@ -95,7 +95,7 @@ function ownerOf({ who, to }: Assigned, { context, message }: Setting): string |
 }
 
 /** The new action's text, owner and due day. */
-export function actionOf(part: Assigned, setting: Setting): { text: string; owner: string | null; due: string | null } {
+function actionOf(part: Assigned, setting: Setting): { text: string; owner: string | null; due: string | null } {
   const { message, review, context } = setting
   const { who, due: day } = part
   const due = day && dueDayIn(day.text, review.clock)

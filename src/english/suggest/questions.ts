@@ -19,7 +19,7 @@ const labelOf = (label: string): string => shortened(withoutMentions(label), 70)
 const lineKindOf = ({ form, raw }: Call): LineKind | undefined =>
   form === 'note' ? LINE_KINDS.find((each) => each === raw.kind) : undefined
 
-export function asking(question: string, steps: string[], likely: readonly Choice[], others: readonly Choice[]): Call {
+function asking(question: string, steps: string[], likely: readonly Choice[], others: readonly Choice[]): Call {
   const all = [...likely, ...others]
     .map(({ label, call }) => ({ label: labelOf(label), call }))
     .filter(({ label }, at, each) => each.findIndex((one) => one.label === label) === at)

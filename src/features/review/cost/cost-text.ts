@@ -24,7 +24,7 @@ export const termsText = ({ target, period }: SloPeriod): string => `${target}% 
 export const namedTerms = (cost: SloPeriod & OfService, all: readonly SloPeriod[]): string =>
   `${cost.isOneOfSeveral || all.some(({ slo }) => slo.name !== cost.slo.name) ? `${cost.slo.name}, ` : ''}${termsText(cost)}`
 
-export const costShare = (cost: Cost): string =>
+const costShare = (cost: Cost): string =>
   sign(cost.end.budget) === 0
     ? 'all'
     : `${isEstimated(cost) ? 'an estimated ' : ''}${aboutShare(div(cost.spent, cost.end.budget))}`
@@ -49,7 +49,7 @@ export const pastWindowText = (status: SloPeriod): string =>
  * Names a budget. That's "the budget", with the service or the window added if there are several to tell apart.
  * @param unnamed what it's called without a service
  */
-export function budgetName(cost: SloPeriod & OfService, all: Costs, noun = 'budget', unnamed = `the ${noun}`): string {
+function budgetName(cost: SloPeriod & OfService, all: Costs, noun = 'budget', unnamed = `the ${noun}`): string {
   const ofSlo = all.filter(({ slo }) => slo.key === cost.slo.key && slo.name === cost.slo.name)
   // Name the service even if there's only one cost, because the review's other services may have no target.
   const isNamed = ofSlo.length < all.length || cost.isOneOfSeveral
@@ -66,7 +66,7 @@ export function costText(cost: Cost, all: Costs, precision: Precision = 'chat'):
 }
 
 /** Says what the target and the window were at the time, if the SLO has changed since. */
-export function formerTermsText(cost: Cost): string {
+function formerTermsText(cost: Cost): string {
   const { slo, target, period } = cost
   const withCurrentTerms =
     slo.key === '' ? period : periodAt(slo, Temporal.Instant.fromEpochMilliseconds(period.to - 1))

@@ -199,7 +199,7 @@ function summaryBlock({ review, costs }: Postmortem): Block {
 const missingParts = (review: Review): string[] => (hiddenText(review) ? [] : findGaps(review)).map(({ what }) => what)
 
 /** Says what the postmortem still lacks or leaves out. Returns '' if it's complete. */
-export function gapsText(review: Review): string {
+function gapsText(review: Review): string {
   const missing = missingParts(review)
   const gaps = missing.length > 0 ? `Still missing: ${listText(missing)}.` : hiddenText(review)
   return [gaps, waitingText(review)].filter(Boolean).join(' ')
