@@ -11,8 +11,8 @@ import { checkedOutCommit } from '../src/runtime/version.ts'
 
 const DIST = join(ROOT, 'dist')
 
-/** What every start loads: a few files of ours load in half the time of the three hundred that they are made of. */
-const BUNDLED = ['lru-cache', 'minisearch', 'stemmer', 'ts-fsrs', 'zod']
+/** What every start loads: a few files of ours load in half the time of the hundreds that they are made of. */
+const BUNDLED = ['kysely', 'lru-cache', 'minisearch', 'stemmer', 'ts-fsrs', 'zod']
 
 const isBundled = (id: string): boolean => BUNDLED.some((name) => id === name || id.startsWith(`${name}/`))
 

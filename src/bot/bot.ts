@@ -13,7 +13,6 @@ import { namesOf, naming } from '../declarations/people.ts'
 import { Refusal, storeIsDown } from '../declarations/refusal.ts'
 import type { Reply } from '../declarations/reply.ts'
 import { isReview, type Thread } from '../declarations/thread.ts'
-import { explanation } from '../english/explain.ts'
 import { readTyped } from '../english/readers/typed-line.ts'
 import { clean, LONGEST_PASTE } from '../format/text.ts'
 import { createStoreBreaker } from '../store/lazy-store.ts'
@@ -291,6 +290,7 @@ export function createBot(options: BotOptions): Bot {
       const { context, lookups } = await loadTurn({ say }, asker)
       if (say.length > LONGEST_PASTE) return 'Too long to read.'
       const request = await readInput({ say }, context, lookups, prefix)
+      const { explanation } = await import('../english/explain.ts')
       return 'call' in request ? explanation(request) : ''
     },
 

@@ -1,6 +1,6 @@
 // Opens the store on first use, since a lookup from the command line needs none, and stops asking a store that fails.
 //
-// Neither Kysely nor a database driver is loaded before that first use: this file imports only types of the store.
+// No database driver is loaded before that first use: this file imports only types of the store.
 
 import { existsSync } from 'node:fs'
 import { within } from '../runtime/timeout.ts'

@@ -2,7 +2,7 @@
 
 import { type Concept, type Entry, nameKey } from '../../content/entry.ts'
 import { distance } from '../../format/distance.ts'
-import { cacheRecent } from '../../runtime/recent.ts'
+import { cachePerObject, cacheRecent } from '../../runtime/recent.ts'
 import { createSpeller, type Speller, stem, words } from '../../values/scan/words.ts'
 
 /** A name found in a text: offsets count its words. */
@@ -20,7 +20,7 @@ interface Neighbour {
 
 export interface Names {
   /** The entry with exactly this name, a concept before a topic. */
-  exact(text: string): { readonly entry: Entry; readonly matched: 'title' | 'alias' } | undefined
+  exact(text: string): Match | undefined
   /** The only full entry whose title starts with this adjective: "monotonic" for Monotonic reads. */
   shortened(text: string): ReturnType<Names['exact']>
   /** The neighbouring term that a text is. `mistyped` forgives one slip in a long term. */
@@ -50,42 +50,62 @@ const LABEL = / (?:design |anti-?)?pattern$/i
 /** Shorter terms are a slip away from ordinary words. */
 const SHORTEST_MISTYPED = 7
 
-export function createNames(concepts: readonly Concept[], topics: readonly Entry[]): Names {
-  const exact = new Map<string, { entry: Entry; matched: 'title' | 'alias' }>()
-  // A name as it's spelt wins over one with the same stem: "partition" isn't "partitioning".
-  const stemmed: typeof exact = new Map()
-  const joined = new Map<string, Entry>()
-  const root: TrieNode = { next: new Map() }
-  const put = (name: string, entry: Entry, matched: 'title' | 'alias'): void => {
-    const list = words(name)
-    for (const key of [nameKey(name), list.join(' ')]) if (!exact.has(key)) exact.set(key, { entry, matched })
-    if (!stemmed.has(stemKey(list))) stemmed.set(stemKey(list), { entry, matched })
-    const key = list.join('')
-    if (!joined.has(key)) joined.set(key, entry)
-    let node = root
-    for (const word of list.map(stem)) {
-      let next = node.next.get(word)
-      if (!next) {
-        next = { next: new Map() }
-        node.next.set(word, next)
-      }
-      node = next
-    }
-    if (node === root) return
-    node.ids ??= new Map()
-    if (!node.ids.has(key)) node.ids.set(key, entry.id)
-  }
-  // A team's before ours, concepts before topics and titles before aliases: the first to claim a name keeps it.
-  const [theirs, ours] = [true, false].map((isTeams) =>
+interface Match {
+  readonly entry: Entry
+  readonly matched: 'title' | 'alias'
+}
+
+interface Name {
+  readonly text: string
+  readonly list: readonly string[]
+  readonly match: Match
+}
+
+/** A team's before ours, concepts before topics and titles before aliases: the first to claim a name keeps it. */
+function namesByPriority(concepts: readonly Concept[], topics: readonly Entry[]): Name[] {
+  const name = (text: string, match: Match): Name => ({ text, list: words(text), match })
+  const groups = [true, false].flatMap((isTeams) =>
     [concepts, topics].map((entries) => entries.filter((entry) => (entry.isTeams ?? false) === isTeams)),
   )
-  for (const entries of [...(theirs ?? []), ...(ours ?? [])]) {
-    for (const entry of entries) {
-      put(entry.title, entry, 'title')
-      put(entry.id, entry, 'title')
-    }
-    for (const entry of entries) for (const alias of entry.aliases) put(alias, entry, 'alias')
+  return groups.flatMap((entries) => [
+    ...entries.flatMap((entry) => [entry.title, entry.id].map((text) => name(text, { entry, matched: 'title' }))),
+    ...entries.flatMap((entry) => entry.aliases.map((text) => name(text, { entry, matched: 'alias' }))),
+  ])
+}
+
+function addToTrie(root: TrieNode, list: readonly string[], id: string): void {
+  let node = root
+  for (const word of list.map(stem)) {
+    const next = node.next.get(word) ?? { next: new Map() }
+    node.next.set(word, next)
+    node = next
   }
+  if (node === root) return
+  node.ids ??= new Map()
+  const key = list.join('')
+  if (!node.ids.has(key)) node.ids.set(key, id)
+}
+
+/** The indexes for a name that's inflected, mistyped or inside a text. Stemming all names is slow, and an exact name needs none of it. */
+const looseIndexesOf = cachePerObject((names: readonly Name[]) => {
+  const stemmed = new Map<string, Match>()
+  const joined = new Map<string, Entry>()
+  const root: TrieNode = { next: new Map() }
+  for (const { list, match } of names) {
+    const stems = stemKey(list)
+    if (!stemmed.has(stems)) stemmed.set(stems, match)
+    const key = list.join('')
+    if (!joined.has(key)) joined.set(key, match.entry)
+    addToTrie(root, list, match.entry.id)
+  }
+  return { stemmed, joined, root }
+})
+
+export function createNames(concepts: readonly Concept[], topics: readonly Entry[]): Names {
+  const names = namesByPriority(concepts, topics)
+  const exact = new Map<string, Match>()
+  for (const { text, list, match } of names)
+    for (const key of [nameKey(text), list.join(' ')]) if (!exact.has(key)) exact.set(key, match)
   // A topic whose id is a concept's too is reached by saying so.
   for (const entry of topics)
     for (const name of [entry.id, entry.title]) exact.set(nameKey(`topic ${name}`), { entry, matched: 'title' })
@@ -98,7 +118,10 @@ export function createNames(concepts: readonly Concept[], topics: readonly Entry
     const list = words(text)
     if (list.length > mostWords) return undefined
     const line = list.join(' ')
-    return exact.get(line) ?? exact.get(line.replace(/(?<=.{5})s$/, '')) ?? stemmed.get(stemKey(list))
+    // A name as it's spelt wins over one with the same stem: "partition" isn't "partitioning".
+    return (
+      exact.get(line) ?? exact.get(line.replace(/(?<=.{5})s$/, '')) ?? looseIndexesOf(names).stemmed.get(stemKey(list))
+    )
   }
   let speller: Speller | undefined
   let searchWords: ReadonlySet<string> | undefined
@@ -117,6 +140,7 @@ export function createNames(concepts: readonly Concept[], topics: readonly Entry
       return neighbours.entries().find(([known]) => distance(key, known, 1) <= 1)?.[1]
     },
     mentions(list) {
+      const { root } = looseIndexesOf(names)
       const stems = list.map(stem)
       const out: Mention[] = []
       for (let from = 0; from < stems.length; ) {
@@ -135,6 +159,7 @@ export function createNames(concepts: readonly Concept[], topics: readonly Entry
       return out
     },
     near: cacheRecent((text) => {
+      const { joined } = looseIndexesOf(names)
       speller ??= createSpeller(joined.keys())
       searchWords ??= new Set(concepts.flatMap((entry) => entry.words.map(nameKey)))
       // One entry's search word isn't a typo of another's name.

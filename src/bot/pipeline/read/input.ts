@@ -6,34 +6,25 @@ import { type Candidate, findForm } from '../../../declarations/command.ts'
 import type { Context, Scene } from '../../../declarations/context.ts'
 import type { Message } from '../../../declarations/message.ts'
 import type { Translation } from '../../../declarations/model.ts'
-import { openQuestion } from '../../../declarations/question-back.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Thread } from '../../../declarations/thread.ts'
-import type { Clock } from '../../../declarations/values.ts'
-import { analyse } from '../../../english/analyse.ts'
-import { helpOnCommand } from '../../../english/help.ts'
 import { isAboutDays } from '../../../english/left-over.ts'
-import { readMessage } from '../../../english/read.ts'
-import { isUnanswered, orQuestionBack } from '../../../english/readers/ask-back.ts'
+import { orQuestionBack } from '../../../english/readers/ask-back.ts'
 import { readTyped, usesClock } from '../../../english/readers/typed-line.ts'
 import { withTeamTerms } from '../../../english/team-terms.ts'
-import { check, type Decision } from '../../../english/understand.ts'
+import type { Decision } from '../../../english/understand.ts'
 import { countText } from '../../../format/numbers.ts'
 import { clean, LONGEST_PASTE, LONGEST_TEXT } from '../../../format/text.ts'
 import { UNREAD } from '../../../typed/command-line.ts'
 import { GuessedName } from '../../../typed/form-names.ts'
 import { readWholeValues } from '../../../typed/whole-values.ts'
-import { clockOf } from '../../../values/asker-zone.ts'
-import { placeOf, readableBy } from '../../../values/slo-names.ts'
 import { missingOf } from '../../../values/take-values.ts'
 import { ANY_TIME } from '../../../values/time.ts'
-import { valuesIn } from '../../../values/values.ts'
 import type { SentFile } from '../../delivery/download.ts'
 import { filledIn } from '../../delivery/form-fields.ts'
 import { findStoredCall } from '../reply/stored-calls.ts'
 import type { Lookups } from './lookups.ts'
-import { readAsReply } from './replied-to.ts'
-import { understand } from './translation.ts'
+import { clockFor } from './scene.ts'
 
 /** Hashes of a message's words, and of the calls that it made. */
 export interface Meaning {
@@ -89,34 +80,8 @@ export type Request =
         readonly wasHeld?: true
       })
 
-/**
- * Returns the clock to read a text with. The asker's zone may have to be fetched, so it's only used if the text has a
- * time or a day, or may repeat the times of the thread's outage.
- */
-const clockFor = async (text: string, context: Context): Promise<Clock> =>
-  context.thread.subject?.told[0]?.from !== undefined ||
-  (/[a-z]{3}.*[a-z]{3}|\d[:ap]/is.test(text) &&
-    valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range' || kind === 'day'))
-    ? clockOf(context)
-    : { now: context.asker.now, zone: 'UTC', isAssumed: true }
-
-/**
- * Loads the scene that a text is read in: the thread, the saved SLOs and the clock. Without the store, the text is read
- * as if nothing were saved.
- */
-async function loadScene(text: string, context: Context, { read }: Lookups): Promise<Scene> {
-  const { thread, asker, library } = context
-  // A question about a term doesn't wait for the store.
-  const isTerm = !thread.about && !openQuestion(context) && library.asksMeaning(text)
-  const rows = isTerm ? [] : ((await read(({ slos }) => slos.list(asker.workspace, placeOf(asker)))) ?? [])
-  return { context, thread, slos: readableBy(asker, rows), clock: await clockFor(text, context) }
-}
-
-/** Loads the scene with all that a language model may need. Returns undefined if any part couldn't be read. */
-async function wholeScene(context: Context, lookups: Lookups): Promise<Scene | undefined> {
-  const scene = { ...(await loadScene('', context, lookups)), clock: await clockOf(context) }
-  return lookups.failure ? undefined : scene
-}
+/** A complete command needs none of the reader's intents and rules, so a start doesn't wait for them. */
+const loadReader = () => import('./sentence.ts')
 
 /**
  * Whether a line that parses as a command is really a sentence. "Availability of checkout this month?" only starts like
@@ -145,25 +110,8 @@ async function completed(typed: Candidate, context: Context, lookups: Lookups): 
   const form = findForm(context.commands, typed.call)
   if (typed.ask || !form || missingOf(form, typed.call.raw).length === 0)
     return { act: 'call', ...typed, call: withTeamTerms(typed.call, context.library) }
-  const scene = await loadScene('', context, lookups)
-  const candidate = await check({ ...typed, steps: [] }, 'typed', analyse('', scene), scene)
-  return { act: 'call', ...candidate }
-}
-
-/** Reads a guessed command as plain words, without the model, which gets no commands. Undefined if that leads nowhere. */
-async function readGuess(text: string, context: Context, lookups: Lookups): Promise<Request | undefined> {
-  const scene = await loadScene(text, context, lookups)
-  const message = analyse(text, scene, { isCommand: true })
-  const read = await readMessage(message, scene, false)
-  const isSearch = read.call.command === 'concept' && context.library.namesIn(text).length === 0
-  const isVague = ['help', 'help-guesses'].includes(read.call.form)
-  const leadsNowhere = isUnanswered(read) || isSearch || isVague
-  // Whoever types "/postmortem" wants one, and not its definition.
-  const [name = ''] = text.split(' ')
-  const isOurs = context.commands.some((command) => command.name === name.toLowerCase())
-  const help = !isOurs && (leadsNowhere || read.call.command === 'concept') && (await helpOnCommand(name))
-  if (help) return { act: 'call', call: help }
-  return leadsNowhere ? undefined : { act: 'call', ...read, message, scene }
+  const { fillIn } = await loadReader()
+  return { act: 'call', ...(await fillIn(typed, context, lookups)) }
 }
 
 /** Works out which call an input asks for. Throws a Refusal if the input can't be read. */
@@ -191,20 +139,14 @@ export async function readInput(input: Input, context: Context, lookups: Lookups
       ? { call: command.reads(read?.call.raw.text ?? '', (await command.names?.(context)) ?? [], await clock()) }
       : read
   })
-  const guessed =
-    typed?.ask instanceof GuessedName &&
-    (await readGuess(line.replace(`/${prefix}`, '').replace(/^\//, ''), context, lookups))
-  if (guessed) return guessed
+  if (typed?.ask instanceof GuessedName) {
+    const { readGuess } = await loadReader()
+    const guessed = await readGuess(line.replace(`/${prefix}`, '').replace(/^\//, ''), context, lookups)
+    if (guessed) return { act: 'call', ...guessed }
+  }
   const isCommand = typed && !isAboutDays(line) && (typed.ask || !isSentence(line, typed, thread))
   if (isCommand) return completed(typed, context, lookups)
-  // A sentence may follow /nines.
-  const text = line.replace(/^\/\S+\s+/, '')
-  const scene = await loadScene(text, context, lookups)
-  const message = analyse(text, scene, { hasGaps: 'hasGaps' in input, isCommand: 'command' in input })
-  const candidate = await understand(message, scene, () => wholeScene(context, lookups), 'isPasted' in input)
-  const asReply =
-    asker.repliedTo &&
-    !('translation' in candidate) &&
-    (await readAsReply(message, candidate, context, (both) => loadScene(both, context, lookups)))
-  return { act: 'call', ...(asReply || { ...candidate, message, scene }), modelFailure: candidate.modelFailure }
+  const { readSentence } = await loadReader()
+  const origin = { hasGaps: 'hasGaps' in input, isCommand: 'command' in input, isPasted: 'isPasted' in input }
+  return { act: 'call', ...(await readSentence(line, origin, context, lookups)) }
 }
