@@ -20,7 +20,8 @@ if (refusal === undefined) {
   // Where the folder can't be written, as in a read-only container, everything is compiled anew.
   nodeModule.enableCompileCache(`${CACHE}/compiled`)
   await import('./runtime/temporal.ts')
-  const { main } = await import('./cli/subcommands.ts')
+  const { importSources } = await import('./runtime/import-sources.ts')
+  const { main } = await importSources(() => import('./cli/subcommands.ts'))
   process.exitCode = await main(process.argv.slice(2))
 } else {
   process.stderr.write(`${refusal}\n`)
