@@ -9,8 +9,8 @@ const OPENINGS = ['', 'quiz me on ', 'log checkout ', 'what is ', 'SLO 99.9, we 
 /** Each with a name that says which door it takes. */
 export function longMessages(shape: string, length: number): (readonly [string, Input])[] {
   const filled = (start = ''): string => start + shape.repeat((length - start.length) / shape.length)
-  const forms = commands.flatMap(({ name: command, forms }) =>
-    Object.entries(forms).flatMap(([form, { options }]): (readonly [string, Input])[] => {
+  const subcommands = commands.flatMap(({ name: command, subcommands }) =>
+    Object.entries(subcommands).flatMap(([form, { options }]): (readonly [string, Input])[] => {
       const others = Object.entries(options).flatMap(([name, { needed, kind }]) =>
         needed ? [[name, kind.likely?.[0] ?? '1']] : [],
       )
@@ -23,5 +23,5 @@ export function longMessages(shape: string, length: number): (readonly [string, 
       ]
     }),
   )
-  return [...OPENINGS.map((start) => [`"${start}"`, { say: filled(start) }] as const), ...forms]
+  return [...OPENINGS.map((start) => [`"${start}"`, { say: filled(start) }] as const), ...subcommands]
 }

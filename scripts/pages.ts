@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import type { LineKey } from '../adapters/console/receive.ts'
 import { createNotation } from '../src/bot/pipeline/reply/notation.ts'
-import { type Command, type Commands, isAskable, shownForms } from '../src/declarations/command.ts'
+import { type Command, type Commands, isAskable, shownSubcommands } from '../src/declarations/command.ts'
 import { PHRASES } from '../src/english/plain-forms/phrases.ts'
 import { SLOTS } from '../src/english/plain-forms/slots.ts'
 import { PLAIN_FORMS } from '../src/english/plain-forms/table.ts'
@@ -12,12 +12,12 @@ import { readLine } from '../src/typed/command-line.ts'
 
 const cell = (text: string): string => text.replaceAll('|', '\\|')
 
-/** `docs/reference/commands.md`: all commands and their forms, with a line for each that works. */
+/** `docs/reference/commands.md`: all commands and their subcommands, with a line for each that works. */
 export function commandsPage(commands: Commands): string {
   const notation = createNotation(commands, '')
   const shown = (line: string | undefined): string => (line === undefined ? '' : `\`${cell(line)}\``)
   const rows = commands
-    .flatMap((command) => (command.picks === undefined ? formRows(command, commands) : [pickRow(command)]))
+    .flatMap((command) => (command.picks === undefined ? subcommandRows(command, commands) : [pickRow(command)]))
     .map(
       ({ typed, about, example }) =>
         `| ${shown(typed)} | ${cell(about)} | ${shown(example)} | ${shown(example && notation(example, 'named'))} |`,
@@ -47,9 +47,9 @@ interface Row {
   readonly example: string | undefined
 }
 
-/** A command of many forms in one row: they have a page of their own. */
+/** A command of many subcommands in one row: they have a page of their own. */
 function pickRow(command: Command): Row {
-  const names = shownForms(command).flatMap(([name]) => (name === command.usual ? [] : name))
+  const names = shownSubcommands(command).flatMap(([name]) => (name === command.usual ? [] : name))
   return {
     typed: `/${command.name} [${command.picks}] [values]`,
     about: `${command.about}: ${names.join(', ')}`,
@@ -57,29 +57,29 @@ function pickRow(command: Command): Row {
   }
 }
 
-function formRows(command: Command, commands: Commands): Row[] {
-  const formOf = (line: string): string | undefined => readLine(line, commands, '')?.call.form
-  return shownForms(command).map(([name, form]) => {
-    const options = Object.entries(form.options).map(([option, { needed }]) => (needed ? option : `[${option}]`))
+function subcommandRows(command: Command, commands: Commands): Row[] {
+  const subcommandOf = (line: string): string | undefined => readLine(line, commands, '')?.call.form
+  return shownSubcommands(command).map(([name, subcommand]) => {
+    const options = Object.entries(subcommand.options).map(([option, { needed }]) => (needed ? option : `[${option}]`))
     const typed = [`/${command.name}`, ...(name === command.usual ? [] : [name]), ...options].join(' ')
     const own = `/${command.name}${name === command.usual ? '' : ` ${name}`}`
-    const examples = [...command.examples, ...(form.example === undefined ? [] : [form.example]), own]
+    const examples = [...command.examples, ...(subcommand.example === undefined ? [] : [subcommand.example]), own]
     // A command that reads its lines by itself needs the store for it.
-    const example = command.reads ? (form.example ?? own) : examples.find((line) => formOf(line) === name)
-    return { typed, about: form.about, example }
+    const example = command.reads ? (subcommand.example ?? own) : examples.find((line) => subcommandOf(line) === name)
+    return { typed, about: subcommand.about, example }
   })
 }
 
-/** `docs/reference/calculators.md`: every form of the commands that have many, with its options and a line that works. */
+/** `docs/reference/calculators.md`: every subcommand of the commands that have many, with its options and a line that works. */
 export function calculatorsPage(commands: Commands): string {
   const rows = commands
     .filter(({ picks }) => picks !== undefined)
     .flatMap((command) =>
-      shownForms(command)
+      shownSubcommands(command)
         .filter(([name]) => name !== command.usual)
-        .map(([name, form]) => {
-          const options = Object.entries(form.options).map(([option, { about }]) => `${option}: ${cell(about)}`)
-          return `| \`${name}\` | ${cell(form.about)} | ${options.join('<br>')} | \`${cell(form.example ?? '')}\` |`
+        .map(([name, subcommand]) => {
+          const options = Object.entries(subcommand.options).map(([option, { about }]) => `${option}: ${cell(about)}`)
+          return `| \`${name}\` | ${cell(subcommand.about)} | ${options.join('<br>')} | \`${cell(subcommand.example ?? '')}\` |`
         }),
     )
   return [
@@ -97,8 +97,8 @@ export function calculatorsPage(commands: Commands): string {
 /** `docs/reference/calls.md`: every call that may be asked for, with its options. */
 export function callsPage(commands: Commands): string {
   const rowsOf = (command: Command): string[] =>
-    Object.entries(command.forms)
-      .filter(([, form]) => isAskable(form))
+    Object.entries(command.subcommands)
+      .filter(([, subcommand]) => isAskable(subcommand))
       .map(([name, { about, options, changes }]) => {
         const values = Object.entries(options).map(([option, { about: what, needed, kind }]) => {
           const choices = kind.choices ? ` (${kind.choices.map(({ value }) => value).join(', ')})` : ''

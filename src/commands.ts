@@ -16,14 +16,14 @@ import { nines } from './features/help/command.ts'
 import { quiz } from './features/quiz/command.ts'
 import { privacy, privacyAnswer } from './features/quiz/command-privacy.ts'
 import { sloWithReviews } from './features/review/command.ts'
-import { documentsAnswer, searchForms } from './features/review/search/search.ts'
+import { documentsAnswer, searchSubcommands } from './features/review/search/search.ts'
 
-/** /nines has forms of other features too. `privacy` deletes all of a person's data, so it's where somebody who never plays the quiz would look. */
+/** /nines has subcommands of other features too. `privacy` deletes all of a person's data, so it's where somebody who never plays the quiz would look. */
 const home = command({
   ...nines,
-  forms: {
-    ...nines.forms,
-    ...searchForms,
+  subcommands: {
+    ...nines.subcommands,
+    ...searchSubcommands,
     read,
     documents: listDocuments,
     publish: publishUploads,

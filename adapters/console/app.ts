@@ -156,7 +156,7 @@ export async function runPrompt(
   }
 }
 
-/** Completes the name of a command or form, or the value of the option that takes the rest of the line. */
+/** Completes the name of a command or subcommand, or the value of the option that takes the rest of the line. */
 function complete(bot: Bot, line: string): [string[], string] {
   const [, slash = '', first = '', rest] = /^(\/?)(\S*)(?:\s+([\s\S]*))?$/.exec(line) ?? []
   const command = bot.commands.find(({ name }) => bot.typed(`/${name}`) === `/${first}`)
@@ -169,15 +169,15 @@ function complete(bot: Bot, line: string): [string[], string] {
   const typed = command ? (rest ?? '') : line
   if (!called) return [[], line]
   const [, word = '', after] = /^(\S*)(?:\s+([\s\S]*))?$/.exec(typed) ?? []
-  const form = Object.hasOwn(called.forms, word) ? word : called.usual
-  const forms = Object.keys(called.forms).filter(
-    (name) => name !== called.usual && !called.forms[name]?.hidden && name.startsWith(typed) && typed !== name,
+  const form = Object.hasOwn(called.subcommands, word) ? word : called.usual
+  const subcommands = Object.keys(called.subcommands).filter(
+    (name) => name !== called.usual && !called.subcommands[name]?.hidden && name.startsWith(typed) && typed !== name,
   )
-  const value = Object.hasOwn(called.forms, word) ? (after ?? '') : typed
-  const option = Object.entries(called.forms[form]?.options ?? {}).find(([, { kind }]) => kind.rest)?.[0]
+  const value = Object.hasOwn(called.subcommands, word) ? (after ?? '') : typed
+  const option = Object.entries(called.subcommands[form]?.options ?? {}).find(([, { kind }]) => kind.rest)?.[0]
   const values =
     option === undefined
       ? []
       : bot.suggest({ command: called.name, form }, option, value, asker).map((each) => each.value)
-  return [[...forms, ...values], value]
+  return [[...subcommands, ...values], value]
 }

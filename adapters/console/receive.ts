@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { decodeFile } from '../../src/bot/delivery/download.ts'
 import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import type { Raw } from '../../src/declarations/call.ts'
-import { type Commands, findCommand, findForm, isAskable } from '../../src/declarations/command.ts'
+import { type Commands, findCommand, findSubcommand, isAskable } from '../../src/declarations/command.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import type { ThreadMessage } from '../../src/declarations/history.ts'
 import { mention } from '../../src/format/mentions.ts'
@@ -152,7 +152,7 @@ function readRequest(line: Line, asker: Asker, commands: Commands): JsonLine {
   if (say !== undefined) return { input: { say: mentioning(say), ...sent }, asker, echo: { say } }
   if (call !== undefined) {
     const [command = '', form = findCommand(commands, command)?.usual ?? ''] = call.split(' ')
-    const found = findForm(commands, { command, form })
+    const found = findSubcommand(commands, { command, form })
     if (!found || !isAskable(found))
       return failure('unknown-call', `There's no call "${call}". docs/reference/calls.md lists them all`)
     return { input: { call: { command, form, raw: mentioningAll(args) }, ...sent }, asker, echo: { call, args } }

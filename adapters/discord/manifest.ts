@@ -16,10 +16,10 @@ import { HOME } from '../../src/declarations/call.ts'
 import {
   type Command,
   type Commands,
-  type Form,
   hasSubcommands,
-  overflowForms,
-  shownForms,
+  overflowSubcommands,
+  type Subcommand,
+  shownSubcommands,
   VALUES,
 } from '../../src/declarations/command.ts'
 import type { Option } from '../../src/declarations/option.ts'
@@ -57,9 +57,13 @@ export function commandList(commands: Commands, prefix: string): RESTPutAPIAppli
     description: command.about,
     options:
       command === home
-        ? [...subcommands(command), ...others.flatMap(overflowForms).map(subcommand).map(terse), ...others.map(nested)]
+        ? [
+            ...subcommandEntries(command),
+            ...others.flatMap(overflowSubcommands).map(subcommandEntry).map(terse),
+            ...others.map(nested),
+          ]
         : hasSubcommands(command)
-          ? subcommands(command)
+          ? subcommandEntries(command)
           : optionsOf(command),
     ...EVERYWHERE,
   }))
@@ -71,36 +75,36 @@ export function commandList(commands: Commands, prefix: string): RESTPutAPIAppli
 
 const optionsOf = (command: Command): Entry[] =>
   command.picks === undefined
-    ? formOptions(usual(command))
+    ? subcommandOptions(usual(command))
     : [
         { type: TEXT, name: command.picks, description: command.about, required: true, autocomplete: true },
         { type: TEXT, name: VALUES, description: 'The numbers for that calculator', autocomplete: true },
       ]
 
-const usual = (command: Command): Form => command.forms[command.usual] as Form
-const subcommand = ([name, form]: readonly [string, Form]): Entry => ({
+const usual = (command: Command): Subcommand => command.subcommands[command.usual] as Subcommand
+const subcommandEntry = ([name, subcommand]: readonly [string, Subcommand]): Entry => ({
   type: SUBCOMMAND,
   name,
-  description: form.about,
-  options: formOptions(form),
+  description: subcommand.about,
+  options: subcommandOptions(subcommand),
 })
-const subcommands = (command: Command): Entry[] => shownForms(command).map(subcommand)
+const subcommandEntries = (command: Command): Entry[] => shownSubcommands(command).map(subcommandEntry)
 
 /** A command inside the home command. */
 const nested = (command: Command): Entry =>
   hasSubcommands(command)
-    ? { type: GROUP, name: command.name, description: command.about, options: subcommands(command).map(terse) }
+    ? { type: GROUP, name: command.name, description: command.about, options: subcommandEntries(command).map(terse) }
     : { type: SUBCOMMAND, name: command.name, description: command.about, options: optionsOf(command) }
 
-/** The home command repeats all others within one limit of characters, so there the options of a form go by their names alone. */
+/** The home command repeats all others within one limit of characters, so there the options of a subcommand go by their names alone. */
 const terse = (entry: Entry): Entry => ({
   ...entry,
   options: (entry.options ?? []).map((option) => ({ ...option, description: option.name })),
 })
 
 /** Discord wants the required ones first. */
-const formOptions = (form: Form): Entry[] =>
-  Object.entries(form.options)
+const subcommandOptions = (subcommand: Subcommand): Entry[] =>
+  Object.entries(subcommand.options)
     .map(([name, option]) => toOption(name, option))
     .sort((a, b) => Number(!a.required) - Number(!b.required))
 

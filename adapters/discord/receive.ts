@@ -3,7 +3,7 @@
 import { addressed } from '../../src/bot/pipeline/read/formatting.ts'
 import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import { type Call, HOME, type Raw } from '../../src/declarations/call.ts'
-import { type Commands, findCommand, overflowForms, VALUES } from '../../src/declarations/command.ts'
+import { type Commands, findCommand, overflowSubcommands, VALUES } from '../../src/declarations/command.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import { mention } from '../../src/format/mentions.ts'
 import { splitMerged } from '../../src/typed/command-line.ts'
@@ -57,8 +57,8 @@ export function readAsker(from: From, now: Temporal.Instant): Asker {
 
 /**
  * The call that a command makes with its options. A command with several forms has a subcommand for each form.
- * The other commands can be reached through the home command too: as a subcommand, or as a group if they have several forms.
- * So can a form that doesn't fit into its own command's menu.
+ * The other commands can be reached through the home command too: as a subcommand, or as a group if they have several subcommands.
+ * So can a subcommand that doesn't fit into its own command's menu.
  */
 export function readCall(name: string, options: readonly CommandOption[], commands: Commands, prefix: string): Call {
   const command = prefix !== '' && name.startsWith(prefix) ? name.slice(prefix.length) : name
@@ -71,13 +71,13 @@ export function readCall(name: string, options: readonly CommandOption[], comman
     const [form = ''] = (raw[found?.picks ?? ''] ?? found?.usual ?? '').split(':')
     return { command, form, raw }
   }
-  if (command !== HOME || Object.hasOwn(found?.forms ?? {}, first.name))
+  if (command !== HOME || Object.hasOwn(found?.subcommands ?? {}, first.name))
     return { command, form: first.name, raw: readRaw(inner) }
-  const owner = commands.find((each) => overflowForms(each).some(([form]) => form === first.name))
+  const owner = commands.find((each) => overflowSubcommands(each).some(([form]) => form === first.name))
   return owner ? readCall(owner.name, options, commands, '') : readCall(first.name, inner, commands, '')
 }
 
-/** A command as input: its call, or a typed line if the form is itself an option. */
+/** A command as input: its call, or a typed line if the subcommand is itself an option. */
 export function readCommand(
   name: string,
   options: readonly CommandOption[],

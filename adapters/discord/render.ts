@@ -72,7 +72,7 @@ export interface DiscordMessage {
 }
 
 /** A message, and the same without its pictures, for when Discord refuses those. They are described beside them anyway. */
-export function formsOf(message: DiscordMessage): readonly [DiscordMessage, ...DiscordMessage[]] {
+export function withFallbacks(message: DiscordMessage): readonly [DiscordMessage, ...DiscordMessage[]] {
   // Without its file a message would say nothing, so `sendReply` renders the reply again.
   if (message.files) return [message]
   const components = message.components.filter(({ type }) => type !== GALLERY)

@@ -18,7 +18,7 @@ import type { DiscordConfig } from './config.ts'
 import { failureOf, reasonOf } from './errors.ts'
 import { LIMITS } from './limits.ts'
 import { isPersonal } from './receive.ts'
-import { type DiscordMessage, formsOf, render } from './render.ts'
+import { type DiscordMessage, render, withFallbacks } from './render.ts'
 
 /**
  * Sends a request as the SDK does, but a form as a whole, not as a stream. While the HTTP client (undici 8.10 in Node 26.10) reads a form
@@ -54,7 +54,7 @@ function toMessageOptions(message: DiscordMessage): BaseMessageOptions | Promise
   return message.charts.length > 0 || message.files ? uploadsOf(message).then(withFiles) : withFiles([])
 }
 
-export const { send, retried } = createSender({ formsOf, toPayload: toMessageOptions, failureOf })
+export const { send, retried } = createSender({ withFallbacks, toPayload: toMessageOptions, failureOf })
 
 /** Sends the messages of a reply. If Discord refuses a file, it sends them again with code in its place. */
 export async function sendReply<Sent>(
@@ -111,7 +111,7 @@ export function createPosts(
     return (opened as { id: string }).id
   }
 
-  const sender = createSender({ formsOf, toPayload: toRequest, failureOf })
+  const sender = createSender({ withFallbacks, toPayload: toRequest, failureOf })
 
   /** Without waiting: the caller knows what is too late. */
   const create = (channel: string, message: DiscordMessage, nonce: string): Promise<readonly string[]> =>

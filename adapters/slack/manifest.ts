@@ -1,7 +1,7 @@
 // Writes the app's manifest from the list of commands, for Socket Mode or HTTP.
 
 import { MESSAGE_MENU } from '../../src/bot/delivery/message-menu.ts'
-import { type Commands, shownForms } from '../../src/declarations/command.ts'
+import { type Commands, shownSubcommands } from '../../src/declarations/command.ts'
 import { menuName } from '../../src/typed/command-line.ts'
 
 export const EVENTS_PATH = '/slack/events'
@@ -95,10 +95,10 @@ export function manifest(
   }
 }
 
-/** The first example, and a few of the other forms. Slack shows only one short line. */
+/** The first example, and a few of the other subcommands. Slack shows only one short line. */
 function usageHint(command: Commands[number]): string {
   const example = command.examples.map((line) => line.replace(/^\S+\s*/, '')).find(Boolean) ?? ''
-  const others = shownForms(command)
+  const others = shownSubcommands(command)
     .map(([name]) => name)
     .filter((name) => name !== command.usual && !example.startsWith(name))
   return [example, ...others.slice(0, 3), ...(others.length > 3 ? ['…'] : [])].join(' | ')

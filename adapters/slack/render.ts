@@ -28,7 +28,7 @@ export interface SlackMessage {
 }
 
 /** A message and ever plainer forms of it, for when Slack refuses one. */
-export const formsOf = (message: SlackMessage): readonly [SlackMessage, ...SlackMessage[]] => [
+export const withFallbacks = (message: SlackMessage): readonly [SlackMessage, ...SlackMessage[]] => [
   message,
   ...(message.undrawn ? [{ text: message.text, blocks: message.undrawn }] : []),
   { text: message.text, blocks: [] },

@@ -11,7 +11,7 @@ import { cut } from '../../src/format/text.ts'
 import { failureOf, isRefused, ResponseError, retryAfterIn } from './errors.ts'
 import { LIMITS } from './limits.ts'
 import { type Sender, threadOf } from './receive.ts'
-import { amended, formsOf, render, type SlackMessage } from './render.ts'
+import { amended, render, type SlackMessage, withFallbacks } from './render.ts'
 
 /** A message as every method of the SDK takes it. */
 interface MessageArguments {
@@ -28,7 +28,7 @@ const NO_UNFURL = { unfurl_links: false, unfurl_media: false } as const
 const inThread = (thread: string | undefined): { thread_ts?: string } =>
   thread === undefined ? {} : { thread_ts: thread }
 
-export const { send, retried } = createSender({ formsOf, toPayload: toArguments, failureOf })
+export const { send, retried } = createSender({ withFallbacks, toPayload: toArguments, failureOf })
 
 /** Slack doesn't promise to name the thread when a button of an ephemeral message is pressed, so the button's id does. */
 function renderEphemeral(reply: Reply, asker: Sender): readonly SlackMessage[] {

@@ -1,4 +1,4 @@
-// Training data for which command and form a sentence asks for.
+// Training data for which command and subcommand a sentence asks for.
 
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
@@ -17,13 +17,15 @@ interface Sentence {
   readonly text: string
 }
 
-/** The forms' own `asked` sentences, and the lines under each "# command form". */
+/** The subcommands' own `asked` sentences, and the lines under each "# command subcommand". */
 function ownSentences(): Sentence[] {
   const sentences = commands.flatMap(({ name, asked }) =>
     Object.entries(asked).flatMap(([form, texts]) => texts.map((text) => ({ name: `${name} ${form}`, text }))),
   )
-  const forms = commands.flatMap(({ name, forms }) => Object.keys(forms).map((form) => `${name} ${form}`))
-  const known = new Set([LIBRARY, ...forms])
+  const subcommands = commands.flatMap(({ name, subcommands }) =>
+    Object.keys(subcommands).map((form) => `${name} ${form}`),
+  )
+  const known = new Set([LIBRARY, ...subcommands])
   let name = ''
   for (const text of linesOf(join(COMMAND_LINES, '*.txt'))) {
     if (text.startsWith('# ')) name = text.slice(2)
@@ -68,7 +70,7 @@ export function commandData(): TrainingData {
     features: routeFeatures(each.text),
   }))
   const datasetOf = (sentences: typeof all): Dataset => ({
-    // There are few sentences for each form, so they count three times.
+    // There are few sentences for each subcommand, so they count three times.
     examples: sentences.flatMap(({ features, label, isOwn }) => Array(isOwn ? 3 : 1).fill({ features, label })),
     training: { classes: names.length, least: 4, most: 10_000, rounds: 8, rate: 0.15, decay: 1e-3, dropout: 0.3 },
   })

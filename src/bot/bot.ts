@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Event } from '../declarations/adapter.ts'
 import type { Call } from '../declarations/call.ts'
-import { type Commands, findForm, isCalculation } from '../declarations/command.ts'
+import { type Commands, findSubcommand, isCalculation } from '../declarations/command.ts'
 import type { Asker, Context, Services } from '../declarations/context.ts'
 import { heldMessageKey } from '../declarations/failed-message.ts'
 import type { Recent } from '../declarations/history.ts'
@@ -137,7 +137,8 @@ export function createBot(options: BotOptions): Bot {
   function createTurn(input: Input, asker: Asker, thread: Thread, lookups: Lookups, first?: Turn): Turn {
     const { progress, buttons = createButtonMaker(storeBreaker, asker) } = first ?? {}
     /** Nobody is offered a change that they may not make. */
-    const isBarred = (call: Call): boolean => asker.readOnly !== undefined && findForm(commands, call)?.changes === true
+    const isBarred = (call: Call): boolean =>
+      asker.readOnly !== undefined && findSubcommand(commands, call)?.changes === true
     const context: Context = {
       files: readableFiles(input),
       asker,
@@ -305,7 +306,7 @@ export function createBot(options: BotOptions): Bot {
           'say' in input || 'command' in input ? typed && { act: 'call' as const, ...typed } : parsePress(input)
         if (press?.act !== 'call') return false
         // A calculation is answered even if what it looks up, such as a time zone, is unavailable.
-        return findForm(commands, press.call)?.timeless === true || isCalculation(commands, press.call)
+        return findSubcommand(commands, press.call)?.timeless === true || isCalculation(commands, press.call)
       } catch {
         // Input that can't be read is refused, and a refusal doesn't need the store.
         return true

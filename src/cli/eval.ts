@@ -7,7 +7,7 @@ import { z } from 'zod'
 import { operator } from '../../adapters/console/receive.ts'
 import type { Bot } from '../bot/bot.ts'
 import type { Event } from '../declarations/adapter.ts'
-import { findForm } from '../declarations/command.ts'
+import { findSubcommand } from '../declarations/command.ts'
 import { buttonsOf, type Reply } from '../declarations/reply.ts'
 import { countText } from '../format/numbers.ts'
 import { plainReply } from '../replies/plain-text.ts'
@@ -103,7 +103,7 @@ async function tryCase(each: Case, nth: number, bot: Bot, events: Event[]): Prom
   const { command = '', form = '', code } = events.at(-1) as Event
   const hasUndo = buttonsOf(reply).some(({ label }) => label === 'Undo')
   return {
-    grade: grade(each, reply, hasUndo || (!code && findForm(bot.commands, { command, form })?.changes === true)),
+    grade: grade(each, reply, hasUndo || (!code && findSubcommand(bot.commands, { command, form })?.changes === true)),
     reply: plainReply(reply).replace(/\s+/g, ' '),
     ms,
     tokens: events.flatMap(({ tokens }) => tokens ?? []),

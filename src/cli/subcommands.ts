@@ -33,14 +33,14 @@ const usageOf = (listed: readonly SubcommandHelp[]): string =>
     )
     .join('')}`
 
-interface Subcommand extends SubcommandHelp {
+interface CliSubcommand extends SubcommandHelp {
   /** Stands before the reasons. */
   readonly failed: string
   /** Resolves to the exit code. Reads the configuration where it needs it; throws a UsageError for what it does not take. */
   run(rest: readonly string[], read: () => Config): Promise<number>
 }
 
-const subcommands: Readonly<Record<string, Subcommand>> = {
+const subcommands: Readonly<Record<string, CliSubcommand>> = {
   '': {
     usage: '(none)',
     about: 'start the bot, or the console if there are no Slack or Discord credentials',
@@ -193,7 +193,7 @@ export async function main([name = '', ...rest]: readonly string[]): Promise<num
 }
 
 /** Explains what the operator can fix. Only a bug shows a stack trace. */
-async function explain(error: unknown, { failed, usage, about }: Subcommand): Promise<string> {
+async function explain(error: unknown, { failed, usage, about }: CliSubcommand): Promise<string> {
   const because = (...reasons: readonly string[]): string =>
     `${failed}:\n${reasons.map((reason) => `  - ${reason}`).join('\n')}\n`
   if (error instanceof UsageError) return `${error.message}\n\n${usageOf([{ usage, about }])}`

@@ -97,7 +97,7 @@ export const elsewhereFront = z.strictObject({
   words: phrases(0, 160).default([]),
 })
 
-type ItemForm = 'pair' | 'linked' | 'question'
+type ItemLayout = 'pair' | 'linked' | 'question'
 
 /** From `least` to `items` items or rows. */
 type Counts = Readonly<Record<'least' | 'items' | 'most', number>>
@@ -105,7 +105,7 @@ type Counts = Readonly<Record<'least' | 'items' | 'most', number>>
 /** What a section may hold. `most` counts characters as shown, of the paragraph or of each item. */
 export type Shape =
   | { readonly shape: 'paragraph'; readonly most: number }
-  | ({ readonly shape: 'list'; readonly form?: ItemForm } & Counts)
+  | ({ readonly shape: 'list'; readonly form?: ItemLayout } & Counts)
   | { readonly shape: 'how'; readonly words: number }
   | ({ readonly shape: 'table'; readonly columns: number } & Counts)
   | { readonly shape: 'figure'; readonly lines: number; readonly columns: number; readonly most: number }
@@ -119,7 +119,7 @@ export interface SectionRule {
 }
 
 const paragraph = (name: string, most: number): SectionRule => ({ name, rule: { shape: 'paragraph', most } })
-const list = (name: string, least: number, items: number, most: number, form?: ItemForm): SectionRule => ({
+const list = (name: string, least: number, items: number, most: number, form?: ItemLayout): SectionRule => ({
   name,
   rule: { shape: 'list', least, items, most, ...(form && { form }) },
 })

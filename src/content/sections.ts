@@ -207,12 +207,12 @@ export function readTable(node: TableNode, report: Report): Table {
   return { head: (head?.children ?? []).map((cell) => cell.children.map(flat).join('')), rows: cells }
 }
 
-export const QUESTION_FORM = 'an item of "Questions" is a question in bold, then its answer'
+export const QUESTION_LAYOUT = 'an item of "Questions" is a question in bold, then its answer'
 
 function checkQuestion(item: Text, most: number, line: number, report: Report): void {
   const written = splitQuestion(item)
   if (!written?.question.endsWith('?')) {
-    report(line, QUESTION_FORM)
+    report(line, QUESTION_LAYOUT)
     return
   }
   tooLong(item.slice(0, 1), LONGEST_QUESTION, line, 'a question', report)

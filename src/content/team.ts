@@ -19,7 +19,7 @@ import {
   TOPIC_SECTIONS,
 } from './front-matter.ts'
 import { flat, lineOf, type MarkdownFile, parsePage } from './parse-markdown.ts'
-import { type Link, QUESTION_FORM, type Read, readTable, readText, type Sections, sectionsOf } from './sections.ts'
+import { type Link, QUESTION_LAYOUT, type Read, readTable, readText, type Sections, sectionsOf } from './sections.ts'
 import { SAY_MISSING } from './yaml.ts'
 
 /** A draft of a team's, and its file. */
@@ -97,7 +97,7 @@ export const readTeamFile = {
   concepts: reader(FRONT.concepts, CONCEPT_SECTIONS, (id, front, read, report) => {
     const section = (name: string): Read => (name === 'Number' ? checkedNumber(read(name), report) : read(name))
     const questions = read('Questions')
-    if (!questions.items.every(splitQuestion)) report(questions.line, `${QUESTION_FORM}, so I left the others out`)
+    if (!questions.items.every(splitQuestion)) report(questions.line, `${QUESTION_LAYOUT}, so I left the others out`)
     const related = front.nearest ? [front.nearest, ...front.related] : front.related
     const entry = toConcept(id, { ...front, related }, section)
     if (entry.definition.length > 0) return entry

@@ -1,4 +1,4 @@
-// The call: a command, a form and its arguments. Typed commands, buttons and plain English all become one.
+// The call: a command, a subcommand and its arguments. Typed commands, buttons and plain English all become one.
 
 import { z } from 'zod'
 
@@ -33,16 +33,16 @@ export const defined = (raw: Readonly<Record<string, string | undefined>>): Raw 
 export interface Declared {}
 
 export type CommandName = keyof Declared
-export type FormName<C extends CommandName> = keyof Declared[C]['forms'] & string
+export type SubcommandName<C extends CommandName> = keyof Declared[C]['subcommands'] & string
 
-export type OptionName<C extends CommandName, F extends FormName<C>> = F extends unknown
-  ? Declared[C]['forms'][F] extends { readonly options: infer O }
+export type OptionName<C extends CommandName, F extends SubcommandName<C>> = F extends unknown
+  ? Declared[C]['subcommands'][F] extends { readonly options: infer O }
     ? keyof O & string
     : never
   : never
 
-/** The arguments of a form. An empty one is left out of the call. */
-export type Arguments<C extends CommandName, F extends FormName<C>> = {
+/** The arguments of a subcommand. An empty one is left out of the call. */
+export type Arguments<C extends CommandName, F extends SubcommandName<C>> = {
   readonly [K in OptionName<C, F>]?: string | undefined
 }
 
@@ -51,8 +51,8 @@ type Only<R, Names> = string extends keyof R ? R : { readonly [K in keyof R]: K 
 
 type Texts = Readonly<Record<string, string | undefined>>
 
-/** Makes calls of one command. A form or an option that it doesn't declare doesn't compile. */
-export type CallBuilder<C extends CommandName> = <F extends FormName<C>, R extends Texts = Arguments<C, F>>(
+/** Makes calls of one command. A subcommand or an option that it doesn't declare doesn't compile. */
+export type CallBuilder<C extends CommandName> = <F extends SubcommandName<C>, R extends Texts = Arguments<C, F>>(
   form: F,
   raw?: R & Only<R, OptionName<C, F>>,
 ) => Call
@@ -61,11 +61,11 @@ const builder =
   (command: string) =>
   (form: string, raw: Texts = {}): Call => ({ command, form, raw: defined(raw) })
 
-type AnyOptionName = { [C in CommandName]: OptionName<C, FormName<C>> }[CommandName]
+type AnyOptionName = { [C in CommandName]: OptionName<C, SubcommandName<C>> }[CommandName]
 
 /**
- * The same call with some arguments changed, for code that serves several forms. An empty one is taken out. The compiler can only check
- * that some form has the option.
+ * The same call with some arguments changed, for code that serves several subcommands. An empty one is taken out. The compiler can only check
+ * that some subcommand has the option.
  */
 export const withArguments = <R extends Texts>(call: Call, changed: R & Only<R, AnyOptionName>): Call => ({
   ...call,

@@ -18,14 +18,14 @@ declare module './context.ts' {
 }
 
 /** One way to use a command. `call` reads the arguments and runs it. */
-export interface Form<O extends Options = Options> {
+export interface Subcommand<O extends Options = Options> {
   readonly about: string
   readonly options: O
   /** A complete command line, which is shown if a value can't be read. */
   readonly example?: string
-  /** The id of the concept that this form calculates. That concept's card links to this form. */
+  /** The id of the concept that this subcommand calculates. That concept's card links to this subcommand. */
   readonly explains?: string
-  /** Lists the missing options, for a form that needs some of its options but no particular one. */
+  /** Lists the missing options, for a subcommand that needs some of its options but no particular one. */
   lacks?(raw: Raw): readonly string[]
   /** The options that **Fill it in** shows. A calculation needs no list. */
   readonly fields?: readonly string[]
@@ -35,14 +35,14 @@ export interface Form<O extends Options = Options> {
   readonly waits?: true
   /**
    * Why menus and help leave it out. Buttons reach it in any case.
-   * - `askable`: people may ask for it, like any form that isn't hidden.
+   * - `askable`: people may ask for it, like any subcommand that isn't hidden.
    * - `fixed`: it's a fixed reply, such as "I can't predict outages".
-   * - `plumbing`: only a button or another form makes this call, with values that nobody could know.
+   * - `plumbing`: only a button or another subcommand makes this call, with values that nobody could know.
    */
   readonly hidden?: 'askable' | 'fixed' | 'plumbing'
-  /** Numbers in a sentence don't count against this form, although it has no options for them. */
+  /** Numbers in a sentence don't count against this subcommand, although it has no options for them. */
   readonly regardless?: true
-  /** It writes something that others see. A sentence that asks a question is never read as this form. */
+  /** It writes something that others see. A sentence that asks a question is never read as this subcommand. */
   readonly changes?: true
   /**
    * It only adds or corrects something, and that's easy to put back. Any other change that a language model proposes needs the asker's
@@ -68,7 +68,7 @@ export interface Form<O extends Options = Options> {
 export interface Overwrite {
   /** The values as they're stored now. They mustn't depend on who asks, or when. */
   readonly values: readonly unknown[]
-  /** Asks for a yes. By default it's the question of the form's effect. */
+  /** Asks for a yes. By default it's the question of the subcommand's effect. */
   readonly question?: string
 }
 
@@ -136,10 +136,10 @@ export interface Effect {
 export interface Command {
   readonly name: string
   readonly about: string
-  readonly forms: Readonly<Record<string, Form>>
-  /** The form that needs no name on a typed line. */
+  readonly subcommands: Readonly<Record<string, Subcommand>>
+  /** The subcommand that needs no name on a typed line. */
   readonly usual: string
-  /** Sentences that mean this command, by form. */
+  /** Sentences that mean this command, by subcommand. */
   readonly asked: Readonly<Record<string, readonly string[]>>
   /** Lines that work when they are typed as they stand. */
   readonly examples: readonly string[]
@@ -154,7 +154,7 @@ export interface Command {
   /** Describes what a message's writes have changed. `stated` names the SLOs whose budget another part of the reply gives. */
   drawReceipts?(receipts: readonly Receipt[], stated: readonly string[], context: Context): readonly Block[]
   /**
-   * For a command with many forms, the name of the option that picks one. Menus then show that option with
+   * For a command with many subcommands, the name of the option that picks one. Menus then show that option with
    * autocomplete, and a second one for all values.
    */
   readonly picks?: string
@@ -163,8 +163,8 @@ export interface Command {
   readonly answer: z.ZodType<Answer>
 }
 
-/** A command whose forms the compiler knows, for the calls that our own code makes. */
-export type WithForms<F> = Omit<Command, 'forms'> & { readonly forms: F }
+/** A command whose subcommands the compiler knows, for the calls that our own code makes. */
+export type WithSubcommands<F> = Omit<Command, 'subcommands'> & { readonly subcommands: F }
 
 export type Commands = readonly Command[]
 
@@ -172,34 +172,37 @@ const NAME = /^[a-z][a-z0-9-]{0,31}$/
 const LONGEST_DESCRIPTION = 100
 
 /** Checks what types can't: names, references between the parts, and that nothing is too long for a menu anywhere. */
-export function command<F extends Command['forms']>(declared: WithForms<F>): WithForms<F> {
+export function command<F extends Command['subcommands']>(declared: WithSubcommands<F>): WithSubcommands<F> {
   const [fault] = commandFaults(declared)
   if (fault) throw new Error(`command ${declared.name}: ${fault}`)
   return declared
 }
 
-function* commandFaults({ name, about, usual, asked, examples, forms }: Command): Generator<string> {
+function* commandFaults({ name, about, usual, asked, examples, subcommands }: Command): Generator<string> {
   yield* menuFaults('', name, about)
-  if (!(usual in forms)) yield `the usual form "${usual}" is not declared`
-  for (const form of Object.keys(asked)) if (!(form in forms)) yield `sentences for "${form}", which is not a form`
+  if (!(usual in subcommands)) yield `the usual form "${usual}" is not declared`
+  for (const form of Object.keys(asked))
+    if (!(form in subcommands)) yield `sentences for "${form}", which is not a form`
   if (examples.length === 0) yield 'no example'
-  for (const [formName, form] of Object.entries(forms)) yield* formFaults(formName, form)
+  for (const [subcommandName, subcommand] of Object.entries(subcommands))
+    yield* subcommandFaults(subcommandName, subcommand)
 }
 
-function* formFaults(formName: string, form: Form): Generator<string> {
-  yield* menuFaults(`form "${formName}": `, formName, form.about)
-  const options = Object.entries(form.options)
-  if (options.filter(([, option]) => option.kind.rest).length > 1) yield `form "${formName}": two options take the rest`
+function* subcommandFaults(subcommandName: string, subcommand: Subcommand): Generator<string> {
+  yield* menuFaults(`form "${subcommandName}": `, subcommandName, subcommand.about)
+  const options = Object.entries(subcommand.options)
+  if (options.filter(([, option]) => option.kind.rest).length > 1)
+    yield `form "${subcommandName}": two options take the rest`
   let isAfterOptional = false
   for (const [name, option] of options) {
-    const where = `option "${name}" of "${formName}": `
+    const where = `option "${name}" of "${subcommandName}": `
     yield* menuFaults(where, name, option.about)
     if (option.needed && isAfterOptional) yield `${where}needed options come first`
     if (!option.needed) isAfterOptional = true
   }
 }
 
-/** What a menu wouldn't accept in the name or the description of a command, a form or an option. */
+/** What a menu wouldn't accept in the name or the description of a command, a subcommand or an option. */
 function* menuFaults(where: string, name: string, about: string): Generator<string> {
   if (!NAME.test(name)) yield `${where}a name is a lower-case word`
   if (about.length > LONGEST_DESCRIPTION) yield `${where}described in over ${LONGEST_DESCRIPTION} characters`
@@ -208,34 +211,34 @@ function* menuFaults(where: string, name: string, about: string): Generator<stri
 export const findCommand = (commands: Commands, wanted: string): Command | undefined =>
   commands.find(({ name }) => name === wanted)
 
-export function findForm(commands: Commands, call: Pick<Call, 'command' | 'form'>): Form | undefined {
+export function findSubcommand(commands: Commands, call: Pick<Call, 'command' | 'form'>): Subcommand | undefined {
   const found = findCommand(commands, call.command)
-  return found && Object.hasOwn(found.forms, call.form) ? found.forms[call.form] : undefined
+  return found && Object.hasOwn(found.subcommands, call.form) ? found.subcommands[call.form] : undefined
 }
 
 export const isCalculation = (commands: Commands, call: Call): boolean =>
   findCommand(commands, call.command)?.calculates === true
 
 /** Whether people may ask for it, in their own words or as a call. */
-export const isAskable = ({ hidden = 'askable' }: Form): boolean => hidden === 'askable'
+export const isAskable = ({ hidden = 'askable' }: Subcommand): boolean => hidden === 'askable'
 
-/** The forms that menus and help list. */
-export function shownForms(declared: Command): [string, Form][] {
-  return Object.entries(declared.forms).filter(([, each]) => !each.hidden)
+/** The subcommands that menus and help list. */
+export function shownSubcommands(declared: Command): [string, Subcommand][] {
+  return Object.entries(declared.subcommands).filter(([, each]) => !each.hidden)
 }
 
 const MENU_SIZE = 25
 
-/** The forms that can be typed, but that a full menu has no room for. Menus list them under the home command. */
-export function overflowForms(declared: Command): [string, Form][] {
-  if (declared.picks !== undefined || shownForms(declared).length < MENU_SIZE) return []
-  return Object.entries(declared.forms).filter(
+/** The subcommands that can be typed, but that a full menu has no room for. Menus list them under the home command. */
+export function overflowSubcommands(declared: Command): [string, Subcommand][] {
+  if (declared.picks !== undefined || shownSubcommands(declared).length < MENU_SIZE) return []
+  return Object.entries(declared.subcommands).filter(
     ([name, { hidden, example }]) => hidden === 'askable' && example?.startsWith(`/${declared.name} ${name}`),
   )
 }
 
-/** Whether a menu names the forms of a command one by one. More forms than a menu holds are chosen by an option, with another for their values. */
+/** Whether a menu names the subcommands of a command one by one. More subcommands than a menu holds are chosen by an option, with another for their values. */
 export const hasSubcommands = (declared: Command): boolean =>
-  shownForms(declared).length > 1 && declared.picks === undefined
-/** The option for all values of a form that is chosen by an option. */
+  shownSubcommands(declared).length > 1 && declared.picks === undefined
+/** The option for all values of a subcommand that is chosen by an option. */
 export const VALUES = 'values'

@@ -32,7 +32,7 @@ interface Conversation {
 
 /**
  * How commands are typed on a platform: with `plain` values in any order, or each after its `named` option. With
- * `named`, a command that has several forms can't be sent without picking one.
+ * `named`, a command that has several subcommands can't be sent without picking one.
  */
 export type Notation = 'plain' | 'named'
 
@@ -126,7 +126,7 @@ export interface Context extends Services {
   readonly thread: Thread
   /** For a change after which the thread's old subject would be wrong, so that both are stored or neither. */
   subjectWrite(subject: Subject): ThreadWrite | undefined
-  /** The files that came with the input, for a form that has `readsFiles`. */
+  /** The files that came with the input, for a subcommand that has `readsFiles`. */
   readonly files: readonly TextFile[]
   /** Whether the operator lets people ask for their thread to be read. */
   readonly readsThreads: boolean

@@ -96,7 +96,7 @@ export interface Translation {
   readonly candidates: readonly Candidate[]
   /** The faulty calls and those that depend on them, once they've been taken out of `candidates`. */
   readonly leftOut?: readonly Candidate[]
-  /** Asks for a call in place of one that its form refused. A message gets one repair at most. */
+  /** Asks for a call in place of one that its subcommand refused. A message gets one repair at most. */
   readonly repair?: (call: Call, refusal: string) => Promise<Candidate | undefined>
 }
 

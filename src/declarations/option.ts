@@ -1,4 +1,4 @@
-// The options of a form, and the kinds of value that they take.
+// The options of a subcommand, and the kinds of value that they take.
 
 import type { Context, Scene } from './context.ts'
 import type { Message } from './message.ts'

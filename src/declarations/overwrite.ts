@@ -3,7 +3,7 @@
 import { hash } from 'node:crypto'
 import { DIGEST_LENGTH } from './buttons.ts'
 import type { Call } from './call.ts'
-import { findForm, type Overwrite } from './command.ts'
+import { findSubcommand, type Overwrite } from './command.ts'
 import type { Context } from './context.ts'
 import { Refusal } from './refusal.ts'
 
@@ -11,11 +11,11 @@ export const digestOf = (values: Overwrite['values']): string =>
   hash('sha256', JSON.stringify(values), 'base64url').slice(0, DIGEST_LENGTH)
 
 async function overwriteByOne(call: Call, context: Context): Promise<Required<Overwrite> | undefined> {
-  const form = findForm(context.commands, call)
+  const subcommand = findSubcommand(context.commands, call)
   try {
-    const found = await form?.overwrites?.(call.raw, context)
+    const found = await subcommand?.overwrites?.(call.raw, context)
     if (!found || found.values.length === 0) return undefined
-    const question = found.question ?? (await form?.effect?.(call.raw, context))?.question
+    const question = found.question ?? (await subcommand?.effect?.(call.raw, context))?.question
     return { values: found.values, question: question ?? 'Should I go ahead?' }
   } catch (error) {
     // A call that is refused overwrites nothing, and says why when it's made.

@@ -1,6 +1,6 @@
 // A question back, and the list of what waits in a thread.
 //
-// A form asks by throwing a Refusal, or by returning a reply that `awaits` an answer. Either way it ends as a QuestionBack in that list.
+// A subcommand asks by throwing a Refusal, or by returning a reply that `awaits` an answer. Either way it ends as a QuestionBack in that list.
 
 import type { Call, Choice } from './call.ts'
 import type { Refusal } from './refusal.ts'

@@ -35,7 +35,7 @@ export class Refusal extends Error {
     this.option = option
   }
 
-  /** The same refusal, with the option at fault and an example of the form at hand. */
+  /** The same refusal, with the option at fault and an example of the subcommand at hand. */
   at(option: string, example?: string): Refusal {
     return new Refusal(this.code, this.message, example ?? this.example, this.likely, this.option ?? option).offering(
       this.choices,

@@ -8,7 +8,7 @@ import { findAnswer, likelyEntries, namesNumber, toldIn } from '../features/conc
 import { parseQuestion } from '../features/concepts/question.ts'
 import { answerCall } from '../replies/calls.ts'
 import type { Intent, Rule } from './intent.ts'
-import { ownSentence, routesIn } from './readers/forms.ts'
+import { ownSentence, routesIn } from './readers/subcommands.ts'
 import { hasCue } from './review/cues.ts'
 import { asksToDo, isRequest, wantOf } from './review/wants.ts'
 import { isOwnState } from './rules/weak-guess.ts'

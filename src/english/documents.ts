@@ -1,7 +1,7 @@
 // Decides whether the team's documents answer a message better than the reply that it got, or are only offered under that reply.
 
 import { type Call, homeCall, isDeclined, sloCall } from '../declarations/call.ts'
-import { findForm } from '../declarations/command.ts'
+import { findSubcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { buttons, isRow, present, type Reply, spans, type Text, text } from '../declarations/reply.ts'
@@ -47,7 +47,7 @@ const isPlainStatus = ({ call, reply }: FirstAnswer): boolean =>
 function strengthOf(first: FirstAnswer, { library, commands }: Context): Strength {
   const { message, call, reply } = first
   const { type, code = '' } = reply.answer as { type: string; code?: string }
-  if (code === 'dropped' || code === 'not-now' || findForm(commands, call)?.waits) return 'final'
+  if (code === 'dropped' || code === 'not-now' || findSubcommand(commands, call)?.waits) return 'final'
   if (!first.isTranslated && isOfTheMoment(message)) return 'final'
   const mayHoldError = message.text.includes('"') || message.speech.numbers < LIKELY
   if (type === 'quiet' || (isPlainStatus(first) && mayHoldError)) return 'guess'

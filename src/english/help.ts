@@ -1,7 +1,7 @@
 // Decides whether a message asks about Nines itself, and so gets a help entry in place of what the reader or the model made of it.
 
 import { type Call, HOME, homeCall } from '../declarations/call.ts'
-import { type Candidate, findForm } from '../declarations/command.ts'
+import { type Candidate, findSubcommand } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import { type Message, NAME } from '../declarations/message.ts'
 import { isReview } from '../declarations/thread.ts'
@@ -13,8 +13,8 @@ import { missingOf } from '../values/take-values.ts'
 import { LONGEST } from './concepts.ts'
 import { isWrite } from './is-write.ts'
 import { isUnanswered } from './readers/ask-back.ts'
-import { ownSentence } from './readers/forms.ts'
 import { EXPLAIN } from './readers/guesses.ts'
+import { ownSentence } from './readers/subcommands.ts'
 
 const NAMES_THE_BOT = ['you', 'your', 'u', 'bot', 'this thing', 'this tool', 'does nines', 'can nines', 'is nines']
 const POINTS_AT_THE_BOT = ['is this', 'does this', 'does that', 'does it', 'can it', 'will it', 'use this', 'here']
@@ -117,11 +117,11 @@ function neededOverLibrary(message: Message, { context, thread }: Scene): number
 /** Whether a call would only ask for a value, an SLO or a review. */
 function lacksInput({ call, ask }: Candidate, { context, slos, thread }: Scene): boolean {
   if (ask || (call.command === 'slo' && slos.length === 0 && !thread.subject)) return true
-  const form = findForm(context.commands, call)
-  return form !== undefined && missingOf(form, call.raw).length > 0
+  const subcommand = findSubcommand(context.commands, call)
+  return subcommand !== undefined && missingOf(subcommand, call.raw).length > 0
 }
 
-/** Whether the message is, word for word, one of the sentences that the call's form was written for. */
+/** Whether the message is, word for word, one of the sentences that the call's subcommand was written for. */
 function isWrittenFor({ command, form }: Call, { own }: Message, { context }: Scene): boolean {
   const sentences = context.commands.find(({ name }) => name === command)?.asked[form] ?? []
   return sentences.includes(words(own).join(' '))
@@ -186,7 +186,7 @@ export async function helpInstead(
   const hits = needed === NEVER ? [] : await findHelp(questionIn(message))
   const [best] = hits
   if (!best || best.score < needed) return undefined
-  // The reader has found the very form that the entry is about.
+  // The reader has found the very subcommand that the entry is about.
   if (best.entry.id === read.call.form && !hasAny(ASKS_HOW, message)) return undefined
   // "I can't see that" isn't true for a team whose SLOs are measured.
   if (best.entry.id === 'no-live' && read.call.form === 'burns') return undefined

@@ -1,7 +1,7 @@
 // Tells whether a call would store something.
 
 import type { Call } from '../declarations/call.ts'
-import { findForm } from '../declarations/command.ts'
+import { findSubcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 
 /** These only show what's set, unless they're given one of these options. */
@@ -18,4 +18,4 @@ const WRITES_WITH: Readonly<Record<string, readonly string[]>> = {
 
 export const isWrite = (call: Call, { commands }: Context): boolean =>
   WRITES_WITH[`${call.command} ${call.form}`]?.some((option) => option in call.raw) ??
-  findForm(commands, call)?.changes === true
+  findSubcommand(commands, call)?.changes === true

@@ -4,7 +4,7 @@
 // The times and shares of an outage have their own roles, and `values/outage/roles.ts` asks about those that get none.
 
 import { type Call, type Choice, HOME, type Raw, sloCall, withArguments } from '../declarations/call.ts'
-import { type Candidate, findForm, isCalculation } from '../declarations/command.ts'
+import { type Candidate, findSubcommand, isCalculation } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { ITS_LINE, quoted, Refusal } from '../declarations/refusal.ts'
@@ -25,7 +25,7 @@ import { threadSlo } from './slo/subject.ts'
 
 type Part = Pick<Mention, 'text' | 'from' | 'to'> & { readonly kind: Mention['kind'] | 'incident' | 'span' }
 
-/** The forms of /slo that answer from the ledger over a period. */
+/** The subcommands of /slo that answer from the ledger over a period. */
 const OF_LEDGER = ['show', 'would', 'incidents', 'report']
 const ASKS_UPTIME = ['uptime', 'availability']
 /** "What's left today?" asks about now, and not about a window of one day. */
@@ -151,8 +151,8 @@ const MOST_READINGS = 2
 function checkQuestion(read: Candidate, message: Message, scene: Scene, isInCall = isUsed): Candidate {
   const parts = partsOf(message, scene)
   // The day of a deploy doesn't change the budget, but that of an outage to leave out does.
-  const forms = LEAVES_OUT.test(message.own) ? [...OF_LEDGER, 'deploy', 'freeze'] : OF_LEDGER
-  const isOwn = !read.ask && read.call.command === 'slo' && forms.includes(read.call.form)
+  const subcommands = LEAVES_OUT.test(message.own) ? [...OF_LEDGER, 'deploy', 'freeze'] : OF_LEDGER
+  const isOwn = !read.ask && read.call.command === 'slo' && subcommands.includes(read.call.form)
   const call = isOwn ? read.call : likelyCall(read, message, scene, parts)
   if (!call) return read
   // The days and times of an outage that it tells have gone into that outage.
@@ -182,7 +182,8 @@ function checkQuestion(read: Candidate, message: Message, scene: Scene, isInCall
 /** A severity goes into a write that has a place for it. The write is only proposed, so its question shows that. */
 function withSeverity(read: Candidate, { own }: Message, { context }: Scene): Candidate {
   const { call } = read
-  const takesIt = ['log', 'once', 'tell'].includes(call.form) && findForm(context.commands, call)?.options.severity
+  const takesIt =
+    ['log', 'once', 'tell'].includes(call.form) && findSubcommand(context.commands, call)?.options.severity
   const severity = takesIt && call.raw.severity === undefined && !call.raw.note?.includes(':') && severityIn(own)
   return severity ? { ...read, call: withArguments(call, { severity }) } : read
 }

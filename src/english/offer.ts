@@ -1,11 +1,11 @@
 // Words the question before a write: all that it would do, and the clauses of the message that it leaves out.
 
 import { type Call, type Choice, sloCall, withArguments } from '../declarations/call.ts'
-import { type Candidate, type Form, findForm } from '../declarations/command.ts'
+import { type Candidate, findSubcommand, type Subcommand } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
-import { pinRaw, pinSome } from '../declarations/form.ts'
 import type { Message, Report } from '../declarations/message.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
+import { pinRaw, pinSome } from '../declarations/subcommand.ts'
 import type { TextRange } from '../declarations/values.ts'
 import { hasOutage } from '../features/review/record/review.ts'
 import { sharedWords } from '../features/review/timeline/events.ts'
@@ -62,7 +62,7 @@ function isInOffer(offer: string, { from, to }: TextRange, { text, report }: Mes
   return report.roles.some(isPlaced) || values.some((value) => offer.includes(value.text))
 }
 
-/** The words of a call: its form, and its options with their values. */
+/** The words of a call: its subcommand, and its options with their values. */
 const callWords = ({ form, raw }: Call): string => [form, ...Object.entries(raw).flat()].join(' ')
 
 interface Offer {
@@ -76,7 +76,7 @@ async function offerLog(call: Call, scene: Scene): Promise<Offer> {
   const { slos, context, clock } = scene
   const { name, when = '' } = call.raw
   const slo = name === undefined ? (slos[1] ? undefined : slos[0]) : findName(name, slos)
-  const raw = await pinSome(findForm(context.commands, call)?.options ?? {}, call.raw, context)
+  const raw = await pinSome(findSubcommand(context.commands, call)?.options ?? {}, call.raw, context)
   // Two presses log it once. Without a time of day, an earlier incident of the same length is another one.
   const keys = slos.map(({ key }) => key)
   const last =
@@ -104,15 +104,15 @@ export const MOST_ALTERNATIVES = 5
 
 async function offerOf(call: Call, scene: Scene): Promise<Offer> {
   const { context } = scene
-  const form = findForm(context.commands, call) as Form
-  const raw = await pinRaw(form.options, call.raw, context, form.example)
-  const effect = await form.effect?.(raw, context)
-  const about = form.about.replace(/^./, (first) => first.toLowerCase())
+  const subcommand = findSubcommand(context.commands, call) as Subcommand
+  const raw = await pinRaw(subcommand.options, call.raw, context, subcommand.example)
+  const effect = await subcommand.effect?.(raw, context)
+  const about = subcommand.about.replace(/^./, (first) => first.toLowerCase())
   const question =
     effect?.question ??
-    (form.hidden
+    (subcommand.hidden
       ? `Should I ${about}${Object.keys(raw)[0] ? `, and set ${valuesText(call.raw)}` : ''}?`
-      : `Should I run ${context.typed(writeLine(call, context.commands))}? ${form.about}.`)
+      : `Should I run ${context.typed(writeLine(call, context.commands))}? ${subcommand.about}.`)
   return {
     code: 'confirm',
     question,

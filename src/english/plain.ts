@@ -1,6 +1,6 @@
 // The messages that the built-in reader keeps when there's a language model, and those that it takes back if the model ignores them.
 
-import { type Candidate, findForm } from '../declarations/command.ts'
+import { type Candidate, findSubcommand } from '../declarations/command.ts'
 import type { Scene } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { openQuestion } from '../declarations/question-back.ts'
@@ -46,7 +46,7 @@ export async function isPlain(message: Message, scene: Scene): Promise<boolean> 
 
 /** Whether a reading is a sum that uses all of a question's numbers, or a term that the question names. */
 export function isSure({ call, ask, unread = [] }: Candidate, message: Message, { context }: Scene): boolean {
-  if (ask || unread.length > 0 || findForm(context.commands, call)?.changes) return false
+  if (ask || unread.length > 0 || findSubcommand(context.commands, call)?.changes) return false
   if (call.command === 'concept')
     return message.asks && message.speech.term > 0.5 && context.library.mentioned(message.own).length > 0
   const isSum =

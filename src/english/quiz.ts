@@ -112,7 +112,7 @@ export function refineQuiz(call: Call, said: string, library: Services['library'
   return { call: { ...call, form, raw: isNegative ? { days: withoutDays(raw.days ?? '') } : raw }, left, limit }
 }
 
-/** A request that no form has claimed, as the change that its values amount to. */
+/** A request that no subcommand has claimed, as the change that its values amount to. */
 function byItsValues(said: string, library: Services['library']): Refined | undefined {
   if (/^\W*(?:how|why|is|was|when|what|did|does)\b/i.test(said)) return undefined
   const { raw, left } = takeSpots(change.options, said, 'sentence')

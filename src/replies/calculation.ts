@@ -1,13 +1,13 @@
-// Declares a form that calculates. It returns its sentences, its working and its exact figures, and here they become a reply.
+// Declares a subcommand that calculates. It returns its sentences, its working and its exact figures, and here they become a reply.
 
 import type { z } from 'zod'
 import type { Call, Raw } from '../declarations/call.ts'
-import type { Form } from '../declarations/command.ts'
+import type { Subcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
-import { form } from '../declarations/form.ts'
 import type { Args, Options } from '../declarations/option.ts'
 import { Refusal } from '../declarations/refusal.ts'
 import { type Answer, type Block, type Button, buttons, type Maybe, present } from '../declarations/reply.ts'
+import { subcommand } from '../declarations/subcommand.ts'
 import { type Ratio, toNumber } from '../math/rational.ts'
 import { type Working, working } from './working.ts'
 
@@ -39,9 +39,11 @@ export interface Result<A> extends Working {
 /** What a calculation returns whose answer has this schema. */
 export type ResultOf<S extends z.ZodType> = Result<z.infer<S>>
 
-export type Calculation<O extends Options = Options> = Form<O> & { readonly answers: readonly z.ZodType<Answer>[] }
+export type Calculation<O extends Options = Options> = Subcommand<O> & {
+  readonly answers: readonly z.ZodType<Answer>[]
+}
 
-export interface Declared<O extends Options, A> extends Pick<Form, 'about' | 'hidden' | 'lacks'> {
+export interface Declared<O extends Options, A> extends Pick<Subcommand, 'about' | 'hidden' | 'lacks'> {
   readonly explains: string
   readonly options: O
   run(args: Args<O>, context: Context, raw: Raw): Result<A> | Promise<Result<A>>
@@ -51,7 +53,7 @@ export function calculation<const O extends Options, S extends z.ZodType<Answer>
   declared: Declared<O, z.infer<NoInfer<S>>> & { readonly example: string; readonly answers: readonly S[] },
 ): Calculation<O> {
   const { answers, run, ...rest } = declared
-  const made = form({
+  const made = subcommand({
     ...rest,
     async run(args, context, raw) {
       try {

@@ -1,12 +1,12 @@
 // Says whether a figure that somebody wanted checked agrees with the answer.
 
 import type { Raw } from '../declarations/call.ts'
-import type { ClaimedFigure, Form } from '../declarations/command.ts'
+import type { ClaimedFigure, Subcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
-import { readArgs } from '../declarations/form.ts'
 import { type Kind, optional } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { type Answer, text } from '../declarations/reply.ts'
+import { readArgs } from '../declarations/subcommand.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { USUAL_TARGETS } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
@@ -60,10 +60,10 @@ export function roundingOf(text: string): number {
 }
 
 /**
- * The same form with an option `check`, for a figure that's held against its answer.
+ * The same subcommand with an option `check`, for a figure that's held against its answer.
  * @param fields the field of the answer for each kind of quantity. If several are of one kind, a word follows the kind: "duration left".
  */
-export function checkable<F extends Form>(calculation: F, fields: Readonly<Record<string, string>>): F {
+export function checkable<F extends Subcommand>(calculation: F, fields: Readonly<Record<string, string>>): F {
   const figure: Kind<ClaimedFigure> = {
     name: 'figure to check',
     expects: 'a figure to check, such as 43m or 99.9%',

@@ -1,14 +1,14 @@
 // Answers a call with another call's reply.
 
 import type { Call } from '../declarations/call.ts'
-import { type Form, findForm } from '../declarations/command.ts'
+import { findSubcommand, type Subcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
-import { pinRaw } from '../declarations/form.ts'
 import type { Reply } from '../declarations/reply.ts'
+import { pinRaw } from '../declarations/subcommand.ts'
 
 /** Runs another call and returns its reply. Show the working then repeats that call, and not the one that led here. */
 export async function delegateTo(call: Call, context: Context): Promise<Reply> {
-  const form = findForm(context.commands, call) as Form
-  const raw = await pinRaw(form.options, call.raw, context)
-  return { again: { ...call, raw }, ...(await form.call(raw, context)) }
+  const subcommand = findSubcommand(context.commands, call) as Subcommand
+  const raw = await pinRaw(subcommand.options, call.raw, context)
+  return { again: { ...call, raw }, ...(await subcommand.call(raw, context)) }
 }

@@ -6,11 +6,11 @@ import { z } from 'zod'
 import { badButton } from '../declarations/buttons.ts'
 import { type Call, homeCall, parsedAs, printJson } from '../declarations/call.ts'
 import type { Context } from '../declarations/context.ts'
-import { form } from '../declarations/form.ts'
 import type { Model, Written } from '../declarations/model.ts'
 import { type Kind, needed } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { type Block, type Button, bold, type Reply, text } from '../declarations/reply.ts'
+import { subcommand } from '../declarations/subcommand.ts'
 import { listText } from '../format/text.ts'
 
 declare module '../declarations/context.ts' {
@@ -96,7 +96,7 @@ const words: Kind<ModelWords> = {
   },
 }
 
-export const modelWords = form({
+export const modelWords = subcommand({
   about: 'Shows what the language model wrote, with its mark',
   hidden: 'plumbing',
   options: { words: needed(words, 'The words') },

@@ -1,16 +1,16 @@
-// Weekly posts: the form that schedules one in a channel, and the job that sends those that are due. Features supply the content.
+// Weekly posts: the subcommand that schedules one in a channel, and the job that sends those that are due. Features supply the content.
 //
 // A schedule moves on to next week before its post is sent, and only one replica can move it. So a post goes out once, or not at all
 // and with a reason.
 
 import { z } from 'zod'
 import type { LogProblem, Posted, Poster } from '../declarations/adapter.ts'
-import type { Form, Overwrite } from '../declarations/command.ts'
+import type { Overwrite, Subcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
-import { form, goAhead } from '../declarations/form.ts'
 import { type Kind, type Option, optional } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { code, type Reply, text } from '../declarations/reply.ts'
+import { goAhead, subcommand } from '../declarations/subcommand.ts'
 import { ifAnswered } from '../runtime/timeout.ts'
 import { unlessSlow } from '../store/attempt.ts'
 import type { Ms, WeeklyRow } from '../store/schema.ts'
@@ -22,11 +22,11 @@ import { zoneNamed } from '../values/time-zones.ts'
 import { nextAfter, nextDatesText, nextOccurrence, type Occurrence, type Recurrence } from './recurrence.ts'
 
 export interface WeeklyPost {
-  /** Stored with the schedule, and the `type` of the form's answer. */
+  /** Stored with the schedule, and the `type` of the subcommand's answer. */
   readonly kind: string
   /** Completes "I post ... here every week". */
   readonly subject: string
-  /** Describes the form in help and menus. */
+  /** Describes the subcommand in help and menus. */
   readonly about: string
   readonly example: string
   /** Only people who manage the workspace may change the schedule. */
@@ -55,11 +55,11 @@ const STORE_TIMEOUT_MS = 1800
 
 const VERBS = { off: 'stops', pause: 'pauses', resume: 'resumes' } as const
 
-/** The form that sets, shows, pauses or ends a weekly post in the asker's channel. */
-export function weeklyForm(post: WeeklyPost): Form<{ when: Option<string | undefined> }> {
+/** The subcommand that sets, shows, pauses or ends a weekly post in the asker's channel. */
+export function weeklySubcommand(post: WeeklyPost): Subcommand<{ when: Option<string | undefined> }> {
   const { kind, about, example } = post
   const words: Kind<string> = { name: 'schedule', expects: 'a day and a time', example, rest: true, read: String }
-  return form({
+  return subcommand({
     about,
     changes: true,
     options: {

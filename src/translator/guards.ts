@@ -1,10 +1,10 @@
 // Checks a model's call against the message and the state. The guards hold for any reply, also one that pasted text has steered.
 
 import type { Call } from '../declarations/call.ts'
-import type { Form } from '../declarations/command.ts'
-import { UNSAID } from '../declarations/form.ts'
+import type { Subcommand } from '../declarations/command.ts'
 import type { Option } from '../declarations/option.ts'
 import { quoted } from '../declarations/refusal.ts'
+import { UNSAID } from '../declarations/subcommand.ts'
 import type { Clock, Scanned } from '../declarations/values.ts'
 import { distance } from '../format/distance.ts'
 import { withoutMentions } from '../format/mentions.ts'
@@ -39,15 +39,15 @@ const SYNTAX = new Set(
  * Returns the words that a value may take from its option's description. A value that gets stored may only take the
  * choices and the quoted keywords, because an example such as "checkout" mustn't be stored.
  */
-function optionVocabulary({ about, kind }: Option<unknown>, { changes, stakes }: Form): string {
+function optionVocabulary({ about, kind }: Option<unknown>, { changes, stakes }: Subcommand): string {
   const choices = (kind.choices ?? []).map(({ value }) => value)
   const keywords = about.match(/"[a-z]+(?: \d)?"/g) ?? []
   return [...choices, ...(changes || stakes || kind.stored ? keywords : [about, kind.expects])].join(' ')
 }
 
 /** The words of a value that are neither numbers nor its option's syntax. */
-export function findFreeWords(value: string, option: Option<unknown>, form: Form): string[] {
-  const vocabulary = new Set(stemsIn(optionVocabulary(option, form)))
+export function findFreeWords(value: string, option: Option<unknown>, subcommand: Subcommand): string[] {
+  const vocabulary = new Set(stemsIn(optionVocabulary(option, subcommand)))
   // A rate such as "5 orders/s" may have any noun in it, so its words are checked too.
   const rest = blanked(value, [
     ...scanFully(value).filter(({ kind }) => kind !== 'rate'),
@@ -75,7 +75,7 @@ function isKnownWord(word: string, { message, words }: Sources): boolean {
  * read them from its quote, the value passes and the reply shows that reading. Otherwise somebody has to confirm the
  * value.
  */
-function checkFigures(name: string, { raw, quotedWords }: Proposal, form: Form, sources: Sources): Checked {
+function checkFigures(name: string, { raw, quotedWords }: Proposal, subcommand: Subcommand, sources: Sources): Checked {
   const { clock, clocks, message } = sources
   const { value, times, sums } = resolveOffsets(raw[name] ?? '', clocks[1])
   const quote = findQuote(quotedWords[name] ?? '', message)
@@ -85,7 +85,9 @@ function checkFigures(name: string, { raw, quotedWords }: Proposal, form: Form, 
   const { carried = [], unknown = [] } = Object.groupBy(
     all.filter((each) => !isVerified(each, name, sources) && !isForeignDay(each, quote ?? '', clock)),
     (each) =>
-      isInLastExchange(each, sources) || (!form.changes && isInEarlierMessages(each, sources)) ? 'carried' : 'unknown',
+      isInLastExchange(each, sources) || (!subcommand.changes && isInEarlierMessages(each, sources))
+        ? 'carried'
+        : 'unknown',
   )
   // The reading names every figure of the quote, and not only those that our parsers missed.
   const isQuoted = (figure: Figure): boolean => {
@@ -95,7 +97,7 @@ function checkFigures(name: string, { raw, quotedWords }: Proposal, form: Form, 
   }
   const read = unknown.length > 0 ? all.filter((each) => unknown.includes(each) || isQuoted(each)) : []
   const meant = readingText(read, times, clock)
-  const movesIncidentFar = (figure: Figure): boolean => form.changes === true && !isDue && isFarDay(figure, clock)
+  const movesIncidentFar = (figure: Figure): boolean => subcommand.changes === true && !isDue && isFarDay(figure, clock)
   const isTrusted = (figure: Figure): boolean =>
     quote !== undefined && mayMean(quote, figure, all, clock) && !movesIncidentFar(figure)
   // A quote such as "like I said earlier" would let any value of an earlier message pass.
@@ -114,7 +116,7 @@ function checkFigures(name: string, { raw, quotedWords }: Proposal, form: Form, 
   const reading = [
     isOfQuote ? meant && `I took ${quoted(quote)} as ${meant}.` : sums.join(' '),
     // Only a write needs this sentence, because a calculation's reply already names what it carries over.
-    form.changes && carried.length > 0 && `From earlier: ${readingText(carried, [], clock)}.`,
+    subcommand.changes && carried.length > 0 && `From earlier: ${readingText(carried, [], clock)}.`,
   ]
   return { value, reading: reading.filter(Boolean).join(' ') }
 }
@@ -134,23 +136,24 @@ function mistakenSuccessRate(value: string, message: string): string | undefined
   return failing.find((each) => isMistaken(each.value))?.value.text
 }
 
-function checkValue(name: string, proposal: Proposal, form: Form, sources: Sources): Checked {
+function checkValue(name: string, proposal: Proposal, subcommand: Subcommand, sources: Sources): Checked {
   const value = proposal.raw[name] ?? ''
-  const option = Object.hasOwn(form.options, name) ? form.options[name] : undefined
+  const option = Object.hasOwn(subcommand.options, name) ? subcommand.options[name] : undefined
   if (!option) return { fault: `there's no option "${name}"` }
   const isFreeText = option.kind.prose && value !== UNSAID && !option.kind.likely?.includes(value)
   if (isFreeText) return checkText(name, proposal, sources)
   if (option.kind.choices?.some((each) => each.value === value)) return { value }
-  const words = findFreeWords(withOffsetsApart(value), option, form).filter((each) => !isKnownWord(each, sources))
+  const words = findFreeWords(withOffsetsApart(value), option, subcommand).filter((each) => !isKnownWord(each, sources))
   const word = words.find((each) => !sources.inMessages.words.has(each))
   if (word) return { fault: `${name} has "${word}", which isn't in the message or the state` }
   const success = mistakenSuccessRate(value, sources.message)
   if (success && SHARE_OPTIONS.includes(name))
     return { fault: `${name} has ${success}, which is the share that worked. Write 100%-${success}` }
-  const checked = checkFigures(name, proposal, form, sources)
+  const checked = checkFigures(name, proposal, subcommand, sources)
   if ('fault' in checked) return checked
   const rests = resolveRests(checked.value)
-  const recalled = words.length > 0 && form.changes && { doubt: `I took ${quoted(value)} from an earlier message.` }
+  const recalled = words.length > 0 &&
+    subcommand.changes && { doubt: `I took ${quoted(value)} from an earlier message.` }
   return {
     ...recalled,
     ...checked,
@@ -170,12 +173,12 @@ export interface Verdict {
   readonly doubts: readonly string[]
 }
 
-export function check(proposal: Proposal, form: Form, sources: Sources): Verdict {
-  const all = Object.keys(proposal.raw).map((name) => ({ name, ...checkValue(name, proposal, form, sources) }))
+export function check(proposal: Proposal, subcommand: Subcommand, sources: Sources): Verdict {
+  const all = Object.keys(proposal.raw).map((name) => ({ name, ...checkValue(name, proposal, subcommand, sources) }))
   const passed = all.filter((each) => 'value' in each)
   const raw = passed.map(({ name, value }) => [
     name,
-    form.options[name]?.kind.mentions ? value : withoutMentions(value),
+    subcommand.options[name]?.kind.mentions ? value : withoutMentions(value),
   ])
   const wording = passed.flatMap((each) => (each.wording ? [['wording', each.wording]] : []))
   return {
@@ -194,9 +197,9 @@ export const opensWithYes = (message: string): boolean =>
   /^\W*(?:yes|yep|yeah|yup|sure|do it|go ahead)\b(?!\W*(?:but|no|nah)\b)/i.test(message)
 
 /**
- * Whether the asker has to confirm a call first. A write needs confirming unless its form says that less is at stake.
+ * Whether the asker has to confirm a call first. A write needs confirming unless its subcommand says that less is at stake.
  */
-export function needsPress({ raw }: Call, { changes, stakes, options }: Form, isPasted: boolean): boolean {
+export function needsPress({ raw }: Call, { changes, stakes, options }: Subcommand, isPasted: boolean): boolean {
   if (Object.keys(raw).some((name) => options[name]?.needsPress)) return true
   return stakes === 'corrects' ? isPasted : changes === true && stakes === undefined
 }

@@ -2,8 +2,8 @@
 //
 // A partly invented line passes these checks. So a line that the model has worded is marked as its own.
 
-import { UNSAID } from '../declarations/form.ts'
 import { quoted } from '../declarations/refusal.ts'
+import { UNSAID } from '../declarations/subcommand.ts'
 import { MENTION } from '../format/mentions.ts'
 import { listText } from '../format/text.ts'
 import { ADDRESS } from '../replies/model-markdown.ts'

@@ -1,31 +1,31 @@
-// The instructions for the model, with its list of calls. The list is generated from the declarations, so a new form needs no work here.
+// The instructions for the model, with its list of calls. The list is generated from the declarations, so a new subcommand needs no work here.
 
 import MiniSearch, { type SearchResult } from 'minisearch'
 import { z } from 'zod'
-import type { Commands, Form } from '../declarations/command.ts'
+import type { Commands, Subcommand } from '../declarations/command.ts'
 import { terms } from '../values/scan/words.ts'
 import { EXAMPLES, HINTS, RULES } from './instructions.ts'
 import { fitting } from './size.ts'
 
 /**
- * A request has room to describe only the common forms. Any other form is only named, unless a message seems to be
+ * A request has room to describe only the common subcommands. Any other subcommand is only named, unless a message seems to be
  * about it.
  */
 const COMMON =
   /^(?:availability (?:table|observed|compose)|budget (?:left|burn)|concept answer|slo (?!cannot|prevent|join|start-review|export|report|discover|burns|freeze|catch-up|.*actions))/
-const isCommon = (id: string, { changes, stakes }: Form): boolean =>
+const isCommon = (id: string, { changes, stakes }: Subcommand): boolean =>
   COMMON.test(id) && (!changes || stakes !== undefined)
 /** This ratio holds for our instructions, which take fewer tokens than chat does. */
 const CHARACTERS_A_TOKEN = 3.2
-const MOST_FOUND = { forms: 3, tokens: 320 }
+const MOST_FOUND = { subcommands: 3, tokens: 320 }
 
 export interface Catalogue {
-  /** The forms, keyed by names such as "slo note". Forms that only a button or another form calls are left out. */
-  readonly forms: ReadonlyMap<string, Form>
+  /** The subcommands, keyed by names such as "slo note". Subcommands that only a button or another subcommand calls are left out. */
+  readonly subcommands: ReadonlyMap<string, Subcommand>
   readonly instructions: string
   /** About how many tokens the instructions take. */
   readonly tokens: number
-  /** Returns the full descriptions of forms that match a text's words and that the instructions only name. */
+  /** Returns the full descriptions of subcommands that match a text's words and that the instructions only name. */
   describe(text: string): readonly string[]
 }
 
@@ -49,10 +49,10 @@ export const CALLS = z.object({
 export type Calls = z.infer<typeof CALLS>
 
 /**
- * Describes a form and its options in one line for the model.
+ * Describes a subcommand and its options in one line for the model.
  * @param seen the option descriptions that were printed earlier, which are left out. New ones are added to the set.
  */
-export function described(name: string, { about, options }: Form, seen = new Set<string>()): string {
+export function described(name: string, { about, options }: Subcommand, seen = new Set<string>()): string {
   const once = (key: string, text: string): string[] => (seen.has(key) || !seen.add(key) || !text ? [] : [text])
   const listed = Object.entries(options).map(([option, { about: hint, kind, needed }]) => {
     const all = kind.choices ?? []
@@ -68,36 +68,36 @@ export function described(name: string, { about, options }: Form, seen = new Set
 }
 
 function createCatalogue(commands: Commands): Catalogue {
-  const all = commands.flatMap(({ name: command, forms, asked }) =>
-    Object.entries(forms)
+  const all = commands.flatMap(({ name: command, subcommands, asked }) =>
+    Object.entries(subcommands)
       .filter(([, { hidden }]) => hidden !== 'plumbing')
-      .map(([name, form]) => {
+      .map(([name, subcommand]) => {
         const id = `${command} ${name}`
-        const hints = Object.entries(form.options).flatMap(([option, { about }]) => [option, about])
-        const text = [name, form.about, ...(asked[name] ?? []), ...hints].join(' ')
-        return { id, command, name, form, text, isFull: isCommon(id, form) }
+        const hints = Object.entries(subcommand.options).flatMap(([option, { about }]) => [option, about])
+        const text = [name, subcommand.about, ...(asked[name] ?? []), ...hints].join(' ')
+        return { id, command, name, subcommand, text, isFull: isCommon(id, subcommand) }
       }),
   )
   const { full = [], brief = [] } = Object.groupBy(all, ({ isFull }) => (isFull ? 'full' : 'brief'))
   const index = new MiniSearch({ fields: ['name', 'text'], tokenize: (text) => terms(text.replace(/\d+/g, '')) })
-  index.addAll(brief.filter(({ form }) => Object.keys(form.options).length > 0))
-  const forms = new Map(all.map(({ id, form }) => [id, form]))
+  index.addAll(brief.filter(({ subcommand }) => Object.keys(subcommand.options).length > 0))
+  const subcommands = new Map(all.map(({ id, subcommand }) => [id, subcommand]))
   const seen = new Set<string>()
   const instructions = [
     RULES,
-    ...full.map(({ id, form }) => described(id, form, seen)),
+    ...full.map(({ id, subcommand }) => described(id, subcommand, seen)),
     'More calls, such as "calc drain". A request describes those that may fit.',
     ...Map.groupBy(brief, ({ command }) => command)
       .entries()
       .map(
-        ([command, commandForms]) =>
-          `${command}: ${commandForms.map(({ id, name }) => (HINTS[id] ? `${name} (${HINTS[id]})` : name)).join(', ')}`,
+        ([command, ofCommand]) =>
+          `${command}: ${ofCommand.map(({ id, name }) => (HINTS[id] ? `${name} (${HINTS[id]})` : name)).join(', ')}`,
       ),
     '\nEXAMPLES from one thread, written short as name=value<said>. You write JSON.',
     ...EXAMPLES.map(({ at, say, calls }) => `${at} "${say}"\n${calls.join('; ')}`),
   ]
   return {
-    forms,
+    subcommands,
     instructions: instructions.join('\n'),
     tokens: instructions.join('\n').length / CHARACTERS_A_TOKEN,
     describe(text) {
@@ -108,7 +108,7 @@ function createCatalogue(commands: Commands): Catalogue {
         .search(text, { filter: isAbout })
         .filter(({ score }, _, [best]) => score >= (best?.score ?? 0) / 2)
       return fitting(
-        hits.slice(0, MOST_FOUND.forms).map(({ id }) => described(id, forms.get(id) as Form)),
+        hits.slice(0, MOST_FOUND.subcommands).map(({ id }) => described(id, subcommands.get(id) as Subcommand)),
         MOST_FOUND.tokens,
       )
     },

@@ -4,7 +4,7 @@
 // was overheard or pasted, the words of people who may not write, or Nines' own replies, which may repeat any of those.
 
 import { type Call, partsOf, withoutWording } from '../declarations/call.ts'
-import { findForm, isCalculation } from '../declarations/command.ts'
+import { findSubcommand, isCalculation } from '../declarations/command.ts'
 import type { Context, Scene } from '../declarations/context.ts'
 import { answersTo, isExpired, type OpenQuestion, openQuestion } from '../declarations/question-back.ts'
 import { unlessRefused } from '../declarations/refusal.ts'
@@ -197,7 +197,7 @@ export async function loadState(
     Math.min(ROOM.messages, room - estimateLinesTokens([EARLIER])),
   ).toReversed()
   const isProse = (call: Call, name: string): boolean =>
-    findForm(context.commands, call)?.options[name]?.kind.prose === true
+    findSubcommand(context.commands, call)?.options[name]?.kind.prose === true
   return {
     text: [...calls, ...clockLines(clocks), ...record, ...titled(EARLIER, latest), ...people, ...exchange, asked].join(
       '\n',
@@ -232,16 +232,16 @@ const UNGUARDED = ['lines', 'term', 'search']
  * where they can be deleted.
  */
 export function remember(call: Call, context: Context): string | undefined {
-  const form = findForm(context.commands, call)
-  if (!form || form.hidden === 'fixed' || form.hidden === 'plumbing') return undefined
+  const subcommand = findSubcommand(context.commands, call)
+  if (!subcommand || subcommand.hidden === 'fixed' || subcommand.hidden === 'plumbing') return undefined
   const calculates = isCalculation(context.commands, call)
   const raw = Object.entries(call.raw).flatMap(([name, value]) => {
-    const option = form.options[name]
+    const option = subcommand.options[name]
     if (!option || (call.form === 'ask' && UNGUARDED.includes(name))) return []
     // The name of an SLO or of a system's part can be any words, so it's only kept from somebody who may write.
     const isName = (): boolean =>
       option.kind.stored || (calculates && unlessRefused(() => option.kind.read(value, context)) !== undefined)
-    const isValue = findFreeWords(value, option, form).length === 0 || (!context.asker.readOnly && isName())
+    const isValue = findFreeWords(value, option, subcommand).length === 0 || (!context.asker.readOnly && isName())
     return [[name, isValue ? unpinned(value, { now: context.asker.now, zone: 'UTC' }) : '…']]
   })
   return shortened(callText({ ...call, raw: Object.fromEntries(raw) }), MOST.call)

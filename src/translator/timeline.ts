@@ -2,7 +2,7 @@
 
 import { type Call, sloCall } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
-import { UNSAID } from '../declarations/form.ts'
+import { UNSAID } from '../declarations/subcommand.ts'
 import type { Clock } from '../declarations/values.ts'
 import type { Review } from '../features/review/record/review.ts'
 import { minutesOf } from '../values/clock-time.ts'

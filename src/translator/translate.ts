@@ -2,11 +2,11 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, defined, MOST_CALLS, sloCall, withArguments, withoutWording } from '../declarations/call.ts'
-import { type Candidate, type Form, isCalculation } from '../declarations/command.ts'
+import { type Candidate, isCalculation, type Subcommand } from '../declarations/command.ts'
 import type { Context, Scene } from '../declarations/context.ts'
-import { pinRaw, pinSome, readArgs, UNSAID } from '../declarations/form.ts'
 import type { Model, Translation } from '../declarations/model.ts'
 import { confirmation, Refusal } from '../declarations/refusal.ts'
+import { pinRaw, pinSome, readArgs, UNSAID } from '../declarations/subcommand.ts'
 import type { Review } from '../features/review/record/review.ts'
 import { hasBlockQuote, hasForeignText } from '../format/text.ts'
 import { writeLine } from '../typed/command-line.ts'
@@ -58,18 +58,18 @@ interface Checked {
  */
 async function askFirst(
   call: Call,
-  form: Form,
+  subcommand: Subcommand,
   lead: string,
   { mayLackValue, followsOthers }: Readonly<Record<'mayLackValue' | 'followsOthers', boolean>>,
   context: Context,
 ): Promise<Checked> {
   const typedLine = (shown: Call): string => context.typed(writeLine(shown, context.commands))
   try {
-    const raw = await pinRaw(form.options, call.raw, context)
-    readArgs(form.options, raw, context)
+    const raw = await pinRaw(subcommand.options, call.raw, context)
+    readArgs(subcommand.options, raw, context)
     // What the call changes may come from an earlier call of the same message. The question is worded again after that one.
-    const effect = await form.effect?.(raw, context).catch((error: unknown) => {
-      if (!(error instanceof Refusal && (lead || followsOthers)) || form.schedules) throw error
+    const effect = await subcommand.effect?.(raw, context).catch((error: unknown) => {
+      if (!(error instanceof Refusal && (lead || followsOthers)) || subcommand.schedules) throw error
     })
     const question = effect && !effect.isSummary ? effect.question : `Should I run ${typedLine(call)}?`
     const exact = effect?.call ?? call
@@ -86,13 +86,17 @@ async function askFirst(
 }
 
 /** Returns the open question's call if the proposal repeats that call and the message says yes. */
-async function agreedTo(proposal: Proposal, form: Form | undefined, reading: Reading): Promise<Call | undefined> {
+async function agreedTo(
+  proposal: Proposal,
+  subcommand: Subcommand | undefined,
+  reading: Reading,
+): Promise<Call | undefined> {
   const { sources, scene, isPasted } = reading
   const awaited = sources.awaited.filter((call) => callName(call) === callName(proposal))
   if (awaited.length === 0 || isPasted || !opensWithYes(sources.message)) return undefined
-  const raw = defined(await pinSome(form?.options ?? {}, proposal.raw, scene.context))
+  const raw = defined(await pinSome(subcommand?.options ?? {}, proposal.raw, scene.context))
   // The question names the incident or the line exactly, and the model may not.
-  const effect = await form?.effect?.(raw, scene.context).catch((error: unknown) => {
+  const effect = await subcommand?.effect?.(raw, scene.context).catch((error: unknown) => {
     if (!(error instanceof Refusal)) throw error
   })
   const spellings = [proposal.raw, raw, effect?.call?.raw ?? raw].map(defined)
@@ -110,23 +114,24 @@ function mayBeSteered(call: Call, earlier: readonly Call[], reading: Reading): b
 /** Runs the guards on one proposal. The result passes, needs a confirmation or a value first, or is a fault. */
 async function checkCall(
   proposal: Proposal,
-  form: Form | undefined,
+  subcommand: Subcommand | undefined,
   earlier: readonly Call[],
   reading: Reading,
 ): Promise<Checked> {
-  const agreed = await agreedTo(proposal, form, reading)
+  const agreed = await agreedTo(proposal, subcommand, reading)
   if (agreed) return { candidate: { call: agreed, isCommand: true } }
-  if (!form) return { fault: "there's no such call" }
-  const { call, faults, readings, doubts } = check(proposal, form, reading.sources)
+  if (!subcommand) return { fault: "there's no such call" }
+  const { call, faults, readings, doubts } = check(proposal, subcommand, reading.sources)
   const fault = Object.values(faults).join('. ')
-  const isGuarded = needsPress(proposal, form, mayBeSteered(proposal, earlier, reading))
+  const isGuarded = needsPress(proposal, subcommand, mayBeSteered(proposal, earlier, reading))
   // A call that needs confirming has to be complete, because the answer to a question back would be written without a
   // confirmation.
-  if (fault && (isGuarded || Object.keys(faults).some((name) => !Object.hasOwn(form.options, name)))) return { fault }
+  if (fault && (isGuarded || Object.keys(faults).some((name) => !Object.hasOwn(subcommand.options, name))))
+    return { fault }
   const open = withArguments(call, Object.fromEntries(Object.keys(faults).map((name) => [name, UNSAID])))
   if (!isGuarded && doubts.length === 0) return { fault, candidate: { call: open, readings } }
-  const leeway = { mayLackValue: !isGuarded || form.schedules === true, followsOthers: earlier.length > 0 }
-  const askIn = (context: Context): Promise<Checked> => askFirst(open, form, doubts.join(' '), leeway, context)
+  const leeway = { mayLackValue: !isGuarded || subcommand.schedules === true, followsOthers: earlier.length > 0 }
+  const askIn = (context: Context): Promise<Checked> => askFirst(open, subcommand, doubts.join(' '), leeway, context)
   const asked = await askIn(reading.scene.context)
   const askAgain = async (context: Context) => (await askIn(context)).candidate
   const candidate = asked.candidate && { ...asked.candidate, askAgain, readings, isDoubted: doubts.length > 0 }
@@ -161,13 +166,13 @@ function withNumbers(
  * Whether a change only repeats a wish for a draft. "In Pacific time" is such a wish, so it mustn't set the review's
  * zone too.
  */
-function isPartOfWish(proposal: Proposal, all: readonly Proposal[], forms: Catalogue['forms']): boolean {
+function isPartOfWish(proposal: Proposal, all: readonly Proposal[], subcommands: Catalogue['subcommands']): boolean {
   const wishes = all.flatMap((each) => (callName(each) === 'slo write' && each.raw.wish?.toLowerCase()) || [])
   const quotes = [proposal.raw.text ?? [], Object.values(proposal.quotedWords)]
     .flat()
     .flatMap((each) => each.split(' | '))
   const isWished = (quote: string): boolean => wishes.some((wish) => wish.includes(quote.toLowerCase()))
-  return forms.get(callName(proposal))?.changes === true && quotes.length > 0 && quotes.every(isWished)
+  return subcommands.get(callName(proposal))?.changes === true && quotes.length > 0 && quotes.every(isWished)
 }
 
 /**
@@ -206,11 +211,11 @@ function repairTurns(
   instruction: string,
   { model, scene }: Reading,
 ): readonly string[] | undefined {
-  const { forms, tokens } = cachedCatalogue(scene.context.commands)
-  const [name, form] = [callName(call), forms.get(callName(call))]
+  const { subcommands, tokens } = cachedCatalogue(scene.context.commands)
+  const [name, subcommand] = [callName(call), subcommands.get(callName(call))]
   const refusal = `Nines refused ${name}: ${fault}`
   const before = [...turns, JSON.stringify(reply)]
-  const withDescription = [refusal, form ? described(name, form) : [], instruction].flat()
+  const withDescription = [refusal, subcommand ? described(name, subcommand) : [], instruction].flat()
   const request = [withDescription, [refusal, instruction]].find(
     (lines) => tokens + estimateLinesTokens([...before, ...lines]) <= model.contextTokens - REPLY_TOKENS,
   )
@@ -220,7 +225,7 @@ function repairTurns(
 }
 
 /** A call that isn't made. The reply names it by its options, so it only keeps those that exist. */
-function faulty({ command, form, raw }: Call, declared: Form | undefined): Candidate {
+function faulty({ command, form, raw }: Call, declared: Subcommand | undefined): Candidate {
   const known = Object.entries(raw).filter(([name]) => Object.hasOwn(declared?.options ?? {}, name))
   return { call: { command, form, raw: Object.fromEntries(known) }, isFaulty: true }
 }
@@ -236,17 +241,17 @@ async function checkAll(
   isAnswered: boolean,
 ): Promise<{ readonly candidates: Candidate[]; readonly repair: readonly string[] | undefined }> {
   const { model, scene } = reading
-  const { forms } = cachedCatalogue(scene.context.commands)
+  const { subcommands } = cachedCatalogue(scene.context.commands)
   const candidates: Candidate[] = []
   let repair: readonly string[] | undefined
   for (const [at, proposal] of proposals.entries()) {
-    const form = forms.get(callName(proposal))
+    const subcommand = subcommands.get(callName(proposal))
     const earlier = proposals.slice(0, at)
     const { fault, candidate } = areTooMany([...earlier, proposal])
       ? {}
-      : await checkCall(proposal, form, earlier, reading)
+      : await checkCall(proposal, subcommand, earlier, reading)
     // While it answers, the model can make a read-only call itself, so a faulty one isn't worth a repair or a question.
-    const isLookup = isAnswered && !form?.changes && !form?.waits
+    const isLookup = isAnswered && !subcommand?.changes && !subcommand?.waits
     if (isLookup && (fault || candidate?.ask)) continue
     if (fault) repair ??= repairTurns(round, proposal, fault, 'Give all calls again.', reading)
     const step = fault ? `asks back (${fault})` : candidate?.ask ? 'needs a press' : 'passed'
@@ -255,14 +260,14 @@ async function checkAll(
         ? `${step}: ${callText(candidate.call)}`
         : `stopped: ${callName(proposal)}: ${fault ?? 'too many calls'}`,
     )
-    candidates.push(candidate ?? faulty(proposal, form))
+    candidates.push(candidate ?? faulty(proposal, subcommand))
   }
   return { candidates, repair }
 }
 
 const countSound = (candidates: readonly Candidate[]): number => candidates.filter(({ isFaulty }) => !isFaulty).length
 
-/** Asks the model for a call in place of one that its form refused. */
+/** Asks the model for a call in place of one that its subcommand refused. */
 async function repairCall(call: Call, refusal: string, round: Round, reading: Reading): Promise<Candidate | undefined> {
   const turns = repairTurns(round, call, refusal, 'Give only that call again.', reading)
   const earlier = parseProposals(round.reply)
@@ -284,7 +289,7 @@ async function requestCalls(
   isWanted: (proposal: Proposal) => boolean = () => true,
 ): Promise<Translation | undefined> {
   const { model, scene, sources, review, layout } = reading
-  const { forms } = cachedCatalogue(scene.context.commands)
+  const { subcommands } = cachedCatalogue(scene.context.commands)
   const reply = await model.ask({ turns, schema: CALLS })
   if (!reply) return undefined
   const round = { turns, reply }
@@ -292,7 +297,7 @@ async function requestCalls(
   for (const line of all.length > 0 ? all.map(callText) : ['no calls']) model.explain(`proposed: ${line}`)
 
   const isNeedless = (each: Proposal) =>
-    isPartOfWish(each, all, forms) || (layout && isKeptByPaste(each, sources.message, layout, review.clock))
+    isPartOfWish(each, all, subcommands) || (layout && isKeptByPaste(each, sources.message, layout, review.clock))
   const wanted = withServicesJoined(
     all.filter((each) => isWanted(each) && !isNeedless(each)),
     review,
@@ -312,7 +317,7 @@ async function requestCalls(
   const answers = [passages, ask && askCall(ask, terms, reading)].flatMap((call) => (call ? { call } : []))
   const candidates = [...withNumbers(checked.candidates, others, reading, isAnswered), ...unanswered, ...answers]
   // Slow calls come last, because the thread's next messages don't wait for them.
-  const waits = ({ call }: Candidate): number => Number(forms.get(callName(call))?.waits ?? false)
+  const waits = ({ call }: Candidate): number => Number(subcommands.get(callName(call))?.waits ?? false)
   return {
     candidates: candidates.sort((a, b) => waits(a) - waits(b)),
     repair: (call, refusal) => repairCall(call, refusal, round, reading),

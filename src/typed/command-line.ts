@@ -5,23 +5,38 @@
 
 import { LRUCache } from 'lru-cache'
 import { type Call, HOME, homeCall, type Raw } from '../declarations/call.ts'
-import { type Command, type Commands, type Form, findForm, shownForms, VALUES } from '../declarations/command.ts'
-import { noSuchOption } from '../declarations/form.ts'
+import {
+  type Command,
+  type Commands,
+  findSubcommand,
+  type Subcommand,
+  shownSubcommands,
+  VALUES,
+} from '../declarations/command.ts'
 import type { Options } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
+import { noSuchOption } from '../declarations/subcommand.ts'
 import { distance } from '../format/distance.ts'
 import { compile, matchesOf } from '../values/scan/patterns.ts'
 import { missingOf, takeSpots } from '../values/take-values.ts'
 import { ANY_TIME } from '../values/time.ts'
 import { doubtsOf } from './doubtful-order.ts'
-import { formNamed, GuessedName, isSlip, meantForm, namesIn, unknownForm, withFirstNamed } from './form-names.ts'
+import {
+  GuessedName,
+  isSlip,
+  meantSubcommand,
+  namesIn,
+  subcommandNamed,
+  unknownSubcommand,
+  withFirstNamed,
+} from './subcommand-names.ts'
 import { type Label, labelsIn, tokenize } from './tokenize.ts'
 import { type Mistyped, mistyped, refuseMistyped, unreadWords } from './typos.ts'
 
 /** The name under which a command stands in menus: `COMMAND_PREFIX` and its own. */
 export const menuName = (name: string, prefix: string): string => `${prefix}${name}`
 
-/** The form of a line that its command reads itself, with what is stored at hand. */
+/** The subcommand of a line that its command reads itself, with what is stored at hand. */
 export const UNREAD = 'line'
 
 interface Line {
@@ -70,18 +85,18 @@ function parseLine(text: string, commands: Commands, prefix: string): Line | und
   const read = (line: string): Call | undefined => readCall(line, commands, prefix)?.call
   const wrong = mistyped(text, left, slash && !isSentence)
   if (wrong) throw refuseMistyped(wrong, lineMended(text, wrong, call, commands, read))
-  if (slash && JOINS_NOTHING.test(left)) throw danglingSign(left, findForm(commands, call))
+  if (slash && JOINS_NOTHING.test(left)) throw danglingSign(left, findSubcommand(commands, call))
   return { call, unread: slash ? words : [] }
 }
 
 /** A sign at the end of a line, after which something is left out. */
 const JOINS_NOTHING = /(?:\|\|?|->|=>|→|>|&&?)\s*$/
 
-const danglingSign = (left: string, form: Form | undefined): Refusal =>
+const danglingSign = (left: string, subcommand: Subcommand | undefined): Refusal =>
   new Refusal(
     'left-over',
     `What comes after ${quoted(JOINS_NOTHING.exec(left)?.[0] ?? left)}?`,
-    form?.example ?? '/nines help',
+    subcommand?.example ?? '/nines help',
   )
 
 /** The line of a text with the number that was probably meant, if that has all that it needs; else one that works. */
@@ -92,12 +107,12 @@ export function lineMended(
   commands: Commands,
   read: (text: string) => Call | undefined,
 ): string {
-  const form = findForm(commands, call)
-  const usual = form?.example ?? commands.find(({ name }) => name === call.command)?.examples[0] ?? '/nines help'
+  const subcommand = findSubcommand(commands, call)
+  const usual = subcommand?.example ?? commands.find(({ name }) => name === call.command)?.examples[0] ?? '/nines help'
   if (near === undefined) return usual
   try {
     const whole = read(text.replace(given, () => near))
-    const its = whole && findForm(commands, whole)
+    const its = whole && findSubcommand(commands, whole)
     return whole && its && missingOf(its, whole.raw).length === 0 ? writeLine(whole, commands) : usual
   } catch {
     return usual
@@ -116,13 +131,13 @@ function readCall(text: string, commands: Commands, prefix: string): Made | unde
     return undefined
   }
   if (command.name === HOME) return readHome(command, rest, commands, slash !== '')
-  // "SLO 99.9, down 12 minutes" is no line, unless it goes on with a form.
-  if (slash === '' && command.reads && formNamed(command, rest.trim().split(/\s/, 1)[0] ?? '') === undefined)
+  // "SLO 99.9, down 12 minutes" is no line, unless it goes on with a subcommand.
+  if (slash === '' && command.reads && subcommandNamed(command, rest.trim().split(/\s/, 1)[0] ?? '') === undefined)
     return undefined
   // Without the slash a bare word is an everyday word that happens to be a command's name.
   if (slash === '' && rest.trim() === '') return undefined
   try {
-    return readForms(command, rest, commands)
+    return readSubcommand(command, rest, commands)
   } catch (error) {
     // "availability target 99.9, outage 13 min" only begins as a line does.
     if (slash === '' && error instanceof Refusal && ['left-over', 'unknown-form'].includes(error.code)) return undefined
@@ -149,20 +164,21 @@ function unknownCommand(word: string, commands: Commands, prefix: string): Refus
   return new Refusal('unknown-command', `${missing} Did you mean /${menuName(near.name, prefix)}?`, near.examples[0])
 }
 
-/** `/nines` alone, one of its forms, another command, or (undefined) a sentence. */
+/** `/nines` alone, one of its subcommands, another command, or (undefined) a sentence. */
 function readHome(home: Command, rest: string, commands: Commands, slash: boolean): Made | undefined {
   const [, word = '', after = ''] = /^\s*\/?(\S*)\s*([\s\S]*)$/.exec(rest) ?? []
   if (word === '') return slash ? made(home.name, home.usual) : undefined
   const form = word.toLowerCase()
-  // "Help me with quorum" and "help, down 47m" are sentences, and so is whatever follows a form that takes nothing.
+  // "Help me with quorum" and "help, down 47m" are sentences, and so is whatever follows a subcommand that takes nothing.
   if (form === 'help' && /^(?:me|us)\b|^[^=:]*\b\d/i.test(after)) return undefined
-  const takesNothing = Object.keys(home.forms[form]?.options ?? {}).length === 0
-  if (Object.hasOwn(home.forms, form) && takesNothing && after.trim() !== '') return undefined
+  const takesNothing = Object.keys(home.subcommands[form]?.options ?? {}).length === 0
+  if (Object.hasOwn(home.subcommands, form) && takesNothing && after.trim() !== '') return undefined
   // Whoever could type the calls of a button could have the bot post one that does other things than it says.
-  if (home.forms[form]?.hidden === 'plumbing' && home.forms[form].changes) return undefined
-  if (Object.hasOwn(home.forms, form)) return made(home.name, form, takeOptions(home.forms[form] as Form, after))
+  if (home.subcommands[form]?.hidden === 'plumbing' && home.subcommands[form].changes) return undefined
+  if (Object.hasOwn(home.subcommands, form))
+    return made(home.name, form, takeOptions(home.subcommands[form] as Subcommand, after))
   const other = commands.find(({ name }) => name === form && name !== home.name)
-  return other ? readForms(other, after, commands) : undefined
+  return other ? readSubcommand(other, after, commands) : undefined
 }
 
 const made = (command: string, form: string, { raw, left }: ParsedOptions = { raw: {}, left: '' }): Made => ({
@@ -170,32 +186,32 @@ const made = (command: string, form: string, { raw, left }: ParsedOptions = { ra
   left,
 })
 
-function readForms(command: Command, given: string, commands: Commands): Made {
+function readSubcommand(command: Command, given: string, commands: Commands): Made {
   if (command.reads && given.trim() !== '') return made(command.name, UNREAD, { raw: { text: given.trim() }, left: '' })
   const rest = command.picks === undefined ? given : withoutNames(command.picks, given)
   // "/concept topics" means the list, not an entry of that name.
   if (command.asked[command.usual]?.includes(rest.trim().toLowerCase())) return made(command.name, command.usual)
   const [, word = '', after = ''] = /^\s*(\S*)\s*([\s\S]*)$/.exec(rest) ?? []
-  const named = formNamed(command, word)
-  const form = named ?? meantForm(command, rest, commands)
+  const named = subcommandNamed(command, word)
+  const form = named ?? meantSubcommand(command, rest, commands)
   if (command.picks !== undefined && named === undefined && form === command.usual && rest.trim() !== '')
     throw new Refusal(
       'unknown-form',
       `I don't know ${quoted(rest)}. Pick a name from the list, then add your numbers.`,
       `/${command.name}`,
     )
-  const found = findForm([command], { command: command.name, form })
-  // Where forms are few, an option of another one is none of the words beside a value.
+  const found = findSubcommand([command], { command: command.name, form })
+  // Where subcommands are few, an option of another one is none of the words beside a value.
   const other = command.picks === undefined ? namesIn(rest, command) : []
   const stray = found && other.find((name) => !Object.hasOwn(found.options, name))
   if (found && stray !== undefined) throw noSuchOption(stray, found.options, found.example)
-  // Nobody types the name of a command's only form: "/concept slow query" has no typo of "show".
-  const values = named === undefined && !(isSlip(word, form) && shownForms(command).length > 1) ? rest : after
+  // Nobody types the name of a command's only subcommand: "/concept slow query" has no typo of "show".
+  const values = named === undefined && !(isSlip(word, form) && shownSubcommands(command).length > 1) ? rest : after
   try {
     return made(command.name, form, found && takeOptions(found, named ? withFirstNamed(named, found, values) : values))
   } catch (error) {
     const isWord = error instanceof Refusal && error.code === 'left-over' && /^\s*\p{L}[\p{L}\s.!?-]*$/u.test(rest)
-    throw isWord && named === undefined && command.picks === undefined ? unknownForm(command, rest) : error
+    throw isWord && named === undefined && command.picks === undefined ? unknownSubcommand(command, rest) : error
   }
 }
 
@@ -206,8 +222,8 @@ const withoutNames = (picks: string, text: string): string =>
 /** The line that makes a call: short where that reads back as the same, with named options where it does not. */
 export function writeLine(call: Call, commands: Commands): string {
   const command = commands.find(({ name }) => name === call.command)
-  const form = findForm(commands, call)
-  const values = Object.keys(form?.options ?? {}).flatMap((name) =>
+  const subcommand = findSubcommand(commands, call)
+  const values = Object.keys(subcommand?.options ?? {}).flatMap((name) =>
     call.raw[name] ? [[name, call.raw[name]] as const] : [],
   )
   const plain = values.map(([, text]) => text).join(' ')
@@ -216,8 +232,8 @@ export function writeLine(call: Call, commands: Commands): string {
     .join(' ')
   const apart = values.map(([, text]) => text).join(', ')
   const ways = [plain, apart, `${call.form} ${plain}`, `${call.form} ${apart}`, `${call.form} ${named}`]
-  // Of many forms the name is part of what is said. Values in an unlikely order need their names.
-  const first = doubtsOf(call, form?.options ?? {}, plain).length > 0 ? -1 : command?.picks === undefined ? 0 : 2
+  // Of many subcommands the name is part of what is said. Values in an unlikely order need their names.
+  const first = doubtsOf(call, subcommand?.options ?? {}, plain).length > 0 ? -1 : command?.picks === undefined ? 0 : 2
   const lines = ways.slice(first).map((rest) => `/${call.command} ${rest}`.trim())
   const same = (line: string): boolean => {
     try {
@@ -234,8 +250,8 @@ export function writeLine(call: Call, commands: Commands): string {
   return lines.find((line) => command !== undefined && same(line)) ?? (lines.at(-1) as string)
 }
 
-/** The arguments of one form in a text. Throws where something is left over that no option takes. */
-export const readOptions = (form: Form, text: string): Raw => takeOptions(form, text).raw
+/** The arguments of one subcommand in a text. Throws where something is left over that no option takes. */
+export const readOptions = (subcommand: Subcommand, text: string): Raw => takeOptions(subcommand, text).raw
 
 interface ParsedOptions {
   readonly raw: Raw
@@ -273,7 +289,7 @@ function shortestValue({ name, sign }: Label, given: string, options: Options): 
 
 /** The call with each option apart, if the text of one holds others: "99.9 window:30d". */
 export function splitMerged(call: Call, commands: Commands): Call {
-  const options = findForm(commands, call)?.options ?? {}
+  const options = findSubcommand(commands, call)?.options ?? {}
   if (Object.keys(options).length < 2 || !Object.values(call.raw).some((value) => /[=:]/.test(value))) return call
   const raw = Object.entries(call.raw).flatMap(([name, value]) => {
     const { named, unnamed } = takeNamed(options, value)
@@ -282,30 +298,32 @@ export function splitMerged(call: Call, commands: Commands): Call {
   return { ...call, raw: Object.fromEntries(raw) }
 }
 
-function takeOptions(form: Form, text: string): ParsedOptions {
-  const [only, ...others] = Object.entries(form.options)
+function takeOptions(subcommand: Subcommand, text: string): ParsedOptions {
+  const [only, ...others] = Object.entries(subcommand.options)
   // A pasted message may hold anything, `name=value` too.
   if (only?.[1].kind.rest && others.length === 0 && !compile(`^\\s*${only[0]}[=:]`).test(text))
     return { raw: text.trim() === '' ? {} : { [only[0]]: text.trim() }, left: '' }
-  const { named, unnamed } = takeNamed(form.options, text)
-  const { raw, left: rest, quantities } = takeSpots(form.options, unnamed, 'line', named)
+  const { named, unnamed } = takeNamed(subcommand.options, text)
+  const { raw, left: rest, quantities } = takeSpots(subcommand.options, unnamed, 'line', named)
   const left = rest.replace(/^[\s,;:.?!]+|[\s,;:.?!]+$/g, '')
   if (left === '') return { raw, left }
-  const taker = Object.keys(form.options).find((name) => raw[name] === undefined && form.options[name]?.kind.rest)
+  const taker = Object.keys(subcommand.options).find(
+    (name) => raw[name] === undefined && subcommand.options[name]?.kind.rest,
+  )
   if (taker !== undefined) return { raw: { ...raw, [taker]: rest.trim() }, left: '' }
   // `windw=28` is not left unread, nor is `windw:28`.
-  const names = Object.keys(form.options)
+  const names = Object.keys(subcommand.options)
   const [, stray] =
     matchesOf(rest, /(?<!\S)([a-z][a-z0-9-]*)([=:])\S/g).find(
       ([, name = '', sign]) => sign === '=' || names.some((each) => isSlip(name, each)),
     ) ?? []
-  if (stray !== undefined && names.length > 0) throw noSuchOption(stray, form.options, form.example)
+  if (stray !== undefined && names.length > 0) throw noSuchOption(stray, subcommand.options, subcommand.example)
   // Words between values ("99.9 over 30 days") say what the values say; a value that has no place is a mistake.
   const [over] = quantities
   if (over === undefined && Object.keys(raw).length > 0) return { raw, left }
   throw new Refusal(
     'left-over',
     `I don't know what ${quoted(over?.text ?? left)} means here. Leave it out${names.length > 0 ? ', or say it another way' : ''}.`,
-    form.example ?? '/nines help',
+    subcommand.example ?? '/nines help',
   )
 }

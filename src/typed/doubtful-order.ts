@@ -8,7 +8,7 @@ import { takeSpots } from '../values/take-values.ts'
 
 const size = (text = ''): number => scan(text)[0]?.value ?? Number.NaN
 
-/** By form: an option that is filled by order, the option that may have been meant, and when that is likely. */
+/** By subcommand: an option that is filled by order, the option that may have been meant, and when that is likely. */
 const DOUBTS: Readonly<Record<string, readonly [string, string, (raw: Raw) => boolean]>> = {
   capacity: ['each', 'load', ({ each, load }) => size(load) > 0 && size(each) > size(load)],
   amdahl: ['parallel', 'serial', ({ parallel, serial }) => serial === undefined && size(parallel) < 0.5],

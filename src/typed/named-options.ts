@@ -1,15 +1,15 @@
-// Makes the call of a line whose form has its own way to read values without a name. The named options are taken first, and that reader
+// Makes the call of a line whose subcommand has its own way to read values without a name. The named options are taken first, and that reader
 // gets the rest. Where the end of an unquoted text could be another value, or two values are given for one option, it asks.
 
 import { type Call, type Choice, defined, type Raw } from '../declarations/call.ts'
-import type { Form } from '../declarations/command.ts'
-import { noSuchOption } from '../declarations/form.ts'
+import type { Subcommand } from '../declarations/command.ts'
 import type { Kind, LeadingValue } from '../declarations/option.ts'
 import { quoted, Refusal, unlessRefused } from '../declarations/refusal.ts'
+import { noSuchOption } from '../declarations/subcommand.ts'
 import { capitalized, cut, listText } from '../format/text.ts'
 import { takeSpots } from '../values/take-values.ts'
 import { namesDay, valuesIn } from '../values/values.ts'
-import { isSlip } from './form-names.ts'
+import { isSlip } from './subcommand-names.ts'
 import { type Label, labelsIn, type NamedValue, tokenize } from './tokenize.ts'
 
 /** Words of a line that have no name. */
@@ -17,13 +17,13 @@ export interface Unnamed {
   readonly text: string
   /** The options that the rest of the line gives. */
   readonly given: Raw
-  /** They follow a named option, where the order of the form's values says nothing about them. */
+  /** They follow a named option, where the order of the subcommand's values says nothing about them. */
   readonly isTail: boolean
 }
 
 export interface Grammar {
-  readonly form: Form
-  /** Throws a Refusal with the code `left-over` for a tail that is no value of the form. */
+  readonly subcommand: Subcommand
+  /** Throws a Refusal with the code `left-over` for a tail that is no value of the subcommand. */
   readUnnamed(words: Unnamed): Call
   /** Whether a label that has an option's name is that option. */
   isOption(label: Label): boolean
@@ -60,7 +60,7 @@ class Conflict extends Refusal {
 export const noPlaceFor = (text: string, example?: string): Refusal =>
   new Refusal('left-over', `I don't know what ${quoted(text)} means here. Leave it out, or name its option.`, example)
 
-const kindOf = (name: string, { form }: Grammar): Kind<unknown> | undefined => form.options[name]?.kind
+const kindOf = (name: string, { subcommand }: Grammar): Kind<unknown> | undefined => subcommand.options[name]?.kind
 const isProse = (name: string, grammar: Grammar): boolean => kindOf(name, grammar)?.prose === true
 
 /** Throws a Refusal if the line can't be read, or can be read in two ways. */
@@ -89,10 +89,11 @@ function readLabelled(text: string, labels: readonly Label[], grammar: Grammar):
   const asText = misfit && partOfText(misfit.label, text, labels, grammar)
   if (!misfit || !asText) return call
   const written = `${text.slice(misfit.label.from, misfit.label.to)}${misfit.text}`
-  throw new Refusal('which', `Is ${quoted(written)} part of the text, or an option?`, grammar.form.example).offering([
-    asText,
-    { label: 'An option', call },
-  ])
+  throw new Refusal(
+    'which',
+    `Is ${quoted(written)} part of the text, or an option?`,
+    grammar.subcommand.example,
+  ).offering([asText, { label: 'An option', call }])
 }
 
 function wholePart({ label: { name }, text, isQuoted, after }: NamedValue, grammar: Grammar): Part {
@@ -106,7 +107,7 @@ function wholePart({ label: { name }, text, isQuoted, after }: NamedValue, gramm
 }
 
 function leadingValue(name: string, text: string, grammar: Grammar): LeadingValue | undefined {
-  const option = grammar.form.options[name]
+  const option = grammar.subcommand.options[name]
   if (option?.kind.stored) return grammar.leadingName(text)
   if (!option?.kind.spot) return option?.kind.leading?.(text)
   const spotted = takeSpots({ [name]: option }, text, 'line', {}, true).raw[name]
@@ -126,14 +127,14 @@ function cutAt({ lead, parts }: Line, at: number, end: number): Line {
   return { lead, parts: parts.with(at, { name, value: value.slice(0, end).replace(/[\s,;]+$/, ''), tail }) }
 }
 
-/** Ends a value where its kind is sure of that. If what follows has no place, the form gets it all and says what's wrong with it. */
+/** Ends a value where its kind is sure of that. If what follows has no place, the subcommand gets it all and says what's wrong with it. */
 function withClearEnd(line: Line, at: number, grammar: Grammar): Line {
   const { name, value } = line.parts[at] as Part
   const leading = /\s/.test(value) ? leadingValue(name, value, grammar) : undefined
   if (!leading?.isSure || leading.text === value) return line
   const shorter = cutAt(line, at, leading.text.length)
   const kind = kindOf(name, grammar)
-  // The form would take the whole text without a word.
+  // The subcommand would take the whole text without a word.
   if (kind?.anyWords && !kind.stored) return shorter
   try {
     callOf(shorter, grammar)
@@ -190,7 +191,7 @@ function otherEnd(line: Line, at: number, grammar: Grammar): OtherEnd | undefine
 
 function whereDoesItEnd(line: Line, unclear: readonly OtherEnd[], grammar: Grammar): Refusal {
   const [{ whole, shorter, call }, second] = unclear as [OtherEnd, ...OtherEnd[]]
-  const { example } = grammar.form
+  const { example } = grammar.subcommand
   if (second) {
     const names = listText(unclear.map((each) => `“${each.whole.name}”`))
     return new Refusal('which', `I can't tell where ${names} end. Put their values in quotes.`, example)
@@ -216,7 +217,7 @@ function valuesOnly(text: string, given: Raw, grammar: Grammar): Raw | undefined
   return names.length > 0 && !names.some((name) => isProse(name, grammar)) ? raw : undefined
 }
 
-/** Throws a Refusal. A question of the form's own reader keeps the named options, so that its answer completes the call. */
+/** Throws a Refusal. A question of the subcommand's own reader keeps the named options, so that its answer completes the call. */
 function callOf(line: Line, grammar: Grammar): Call {
   const named = namedIn(line)
   const values = line.parts.flatMap(({ name, value }): [string, string][] => (value ? [[name, value]] : []))
@@ -249,7 +250,7 @@ function callOf(line: Line, grammar: Grammar): Call {
   return complete(read)
 }
 
-/** The text of a tail. Throws a Refusal if the form has no place for it. Any other doubt may pass once the lead is read with it. */
+/** The text of a tail. Throws a Refusal if the subcommand has no place for it. Any other doubt may pass once the lead is read with it. */
 function placeable(tail: Unnamed, grammar: Grammar): string {
   try {
     grammar.readUnnamed(tail)
@@ -260,7 +261,7 @@ function placeable(tail: Unnamed, grammar: Grammar): string {
 }
 
 /** The call with these values too. Throws a Conflict that offers each if an option has two. */
-function merged(call: Call, values: readonly (readonly [string, string])[], { form }: Grammar): Call {
+function merged(call: Call, values: readonly (readonly [string, string])[], { subcommand }: Grammar): Call {
   const all = [...Object.entries(call.raw), ...values]
   const raw = Object.fromEntries(all)
   const [disputed, other] = Object.keys(raw)
@@ -273,7 +274,7 @@ function merged(call: Call, values: readonly (readonly [string, string])[], { fo
     call: { ...call, raw: { ...raw, [name]: text } },
   }))
   // A button can only settle one option.
-  throw Object.assign(new Conflict(name, texts, form.example), { choices: other ? [] : choices })
+  throw Object.assign(new Conflict(name, texts, subcommand.example), { choices: other ? [] : choices })
 }
 
 /** The choice to read a label as words of a text, if there is one that takes it. */
@@ -294,9 +295,9 @@ function partOfText(label: Label, text: string, labels: readonly Label[], gramma
 const holderOf = ({ from, to }: Label, text: string, { raw }: Call): string | undefined =>
   Object.keys(raw).find((name) => raw[name]?.includes(text.slice(from, to)))
 
-/** Throws a Refusal for a label that names no option, unless the form has read it or it's clearly words of a text: "set retries=0". */
+/** Throws a Refusal for a label that names no option, unless the subcommand has read it or it's clearly words of a text: "set retries=0". */
 function refuseStray(label: Label, text: string, call: Call, grammar: Grammar): void {
-  const { options, example } = grammar.form
+  const { options, example } = grammar.subcommand
   const holder = holderOf(label, text, call)
   if (holder === undefined || label.isSpaced || !grammar.isOption(label)) return
   const isText = grammar.takesText || isProse(holder, grammar)

@@ -3,7 +3,7 @@
 // Ignoring a mistyped number would change the answer, so it's refused. Names with digits ("p99", "eu-west-1") are fine. An unknown
 // word is pointed out, because it may have been meant as a value.
 
-import type { Command, Form } from '../declarations/command.ts'
+import type { Command, Subcommand } from '../declarations/command.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { isoDay } from '../values/day.ts'
 import { onlyQuantity } from '../values/quantity.ts'
@@ -140,24 +140,24 @@ const WORDY = 2
 
 interface Known {
   readonly stems: ReadonlySet<string>
-  /** What the kinds of the form's options know their values by. */
+  /** What the kinds of the subcommand's options know their values by. */
   readonly beside: RegExp | undefined
 }
 
-/** Made when a line of the form first has a word beside its values. */
-const knownBy = new WeakMap<Form, Known>()
+/** Made when a line of the subcommand first has a word beside its values. */
+const knownBy = new WeakMap<Subcommand, Known>()
 
-function knownOf(form: Form, asked: readonly string[]): Known {
-  const before = knownBy.get(form)
+function knownOf(subcommand: Subcommand, asked: readonly string[]): Known {
+  const before = knownBy.get(subcommand)
   if (before) return before
-  const options = Object.entries(form.options)
-  const texts = [...asked, form.about, ...options.flatMap(([name, { about, kind }]) => [name, about, kind.name])]
+  const options = Object.entries(subcommand.options)
+  const texts = [...asked, subcommand.about, ...options.flatMap(([name, { about, kind }]) => [name, about, kind.name])]
   const patterns = options.flatMap(([, { kind }]) => kind.words ?? [])
   const made: Known = {
     stems: new Set(texts.flatMap(words).map(stem)),
     beside: patterns.length === 0 ? undefined : new RegExp(`(?<!\\p{L})(?:${patterns.join('|')})(?!\\p{L})`, 'giu'),
   }
-  knownBy.set(form, made)
+  knownBy.set(subcommand, made)
   return made
 }
 
@@ -175,13 +175,13 @@ interface Unread {
  * @param values how many values were found in it
  */
 export function unreadWords(command: Command, name: string, left: string, values: number): Unread {
-  const form = command.forms[name]
+  const subcommand = command.subcommands[name]
   const said = left.match(WORD)
   const digits = (left.match(TOKEN) ?? [])
     .map((each) => each.replace(EDGES, ''))
     .filter((each) => STRAY.test(each) && !NAME.test(each))
-  if (!form || !said) return { words: digits, isSentence: false }
-  const { stems, beside } = knownOf(form, command.asked[name] ?? [])
+  if (!subcommand || !said) return { words: digits, isSentence: false }
+  const { stems, beside } = knownOf(subcommand, command.asked[name] ?? [])
   const isKnown = (word: string): boolean => isStop(word) || USUAL.has(stem(word)) || stems.has(stem(word))
   const rest = beside ? left.replace(beside, ' ') : left
   const unread = (rest.match(WORD) ?? []).filter((word) => !words(word).every(isKnown))

@@ -1,13 +1,13 @@
 // Lets a named value of several words go without quotes in a calculation: `/budget 99.9 window=this month 47m`.
 //
-// Such a form finds values anywhere on its line, so by itself it would give the second word to another option. The option's own parser
+// Such a subcommand finds values anywhere on its line, so by itself it would give the second word to another option. The option's own parser
 // decides here whether the words belong together.
 
 import type { Raw } from '../declarations/call.ts'
-import { type Candidate, type Form, findForm } from '../declarations/command.ts'
+import { type Candidate, findSubcommand, type Subcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
-import { pinSome, readArgs } from '../declarations/form.ts'
 import { ITS_LINE, Refusal, unlessRefused } from '../declarations/refusal.ts'
+import { pinSome, readArgs } from '../declarations/subcommand.ts'
 import { capitalized, cut } from '../format/text.ts'
 import { beginningsOf } from '../values/leading.ts'
 import { quantitiesIn } from '../values/quantity.ts'
@@ -37,7 +37,7 @@ const withQuotes = (line: string, values: readonly OpenValue[]): string =>
   )
 
 /** Whether an option can read this text. */
-async function fits(name: string, text: string, { options }: Form, context: Context): Promise<boolean> {
+async function fits(name: string, text: string, { options }: Subcommand, context: Context): Promise<boolean> {
   const option = Object.hasOwn(options, name) ? options[name] : undefined
   if (!option) return false
   const pinned = await pinSome({ [name]: option }, { [name]: text }, context)
@@ -45,11 +45,15 @@ async function fits(name: string, text: string, { options }: Form, context: Cont
 }
 
 /** Each value with as many of its words as its option can read, if that's more than one. */
-async function longestValues(open: readonly OpenValue[], form: Form, context: Context): Promise<OpenValue[]> {
+async function longestValues(
+  open: readonly OpenValue[],
+  subcommand: Subcommand,
+  context: Context,
+): Promise<OpenValue[]> {
   const found: OpenValue[] = []
   for (const { label, text: whole } of open)
     for (const text of new Set([whole, ...beginningsOf(whole).slice(1).toReversed()]))
-      if (await fits(label.name, text, form, context)) {
+      if (await fits(label.name, text, subcommand, context)) {
         found.push({ label, text })
         break
       }
@@ -66,17 +70,17 @@ export async function readWholeValues(
   if (open.length === 0) return read(line)
   const split = unlessRefused(() => read(line))
   const call = split?.call ?? unlessRefused(() => read(withQuotes(line, open)))?.call
-  const form = call && findForm(context.commands, call)
-  const whole = form ? await longestValues(open, form, context) : []
+  const subcommand = call && findSubcommand(context.commands, call)
+  const whole = subcommand ? await longestValues(open, subcommand, context) : []
   const together = whole[0] && unlessRefused(() => read(withQuotes(line, whole)))
-  if (!form || !together) return read(line)
+  if (!subcommand || !together) return read(line)
   if (split?.call.form !== together.call.form) return together
 
   const { raw } = split.call
   const disputed = whole.filter(({ label, text }) => raw[label.name] !== text)
   const others = Object.keys(raw).filter((name) => together.call.raw[name] === undefined)
   const names = [...disputed.map(({ label }) => label.name), ...others]
-  const readable = await Promise.all(names.map((name) => fits(name, raw[name] ?? '', form, context)))
+  const readable = await Promise.all(names.map((name) => fits(name, raw[name] ?? '', subcommand, context)))
   if (disputed.length === 0 || others.length === 0 || readable.includes(false)) return together
   // In "99.5 window=220h 47m" the values come in their usual order, so the second length is the outage.
   const hasUnnamedValues = quantitiesIn(tokenize(line, labelsIn(line)).lead).length > 0

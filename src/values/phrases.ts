@@ -1,7 +1,7 @@
 // Parses values that are written in words ("hourly", "no data loss") or followed by words that belong to them ("2% a year").
 
-import { UNSAID } from '../declarations/form.ts'
 import type { Kind, Spot } from '../declarations/option.ts'
+import { UNSAID } from '../declarations/subcommand.ts'
 import type { Ratio } from '../math/rational.ts'
 import { unlabelledIf } from './labelled-values.ts'
 import { compile } from './scan/patterns.ts'

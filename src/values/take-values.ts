@@ -1,7 +1,7 @@
-// Lets each option of a form take its values from a text, the certain ones first.
+// Lets each option of a subcommand take its values from a text, the certain ones first.
 
 import type { Raw } from '../declarations/call.ts'
-import type { Form } from '../declarations/command.ts'
+import type { Subcommand } from '../declarations/command.ts'
 import { type Kind, type Options, type Passage, TAKEN } from '../declarations/option.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { matchLabels, onlyFit } from './labelled-values.ts'
@@ -68,10 +68,12 @@ export function takeSpots(
   return { raw, left: left.replaceAll(/\u0001+/g, ' '), quantities, guessed, named }
 }
 
-/** What a form still needs. */
-export const missingOf = (form: Form, raw: Raw): readonly string[] => [
-  ...Object.entries(form.options).flatMap(([name, { needed }]) => (needed && raw[name] === undefined ? [name] : [])),
-  ...(form.lacks?.(raw) ?? []),
+/** What a subcommand still needs. */
+export const missingOf = (subcommand: Subcommand, raw: Raw): readonly string[] => [
+  ...Object.entries(subcommand.options).flatMap(([name, { needed }]) =>
+    needed && raw[name] === undefined ? [name] : [],
+  ),
+  ...(subcommand.lacks?.(raw) ?? []),
 ]
 
 /** A text without its quantities. */

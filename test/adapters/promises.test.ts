@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest'
 import { createNotation } from '../../src/bot/pipeline/reply/notation.ts'
 import { LIMITS, withRateLimits } from '../../src/bot/pipeline/run/rate-limits.ts'
 import { commands } from '../../src/commands.ts'
-import { findForm } from '../../src/declarations/command.ts'
+import { findSubcommand } from '../../src/declarations/command.ts'
 import { openBot } from '../support/world.ts'
 import type { Seen } from './contract.ts'
 import * as people from './discord/people.ts'
@@ -34,7 +34,7 @@ describe('on Discord', () => {
     const named = createNotation(commands, '')
     const lines = [...manual.matchAll(/`\/(slo|quiz|budget|availability|nines) ([a-z-]+)[` ]/g)].flatMap(
       ([, command = '', form = '']) => {
-        const { example = '' } = findForm(commands, { command, form }) ?? {}
+        const { example = '' } = findSubcommand(commands, { command, form }) ?? {}
         return example.startsWith(`/${command} ${form}`) ? named(example, 'named') : []
       },
     )

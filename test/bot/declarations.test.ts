@@ -6,7 +6,7 @@ import { commandList } from '../../adapters/discord/manifest.ts'
 import { LIMITS as SLACK } from '../../adapters/slack/limits.ts'
 import { manifest } from '../../adapters/slack/manifest.ts'
 import { commands } from '../../src/commands.ts'
-import { type Command, command, findForm } from '../../src/declarations/command.ts'
+import { type Command, command, findSubcommand } from '../../src/declarations/command.ts'
 import { asker, openBot } from '../support/world.ts'
 
 const [first] = commands
@@ -86,7 +86,7 @@ describe('every refusal', () => {
     const bot = await openBot()
 
     for (const each of commands) {
-      for (const [form, { options }] of Object.entries(each.forms)) {
+      for (const [form, { options }] of Object.entries(each.subcommands)) {
         for (const [option, { kind }] of Object.entries(options)) {
           const { reply } = await bot.answer({ command: kind.example }, asker({ manager: true }))
           expect([each.name, form, option, kind.example, reply.answer.type]).not.toContain('refusal')
@@ -105,6 +105,6 @@ describe('every refusal', () => {
   })
 
   test('is no bug', () => {
-    expect(findForm(commands, { command: 'concept', form: '__proto__' })).toBeUndefined()
+    expect(findSubcommand(commands, { command: 'concept', form: '__proto__' })).toBeUndefined()
   })
 })

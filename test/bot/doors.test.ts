@@ -5,7 +5,7 @@ import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import type { Event } from '../../src/declarations/adapter.ts'
 import { decodePress, encodePress } from '../../src/declarations/buttons.ts'
 import type { Call } from '../../src/declarations/call.ts'
-import { shownForms } from '../../src/declarations/command.ts'
+import { shownSubcommands } from '../../src/declarations/command.ts'
 import { expectFaults } from '../support/faults.ts'
 import { asker, openBot, remembering, withWorking } from '../support/world.ts'
 
@@ -244,7 +244,7 @@ test('every form of the arithmetic comes through all doors', async () => {
   const held = new Set(ARITHMETIC.map(({ call }) => `${call.command} ${call.form}`))
   const forms = commands
     .filter(({ name }) => name === 'availability' || name === 'budget')
-    .flatMap((command) => shownForms(command).map(([form]) => `${command.name} ${form}`))
+    .flatMap((command) => shownSubcommands(command).map(([form]) => `${command.name} ${form}`))
 
   expect(forms.filter((form) => !held.has(form))).toEqual([])
   expect([...held].filter((form) => form.startsWith('calc')).length).toBeGreaterThanOrEqual(6)

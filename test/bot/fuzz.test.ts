@@ -295,7 +295,7 @@ const asking = fc.constantFrom(
   ...['this month', 'what does', 'allow', '/budget', '/availability', '/calc', 'left', 'used='],
 )
 const calculators = fc.constantFrom(
-  ...Object.keys(commands.find(({ name }) => name === 'calc')?.forms ?? {}),
+  ...Object.keys(commands.find(({ name }) => name === 'calc')?.subcommands ?? {}),
   ...commands.flatMap(({ examples }) => examples.map((each) => each.replace(/^\/\S+ /, ''))),
 )
 const reckoned = fc.oneof(quantity, digits, target, windowText, outage, expressionPiece, asking, calculators)
@@ -367,7 +367,9 @@ const formCall: fc.Arbitrary<Call> = fc
   .constantFrom(
     ...commands
       .filter(({ name }) => ['availability', 'budget', 'calc'].includes(name))
-      .flatMap(({ name, forms }) => Object.entries(forms).map(([form, { options }]) => ({ name, form, options }))),
+      .flatMap(({ name, subcommands }) =>
+        Object.entries(subcommands).map(([form, { options }]) => ({ name, form, options })),
+      ),
   )
   .chain(({ name: command, form, options }) =>
     fc

@@ -7,9 +7,9 @@ import { plainReply } from '../../src/replies/plain-text.ts'
 import { asker, openBot } from '../support/world.ts'
 
 const typed = createNotation(commands, '')
-const examples = commands.flatMap(({ examples: lines, forms }) => [
+const examples = commands.flatMap(({ examples: lines, subcommands }) => [
   ...lines,
-  ...Object.values(forms).flatMap(({ example, hidden }) => (example === undefined || hidden ? [] : example)),
+  ...Object.values(subcommands).flatMap(({ example, hidden }) => (example === undefined || hidden ? [] : example)),
 ])
 const bot = await openBot()
 const answer = async (command: string, place = 'C1') => (await bot.answer({ command }, asker({ place }))).reply

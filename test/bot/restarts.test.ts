@@ -13,9 +13,9 @@ import { createSharedClaims } from '../../src/bot/delivery/deduplicate.ts'
 import { commands } from '../../src/commands.ts'
 import { decodePress, encodePress } from '../../src/declarations/buttons.ts'
 import { type Command, command } from '../../src/declarations/command.ts'
-import { form } from '../../src/declarations/form.ts'
 import { needed } from '../../src/declarations/option.ts'
 import { buttons, text } from '../../src/declarations/reply.ts'
+import { subcommand } from '../../src/declarations/subcommand.ts'
 import type { StoreConfig } from '../../src/store/config.ts'
 import { IN_MEMORY, openStoreLazily } from '../../src/store/lazy-store.ts'
 import type { Store } from '../../src/store/store.ts'
@@ -32,8 +32,8 @@ const echo: Command = command({
   name: 'echo',
   about: 'Says it again',
   usual: 'say',
-  forms: {
-    say: form({
+  subcommands: {
+    say: subcommand({
       about: 'Says it again',
       timeless: true,
       options: { words: needed(passage, 'What to say') },

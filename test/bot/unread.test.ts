@@ -63,9 +63,9 @@ describe('nothing is told of', () => {
   })
 
   test('any line that works as it stands', () => {
-    const lines = commands.flatMap(({ examples, forms }) => [
+    const lines = commands.flatMap(({ examples, subcommands }) => [
       ...examples,
-      ...Object.values(forms).flatMap(({ example }) => example ?? []),
+      ...Object.values(subcommands).flatMap(({ example }) => example ?? []),
     ])
     expect(lines.filter((line) => (unreadIn(line) ?? []).length > 0)).toEqual([])
   })

@@ -13,8 +13,8 @@ const context = {
 
 type Values = Readonly<Record<string, string | number>>
 
-export const replyOf = ({ form }: Pick<Calculator, 'form'>, values: Values): Promise<Reply> =>
-  form.call(Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value)])), context)
+export const replyOf = ({ subcommand }: Pick<Calculator, 'subcommand'>, values: Values): Promise<Reply> =>
+  subcommand.call(Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value)])), context)
 
 export const answerOf = async (calculator: Calculator, values: Values): Promise<Record<string, unknown>> => ({
   ...(await replyOf(calculator, values)).answer,

@@ -63,17 +63,19 @@ test.each([
   ['usl', { alpha: '1.1', beta: '0' }],
 ])('%s refuses what would give a plausible but wrong number: %o', async (name, given) => {
   await expect(
-    replyOf({ form: calc.forms[name as keyof typeof calc.forms] as Calculation }, given),
+    replyOf({ subcommand: calc.subcommands[name as keyof typeof calc.subcommands] as Calculation }, given),
   ).rejects.toBeInstanceOf(Refusal)
 })
 
 test.each(GIVEN)('%s refuses an extreme value or answers in finite numbers: %o', async (name, given) => {
-  const form = calc.forms[name as keyof typeof calc.forms] as Calculation
-  await replyOf({ form }, given)
+  const subcommand = calc.subcommands[name as keyof typeof calc.subcommands] as Calculation
+  await replyOf({ subcommand }, given)
   for (const option of Object.keys(given))
     for (const value of EXTREMES) {
       const at = `${option}=${value}`
-      const reply = await replyOf({ form }, { ...given, [option]: value }).catch((error: unknown) => error as Error)
+      const reply = await replyOf({ subcommand }, { ...given, [option]: value }).catch(
+        (error: unknown) => error as Error,
+      )
       if (reply instanceof Error) {
         expect(reply, at).toBeInstanceOf(Refusal)
         expect((reply as Refusal).example, at).toContain(`/calc ${name} `)
@@ -81,7 +83,7 @@ test.each(GIVEN)('%s refuses an extreme value or answers in finite numbers: %o',
       }
       // In a list of distances, a dash is a bullet.
       if (name !== 'coordination') expect(at).not.toContain('=-')
-      expect(form.answers[0]?.safeParse(reply.answer).error, at).toBeUndefined()
+      expect(subcommand.answers[0]?.safeParse(reply.answer).error, at).toBeUndefined()
       expect(plainReply(reply), at).not.toMatch(/NaN|undefined|∞/)
     }
 })

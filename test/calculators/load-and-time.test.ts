@@ -374,7 +374,7 @@ describe.each(CASES.map((each) => [each.calculator.name, each] as const))('%s', 
   test('answers its examples as its type says, in a readable length', async () => {
     for (const example of each.calculator.examples) {
       const reply = await typed(example)
-      expect(() => each.calculator.form.answers[0]?.parse(reply.answer)).not.toThrow()
+      expect(() => each.calculator.subcommand.answers[0]?.parse(reply.answer)).not.toThrow()
       expect(reply.blocks[0]?.kind).toBe('text')
       expect(plainReply(reply).length).toBeLessThan(900)
     }

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Question } from '../../src/declarations/question.ts'
 import { rivalsOf } from '../../src/english/numbers/doubts.ts'
-import { formOf } from '../../src/english/numbers/forms.ts'
+import { matchCall } from '../../src/english/numbers/match-call.ts'
 import { changedBy } from '../../src/english/numbers/relative.ts'
 import { merge } from '../../src/english/numbers/thread.ts'
 import { scan } from '../../src/values/scan/scan.ts'
@@ -55,7 +55,7 @@ describe('a message in a thread changes the facts before', () => {
 
 describe('a question becomes a call', () => {
   test('with every fact in it', () => {
-    expect(formOf(before)).toEqual({
+    expect(matchCall(before)).toEqual({
       call: { command: 'budget', form: 'left', raw: { target: '99.9', window: '30d', outages: '30% 47m' } },
       missing: [],
       spare: [],
@@ -64,11 +64,11 @@ describe('a question becomes a call', () => {
   })
 
   test('that says what is missing', () => {
-    expect(formOf({ wanted: 'budget', facts: { outages: [{ seconds: 2820 }] } })?.missing).toEqual(['target'])
+    expect(matchCall({ wanted: 'budget', facts: { outages: [{ seconds: 2820 }] } })?.missing).toEqual(['target'])
   })
 
   test('unless a fact would be left over', () => {
-    expect(formOf({ wanted: 'budget', facts: { ...before.facts, mtbf: 86_400 } })).toBeUndefined()
+    expect(matchCall({ wanted: 'budget', facts: { ...before.facts, mtbf: 86_400 } })).toBeUndefined()
   })
 })
 

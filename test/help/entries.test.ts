@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { commands } from '../../src/commands.ts'
 import { homeCall } from '../../src/declarations/call.ts'
-import { overflowForms, shownForms } from '../../src/declarations/command.ts'
+import { overflowSubcommands, shownSubcommands } from '../../src/declarations/command.ts'
 import { findHelp } from '../../src/features/help/answers.ts'
 import { ENTRIES, type HelpEntry } from '../../src/features/help/entries.ts'
 import { readExample } from '../../src/typed/command-line.ts'
@@ -66,7 +66,7 @@ test('every command in a menu is in an entry', () => {
     .map(({ command, form }) => `${command} ${form}`)
   const visible = commands.flatMap((command) => {
     // The calculators are one item of the menu, which lists them.
-    const forms = command.picks ? [[command.usual]] : [...shownForms(command), ...overflowForms(command)]
+    const forms = command.picks ? [[command.usual]] : [...shownSubcommands(command), ...overflowSubcommands(command)]
     return forms.map(([form]) => `${command.name} ${form}`)
   })
 
@@ -82,7 +82,9 @@ test('an answer has two sentences at most, and no yes or no that could be false 
 
 test('each id is used once, and each "no-" form has its entry', () => {
   const ids = ENTRIES.map(({ id }) => id)
-  const limits = commands.flatMap(({ forms }) => Object.keys(forms)).filter((name) => name.startsWith('no-'))
+  const limits = commands
+    .flatMap(({ subcommands }) => Object.keys(subcommands))
+    .filter((name) => name.startsWith('no-'))
 
   expect(ids).toEqual([...new Set(ids)])
   expect(ids).toEqual(expect.arrayContaining(limits))

@@ -124,7 +124,7 @@ describe('the documentation', () => {
       const command = commands.find((each) => each.name === name)
       if (!command || command.picks !== undefined || command.reads) continue
       const [word = ''] = typed.trim().split(' ')
-      const form = Object.hasOwn(command.forms, word) ? word : command.usual
+      const form = Object.hasOwn(command.subcommands, word) ? word : command.usual
       expect([example, readLine(example.replaceAll('\\|', '|'), commands, '')?.call]).toEqual([
         example,
         expect.objectContaining({ command: name, form }),

@@ -10,14 +10,14 @@ import {
   type CommandName,
   calcCall,
   conceptCall,
-  type FormName,
   homeCall,
   type OptionName,
   quizCall,
+  type SubcommandName,
   sloCall,
   withArguments,
 } from '../../src/declarations/call.ts'
-import { findForm } from '../../src/declarations/command.ts'
+import { findSubcommand } from '../../src/declarations/command.ts'
 
 test("a form that isn't declared doesn't compile", () => {
   const calls = [
@@ -37,7 +37,7 @@ test("a form that isn't declared doesn't compile", () => {
     conceptCall('find'),
   ]
 
-  expect(calls.filter((call) => findForm(commands, call))).toEqual([])
+  expect(calls.filter((call) => findSubcommand(commands, call))).toEqual([])
 })
 
 test("an option that isn't declared doesn't compile, wherever it's written", () => {
@@ -58,7 +58,7 @@ test("an option that isn't declared doesn't compile, wherever it's written", () 
   ]
 
   for (const call of calls)
-    expect(Object.keys(findForm(commands, call)?.options ?? call.raw)).not.toEqual(
+    expect(Object.keys(findSubcommand(commands, call)?.options ?? call.raw)).not.toEqual(
       expect.arrayContaining(Object.keys(call.raw)),
     )
 })
@@ -76,7 +76,9 @@ test('no call is written as a literal, which the compiler would let through', ()
 })
 
 type OpenForms = {
-  [C in CommandName]: { [F in FormName<C>]: string extends OptionName<C, F> ? `${C} ${F}` : never }[FormName<C>]
+  [C in CommandName]: {
+    [F in SubcommandName<C>]: string extends OptionName<C, F> ? `${C} ${F}` : never
+  }[SubcommandName<C>]
 }[CommandName]
 // A form that is annotated as a plain `Form` would take any option. The compiler names it here.
 const _noneIsOpen: Record<OpenForms, never> = {}

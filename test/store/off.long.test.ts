@@ -25,9 +25,9 @@ interface Tried {
 }
 
 /** Every line that is known to work, and every form by its name alone. */
-const LINES = commands.flatMap(({ name, examples, forms }) => [
+const LINES = commands.flatMap(({ name, examples, subcommands }) => [
   ...examples,
-  ...Object.entries(forms).flatMap(([form, { example }]) => [example ?? '', `/${name} ${form}`]),
+  ...Object.entries(subcommands).flatMap(([form, { example }]) => [example ?? '', `/${name} ${form}`]),
 ])
 /** What leads to forms that nobody types. */
 const SAID = [
@@ -65,8 +65,8 @@ async function explore(): Promise<readonly Tried[]> {
     { call: { command: 'slo', form: 'settle', raw: { correction: '0 55%', answer: 'yes' } } },
     { call: { command: 'slo', form: 'remark', raw: { text: 'the disk filled up', kind: 'cause' } } },
     ...LINES.filter((line) => line !== '').map((command) => ({ command })),
-    ...commands.flatMap(({ name, forms }) =>
-      Object.keys(forms).map((form) => ({ call: { command: name, form, raw: {} } })),
+    ...commands.flatMap(({ name, subcommands }) =>
+      Object.keys(subcommands).map((form) => ({ call: { command: name, form, raw: {} } })),
     ),
   ]
   const seen = new Map<string, Tried>()
@@ -120,7 +120,7 @@ beforeAll(async () => {
 
 test('every form of every command is tried', () => {
   const tried = new Set(all.map(({ what }) => what.split(' ')[0]))
-  const forms = commands.flatMap(({ name, forms: each }) => Object.keys(each).map((form) => `${name}.${form}`))
+  const forms = commands.flatMap(({ name, subcommands: each }) => Object.keys(each).map((form) => `${name}.${form}`))
 
   expect(forms.filter((form) => !tried.has(form))).toEqual([])
   expect(all.filter(({ type }) => type === 'bug')).toEqual([])

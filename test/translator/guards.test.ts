@@ -332,7 +332,9 @@ test("the instructions' examples work, without a repair or a question", async ()
 
 test('each call that the instructions name exists', () => {
   const named = [...RULES.matchAll(/"((?:slo|nines|budget) [a-z-]*[a-z])[" ]/g)].map(([, name = '']) => name)
-  expect([...named, ...Object.keys(HINTS)].filter((name) => !cachedCatalogue(commands).forms.has(name))).toEqual([])
+  expect([...named, ...Object.keys(HINTS)].filter((name) => !cachedCatalogue(commands).subcommands.has(name))).toEqual(
+    [],
+  )
 })
 
 describe('a press', () => {
@@ -494,7 +496,7 @@ describe('several calls', () => {
 })
 
 test('whatever a model that may not write replies, no word of its own is shown or kept, and no number unless the reply shows it as a reading', async () => {
-  const { forms } = cachedCatalogue(commands)
+  const { subcommands } = cachedCatalogue(commands)
   const INVENTED = {
     words: /zanzibar|🦄/iu,
     numbers: [/(?<![\da-f])7351(?![\da-f])/, /(?<![\w.:])83 ?(?:m|%)/, /03:41/],
@@ -511,9 +513,9 @@ test('whatever a model that may not write replies, no word of its own is shown o
     fc.constantFrom('12m', '14:55', 'the pool was too small', 'the pool was too small zanzibar', '12 zanzibar/s'),
   )
   // Forms that store text are drawn more often than their share.
-  const names = [...forms].flatMap(([name, { stakes }]) => Array<string>(stakes ? 8 : 1).fill(name))
+  const names = [...subcommands].flatMap(([name, { stakes }]) => Array<string>(stakes ? 8 : 1).fill(name))
   const call = fc.constantFrom(...names).chain((name) => {
-    const options = Object.keys(forms.get(name)?.options ?? {})
+    const options = Object.keys(subcommands.get(name)?.options ?? {})
     const arg = fc.record({ name: fc.constantFrom(...options, ...options, ...options, 'zanzibar'), value, said })
     return fc.record({ call: fc.constant(name), args: fc.array(arg, { maxLength: 3 }) })
   })
@@ -524,7 +526,7 @@ test('whatever a model that may not write replies, no word of its own is shown o
   )
   const spoilt = fc.tuple(right, fc.nat(), value, said).map(([written, nth, text, quote]) => {
     const [{ call: name, args }] = JSON.parse(calls(written)).calls
-    const options = Object.keys(forms.get(name)?.options ?? {})
+    const options = Object.keys(subcommands.get(name)?.options ?? {})
     const more = { name: options[nth % options.length], value: text, said: quote }
     return JSON.stringify({ calls: [{ call: name, args: [...args, more] }] })
   })

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import { commands } from '../../src/commands.ts'
 import type { Call } from '../../src/declarations/call.ts'
-import { type Form, isAskable } from '../../src/declarations/command.ts'
+import { isAskable, type Subcommand } from '../../src/declarations/command.ts'
 import type { Context } from '../../src/declarations/context.ts'
 import type { Kind } from '../../src/declarations/option.ts'
 import { unlessRefused } from '../../src/declarations/refusal.ts'
@@ -50,15 +50,15 @@ function valuesFor(name: string, kind: Kind<unknown>): readonly string[] {
 }
 
 /** The form that is being tried only says which call reached it. */
-let tried: Form | undefined
+let tried: Subcommand | undefined
 const bot = await openBot({
   commands: commands.map((command) => {
-    const forms = Object.entries(command.forms).map(([name, form]) => {
-      const call: Form['call'] = async (raw, given) =>
-        form === tried ? { blocks: [], answer: { type: 'reached', raw } as never } : form.call(raw, given)
-      return [name, { ...form, timeless: undefined, call }]
+    const forms = Object.entries(command.subcommands).map(([name, subcommand]) => {
+      const call: Subcommand['call'] = async (raw, given) =>
+        subcommand === tried ? { blocks: [], answer: { type: 'reached', raw } as never } : subcommand.call(raw, given)
+      return [name, { ...subcommand, timeless: undefined, call }]
     })
-    return { ...command, forms: Object.fromEntries(forms) }
+    return { ...command, subcommands: Object.fromEntries(forms) }
   }),
 })
 async function answerTo(input: Input): Promise<Record<string, unknown>> {
@@ -66,12 +66,14 @@ async function answerTo(input: Input): Promise<Record<string, unknown>> {
 }
 for (const name of ['api', 'order service']) await answerTo({ command: `/slo set ${name} 99.9` })
 
-const FORMS = commands.flatMap(({ name: command, forms }) =>
-  Object.entries(forms).flatMap(([name, form]) => (Object.keys(form.options)[0] ? { command, name, form } : [])),
+const FORMS = commands.flatMap(({ name: command, subcommands }) =>
+  Object.entries(subcommands).flatMap(([name, subcommand]) =>
+    Object.keys(subcommand.options)[0] ? { command, name, subcommand } : [],
+  ),
 )
 
-test.each(FORMS)('/$command $name', async ({ command, name, form }) => {
-  const written = Object.entries(form.options).map(([option, { kind, needed }]) => {
+test.each(FORMS)('/$command $name', async ({ command, name, subcommand }) => {
+  const written = Object.entries(subcommand.options).map(([option, { kind, needed }]) => {
     const one = fc.record({
       option: fc.constant(option),
       value: fc.constantFrom(...valuesFor(option, kind)),
@@ -85,7 +87,7 @@ test.each(FORMS)('/$command $name', async ({ command, name, form }) => {
     .map((all) => all.filter((each) => each !== null))
     .filter((given) => given.length > 0)
     .chain((given) => fc.shuffledSubarray(given, { minLength: given.length }))
-  tried = form
+  tried = subcommand
 
   const property = fc.asyncProperty(lines, async (given) => {
     const values = given.map(({ option, sign, quote, value }) => `${option}${sign}${quote}${value}${quote}`)
@@ -95,7 +97,7 @@ test.each(FORMS)('/$command $name', async ({ command, name, form }) => {
     const isPlain = given.every(({ quote, value }) => quote !== '' || !value.includes(' '))
     const mayRefuse = !isPlain || meant.type === 'refusal'
     // Some forms are only for buttons, and their names may be words of a sentence.
-    if (!isAskable(form) && typed.type !== 'reached') return
+    if (!isAskable(subcommand) && typed.type !== 'reached') return
 
     if (typed.type === 'refusal' && mayRefuse) expect(typed.message, line).toMatch(/\w/)
     else expect(typed, line).toEqual(meant)

@@ -33,12 +33,12 @@ async function read(kind: Kind<unknown>, text: string): Promise<unknown> {
 
 /** What the examples of the commands give to each kind. */
 const typed = new Map<Kind<unknown>, string[]>()
-for (const { forms, examples, reads } of commands)
-  for (const line of [...examples, ...Object.values(forms).flatMap(({ example }) => example ?? [])]) {
+for (const { subcommands, examples, reads } of commands)
+  for (const line of [...examples, ...Object.values(subcommands).flatMap(({ example }) => example ?? [])]) {
     const call = reads?.(line.replace(/^\S+ ?/, ''), ['checkout'], { now: who.now, zone: 'UTC' })
     const { form = '', raw = {} } = call ?? readLine(line, commands, '')?.call ?? {}
     for (const [name, text] of Object.entries(raw)) {
-      const kind = forms[form]?.options[name]?.kind
+      const kind = subcommands[form]?.options[name]?.kind
       if (kind) typed.set(kind, [...(typed.get(kind) ?? []), text])
     }
   }
@@ -46,8 +46,8 @@ for (const { forms, examples, reads } of commands)
 const MODEL_WORDS = JSON.stringify({ kind: 'draft', title: 'For customers', text: 'It works again.' })
 const ANY = ['3', '14:02', 'yes', '43m', '43m left', '99.9%', 'tomorrow', 'checkout', 'Europe/Berlin', MODEL_WORDS]
 const seen = new Set<Kind<unknown>>()
-const OPTIONS = commands.flatMap(({ name, forms }) =>
-  Object.entries(forms).flatMap(([form, { options }]) =>
+const OPTIONS = commands.flatMap(({ name, subcommands }) =>
+  Object.entries(subcommands).flatMap(([form, { options }]) =>
     Object.entries(options).flatMap(([option, { kind, fallback, about }]) => {
       if (seen.has(kind)) return []
       seen.add(kind)

@@ -6,7 +6,7 @@ import { namesOf } from '../../declarations/people.ts'
 import type { Field } from '../../declarations/reply.ts'
 import { mention, mentionsIn, mentionText, personOf } from '../../format/mentions.ts'
 
-/** The option in which a form's call remembers who its texts mention. No form declares it. */
+/** The option in which a form's call remembers who its texts mention. No subcommand declares it. */
 const MENTIONED = '@'
 
 /**

@@ -15,7 +15,7 @@ const SLOW_MS = 5000
 
 interface Platform<Message, Payload> {
   /** Returns the message as it should look, followed by plainer fallbacks. The last fallback is only text. */
-  formsOf(message: Message): readonly [Message, ...Message[]]
+  withFallbacks(message: Message): readonly [Message, ...Message[]]
   toPayload(message: Message): Payload | Promise<Payload>
   /** Says whether a failed request was refused, can be tried later, or may have gone through. */
   failureOf(error: unknown): Failure
@@ -37,7 +37,7 @@ function createBackoff(patience: number): (failure: Failure, tookMs: number) => 
 }
 
 /** Sends answers to one platform. `patience` is how many seconds may be waited in all: with 0, a message goes out now or not at all. */
-export function createSender<Message, Payload>({ formsOf, toPayload, failureOf }: Platform<Message, Payload>) {
+export function createSender<Message, Payload>({ withFallbacks, toPayload, failureOf }: Platform<Message, Payload>) {
   /**
    * Retries a request until the platform accepts it, or else throws the last error. `simplify` switches to a plainer
    * form of the message, and returns whether there was one.
@@ -70,10 +70,10 @@ export function createSender<Message, Payload>({ formsOf, toPayload, failureOf }
   ): Promise<readonly Sent[]> {
     const sent: Sent[] = []
     for (const [index, message] of messages.entries()) {
-      const forms = formsOf(message)
+      const versions = withFallbacks(message)
       let at = 0
-      const call = async (): Promise<Sent> => sendOne(await toPayload(forms[at] ?? message), index)
-      sent.push(await retried(call, patience, () => ++at < forms.length))
+      const call = async (): Promise<Sent> => sendOne(await toPayload(versions[at] ?? message), index)
+      sent.push(await retried(call, patience, () => ++at < versions.length))
     }
     return sent
   }

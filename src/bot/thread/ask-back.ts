@@ -1,7 +1,7 @@
 // Turns a refusal into the question back that its thread keeps, whichever reader made the call.
 
 import { type Call, defined, withoutWording } from '../../declarations/call.ts'
-import { type Candidate, findForm, isCalculation } from '../../declarations/command.ts'
+import { type Candidate, findSubcommand, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Question } from '../../declarations/question.ts'
 import type { QuestionBack } from '../../declarations/question-back.ts'
@@ -12,7 +12,7 @@ import { LENGTHS } from '../../english/readers/ask-back.ts'
 import { withoutText } from '../../english/readers/recalculate.ts'
 
 export function unreadableOptions(call: Call, context: Context): string[] {
-  const options = findForm(context.commands, call)?.options ?? {}
+  const options = findSubcommand(context.commands, call)?.options ?? {}
   return Object.keys(withoutWording(call.raw)).filter(
     (name) => unlessRefused(() => options[name]?.kind.read(call.raw[name] ?? '', context)) === undefined,
   )
@@ -28,11 +28,11 @@ export function awaitedBy(
   context: Context,
 ): QuestionBack | undefined {
   const { commands } = context
-  const form = call && findForm(commands, call)
+  const subcommand = call && findSubcommand(commands, call)
   // Even if the built-in reader can't read a write's missing value, a button, a form or the language model can give it.
-  const lacksValue = form?.changes && choices.length === 0 && (code === 'missing' || likely.length > 0)
+  const lacksValue = subcommand?.changes && choices.length === 0 && (code === 'missing' || likely.length > 0)
   const isAboutOneOption = option !== undefined && choices.every((each) => option in each.call.raw)
-  const canBeAnswered = isAboutOneOption && (form?.options[option]?.kind.answer || lacksValue)
+  const canBeAnswered = isAboutOneOption && (subcommand?.options[option]?.kind.answer || lacksValue)
   // A calculation doesn't wait for a value here, because the follow-up message is read for its values anyway.
   if (call && canBeAnswered && !isCalculation(commands, call)) {
     const bad = unreadableOptions(call, context)

@@ -7,7 +7,7 @@
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, type Choice, homeCall, isDeclined, withArguments } from '../../declarations/call.ts'
-import { type Commands, findForm } from '../../declarations/command.ts'
+import { type Commands, findSubcommand } from '../../declarations/command.ts'
 import type { Asker } from '../../declarations/context.ts'
 import { Refusal, storeIsDown } from '../../declarations/refusal.ts'
 import { buttons, type Reply, text, withLine } from '../../declarations/reply.ts'
@@ -37,9 +37,9 @@ const TIMEOUT_MS = 10_000
 /** Stands for a review that has no card yet. */
 const ANOTHER = 'another'
 
-/** These forms are about the thread's review, though they have no option that names it. */
+/** These subcommands are about the thread's review, though they have no option that names it. */
 const ON_THE_REVIEW = ['similar', 'prevent', 'measure', 'catch-up', 'cannot', 'remark', 'suggestion', 'several', 'undo']
-/** These forms bring an outage along, which begins a review. */
+/** These subcommands bring an outage along, which begins a review. */
 const WITH_OUTAGE = ['paste', 'read-postmortem']
 
 export interface JoinParts {
@@ -251,7 +251,7 @@ async function relationTo(
 }
 
 function needsReview({ call, ask }: CallRequest, inReview: Call, commands: Commands): boolean {
-  const options = findForm(commands, inReview)?.options ?? {}
+  const options = findSubcommand(commands, inReview)?.options ?? {}
   if ('incident' in options || ON_THE_REVIEW.includes(inReview.form)) return true
   const isUnclear = ask !== undefined || isDeclined(call) || inReview.command === 'slo'
   return isUnclear && !isDeepStrictEqual(call, inReview)

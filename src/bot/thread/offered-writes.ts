@@ -2,7 +2,7 @@
 
 import { crc32 } from 'node:zlib'
 import { type Call, partsOf, withArguments } from '../../declarations/call.ts'
-import { type Commands, findForm } from '../../declarations/command.ts'
+import { type Commands, findSubcommand } from '../../declarations/command.ts'
 import { answersTo, type QuestionBack } from '../../declarations/question-back.ts'
 
 /**
@@ -22,7 +22,7 @@ export function writeKeys({
 /** What the likeliest answer to a question would write. A value that it asks for stands as "?". */
 export function offeredWrites(question: QuestionBack, commands: Commands): Call[] {
   const [likeliest] = answersTo(question)
-  const writes = likeliest ? partsOf(likeliest).filter((call) => findForm(commands, call)?.changes) : []
+  const writes = likeliest ? partsOf(likeliest).filter((call) => findSubcommand(commands, call)?.changes) : []
   if (question.kind !== 'value') return writes
   // A start or an end may also be given as a part of `when`.
   const isEdge = ['start', 'end'].includes(question.option)

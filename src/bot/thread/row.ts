@@ -7,7 +7,7 @@ import { answersTo, type OpenQuestion } from '../../declarations/question-back.t
 import { unlessRefused } from '../../declarations/refusal.ts'
 import type { Calculation, Scenario, Thread } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
-import { formOf } from '../../english/numbers/forms.ts'
+import { matchCall } from '../../english/numbers/match-call.ts'
 import { readOutages } from '../../values/outage/options.ts'
 import { readReport } from '../../values/outage/report.ts'
 import { writeKeys } from './offered-writes.ts'
@@ -72,7 +72,7 @@ function fromSecondFormat({ pending, offered, proposedZone: zone, ...thread }: S
 function firstQuestionBack(row: FirstRow): OpenQuestion | undefined {
   const { about, pending, offered, unfinished = pending, waitsFor = '', waitsUntil = 0 } = row
   const sloToSave = about?.form === 'offer' ? sloCall('set', about.raw) : undefined
-  const call = offered ?? unfinished?.call ?? (row.open === 'which' ? formOf(row)?.call : sloToSave)
+  const call = offered ?? unfinished?.call ?? (row.open === 'which' ? matchCall(row)?.call : sloToSave)
   if (!call) return undefined
   return unfinished?.option
     ? { kind: 'value', call, option: unfinished.option, waitsFor, waitsUntil }

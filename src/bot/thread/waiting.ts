@@ -4,7 +4,7 @@
 // thing that they were asked, while it stands behind a newer question, or while each reply reminds them of it.
 
 import { type Call, partsOf } from '../../declarations/call.ts'
-import { findForm, isCalculation } from '../../declarations/command.ts'
+import { findSubcommand, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { drop } from '../../declarations/question.ts'
 import {
@@ -103,7 +103,7 @@ function turnEffects(answered: Answered, turn: Turn): Effects {
   const { context, progress, input } = turn
   const { asker, thread, commands } = context
   const written = (progress?.results ?? []).flatMap(({ call, reply }) =>
-    findForm(commands, call)?.changes && reply.answer.type !== 'refusal' ? partsOf(call) : [],
+    findSubcommand(commands, call)?.changes && reply.answer.type !== 'refusal' ? partsOf(call) : [],
   )
   const isHidden = isAside(answered, input, asker, thread)
   const entries = (answered.asked ?? []).map((question) => entryFor(question, context))

@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Facts, factsIn, type Question } from '../../declarations/question.ts'
 import type { Scanned } from '../../declarations/values.ts'
-import { awaitedIn } from '../numbers/forms.ts'
+import { awaitedIn } from '../numbers/match-call.ts'
 import { knownIn } from '../numbers/thread.ts'
 import { sizeOf } from './features.ts'
 import { EDGE, hashOf, kindOf, mix, type Tokens } from './tokens.ts'

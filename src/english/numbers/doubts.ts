@@ -6,7 +6,7 @@ import type { Outage } from '../../declarations/outage.ts'
 import { drop, type Facts, type Question } from '../../declarations/question.ts'
 import type { Scanned } from '../../declarations/values.ts'
 import { ANEW, IN_TOTAL, oneByOne, pointedAt, type Sentence } from './follow-up.ts'
-import { formOf } from './forms.ts'
+import { matchCall } from './match-call.ts'
 import type { WeighedReading } from './question.ts'
 import { knownIn, resized } from './thread.ts'
 
@@ -70,7 +70,7 @@ export function rivalsOf(before: Question, reading: WeighedReading, message: Sen
 
 /** The message has a new number, and yet the answer would be the same as before. */
 function newNumberIsUnused({ before, reading, known, quantities }: FollowUp): Rivals {
-  if (before.open || !isDeepStrictEqual(formOf(before)?.call, formOf(reading)?.call)) return undefined
+  if (before.open || !isDeepStrictEqual(matchCall(before)?.call, matchCall(reading)?.call)) return undefined
   const { target, window, attained, errors, burn, failed, total, outages = [] } = known
   const sizes = outages.map(({ seconds, percent }) => [seconds, percent])
   const numbers = new Set(

@@ -8,7 +8,7 @@ import { dayOf } from '../../values/day.ts'
 import { repeated } from '../../values/outage/change.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { MORE, type Role } from '../models/labels.ts'
-import { type Formed, formOf } from './forms.ts'
+import { type MatchedCall, matchCall } from './match-call.ts'
 import { weighed } from './option-texts.ts'
 import { wantsPace } from './parts.ts'
 import { EACH } from './read.ts'
@@ -87,7 +87,7 @@ export function continued(
   reading: Question,
   message: Sentence,
   roles: readonly Role[],
-): (Question & Formed) | undefined {
+): (Question & MatchedCall) | undefined {
   const { text } = message
   const { wanted } = reading
   // "An outage like this" isn't the length that was asked about before.
@@ -182,7 +182,7 @@ function mergedFacts(turn: Turn, which: number | undefined): Facts | undefined {
 }
 
 /** Finds the call for the merged facts, and sets aside those that it doesn't use. */
-function nextQuestion(turn: Turn, merged: Facts, which: number | undefined): (Question & Formed) | undefined {
+function nextQuestion(turn: Turn, merged: Facts, which: number | undefined): (Question & MatchedCall) | undefined {
   const { before, known, facts, message, text } = turn
   const isChange = MORE.has(turn.wanted)
   const wanted = isChange ? before.wanted : turn.wanted
@@ -193,15 +193,15 @@ function nextQuestion(turn: Turn, merged: Facts, which: number | undefined): (Qu
   // What was said for another question may stay out of this one.
   const carried = factsIn(isChange ? without(known, factsIn(before.facts)) : known)
   const optional = carried.filter((name) => facts[name] === undefined)
-  const formed = formOf({ wanted, facts: asked }, optional)
-  if (!formed || (isChange && formed.spare.length > 0)) return undefined
-  const used = without(asked, formed.unneeded)
+  const matched = matchCall({ wanted, facts: asked }, optional)
+  if (!matched || (isChange && matched.spare.length > 0)) return undefined
+  const used = without(asked, matched.unneeded)
   const needsWhatHappened =
     ['budget', 'afford', 'recover'].includes(wanted) ||
     (wanted === 'allowed' && /\b(?:that|left|more|still)\b/i.test(text))
   if (needsWhatHappened && tellsCase(merged) && !tellsCase(used) && !merged.parts) return undefined
   const usedInFull = factsIn(used).filter((name) => name !== 'outages' || counted?.length === merged.outages?.length)
-  return { ...formed, wanted, facts: used, aside: without(merged, usedInFull) }
+  return { ...matched, wanted, facts: used, aside: without(merged, usedInFull) }
 }
 
 /** What a message does to the facts, which may differ from what it asks: "another 10 minutes, are we over now?" adds. */

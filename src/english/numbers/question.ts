@@ -14,8 +14,8 @@ import type { Role } from '../models/labels.ts'
 import { type Learned, openWeights } from '../models/weights.ts'
 import { claimsIn } from './claims.ts'
 import type { Sentence } from './follow-up.ts'
-import { formOf } from './forms.ts'
 import { isTelling, mayMatter, speaksAgainst } from './left-out.ts'
+import { matchCall } from './match-call.ts'
 import { weighed } from './option-texts.ts'
 import { readingWith } from './other-readings.ts'
 import { LabelledMessage, type Part } from './parts.ts'
@@ -100,8 +100,8 @@ function meant(
   const doubt = call && (mayMatter(others, message, told, facts) ?? unusualRole(message, call))
   const unclear = probability >= LEAST ? doubt?.value : undefined
   const other = unclear && readingWith(unclear, facts, message)
-  const formed = other && formOf({ wanted, facts: other.facts })
-  const instead = other && formed && { ...formed, ...other, ...drop({ aside }), wanted, probability, unused: [] }
+  const matched = other && matchCall({ wanted, facts: other.facts })
+  const instead = other && matched && { ...matched, ...other, ...drop({ aside }), wanted, probability, unused: [] }
   return {
     probability: speaksAgainst(doubt?.name) ? Math.min(probability, MOST_OPEN) : probability,
     change: labelling.wanted,

@@ -7,7 +7,7 @@ import type { Models } from '../models/label.ts'
 import { MORE } from '../models/labels.ts'
 import { speechOf } from '../models/speech.ts'
 import type { Sentence } from './follow-up.ts'
-import { awaitedIn } from './forms.ts'
+import { awaitedIn } from './match-call.ts'
 import type { Reading } from './readings.ts'
 import { knownIn, tellsCase } from './thread.ts'
 

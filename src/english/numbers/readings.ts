@@ -6,11 +6,11 @@ import type { Clock } from '../../declarations/values.ts'
 import { type Labelling, label, type Models } from '../models/label.ts'
 import { mayPlay, mayWant } from './cues.ts'
 import { continued, outagesInWindow, type Sentence } from './follow-up.ts'
-import { type Formed, formOf } from './forms.ts'
+import { type MatchedCall, matchCall } from './match-call.ts'
 import { readFacts } from './read.ts'
 import { knownIn } from './thread.ts'
 
-export interface Reading extends Question, Pick<Formed, 'missing' | 'spare'> {
+export interface Reading extends Question, Pick<MatchedCall, 'missing' | 'spare'> {
   /** How likely the labels are, all labellings that come to the same added up. */
   readonly likely: number
   /** The likeliest labelling that comes to it. */
@@ -37,8 +37,8 @@ export function readingOf(labelling: Labelling, message: Sentence, before?: Ques
   const facts = readFacts(text, wanted, parts, clock, known)
   if (!facts) return undefined
   const alone = { wanted: named({ wanted, facts }, text), facts }
-  const formed = before ? continued(before, alone, message, roles) : standing(alone, clock)
-  return formed && { ...empty, ...alone, told: facts, ...formed }
+  const matched = before ? continued(before, alone, message, roles) : standing(alone, clock)
+  return matched && { ...empty, ...alone, told: facts, ...matched }
 }
 
 /** @param before what the thread has asked so far, if there is one */
@@ -54,15 +54,15 @@ export function readingsOf(models: Models, message: Sentence, before?: Question)
 }
 
 /** An outage on a day outside the window doesn't count, but is kept for a follow-up about another window. */
-function standing({ wanted, facts }: Question, clock: Clock): (Formed & Partial<Question>) | undefined {
+function standing({ wanted, facts }: Question, clock: Clock): (MatchedCall & Partial<Question>) | undefined {
   const { outages = [] } = facts
   // "Monthly" doesn't say which month, so only a window on the calendar leaves an outage out.
   const counted = (/[-@ ]/.test(facts.window ?? '') && outagesInWindow(facts, clock)) || []
   // If none is inside, rather the year or the window was misread.
-  if (counted.length === outages.length || counted.length === 0) return formOf({ wanted, facts })
+  if (counted.length === outages.length || counted.length === 0) return matchCall({ wanted, facts })
   const inside = { ...facts, outages: counted }
-  const formed = formOf({ wanted, facts: inside })
-  return formed && { ...formed, facts: inside, aside: { outages } }
+  const matched = matchCall({ wanted, facts: inside })
+  return matched && { ...matched, facts: inside, aside: { outages } }
 }
 
 /** What fails now is a rate at which a budget goes, and not what has become of it. */
@@ -70,7 +70,7 @@ const NOW = /\b(?:is|are|keeps?) failing\b|\bhow (?:fast|quick(?:ly)?)\b/i
 
 /** What a target allows is its error budget too; the answer calls it what the question does. */
 function named({ wanted, facts }: Question, text: string): Question['wanted'] {
-  const isWhole = (other: Question['wanted']): boolean => formOf({ wanted: other, facts })?.missing.length === 0
+  const isWhole = (other: Question['wanted']): boolean => matchCall({ wanted: other, facts })?.missing.length === 0
   if (wanted === 'allowed' && /\bbudget\b/i.test(text) && isWhole('budget')) return 'budget'
   return wanted === 'budget' && facts.errors !== undefined && NOW.test(text) && isWhole('burn') ? 'burn' : wanted
 }

@@ -13,8 +13,8 @@ import { scan } from '../../values/scan/scan.ts'
 import { refuseBeyondCalendar } from '../../values/time.ts'
 import { targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
 import type { Intent, Rule } from '../intent.ts'
-import { formOf } from '../numbers/forms.ts'
 import { AN_END } from '../numbers/left-out.ts'
+import { matchCall } from '../numbers/match-call.ts'
 import { inWords } from '../numbers/paraphrase.ts'
 import { type Answerable, sameNumbers } from '../numbers/question.ts'
 import { knownIn } from '../numbers/thread.ts'
@@ -119,7 +119,7 @@ export function notUnderstood(text: string, before: Question | undefined, likeli
   const outages = lengths.flatMap((each) => (each === window ? [] : each.text)).join('; ')
   const blank = budgetCall('left', { target: targetsIn(text).map(typedTarget)[0], window: window?.text, outages })
   if (!before || before.isSaved) return refusal.offering([], { call: likeliest ?? blank })
-  return refusal.offering([], { call: formOf(before)?.call ?? blank, question: inDoubt(before) })
+  return refusal.offering([], { call: matchCall(before)?.call ?? blank, question: inDoubt(before) })
 }
 
 /** The call that shows two targets side by side, if a text has no other value but a window. */

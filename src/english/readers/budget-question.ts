@@ -3,7 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../declarations/call.ts'
-import { type Candidate, type Form, findForm } from '../../declarations/command.ts'
+import { type Candidate, findSubcommand, type Subcommand } from '../../declarations/command.ts'
 import type { Scene } from '../../declarations/context.ts'
 import type { Question } from '../../declarations/question.ts'
 import { factsIn } from '../../declarations/question.ts'
@@ -19,7 +19,7 @@ import { weighed } from '../numbers/option-texts.ts'
 import { type Answerable, readQuestion, verdictOn, type WeighedReading } from '../numbers/question.ts'
 import { awaiting } from '../numbers/untold.ts'
 import { askUntold, askWindow, offerLine, which } from './ask-back.ts'
-import { ASKS_WHY, routed } from './forms.ts'
+import { ASKS_WHY, routed } from './subcommands.ts'
 import { isSaidAgain } from './unplaced.ts'
 
 /** Whether such questions are read here and nowhere else. */
@@ -63,7 +63,7 @@ const routedElsewhere = (text: string, scene: Scene): Candidate => routed(text, 
 const hasManyWords = (text: string): boolean => text.split(' ').length >= 10
 const hasClockTime = (text: string): boolean => /\d:\d/.test(text)
 
-/** Decides between the readings of the learned weights and the call of the router, which goes by the forms' own sentences. */
+/** Decides between the readings of the learned weights and the call of the router, which goes by the subcommands' own sentences. */
 function likeliest(text: string, scene: Scene): Candidate {
   if (ASKS_NAME.test(text) && !CHECKS.test(text)) return routedElsewhere(text, scene)
   if (EXPRESSION.test(text) || LENGTH_OF_LENGTH.test(text) || hasSlip(text)) return routed(text, scene)
@@ -162,7 +162,7 @@ const UNFINISHED = /^(?:\d+|\d+:\d\d|\S+ failed)$/
 const asksBack = (call: Call, text: string, scene: Scene): boolean =>
   call.form === 'dependencies' ||
   (call.form === 'alerts' && /alert|page|polic|threshold/i.test(text)) ||
-  missingOf(findForm(scene.context.commands, call) as Form, call.raw).length > 0 ||
+  missingOf(findSubcommand(scene.context.commands, call) as Subcommand, call.raw).length > 0 ||
   (call.raw.traffic === undefined && UNFINISHED.test(call.raw.outages ?? ''))
 
 /** "The last 3 mnths" is asked about. */

@@ -1,8 +1,8 @@
 // The intents that any message may have, in the order in which they're heard: names of terms, follow-ups, questions with numbers, the
-// forms' own sentences, and at last the library's search.
+// subcommands' own sentences, and at last the library's search.
 
 import { type Call, homeCall } from '../../declarations/call.ts'
-import { type Candidate, findForm } from '../../declarations/command.ts'
+import { type Candidate, findSubcommand } from '../../declarations/command.ts'
 import type { Context, Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -25,9 +25,9 @@ import { OF_BUDGET } from '../slo/subject.ts'
 import { questionBefore } from '../thread/question.ts'
 import { notUnderstood } from './ask-back.ts'
 import { isOurs, readAsked, readWithoutNumbers } from './budget-question.ts'
-import { ASKS_WHY, lookUp, ownSentence, routed, routesIn, withAllNumbers } from './forms.ts'
 import { readFollowUp } from './in-thread.ts'
 import { budgetOfSentence } from './outage-budget.ts'
+import { ASKS_WHY, lookUp, ownSentence, routed, routesIn, withAllNumbers } from './subcommands.ts'
 
 const HELP = /^[\s\p{P}]*help(?:\s+me)?[\s\p{P}]*$/iu
 const GREETING =
@@ -108,7 +108,7 @@ function followUp(message: Message, scene: Scene): Candidate | undefined {
 
 /** Whether the library takes the text to be on this calculator's topic. */
 function isOnTopicOf(call: Call, text: string, { commands, library }: Context): boolean {
-  const term = isCalculator(call) ? findForm(commands, call)?.explains : undefined
+  const term = isCalculator(call) ? findSubcommand(commands, call)?.explains : undefined
   const topic = library.concept(term ?? '')?.topic
   return topic !== undefined && likelyEntries(text, 1, library).some(({ id }) => library.concept(id)?.topic === topic)
 }

@@ -7,7 +7,7 @@ import type { Clock } from '../../declarations/values.ts'
 import { readReport } from '../../values/outage/report.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { rivalsOf } from '../numbers/doubts.ts'
-import { formOf } from '../numbers/forms.ts'
+import { matchCall } from '../numbers/match-call.ts'
 import { carriedOver } from '../numbers/paraphrase.ts'
 import { saysNothingSpent } from '../numbers/parts.ts'
 import { type Answerable, readQuestion, sumOf, verdictOn, type WeighedReading } from '../numbers/question.ts'
@@ -18,7 +18,7 @@ import { awaiting } from '../numbers/untold.ts'
 import { OF_BUDGET } from '../slo/subject.ts'
 import { askHowLong, notUnderstood, which } from './ask-back.ts'
 import { ASKS_NAME, understood } from './budget-question.ts'
-import { ASKS_WHY } from './forms.ts'
+import { ASKS_WHY } from './subcommands.ts'
 
 const ONE_MORE = /\b(?:there was|we had|forgot) (?:also )?(?:a second|a third|another) (?:outage|incident)\b[^?]*$/i
 const SUPPOSES =
@@ -69,10 +69,10 @@ function readRelativeChange(text: string, clock: Clock, before: Question): Candi
 /** "There was another outage" keeps the call, and waits for the length. */
 function readAnnouncedOutage(text: string, before: Question): Candidate | undefined {
   const isAnnounced = knownIn(before).outages && ONE_MORE.test(text) && scan(text).every(({ kind }) => kind === 'day')
-  const formed = isAnnounced && formOf(before)
-  if (!formed) return undefined
+  const matched = isAnnounced && matchCall(before)
+  if (!matched) return undefined
   const { unsure, open, ...settled } = before
-  return { call: formed.call, next: { question: { ...settled, awaits: 'outages' } }, isCertain: true }
+  return { call: matched.call, next: { question: { ...settled, awaits: 'outages' } }, isCertain: true }
 }
 
 /** After an outage, "75% of users were fine" says whom it spared. The weights may also take that for a target or an uptime. */
@@ -111,12 +111,12 @@ function readByWeights(text: string, clock: Clock, before: Question): Candidate 
   return answer(sure, awaiting(question, text, before), before)
 }
 
-/** The same question with other facts, if a form answers it. */
+/** The same question with other facts, if a subcommand answers it. */
 function askedWith({ wanted, aside = {} }: Question, facts: Facts): Answerable[] {
-  const formed = formOf({ wanted, facts }, factsIn(aside))
-  if (!formed) return []
-  const used = without(facts, formed.unneeded)
-  return [{ ...formed, wanted, facts: used, aside: without(facts, factsIn(used)), probability: 1, unused: [] }]
+  const matched = matchCall({ wanted, facts }, factsIn(aside))
+  if (!matched) return []
+  const used = without(facts, matched.unneeded)
+  return [{ ...matched, wanted, facts: used, aside: without(facts, factsIn(used)), probability: 1, unused: [] }]
 }
 
 /** A question that was read by itself gets the SLO of its thread, and leaves the thread all that it knew. */
@@ -127,7 +127,7 @@ export function withThread(alone: Candidate, text: string, before: Question, clo
   if (factsIn(question.facts).length > 0) {
     // It didn't fit its thread, and isn't whole without it. An answer would drop what the thread knows.
     const isPart =
-      formOf(question)?.missing.some((name) => name in facts) ||
+      matchCall(question)?.missing.some((name) => name in facts) ||
       (tellsCase(facts) && !facts.parts && saysNothingSpent(question.facts))
     if (!isPart || before.isSaved) return alone
     throw notUnderstood(text, before)

@@ -3,7 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Call, Raw } from '../../declarations/call.ts'
-import { type Candidate, type Form, findForm } from '../../declarations/command.ts'
+import { type Candidate, findSubcommand, type Subcommand } from '../../declarations/command.ts'
 import type { Context, Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Kind } from '../../declarations/option.ts'
@@ -61,7 +61,7 @@ const unitOf = (text = ''): string | undefined => /^[\d.,]+(?:[kM]\b)?(\D*)$/.ex
 export function withoutText(call: Call, context: Context): Call | undefined {
   const raw: Record<string, string> = {}
   for (const [name, text] of Object.entries(call.raw)) {
-    const kind = findForm(context.commands, call)?.options[name]?.kind
+    const kind = findSubcommand(context.commands, call)?.options[name]?.kind
     const value = parsed(kind, text, context)
     // A rate has words inside it: "250 checkout orders per second".
     const numbers = quantitiesIn(text)
@@ -103,17 +103,17 @@ interface Edit {
 async function recalculate(message: Message, scene: Scene): Promise<Candidate | undefined> {
   const { context } = scene
   const { calculation } = scene.thread
-  const form = calculation && findForm(context.commands, calculation.call)
-  if (!form || message.text.length > LONGEST) return undefined
+  const subcommand = calculation && findSubcommand(context.commands, calculation.call)
+  if (!subcommand || message.text.length > LONGEST) return undefined
   const { call } = calculation
-  const edit = parseEdit(message, form, calculation, context)
+  const edit = parseEdit(message, subcommand, calculation, context)
   if (!edit || meansSomethingElse(edit, message.text, call, scene)) return undefined
   const { text, sign, isNamed, unknownWords } = edit
-  const example = form.example ?? '/nines help'
-  const changes = newValues(edit, call, form)
+  const example = subcommand.example ?? '/nines help'
+  const changes = newValues(edit, call, subcommand)
   const unclear = "I can't tell what that changes. Give me the new value with its name."
   if (changes.length === 0) return { call, ask: new Refusal('not-understood', unclear, example) }
-  const choices = (await Promise.all(changes.map((change) => choicesFor(call, change, form, context)))).flat()
+  const choices = (await Promise.all(changes.map((change) => choicesFor(call, change, subcommand, context)))).flat()
   const [only, other] = choices
   if (only && !other && unknownWords.length <= (isNamed ? 2 : 0))
     return { call: only.call, unread: [], carried: only.carried }
@@ -129,7 +129,7 @@ const withoutMoreOrLess = (text: string): string => text.replace(MORE, '').repla
 /** Undefined if the message gives no option a value. */
 function parseEdit(
   { text: message, agrees }: Message,
-  form: Form,
+  subcommand: Subcommand,
   calculation: Calculation,
   context: Context,
 ): Edit | undefined {
@@ -142,15 +142,17 @@ function parseEdit(
   const isReply = askedValue !== undefined && numbersIn(message).length === 0
   // Without a comma before the "w", "r=1 w=5" would have a week in it.
   const text = isReply ? `${message} ${askedValue}` : message.replace(denial, ' ').replace(/ (?=[a-z]+ ?=)/gi, ', ')
-  const { changes, left, isNamed } = changesIn(text, form, calculation, context, old)
+  const { changes, left, isNamed } = changesIn(text, subcommand, calculation, context, old)
   if (changes.length === 0 || (isReply && !isNamed && !agrees)) return undefined
   // "What is a UUID?" names a value too.
   if (/^\W*(?:what(?:['’]?s| is| are| does)|why|explain)\b\D*$/i.test(message)) return undefined
 
-  const kinds = changes.flatMap(Object.keys).flatMap((name) => form.options[name]?.kind ?? [])
+  const kinds = changes.flatMap(Object.keys).flatMap((name) => subcommand.options[name]?.kind ?? [])
   const namesOption = (word: string): boolean => kinds.some((kind) => isCalled(kind, word))
   const asked = context.commands.find(({ name }) => name === call.command)?.asked[call.form] ?? []
-  const known = terms([form.about, ...Object.values(form.options).map((each) => each.about), ...asked].join(' '))
+  const known = terms(
+    [subcommand.about, ...Object.values(subcommand.options).map((each) => each.about), ...asked].join(' '),
+  )
   const isOfChange = (word: string): boolean => FILLER.has(word) || [MORE, LESS, BY].some((each) => each.test(word))
   const unknownWords = words(left).filter(
     (word) => !namesOption(word) && !isOfChange(word) && terms(word).some((each) => !known.includes(each)),
@@ -177,9 +179,9 @@ function meansSomethingElse(edit: Edit, message: string, call: Call, { thread, c
 }
 
 /** Each change with its new values, a difference being added to the old one. Empty if they can't be worked out. */
-function newValues({ changes, isQualified, sign }: Edit, call: Call, form: Form): readonly Raw[] {
+function newValues({ changes, isQualified, sign }: Edit, call: Call, subcommand: Subcommand): readonly Raw[] {
   if (isQualified) return []
-  return sign === 0 ? changes : changes.flatMap<Raw>((change) => shifted(call.raw, change, sign, form) ?? [])
+  return sign === 0 ? changes : changes.flatMap<Raw>((change) => shifted(call.raw, change, sign, subcommand) ?? [])
 }
 
 /** Whether the text has a word for this kind of value. Words such as "for" and "with" name nothing. */
@@ -195,7 +197,7 @@ const narrowed = (names: readonly string[], tests: readonly ((name: string) => b
 /** Each way to give every value of the text to an option, and the words that remain. */
 function changesIn(
   text: string,
-  { options }: Form,
+  { options }: Subcommand,
   { call: { raw }, option: awaited = '' }: Calculation,
   context: Context,
   old?: string,
@@ -265,7 +267,7 @@ function changesIn(
 }
 
 /** "Two more nodes": the sum, if the old value has the same unit. An option that had no value simply gets this one. */
-function shifted(raw: Raw, change: Raw, sign: number, { options }: Form): Raw | undefined {
+function shifted(raw: Raw, change: Raw, sign: number, { options }: Subcommand): Raw | undefined {
   const [[name, text] = ['', ''], other] = Object.entries(change)
   const old = raw[name] ?? options[name]?.fallback
   const [[a, more], [b]] = [scan(old ?? ''), scan(text)]
@@ -281,9 +283,9 @@ const UNITS: Readonly<Record<string, (value: number) => string>> = {
 }
 
 /** The changed call. If a new option clashes with an old one, as attempts do with retries, each call that works without one. */
-async function choicesFor(call: Call, change: Raw, form: Form, context: Context) {
+async function choicesFor(call: Call, change: Raw, subcommand: Subcommand, context: Context) {
   const kept = Object.keys(call.raw).filter((name) => !(name in change))
-  const nameOf = (name: string): string => form.options[name]?.kind.name ?? name
+  const nameOf = (name: string): string => subcommand.options[name]?.kind.name ?? name
   const choice = (dropped?: string) => {
     const names = kept.filter((name) => name !== dropped)
     const label = Object.entries(change).map(([name, value]) => `${nameOf(name)}: ${value}`)
@@ -294,7 +296,7 @@ async function choicesFor(call: Call, change: Raw, form: Form, context: Context)
     }
   }
   const fault = (dropped?: string): Promise<string | undefined> =>
-    form.call(choice(dropped).call.raw, context).then(
+    subcommand.call(choice(dropped).call.raw, context).then(
       () => undefined,
       (error: Refusal) => error.code,
     )

@@ -1,9 +1,9 @@
-// Picks the command and form that a sentence asks for. Its words suggest a few forms, the options of each take their values, and a judge
+// Picks the command and subcommand that a sentence asks for. Its words suggest a few subcommands, the options of each take their values, and a judge
 // weighs how well they fit. Both steps are learned by `scripts/learn.ts`.
 
 import { join } from 'node:path'
 import type { Call } from '../../declarations/call.ts'
-import { type Commands, findForm } from '../../declarations/command.ts'
+import { type Commands, findSubcommand } from '../../declarations/command.ts'
 import type { Quantity } from '../../declarations/values.ts'
 import { addScores, type Model, toLogs, weigh } from '../../math/regression.ts'
 import { openModels } from '../../runtime/weights.ts'
@@ -17,10 +17,10 @@ import { LINES } from '../models/weights.ts'
 export const COMMAND_LINES = join(LINES, 'commands')
 export const COMMAND_WEIGHTS = join(COMMAND_LINES, 'weights.bin')
 
-/** Stands for every sentence that asks for no command. The other names are a command and a form: "calc quorum". */
+/** Stands for every sentence that asks for no command. The other names are a command and a subcommand: "calc quorum". */
 export const LIBRARY = 'library'
 
-export interface RoutedForm {
+export interface RoutedSubcommand {
   readonly name: string
   readonly call: Call
   /** The text without the values. */
@@ -52,7 +52,7 @@ export function routeFeatures(text: string): number[] {
 /** Commands with few sentences to learn from are given too little by the words alone. The judge makes up for that. */
 const GROUPS = ['calc', 'quiz', 'nines', 'concept']
 const COMPARED = 4
-/** Less likely forms aren't worth a search for their values. */
+/** Less likely subcommands aren't worth a search for their values. */
 const LEAST_LOG = Math.log(0.003)
 
 /** These are rarely wanted, so plain words only reach them if they name their subject. */
@@ -73,8 +73,8 @@ const SUBJECTS: Readonly<Record<string, RegExp>> = {
     /more nodes|many nodes|adding nodes|scaling limit|\busl\b|scalab|gunther|alpha|beta|sigma|kappa|conten|coheren|crosstalk|retrograde|[αβσκ]/i,
 }
 
-/** The forms that the words make likeliest, each with its values. */
-export function routesOf(text: string, commands: Commands, model: Model, names: readonly string[]): RoutedForm[] {
+/** The subcommands that the words make likeliest, each with its values. */
+export function routesOf(text: string, commands: Commands, model: Model, names: readonly string[]): RoutedSubcommand[] {
   const logs = new Float64Array(names.length)
   addScores(model, routeFeatures(text), logs)
   toLogs(logs)
@@ -88,19 +88,19 @@ export function routesOf(text: string, commands: Commands, model: Model, names: 
   const weightOf = (row: number | undefined, at: number): number =>
     row === undefined ? 0 : (model.weights[row * model.classes + at] as number) * model.scale
   return likeliest.flatMap(({ name, at, log }) => {
-    const [command = '', formName = ''] = name.split(' ')
-    const form = findForm(commands, { command, form: formName })
-    if (!form || SUBJECTS[name]?.test(text) === false) return []
-    const { raw, left, quantities, guessed, named } = takeSpots(form.options, text, 'sentence')
-    // A form whose answer is the same whatever numbers are said leaves none out.
-    const over = form.regardless ? [] : quantities
+    const [command = '', subcommandName = ''] = name.split(' ')
+    const subcommand = findSubcommand(commands, { command, form: subcommandName })
+    if (!subcommand || SUBJECTS[name]?.test(text) === false) return []
+    const { raw, left, quantities, guessed, named } = takeSpots(subcommand.options, text, 'sentence')
+    // A subcommand whose answer is the same whatever numbers are said leaves none out.
+    const over = subcommand.regardless ? [] : quantities
     const taken = Math.max(Object.keys(raw).length, quantitiesIn(text).length - quantities.length)
-    const missing = missingOf(form, raw).length
+    const missing = missingOf(subcommand, raw).length
     const withUnit = over.filter(({ kind }) => kind !== 'number')
     const counts = [taken, missing, named.length, guessed.length, over.length, withUnit.length]
     const isWhole = taken > 1 && missing + over.length === 0
     const groups = GROUPS.map((each) => each === command)
-    const flags = [true, taken === 0, missing > 0, isWhole, form.regardless === true, ...groups]
+    const flags = [true, taken === 0, missing > 0, isWhole, subcommand.regardless === true, ...groups]
     const library = Math.max(logs[elsewhere] as number, LEAST_LOG)
     // "Do penguins have knees" is built like a request, but none of its words speaks for one.
     const weights = rows.map((row) => weightOf(row, at))
@@ -112,7 +112,7 @@ export function routesOf(text: string, commands: Commands, model: Model, names: 
       ...counts.map((count) => Math.min(count, 3)),
       ...flags.map(Number),
     ]
-    return { name, call: { command, form: formName, raw }, left, over, fit }
+    return { name, call: { command, form: subcommandName, raw }, left, over, fit }
   })
 }
 
@@ -120,12 +120,15 @@ export function routesOf(text: string, commands: Commands, model: Model, names: 
 const LONGEST = 600
 
 /** The likeliest first. What their probabilities lack to 1 is left for the library. */
-export function route(text: string, commands: Commands): readonly (RoutedForm & { readonly probability: number })[] {
+export function route(
+  text: string,
+  commands: Commands,
+): readonly (RoutedSubcommand & { readonly probability: number })[] {
   if (text.length > LONGEST) return []
   const { head, models } = openModels(COMMAND_WEIGHTS)
   const routes = routesOf(text, commands, models[0] as Model, head.names ?? [])
   const fits = routes.map(({ fit }) => fit)
   return weigh(head.judge, fits)
-    .map((probability, at) => ({ ...(routes[at] as RoutedForm), probability }))
+    .map((probability, at) => ({ ...(routes[at] as RoutedSubcommand), probability }))
     .sort((a, b) => b.probability - a.probability)
 }

@@ -1,19 +1,19 @@
-// Reads a typed calculation the way people guess it. The options of a form know values by their order and a few labels, so the reader
+// Reads a typed calculation the way people guess it. The options of a subcommand know values by their order and a few labels, so the reader
 // of plain English gets a say whenever they refuse a line, or the line has words beside its values.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../declarations/call.ts'
 import { HOME } from '../../declarations/call.ts'
-import { type Candidate, type Commands, findForm } from '../../declarations/command.ts'
-import { UNSAID } from '../../declarations/form.ts'
+import { type Candidate, type Commands, findSubcommand } from '../../declarations/command.ts'
 import { ITS_LINE, quoted, Refusal } from '../../declarations/refusal.ts'
+import { UNSAID } from '../../declarations/subcommand.ts'
 import type { Clock, Quantity } from '../../declarations/values.ts'
 import { toNumber } from '../../math/rational.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { readLine } from '../../typed/command-line.ts'
 import { doubtsOf } from '../../typed/doubtful-order.ts'
-import { formNamed, misnames, withOwnNames } from '../../typed/form-names.ts'
 import { OUTAGE_RULES, spellOut } from '../../typed/shorthand.ts'
+import { misnames, subcommandNamed, withOwnNames } from '../../typed/subcommand-names.ts'
 import { plannedIn } from '../../values/outage/planned.ts'
 import { hasOwnSpelling } from '../../values/outage/quantities.ts'
 import { doubtText } from '../../values/outage/report.ts'
@@ -52,7 +52,7 @@ interface Line {
   readonly command: Commands[number]
   /** All that stands after the command. */
   readonly values: string
-  /** The form that its first word names. */
+  /** The subcommand that its first word names. */
   readonly named: string | undefined
   readonly hasSlash: boolean
   readonly isCalculator: boolean
@@ -73,9 +73,9 @@ export function readTyped(text: string, clock: Clock, grammar: Grammar): Candida
   const { command, rest } = withOwnNames(first, spellOut(afterCommand), commands)
   const isCalculator = command.picks !== undefined
   const values = isCalculator ? rest : spellOut(rest, OUTAGE_RULES)
-  const named = formNamed(command, values.split(/\s/, 1)[0] ?? '')
+  const named = subcommandNamed(command, values.split(/\s/, 1)[0] ?? '')
   const line = { command, values, named, hasSlash: slash !== '', isCalculator, clock, commands }
-  refuseWhatNoFormAnswers(line)
+  refuseUnanswerable(line)
   const comparison = !isCalculator && onlyCompares(values) && comparisonIn(values)
   if (comparison) return { call: comparison }
 
@@ -99,8 +99,8 @@ const onlyCompares = (values: string): boolean =>
   words(values).some((word) => COMPARING_WORDS.includes(word)) &&
   words(blanked(values, scan(values))).every((word) => COMPARING_WORDS.includes(word) || isStop(word))
 
-/** Throws a Refusal for a line whose numbers would fit a form, though it asks something else. */
-function refuseWhatNoFormAnswers({ command, values, named, hasSlash }: Line): void {
+/** Throws a Refusal for a line whose numbers would fit a subcommand, though it asks something else. */
+function refuseUnanswerable({ command, values, named, hasSlash }: Line): void {
   if (command.name === 'availability' && named === undefined && TIME_UP.test(values))
     throw new Refusal('mixed', 'How long was it down, and in what period?', '/availability 43m in 30d')
   if (!hasSlash) return
@@ -122,20 +122,20 @@ function sentenceReadings({ command, values, named, isCalculator, clock }: Line)
 
 /** The candidate, unless its values may have been typed in another order. Then it throws a Refusal that offers the orders. */
 function withOrderChecked(candidate: Candidate, { values, hasSlash, commands }: Line): Candidate {
-  const doubts = doubtsOf(candidate.call, findForm(commands, candidate.call)?.options ?? {}, values)
+  const doubts = doubtsOf(candidate.call, findSubcommand(commands, candidate.call)?.options ?? {}, values)
   if (hasSlash && doubts[0]) throw offer(doubts)
   return candidate
 }
 
-/** Reads a line as a sentence after its form has refused it. Throws that refusal if this doesn't help either. */
+/** Reads a line as a sentence after its subcommand has refused it. Throws that refusal if this doesn't help either. */
 function readRefusedLine(line: Line, refusal: Refusal): Candidate {
   const { named } = line
   const readings = sentenceReadings(line)
   const { sure, offered } = verdictOn(readings)
-  const isNarrow = NARROW_FORMS.includes(named ?? '')
+  const isNarrow = NARROW_SUBCOMMANDS.includes(named ?? '')
   const likely = sure ? [sure] : offered
   if (isNarrow && likely[0] && !likely.some(({ call }) => call.form === named)) {
-    // The form that was typed gets a button, however unlikely the weights find it.
+    // The subcommand that was typed gets a button, however unlikely the weights find it.
     const own = readings.find(({ call }) => call.form === named)
     throw which(own ? [likely[0], own] : likely)
   }
@@ -147,18 +147,18 @@ function readRefusedLine(line: Line, refusal: Refusal): Candidate {
 function checkAgainstWords(typed: Candidate, line: Line): Candidate {
   const { values, named, isCalculator, commands } = line
   const { call, unread = [] } = typed
-  const form = findForm(commands, call)
+  const subcommand = findSubcommand(commands, call)
   // Options that are all given by name say exactly what is meant.
-  if (!form || Object.keys(call.raw).every((name) => compile(`\\b${name}[=:]`).test(values))) return typed
+  if (!subcommand || Object.keys(call.raw).every((name) => compile(`\\b${name}[=:]`).test(values))) return typed
   askWhichLengthCounts(call, values)
-  const asksBack = missingOf(form, call.raw).length > 0 || NO_UNIT.test(call.raw.outages ?? '')
+  const asksBack = missingOf(subcommand, call.raw).length > 0 || NO_UNIT.test(call.raw.outages ?? '')
   const better = betterReading(typed, line, asksBack)
   if (better) return better
   // "/calc gossip 7": the numbers fit some calculator, but the words aren't its own. One number fits nearly any.
   const hasSeveral = Math.max(quantitiesIn(values).length, Object.keys(call.raw).length) > 1
   const mostUnread = hasSeveral ? terms(withoutQuantities(values)).length / 2 : 0
   if (isCalculator && named === undefined && unread.length > mostUnread) throw offerLine(call, commands)
-  // Only this form reads times of day, so it also gets lines that ask something else, such as whether that pages.
+  // Only this subcommand reads times of day, so it also gets lines that ask something else, such as whether that pages.
   const isOtherQuestion = hasOwnSpelling(call.raw.outages ?? '') && asksForMore(unread.join(' '), { roles: [] })
   if (isOtherQuestion) throw offerLine(call, commands)
   if (isCalculator) askAboutWordBetween(typed, values)
@@ -198,13 +198,13 @@ function betterReading(typed: Candidate, line: Line, asksBack: boolean): Candida
     const [system] = sentenceReadings(line)
     if (system?.call.form === 'compose') return understood(system)
   }
-  // The name of its form and of its window don't make a line a sentence.
+  // The name of its subcommand and of its window don't make a line a sentence.
   const isOnlyValues =
     !isCalculator && !asksBack && !hasWords(values.replace(named ?? '', '').replace(raw.window ?? '', ''))
   if (isOnlyValues || (!asksBack && hasOwnSpelling(raw.outages ?? ''))) return undefined
   const { sure } = verdictOn(sentenceReadings(line))
-  const fitsNamedForm = named === undefined || named === sure?.call.form || (asksBack && named === 'burn')
-  if (!sure || !fitsNamedForm) return undefined
+  const fitsNamedSubcommand = named === undefined || named === sure?.call.form || (asksBack && named === 'burn')
+  if (!sure || !fitsNamedSubcommand) return undefined
   const isSurer = sure.probability >= SURER && corrects(sure.call, typed, values)
   return isSurer || (asksBack && !isBare(sure.call.raw)) ? withOrderChecked(understood(sure), line) : undefined
 }
@@ -214,15 +214,15 @@ const LONGEST = 600
 const MOST_VALUES = 10
 /** A reading must be this likely to replace what a line says by the order of its values. */
 const SURER = 0.85
-/** Refusals that only say that the values don't fit the form. */
+/** Refusals that only say that the values don't fit the subcommand. */
 const MISFITS = ['left-over', 'unknown-option', 'unknown-form']
 /** The reader of plain English knows no brackets or operators. */
 const FORMULA = /[|>^]|\([^)]*\d[^)]*[ ,]\d|\bx\d+ need \d|\d\.\d+ nines/
 /** No option takes the time that something was up, so it would count as downtime or as the window. */
 const TIME_UP =
   /^(?:up[ =]\d+ ?[hd]|\d+ ?[hd]\w* up(?:time)?\b|uptime[ =]\d+ ?[hd]\w*,? (?:total|down\w*|(?:out )?of)[ =]\d)/i
-/** Nobody types these names loosely, so another form is only offered. */
-const NARROW_FORMS = ['repair', 'dependencies', 'paged']
+/** Nobody types these names loosely, so another subcommand is only offered. */
+const NARROW_SUBCOMMANDS = ['repair', 'dependencies', 'paged']
 const WHO_OR_WHY = /^(?:who|whose|why)\b/i
 const COMPARING_WORDS = ['compare', 'vs', 'versus']
 const NO_UNIT = /^\d[\d.,]*(?:[kMB]|e\d+)?$/
@@ -258,7 +258,7 @@ function corrects(meant: Call, { call, unread = [] }: Candidate, values: string)
     return (unread.length > 0 && call.form === 'sla-credit') || !hasWords(values) || RELIABILITY.test(values)
   if (/\bwindow[=:]/.test(values) && meant.raw.window === undefined) return false
   if (call.form === 'dependencies' || (call.raw.used && meant.form === call.form && !meant.raw.used)) return false
-  // The line has a word for paging, or it wouldn't have that form.
+  // The line has a word for paging, or it wouldn't have that subcommand.
   if (call.form === 'paged' && meant.form === 'left') return unread.length > 0 || /budget|left|remain/i.test(values)
   // An error rate without a length is a burn rate, whatever the weights say.
   const isBurnRate = call.form === 'burn' && meant.form === 'left' && !meant.raw.outages && unread.length === 0

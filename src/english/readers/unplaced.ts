@@ -2,9 +2,9 @@
 // without it would be wrong; the others are named under the answer.
 
 import type { Raw } from '../../declarations/call.ts'
-import { UNSAID } from '../../declarations/form.ts'
 import type { Options } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
+import { UNSAID } from '../../declarations/subcommand.ts'
 import type { Quantity } from '../../declarations/values.ts'
 import { listText } from '../../format/text.ts'
 import { isOne, isVague } from '../../values/labelled-values.ts'

@@ -38,7 +38,7 @@ export function changeOptions({ start, end, percent, of, planned, ...rest }: Cha
   return defined({ ...time, share, planned: option === 'when' ? isPlanned : undefined })
 }
 
-/** The options that say which incident. They're empty if the form has to ask, and undefined if there's none. */
+/** The options that say which incident. They're empty if the subcommand has to ask, and undefined if there's none. */
 export async function whichIncident(message: Message, change: Change, scene: Scene): Promise<Raw | undefined> {
   const { incident: named, ordinal, isPlural } = pointerIn(message.masked)
   const [name] = message.names

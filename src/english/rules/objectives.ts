@@ -1,17 +1,17 @@
 // A question about an RTO or an RPO tells of an outage too, and the reader of budgets would count the objective as more downtime.
 
 import { calcCall } from '../../declarations/call.ts'
-import { findForm } from '../../declarations/command.ts'
-import { UNSAID } from '../../declarations/form.ts'
+import { findSubcommand } from '../../declarations/command.ts'
 import { Refusal } from '../../declarations/refusal.ts'
+import { UNSAID } from '../../declarations/subcommand.ts'
 import { words } from '../../values/scan/words.ts'
 import { takeSpots } from '../../values/take-values.ts'
 import type { Rule } from '../intent.ts'
 import { asking } from '../readers/ask-back.ts'
 import { isOurs } from '../readers/budget-question.ts'
-import { routesIn } from '../readers/forms.ts'
 import { CERTAIN } from '../readers/guesses.ts'
 import { withoutText } from '../readers/recalculate.ts'
+import { routesIn } from '../readers/subcommands.ts'
 
 /** The objectives that aren't an SLO, each with its calculator. There it's the option of the same name. */
 const OBJECTIVES = [
@@ -34,7 +34,7 @@ export const OTHER_OBJECTIVE: Rule = {
     if (!isOfLedger && !isOurs(read) && ask?.code !== 'not-understood') return undefined
     const [best] = routesIn(own, scene)
     if (best?.call.form === form && best.probability >= CERTAIN && !best.over[0]) return { call: best.call }
-    const { options = {}, example = '/calc' } = findForm(scene.context.commands, { command: 'calc', form }) ?? {}
+    const { options = {}, example = '/calc' } = findSubcommand(scene.context.commands, { command: 'calc', form }) ?? {}
     const given = takeSpots(options, own, 'sentence').raw[objective] ?? UNSAID
     const call = calcCall(form, given === UNSAID ? {} : { [objective]: given })
     const message = `I can check that against your ${objective.toUpperCase()}. Which numbers should I use?`

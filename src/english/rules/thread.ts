@@ -9,10 +9,10 @@ import { carriedOver, inWords } from '../numbers/paraphrase.ts'
 import { chanceOfChange } from '../numbers/question.ts'
 import { asking, inDoubt, notUnderstood, offer } from '../readers/ask-back.ts'
 import { isOurs } from '../readers/budget-question.ts'
-import { lookUp } from '../readers/forms.ts'
 import { asksForTerm } from '../readers/guesses.ts'
 import { withThread } from '../readers/in-thread.ts'
 import { unplacedIn } from '../readers/outage-budget.ts'
+import { lookUp } from '../readers/subcommands.ts'
 import { questionBefore } from '../thread/question.ts'
 
 /** How likely a message without a reading must be a change, for the next answer to be confirmed, or to ask at once. */

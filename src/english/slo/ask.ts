@@ -20,8 +20,8 @@ const NEEDS: Partial<Record<Topic, RegExp>> = {
   export: /export|csv|ya?ml|openslo|prometheus|spreadsheet|excel|download|dump|file/i,
   policy: /\b(?:our|the|we)\b/i,
 }
-/** What a follow-up asks after one of these forms. After any other it's what is left. */
-const TOPIC_BY_FORM: Readonly<Record<string, Topic>> = { incidents: 'list', deploy: 'deploy' }
+/** What a follow-up asks after one of these subcommands. After any other it's what is left. */
+const TOPIC_BY_SUBCOMMAND: Readonly<Record<string, Topic>> = { incidents: 'list', deploy: 'deploy' }
 const ASKS_LEFT =
   /\bbudgets?\b.*\b(?:left|remaining)\b|\b(?:left|remaining)\b.*\bbudgets?\b|\bdowntime\b.*\b(?:allow|permit)/i
 const OF_LEDGER = /\b(?:incidents?|outages?|down\w*|times?|often|mtt\w|worst|longest|history|logged|ledger|budgets?)\b/i
@@ -98,7 +98,7 @@ function refuseOtherDay({ text, period = '', scene }: Query): void {
 function certainTopic({ message, scene, text, followed }: Query): Topic | undefined {
   const isRequest = message.asks || /^(?:give|show|tell) /i.test(text)
   if (isRequest && ASKS_LEFT.test(text) && isOnLedger(scene.thread.subject)) return 'left'
-  return followed && (TOPIC_BY_FORM[followed.form] ?? 'left')
+  return followed && (TOPIC_BY_SUBCOMMAND[followed.form] ?? 'left')
 }
 
 /** The topic that the learned weights find likeliest, if it's likely enough. */

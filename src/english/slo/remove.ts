@@ -19,7 +19,7 @@ import { isSameSlo, threadIncident, threadSlo } from './subject.ts'
 const REMOVES =
   /\b(?:delete|remove|drop|scratch|scrap|discard|erase|cancel|forget|unlog|retire|stop tracking|get rid of|take .{2,20} (?:out|off)|false alarm|duplicate)\b/i
 
-/** Undefined unless it points at an incident. The form asks which one if several may be meant. */
+/** Undefined unless it points at an incident. The subcommand asks which one if several may be meant. */
 export async function removalCall(message: Message, scene: Scene): Promise<Call | undefined> {
   const { thread, slos } = scene
   const { masked, values, names } = message

@@ -157,7 +157,7 @@ function saveCall({ text, hours, saves, corrects, shares }: Request, terms: Term
   const raw = {
     name: saved?.name ?? name,
     target: terms.target ? typedTarget(terms.target) : earlier.target,
-    // The form asks about business hours.
+    // The subcommand asks about business hours.
     window: [window, hours].filter(Boolean).join(' '),
   }
   // If nothing is saved yet and nobody asks for it, the thread only calculates with this SLO.

@@ -23,7 +23,7 @@ const FACTS = ['start', 'end', 'detected', 'outage', 'day', 'share'] as const
 const NUMBERS = ['cost', 'availability', 'deploy', 'credit', 'slo', 'whatif', 'other'] as const
 const SHOWN = ['summary', 'timeline', 'missing', 'customers', 'actions', 'between', 'other'] as const
 
-/** By the forms of /slo, and by the other commands. The reader knows better than we do what any other call is for. */
+/** By the subcommands of /slo, and by the other commands. The reader knows better than we do what any other call is for. */
 const DOES: Readonly<Record<string, readonly PartKind[]>> = {
   budget: [...NUMBERS, ...FACTS, 'term'],
   availability: [...NUMBERS, ...FACTS, 'term'],

@@ -30,7 +30,7 @@ export function likelyOf({ parts, message }: Setting): readonly Assigned[] {
   })
 }
 
-/** These forms only ask or guess themselves, and say so. */
+/** These subcommands only ask or guess themselves, and say so. */
 const mayAsk = ({ call }: Step): boolean => ['prevent', 'name-it', 'remark'].includes(call.form)
 
 const firstCall = ({ call }: Step): Call => (isSeveral(call) && callsIn(call.raw.calls ?? '')[0]) || call
@@ -41,7 +41,7 @@ function rankOf(step: Step): number {
   // The other steps hold their times on the day that the review has now.
   const name = form === 'edit' && isoDay(raw.when ?? '') ? 'day' : form
   const ranks = [['tell'], ['edit', 'note', 'line'], ['day'], ['log-review', 'log-first']]
-  const rank = ranks.findIndex((forms) => forms.includes(name))
+  const rank = ranks.findIndex((subcommands) => subcommands.includes(name))
   return mayAsk(step) ? ranks.length + 1 : rank < 0 ? ranks.length : rank
 }
 

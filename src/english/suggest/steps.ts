@@ -1,7 +1,7 @@
 // Turns each part of a message into the call that it most likely asks for, with the others that it may ask for.
 
 import { type Call, type Choice, HOME, sloCall } from '../../declarations/call.ts'
-import { findForm } from '../../declarations/command.ts'
+import { findSubcommand } from '../../declarations/command.ts'
 import { quoted } from '../../declarations/refusal.ts'
 import { REQUESTS } from '../../features/review/offers/cannot.ts'
 import { keptAs } from '../../features/review/offers/offer-lines.ts'
@@ -78,7 +78,7 @@ async function ofRequest(part: Part, setting: Setting): Promise<Step | undefined
   const hasValue = ['cost', 'availability', 'credit'].includes(kind) && valuesIn(text).length > 0
   const made = isVague ? undefined : (own ?? FROM_WORDS[kind]?.(words) ?? (hasValue ? undefined : usual?.call))
   if (!made) return undefined
-  const effect = await findForm(context.commands, made)
+  const effect = await findSubcommand(context.commands, made)
     ?.effect?.(made.raw, context)
     .catch(() => undefined)
   const { what, from = 'the start', to } = made.raw

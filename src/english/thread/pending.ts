@@ -3,7 +3,7 @@
 // Anybody may answer a question about numbers. A write can only be confirmed by the person who was asked, within ten minutes.
 
 import { type Call, type Choice, homeCall, isSeveral, type Raw, withArguments } from '../../declarations/call.ts'
-import { type Candidate, findForm } from '../../declarations/command.ts'
+import { type Candidate, findSubcommand } from '../../declarations/command.ts'
 import type { Context, Scene } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isExpired, type OpenQuestion, openQuestion } from '../../declarations/question-back.ts'
@@ -13,7 +13,7 @@ import { words } from '../../values/scan/words.ts'
 import { typedTarget } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
-import { formOf } from '../numbers/forms.ts'
+import { matchCall } from '../numbers/match-call.ts'
 import { matchWhole } from '../plain-forms/template.ts'
 import { asking } from '../readers/ask-back.ts'
 import { windowText } from '../slo/save.ts'
@@ -56,7 +56,7 @@ function answered(asked: OpenQuestion, message: Message, scene: Scene): Call | u
       : undefined
   if (asked.kind === 'choose') return chosen(message, asked.choices)?.call
   const { call, option } = asked
-  const { options = {} } = findForm(scene.context.commands, call) ?? {}
+  const { options = {} } = findSubcommand(scene.context.commands, call) ?? {}
   const terms = option === 'target' && options.target?.kind.answer && options.window && targetWithWindow(message, scene)
   if (terms) return withArguments(call, terms)
   const value = options[option]?.kind.answer?.(message, call.raw[option] ?? '', scene)
@@ -66,7 +66,7 @@ function answered(asked: OpenQuestion, message: Message, scene: Scene): Call | u
 /** A no to a reading takes the thread back to what it knew, and says what that is. */
 function declined({ question }: Thread): Candidate {
   const known = question && withoutGuess(question)
-  const again = known && known !== question && !known.isSaved ? formOf(known)?.call : undefined
+  const again = known && known !== question && !known.isSaved ? matchCall(known)?.call : undefined
   return { call: again ?? homeCall('dropped'), ...(known !== question && { next: { question: known } }) }
 }
 
@@ -81,7 +81,7 @@ function accepted(call: Call, { agrees }: Message, { question }: Thread): Candid
 const isBareYes = ({ agrees, mood, text }: Message, { commands }: Context): boolean =>
   agrees === true &&
   mood !== 'order' &&
-  !words(text).some((word) => commands.some(({ forms }) => Object.hasOwn(forms, word)))
+  !words(text).some((word) => commands.some(({ subcommands }) => Object.hasOwn(subcommands, word)))
 
 /** What becomes of an answer that would write, but comes too late or from somebody else. Undefined if it may have been no answer at all. */
 function notAllowed(
@@ -118,7 +118,7 @@ export const ANSWER: Intent = {
     const call = answered(asked, message, scene)
     if (!call) return message.agrees === false && isTheirs ? declined(scene.thread) : undefined
     const mayWrite = isTheirs && !isExpired(asked, asker.now)
-    return findForm(commands, call)?.changes && !mayWrite
+    return findSubcommand(commands, call)?.changes && !mayWrite
       ? notAllowed(asked, call, message, scene.context)
       : accepted(call, message, scene.thread)
   },

@@ -11,7 +11,7 @@ import { observed } from './observed.ts'
 import { redundancy } from './redundancy.ts'
 import { repair } from './repair.ts'
 
-const forms = {
+const subcommands = {
   table: checkable(allowance, { duration: 'budgetSeconds' }),
   observed: checkable(observed, { percent: 'availability' }),
   compose: checkable(compose, { percent: 'availability' }),
@@ -26,7 +26,7 @@ export const availability = command({
   about: 'How much downtime an SLO allows, what availability you had, or what a system can reach',
   usual: 'table',
   calculates: true,
-  forms,
+  subcommands,
   asked: {
     table: [
       'how much downtime does that allow',
@@ -138,5 +138,5 @@ export const availability = command({
     '/availability mtbf 30d for 99.95',
     '/availability 99.95 with 6 critical dependencies',
   ],
-  answer: z.union([...new Set(Object.values(forms).flatMap(({ answers }) => answers))]),
+  answer: z.union([...new Set(Object.values(subcommands).flatMap(({ answers }) => answers))]),
 })

@@ -10,7 +10,7 @@ import { rate } from './rate.ts'
 import { left } from './remaining.ts'
 import { runway } from './runway.ts'
 
-const forms = {
+const subcommands = {
   left: checkable(left, {
     'duration left': 'remainingSeconds',
     'duration allowed': 'budgetSeconds',
@@ -29,7 +29,7 @@ export const budget = command({
   about: "What's left of an error budget, how fast it burns, and what would page you",
   usual: 'left',
   calculates: true,
-  forms,
+  subcommands,
   asked: {
     left: [
       'how much error budget is left',
@@ -123,5 +123,5 @@ export const budget = command({
     '/budget alerts 99.9 30d',
     '/budget paged 99.9 30d 15% errors for 10m',
   ],
-  answer: z.union(Object.values(forms).flatMap(({ answers }) => answers)),
+  answer: z.union(Object.values(subcommands).flatMap(({ answers }) => answers)),
 })

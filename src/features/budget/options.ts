@@ -1,7 +1,7 @@
-// What the forms of /budget share: their target, the SLO in their answers, and buttons for one another.
+// What the subcommands of /budget share: their target, the SLO in their answers, and buttons for one another.
 
 import { z } from 'zod'
-import { budgetCall, type Call, defined, type FormName, type Raw } from '../../declarations/call.ts'
+import { budgetCall, type Call, defined, type Raw, type SubcommandName } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { needed } from '../../declarations/option.ts'
 import type { Refusal } from '../../declarations/refusal.ts'
@@ -29,7 +29,7 @@ export const sloAnswer = ({ goal, over }: Asked): Exact<z.infer<typeof sloSchema
   windowSeconds: over.seconds,
 })
 
-/** A button for a form of /budget, with the same target over the same window. */
+/** A button for a subcommand of /budget, with the same target over the same window. */
 export const sameBudget = ({ context, raw }: Asked, label: string, call: Call): Button | undefined =>
   context.button(label, { ...call, raw: defined({ target: raw.target, window: raw.window, ...call.raw }) })
 
@@ -39,7 +39,7 @@ export const alertsToSet = (asked: Asked): Button | undefined =>
 /** The same call over other windows. */
 export const otherWindows = (
   { context, raw, over }: Omit<Asked, 'goal'>,
-  form: FormName<'budget'>,
+  form: SubcommandName<'budget'>,
 ): (Button | undefined)[] => windowButtons(context, budgetCall(form, raw), over)
 
 export const noBudget = (): Refusal => refusal('no-budget', 'An SLO of 100% has no error budget. Try one below 100%.')

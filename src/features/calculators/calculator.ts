@@ -1,4 +1,4 @@
-// Declares a calculator: its form of /calc, the concept it belongs to, and the sentences that ask for it.
+// Declares a calculator: its subcommand of /calc, the concept it belongs to, and the sentences that ask for it.
 
 import { z } from 'zod'
 import type { Options } from '../../declarations/option.ts'
@@ -8,7 +8,7 @@ import { showCall } from '../../replies/calls.ts'
 export interface Calculator<N extends string = string, O extends Options = Options> {
   /** Typed after /calc, and the `type` of its answer. */
   readonly name: N
-  readonly form: Calculation<O>
+  readonly subcommand: Calculation<O>
   /** Sentences that ask for it. */
   readonly asked: readonly string[]
   /** Lines that work as they stand. The first is given where a value can't be read. */
@@ -16,11 +16,11 @@ export interface Calculator<N extends string = string, O extends Options = Optio
 }
 
 export function calculator<const N extends string, const O extends Options, S extends z.ZodRawShape>(
-  declared: Omit<Calculator<N>, 'form'> & Declared<O, z.infer<z.ZodObject<NoInfer<S>>>> & { readonly answer: S },
+  declared: Omit<Calculator<N>, 'subcommand'> & Declared<O, z.infer<z.ZodObject<NoInfer<S>>>> & { readonly answer: S },
 ): Calculator<N, O> {
   const { name, asked, examples, answer, run, ...rest } = declared
   const schema: z.ZodType<{ type: string }> = z.strictObject({ type: z.literal(name), ...(answer as object) })
-  const form = calculation({
+  const subcommand = calculation({
     ...rest,
     example: examples[0],
     answers: [schema],
@@ -35,5 +35,5 @@ export function calculator<const N extends string, const O extends Options, S ex
       }
     },
   })
-  return { name, asked, examples, form }
+  return { name, asked, examples, subcommand }
 }

@@ -2,8 +2,8 @@
 
 import { z } from 'zod'
 import { command } from '../../declarations/command.ts'
-import { form } from '../../declarations/form.ts'
 import { code, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { amdahl } from './amdahl.ts'
 import { backoff } from './backoff.ts'
 import { breaker } from './breaker.ts'
@@ -65,7 +65,7 @@ const ALL = [
 /** What an incident review needs comes first in menus. */
 const calculators = [...new Set([slaCredit, retries, incidents, capacity, dataLoss, drain, rto, ...ALL])]
 
-type FormsByName = { readonly [C in (typeof ALL)[number] as C['name']]: C['form'] }
+type SubcommandsByName = { readonly [C in (typeof ALL)[number] as C['name']]: C['subcommand'] }
 
 export const calc = command({
   name: 'calc',
@@ -73,8 +73,8 @@ export const calc = command({
   usual: 'list',
   picks: 'what',
   calculates: true,
-  forms: {
-    list: form({
+  subcommands: {
+    list: subcommand({
       about: 'All calculators, each with an example',
       options: {},
       timeless: true,
@@ -87,7 +87,7 @@ export const calc = command({
           {
             kind: 'buttons',
             menu: 'Choose a calculator',
-            buttons: calculators.flatMap(({ name, form: { about, explains = '' } }) => {
+            buttons: calculators.flatMap(({ name, subcommand: { about, explains = '' } }) => {
               const example = context.worked(explains).find(({ call }) => call.command === 'calc' && call.form === name)
               const button = example && context.button(example.name, example.call)
               return button ? [{ ...button, about }] : []
@@ -97,7 +97,7 @@ export const calc = command({
         answer: { type: 'calculators', names: ALL.map(({ name }) => name) } as { type: 'calculators' },
       }),
     }),
-    ...(Object.fromEntries(calculators.map(({ name, form: each }) => [name, each])) as FormsByName),
+    ...(Object.fromEntries(calculators.map(({ name, subcommand: each }) => [name, each])) as SubcommandsByName),
   },
   asked: {
     list: ['calculators', 'which calculators are there', 'list of calculators', 'what can you calculate'],
@@ -106,6 +106,6 @@ export const calc = command({
   examples: ['/calc', ...calculators.flatMap(({ examples }) => examples)],
   answer: z.union([
     z.strictObject({ type: z.literal('calculators'), names: z.array(z.string()) }),
-    ...calculators.flatMap(({ form }) => form.answers),
+    ...calculators.flatMap(({ subcommand }) => subcommand.answers),
   ]),
 })

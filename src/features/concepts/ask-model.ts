@@ -3,10 +3,10 @@
 import { z } from 'zod'
 import { conceptCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { needed } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Button, buttons } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { cut } from '../../format/text.ts'
 import { markdownReply } from '../../replies/markdown.ts'
 import {
@@ -34,7 +34,7 @@ export const askModelButton = (question: string, context: Context): Button | und
     ? context.button('Ask the model', conceptCall('ask-model', { question }))
     : undefined
 
-export const askModel = form({
+export const askModel = subcommand({
   about: 'Asks the language model about a term that the library lacks',
   hidden: 'plumbing',
   waits: true,

@@ -1,14 +1,14 @@
 // /concept: an entry of the library, two of them side by side, a topic, or the list of topics.
 //
-// One visible form, since on some platforms a command with named forms has no bare one: what is shown of an entry is an option.
+// One visible subcommand, since on some platforms a command with named subcommands has no bare one: what is shown of an entry is an option.
 
 import { entryLine } from '../../content/entry.ts'
 import { command } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { needed, optional, otherwise } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { type Block, bold, buttons, list, type Span, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { LONGEST_PASTE } from '../../format/text.ts'
 import { type EntryPart, opens, pairCall, showCall } from '../../replies/calls.ts'
@@ -29,7 +29,7 @@ import { parseQuestion } from './question.ts'
 import { sentenceKeys } from './sentences.ts'
 import { passageByKey } from './shortlist.ts'
 import { teamEntry } from './team-entries.ts'
-import { termCard, termForms } from './team-terms.ts'
+import { termCard, termSubcommands } from './team-terms.ts'
 import { term } from './term.ts'
 import { asksMoreThanName, chooseWording } from './wording.ts'
 
@@ -52,8 +52,8 @@ export const concept = command({
   name: 'concept',
   about: 'Explains a term, compares two, or finds the term for what you are seeing',
   usual: 'show',
-  forms: {
-    show: form({
+  subcommands: {
+    show: subcommand({
       timeless: true,
       about: 'A term, two with "vs" between, or a symptom. Lists the topics by default',
       options: {
@@ -71,7 +71,7 @@ export const concept = command({
         return { blocks, answer: { type: 'topics', ids } } satisfies ConceptReply
       },
     }),
-    answer: form({
+    answer: subcommand({
       about: "Answers a question about one term or two, by default the thread's last",
       hidden: 'askable',
       timeless: true,
@@ -101,7 +101,7 @@ export const concept = command({
         return wording ? answerReply(wording, context, { told }) : ask(query ?? typed, context)
       },
     }),
-    'topic-entries': form({
+    'topic-entries': subcommand({
       about: 'Lists the entries of a topic, the best-known first',
       hidden: 'plumbing',
       timeless: true,
@@ -116,19 +116,19 @@ export const concept = command({
         return { blocks, answer: { type: 'topic-entries', id: topic.id, ids } }
       },
     }),
-    'term-ask': form({
+    'term-ask': subcommand({
       about: 'Answers a question about a term',
       hidden: 'plumbing',
       options: { question: needed(term, 'The question') },
       run: (_, context, raw) => ask(raw.question ?? '', { ...context, thread: {} }),
     }),
-    'term-follow-up': form({
+    'term-follow-up': subcommand({
       about: "Answers a question that may be about the thread's last term",
       hidden: 'plumbing',
       options: { question: needed(term, 'The question') },
       run: (_, context, raw) => ask(raw.question ?? '', context),
     }),
-    passages: form({
+    passages: subcommand({
       about: 'Shows the passages that were chosen for a question',
       hidden: 'plumbing',
       options: {
@@ -151,7 +151,7 @@ export const concept = command({
       },
     }),
     'ask-model': askModel,
-    ...termForms,
+    ...termSubcommands,
   },
   asked: {
     show: [

@@ -5,11 +5,11 @@ import { nameKey } from '../../content/entry.ts'
 import { conceptCall } from '../../declarations/call.ts'
 import type { Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { type Kind, needed } from '../../declarations/option.ts'
 import { checkOwner, namesOf } from '../../declarations/people.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Block, bold, buttons, code, person, type Reply, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { oneLine } from '../../format/text.ts'
 import { defineCall, showCall } from '../../replies/calls.ts'
@@ -61,15 +61,15 @@ async function openTerm(name: string, { asker, store }: Context) {
   return { terms, before, isFull: !before && all.length >= MOST_TERMS }
 }
 
-export const termForms = {
-  'term-list': form({
+export const termSubcommands = {
+  'term-list': subcommand({
     about: "Lists the team's terms",
     hidden: 'askable',
     options: {},
     run: (_, context) => listTerms(context),
   }),
 
-  'term-offer': form({
+  'term-offer': subcommand({
     about: 'Asks whether a sentence was meant as a definition',
     hidden: 'plumbing',
     options: { name: nameOption, meaning: meaningOption },
@@ -83,7 +83,7 @@ export const termForms = {
     }),
   }),
 
-  'term-edit': form({
+  'term-edit': subcommand({
     about: "Asks what a team's term means",
     hidden: 'plumbing',
     options: { name: nameOption },
@@ -108,7 +108,7 @@ export const termForms = {
     },
   }),
 
-  'term-save': form({
+  'term-save': subcommand({
     about: "Saves a team's term",
     hidden: 'askable',
     changes: true,
@@ -151,7 +151,7 @@ export const termForms = {
     },
   }),
 
-  'term-remove': form({
+  'term-remove': subcommand({
     about: "Removes a team's term",
     hidden: 'askable',
     changes: true,

@@ -3,9 +3,9 @@
 import { z } from 'zod'
 import { homeCall, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { otherwise } from '../../declarations/option.ts'
 import { type Block, bold, buttons, list, menu, type Reply, spans, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut } from '../../format/text.ts'
 import { audienceOf, mayRead } from '../../store/audience.ts'
@@ -67,7 +67,7 @@ function menusFor(entries: readonly Entry[], context: Context): Block[] {
   ]
 }
 
-export const listDocuments = form({
+export const listDocuments = subcommand({
   about: 'The postmortems and runbooks that I can search here',
   options: { page: otherwise(count('page', 1, 100_000, EXAMPLE), '1', 'Which page of the list') },
   example: EXAMPLE,

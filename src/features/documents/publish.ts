@@ -2,10 +2,10 @@
 
 import { type Call, homeCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { optional } from '../../declarations/option.ts'
 import { confirmation, Refusal } from '../../declarations/refusal.ts'
 import type { Button, Reply } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import type { ListedDocument } from '../../store/documents.ts'
 import { yesOrNo } from '../slo/options.ts'
 import { changeReply, loadVersions, saveDocuments, titlesText, VERSIONS, versionsOf } from './stored.ts'
@@ -30,7 +30,7 @@ export function publishButton(rows: readonly ListedDocument[], context: Context)
   return context.button('Publish', homeCall('publish', { versions: versionsOf(unpublished) }))
 }
 
-export const publishUploads = form({
+export const publishUploads = subcommand({
   about: 'Let the whole workspace read documents',
   hidden: 'plumbing',
   changes: true,

@@ -2,10 +2,10 @@
 
 import { homeCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { needed, optional, otherwise } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { type Button, buttons, type Reply, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { cut } from '../../format/text.ts'
 import { count, plainText } from '../../values/literals.ts'
 import { type Document, documentToJson, NOT_REMEMBERED, SEARCH_EXAMPLE, sourceText } from './document.ts'
@@ -29,7 +29,7 @@ export function readButton(
 
 const key = plainText('key', 40, SEARCH_EXAMPLE)
 
-export const read = form({
+export const read = subcommand({
   about: 'One part of a document',
   hidden: 'plumbing',
   options: {

@@ -1,19 +1,19 @@
 // Deletes a stored document. It asks first and has no Undo, so that a pasted password is gone at once.
 
 import { homeCall } from '../../declarations/call.ts'
-import { form } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { digestOf } from '../../declarations/overwrite.ts'
 import { checkOwner } from '../../declarations/people.ts'
 import { confirmation, quoted } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { audienceOf, mayRead } from '../../store/audience.ts'
 import { withStore } from '../slo/command-context.ts'
 import { refuseGuest } from './publish.ts'
 import { documentAudience } from './readable.ts'
 import { changedSince, changeReply, KEYS } from './stored.ts'
 
-export const removeDocument = form({
+export const removeDocument = subcommand({
   about: 'Remove a stored document',
   hidden: 'plumbing',
   changes: true,

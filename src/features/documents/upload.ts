@@ -4,10 +4,10 @@ import { setImmediate } from 'node:timers/promises'
 import { homeCall } from '../../declarations/call.ts'
 import type { Overwrite } from '../../declarations/command.ts'
 import type { Context, TextFile } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { type Args, optional } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { present, type Reply } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { clean, cut } from '../../format/text.ts'
 import type { DocumentRow } from '../../store/schema.ts'
@@ -132,7 +132,7 @@ const lossText = ({ added, replaced }: Undone): string =>
     hasPublished(replaced) && 'The whole workspace could then read the earlier text.',
   ]).join(' ')
 
-export const undoUpload = form({
+export const undoUpload = subcommand({
   about: 'Take an upload back',
   hidden: 'plumbing',
   changes: true,

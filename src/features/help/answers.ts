@@ -4,11 +4,11 @@
 
 import { z } from 'zod'
 import { type Call, homeCall } from '../../declarations/call.ts'
-import type { Form } from '../../declarations/command.ts'
+import type { Subcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { type Button, bold, buttons, code, present, type Reply, type Span, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { opens } from '../../replies/calls.ts'
 import { HELP_BUTTONS } from '../../replies/help-buttons.ts'
 import { readExample } from '../../typed/command-line.ts'
@@ -32,7 +32,7 @@ export async function findHelp(question: string): Promise<HelpHit[]> {
   return best < MATCH.possible ? [] : hits.filter(({ score }) => score >= CLOSE * best).slice(0, MOST_BUTTONS)
 }
 
-/** Each of these has a form of its own, which the reader, the language model and old buttons call. */
+/** Each of these has a subcommand of its own, which the reader, the language model and old buttons call. */
 const LIMITS = [
   'live',
   'forecast',
@@ -137,8 +137,8 @@ export async function searchHelp(words: string, context: Context): Promise<Reply
   return offer(guessButtons(entries, term, context), context)
 }
 
-const limitForm = (limit: Limit): Form<Record<never, never>> =>
-  form({
+const limitSubcommand = (limit: Limit): Subcommand<Record<never, never>> =>
+  subcommand({
     about: `Shows the help entry no-${limit}`,
     options: {},
     hidden: 'fixed',
@@ -151,22 +151,22 @@ const options = {
   term: optional(plainText('id', 200, '/nines help'), 'Id of a term that may have been meant instead'),
 }
 
-export const entryForms = {
-  'help-entry': form({
+export const entrySubcommands = {
+  'help-entry': subcommand({
     about: 'Shows a help entry, and offers others',
     options,
     hidden: 'plumbing',
     run: async ({ ids, term }, context): Promise<Reply> => showEntry(await entriesWith(ids), context, term),
   }),
-  'help-guesses': form({
+  'help-guesses': subcommand({
     about: 'Offers the help entries that may have been meant',
     options,
     hidden: 'plumbing',
     run: async ({ ids, term }, context): Promise<Reply> =>
       offer(guessButtons(await entriesWith(ids), term, context), context),
   }),
-  ...(Object.fromEntries(LIMITS.map((limit) => [`no-${limit}`, limitForm(limit)])) as Record<
+  ...(Object.fromEntries(LIMITS.map((limit) => [`no-${limit}`, limitSubcommand(limit)])) as Record<
     `no-${Limit}`,
-    ReturnType<typeof limitForm>
+    ReturnType<typeof limitSubcommand>
   >),
 }

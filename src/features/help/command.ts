@@ -3,20 +3,20 @@
 import { z } from 'zod'
 import { entryLine } from '../../content/entry.ts'
 import { homeCall } from '../../declarations/call.ts'
-import { command, findForm } from '../../declarations/command.ts'
+import { command, findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { type Block, bold, buttons, code, list, present, type Reply, spans, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { opens } from '../../replies/calls.ts'
 import { helpButtons } from '../../replies/help-buttons.ts'
 import { modelWords, modelWordsAnswer } from '../../replies/model-words.ts'
 import { zone } from '../../values/asker-zone.ts'
 import { passage } from '../../values/literals.ts'
-import { entryForms, helpAnswer, searchHelp } from './answers.ts'
-import { quietAnswer, quietForms } from './quiet.ts'
+import { entrySubcommands, helpAnswer, searchHelp } from './answers.ts'
+import { quietAnswer, quietSubcommands } from './quiet.ts'
 import { report, reportAnswer, reports, reportsAnswer } from './report.ts'
 import { retry } from './retry.ts'
 import { inReview, several, undoAll } from './several.ts'
@@ -40,42 +40,42 @@ export const nines = command({
   name: 'nines',
   about: 'What you can ask, your time zone, and the terms in a message',
   usual: 'help',
-  forms: {
-    help: form({
+  subcommands: {
+    help: subcommand({
       about: "What you can ask, or help on one thing that I can or can't do",
       options: { words: optional(passage, 'A question about Nines itself') },
       run: ({ words }, context): Reply | Promise<Reply> => (words ? searchHelp(words, context) : help(context)),
     }),
-    commands: form({
+    commands: subcommand({
       about: 'All commands, each with an example',
       options: {},
       hidden: 'askable',
       run: (_, context) => allCommands(context),
     }),
-    usage: form({
+    usage: subcommand({
       about: 'Help on one command, for the buttons of earlier releases',
       options: { call: needed(passage, 'A command and one of its forms') },
       hidden: 'plumbing',
       run: ({ call }, context): Promise<Reply> => searchHelp(call, context),
     }),
-    zone: form({
+    zone: subcommand({
       about: 'Set your time zone, so I read your times correctly',
       stakes: 'corrects',
       options: { zone: optional(zone, 'A time zone such as Europe/Berlin') },
       run: ({ zone: given }, context) => setZone(given, context),
     }),
-    explain: form({
+    explain: subcommand({
       about: 'Explain the terms in a message',
       options: { text: optional(passage, 'The message') },
       run: ({ text: message }, context) => explain(message, context),
     }),
-    terms: form({
+    terms: subcommand({
       about: 'These terms, each in a line',
       hidden: 'plumbing',
       options: { ids: needed(passage, 'Ids of entries') },
       run: ({ ids }, context) => terms(ids.split(' '), context),
     }),
-    undo: form({
+    undo: subcommand({
       about: 'Take back the last change that was made in this thread',
       options: {},
       hidden: 'askable',
@@ -83,7 +83,7 @@ export const nines = command({
       stakes: 'corrects',
       run(_, context) {
         const { undo } = context.thread
-        const undoing = undo && findForm(context.commands, undo)
+        const undoing = undo && findSubcommand(context.commands, undo)
         if (!undoing)
           throw new Refusal(
             'changed-since',
@@ -100,14 +100,14 @@ export const nines = command({
     'model-words': modelWords,
     report,
     reports,
-    greeting: form({
+    greeting: subcommand({
       about: 'A few lines on what this is',
       options: {},
       hidden: 'fixed',
       run: (_, context) => greeting(context),
     }),
-    ...entryForms,
-    ...quietForms,
+    ...entrySubcommands,
+    ...quietSubcommands,
   },
   asked: {
     help: [

@@ -3,9 +3,9 @@
 import { z } from 'zod'
 import { type Call, defined, homeCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { optional } from '../../declarations/option.ts'
 import { type Button, buttons, buttonsOf, code, type Reply, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { defineCall, opens } from '../../replies/calls.ts'
 import { helpButtons } from '../../replies/help-buttons.ts'
 import { passage } from '../../values/literals.ts'
@@ -38,25 +38,25 @@ function withWayOn(reply: Reply, context: Context): Reply {
   return { ...reply, blocks: [...reply.blocks, ...way] }
 }
 
-/** Only one option of a form may take the rest of a line. */
+/** Only one option of a subcommand may take the rest of a line. */
 const { rest: _, ...ids } = passage
 
-export const quietForms = {
-  quiet: form({
+export const quietSubcommands = {
+  quiet: subcommand({
     about: 'Says nothing',
     options: {},
     hidden: 'fixed',
     timeless: true,
     run: () => ({ private: true, blocks: [], answer: { type: 'quiet' } }),
   }),
-  dropped: form({
+  dropped: subcommand({
     about: 'Takes a no for an answer',
     options: {},
     hidden: 'fixed',
     timeless: true,
     run: (_, context) => declined('dropped', "OK, I've changed nothing.", context),
   }),
-  unable: form({
+  unable: subcommand({
     about: "Says that it can't follow an instruction",
     options: {},
     hidden: 'fixed',
@@ -64,7 +64,7 @@ export const quietForms = {
     run: (_, context) =>
       withWayOn(declined('not-known', "Sorry, I can't do that, so I've changed nothing.", context), context),
   }),
-  unsure: form({
+  unsure: subcommand({
     about: 'Says that this is none of what it knows',
     options: {
       name: optional(passage, 'The term that was asked for'),

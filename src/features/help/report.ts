@@ -2,12 +2,12 @@
 
 import { z } from 'zod'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { bold, code, list, type Reply, spans, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { cut } from '../../format/text.ts'
 import { reportCall } from '../../replies/calls.ts'
-import { type WeeklyPost, weeklyAnswerOf, weeklyForm } from '../../schedule/weekly.ts'
+import { type WeeklyPost, weeklyAnswerOf, weeklySubcommand } from '../../schedule/weekly.ts'
 import type { ReportRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { plainText } from '../../values/literals.ts'
@@ -16,7 +16,7 @@ export const reportAnswer = z.strictObject({ type: z.literal('report'), id: z.st
 
 const EXAMPLE = '/nines help'
 
-export const report = form({
+export const report = subcommand({
   about: 'Says what is wrong with an entry or a question',
   hidden: 'askable',
   stakes: 'adds',
@@ -97,7 +97,7 @@ export const weeklyReports: WeeklyPost = {
     return { blocks: [text(bold(lead), more), list(items)], answer: { type: 'reports' } }
   },
 }
-export const reports = weeklyForm(weeklyReports)
+export const reports = weeklySubcommand(weeklyReports)
 export const reportsAnswer = weeklyAnswerOf('reports-weekly')
 
 function oneLine(words: string, most: number): string {

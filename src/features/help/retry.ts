@@ -1,15 +1,15 @@
 // The Try again button under a message that the language model has failed on. It lets that message be read once more, and only once.
 
 import { alreadyRetried, findHeldMessage } from '../../declarations/failed-message.ts'
-import { form } from '../../declarations/form.ts'
 import { needed } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { mention } from '../../format/mentions.ts'
 import { passage } from '../../values/literals.ts'
 
 /** Unless it refuses, the bot answers the message in its place. */
-export const retry = form({
+export const retry = subcommand({
   about: 'Has the language model read a message again',
   hidden: 'plumbing',
   options: { id: needed(passage, 'Which failure it was') },

@@ -2,21 +2,21 @@
 
 import { badButton } from '../../declarations/buttons.ts'
 import { type Call, callsIn, homeCall, printJson } from '../../declarations/call.ts'
-import { findForm, type Overwrite } from '../../declarations/command.ts'
+import { findSubcommand, type Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { overwriteBy } from '../../declarations/overwrite.ts'
 import { confirmation, Refusal } from '../../declarations/refusal.ts'
 import { buttons, type Reply, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { withRedo } from '../../replies/redo.ts'
 import { passage } from '../../values/literals.ts'
 
-/** Only one option of a form may take the rest of a line. */
+/** Only one option of a subcommand may take the rest of a line. */
 const { rest: _, ...word } = passage
 
 /** The bot makes its calls in its place, so it only runs if they can't be read. */
-export const several = form({
+export const several = subcommand({
   about: 'Makes several calls, one after the other',
   hidden: 'plumbing',
   changes: true,
@@ -27,7 +27,7 @@ export const several = form({
 })
 
 /** The bot answers the text in that review's conversation, so it only runs if the card is gone. */
-export const inReview = form({
+export const inReview = subcommand({
   about: 'Says which review a message was for',
   hidden: 'plumbing',
   options: {
@@ -50,9 +50,9 @@ function withoutOutdatedFigures(done: readonly Reply[]): Reply[] {
 }
 
 const confirmed = (call: Call, sure: string | undefined, { commands }: Context): Call =>
-  sure && findForm(commands, call)?.options.sure ? { ...call, raw: { ...call.raw, sure } } : call
+  sure && findSubcommand(commands, call)?.options.sure ? { ...call, raw: { ...call.raw, sure } } : call
 
-export const undoAll = form({
+export const undoAll = subcommand({
   about: 'Takes back several changes, the last one first',
   hidden: 'plumbing',
   changes: true,
@@ -72,7 +72,7 @@ export const undoAll = form({
     for (const [at, call] of [...all.entries()].toReversed()) {
       const last = done.at(-1)
       const thread = Object.assign({}, context.thread, ...done.map((reply) => reply.thread))
-      const own = findForm(context.commands, call)
+      const own = findSubcommand(context.commands, call)
       const { raw } = confirmed(call, sure, context)
       const reply = await own?.call(raw, { ...context, thread }).catch((error: unknown) => {
         if (!(error instanceof Refusal)) throw error

@@ -1,14 +1,14 @@
-// The /quiz forms that ask questions: post one now, practise alone, and answer.
+// The /quiz subcommands that ask questions: post one now, practise alone, and answer.
 //
 // Practice and answers are imported when they are used, since every start reads this file and a lookup needs no spaced repetition.
 
 import { z } from 'zod'
 import { quizCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { type Block, bold, buttons, type Reply, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { reportCall, showCall } from '../../replies/calls.ts'
 import { TimeoutError, within } from '../../runtime/timeout.ts'
@@ -41,7 +41,7 @@ const EXAMPLE = '/quiz practice'
 /** The platform may take longer than the asker waits; then the post is sent anyway. */
 const POST_TIMEOUT_MS = 1800
 
-export const now = form({
+export const now = subcommand({
   about: 'Posts a question here now, for everybody',
   changes: true,
   options: { topic: optional(topic, 'A topic (any by default)') },
@@ -77,7 +77,7 @@ const OUTCOMES = {
   unknown: "I sent the question but got no confirmation. If you don't see it, ask again.",
 }
 
-export const practice = form({
+export const practice = subcommand({
   about: 'Asks you a question in private. The ones you get wrong come back later',
   options: { topics: optional(topics, 'Topics, separated by commas (all by default)') },
   example: EXAMPLE,
@@ -119,7 +119,7 @@ const retired = (): Refusal =>
     EXAMPLE,
   ).offering([{ label: 'Try another question', call: quizCall('practice') }])
 
-export const answer = form({
+export const answer = subcommand({
   about: 'Answers a question',
   hidden: 'plumbing',
   options: {

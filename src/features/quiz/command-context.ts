@@ -1,4 +1,4 @@
-// What the /quiz forms share: access to the quiz with a timeout, who may change the schedule, and whether the bot can post.
+// What the /quiz subcommands share: access to the quiz with a timeout, who may change the schedule, and whether the bot can post.
 
 import type { Context } from '../../declarations/context.ts'
 import { checkOwner } from '../../declarations/people.ts'

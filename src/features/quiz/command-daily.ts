@@ -1,13 +1,13 @@
-// The /quiz forms of the daily question: set, show, pause, resume, skip and end it, and choose how hard it is.
+// The /quiz subcommands of the daily question: set, show, pause, resume, skip and end it, and choose how hard it is.
 
 import type { Raw } from '../../declarations/call.ts'
-import type { Form, Overwrite } from '../../declarations/command.ts'
+import type { Overwrite, Subcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form, goAhead } from '../../declarations/form.ts'
 import { type Args, needed, type Options, optional } from '../../declarations/option.ts'
 import { namesOf } from '../../declarations/people.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { bold, person, text } from '../../declarations/reply.ts'
+import { goAhead, subcommand } from '../../declarations/subcommand.ts'
 import { dateText, nextDatesText } from '../../schedule/recurrence.ts'
 import { bareAnswer } from '../../values/answer.ts'
 import { zoneBeside } from '../../values/asker-zone.ts'
@@ -55,12 +55,12 @@ function replacedSettings(old: DailySchedule | undefined, wanted?: ScheduleInput
   return SETTINGS.filter((name) => String(old[name]) !== String(wanted?.[name])).map((name) => old[name])
 }
 
-/** A form that changes the schedule. The question before the change and the change itself come from the same plan, so they agree. */
+/** A subcommand that changes the schedule. The question before the change and the change itself come from the same plan, so they agree. */
 function changing<const O extends Options>(
   declared: { about: string; options: O; example: string; hidden?: 'askable' | 'plumbing' },
   act: ScheduleAction,
   plan: Plan<O>,
-): Form<O> {
+): Subcommand<O> {
   async function planned(args: Args<O>, context: Context, raw: Raw) {
     const old = await withOwnSchedule(context, (schedule) => schedule)
     const wanted = await plan(args, old, context, raw)
@@ -72,7 +72,7 @@ function changing<const O extends Options>(
       said: wanted && `${summary(wanted, context)}${isReplaced ? ' That cancels the pause that was set before.' : ''}`,
     }
   }
-  return form({
+  return subcommand({
     ...declared,
     changes: true,
     schedules: true,
@@ -196,7 +196,7 @@ export const level = changing(
   (args, old) => old && { ...old, level: args.level.name },
 )
 
-export const show = form({
+export const show = subcommand({
   about: 'Shows when the next daily questions come',
   options: {},
   example: '/quiz show',
@@ -284,16 +284,16 @@ const skipping = {
     }),
 } as const
 
-export const skip = form({ ...skipping, about: 'Skips the next daily question', options: {} })
+export const skip = subcommand({ ...skipping, about: 'Skips the next daily question', options: {} })
 
-export const omit = form({
+export const omit = subcommand({
   ...skipping,
   about: 'Skips the daily question on one day',
   hidden: 'askable',
   options: { day: needed(quizDay, 'The day without a question') },
 })
 
-export const off = form({
+export const off = subcommand({
   about: 'Stops the daily question here, and keeps the scores',
   changes: true,
   options: {},

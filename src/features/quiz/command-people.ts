@@ -1,14 +1,14 @@
-// The /quiz forms about people: the scoreboard, the channel's weak topics, and one's own results.
+// The /quiz subcommands about people: the scoreboard, the channel's weak topics, and one's own results.
 //
 // Scores are imported when they are used, since every start reads this file and a lookup needs no spaced repetition.
 
 import { z } from 'zod'
 import { quizCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { otherwise } from '../../declarations/option.ts'
 import { namesOf } from '../../declarations/people.ts'
 import { type Block, bold, buttons, person, type Reply, spans, type Text, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { table } from '../../replies/blocks.ts'
 import { named } from '../../values/choice.ts'
@@ -45,7 +45,7 @@ const span = named('span', SPANS, '/quiz board month')
 /** How many ranks are shown; the asker is always shown. */
 const SHOWN = 10
 
-export const board = form({
+export const board = subcommand({
   about: 'Who has the most right answers here this week, this month or ever',
   options: { span: otherwise(span, 'week', 'week, month or all') },
   example: '/quiz board month',
@@ -90,7 +90,7 @@ function ranking(top: readonly RankedScore[], names: ReadonlyMap<string, string>
   return table({ caption: 'Board', head: ['Rank', 'Who', 'Right', 'Answered'], rows })
 }
 
-export const me = form({
+export const me = subcommand({
   about: 'Your streak, your score by topic, and how many questions are due for practice',
   options: {},
   example: '/quiz me',
@@ -136,7 +136,7 @@ export const me = form({
   },
 })
 
-export const topics = form({
+export const topics = subcommand({
   about: 'Shows which topics this channel gets wrong most',
   options: {},
   example: '/quiz topics',

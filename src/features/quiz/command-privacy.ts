@@ -3,9 +3,9 @@
 import { z } from 'zod'
 import { quizCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { optional } from '../../declarations/option.ts'
 import { buttons, code, type Reply, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
@@ -40,7 +40,7 @@ const act: typeof acts = {
   },
 }
 
-export const privacy = form({
+export const privacy = subcommand({
   about: 'Hides you from the boards (off), shows you again (on), or deletes what I store about you',
   options: { choice: { ...optional(act, 'off, on or delete'), needsPress: true } },
   example: '/quiz privacy off',

@@ -3,10 +3,10 @@
 import { z } from 'zod'
 import { type Call, quizCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { optional, otherwise } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { type Block, type Button, buttons, type Reply, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { reportCall, showCall } from '../../replies/calls.ts'
 import type { Post } from '../../store/schema.ts'
@@ -58,7 +58,7 @@ const MOST_POSTS = 100
 
 export const whyCall = (which: keyof typeof WHICH, letter?: string): Call => quizCall('why', { which, letter })
 
-export const why = form({
+export const why = subcommand({
   about: 'Explains the answer to a posted question',
   hidden: 'askable',
   options: {
@@ -95,7 +95,7 @@ export const why = form({
     }),
 })
 
-export const complain = form({
+export const complain = subcommand({
   about: 'Offers to report a posted question as wrong or unfair',
   hidden: 'askable',
   options: { which: otherwise(choice('question', WHICH, EXAMPLE), 'latest', 'Which question') },

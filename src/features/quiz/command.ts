@@ -1,10 +1,10 @@
-// The /quiz command: its forms, examples, and the plain words that mean them.
+// The /quiz command: its subcommands, examples, and the plain words that mean them.
 
 import { z } from 'zod'
-import { type FormName, quizCall } from '../../declarations/call.ts'
+import { quizCall, type SubcommandName } from '../../declarations/call.ts'
 import { command } from '../../declarations/command.ts'
-import { form } from '../../declarations/form.ts'
 import { buttons, code, type Reply, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { answer, markAnswer, now, postedAnswer, practice } from './command-ask.ts'
 import { change, daily, leaveOut, level, move, off, omit, pause, resume, show, skip } from './command-daily.ts'
 import { board, boardAnswer, me, reachedAnswer, topics, topicsAnswer } from './command-people.ts'
@@ -13,13 +13,13 @@ import { complain, why, whyAnswer } from './command-why.ts'
 import { questionShown } from './messages.ts'
 import { scheduleAnswer } from './schedule-reply.ts'
 
-const help = form({
+const help = subcommand({
   about: 'Says what can be done with the quiz',
   hidden: 'fixed',
   options: {},
   run(_, { typed, button }): Reply {
     const line = (example: string) => code(typed(`/quiz ${example}`))
-    const open = (label: string, name: FormName<'quiz'>) => button(label, quizCall(name))
+    const open = (label: string, name: SubcommandName<'quiz'>) => button(label, quizCall(name))
     return {
       blocks: [
         text(
@@ -38,7 +38,7 @@ export const quiz = command({
   name: 'quiz',
   about: 'A daily question for your channel, private practice and a scoreboard',
   usual: 'show',
-  forms: {
+  subcommands: {
     show,
     daily,
     now,

@@ -1,7 +1,7 @@
 // Renders the daily question's schedule: its time, the next posts, and buttons to change it.
 
 import { z } from 'zod'
-import { type Call, type FormName, quizCall } from '../../declarations/call.ts'
+import { type Call, quizCall, type SubcommandName } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { type Block, buttons, code, list, type Reply, type Span, spans, text } from '../../declarations/reply.ts'
 import { capitalized } from '../../format/text.ts'
@@ -81,7 +81,7 @@ export function scheduleReply(
   skipped?: Occurrence,
 ): ScheduleReply {
   const { next, time, zone, topics, level, pause, days: on } = schedule
-  const button = (label: string, name: FormName<'quiz'>) => context.button(label, quizCall(name))
+  const button = (label: string, name: SubcommandName<'quiz'>) => context.button(label, quizCall(name))
   return {
     blocks: [
       ...lead,

@@ -1,17 +1,17 @@
-// /slo with the forms and the plain words of incident reviews.
+// /slo with the subcommands and the plain words of incident reviews.
 
 import { z } from 'zod'
 import type { Call } from '../../declarations/call.ts'
 import { type Command, command } from '../../declarations/command.ts'
 import { storedAnswer } from '../documents/stored.ts'
 import { slo } from '../slo/command.ts'
-import { imported } from '../slo/import/forms.ts'
 import { isDocumentFile } from '../slo/import/recognise.ts'
-import { actionsAnswer, actionsForm, myActionsForm } from './actions/actions.ts'
+import { imported } from '../slo/import/subcommands.ts'
+import { actionsAnswer, actionsSubcommand, myActionsSubcommand } from './actions/actions.ts'
 import { keepReview } from './actions/expiry.ts'
-import { remindersAnswer, remindersForm } from './actions/reminders.ts'
-import { balanceForm } from './cost/unsaved-budget.ts'
-import { writeForm } from './drafts/write.ts'
+import { remindersAnswer, remindersSubcommand } from './actions/reminders.ts'
+import { balanceSubcommand } from './cost/unsaved-budget.ts'
+import { writeSubcommand } from './drafts/write.ts'
 import { bringBack, goBack } from './editing/bring-back.ts'
 import { editIncident, joinIncidents, removeOutage } from './editing/edit-incident.ts'
 import { editLine, moveLines } from './editing/edit-line.ts'
@@ -30,17 +30,17 @@ import { incidents, incidentsAnswer } from './history/incidents.ts'
 import { listAll } from './history/list.ts'
 import { report, reportAnswer } from './history/report.ts'
 import { sinceLast, sinceLastAnswer } from './history/since-last.ts'
-import { catchUpForm, readHeldTranscript } from './imports/catch-up.ts'
+import { catchUpSubcommand, readHeldTranscript } from './imports/catch-up.ts'
 import { importDocuments } from './imports/documents.ts'
 import { logDocument } from './imports/log-document.ts'
-import { timesForm } from './imports/pick-times.ts'
+import { timesSubcommand } from './imports/pick-times.ts'
 import { pickedPaste } from './imports/picked-paste.ts'
 import { postmortemFile } from './imports/postmortem-file.ts'
 import { catchUpAnswer, chooseQuotes, keepQuotes } from './imports/preview.ts'
 import { readFile } from './imports/read-file.ts'
 import { pickedReading } from './imports/readings.ts'
 import { addAnswer, addedMessage, addMessage } from './notes/add-message.ts'
-import { noteForm } from './notes/note.ts'
+import { noteSubcommand } from './notes/note.ts'
 import { cannot, cannotAnswer } from './offers/cannot.ts'
 import { dismiss } from './offers/dismiss.ts'
 import { offerAnswer, offerLine } from './offers/offer.ts'
@@ -48,14 +48,14 @@ import { askIfOldIncident } from './offers/old-incident.ts'
 import { settle } from './offers/settle.ts'
 import { ended } from './offers/still-down.ts'
 import { suggestion } from './offers/suggestion.ts'
-import { measureForm } from './questions/measure.ts'
+import { measureSubcommand } from './questions/measure.ts'
 import { measureAnswer } from './questions/measure-budget.ts'
 import { nameIt, prevent } from './questions/prevent.ts'
-import { askForm, quotesAnswer } from './questions/quote.ts'
+import { askSubcommand, quotesAnswer } from './questions/quote.ts'
 import { whatIf } from './questions/what-if.ts'
 import { wouldInReview } from './questions/would.ts'
 import { linesAnswer } from './record/json.ts'
-import { searchAnswer, searchForm } from './search/search.ts'
+import { searchAnswer, searchSubcommand } from './search/search.ts'
 import { timesAnswer } from './timeline/times.ts'
 import { readSloLine } from './typed.ts'
 import { card, withCard } from './views/card.ts'
@@ -63,16 +63,16 @@ import { draft, draftAnswer } from './views/log-message.ts'
 import { postmortem, postmortemAnswer } from './views/postmortem.ts'
 import { publishReview } from './views/publish.ts'
 import { startReview } from './views/start-form.ts'
-import { reviewAnswer, reviewForm } from './views/summary.ts'
+import { reviewAnswer, reviewSubcommand } from './views/summary.ts'
 
 export const sloWithReviews = command({
   ...slo,
-  forms: {
-    // Menus list the forms in this order.
-    ...{ show: slo.forms.show, set: slo.forms.set },
+  subcommands: {
+    // Menus list the subcommands in this order.
+    ...{ show: slo.subcommands.show, set: slo.subcommands.set },
     log: logOutage,
     end,
-    ...slo.forms,
+    ...slo.subcommands,
     incidents,
     list: listAll,
     report,
@@ -94,30 +94,30 @@ export const sloWithReviews = command({
     'replace-outages': replaceOutages,
     would: wouldInReview,
     'what-if': whatIf,
-    balance: balanceForm,
+    balance: balanceSubcommand,
     'start-over': startOver,
     'start-review': startReview,
     card,
     record: recordForm,
     recorded,
-    review: reviewForm,
-    note: noteForm,
+    review: reviewSubcommand,
+    note: noteSubcommand,
     line: editLine,
     'move-lines': moveLines,
-    actions: actionsForm,
-    'my-actions': myActionsForm,
-    reminders: remindersForm,
-    'catch-up': catchUpForm,
+    actions: actionsSubcommand,
+    'my-actions': myActionsSubcommand,
+    reminders: remindersSubcommand,
+    'catch-up': catchUpSubcommand,
     'choose-quotes': chooseQuotes,
     'keep-quotes': keepQuotes,
     'read-file': readFile,
     'read-transcript': readHeldTranscript,
-    similar: searchForm,
+    similar: searchSubcommand,
     postmortem,
-    write: writeForm,
-    ask: askForm,
-    measure: measureForm,
-    times: timesForm,
+    write: writeSubcommand,
+    ask: askSubcommand,
+    measure: measureSubcommand,
+    times: timesSubcommand,
     paste: pickedPaste,
     reading: pickedReading,
     add: addMessage,
@@ -143,7 +143,7 @@ export const sloWithReviews = command({
   checkSentence: askIfOldIncident,
   afterChange: withCard,
   drawReceipts,
-  reads: (line, names, clock): Call => readSloLine(line, sloWithReviews.forms, names, clock),
+  reads: (line, names, clock): Call => readSloLine(line, sloWithReviews.subcommands, names, clock),
   answer: z.union([
     ...(slo.answer as z.ZodUnion<Command['answer'][]>).options,
     reviewAnswer,

@@ -1,7 +1,7 @@
-// Reads what follows /slo on a typed line: picks the form, and says how each form of a review reads the values that have no name.
+// Reads what follows /slo on a typed line: picks the subcommand, and says how each subcommand of a review reads the values that have no name.
 
-import { type Call, type FormName, homeCall, sloCall } from '../../declarations/call.ts'
-import { type Command, type Form, isAskable } from '../../declarations/command.ts'
+import { type Call, homeCall, type SubcommandName, sloCall } from '../../declarations/call.ts'
+import { type Command, isAskable, type Subcommand } from '../../declarations/command.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { clean } from '../../format/text.ts'
@@ -57,24 +57,28 @@ const READERS: Readers = {
   'catch-up': ({ text }) => sloCall('catch-up', { from: text.replace(/^from /, '') }),
 }
 
-/** For these forms, the words that belong to no named option are free text, which may be pasted from anywhere. */
+/** For these subcommands, the words that belong to no named option are free text, which may be pasted from anywhere. */
 const TAKE_TEXT = ['note', 'line', 'write', 'similar', 'policy', 'import']
 
 /** Unlike `COMMAND_WORDS`, these may be the name of an SLO too. */
 const GUESSES_FOR_SET = ['create', 'new', 'define', 'setup']
 
-/** The form that a line names, and the rest of the line. An SLO wins over a form of its name, unless options follow. */
-function pickForm(line: string, forms: Command['forms'], slos: readonly SloName[]): readonly [string, string] {
+/** The subcommand that a line names, and the rest of the line. An SLO wins over a subcommand of its name, unless options follow. */
+function pickSubcommand(
+  line: string,
+  subcommands: Command['subcommands'],
+  slos: readonly SloName[],
+): readonly [string, string] {
   const [, first = '', rest = ''] = /^(\S*)\s*([\s\S]*)$/.exec(line) ?? []
   const word = first.toLowerCase()
   if (slos.some(({ key }) => key === nameKey(line))) return ['show', line]
   if (Object.hasOwn(COMMAND_WORDS, word)) return [COMMAND_WORDS[word] as string, rest]
-  const form = Object.hasOwn(forms, word) ? forms[word] : undefined
+  const subcommand = Object.hasOwn(subcommands, word) ? subcommands[word] : undefined
   const isSlo = slos.some(({ key }) => `${nameKey(line)} `.startsWith(`${key} `))
   if (!isSlo && GUESSES_FOR_SET.includes(word)) return ['set', rest]
-  if (!form || !isAskable(form)) return ['show', line]
-  const hasOptions = labelsIn(rest).some(({ name }) => Object.hasOwn(form.options, name))
-  // A form that has no reader in `READERS` can only be typed with named options.
+  if (!subcommand || !isAskable(subcommand)) return ['show', line]
+  const hasOptions = labelsIn(rest).some(({ name }) => Object.hasOwn(subcommand.options, name))
+  // A subcommand that has no reader in `READERS` can only be typed with named options.
   return hasOptions || (!isSlo && Object.hasOwn(READERS, word)) ? [word, rest] : ['show', line]
 }
 
@@ -87,17 +91,28 @@ const SPACED: Readonly<Record<string, RegExp>> = {
 }
 
 /** Whether a label with an option's name is that option, and not words of a text. */
-function isOption({ name, from, to, isSpaced }: Label, line: string, formName: string, form: Form): boolean {
+function isOption(
+  { name, from, to, isSpaced }: Label,
+  line: string,
+  subcommandName: string,
+  subcommand: Subcommand,
+): boolean {
   const before = line.slice(0, from)
-  if (TAKE_TEXT.includes(formName)) {
-    const beginsWithOption = labelsIn(line).some((label) => label.from === 0 && Object.hasOwn(form.options, label.name))
+  if (TAKE_TEXT.includes(subcommandName)) {
+    const beginsWithOption = labelsIn(line).some(
+      (label) => label.from === 0 && Object.hasOwn(subcommand.options, label.name),
+    )
     const isPasted = before.trim().includes('\n') && !beginsWithOption
     const isOfOtherLine = name in ACTION_FIELDS && !beginsWithOption && isNoAction(before)
-    return !isSpaced && !isPasted && !isOfOtherLine && (from === 0 || Object.keys(form.options).length > 1)
+    return !isSpaced && !isPasted && !isOfOtherLine && (from === 0 || Object.keys(subcommand.options).length > 1)
   }
-  if (!isSpaced || formName === 'connect' || formName === 'export') return true
-  const isInNote = labelsIn(before).some((label) => form.options[label.name]?.kind.prose)
-  return !isInNote && ['log', 'edit', 'remove'].includes(formName) && SPACED[name]?.test(line.slice(to).trim()) === true
+  if (!isSpaced || subcommandName === 'connect' || subcommandName === 'export') return true
+  const isInNote = labelsIn(before).some((label) => subcommand.options[label.name]?.kind.prose)
+  return (
+    !isInNote &&
+    ['log', 'edit', 'remove'].includes(subcommandName) &&
+    SPACED[name]?.test(line.slice(to).trim()) === true
+  )
 }
 
 /** Whether the text is labelled as something other than an action. In "cause: the file had owner=root", "owner=" is no option. */
@@ -105,22 +120,27 @@ const isNoAction = (text: string): boolean =>
   linesToKeep(text).some(({ kind, isLoose }) => kind !== 'action' && !isLoose)
 
 /** Throws a Refusal if the line can't be read, or can be read in two ways. */
-export function readSloLine(typed: string, forms: Command['forms'], names: readonly string[], clock: Clock): Call {
+export function readSloLine(
+  typed: string,
+  subcommands: Command['subcommands'],
+  names: readonly string[],
+  clock: Clock,
+): Call {
   const line = clean(typed).trim()
   if (line.toLowerCase() === 'help') return homeCall('help')
   const slos = names.map((name) => ({ name, key: nameKey(name) }))
   if (line.toLowerCase() === 'list') return sloCall('list')
-  const [name, values] = pickForm(line, forms, slos)
-  const form = forms[name] as Form
-  const reader = READERS[name as FormName<'slo'>]
+  const [name, values] = pickSubcommand(line, subcommands, slos)
+  const subcommand = subcommands[name] as Subcommand
+  const reader = READERS[name as SubcommandName<'slo'>]
   try {
     return readNamedOptions(values, {
-      form,
+      subcommand,
       takesText: TAKE_TEXT.includes(name),
-      isOption: (label) => isOption(label, values, name, form),
+      isOption: (label) => isOption(label, values, name, subcommand),
       leadingName: (text) => leadingName(text, slos),
       readUnnamed(words) {
-        if (!reader && words.text !== '') throw noPlaceFor(words.text, form.example)
+        if (!reader && words.text !== '') throw noPlaceFor(words.text, subcommand.example)
         return reader?.({ ...words, slos, clock }) ?? { command: 'slo', form: name, raw: {} }
       },
     })

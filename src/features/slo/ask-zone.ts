@@ -2,13 +2,13 @@
 
 import { crc32 } from 'node:zlib'
 import { type Call, defined, sloCall } from '../../declarations/call.ts'
-import { findForm, type Overwrite } from '../../declarations/command.ts'
+import { findSubcommand, type Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form, pinRaw } from '../../declarations/form.ts'
 import { type Kind, needed, optional } from '../../declarations/option.ts'
 import { overwriteBy } from '../../declarations/overwrite.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
+import { pinRaw, subcommand } from '../../declarations/subcommand.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { bareAnswer } from '../../values/answer.ts'
 import { clockOf, zone } from '../../values/asker-zone.ts'
@@ -51,7 +51,7 @@ export async function clockForTimes(times: string | undefined, call: Call, conte
   ).offering([], { call: sloCall('zoned', raw) })
 }
 
-export const zoned = form({
+export const zoned = subcommand({
   about: 'Set your time zone, then go on',
   hidden: 'plumbing',
   changes: true,
@@ -77,7 +77,7 @@ export const zoned = form({
     const next =
       /^(?:once|end|edit|would|tell|what-if|note)$/.test(call.form) &&
       /^\d{1,14}$/.test(said) &&
-      findForm(commands, call)
+      findSubcommand(commands, call)
     if (!next) throw new Refusal('bad-button', "I can't read this button. Ask again to get a new one.", '/slo')
     await zones.set(chosen)
     const inZone = { ...context, zones: { ...zones, get: async () => chosen } }

@@ -3,11 +3,11 @@
 import { z } from 'zod'
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { optional } from '../../declarations/option.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { type Block, bold, list, type Reply, spans, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { numberText, plural } from '../../format/numbers.ts'
@@ -221,7 +221,7 @@ function logButtons(shown: readonly Found[], periods: readonly MeasuredStatus[],
   return buttonsOrMenu([...offers, gap], 'Log it')
 }
 
-export const burns = form({
+export const burns = subcommand({
   about: 'When the budget burned, from Prometheus',
   options: { name: optional(sloName, 'Which SLO'), period: optional(periodKind, 'Such as "yesterday afternoon"') },
   example: '/slo burns checkout',

@@ -1,4 +1,4 @@
-// What the /slo forms share: access to the store, the SLOs that a channel may read or change, and which one a name means.
+// What the /slo subcommands share: access to the store, the SLOs that a channel may read or change, and which one a name means.
 
 import type { Asker, Context } from '../../declarations/context.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'

@@ -8,14 +8,14 @@ import { loadSlos } from './command-context.ts'
 import { connect, disconnect, discover, discoveredAnswer } from './connect.ts'
 import { incidentAnswer } from './edit.ts'
 import { exportAnswer, exported } from './export.ts'
-import { importAnswer, imported, importing, readingTable } from './import/forms.ts'
+import { importAnswer, imported, importing, readingTable } from './import/subcommands.ts'
 import { undoImport } from './import/undo.ts'
 import { policy, policyAnswer, restore } from './policy.ts'
 import { redo } from './redo.ts'
 import { deploy, freeze, show, slosAnswer } from './remaining.ts'
 import { forget, offer, set, sloAnswer } from './set.ts'
 import { remainingAnswer } from './status.ts'
-import { trafficForm } from './traffic.ts'
+import { trafficSubcommand } from './traffic.ts'
 import { undo } from './undo.ts'
 import { weekly, weeklyAnswer } from './weekly.ts'
 import { would } from './what-if.ts'
@@ -24,7 +24,7 @@ export const slo = command({
   name: 'slo',
   about: "Your team's SLOs and incidents: say them once, then ask what's left",
   usual: 'show',
-  forms: {
+  subcommands: {
     show,
     set,
     deploy,
@@ -43,7 +43,7 @@ export const slo = command({
     undo,
     redo,
     zoned,
-    traffic: trafficForm,
+    traffic: trafficSubcommand,
     restore,
     importing,
     'read-table': readingTable,

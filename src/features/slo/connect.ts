@@ -4,10 +4,10 @@ import { z } from 'zod'
 import { sloCall } from '../../declarations/call.ts'
 import type { Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { type Kind, optional } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Button, bold, code, list, type Reply, spans, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { clean, cut, oneLine } from '../../format/text.ts'
 import { toNumber } from '../../math/rational.ts'
@@ -96,7 +96,7 @@ const workingButton = ({ name }: SloRow, context: Context): Button | undefined =
 /** How long the reply waits for the first figures. The read of a large SLO goes on in the background after that. */
 const FIRST_READ_MS = 4000
 
-export const connect = form({
+export const connect = subcommand({
   about: 'Measure an SLO with Prometheus',
   changes: true,
   options: {
@@ -153,7 +153,7 @@ export const connect = form({
   },
 })
 
-export const disconnect = form({
+export const disconnect = subcommand({
   about: 'Go by logged incidents again',
   changes: true,
   options: { name: optional(sloName, 'Which SLO') },
@@ -194,7 +194,7 @@ export const discoveredAnswer = z.strictObject({
 
 const MOST_SHOWN = 10
 
-export const discover = form({
+export const discover = subcommand({
   about: 'Find the SLOs of Sloth and Pyrra',
   options: { name: optional(toolsName, 'A part of the name') },
   example: '/slo discover',

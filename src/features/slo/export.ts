@@ -4,11 +4,11 @@ import { crc32 } from 'node:zlib'
 import { z } from 'zod'
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { optional } from '../../declarations/option.ts'
 import { naming } from '../../declarations/people.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { type Block, buttons, type Reply, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { numberText } from '../../format/numbers.ts'
 import { alertPolicy } from '../../math/alerts.ts'
@@ -219,7 +219,7 @@ function csvPage(rows: readonly Cells[], skip: number, name: string | undefined,
   ]
 }
 
-export const exported = form({
+export const exported = subcommand({
   about: 'SLOs as OpenSLO, incidents as CSV, or alert rules for Prometheus',
   options: {
     as: optional(fileFormat, 'Which format'),

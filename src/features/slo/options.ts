@@ -55,7 +55,7 @@ export const phaseList: Kind<string> = {
   ...when,
   async pin(text, context) {
     const clock = await clockOf(context)
-    // Without the asker's zone the times can't be fixed yet. Leave them as they are, and the form asks for the zone.
+    // Without the asker's zone the times can't be fixed yet. Leave them as they are, and the subcommand asks for the zone.
     return clock.isAssumed ? text : printPhases(readPhases(text, clock))
   },
 }

@@ -4,10 +4,10 @@ import { z } from 'zod'
 import { sloCall } from '../../declarations/call.ts'
 import type { Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { buttons, type Reply, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { placeKey, withStore } from './command-context.ts'
 import { note } from './options.ts'
@@ -28,7 +28,7 @@ export async function policyText(context: Context, otherwise = EXAMPLE_POLICY): 
 const loadPolicy = async (context: Context): Promise<string> =>
   (await withStore(context, ({ slos }) => slos.policy(context.asker.workspace, placeOf(context.asker)))) ?? DEFAULT
 
-export const policy = form({
+export const policy = subcommand({
   about: 'What your team does when a budget is gone, in your own words',
   changes: true,
   options: { text: optional(note, 'Your policy; "default" brings back the example') },
@@ -46,7 +46,7 @@ export const policy = form({
 })
 
 /** Undoes a change of the policy, unless the policy has changed again since. */
-export const restore = form({
+export const restore = subcommand({
   about: 'Bring back the policy before the last change',
   hidden: 'plumbing',
   changes: true,

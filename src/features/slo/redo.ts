@@ -1,10 +1,10 @@
 // Brings back the incidents or the SLO that an Undo has removed, and their reviews with them.
 
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { bold, type Reply, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import type { IncidentRow } from '../../store/schema.ts'
 import { loadChannelSlos, sloMeant, withStore, writableSlo } from './command-context.ts'
 import { ledgerChange, ledgerReply } from './edit.ts'
@@ -36,7 +36,7 @@ async function restoreIncidents(name: string, numbers: string, context: Context)
   return ledgerReply([await ledgerChange('Restored', incidents, slo, context)], '', context)
 }
 
-export const redo = form({
+export const redo = subcommand({
   about: 'Bring back what an Undo has removed',
   hidden: 'plumbing',
   changes: true,

@@ -2,12 +2,12 @@
 
 import { z } from 'zod'
 import { sloCall } from '../../declarations/call.ts'
-import type { Form } from '../../declarations/command.ts'
+import type { Subcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { bold, list, type Reply, type Span, spans, type Text, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { listText } from '../../format/text.ts'
 import { compare, div, ratio, sign, toNumber } from '../../math/rational.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -130,7 +130,7 @@ function reviewedText(status: SloStatus, { thread: { subject } }: Context): stri
   return impact ? `\n#${incident.number}: ${impact}` : ''
 }
 
-export const show = form({
+export const show = subcommand({
   about: "What's left of a budget, or of all",
   options: {
     name: optional(sloName, 'Which SLO'),
@@ -196,8 +196,8 @@ export async function withVerdict(
 
 const VERDICT_OPTIONS = { name: optional(sloName, 'Which SLO') }
 
-const verdictForm = (isFreeze: boolean): Form<typeof VERDICT_OPTIONS> =>
-  form({
+const verdictSubcommand = (isFreeze: boolean): Subcommand<typeof VERDICT_OPTIONS> =>
+  subcommand({
     about: `Whether the budgets ${isFreeze ? 'call for a freeze' : 'allow a deploy'}, by your policy`,
     ...(isFreeze && { hidden: 'askable' }),
     options: VERDICT_OPTIONS,
@@ -218,5 +218,5 @@ const verdictForm = (isFreeze: boolean): Form<typeof VERDICT_OPTIONS> =>
     },
   })
 
-export const deploy = verdictForm(false)
-export const freeze = verdictForm(true)
+export const deploy = verdictSubcommand(false)
+export const freeze = verdictSubcommand(true)

@@ -4,10 +4,10 @@ import { z } from 'zod'
 import { type Raw, sloCall } from '../../declarations/call.ts'
 import type { Effect, Overwrite } from '../../declarations/command.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
-import { form, readArgs } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Block, type Button, bold, buttons, type Reply, text } from '../../declarations/reply.ts'
+import { readArgs, subcommand } from '../../declarations/subcommand.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { mul, ratio, toNumber, toPrecision } from '../../math/rational.ts'
 import { asUpkeep } from '../../store/attempt.ts'
@@ -230,7 +230,7 @@ async function savedTarget(name: string, context: Context, raw: Raw): Promise<Ta
   return readArgs({ target: TARGET }, saved ? { target: `${saved.target}%` } : {}, context, SET_EXAMPLE).target
 }
 
-export const set = form({
+export const set = subcommand({
   about: 'Save an SLO for this channel',
   changes: true,
   stakes: 'corrects',
@@ -322,7 +322,7 @@ export function buildSloAnswer(
 }
 
 /** Offers to save an SLO that somebody mentioned without asking to save it. */
-export const offer = form({
+export const offer = subcommand({
   about: 'Ask whether an SLO that was told should be remembered',
   hidden: 'plumbing',
   options: {
@@ -359,7 +359,7 @@ export const loggedWork = (slo: SloRow, context: Context): Promise<number[]> =>
 
 export const WITH_INCIDENTS = ' Its incidents and their reviews went with it.'
 
-export const forget = form({
+export const forget = subcommand({
   about: 'Forget an SLO',
   changes: true,
   options: { name: optional(sloName, 'Which SLO') },

@@ -1,11 +1,11 @@
 // Asks for an SLO's traffic before a count of failed events is saved, and then continues with the original request.
 
 import { type Call, homeCall, printJson, sloCall } from '../../declarations/call.ts'
-import { findForm, type Overwrite } from '../../declarations/command.ts'
-import { form, pinRaw } from '../../declarations/form.ts'
+import { findSubcommand, type Overwrite } from '../../declarations/command.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { buttons, buttonsOf, isRow, type Reply, text } from '../../declarations/reply.ts'
+import { pinRaw, subcommand } from '../../declarations/subcommand.ts'
 import { countText } from '../../format/numbers.ts'
 import { compare, mul, ratio } from '../../math/rational.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -34,7 +34,7 @@ export function checkFailed(failed: string | undefined, slo: SloRow | undefined,
 
 const GOES_ON = ['log', 'once', 'edit', 'tell', 'what-if']
 
-export const trafficForm = form({
+export const trafficSubcommand = subcommand({
   about: "Save an SLO's traffic, then go on",
   hidden: 'plumbing',
   changes: true,
@@ -58,7 +58,7 @@ export const trafficForm = form({
     const given: Call = { command: 'slo', form: asked, raw }
     // The button may be pressed twice, so a log goes through `once`, which skips a repeat.
     const call = asked === 'log' ? sloCall('once', { after: '0', ...raw }) : given
-    const next = GOES_ON.includes(asked) && findForm(context.commands, call)
+    const next = GOES_ON.includes(asked) && findSubcommand(context.commands, call)
     if (!next) throw new Refusal('bad-button', "I can't read this button. Ask again to get a new one.", '/slo')
     const slo = requireChannelSlo(await sloMeant(name, context), context.asker)
     checkFailed(call.raw.failed && failedCount.read(call.raw.failed, context), { ...slo, traffic }, given)

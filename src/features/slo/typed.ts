@@ -1,7 +1,7 @@
 // Reads the unnamed values of a typed /slo line, such as "checkout 14:02-14:49 30% database failover", after the named
 // options have been taken out. The readers need the channel's SLOs, since an SLO's name may have several words.
 
-import { type Call, defined, type FormName, sloCall, withArguments } from '../../declarations/call.ts'
+import { type Call, defined, type SubcommandName, sloCall, withArguments } from '../../declarations/call.ts'
 import type { Report } from '../../declarations/message.ts'
 import type { LeadingValue } from '../../declarations/option.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
@@ -26,8 +26,8 @@ export interface Words extends Unnamed {
   readonly clock: Clock
 }
 
-/** The words that pick a form on a typed line. No SLO may have one of them as its name. */
-export const COMMAND_WORDS: Readonly<Record<string, FormName<'slo'>>> = {
+/** The words that pick a subcommand on a typed line. No SLO may have one of them as its name. */
+export const COMMAND_WORDS: Readonly<Record<string, SubcommandName<'slo'>>> = {
   show: 'show',
   status: 'show',
   left: 'show',
@@ -53,7 +53,7 @@ export const COMMAND_WORDS: Readonly<Record<string, FormName<'slo'>>> = {
 
 export const isCommandWord = (word: string): boolean => Object.hasOwn(COMMAND_WORDS, word.toLowerCase())
 
-export type Readers = { readonly [F in FormName<'slo'>]?: (words: Words) => Call }
+export type Readers = { readonly [F in SubcommandName<'slo'>]?: (words: Words) => Call }
 
 export const LEDGER_READERS: Readers = {
   show: (words) => sloCall('show', nameAndPeriod(words)),
@@ -77,7 +77,7 @@ export const LEDGER_READERS: Readers = {
   edit: withSeverity(readEdit),
   remove(words) {
     const { name, incident } = whichIncident(words)
-    // "/slo remove checkout" may mean the SLO itself. Passing the name as the incident makes the form ask, and not remove the last
+    // "/slo remove checkout" may mean the SLO itself. Passing the name as the incident makes the subcommand ask, and not remove the last
     // incident.
     return sloCall('remove', incident || words.given.incident ? { name, incident } : { incident: name })
   },

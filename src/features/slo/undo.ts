@@ -3,10 +3,10 @@
 import { type Call, sloCall } from '../../declarations/call.ts'
 import type { Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { bold, present, type Reply, text } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { withRedo } from '../../replies/redo.ts'
@@ -23,7 +23,7 @@ import { confirmUndo, lateText, SURE, undoQuestion } from './late-undo.ts'
 import { incidentNumber, note, sloName } from './options.ts'
 import { buildSloAnswer, loggedWork, promiseText, unitText, WITH_INCIDENTS } from './set.ts'
 
-export const undo = form({
+export const undo = subcommand({
   about: 'Take back a change',
   hidden: 'plumbing',
   changes: true,

@@ -7,7 +7,7 @@ import type { Clock } from '../../declarations/values.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut, listText } from '../../format/text.ts'
 import { actionText, isOverdue } from '../../replies/action-text.ts'
-import { type WeeklyPost, weeklyAnswerOf, weeklyForm } from '../../schedule/weekly.ts'
+import { type WeeklyPost, weeklyAnswerOf, weeklySubcommand } from '../../schedule/weekly.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { readable } from '../../values/slo-names.ts'
@@ -93,5 +93,5 @@ export const weeklySlos: WeeklyPost = {
     }
   },
 }
-export const weekly = weeklyForm(weeklySlos)
+export const weekly = weeklySubcommand(weeklySlos)
 export const weeklyAnswer = weeklyAnswerOf('slo-weekly')

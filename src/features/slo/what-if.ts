@@ -2,12 +2,12 @@
 
 import { type Call, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { form } from '../../declarations/form.ts'
 import { type Args, type Kind, optional } from '../../declarations/option.ts'
 import type { Change, Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
+import { subcommand } from '../../declarations/subcommand.ts'
 import { isOnLedger, type Thread } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { achievedText } from '../../format/numbers.ts'
@@ -35,7 +35,7 @@ import { targetToPercent } from './set.ts'
 import { statusLine, statusReply } from './status.ts'
 import { liesAhead, type Supposition, supposedStatus, supposedText, withScaledCount } from './suppose.ts'
 
-/** The value "yes" makes the form ask how long the outage was, and the answer then replaces it. */
+/** The value "yes" makes the subcommand ask how long the outage was, and the answer then replaces it. */
 const anotherOutage: Kind<string> = {
   ...when,
   answer: outageAnswer,
@@ -236,7 +236,7 @@ function threadChanges(whatIf: WhatIf, change: Change, unlogged: readonly Outage
   return { ...supposed, subject: { ...subject, slo: slo.name, incidents, told: unlogged, isApart } }
 }
 
-export const would = form({
+export const would = subcommand({
   about: "What's left with an outage that isn't logged yet, or with another target",
   hidden: 'plumbing',
   fields: ['name', 'outages', 'target', 'period'],

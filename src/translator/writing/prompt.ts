@@ -3,7 +3,7 @@
 // The prompt is short on purpose: with the whole thread in sight, each further rule makes a model's writing worse.
 
 import { z } from 'zod'
-import type { Commands, Form } from '../../declarations/command.ts'
+import type { Commands, Subcommand } from '../../declarations/command.ts'
 import { CALLS, cachedCatalogue, described } from '../prompt.ts'
 
 const INSTRUCTIONS = `You are Nines, a bot in a software team's chat, and you write as a senior, kind SRE would. Do the TASK from the material in the INPUT.
@@ -25,7 +25,7 @@ const PROPOSING = `An answer may also propose these beside its text, if somebody
 /** Forms that only read, but whose replies are files, forms or offers to a person. */
 const NOT_FOR_MODEL =
   /^(?:quiz|nines|concept) |^slo (?:export|discover|start-review|remark|postmortem|prevent|my-actions)$/
-/** A request has room to describe these forms. The others are only named, unless the task seems to be about them. */
+/** A request has room to describe these subcommands. The others are only named, unless the task seems to be about them. */
 const COMMON = [
   'slo show',
   'slo deploy',
@@ -45,7 +45,7 @@ const PROPOSALS = ['slo set', 'slo log', 'slo tell', 'slo edit', 'slo end', 'slo
  */
 export const SEARCH = 'library search'
 
-export const isReading = (id: string, { changes, waits, readsFiles, hidden }: Form): boolean =>
+export const isReading = (id: string, { changes, waits, readsFiles, hidden }: Subcommand): boolean =>
   !changes && !waits && !readsFiles && hidden !== 'fixed' && !NOT_FOR_MODEL.test(id)
 
 export const mayBeProposed = (id: string): boolean => PROPOSALS.includes(id)
@@ -55,16 +55,16 @@ const prompts = new WeakMap<Commands, string>()
 export function systemPrompt(commands: Commands): string {
   const known = prompts.get(commands)
   if (known) return known
-  const forms = [...cachedCatalogue(commands).forms]
-  const reading = forms.filter(([id, form]) => isReading(id, form))
+  const subcommands = [...cachedCatalogue(commands).subcommands]
+  const reading = subcommands.filter(([id, subcommand]) => isReading(id, subcommand))
   const seen = new Set<string>()
   const prompt = [
     INSTRUCTIONS,
     `${SEARCH}: Passages on a term or a symptom, from a library with sources. query*`,
-    ...reading.flatMap(([id, form]) => (COMMON.includes(id) ? described(id, form, seen) : [])),
+    ...reading.flatMap(([id, subcommand]) => (COMMON.includes(id) ? described(id, subcommand, seen) : [])),
     `More: ${reading.flatMap(([id]) => (COMMON.includes(id) ? [] : id)).join(', ')}`,
     PROPOSING,
-    ...forms.flatMap(([id, form]) => (mayBeProposed(id) ? described(id, form, seen) : [])),
+    ...subcommands.flatMap(([id, subcommand]) => (mayBeProposed(id) ? described(id, subcommand, seen) : [])),
   ].join('\n')
   prompts.set(commands, prompt)
   return prompt

@@ -2,8 +2,8 @@
 
 import { type Call, defined } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { pinRaw, readArgs } from '../../declarations/form.ts'
 import { Refusal } from '../../declarations/refusal.ts'
+import { pinRaw, readArgs } from '../../declarations/subcommand.ts'
 import { loadSlos } from '../../features/slo/command-context.ts'
 import { mention } from '../../format/mentions.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -28,17 +28,17 @@ const MOST_MESSAGES = 200
  * text on what's wrong.
  */
 async function checked(proposal: Proposal, sources: Sources, context: Context): Promise<Call | string> {
-  const form = cachedCatalogue(context.commands).forms.get(callName(proposal))
-  if (!form) return "there's no such call"
-  const { call, faults } = check(proposal, form, sources)
+  const subcommand = cachedCatalogue(context.commands).subcommands.get(callName(proposal))
+  if (!subcommand) return "there's no such call"
+  const { call, faults } = check(proposal, subcommand, sources)
   if (Object.keys(faults).length > 0) return Object.values(faults).join('. ')
   const line = call.raw.wording === 'model' ? checkText('text', proposal, sources) : {}
   if ('doubt' in line) return 'its text has to rest on what people wrote'
   const mine = (['owner', 'lead'] as const).filter((name) => call.raw[name]?.toLowerCase() === 'me')
   const raw = { ...call.raw, ...Object.fromEntries(mine.map((name) => [name, mention(context.asker.person)])) }
   try {
-    const pinned = defined(await pinRaw(form.options, raw, context))
-    readArgs(form.options, pinned, context)
+    const pinned = defined(await pinRaw(subcommand.options, raw, context))
+    readArgs(subcommand.options, pinned, context)
     return { ...call, raw: pinned }
   } catch (error) {
     if (error instanceof Refusal) return error.message

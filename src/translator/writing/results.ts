@@ -2,9 +2,9 @@
 
 import type { Call } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { pinRaw } from '../../declarations/form.ts'
 import type { Result } from '../../declarations/model.ts'
 import { Refusal } from '../../declarations/refusal.ts'
+import { pinRaw } from '../../declarations/subcommand.ts'
 import { shortlist } from '../../features/concepts/shortlist.ts'
 import { cut, shortened } from '../../format/text.ts'
 import { unnamedReply } from '../../replies/plain-text.ts'
@@ -118,8 +118,8 @@ function search(call: Call, { library }: Context): Printed {
 export async function lookUp(call: Call, context: Context, zone: string): Promise<Printed> {
   const id = callName(call)
   if (id === SEARCH || call.command === 'concept') return search(call, context)
-  const form = cachedCatalogue(context.commands).forms.get(id)
-  if (!form || !isReading(id, form)) return failed(call, "You can't make that call.")
+  const subcommand = cachedCatalogue(context.commands).subcommands.get(id)
+  if (!subcommand || !isReading(id, subcommand)) return failed(call, "You can't make that call.")
   // Each call starts from the record, and not from the last what-if.
   const isolated: Context = {
     ...context,
@@ -130,11 +130,14 @@ export async function lookUp(call: Call, context: Context, zone: string): Promis
     documents: undefined,
   }
   try {
-    const reply = await within(CALL_TIMEOUT_MS, form.call(await pinRaw(form.options, call.raw, isolated), isolated))
+    const reply = await within(
+      CALL_TIMEOUT_MS,
+      subcommand.call(await pinRaw(subcommand.options, call.raw, isolated), isolated),
+    )
     return printResult({ call, reply }, zone)
   } catch (error) {
     if (error instanceof TimeoutError) return failed(call, 'That took too long.')
     if (!(error instanceof Refusal)) throw error
-    return failed(call, `${error.message}\n${described(id, form)}`)
+    return failed(call, `${error.message}\n${described(id, subcommand)}`)
   }
 }

@@ -17,7 +17,7 @@ export const severities: Kind<readonly string[]> = {
   anyWords: true,
   leading(text) {
     const found = leadingSeverity(text)
-    // Nothing can follow a numbered one but another value, since this form has no note.
+    // Nothing can follow a numbered one but another value, since this subcommand has no note.
     return { ...found, isSure: found.isSure || /\d/.test(found.text) }
   },
   read(text) {

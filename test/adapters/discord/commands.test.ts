@@ -7,7 +7,7 @@ import { LIMITS } from '../../../adapters/discord/limits.ts'
 import { commandList } from '../../../adapters/discord/manifest.ts'
 import { type CommandOption, readCall, readCommand } from '../../../adapters/discord/receive.ts'
 import { commands } from '../../../src/commands.ts'
-import { shownForms } from '../../../src/declarations/command.ts'
+import { shownSubcommands } from '../../../src/declarations/command.ts'
 import { ConfigError, readConfig } from '../../../src/runtime/config.ts'
 import { checkCommands, checkSchema, type Json } from './check.ts'
 import { typed } from './people.ts'
@@ -61,10 +61,10 @@ describe.each(['', 'ops-', 'abcdefghijklmno-'])('the command list with the prefi
 
   test('reaches every form of every command, alone and through the home command', () => {
     for (const command of commands.filter(({ picks }) => picks === undefined)) {
-      for (const [form, { options: known }] of shownForms(command)) {
+      for (const [form, { options: known }] of shownSubcommands(command)) {
         const [first] = Object.keys(known)
         const value = first === undefined ? '' : ` ${first}:x`
-        const sub = `${shownForms(command).length > 1 ? ` ${form}` : ''}${value}`
+        const sub = `${shownSubcommands(command).length > 1 ? ` ${form}` : ''}${value}`
         const lines = [
           `/${prefix}${command.name}${sub}`,
           ...(command.name === 'nines' ? [] : [`/${prefix}nines ${command.name}${sub}`]),

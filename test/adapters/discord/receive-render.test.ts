@@ -13,7 +13,7 @@ import {
 } from '../../../adapters/discord/receive.ts'
 import { choices, render, renderForm } from '../../../adapters/discord/render.ts'
 import { commands } from '../../../src/commands.ts'
-import { findForm } from '../../../src/declarations/command.ts'
+import { findSubcommand } from '../../../src/declarations/command.ts'
 import { type Block, bold, buttons, code, link, person, plain, text } from '../../../src/declarations/reply.ts'
 import { mention } from '../../../src/format/mentions.ts'
 import { chartSvg } from '../../../src/replies/chart-svg.ts'
@@ -41,7 +41,7 @@ describe('a command', () => {
   })
 
   test('of another version has no form, which the bot explains', () => {
-    expect(findForm(commands, readCall('gone', [], commands, ''))).toBeUndefined()
+    expect(findSubcommand(commands, readCall('gone', [], commands, ''))).toBeUndefined()
   })
 
   test('carries text only, whatever the kind of option', () => {

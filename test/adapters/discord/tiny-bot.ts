@@ -3,9 +3,9 @@
 import { z } from 'zod'
 import { type Bot, createBot } from '../../../src/bot/bot.ts'
 import { command } from '../../../src/declarations/command.ts'
-import { form } from '../../../src/declarations/form.ts'
 import { type Kind, optional } from '../../../src/declarations/option.ts'
 import { type Reply, text } from '../../../src/declarations/reply.ts'
+import { subcommand } from '../../../src/declarations/subcommand.ts'
 import { nines } from '../../../src/features/help/command.ts'
 import { library, remembering } from '../../support/world.ts'
 
@@ -46,15 +46,15 @@ const tiny = command({
   name: 'tiny',
   about: 'For tests',
   usual: 'chart',
-  forms: {
-    chart: form({ about: 'A picture', options: { word: optional(word, 'A word') }, run: () => CHART }),
-    long: form({ about: 'Longer than a message', options: {}, run: () => LONG }),
-    secret: form({
+  subcommands: {
+    chart: subcommand({ about: 'A picture', options: { word: optional(word, 'A word') }, run: () => CHART }),
+    long: subcommand({ about: 'Longer than a message', options: {}, run: () => LONG }),
+    secret: subcommand({
       about: 'For the asker alone',
       options: {},
       run: () => ({ private: true, blocks: [text('Between us.')], answer: { type: 'tiny' } }),
     }),
-    broken: form({
+    broken: subcommand({
       about: 'Throws',
       options: {},
       run: () => {

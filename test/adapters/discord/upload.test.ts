@@ -48,7 +48,13 @@ describe('register', () => {
     ['a description', [{ ...first, about: 'Something else' }, ...others], ''],
     [
       'a form of a command',
-      [{ ...first, forms: { ...first.forms, more: { ...first.forms.show, about: 'More' } as never } }, ...others],
+      [
+        {
+          ...first,
+          subcommands: { ...first.subcommands, more: { ...first.subcommands.show, about: 'More' } as never },
+        },
+        ...others,
+      ],
       '',
     ],
     ['the list', others, ''],

@@ -5,8 +5,8 @@ import { z } from 'zod'
 import { createBot } from '../../../src/bot/bot.ts'
 import { commands } from '../../../src/commands.ts'
 import { command } from '../../../src/declarations/command.ts'
-import { form } from '../../../src/declarations/form.ts'
 import { type Block, heading, text } from '../../../src/declarations/reply.ts'
+import { subcommand } from '../../../src/declarations/subcommand.ts'
 import { library, remembering } from '../../support/world.ts'
 import type { Seen } from '../contract.ts'
 import { mentioned, onSlack } from './run-bot.ts'
@@ -26,8 +26,8 @@ const CHART: Block = {
 const LONG: Block[] = Array.from({ length: 55 }, (_, at) => heading(`Part ${at + 1}`))
 
 const shows = (...blocks: Block[]) =>
-  form({ about: 'A chart', options: {}, run: () => ({ blocks, answer: { type: 'drawn' } }) })
-const tellsAll = form({
+  subcommand({ about: 'A chart', options: {}, run: () => ({ blocks, answer: { type: 'drawn' } }) })
+const tellsAll = subcommand({
   about: 'A change',
   options: {},
   run: () => ({ public: true, blocks: [...LONG, CHART], answer: { type: 'drawn' } }),
@@ -36,7 +36,7 @@ const draw = command({
   name: 'draw',
   about: 'Draws',
   usual: 'short',
-  forms: { short: shows(text('Budget:'), CHART), long: shows(...LONG, CHART), all: tellsAll },
+  subcommands: { short: shows(text('Budget:'), CHART), long: shows(...LONG, CHART), all: tellsAll },
   asked: {},
   examples: ['/draw'],
   answer: z.strictObject({ type: z.literal('drawn') }),

@@ -1,7 +1,14 @@
 // Completes an option while somebody types it.
 
 import type { Call } from '../../../declarations/call.ts'
-import { type Command, type Form, findCommand, findForm, shownForms, VALUES } from '../../../declarations/command.ts'
+import {
+  type Command,
+  findCommand,
+  findSubcommand,
+  type Subcommand,
+  shownSubcommands,
+  VALUES,
+} from '../../../declarations/command.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import type { Suggestion } from '../../../declarations/option.ts'
 import { clean, cut, LONGEST_TEXT } from '../../../format/text.ts'
@@ -20,7 +27,7 @@ export function createAutocomplete(
 ): Autocomplete {
   return {
     async suggestStored(call, option, given, asker) {
-      if (!findForm(commands, call)?.options[option]?.kind.stored) return []
+      if (!findSubcommand(commands, call)?.options[option]?.kind.stored) return []
       const command = findCommand(commands, call.command)
       const names = (await command?.names?.({ asker, store }).catch(() => [])) ?? []
       return names
@@ -33,10 +40,10 @@ export function createAutocomplete(
       // This loads the team's terms for the next keystroke. The current keystroke doesn't wait for them.
       void termCache.load(asker.workspace)
       const command = findCommand(commands, call.command)
-      const found = findForm(commands, call)?.options[option]
+      const found = findSubcommand(commands, call)?.options[option]
       try {
         const typed = clean(given.slice(0, LONGEST_TEXT))
-        if (command?.picks === option) return matchingForms(command, typed)
+        if (command?.picks === option) return matchingSubcommands(command, typed)
         if (command?.picks !== undefined && option === VALUES) return exampleValues(command, call.form, typed)
         return found?.kind.suggest?.(typed, { library: libraryFor(asker), asker }).slice(0, 25) ?? []
       } catch (error) {
@@ -47,12 +54,12 @@ export function createAutocomplete(
   }
 }
 
-/** The forms of a command that match what was typed. Those whose name starts with it come first. */
-function matchingForms(command: Command, given: string): Suggestion[] {
+/** The subcommands of a command that match what was typed. Those whose name starts with it come first. */
+function matchingSubcommands(command: Command, given: string): Suggestion[] {
   const low = given.trim().toLowerCase()
-  const rank = ([name, { about }]: [string, Form]): number =>
+  const rank = ([name, { about }]: [string, Subcommand]): number =>
     name.startsWith(low) ? 0 : name.includes(low) ? 1 : about.toLowerCase().includes(low) ? 2 : 3
-  return shownForms(command)
+  return shownSubcommands(command)
     .filter((each) => rank(each) < 3)
     .sort((a, b) => rank(a) - rank(b))
     .slice(0, 25)
@@ -66,7 +73,7 @@ const LONGEST_LABEL = 100
 const cutWords = (text: string, most: number): string =>
   text.length <= most ? text : `${cut(text, most - 1).replace(/[\s,;:]+\S*$/, '')}…`
 
-/** Suggests the values from a form's examples. What was typed comes first, so that it can be sent as it is. */
+/** Suggests the values from a subcommand's examples. What was typed comes first, so that it can be sent as it is. */
 function exampleValues(command: Command, form: string, given: string): Suggestion[] {
   const begin = `/${command.name} ${form} `
   const values = command.examples.flatMap((line) => (line.startsWith(begin) ? line.slice(begin.length) : []))

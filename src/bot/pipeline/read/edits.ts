@@ -5,7 +5,7 @@
 import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, isDeclined } from '../../../declarations/call.ts'
-import { findForm, isCalculation } from '../../../declarations/command.ts'
+import { findSubcommand, isCalculation } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
@@ -71,8 +71,8 @@ export async function readEdited(
   const readAlone = () => readCall(readIn({ ...context, asker: alone, thread: {}, model: undefined }))
   // A translation needn't be repeated without the thread, because it says which of its values came from the thread.
   const isSafe = translation
-    ? translation.candidates.every(({ call, carried = [] }) => !findForm(commands, call)?.changes && !carried[0])
-    : findForm(commands, call)?.timeless ||
+    ? translation.candidates.every(({ call, carried = [] }) => !findSubcommand(commands, call)?.changes && !carried[0])
+    : findSubcommand(commands, call)?.timeless ||
       (isCalculation(commands, call) && isDeepStrictEqual(await readAlone(), call))
   if (!isSafe) throw new Refusal('edited', NOT_USED)
   return reading

@@ -1,4 +1,4 @@
-// Decides what becomes of the files in a message. A form takes them, they count as pasted text, or they're searched for. Otherwise
+// Decides what becomes of the files in a message. A subcommand takes them, they count as pasted text, or they're searched for. Otherwise
 // the reply says that they weren't read.
 
 import { sloCall } from '../../../declarations/call.ts'
@@ -20,7 +20,7 @@ const unreadFiles = ({ files = [] }: Input): readonly UnreadFile[] => files.filt
 const unreadText = (files: readonly UnreadFile[]): string =>
   files.map(({ name, problem }) => `I didn't read ${quoted(name)}, because ${problem}.`).join(' ')
 
-/** Moves the text of files that no form takes into the message, where it may be a timeline or a list of numbers. A pasted transcript becomes a file. */
+/** Moves the text of files that no subcommand takes into the message, where it may be a timeline or a list of numbers. A pasted transcript becomes a file. */
 export function withFilesPasted(input: Input): Input {
   if (!('say' in input)) return input
   const [first = '', ...pasted] = input.say.split('\n')

@@ -2,7 +2,7 @@
 
 import { badButton, type CallPress, decodePress, type Press, type StoredPress } from '../../../declarations/buttons.ts'
 import { type Call, homeCall, type Raw } from '../../../declarations/call.ts'
-import { type Candidate, findForm } from '../../../declarations/command.ts'
+import { type Candidate, findSubcommand } from '../../../declarations/command.ts'
 import type { Context, Scene } from '../../../declarations/context.ts'
 import type { Message } from '../../../declarations/message.ts'
 import type { Translation } from '../../../declarations/model.ts'
@@ -16,7 +16,7 @@ import type { Decision } from '../../../english/understand.ts'
 import { countText } from '../../../format/numbers.ts'
 import { clean, LONGEST_PASTE, LONGEST_TEXT } from '../../../format/text.ts'
 import { UNREAD } from '../../../typed/command-line.ts'
-import { GuessedName } from '../../../typed/form-names.ts'
+import { GuessedName } from '../../../typed/subcommand-names.ts'
 import { readWholeValues } from '../../../typed/whole-values.ts'
 import { missingOf } from '../../../values/take-values.ts'
 import { ANY_TIME } from '../../../values/time.ts'
@@ -107,8 +107,8 @@ export function parsePress(input: Exclude<Input, { say: string } | { command: st
 
 /** Lets the rules fill in what a command leaves out, such as the target of a saved SLO. */
 async function completed(typed: Candidate, context: Context, lookups: Lookups): Promise<Request> {
-  const form = findForm(context.commands, typed.call)
-  if (typed.ask || !form || missingOf(form, typed.call.raw).length === 0)
+  const subcommand = findSubcommand(context.commands, typed.call)
+  if (typed.ask || !subcommand || missingOf(subcommand, typed.call.raw).length === 0)
     return { act: 'call', ...typed, call: withTeamTerms(typed.call, context.library) }
   const { fillIn } = await loadReader()
   return { act: 'call', ...(await fillIn(typed, context, lookups)) }

@@ -1,7 +1,7 @@
 // Lets @-mentions reach only the calls that keep them.
 
 import type { Call } from '../../../declarations/call.ts'
-import { type Commands, findForm } from '../../../declarations/command.ts'
+import { type Commands, findSubcommand } from '../../../declarations/command.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { hasMention, withoutMentions } from '../../../format/mentions.ts'
 import type { Input, Request } from './input.ts'
@@ -19,7 +19,7 @@ export async function readMentioning(
   if (!hasMention(words)) return read(input)
   const keeps = (call: Call): boolean =>
     Object.entries(call.raw).some(
-      ([name, value]) => hasMention(value) && findForm(commands, call)?.options[name]?.kind.mentions,
+      ([name, value]) => hasMention(value) && findSubcommand(commands, call)?.options[name]?.kind.mentions,
     )
   const request = await read(input).catch((error: unknown) => {
     if (!(error instanceof Refusal) || error.choices.some(({ call }) => keeps(call))) throw error

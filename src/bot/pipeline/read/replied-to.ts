@@ -18,7 +18,7 @@ const calculates = ({ call }: Candidate, { commands }: Context): boolean =>
   isCalculation(commands, call) || (call.command === 'slo' && call.form === 'would')
 
 /**
- * A question that lacks its outage may be read as one of these forms. "What did this cost?" is taken for a question
+ * A question that lacks its outage may be read as one of these subcommands. "What did this cost?" is taken for a question
  * about money, and "are we within budget?" for one about the saved SLOs.
  */
 const READINGS_WITHOUT_NUMBERS = ['no-money', 'show', 'review']

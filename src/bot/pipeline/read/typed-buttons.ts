@@ -3,7 +3,7 @@
 import { hash } from 'node:crypto'
 import { decodePress, encodePress } from '../../../declarations/buttons.ts'
 import { type Call, sloCall } from '../../../declarations/call.ts'
-import { findForm } from '../../../declarations/command.ts'
+import { findSubcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Button, buttonsOf } from '../../../declarations/reply.ts'
@@ -81,7 +81,7 @@ async function decides(token: string, { context, lookups }: Turn): Promise<boole
     if (error instanceof Refusal) return true
     throw error
   }
-  return call.form === 'dropped' || findForm(context.commands, call)?.changes === true
+  return call.form === 'dropped' || findSubcommand(context.commands, call)?.changes === true
 }
 
 /**

@@ -5,9 +5,9 @@ import { type Call, HOME } from '../../../declarations/call.ts'
 import {
   type Commands,
   findCommand,
-  findForm,
+  findSubcommand,
   hasSubcommands,
-  overflowForms,
+  overflowSubcommands,
   VALUES,
 } from '../../../declarations/command.ts'
 import type { Notation } from '../../../declarations/context.ts'
@@ -40,24 +40,29 @@ export function createNotation(commands: Commands, prefix: string): (line: strin
 }
 
 /**
- * Writes a call with named options. Returns undefined if no menu has the form, because then nobody can send it as a
+ * Writes a call with named options. Returns undefined if no menu has the subcommand, because then nobody can send it as a
  * command.
  */
-function namedLine({ command: name, form: formName, raw }: Call, line: string, commands: Commands, prefix: string) {
+function namedLine(
+  { command: name, form: subcommandName, raw }: Call,
+  line: string,
+  commands: Commands,
+  prefix: string,
+) {
   const command = findCommand(commands, name)
-  const form = findForm(commands, { command: name, form: formName })
-  if (!command || !form) return undefined
-  const isUnderHome = overflowForms(command).some(([each]) => each === formName)
-  if (form.hidden && !isUnderHome) return undefined
+  const subcommand = findSubcommand(commands, { command: name, form: subcommandName })
+  if (!command || !subcommand) return undefined
+  const isUnderHome = overflowSubcommands(command).some(([each]) => each === subcommandName)
+  if (subcommand.hidden && !isUnderHome) return undefined
   const begin = `/${menuName(isUnderHome ? HOME : name, prefix)}`
   if (command.picks !== undefined) {
     const values = line.replace(/^\S+\s*\S*\s*/, '')
-    return `${begin} ${command.picks}:${formName}${values === '' ? '' : ` ${VALUES}:${values}`}`
+    return `${begin} ${command.picks}:${subcommandName}${values === '' ? '' : ` ${VALUES}:${values}`}`
   }
-  const options = Object.entries(form.options).flatMap(([option, { none }]) => {
+  const options = Object.entries(subcommand.options).flatMap(([option, { none }]) => {
     const value = raw[option] ?? none
     // The value of the option "until" may be "until 2027-01-07", so the repeated name is dropped.
     return value === undefined ? [] : `${option}:${value.replace(new RegExp(`^${option} | ${option}$`), '')}`
   })
-  return [begin, ...(hasSubcommands(command) ? [formName] : []), ...options].join(' ')
+  return [begin, ...(hasSubcommands(command) ? [subcommandName] : []), ...options].join(' ')
 }

@@ -2,7 +2,7 @@
 
 import { badButton } from '../../../declarations/buttons.ts'
 import type { Call } from '../../../declarations/call.ts'
-import { type Commands, findForm, isCalculation } from '../../../declarations/command.ts'
+import { type Commands, findSubcommand, isCalculation } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Option } from '../../../declarations/option.ts'
 import { hasExample, type Refusal } from '../../../declarations/refusal.ts'
@@ -26,7 +26,7 @@ const ABOUT_VALUES =
  * crowded out by empty ones.
  */
 function shownOptions(call: Call, commands: Commands): readonly string[] {
-  const { options = {}, fields } = findForm(commands, call) ?? {}
+  const { options = {}, fields } = findSubcommand(commands, call) ?? {}
   if (fields || !isCalculation(commands, call)) return fields ?? []
   const names = Object.keys(options)
   const rank = (name: string): number => (options[name]?.needed ? 0 : call.raw[name] ? 1 : 2)
@@ -46,12 +46,12 @@ export function fillButton(refusal: Refusal, call: Call, commands: Commands, toB
 }
 
 export async function numbersForm(call: Call, context: Context, { token }: ButtonMaker): Promise<Reply> {
-  const form = findForm(context.commands, call)
+  const subcommand = findSubcommand(context.commands, call)
   const names = shownOptions(call, context.commands)
-  if (!form || names.length === 0) throw badButton()
+  if (!subcommand || names.length === 0) throw badButton()
   const clock = await clockOf(context)
   const fields = names.map((name): Field => {
-    const { about, needed } = form.options[name] as Option<unknown>
+    const { about, needed } = subcommand.options[name] as Option<unknown>
     const value = unpinned(call.raw[name] ?? '', clock)
     return {
       name,
@@ -70,7 +70,7 @@ export async function numbersForm(call: Call, context: Context, { token }: Butto
       {
         kind: 'form',
         title: 'Your numbers',
-        about: `${form.about}.`,
+        about: `${subcommand.about}.`,
         fields,
         submit,
         open: token({ act: 'edit', call }),

@@ -1,4 +1,4 @@
-// Draws the receipts of writes. A form says what it changed as data, so that several writes of one message become one text.
+// Draws the receipts of writes. A subcommand says what it changed as data, so that several writes of one message become one text.
 
 import type { Context } from '../../../declarations/context.ts'
 import { type Block, buttons, buttonsOf, isRow, type Receipt, type Reply } from '../../../declarations/reply.ts'

@@ -3,11 +3,11 @@
 import { createHash } from 'node:crypto'
 import type { Event } from '../../../declarations/adapter.ts'
 import type { Call } from '../../../declarations/call.ts'
-import { type Commands, findCommand, findForm, isCalculation } from '../../../declarations/command.ts'
+import { type Commands, findCommand, findSubcommand, isCalculation } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { pinSome } from '../../../declarations/form.ts'
 import { hasExample, ITS_LINE, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { type Button, buttons as buttonRow, code, isRow, type Reply, text } from '../../../declarations/reply.ts'
+import { pinSome } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { readTyped } from '../../../english/readers/typed-line.ts'
 import { periodName } from '../../../format/period-name.ts'
@@ -37,14 +37,14 @@ const LONGEST_REPEATED = 300
  */
 function wholeLine(call: Call, commands: Commands): string | undefined {
   const raw: Record<string, string> = { ...call.raw }
-  const form = findForm(commands, call)
-  for (const [name, { kind, needed }] of Object.entries(form?.options ?? {})) {
+  const subcommand = findSubcommand(commands, call)
+  for (const [name, { kind, needed }] of Object.entries(subcommand?.options ?? {})) {
     const [likely] = kind.likely ?? []
     if (!needed || raw[name] !== undefined) continue
     if (likely === undefined) return undefined
     raw[name] = likely
   }
-  return (form?.lacks?.(raw) ?? []).length > 0 ? undefined : writeLine({ ...call, raw }, commands)
+  return (subcommand?.lacks?.(raw) ?? []).length > 0 ? undefined : writeLine({ ...call, raw }, commands)
 }
 
 const exampleCall = (line: string, commands: Commands): Call | undefined =>
@@ -69,7 +69,7 @@ function workingValue(refusal: Refusal, call: Call | undefined, commands: Comman
   const { option = '', likely, code } = refusal
   if (likely[0] !== undefined) return likely[0]
   if (code === 'bad-target' && option === 'target') return '99.9'
-  const kind = call && missesOption(refusal, call, commands) && findForm(commands, call)?.options[option]?.kind
+  const kind = call && missesOption(refusal, call, commands) && findSubcommand(commands, call)?.options[option]?.kind
   return kind ? exampleCall(kind.example, commands)?.raw[option] : undefined
 }
 
@@ -89,7 +89,7 @@ async function refused(
   const offered: (Button | undefined)[] = []
   let line: string | undefined
   if (call && option !== undefined) {
-    const options = findForm(context.commands, call)?.options ?? {}
+    const options = findSubcommand(context.commands, call)?.options ?? {}
     if (first !== undefined && Object.values(call.raw).join('').length <= LONGEST_REPEATED)
       line = wholeLine({ ...call, raw: { ...call.raw, [option]: first } }, context.commands)
     for (const value of likely.slice(0, LIKELY_SHOWN)) {
@@ -102,7 +102,7 @@ async function refused(
   const example = context.typed(line ?? refusal.example)
   // Pasting such an example would change something else.
   const isMisleading =
-    !line && call && findForm(context.commands, call)?.changes && missesOption(refusal, call, context.commands)
+    !line && call && findSubcommand(context.commands, call)?.changes && missesOption(refusal, call, context.commands)
   const isHelpful = hasExample(refusal) && !isMisleading
   return {
     private: true,

@@ -1,7 +1,7 @@
 // The sentences that name the calls which a question holds up, or which were left out. They quote nobody, so any reply may have them.
 
 import { type Call, partsOf } from '../../../declarations/call.ts'
-import { type Commands, findForm } from '../../../declarations/command.ts'
+import { type Commands, findSubcommand } from '../../../declarations/command.ts'
 import type { QuestionBack } from '../../../declarations/question-back.ts'
 import { listText } from '../../../format/text.ts'
 import { changeText, outline } from '../../../replies/change-text.ts'
@@ -9,7 +9,7 @@ import { offeredWrites } from '../../thread/offered-writes.ts'
 
 type Calls = readonly { readonly call: Call }[]
 
-/** What to call the forms that only read, if it isn't "your question". */
+/** What to call the subcommands that only read, if it isn't "your question". */
 const DOCUMENTS: Readonly<Record<string, string>> = {
   postmortem: 'the postmortem',
   write: 'the draft',
@@ -18,9 +18,9 @@ const DOCUMENTS: Readonly<Record<string, string>> = {
 }
 
 function callText(call: Call, commands: Commands): string {
-  const form = findForm(commands, call)
-  if (!form) return "a part that I couldn't read"
-  return form.changes ? changeText(outline(call)) : (DOCUMENTS[call.form] ?? 'your question')
+  const subcommand = findSubcommand(commands, call)
+  if (!subcommand) return "a part that I couldn't read"
+  return subcommand.changes ? changeText(outline(call)) : (DOCUMENTS[call.form] ?? 'your question')
 }
 
 /** Names calls in a short list, such as "the cause and an action (3 in all)". */

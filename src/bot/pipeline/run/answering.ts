@@ -1,7 +1,7 @@
 // Decides when the language model adds an answer in its own words to a message's calls, and which of their replies that answer replaces.
 
 import { type Call, partsOf, sloCall } from '../../../declarations/call.ts'
-import { type Candidate, findForm } from '../../../declarations/command.ts'
+import { type Candidate, findSubcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import { writerOf } from '../../../replies/model-words.ts'
@@ -21,10 +21,17 @@ const isRefused = ({ event }: Answered): boolean => event.code !== undefined
 
 /** Whether a reply only gives a figure or a fact. The model sees such a reply, so the model's answer can replace it. */
 function onlyReads({ request, outcome: { reply }, awaits, event }: Answered, { commands }: Context): boolean {
-  const form = request && findForm(commands, request.call)
+  const subcommand = request && findSubcommand(commands, request.call)
   const isPersonal = reply.private && !NOT_PERSONAL.has(reply.answer.type)
   const offersChange = awaits !== undefined && event.code === undefined
-  return form !== undefined && !form.changes && !form.waits && !isPersonal && !offersChange && event.outcome !== 'bug'
+  return (
+    subcommand !== undefined &&
+    !subcommand.changes &&
+    !subcommand.waits &&
+    !isPersonal &&
+    !offersChange &&
+    event.outcome !== 'bug'
+  )
 }
 
 /**
@@ -70,14 +77,14 @@ async function needsWords(made: readonly Answered[], undone: readonly Candidate[
 
 const proposedBy = ({ awaits }: Answered): readonly Call[] => (awaits?.kind === 'confirm' ? partsOf(awaits.call) : [])
 
-/** These forms can record the same outage, so a proposal with one stands in for a call of another. */
-const OUTAGE_FORMS = ['log', 'tell', 'edit', 'end']
+/** These subcommands can record the same outage, so a proposal with one stands in for a call of another. */
+const OUTAGE_SUBCOMMANDS = ['log', 'tell', 'edit', 'end']
 
 /** Whether a call changes or drafts something that no proposed call stands in for. */
 function isLeftOut(call: Call, proposed: readonly Call[], { commands }: Context): boolean {
-  const { changes, waits } = findForm(commands, call) ?? {}
+  const { changes, waits } = findSubcommand(commands, call) ?? {}
   const isAlike = ({ form }: Call): boolean =>
-    form === call.form || [form, call.form].every((each) => OUTAGE_FORMS.includes(each))
+    form === call.form || [form, call.form].every((each) => OUTAGE_SUBCOMMANDS.includes(each))
   return call.form !== 'ask' && (changes === true || waits === true) && !proposed.some(isAlike)
 }
 

@@ -2,11 +2,11 @@
 
 import type { Event } from '../../../declarations/adapter.ts'
 import type { Call } from '../../../declarations/call.ts'
-import { type Candidate, type Commands, type Form, findForm } from '../../../declarations/command.ts'
+import { type Candidate, type Commands, findSubcommand, type Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { pinRaw, readArgs } from '../../../declarations/form.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { pinRaw, readArgs } from '../../../declarations/subcommand.ts'
 import { clean } from '../../../format/text.ts'
 import { TimeoutError, within } from '../../../runtime/timeout.ts'
 import type { Attempt } from '../../../store/attempt.ts'
@@ -32,7 +32,7 @@ export function stopWaitingForWrites(): void {
 type Post = (reply: Reply) => void
 
 /** Runs a call within its time limit. A call that is writing or waiting for Prometheus gets more time. */
-function runWithTimeout(form: Form, call: Call, context: Context, tell: Post): Promise<Reply> {
+function runWithTimeout(subcommand: Subcommand, call: Call, context: Context, tell: Post): Promise<Reply> {
   const { prometheus, asker } = context
   let isSlow = false
   const watched: Context['prometheus'] =
@@ -43,7 +43,7 @@ function runWithTimeout(form: Form, call: Call, context: Context, tell: Post): P
     })
   async function wait(answered: Promise<Reply>, attempt: Attempt): Promise<Reply> {
     try {
-      return await within(form.readsFiles ? FILE_PATIENCE_MS : PATIENCE_MS, answered)
+      return await within(subcommand.readsFiles ? FILE_PATIENCE_MS : PATIENCE_MS, answered)
     } catch (error) {
       // A change may still go through, so its asker has to hear how it ends.
       const isWriting = attempt.isChange || attempt.commits > 0
@@ -59,8 +59,8 @@ function runWithTimeout(form: Form, call: Call, context: Context, tell: Post): P
       })
     }
   }
-  const run = (): Promise<Reply> => form.call(call.raw, { ...context, prometheus: watched })
-  return truthfully({ call, asker, isChange: form.changes === true, run, wait, tell })
+  const run = (): Promise<Reply> => subcommand.call(call.raw, { ...context, prometheus: watched })
+  return truthfully({ call, asker, isChange: subcommand.changes === true, run, wait, tell })
 }
 
 /**
@@ -68,9 +68,12 @@ function runWithTimeout(form: Form, call: Call, context: Context, tell: Post): P
  * @param tell says how a write ended, if that wasn't known in time for its reply
  */
 export async function dispatch(call: Call, context: Context, tell: Post = () => {}): Promise<Reply> {
-  const form = findForm(context.commands, call)
-  if (!form) throw new Refusal('unknown-command', "I don't have that command any more. Ask again in your own words.")
-  return form.timeless || form.waits ? form.call(call.raw, context) : runWithTimeout(form, call, context, tell)
+  const subcommand = findSubcommand(context.commands, call)
+  if (!subcommand)
+    throw new Refusal('unknown-command', "I don't have that command any more. Ask again in your own words.")
+  return subcommand.timeless || subcommand.waits
+    ? subcommand.call(call.raw, context)
+    : runWithTimeout(subcommand, call, context, tell)
 }
 
 /**
@@ -80,11 +83,11 @@ export async function dispatch(call: Call, context: Context, tell: Post = () => 
  */
 export async function pinnedIfAsked({ call, ask }: Candidate, context: Context): Promise<Call | Refusal> {
   if (ask && ask.code !== 'confirm') return call
-  const [form, cleaned] = [findForm(context.commands, call), cleanCall(call)]
-  if (!form) return cleaned
+  const [subcommand, cleaned] = [findSubcommand(context.commands, call), cleanCall(call)]
+  if (!subcommand) return cleaned
   try {
-    const raw = await pinRaw(form.options, cleaned.raw, context, form.example)
-    if (ask) readArgs(form.options, raw, context, form.example)
+    const raw = await pinRaw(subcommand.options, cleaned.raw, context, subcommand.example)
+    if (ask) readArgs(subcommand.options, raw, context, subcommand.example)
     return { ...call, raw }
   } catch (error) {
     if (error instanceof Refusal) return error
@@ -92,9 +95,9 @@ export async function pinnedIfAsked({ call, ask }: Candidate, context: Context):
   }
 }
 
-/** A call's command and form for the log. Undeclared names are left out, since a button's token could hold any text. */
+/** A call's command and subcommand for the log. Undeclared names are left out, since a button's token could hold any text. */
 export const logged = (commands: Commands, call?: Pick<Call, 'command' | 'form'>): Pick<Event, 'command' | 'form'> =>
-  call && findForm(commands, call) ? { command: call.command, form: call.form } : {}
+  call && findSubcommand(commands, call) ? { command: call.command, form: call.form } : {}
 
 /** Cleans and trims a call's values, and drops the blank ones. */
 export function cleanCall(call: Call): Call {

@@ -1,7 +1,7 @@
 // Reads an input, makes its call, and works out what that changes in the thread.
 
 import { type Call, isDeclined } from '../../../declarations/call.ts'
-import { findForm } from '../../../declarations/command.ts'
+import { findSubcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal, storeIsDown } from '../../../declarations/refusal.ts'
 import type { Thread } from '../../../declarations/thread.ts'
@@ -35,7 +35,7 @@ interface Parts {
  */
 function asMeantInWords(request: CallRequest, context: Context): CallRequest {
   const { call, message, ask } = request
-  const meant = message && !ask && findForm(context.commands, call)?.inWords?.(call.raw, context)
+  const meant = message && !ask && findSubcommand(context.commands, call)?.inWords?.(call.raw, context)
   return meant ? { ...request, call: meant } : request
 }
 
@@ -46,7 +46,7 @@ function asMeantInWords(request: CallRequest, context: Context): CallRequest {
 function afterEarlierChanges(error: unknown, { progress, context }: Turn): unknown {
   const isOutage = error instanceof Refusal && error.message === storeIsDown().message
   const hasStored = progress?.results.some(
-    ({ call, reply }) => findForm(context.commands, call)?.changes && reply.answer.type !== 'refusal',
+    ({ call, reply }) => findSubcommand(context.commands, call)?.changes && reply.answer.type !== 'refusal',
   )
   const message =
     "That much is stored, so don't send it again. Then my database failed. Send only the rest in a minute."
@@ -63,7 +63,7 @@ async function readRequest({ input, context, lookups }: Turn, prefix: string): P
 /** Throws a Refusal if the asker may not write, or if the call needs something that the store couldn't give. */
 async function checkAccess({ call, message, ask }: CallRequest, { context, lookups }: Turn): Promise<void> {
   const { asker, commands } = context
-  const writes = findForm(commands, call)?.changes
+  const writes = findSubcommand(commands, call)?.changes
   // This check comes before any question back, which would be of no use to somebody who may not write.
   if (writes && asker.readOnly) throw new Refusal('not-yours', asker.readOnly)
   // A write may look up the zone halfway through, so a failure has to show before it starts.
@@ -93,7 +93,7 @@ async function askFirst(request: CallRequest, pinned: Call, changes: Thread, { i
 async function makeCall(request: CallRequest, pinned: Call, changes: Thread, turn: Turn, replies: ReplyCache) {
   const { context, progress } = turn
   const after = context.asker.conversation ? { ...context, thread: { ...context.thread, ...changes } } : context
-  if (findForm(context.commands, pinned)?.waits) await progress?.beforeWaiting(after.thread)
+  if (findSubcommand(context.commands, pinned)?.waits) await progress?.beforeWaiting(after.thread)
   const answered = await stayingWithReview(pinned, { ...turn, context: after }, (each) =>
     replies.run({ ...request, call: pinned, next: changes }, each),
   )

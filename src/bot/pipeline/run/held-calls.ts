@@ -2,19 +2,20 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, defined, isSeveral, partsOf } from '../../../declarations/call.ts'
-import { type Candidate, findForm } from '../../../declarations/command.ts'
+import { type Candidate, findSubcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { pinSome } from '../../../declarations/form.ts'
 import { drop } from '../../../declarations/question.ts'
 import type { HeldCall, QuestionBack } from '../../../declarations/question-back.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
+import { pinSome } from '../../../declarations/subcommand.ts'
 import { isReview, type Thread } from '../../../declarations/thread.ts'
 import { writeKeys } from '../../thread/offered-writes.ts'
 
 /** A call that's still to be made. It `wasHeld` if it comes from an earlier message. */
 export type Queued = Candidate & { readonly wasHeld?: true }
 
-const isOneOf = ({ command, form }: Call, ...forms: string[]): boolean => command === 'slo' && forms.includes(form)
+const isOneOf = ({ command, form }: Call, ...subcommands: string[]): boolean =>
+  command === 'slo' && subcommands.includes(form)
 
 const isAboutLines = (call: Call): boolean =>
   isOneOf(call, 'note', 'line') || (isOneOf(call, 'paste') && 'stated' in call.raw)
@@ -35,7 +36,7 @@ function picksReview(call: Call, thread: Thread): boolean {
 export function dependsOn(later: Call, earlier: Call, context: Context): boolean {
   if (isSeveral(earlier)) return partsOf(earlier).some((part) => dependsOn(later, part, context))
   if (isSeveral(later)) return partsOf(later).some((part) => dependsOn(part, earlier, context))
-  const writes = (call: Call): boolean => findForm(context.commands, call)?.changes === true
+  const writes = (call: Call): boolean => findSubcommand(context.commands, call)?.changes === true
   const standsApart = [later, earlier].some(({ command }) => command === 'concept' || command === 'quiz')
   if (standsApart && later.command !== earlier.command) return false
   if (picksReview(earlier, context.thread)) return true
@@ -54,11 +55,14 @@ export function dependsOn(later: Call, earlier: Call, context: Context): boolean
  */
 export async function hold(candidate: Queued, needsAnswer: boolean, context: Context): Promise<HeldCall> {
   const { ask, isCommand, readings, unread } = candidate
-  const form = findForm(context.commands, candidate.call)
-  const pinned = { ...candidate.call, raw: defined(await pinSome(form?.options ?? {}, candidate.call.raw, context)) }
-  const call = (!isCommand && !ask && form?.inWords?.(pinned.raw, context)) || pinned
+  const subcommand = findSubcommand(context.commands, candidate.call)
+  const pinned = {
+    ...candidate.call,
+    raw: defined(await pinSome(subcommand?.options ?? {}, candidate.call.raw, context)),
+  }
+  const call = (!isCommand && !ask && subcommand?.inWords?.(pinned.raw, context)) || pinned
   const question = ask && drop({ ...ask, message: ask.message, name: undefined, understood: undefined })
-  return drop({ call, writes: form?.changes === true, needsAnswer, ask: question, isCommand, readings, unread })
+  return drop({ call, writes: subcommand?.changes === true, needsAnswer, ask: question, isCommand, readings, unread })
 }
 
 function queued({ call, ask, isCommand, readings, unread }: HeldCall): Queued {

@@ -1,10 +1,10 @@
 // Orders the calls of a translated message so that one Yes settles all that has to be confirmed.
 
 import { allOf, defined } from '../../../declarations/call.ts'
-import { type Candidate, findForm } from '../../../declarations/command.ts'
+import { type Candidate, findSubcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { pinSome, UNSAID } from '../../../declarations/form.ts'
 import { confirmation, Refusal } from '../../../declarations/refusal.ts'
+import { pinSome, UNSAID } from '../../../declarations/subcommand.ts'
 import { heldUpText } from '../reply/waiting-text.ts'
 import { dependsOn } from './held-calls.ts'
 import { guardWrite } from './write-guard.ts'
@@ -12,12 +12,15 @@ import { guardWrite } from './write-guard.ts'
 /** Pins a candidate's values, and attaches the confirmation that the write guard would ask for. */
 async function previewed(given: Candidate, context: Context): Promise<Candidate> {
   const candidate = { ...given, ...(await given.askAgain?.(context)) }
-  const form = findForm(context.commands, candidate.call)
-  const call = { ...candidate.call, raw: defined(await pinSome(form?.options ?? {}, candidate.call.raw, context)) }
+  const subcommand = findSubcommand(context.commands, candidate.call)
+  const call = {
+    ...candidate.call,
+    raw: defined(await pinSome(subcommand?.options ?? {}, candidate.call.raw, context)),
+  }
   try {
     // The open question is hidden from the guard, so that the model's repeat of its call doesn't count as a yes.
     const unasked = { ...context, thread: { ...context.thread, waiting: undefined } }
-    if (!candidate.ask && form?.changes) await guardWrite({ ...candidate, call }, unasked)
+    if (!candidate.ask && subcommand?.changes) await guardWrite({ ...candidate, call }, unasked)
     return { ...candidate, call }
   } catch (error) {
     if (!(error instanceof Refusal)) throw error

@@ -1,7 +1,7 @@
 // Caches the replies to calls that are the same whoever makes them and whenever, such as the library's cards.
 
 import { LRUCache } from 'lru-cache'
-import { type Candidate, type Commands, findForm, isCalculation } from '../../../declarations/command.ts'
+import { type Candidate, type Commands, findSubcommand, isCalculation } from '../../../declarations/command.ts'
 import type { Asker, Services } from '../../../declarations/context.ts'
 import type { Model } from '../../../declarations/model.ts'
 import { unlessRefused } from '../../../declarations/refusal.ts'
@@ -66,7 +66,7 @@ export function createReplyCache(library: () => Services['library'], commands: C
       const { input, context, buttons } = turn
       // All workspaces share the cache, so one with terms of its own stays out of it.
       // A thread that is about a term stays out too, because an answer may follow up on the term.
-      const isCacheable = request.act === 'call' && findForm(commands, request.call)?.timeless
+      const isCacheable = request.act === 'call' && findSubcommand(commands, request.call)?.timeless
       if (!isCacheable || context.library.teamTerms.length > 0 || context.thread.term) return runCall(request, turn)
       const current = library()
       const key = cacheKey(request, request.message !== undefined, input, context.asker, context.model)

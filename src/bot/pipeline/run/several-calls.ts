@@ -3,7 +3,7 @@
 // A call that asks back or is refused only holds up the calls that depend on it. A reply asks one question, so a second one waits too.
 
 import { type Call, callsIn, isSeveral, MOST_CALLS } from '../../../declarations/call.ts'
-import { findForm } from '../../../declarations/command.ts'
+import { findSubcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { drop } from '../../../declarations/question.ts'
 import type { OpenQuestion } from '../../../declarations/question-back.ts'
@@ -35,7 +35,7 @@ export function unpacked(request: CallRequest): CallRequest {
   return candidates[0] ? { ...request, ...candidates[0], translation: { candidates } } : request
 }
 
-/** Whether a form refused one of the call's values, which the model may have written badly. */
+/** Whether a subcommand refused one of the call's values, which the model may have written badly. */
 const isRepairable = ({ event: { code }, request }: Answered): boolean =>
   code !== undefined && !request?.ask && !FOR_THE_ASKER.test(code) && hasExample({ code })
 
@@ -102,7 +102,7 @@ function resumeAfter(made: Answered, run: Run): void {
   const others = run.queue.filter(({ wasHeld }) => !wasHeld).map(({ call }) => call)
   run.queue.push(...released(question, others))
   // Slow calls come last, because the thread's next messages don't wait for them.
-  const takesLong = ({ call }: Queued): number => Number(findForm(run.context.commands, call)?.waits ?? false)
+  const takesLong = ({ call }: Queued): number => Number(findSubcommand(run.context.commands, call)?.waits ?? false)
   run.queue.sort((a, b) => takesLong(a) - takesLong(b))
 }
 
@@ -161,7 +161,7 @@ interface AllMade {
 }
 
 /**
- * Makes the calls that follow an input's first call. The model may repair one call that a form refuses, and add an
+ * Makes the calls that follow an input's first call. The model may repair one call that a subcommand refuses, and add an
  * answer in its own words.
  */
 export async function withOtherCalls(first: Answered, context: Context, make: Make): Promise<AllMade> {
@@ -193,7 +193,7 @@ export async function withOtherCalls(first: Answered, context: Context, make: Ma
     const reason = reasonToWait(next, run)
     const made = reason ? undefined : await repaired(await makeCall(next), next)
     // A second question can be asked later, if its call changed nothing and isn't slow or costly to make again.
-    const canWait = made && !made.writes && !findForm(context.commands, next.call)?.waits
+    const canWait = made && !made.writes && !findSubcommand(context.commands, next.call)?.waits
     const isSecondQuestion = made && run.question && isQuestion(made)
     if (!made || (isSecondQuestion && canWait)) putOff(next, reason ?? 'turn', run)
     else record(made, run)

@@ -2,7 +2,7 @@
 
 import type { CallPress } from '../../../declarations/buttons.ts'
 import { partsOf } from '../../../declarations/call.ts'
-import { findForm } from '../../../declarations/command.ts'
+import { findSubcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { digestOf, overwriteBy } from '../../../declarations/overwrite.ts'
 import { confirmation } from '../../../declarations/refusal.ts'
@@ -26,7 +26,7 @@ export async function withDigests(answered: Answered, { context, buttons }: Turn
   const newTokens = new Map<string, string>()
   for (const { token } of blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))) {
     const press = buttons.pressOf(token)
-    const calls = press ? partsOf(press.call).filter((call) => findForm(context.commands, call)?.overwrites) : []
+    const calls = press ? partsOf(press.call).filter((call) => findSubcommand(context.commands, call)?.overwrites) : []
     if (!press || calls.length === 0) continue
     const overwrite = await overwriteBy(calls, after).catch(unlessBug)
     if (overwrite) newTokens.set(token, buttons.token({ ...press, digest: digestOf(overwrite.values) }))

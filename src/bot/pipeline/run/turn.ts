@@ -2,7 +2,7 @@
 
 import type { Event } from '../../../declarations/adapter.ts'
 import { type Call, withArguments } from '../../../declarations/call.ts'
-import { findForm, isCalculation } from '../../../declarations/command.ts'
+import { findSubcommand, isCalculation } from '../../../declarations/command.ts'
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { nameOf } from '../../../declarations/people.ts'
 import type { OpenQuestion, QuestionBack } from '../../../declarations/question-back.ts'
@@ -115,7 +115,7 @@ function shortened(reply: Reply, { act, call, message }: CallRequest, calculates
     return { ...reply, blocks: [...reply.blocks.filter((block) => !isRow(block)), ...buttonRow(row)] }
   }
   const isRead = message !== undefined || act === 'answer'
-  const hasNumbers = isRead && calculates && !findForm(context.commands, call)?.changes
+  const hasNumbers = isRead && calculates && !findSubcommand(context.commands, call)?.changes
   const change = hasNumbers ? changeButton(call, context.commands, buttons.button) : undefined
   if (reply.answer.type === 'review-offer') return withLikelyEntries(reply, message, context)
   const isChatMessage = context.asker.conversation && (message || (calculates && 'say' in input))
@@ -140,7 +140,7 @@ export function unlessBug(error: unknown): undefined {
 /** Lets each command add to the reply to a change. The change is stored by now, so a failure here mustn't hide its reply. */
 async function afterChange(reply: Reply, { call, next }: CallRequest, { context }: Turn): Promise<Reply> {
   const hasSubject = context.asker.conversation && (reply.thread?.subject ?? next?.subject)
-  if (!hasSubject && !findForm(context.commands, call)?.changes) return reply
+  if (!hasSubject && !findSubcommand(context.commands, call)?.changes) return reply
   const after = { ...context, thread: { ...context.thread, ...reply.thread } }
   let whole = reply
   for (const command of context.commands) whole = (await command.afterChange?.(whole, after).catch(unlessBug)) ?? whole
@@ -175,25 +175,26 @@ async function tellOwners({ notices = [], answer }: Reply, { context: { asker },
 
 /** Whether a reply is only there to offer a change. */
 const asksToWrite = ({ answer, awaits }: Reply, { commands }: Context): boolean =>
-  answer.type === 'review-offer' && (awaits?.kind !== 'confirm' || findForm(commands, awaits.call)?.changes === true)
+  answer.type === 'review-offer' &&
+  (awaits?.kind !== 'confirm' || findSubcommand(commands, awaits.call)?.changes === true)
 
 /** Makes a call and prepares its reply. Throws a Refusal or an error of the store if the call can't be made. */
 export async function runCall(request: CallRequest, turn: Turn): Promise<Answered> {
   const { input, context, buttons } = turn
   const { asker } = context
   const { act, call } = request
-  const form = findForm(context.commands, call)
+  const subcommand = findSubcommand(context.commands, call)
   const made = await dispatch(call, context, (notice) => turn.tell?.(asker.workspace, asker.place, notice))
   const answered = withReceiptsDrawn(asWhatIf(await afterChange(made, request, turn), request, context.thread), context)
   if (asker.readOnly && asksToWrite(answered, context)) throw new Refusal('not-yours', asker.readOnly)
   const calculates = isCalculation(context.commands, call) || answered.answer.type === 'error-budget'
   const cut = shortened(answered, request, calculates, turn)
   const short = answered.caveat ? withLine(cut, answered.caveat) : cut
-  const outside = form?.changes && seenOutside(answered, asker)
+  const outside = subcommand?.changes && seenOutside(answered, asker)
   const shown = outside ? withLine(short, outside) : short
   const whole = withAlso(noted(shown, request), request, buttons.button)
   const isAloud = asker.canWhisper === false && !asker.direct
-  const reply = isAloud && !form?.changes ? aloud(whole, call, buttons.button) : whole
+  const reply = isAloud && !subcommand?.changes ? aloud(whole, call, buttons.button) : whole
   const named = act === 'share' ? { ...asker, name: await nameOf(asker) } : asker
   const delivered = deliver(input, act, call, reply, named, buttons.button)
   const stored = await buttons.keep(delivered.reply)
@@ -210,7 +211,7 @@ export async function runCall(request: CallRequest, turn: Turn): Promise<Answere
     copyTo: answered.notices?.map(({ place }) => place),
     again: answered.again,
     calculates,
-    writes: form?.changes === true,
+    writes: subcommand?.changes === true,
   }
 }
 

@@ -11,7 +11,7 @@ import { placeOf } from '../../../values/slo-names.ts'
 import { isAnswerTo } from '../../thread/answered-question.ts'
 import { type Answered, type Turn, withLastLine } from './turn.ts'
 
-/** These forms are meant to give the thread another review. */
+/** These subcommands are meant to give the thread another review. */
 const CHANGE_THE_REVIEW = ['start-over', 'bring-back', 'go-back', 'paste']
 
 /** Makes a call. If it's the button of another review, the thread stays with its own. */

@@ -3,7 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../../declarations/call.ts'
-import { type Candidate, type Effect, findCommand, findForm } from '../../../declarations/command.ts'
+import { type Candidate, type Effect, findCommand, findSubcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { openQuestion } from '../../../declarations/question-back.ts'
 import { confirmation } from '../../../declarations/refusal.ts'
@@ -30,8 +30,8 @@ function isConfirmed(call: Call, context: Context): boolean {
 export async function guardWrite({ call, isCommand }: Candidate, context: Context): Promise<void> {
   if (isCommand || isConfirmed(call, context)) return
   await findCommand(context.commands, call.command)?.checkSentence?.(call, context)
-  const form = findForm(context.commands, call)
-  if (!form?.changes || form.stakes === 'adds' || form.schedules) return
-  const effect = await form.effect?.(call.raw, context)
+  const subcommand = findSubcommand(context.commands, call)
+  if (!subcommand?.changes || subcommand.stakes === 'adds' || subcommand.schedules) return
+  const effect = await subcommand.effect?.(call.raw, context)
   if (effect && isDrastic(effect)) throw confirmation(effect.question, effect.call ?? call, effect.others)
 }

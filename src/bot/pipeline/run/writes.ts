@@ -58,7 +58,7 @@ interface Write {
   readonly call: Call
   readonly asker: Asker
   /**
-   * Whether the call's form declares that it changes what others see. Other calls may still write, such as a quiz
+   * Whether the call's subcommand declares that it changes what others see. Other calls may still write, such as a quiz
    * answer.
    */
   readonly isChange: boolean

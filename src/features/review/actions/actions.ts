@@ -3,12 +3,12 @@
 import { z } from 'zod'
 import { type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { naming } from '../../../declarations/people.ts'
 import { drop } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Block, bold, buttons, list, type Reply, spans, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { mention } from '../../../format/mentions.ts'
 import { plural } from '../../../format/numbers.ts'
 import { actionText, isOverdue } from '../../../replies/action-text.ts'
@@ -119,7 +119,7 @@ async function overdueReply(as: Format | undefined, which: Which, context: Conte
   }
 }
 
-export const actionsForm = form({
+export const actionsSubcommand = subcommand({
   about: 'Who owns which action, and when it is due',
   options: {
     as: optional(oneOf('format', ['csv', 'checklist']), 'To export them'),
@@ -185,8 +185,8 @@ async function readable(actions: readonly ReviewLine[], { asker }: Context): Pro
   })
 }
 
-/** This form has no options. On a platform without private replies, a private reply to a call with options would be posted for all to see. */
-export const myActionsForm = form({
+/** This subcommand has no options. On a platform without private replies, a private reply to a call with options would be posted for all to see. */
+export const myActionsSubcommand = subcommand({
   about: "The asker's own open actions, from all channels that they are in",
   hidden: 'askable',
   options: {},

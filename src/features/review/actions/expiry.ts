@@ -3,9 +3,9 @@
 import { hash } from 'node:crypto'
 import type { Poster } from '../../../declarations/adapter.ts'
 import { type Call, sloCall } from '../../../declarations/call.ts'
-import { form } from '../../../declarations/form.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { bold, buttons, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { RENEW_AFTER_MS } from '../../../store/actions.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
@@ -78,7 +78,7 @@ export async function sendExpiryNotices(
   for (const lines of reviews.values()) await warn(lines, store, poster, now).catch(onProblem)
 }
 
-export const keepReview = form({
+export const keepReview = subcommand({
   about: "Keep a review that isn't logged for another 30 days",
   hidden: 'plumbing',
   changes: true,

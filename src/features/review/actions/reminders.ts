@@ -4,10 +4,10 @@ import { z } from 'zod'
 import type { Poster } from '../../../declarations/adapter.ts'
 import { type Call, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { digestOf } from '../../../declarations/overwrite.ts'
 import { buttons, present, type Reply, type Span, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { personOf } from '../../../format/mentions.ts'
 import { todayOf } from '../../../replies/action-text.ts'
@@ -113,7 +113,7 @@ export async function reminderCaveat({ answer }: Reply, clock: Clock, context: C
 
 export const remindersAnswer = z.strictObject({ type: z.literal('reminders'), on: z.boolean() })
 
-export const remindersForm = form({
+export const remindersSubcommand = subcommand({
   about: 'Turn the reminders of actions in this channel on or off',
   hidden: 'askable',
   changes: true,

@@ -2,9 +2,9 @@
 
 import type { z } from 'zod'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import type { Answer, Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { aboutBalance } from '../../../format/numbers.ts'
 import { div, sign } from '../../../math/rational.ts'
 import { balanceLead } from '../../../replies/balance-lead.ts'
@@ -92,7 +92,7 @@ export const asItHappened = (review: Review): WhatIf => ({
   concerned: review.incidents,
 })
 
-export const balanceForm = form({
+export const balanceSubcommand = subcommand({
   about: "What's left of a target that isn't saved, after a review's outages",
   hidden: 'plumbing',
   options: {

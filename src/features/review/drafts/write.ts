@@ -2,7 +2,6 @@
 
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import type { Task, Written } from '../../../declarations/model.ts'
 import { type Kind, optional } from '../../../declarations/option.ts'
 import { namesOf } from '../../../declarations/people.ts'
@@ -16,6 +15,7 @@ import {
   type Reply,
   text,
 } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { mentionsIn, replaceMentions } from '../../../format/mentions.ts'
 import { listText } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
@@ -160,7 +160,7 @@ function taskFor(name: string, wishes: readonly string[], last: LastDraft | unde
   return { kind: 'text', instructions: isPublic ? TASKS.outside : TASKS.inside, request, which, isPublic }
 }
 
-export const writeForm = form({
+export const writeSubcommand = subcommand({
   about: 'Draft the postmortem, or a short update, summary or status text for some reader',
   hidden: 'askable',
   waits: true,

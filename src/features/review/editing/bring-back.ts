@@ -5,10 +5,10 @@ import { badButton } from '../../../declarations/buttons.ts'
 import { parsedAs } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import { audienceOf } from '../../../store/audience.ts'
 import type { ReviewKey } from '../../../store/reviews.ts'
@@ -85,7 +85,7 @@ function subjectToRestore(
   return { ...terms, review, told: [], round: thread.subject?.round }
 }
 
-export const goBack = form({
+export const goBack = subcommand({
   about: 'Take a thread back to a review that it has left',
   hidden: 'plumbing',
   changes: true,
@@ -101,7 +101,7 @@ export const goBack = form({
   },
 })
 
-export const bringBack = form({
+export const bringBack = subcommand({
   about: 'Bring back what was removed of a review',
   hidden: 'plumbing',
   changes: true,

@@ -1,12 +1,12 @@
 // Implements /slo edit, /slo remove and /slo join, which change a review's fields and its incidents, logged or not.
 
 import { allOf, type Call, type Choice, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
-import type { Effect, Form, Overwrite } from '../../../declarations/command.ts'
+import type { Effect, Overwrite, Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
 import { valuesText } from '../../../replies/values-text.ts'
@@ -210,7 +210,7 @@ async function moveIncident(
   return ledgerReply([change], `SLO ${from.name} → ${to.name}.`, context)
 }
 
-export const editIncident: Form<typeof OPTIONS> = form({
+export const editIncident: Subcommand<typeof OPTIONS> = subcommand({
   about: "Correct an incident, logged or not, or set its review's title or zone",
   changes: true,
   stakes: 'corrects',
@@ -270,7 +270,7 @@ async function planRemoval(args: Args<typeof REMOVE>, context: Context, raw: Raw
   return { review, edits: [edit], call: sloCall('remove', { ...optionsToFindOutage(incident, review), phase }), remark }
 }
 
-export const removeOutage: Form<typeof REMOVE> = form({
+export const removeOutage: Subcommand<typeof REMOVE> = subcommand({
   about: 'Remove an incident, logged or not',
   changes: true,
   options: REMOVE,
@@ -304,9 +304,9 @@ async function planJoin(
   return { review, ids }
 }
 
-export const joinIncidents = form({
+export const joinIncidents = subcommand({
   about: "Make a review's incidents the phases of one",
-  // A command's menu has room for 25 forms.
+  // A command's menu has room for 25 subcommands.
   hidden: 'askable',
   changes: true,
   stakes: 'corrects',

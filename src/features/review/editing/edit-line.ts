@@ -1,12 +1,12 @@
 // Changes one line of a review: an action is done or open again, a line is reworded, moved, split or dropped.
 
 import { type Call, defined, type Raw, sloCall } from '../../../declarations/call.ts'
-import type { Form, Overwrite } from '../../../declarations/command.ts'
+import type { Overwrite, Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
 import { confirmation, quoted, Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { MENTION } from '../../../format/mentions.ts'
 import { shortened } from '../../../format/text.ts'
 import { audienceOf } from '../../../store/audience.ts'
@@ -241,7 +241,7 @@ async function planEdits(args: Args<typeof OPTIONS>, context: Context, raw: Raw)
   return { review, edits, call, remark }
 }
 
-export const editLine: Form<typeof OPTIONS> = form({
+export const editLine: Subcommand<typeof OPTIONS> = subcommand({
   about: "Reword, move, split or drop a line of a review, or set an action's owner, day, ticket or state",
   changes: true,
   stakes: 'corrects',
@@ -261,7 +261,7 @@ export const editLine: Form<typeof OPTIONS> = form({
   },
 })
 
-export const moveLines = form({
+export const moveLines = subcommand({
   about: "Move lines along with their incident's times",
   hidden: 'plumbing',
   changes: true,

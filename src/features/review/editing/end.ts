@@ -3,10 +3,10 @@
 import { allOf, type Call, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
@@ -123,7 +123,7 @@ function readEndTime(words: string, incident: Incident, clock: Clock): Ms {
   )
 }
 
-export const end = form({
+export const end = subcommand({
   about: 'End an incident that is running',
   changes: true,
   stakes: 'corrects',

@@ -3,9 +3,9 @@
 import type { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { needed } from '../../../declarations/option.ts'
 import { type Button, present, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { actionDetails, actionText } from '../../../replies/action-text.ts'
@@ -113,7 +113,7 @@ function wholeText(line: ReviewLine, review: Snapshot): string {
   return `${lineTitle(line.kind)}: ${line.text}`
 }
 
-export const showLines = form({
+export const showLines = subcommand({
   about: 'Show the lines that a message has added or changed',
   hidden: 'plumbing',
   options: { ids: needed(freeText, 'The ids of the lines'), ...POINTER },

@@ -2,10 +2,10 @@
 
 import { type Call, defined, homeCall, printJson, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { confirmation, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { buttons, buttonsOf, present, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { monthOf } from '../../../values/day.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { targetAnswer } from '../../../values/slo-answers.ts'
@@ -43,7 +43,7 @@ const VALUES = {
 
 const OPTIONS = { ...VALUES, phases: optional(phaseList, PHASES.about), ...fieldOptions(INCIDENT_FIELDS) }
 
-const log = form({
+const log = subcommand({
   about: 'Log an incident',
   changes: true,
   stakes: 'adds',
@@ -69,7 +69,7 @@ const log = form({
 })
 
 /** Handles the "Log it" button. However many people press it, the incident is logged once. */
-const once = form({
+const once = subcommand({
   about: 'Log an incident unless somebody just did',
   hidden: 'plumbing',
   fields: Object.keys(VALUES),
@@ -90,7 +90,7 @@ async function hasSlo(context: Context): Promise<boolean> {
 
 const { name: _, ...OUTAGE } = log.options
 
-export const logFirst = form({
+export const logFirst = subcommand({
   about: 'Save an SLO, and log the outage under it',
   hidden: 'plumbing',
   changes: true,
@@ -220,7 +220,7 @@ export const logOutage: typeof log = {
   },
 }
 
-export const logReview = form({
+export const logReview = subcommand({
   about: "Log a pasted timeline's outage with its lines",
   hidden: 'plumbing',
   changes: true,

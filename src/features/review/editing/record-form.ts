@@ -2,10 +2,10 @@
 
 import { crc32 } from 'node:zlib'
 import { sloCall } from '../../../declarations/call.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { drop } from '../../../declarations/question.ts'
 import { type Block, buttons, type Field, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { capitalized, clean, cut, listText, shortened } from '../../../format/text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
@@ -214,7 +214,7 @@ export const fieldsReplacedBy = (name: string): string[] =>
 
 export const hashFieldValue = (value = ''): string => crc32(clean(value).trim()).toString(36)
 
-export const recordForm = form({
+export const recordForm = subcommand({
   about: 'A form to edit a review',
   hidden: 'plumbing',
   options: { ...POINTER, part: optional(freeText, '"missing", "owners", or the first field of a part') },

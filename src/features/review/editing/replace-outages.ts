@@ -1,8 +1,8 @@
 // Puts the outages of a calculation in place of a review's unlogged ones. It's an edit, so it's announced and has an Undo.
 
-import { form } from '../../../declarations/form.ts'
 import { needed } from '../../../declarations/option.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { outagesFingerprint, withoutEach } from '../../../values/review/unlogged.ts'
@@ -16,7 +16,7 @@ import { unloggedIncidents } from '../record/review.ts'
 import { onlyService, serviceNamed } from '../record/services.ts'
 import { editReply } from './reply.ts'
 
-export const replaceOutages = form({
+export const replaceOutages = subcommand({
   about: "Replace a review's outages that aren't logged",
   hidden: 'plumbing',
   changes: true,

@@ -3,7 +3,7 @@
 // It writes only the fields that changed, so two people can edit at once. It asks if both changed the same field.
 
 import { defined, sloCall } from '../../../declarations/call.ts'
-import type { Form } from '../../../declarations/command.ts'
+import type { Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { drop } from '../../../declarations/question.ts'
@@ -151,7 +151,7 @@ function lineChanges(line: ReviewLine, changed: ChangedFields, review: Review, c
 const RECORDED_OPTIONS = { ...POINTER, shown: optional(freeText, "The form's zone, and a hash of each of its fields") }
 
 /** Saves the form. Its fields depend on the review's lines, so they can't be declared as options and are read here. */
-export const recorded: Form<typeof RECORDED_OPTIONS> = {
+export const recorded: Subcommand<typeof RECORDED_OPTIONS> = {
   about: 'Save the changes to a review',
   hidden: 'plumbing',
   changes: true,

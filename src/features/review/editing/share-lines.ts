@@ -4,10 +4,10 @@
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Asker } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { cut } from '../../../format/text.ts'
 import { mayRead } from '../../../store/audience.ts'
@@ -43,7 +43,7 @@ function renumbered(lines: readonly ReviewLine[], others: readonly ReviewLine[])
   })
 }
 
-export const shareLines = form({
+export const shareLines = subcommand({
   about: "Show a review's lines to the channel of its SLO",
   hidden: 'plumbing',
   changes: true,

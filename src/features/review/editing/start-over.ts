@@ -3,8 +3,8 @@
 import { type Call, printJson, sloCall } from '../../../declarations/call.ts'
 import type { Effect, Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { present, type Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
@@ -80,7 +80,7 @@ export function lossText(review: Review): string {
 
 const questionFor = (review: Review): string => `Should I start over? ${lossText(review)}`.trim()
 
-export const startOver = form({
+export const startOver = subcommand({
   about: "Forget this thread's numbers and its review. What's logged stays",
   hidden: 'askable',
   changes: true,

@@ -3,11 +3,11 @@
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Effect, Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
 import { drop } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { type Details, detailsOf } from '../../../store/schema.ts'
@@ -90,7 +90,7 @@ async function planTell(args: Args<typeof OPTIONS>, context: Context, raw: Raw):
   return { review, edits, remark, isOfSeveral: oneOfSeveral !== undefined }
 }
 
-export const tell = form({
+export const tell = subcommand({
   about: "Add an outage that happened to this thread's review without logging it, or the SLO to count against",
   hidden: 'askable',
   changes: true,

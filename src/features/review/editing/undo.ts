@@ -4,10 +4,10 @@ import { z } from 'zod'
 import { type Call, parsedAs, sloCall } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
 import { withRedo } from '../../../replies/redo.ts'
@@ -187,7 +187,7 @@ function redoLines(lines: readonly ReviewLine[], unlogged: readonly Unlogged[]):
   return [sloCall('bring-back', { review: removed[0]?.review, ...printRevisions(removed, outages) })]
 }
 
-export const undoLines = form({
+export const undoLines = subcommand({
   about: 'Take back a change to a review',
   hidden: 'plumbing',
   changes: true,

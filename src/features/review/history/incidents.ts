@@ -3,9 +3,9 @@
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
 import { type Block, bold, buttons, list, present, type Reply, spans, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { countText, plural } from '../../../format/numbers.ts'
 import { listText, shortened } from '../../../format/text.ts'
@@ -317,7 +317,7 @@ function listingAnswer(listing: Listing): z.infer<typeof incidentsAnswer> {
   }
 }
 
-export const incidents = form({
+export const incidents = subcommand({
   about: 'How many incidents, the times to detect and repair, and the worst',
   options: OPTIONS,
   example: '/slo incidents this month',

@@ -1,16 +1,16 @@
 // /slo list: the SLOs, and below them their incidents. It began as another name for /slo incidents, and keeps that one's JSON.
 
-import { form } from '../../../declarations/form.ts'
 import { isRow, type Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { slo } from '../../slo/command.ts'
 import { incidents } from './incidents.ts'
 
-export const listAll = form({
+export const listAll = subcommand({
   about: 'The SLOs and their incidents',
   hidden: 'plumbing',
   options: {},
   async run(_, context): Promise<Reply> {
-    const [budgets, logged] = await Promise.all([slo.forms.show.call({}, context), incidents.call({}, context)])
+    const [budgets, logged] = await Promise.all([slo.subcommands.show.call({}, context), incidents.call({}, context)])
     return { ...logged, blocks: [...budgets.blocks.filter((block) => !isRow(block)), ...logged.blocks] }
   },
 })

@@ -3,11 +3,11 @@
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { naming } from '../../../declarations/people.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Block, bold, buttons, menu, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { toNumber } from '../../../math/rational.ts'
 import { isOverdue } from '../../../replies/action-text.ts'
 import type { SloRow } from '../../../store/schema.ts'
@@ -137,7 +137,7 @@ function reportJson(report: Report, markdown: string): z.infer<typeof reportAnsw
   }
 }
 
-export const report = form({
+export const report = subcommand({
   about: 'A month or a quarter on one page: budgets, incidents, times, causes and overdue actions',
   options: {
     name: optional(sloName, 'Which SLO. All by default'),

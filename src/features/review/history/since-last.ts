@@ -1,9 +1,9 @@
 // Answers "how long since the last incident?"
 
 import { z } from 'zod'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { bold, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { DAY_MS } from '../../../values/time.ts'
@@ -14,7 +14,7 @@ import { loadUnplannedIncidents } from '../record/load.ts'
 
 export const sinceLastAnswer = z.strictObject({ type: z.literal('since-last-incident'), days: z.number().nullable() })
 
-export const sinceLast = form({
+export const sinceLast = subcommand({
   about: 'Days since the last incident',
   hidden: 'askable',
   options: { name: optional(sloName, 'Which SLO') },

@@ -3,11 +3,11 @@
 import { randomBytes } from 'node:crypto'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { cannotRead, type History, MOST_MESSAGES, type ThreadMessage } from '../../../declarations/history.ts'
 import type { Model } from '../../../declarations/model.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { type Block, buttons, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
@@ -169,7 +169,7 @@ async function modelOffer(review: Review, context: Context): Promise<Block[]> {
   return fileOffer(context.button(READ_WITH_MODEL, sloCall('read-transcript', { upload: id })))
 }
 
-export const catchUpForm = form({
+export const catchUpSubcommand = subcommand({
   about: 'Read this thread, and propose lines for its review',
   options: { from: optional(oneOf('start', ['start']), '"start" also proposes what was left out before') },
   example: '/slo catch-up',
@@ -196,7 +196,7 @@ export const catchUpForm = form({
   },
 })
 
-export const readHeldTranscript = form({
+export const readHeldTranscript = subcommand({
   about: 'Let the language model read an attached transcript',
   hidden: 'plumbing',
   waits: true,

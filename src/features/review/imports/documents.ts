@@ -2,10 +2,10 @@
 
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { menu, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { clean, cut } from '../../../format/text.ts'
 import type { ListedDocument } from '../../../store/documents.ts'
@@ -82,7 +82,7 @@ function statesOutage(layout: Layout, clock: Clock): boolean {
   )
 }
 
-export const importDocuments = form({
+export const importDocuments = subcommand({
   about: 'Keep uploaded documents',
   hidden: 'plumbing',
   changes: true,

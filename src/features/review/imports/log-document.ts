@@ -2,10 +2,10 @@
 
 import { defined, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { type Field, present, type Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { clean } from '../../../format/text.ts'
 import type { DocumentRow } from '../../../store/schema.ts'
@@ -87,7 +87,7 @@ async function formReply(row: DocumentRow, postmortem: Postmortem, version: stri
 const hasFullDate = (when: string): boolean =>
   valuesIn(when).some((value) => namesDay(value) && /\d{4}/.test(value.text))
 
-export const logDocument = form({
+export const logDocument = subcommand({
   about: 'Log the incident that a stored document is about',
   hidden: 'plumbing',
   changes: true,

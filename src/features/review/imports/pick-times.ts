@@ -3,11 +3,11 @@
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { drop } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Answer, type Block, bold, buttons, type Reply, spans, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { type Doubt, findRoles, type Role, type Stretch, settle } from '../../../values/timeline/roles.ts'
 import { lineLabel } from '../../../values/timeline/timeline.ts'
@@ -136,7 +136,7 @@ const incidentToCorrect = ({ incidents }: Review, at: Ms): ReviewedIncident | un
 /** A reply's menus have up to 75 choices, all of one review, which is loaded once for their digests. */
 const reviewOfMenus = new WeakMap<Context, Review>()
 
-export const timesForm = form({
+export const timesSubcommand = subcommand({
   about: "Pick the start, the detection or the end from a timeline's lines",
   hidden: 'plumbing',
   changes: true,

@@ -2,9 +2,9 @@
 // and end, or somebody has pressed a button to say how its times are meant.
 
 import type { Overwrite } from '../../../declarations/command.ts'
-import { form } from '../../../declarations/form.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { type Postmortem, readPostmortem } from '../../../values/review/document.ts'
 import { readLayout } from '../../../values/timeline/layout.ts'
 import { parsePicks } from '../../../values/timeline/picked.ts'
@@ -50,7 +50,7 @@ function readPaste(args: Args<typeof OPTIONS>): Paste {
   return { ...paste, layout: picked, service, lead, stated }
 }
 
-export const pickedPaste = form({
+export const pickedPaste = subcommand({
   about: 'Keeps a timeline with the lines that were picked',
   hidden: 'plumbing',
   changes: true,

@@ -1,15 +1,15 @@
 // Keeps an uploaded postmortem as a review.
 
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { countText } from '../../../format/numbers.ts'
 import { clean } from '../../../format/text.ts'
 import { LONGEST_POSTMORTEM, readPostmortem } from '../../../values/review/document.ts'
 import { freeText } from '../record/options.ts'
 import { keepPostmortem } from './paste.ts'
 
-export const postmortemFile = form({
+export const postmortemFile = subcommand({
   about: 'Keep an uploaded postmortem as a review',
   hidden: 'plumbing',
   changes: true,

@@ -4,7 +4,6 @@ import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { cannotRead } from '../../../declarations/history.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
@@ -21,6 +20,7 @@ import {
   text,
   withFirstButton,
 } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { mention, personOf } from '../../../format/mentions.ts'
 import { shortened } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
@@ -260,7 +260,7 @@ async function heldOffer(id: string, review: Review, context: Context): Promise<
   throw new Refusal('unknown-button', 'That offer was answered, or it has expired. Ask me to read it again.', EXAMPLE)
 }
 
-export const chooseQuotes = form({
+export const chooseQuotes = subcommand({
   about: 'A form to tick the quotes to keep',
   hidden: 'plumbing',
   options: { offer: offerId },
@@ -319,7 +319,7 @@ async function keptReply(
 
 const ticks = optional(freeText, 'Their numbers')
 
-export const keepQuotes = form({
+export const keepQuotes = subcommand({
   about: 'Keep the quotes that were ticked',
   hidden: 'plumbing',
   changes: true,

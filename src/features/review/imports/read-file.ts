@@ -3,11 +3,11 @@
 import { randomBytes } from 'node:crypto'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import type { Model } from '../../../declarations/model.ts'
 import { needed } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Block, buttons, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { clean } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
 import { READ_WITH_MODEL } from '../../../replies/file-offer.ts'
@@ -114,7 +114,7 @@ function joinedStretches(phases: readonly Phase[], now: Ms): Stretch[] {
   return stretches
 }
 
-export const readFile = form({
+export const readFile = subcommand({
   about: 'Let the language model read an uploaded postmortem',
   hidden: 'plumbing',
   waits: true,

@@ -4,11 +4,11 @@
 import { type Choice, defined, sloCall } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import { bold, buttons, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { countText, plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { dateText } from '../../../values/day.ts'
@@ -182,7 +182,7 @@ export function offerReadings(
   }
 }
 
-export const pickedReading = form({
+export const pickedReading = subcommand({
   about: 'Count the reading of a paste that was picked',
   hidden: 'plumbing',
   changes: true,

@@ -3,10 +3,10 @@
 
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
-import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Field, Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { capitalized } from '../../../format/text.ts'
 import { owner } from '../../../values/actions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -29,7 +29,7 @@ const LONGEST_FIELD = 3000
 
 const SOURCE = { author: optional(freeText, 'Who wrote it'), link: optional(freeText, 'Its address') }
 
-export const addMessage = form({
+export const addMessage = subcommand({
   about: 'A form to add a line or a message to a review',
   hidden: 'plumbing',
   options: {
@@ -105,7 +105,7 @@ export const addMessage = form({
   },
 })
 
-export const addedMessage = form({
+export const addedMessage = subcommand({
   about: 'Keep a line or a message with a review',
   hidden: 'plumbing',
   changes: true,

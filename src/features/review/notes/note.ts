@@ -3,11 +3,11 @@
 import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Effect, Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { type Kind, needed, optional } from '../../../declarations/option.ts'
 import { drop } from '../../../declarations/question.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { present, type Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { actionDetails } from '../../../replies/action-text.ts'
 import { beginsWithVerb } from '../../../values/actions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -71,7 +71,7 @@ const time: Kind<string> = {
 /** A question quotes this many characters of a text. */
 const LONGEST_QUOTE = 600
 
-export const noteForm = form({
+export const noteSubcommand = subcommand({
   about: "Add a cause, an action, a lesson or a timeline to an incident's review",
   changes: true,
   stakes: 'adds',

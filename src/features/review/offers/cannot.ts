@@ -2,9 +2,9 @@
 
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
-import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { buttons, menu, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { zone } from '../../../values/asker-zone.ts'
 import { KINDS } from '../../../values/review/kinds.ts'
 import { threadReview } from '../record/load.ts'
@@ -42,7 +42,7 @@ const MOST_BUTTONS = 3
 
 export const cannotAnswer = z.strictObject({ type: z.literal('cannot') })
 
-export const cannot = form({
+export const cannot = subcommand({
   about: "Says that a request in a review can't be met",
   hidden: 'fixed',
   options: {

@@ -1,10 +1,10 @@
 // Lets a team dismiss the suggested changes to its review that nobody has confirmed yet.
 
-import { form } from '../../../declarations/form.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { linesReply } from '../editing/reply.ts'
 
-export const dismiss = form({
+export const dismiss = subcommand({
   about: 'Leave out what still waits for a press',
   hidden: 'plumbing',
   changes: true,

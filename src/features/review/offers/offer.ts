@@ -3,9 +3,9 @@
 import { z } from 'zod'
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import type { Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { KINDS, kindOfLabel, LINE_KINDS, type LineKind } from '../../../values/review/kinds.ts'
 import { linesToKeep } from '../../../values/review/labels.ts'
@@ -67,7 +67,7 @@ function offerChanges(remark: Remark, hasHint: boolean, context: Context): Reply
   return firstField && value && reply.awaits ? { ...reply, awaits: { ...reply.awaits, value } } : reply
 }
 
-export const offerLine = form({
+export const offerLine = subcommand({
   about: 'If unsure whether a remark in a review corrects it or is to be kept: offers what it could be',
   hidden: 'askable',
   options: {

@@ -3,11 +3,11 @@
 import { defined, type Raw } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { editIncident } from '../editing/edit-incident.ts'
 import { linesReply } from '../editing/reply.ts'
-import { noteForm } from '../notes/note.ts'
+import { noteSubcommand } from '../notes/note.ts'
 import { changedSince } from '../record/edits.ts'
 import { optionsToFindOutage } from '../record/find.ts'
 import { threadReview } from '../record/load.ts'
@@ -21,7 +21,7 @@ async function editOptions(correction: string, context: Context): Promise<Raw> {
   return { ...optionsToFindOutage(incident, review), when: change.join(' ') }
 }
 
-export const settle = form({
+export const settle = subcommand({
   about: 'Apply or drop a correction that was asked about',
   hidden: 'plumbing',
   changes: true,
@@ -37,7 +37,7 @@ export const settle = form({
   async run({ correction, answer, text: line, kind }, context) {
     if (answer === 'no')
       return line
-        ? noteForm.call(defined({ text: line, kind }), context)
+        ? noteSubcommand.call(defined({ text: line, kind }), context)
         : linesReply("OK, I've left it as it is.", 'none', [], {}, context)
     return editIncident.call(await editOptions(correction, context), context)
   },

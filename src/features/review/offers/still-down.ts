@@ -3,10 +3,10 @@
 import type { Poster } from '../../../declarations/adapter.ts'
 import { encodePress } from '../../../declarations/buttons.ts'
 import { sloCall } from '../../../declarations/call.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { bold, buttons, type Field, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Store } from '../../../store/store.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { findIncident, WHICH } from '../../slo/edit.ts'
@@ -47,7 +47,7 @@ export async function askStillDown(store: Store, poster: Poster, instant: Tempor
   }
 }
 
-export const ended = form({
+export const ended = subcommand({
   about: 'A form to end an incident that is running',
   hidden: 'plumbing',
   options: { ...WHICH, when: optional(freeText, 'When it was back') },

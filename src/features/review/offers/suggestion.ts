@@ -3,8 +3,8 @@
 import { z } from 'zod'
 import { badButton } from '../../../declarations/buttons.ts'
 import { callSchema, parsedAs } from '../../../declarations/call.ts'
-import { form } from '../../../declarations/form.ts'
 import { needed } from '../../../declarations/option.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { threadReview } from '../record/load.ts'
 import { prose } from '../record/options.ts'
 import { offerReply } from './reply.ts'
@@ -20,7 +20,7 @@ const schema = z.object({
 
 export type Suggestion = z.infer<typeof schema>
 
-export const suggestion = form({
+export const suggestion = subcommand({
   about: 'Offers what a message may have meant',
   hidden: 'plumbing',
   options: { offer: needed(prose, 'The question and its choices, as JSON') },

@@ -3,9 +3,9 @@
 import type { z } from 'zod'
 import { calcCall, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
 import { type Block, bold, buttons, present, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { listText, shortened, withStop } from '../../../format/text.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
@@ -337,7 +337,7 @@ async function measureServices(review: Review, args: Args<typeof OPTIONS>, conte
   return { blocks: [text(bold(minutesText(total)), ' with any service down.\n', ...lines)], answer }
 }
 
-export const measureForm = form({
+export const measureSubcommand = subcommand({
   about: "A number of this thread's incident, logged or not",
   hidden: 'askable',
   options: OPTIONS,

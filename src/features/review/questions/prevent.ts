@@ -3,9 +3,9 @@
 import type { Concept } from '../../../content/entry.ts'
 import { type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { type Button, buttons, menu, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { answerCall } from '../../../replies/calls.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import { pointerTo } from '../record/find.ts'
@@ -31,7 +31,7 @@ const pickOne = (question: string, offered: readonly Button[]): Reply => ({
   answer: { type: 'review-offer' },
 })
 
-export const prevent = form({
+export const prevent = subcommand({
   about: "How to prevent this review's incident",
   hidden: 'askable',
   options: { text: optional(freeText, 'The question, which may say what kind of failure it was') },
@@ -73,7 +73,7 @@ export const prevent = form({
   },
 })
 
-export const nameIt = form({
+export const nameIt = subcommand({
   about: 'The failures that are nearest to a description',
   hidden: 'plumbing',
   options: { text: needed(freeText, 'The description') },

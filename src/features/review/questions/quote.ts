@@ -3,10 +3,10 @@
 import { z } from 'zod'
 import { type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { bold, buttons, link, list, present, type Reply, spans, type Text, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { shortened } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import { writerOf } from '../../../replies/model-words.ts'
@@ -139,7 +139,7 @@ async function wordsInDocuments(searches: string | undefined, context: Context):
 const MODEL_FAILED = "I couldn't get an answer from the language model."
 const afterFailure = (reply: Reply): Reply => ({ ...reply, blocks: [text(MODEL_FAILED), ...reply.blocks] })
 
-export const askForm = form({
+export const askSubcommand = subcommand({
   about: 'Answer a question in words, from the review, the thread and the other incidents',
   hidden: 'askable',
   waits: true,

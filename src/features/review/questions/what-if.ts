@@ -3,10 +3,10 @@
 import type { Call, Raw } from '../../../declarations/call.ts'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import { drop } from '../../../declarations/question.ts'
 import { type Answer, bold, present, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { listText } from '../../../format/text.ts'
 import { asImagined } from '../../../replies/balance-lead.ts'
@@ -208,7 +208,7 @@ function followUp(supposed: Supposed, whole: Found, reply: Reply, context: Conte
   }
 }
 
-export const whatIf = form({
+export const whatIf = subcommand({
   about: 'The budget with one more outage, if an incident had gone differently, or the SLO were another',
   hidden: 'askable',
   fields: ['length', 'share', 'another', 'target', 'period'],

@@ -13,7 +13,7 @@ import { unmatchedIncidents } from '../editing/replace-outages.ts'
 import { threadReview } from '../record/load.ts'
 import { onlyService, serviceNamed } from '../record/services.ts'
 
-const { would } = slo.forms
+const { would } = slo.subcommands
 
 /** If a calculation would drop or change one of a stored review's outages, the review stays as it is, and a button offers that. */
 async function keepingOutages(reply: Reply, context: Context): Promise<Reply> {

@@ -1,4 +1,4 @@
-// The kinds of values that the forms of a review take.
+// The kinds of values that the subcommands of a review take.
 
 import type { Kind } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'

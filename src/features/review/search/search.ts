@@ -1,10 +1,10 @@
-// /nines search, /slo similar and "has this happened before?": the forms that search the team's documents and earlier incidents.
+// /nines search, /slo similar and "has this happened before?": the subcommands that search the team's documents and earlier incidents.
 
 import { z } from 'zod'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { bold, present, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { listText } from '../../../format/text.ts'
@@ -107,7 +107,7 @@ async function searchWorthShowing(words: string, scope: Scope, context: Context)
   return { ...found, documents: found.documents.filter(isWorthIt), matches: found.matches.filter(isWorthIt) }
 }
 
-export const searchForm = form({
+export const searchSubcommand = subcommand({
   about: 'Has this happened before? Searches notes, causes and timelines',
   options: {
     text: optional(freeText, "What to look for; this review's cause by default"),
@@ -194,16 +194,16 @@ const words = needed(
   'What should I search for?',
 )
 
-/** The forms of /nines that search. */
-export const searchForms = {
-  search: form({
+/** The subcommands of /nines that search. */
+export const searchSubcommands = {
+  search: subcommand({
     about: 'Search your postmortems, runbooks and incidents',
     options: { words },
     example: SEARCH_EXAMPLE,
     regardless: true,
     run: (args, context): Promise<Reply> => searchReply(args.words, 'best', context),
   }),
-  'search-results': form({
+  'search-results': subcommand({
     about: 'All that a search has found',
     hidden: 'plumbing',
     options: { words },

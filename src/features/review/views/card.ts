@@ -2,9 +2,9 @@
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { buttons, type Card, heading, list, present, type Reply, spans, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText, shortened } from '../../../format/text.ts'
@@ -192,7 +192,7 @@ function buildCard(review: Review, choices: readonly Choice[]): Card {
   }
 }
 
-export const card = form({
+export const card = subcommand({
   about: 'The card of a review',
   hidden: 'plumbing',
   options: { ...POINTER, again: optional(yesOrNo, 'Whether somebody has asked for it') },

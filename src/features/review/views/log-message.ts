@@ -2,10 +2,10 @@
 
 import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Field, Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { cut } from '../../../format/text.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -27,7 +27,7 @@ import { loadUnplannedIncidents } from '../record/load.ts'
 
 export const draftAnswer = z.strictObject({ type: z.literal('incident-form') })
 
-export const draft = form({
+export const draft = subcommand({
   about: 'A form to log the incident that a message tells of',
   hidden: 'plumbing',
   options: {

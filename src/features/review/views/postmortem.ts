@@ -3,9 +3,9 @@
 import { z } from 'zod'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { naming } from '../../../declarations/people.ts'
 import { type Block, bold, buttons, heading, type Reply, type Span, spans, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { capitalized, listText, withStop } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
@@ -295,7 +295,7 @@ export async function loadPostmortem(
   return { review, costs, earlier, answer }
 }
 
-export const postmortem = form({
+export const postmortem = subcommand({
   about: 'The postmortem: impact, cause, timeline, lessons, actions and a text for customers',
   options: WHICH,
   example: '/slo postmortem checkout',

@@ -2,11 +2,11 @@
 
 import { homeCall, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { digestOf } from '../../../declarations/overwrite.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { present, type Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import type { DocumentRow } from '../../../store/schema.ts'
 import { localOf } from '../../../values/time.ts'
 import { askToPublish, refuseGuest } from '../../documents/publish.ts'
@@ -60,7 +60,7 @@ async function findPublished(review: Review, context: Context): Promise<Document
   return found && withStore(context, ({ documents }) => documents.find(here, found.id))
 }
 
-export const publishReview = form({
+export const publishReview = subcommand({
   about: "Let the whole workspace read a review's postmortem",
   hidden: 'plumbing',
   changes: true,

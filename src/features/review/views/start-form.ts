@@ -1,13 +1,13 @@
 // Starts a review by a form, for somebody who doesn't know yet what to type.
 
 import { sloCall } from '../../../declarations/call.ts'
-import { form } from '../../../declarations/form.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Field, present, type Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 
-export const startReview = form({
+export const startReview = subcommand({
   about: 'A form to start an incident review',
   hidden: 'askable',
   options: {},

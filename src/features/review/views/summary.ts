@@ -3,7 +3,6 @@
 import { z } from 'zod'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { drop } from '../../../declarations/question.ts'
 import {
@@ -16,6 +15,7 @@ import {
   type Text,
   text,
 } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { capitalized, listText, shortened, withStop } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
@@ -32,7 +32,7 @@ import type { actionsAnswer } from '../actions/actions.ts'
 import { budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost/cost.ts'
 import { namedTerms } from '../cost/cost-text.ts'
 import { asMeasured } from '../cost/impact.ts'
-import { measureForm } from '../questions/measure.ts'
+import { measureSubcommand } from '../questions/measure.ts'
 import { findReview, optionsToFindReview, pointerTo } from '../record/find.ts'
 import { findGaps } from '../record/gaps.ts'
 import { fieldsOfLine, incidentAnswers, lineFields, reviewedFields } from '../record/json.ts'
@@ -271,7 +271,7 @@ export const buildReviewAnswer = (
   ...(costs.length > 0 && { costs: costAnswers(costs) }),
 })
 
-export const reviewForm = form({
+export const reviewSubcommand = subcommand({
   about: "An incident's review: its card, summary, timeline, actions, what's missing, a text for customers",
   options: { part: optional(oneOf('part', PARTS), 'What to show'), ...WHICH },
   example: '/slo review summary',
@@ -282,7 +282,7 @@ export const reviewForm = form({
     const isInReview = hasOutage(subject) || subject?.review !== undefined
     const isAcrossReviews = which.incident === 'all' || (which.incident === undefined && !isInReview)
     if (asked === 'actions' && isAcrossReviews) return allActions(which.name, context)
-    if (asked === 'times') return measureForm.call(sloCall('measure', { ...which, what: 'metrics' }).raw, context)
+    if (asked === 'times') return measureSubcommand.call(sloCall('measure', { ...which, what: 'metrics' }).raw, context)
     const review = await findReview(which, context, sloCall('review', raw))
     if (asked === 'card')
       return delegateTo(sloCall('card', { ...pointerTo(review), again: 'yes' }), {

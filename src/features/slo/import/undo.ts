@@ -3,10 +3,10 @@
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { withRedo } from '../../../replies/redo.ts'
 import type { SloRow } from '../../../store/schema.ts'
@@ -17,7 +17,7 @@ import { note } from '../options.ts'
 import { loggedWork } from '../set.ts'
 import { doubtAboutSlo, earlierSlo, overwriteBySloUndo } from '../undo.ts'
 
-export const undoImport = form({
+export const undoImport = subcommand({
   about: 'Take back an import',
   hidden: 'plumbing',
   changes: true,

@@ -3,13 +3,13 @@
 
 import type { Call } from '../../declarations/call.ts'
 import { type Fact, type Facts, factsIn, type Question, without } from '../../declarations/question.ts'
-import { AVAILABILITY_FORMS } from './availability-forms.ts'
-import { BUDGET_FORMS } from './budget-forms.ts'
-import { BURN_FORMS } from './burn-forms.ts'
+import { AVAILABILITY_CALLS } from './availability-calls.ts'
+import { BUDGET_CALLS } from './budget-calls.ts'
+import { BURN_CALLS } from './burn-calls.ts'
 
-const ROWS = [...BUDGET_FORMS, ...BURN_FORMS, ...AVAILABILITY_FORMS]
+const ROWS = [...BUDGET_CALLS, ...BURN_CALLS, ...AVAILABILITY_CALLS]
 
-export interface Formed {
+export interface MatchedCall {
   readonly call: Call
   /** What has to be asked for first, by its name. */
   readonly missing: readonly Fact[]
@@ -29,9 +29,9 @@ const asInRows = (name: Fact): Fact => (name === 'unspent' ? 'used' : name)
  * The call that answers a question; undefined where a fact would be left over, or too much is missing.
  * @param carried facts from earlier in a thread, which may be left over
  */
-export function formOf({ wanted, facts }: Question, carried: readonly Fact[] = []): Formed | undefined {
+export function matchCall({ wanted, facts }: Question, carried: readonly Fact[] = []): MatchedCall | undefined {
   const given = factsIn(facts)
-  let best: { formed: Formed; rank: number } | undefined
+  let best: { matched: MatchedCall; rank: number } | undefined
   for (const [at, row] of ROWS.entries()) {
     if (!row.for.includes(wanted)) continue
     const over = given.filter((name) => !row.needs.includes(asInRows(name)) && !row.takes?.includes(asInRows(name)))
@@ -45,13 +45,13 @@ export function formOf({ wanted, facts }: Question, carried: readonly Fact[] = [
     const rank = lacks + 100 * row.for.indexOf(wanted) + at - 10 * row.needs.length
     if (best && best.rank <= rank) continue
     const made = row.call(withDefaults(without(facts, over)))
-    if (made) best = { rank, formed: { call: withoutMissing(made), missing, spare, unneeded } }
+    if (made) best = { rank, matched: { call: withoutMissing(made), missing, spare, unneeded } }
   }
-  return best?.formed
+  return best?.matched
 }
 
 /** The value that a question still waits for. */
-export const awaitedIn = (question: Question): Fact | undefined => question.awaits ?? formOf(question)?.missing[0]
+export const awaitedIn = (question: Question): Fact | undefined => question.awaits ?? matchCall(question)?.missing[0]
 
 /** What is missing has no text, since its option is left out. */
 const withDefaults = (facts: Facts): Required<Facts> =>

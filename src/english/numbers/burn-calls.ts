@@ -33,7 +33,7 @@ function paged(f: Required<Facts>, errors: string, lasts = only(f.outages)) {
 const burning = (f: Required<Facts>, errors: string, more: Arguments<'budget', 'burn'> = {}): Call =>
   budgetCall('burn', { target: goal(f.target), errors, window: held(f.window), ...more })
 
-export const BURN_FORMS: readonly Row[] = [
+export const BURN_CALLS: readonly Row[] = [
   // How fast a budget goes. Outages beside it are what was spent before.
   ...ERROR_RATES.map(
     ([needs, errors]): Row => ({

@@ -1,10 +1,10 @@
-// Declares a form of a command and parses its arguments. This is the only place where text becomes a value, so the same words mean the
+// Declares a subcommand of a command and parses its arguments. This is the only place where text becomes a value, so the same words mean the
 // same whether they are typed, chosen from a menu, pressed or said.
 
 import { withoutMentions } from '../format/mentions.ts'
 import { listText } from '../format/text.ts'
 import { type Raw, withoutWording } from './call.ts'
-import type { Effect, Form, Overwrite } from './command.ts'
+import type { Effect, Overwrite, Subcommand } from './command.ts'
 import type { Context } from './context.ts'
 import type { Args, Options } from './option.ts'
 import { quoted, Refusal } from './refusal.ts'
@@ -19,7 +19,7 @@ export function noSuchOption(name: string, options: Options, example: string | u
   )
 }
 
-/** A placeholder value that makes the form ask for the option. "? 47m | 57m" offers those two answers. */
+/** A placeholder value that makes the subcommand ask for the option. "? 47m | 57m" offers those two answers. */
 export const UNSAID = '?'
 const isAsked = (text: string): boolean => text === UNSAID || /^\? .+\|/.test(text)
 
@@ -51,7 +51,7 @@ export function readArgs<O extends Options>(options: O, raw: Raw, context: Conte
   return Object.fromEntries(entries) as Args<O>
 }
 
-/** Runs `read`, and adds the option's name and the form's example to any refusal that it throws. */
+/** Runs `read`, and adds the option's name and the subcommand's example to any refusal that it throws. */
 function blaming<T>(option: string, example: string | undefined, read: () => T): T {
   try {
     return read()
@@ -93,8 +93,8 @@ export async function pinSome(options: Options, raw: Raw, context: Context): Pro
 /** The effect of a write that is told as a statement, such as "That pauses the quiz." */
 export const goAhead = (statement: string): Effect => ({ question: `${statement} Should I go ahead?` })
 
-/** A form as it's written: its functions get the arguments parsed. */
-interface Declared<O extends Options> extends Omit<Form, 'effect' | 'overwrites' | 'call'> {
+/** A subcommand as it's written: its functions get the arguments parsed. */
+interface Declared<O extends Options> extends Omit<Subcommand, 'effect' | 'overwrites' | 'call'> {
   readonly options: O
   effect?(args: Args<O>, context: Context, raw: Raw): Effect | undefined | Promise<Effect | undefined>
   overwrites?(args: Args<O>, context: Context, raw: Raw): Promise<Overwrite | undefined>
@@ -102,10 +102,15 @@ interface Declared<O extends Options> extends Omit<Form, 'effect' | 'overwrites'
 }
 
 /**
- * A function of the form that makes calls needs its return type written out. A call's type comes from the forms, so the compiler would
- * otherwise go round in a circle, and report that the form "implicitly has type 'any'".
+ * A function of the subcommand that makes calls needs its return type written out. A call's type comes from the subcommands, so the compiler would
+ * otherwise go round in a circle, and report that the subcommand "implicitly has type 'any'".
  */
-export function form<const O extends Options>({ run, effect, overwrites, ...declared }: Declared<O>): Form<O> {
+export function subcommand<const O extends Options>({
+  run,
+  effect,
+  overwrites,
+  ...declared
+}: Declared<O>): Subcommand<O> {
   const withArgs =
     <T>(use: (args: Args<O>, context: Context, raw: Raw) => T | Promise<T>) =>
     async (raw: Raw, context: Context): Promise<T> =>

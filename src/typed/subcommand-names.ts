@@ -1,22 +1,22 @@
-// Picks the form of a typed command, by its name or else by the values in the line.
+// Picks the subcommand of a typed command, by its name or else by the values in the line.
 
-import { type Command, type Commands, type Form, shownForms } from '../declarations/command.ts'
+import { type Command, type Commands, type Subcommand, shownSubcommands } from '../declarations/command.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { distance } from '../format/distance.ts'
 import { compile } from '../values/scan/patterns.ts'
 import { replaced } from '../values/spots.ts'
-import { rankForms } from './rank-forms.ts'
+import { rankSubcommands } from './rank-subcommands.ts'
 import { type Label, labelsIn } from './tokenize.ts'
 
-/** Refuses a command or a form that doesn't exist and isn't a typo. Its line may still make sense as plain words. */
+/** Refuses a command or a subcommand that doesn't exist and isn't a typo. Its line may still make sense as plain words. */
 export class GuessedName extends Refusal {}
 
-/** The form that a line names; where there are many, by the beginning of its name too. */
-export function formNamed(command: Command, word: string): string | undefined {
+/** The subcommand that a line names; where there are many, by the beginning of its name too. */
+export function subcommandNamed(command: Command, word: string): string | undefined {
   const low = word.toLowerCase()
-  if (Object.hasOwn(command.forms, low)) return low
+  if (Object.hasOwn(command.subcommands, low)) return low
   if (command.picks === undefined || low.length < 3 || /[=:]./.test(low)) return undefined
-  const names = shownForms(command).map(([name]) => name)
+  const names = shownSubcommands(command).map(([name]) => name)
   const near = [
     names.filter((name) => name.startsWith(low)),
     names.filter((name) => name.split('-').some((part) => part.startsWith(low))),
@@ -88,23 +88,23 @@ export function withOwnNames(command: Command, rest: string, commands: Commands)
 const PAIRS =
   /^\s*(\d[^\s,;:]*(?: (?:min|hour|sec)[a-z]*)?)[,;:]?((?:\s+(?:\+ )?[a-z-]+[ =]\d\S*(?: (?:min|hour|sec)[a-z]*)?,?)+)\s*$/i
 
-/** In "rto 30m detect 5m" the name of the form also names the first value, unless a later one is called so. */
-export function withFirstNamed(name: string, { options }: Form, values: string): string {
+/** In "rto 30m detect 5m" the name of the subcommand also names the first value, unless a later one is called so. */
+export function withFirstNamed(name: string, { options }: Subcommand, values: string): string {
   const [, first, others = ''] = (Object.hasOwn(options, name) && PAIRS.exec(values)) || []
   const isLater = compile(`\\b(?:${name}|${options[name]?.kind.words || name})\\b`, 'iu').test(others)
   return first === undefined || isLater ? values : `${name}="${first}"${others}`
 }
 
-/** How much better the values of a line must fit another form than the usual one. */
+/** How much better the values of a line must fit another subcommand than the usual one. */
 const CLEARLY = 0.2
 
-/** The form whose values a line holds, where it names none. */
-export function meantForm(command: Command, rest: string, commands: Commands): string {
-  if (rest.trim() === '' || shownForms(command).length < 2) return command.usual
+/** The subcommand whose values a line holds, where it names none. */
+export function meantSubcommand(command: Command, rest: string, commands: Commands): string {
+  if (rest.trim() === '' || shownSubcommands(command).length < 2) return command.usual
   const names = namesIn(rest, command)
-  // Options that are named belong to the form.
-  const found = rankForms(withoutNames(rest), command, commands).filter(({ form }) =>
-    names.every((name) => Object.hasOwn(command.forms[form]?.options ?? {}, name)),
+  // Options that are named belong to the subcommand.
+  const found = rankSubcommands(withoutNames(rest), command, commands).filter(({ form }) =>
+    names.every((name) => Object.hasOwn(command.subcommands[form]?.options ?? {}, name)),
   )
   const usual = found.find(({ form }) => form === command.usual)
   if (names.length > 0 && !usual) return found[0]?.form ?? command.usual
@@ -117,16 +117,16 @@ export function meantForm(command: Command, rest: string, commands: Commands): s
 
 /** The options of a command that a line names. */
 export function namesIn(rest: string, command: Command): string[] {
-  const known = new Set(Object.values(command.forms).flatMap(({ options }) => Object.keys(options)))
+  const known = new Set(Object.values(command.subcommands).flatMap(({ options }) => Object.keys(options)))
   return labelledIn(rest).filter((name) => known.has(name))
 }
 
 /** A small number under any other name could be anything. */
 const COUNTS = /^(?:[nk]|(?:replica|copie|node|instance|server|region|zone|az|service|incident|error)s|failed|bad)$/
 
-/** Whether a line tries to name our options and gets one wrong: it's mistyped, or belongs to another form than the one that's named. */
+/** Whether a line tries to name our options and gets one wrong: it's mistyped, or belongs to another subcommand than the one that's named. */
 export function misnames(rest: string, command: Command, named: string | undefined): boolean {
-  const known = Object.values(command.forms).flatMap(({ options }) => Object.keys(options))
+  const known = Object.values(command.subcommands).flatMap(({ options }) => Object.keys(options))
   const names = labelledIn(rest)
   const others = names.filter((name) => !known.includes(name))
   if (others.length === 0) return names.length > 0 && named !== undefined
@@ -148,12 +148,12 @@ const withoutNames = (text: string): string =>
 export const isSlip = (word: string, name: string): boolean =>
   word.toLowerCase() !== name && word.length > 3 && distance(word.toLowerCase(), name, 1) <= 1
 
-/** What is said of words that belong to no form and name none: "/quiz frobnicate". */
-export function unknownForm(command: Command, rest: string): Refusal {
+/** What is said of words that belong to no subcommand and name none: "/quiz frobnicate". */
+export function unknownSubcommand(command: Command, rest: string): Refusal {
   const [word = ''] = /^\S+/.exec(rest.trim()) ?? []
-  const names = shownForms(command).map(([name]) => name)
+  const names = shownSubcommands(command).map(([name]) => name)
   const near = names.find((name) => isSlip(word, name))
-  const example = command.forms[near ?? command.usual]?.example ?? command.examples[0] ?? `/${command.name}`
+  const example = command.subcommands[near ?? command.usual]?.example ?? command.examples[0] ?? `/${command.name}`
   if (near) return new Refusal('unknown-form', `I don't know ${quoted(word)}. Did you mean ${near}?`, example)
   return new GuessedName('unknown-form', `I don't know ${quoted(word)}. You can use ${names.join(', ')}.`, example)
 }

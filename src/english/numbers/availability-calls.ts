@@ -18,7 +18,7 @@ function credit({ tiers, bill, window, target }: Facts, had: Arguments<'calc', '
   return calcCall('sla-credit', { tiers: given ?? USUAL[target ?? ''], bill: bill?.toString(), month: window, ...had })
 }
 
-export const AVAILABILITY_FORMS: readonly Row[] = [
+export const AVAILABILITY_CALLS: readonly Row[] = [
   // Systems of parts.
   {
     for: ['copies', 'together'],

@@ -1,7 +1,7 @@
-// Finds the form that a sentence asks for: by one of the form's own sentences, or else by the learned router.
+// Finds the subcommand that a sentence asks for: by one of the subcommand's own sentences, or else by the learned router.
 
 import { type Call, conceptCall } from '../../declarations/call.ts'
-import { type Candidate, type Commands, findForm } from '../../declarations/command.ts'
+import { type Candidate, type Commands, findSubcommand } from '../../declarations/command.ts'
 import type { Context, Scene } from '../../declarations/context.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { listText } from '../../format/text.ts'
@@ -12,7 +12,7 @@ import { terms, words } from '../../values/scan/words.ts'
 import { missingOf, takeSpots } from '../../values/take-values.ts'
 import { verdictCall } from '../numbers/question.ts'
 import { type Refined, refineQuiz } from '../quiz.ts'
-import { type RoutedForm, route } from './route.ts'
+import { type RoutedSubcommand, route } from './route.ts'
 import { unplaced } from './unplaced.ts'
 
 /** No figure is a reason, so it isn't worth asking for more numbers. */
@@ -25,9 +25,9 @@ const QUESTION =
 /** "Don't stop the quiz" stops nothing either. */
 const FORBIDDING = /\b(?:not|never|cannot|(?:do|does|did|ca|wo|should|would|must)n['’]?t)\b/iu
 
-/** All forms that change something are the quiz's, and "pause" alone could mean anything. "No questions" is about the meeting. */
+/** All subcommands that change something are the quiz's, and "pause" alone could mean anything. "No questions" is about the meeting. */
 const NAMES_QUIZ = /quiz|(?<!\b(?:no|any|my|your|that) (?:more |other )?)question|questions? tomorrow/i
-/** How likely a form must be. If it has no values or lacks one, a card from the library is usually the better guess. */
+/** How likely a subcommand must be. If it has no values or lacks one, a card from the library is usually the better guess. */
 const SURE = { whole: 0.55, partial: 0.8 }
 
 /** What a sentence says: its words that carry meaning, or all of them where none does ("who are you"). */
@@ -37,7 +37,7 @@ const wordForWord = (text: string): string => words(text).join(' ')
 
 export const lookUp = (term: string): Candidate => ({ call: conceptCall('show', { term }) })
 
-/** The calls of the forms' own sentences, by their words and by what they say. */
+/** The calls of the subcommands' own sentences, by their words and by what they say. */
 function indexOf(commands: Commands): ReadonlyMap<string, Call> {
   const all = commands.flatMap(({ name: command, asked }) =>
     Object.entries(asked).flatMap(([form, texts]) => texts.map((text) => ({ text, call: { command, form, raw: {} } }))),
@@ -50,7 +50,7 @@ function indexOf(commands: Commands): ReadonlyMap<string, Call> {
 const indexes = new WeakMap<Commands, ReadonlyMap<string, Call>>()
 
 /** Word for word goes first, since "when is the next question" and "give us a question" differ only in stop words. */
-function formSaying(text: string, commands: Commands): Call | undefined {
+function callOfExampleSentence(text: string, commands: Commands): Call | undefined {
   const known = indexes.get(commands) ?? indexOf(commands)
   indexes.set(commands, known)
   return known.get(wordForWord(text)) ?? known.get(saying(text))
@@ -62,14 +62,14 @@ const mayWrite = (text: string, left = text): boolean => !QUESTION.test(text) &&
 const refined = (call: Call, left: string, { library }: Context): Refined =>
   call.command === 'quiz' ? refineQuiz(call, left, library) : { call, left }
 
-/** A form's own sentence needs no model. */
+/** A subcommand's own sentence needs no model. */
 export function ownSentence(text: string, { context }: Scene): Candidate | undefined {
-  const same = formSaying(text, context.commands)
-  const form = same && findForm(context.commands, same)
-  if (!form || (form.changes && !(mayWrite(text) && NAMES_QUIZ.test(text)))) return undefined
-  const options = quantitiesIn(text).length === 0 && !form.changes ? {} : form.options
+  const same = callOfExampleSentence(text, context.commands)
+  const subcommand = same && findSubcommand(context.commands, same)
+  if (!subcommand || (subcommand.changes && !(mayWrite(text) && NAMES_QUIZ.test(text)))) return undefined
+  const options = quantitiesIn(text).length === 0 && !subcommand.changes ? {} : subcommand.options
   const { raw, left } = takeSpots(options, text, 'sentence')
-  const { call, limit } = form.changes ? refined({ ...same, raw }, left, context) : { call: { ...same, raw } }
+  const { call, limit } = subcommand.changes ? refined({ ...same, raw }, left, context) : { call: { ...same, raw } }
   return limit ? undefined : { call }
 }
 
@@ -90,41 +90,50 @@ export function routesIn(text: string, scene: Scene): Routes {
 }
 
 /** The call of a route. Throws a Refusal if a number that should have been one of its values isn't. */
-export function withAllNumbers({ call, left, over }: RoutedForm, text: string, scene: Scene): Candidate {
+export function withAllNumbers({ call, left, over }: RoutedSubcommand, text: string, scene: Scene): Candidate {
   const { commands } = scene.context
   const wrong = mistyped(text, left, false)
   const read = (mended: string): Call | undefined => verdictCall(mended, scene.clock) ?? routed(mended, scene).call
   try {
     if (wrong) throw refuseMistyped(wrong, lineMended(text, wrong, call, commands, read))
     if (over.length === 0) return { call, unread: [] }
-    const options = call.command === 'calc' ? findForm(commands, call)?.options : {}
+    const options = call.command === 'calc' ? findSubcommand(commands, call)?.options : {}
     return { call, unread: unplaced(over, call.raw, writeLine(call, commands), text, options) }
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    const form = findForm(commands, call)
-    const isWhole = error.code === 'unplaced-number' && form && !form.changes && missingOf(form, call.raw).length === 0
+    const subcommand = findSubcommand(commands, call)
+    const isWhole =
+      error.code === 'unplaced-number' &&
+      subcommand &&
+      !subcommand.changes &&
+      missingOf(subcommand, call.raw).length === 0
     const label = `Leave out ${listText(over.map((each) => quoted(each.text, 20)))}`
     throw error.offering(isWhole && over.length <= 2 ? [{ label, call }] : [], { call })
   }
 }
 
-/** The likeliest form. The library looks up what asks for none. */
+/** The likeliest subcommand. The library looks up what asks for none. */
 export function routed(text: string, scene: Scene, except: (call: Call) => boolean = () => false): Candidate {
   const { commands } = scene.context
   const routes = routesIn(text, scene).filter(
-    ({ call, left }) => !except(call) && (!findForm(commands, call)?.changes || mayWrite(text, left)),
+    ({ call, left }) => !except(call) && (!findSubcommand(commands, call)?.changes || mayWrite(text, left)),
   )
   const verbatim = routes.find(
-    ({ call, left }) => !findForm(commands, call)?.changes && formSaying(left, commands)?.form === call.form,
+    ({ call, left }) =>
+      !findSubcommand(commands, call)?.changes && callOfExampleSentence(left, commands)?.form === call.form,
   )
   if (verbatim && verbatim.over.length === 0) return withAllNumbers(verbatim, text, scene)
   const [best] = routes
-  const form = best && findForm(commands, best.call)
-  if (!form) return lookUp(text)
+  const subcommand = best && findSubcommand(commands, best.call)
+  if (!subcommand) return lookUp(text)
   const { call } = best
-  const hasValues = best.left !== text || (form.regardless && /\d/.test(text))
-  const isWhole = (form.changes && NAMES_QUIZ.test(text)) || (hasValues && missingOf(form, call.raw).length === 0)
-  if ((!isWhole && !form.regardless && ASKS_WHY.test(text)) || best.probability < (isWhole ? SURE.whole : SURE.partial))
+  const hasValues = best.left !== text || (subcommand.regardless && /\d/.test(text))
+  const isWhole =
+    (subcommand.changes && NAMES_QUIZ.test(text)) || (hasValues && missingOf(subcommand, call.raw).length === 0)
+  if (
+    (!isWhole && !subcommand.regardless && ASKS_WHY.test(text)) ||
+    best.probability < (isWhole ? SURE.whole : SURE.partial)
+  )
     return lookUp(text)
-  return form.changes ? { call, unread: best.limit ? [best.limit] : [] } : withAllNumbers(best, text, scene)
+  return subcommand.changes ? { call, unread: best.limit ? [best.limit] : [] } : withAllNumbers(best, text, scene)
 }

@@ -5,10 +5,10 @@ import { z } from 'zod'
 import { type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { form } from '../../../declarations/form.ts'
 import { needed, type Option, optional } from '../../../declarations/option.ts'
 import { Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { type Block, buttons, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { READ_WITH_MODEL, tableOffer } from '../../../replies/file-offer.ts'
@@ -35,7 +35,7 @@ type ImportReply = Reply<z.infer<typeof importAnswer>>
 
 const NOTHING = { type: 'slo-import', added: 0, known: 0 } as const
 
-export const imported = form({
+export const imported = subcommand({
   about: 'Import incidents from CSV or JSON, or SLOs from OpenSLO, Sloth or Pyrra',
   changes: true,
   readsFiles: true,
@@ -55,7 +55,7 @@ export const imported = form({
 })
 
 /** Continues an import when somebody presses one of its buttons. */
-export const importing = form({
+export const importing = subcommand({
   about: 'Go on with an import',
   hidden: 'plumbing',
   changes: true,
@@ -84,7 +84,7 @@ export const importing = form({
   },
 })
 
-export const readingTable = form({
+export const readingTable = subcommand({
   about: 'Let the language model pick the columns of a table',
   hidden: 'plumbing',
   waits: true,

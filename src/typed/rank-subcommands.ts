@@ -1,4 +1,4 @@
-// Ranks the forms of a command for a typed line that names none, by the values each can take and the words it shares with the line.
+// Ranks the subcommands of a command for a typed line that names none, by the values each can take and the words it shares with the line.
 // Nothing here is learned, so a line keeps its meaning from one release to the next.
 
 import type { Command, Commands } from '../declarations/command.ts'
@@ -9,10 +9,10 @@ import { stem, words } from '../values/scan/words.ts'
 import { missingOf, takeSpots, withoutQuantities } from '../values/take-values.ts'
 import { valuesIn } from '../values/values.ts'
 
-interface RankedForm {
+interface RankedSubcommand {
   readonly form: string
   readonly score: number
-  /** How far the words are those of a sentence of the form: 0 to 1. */
+  /** How far the words are those of a sentence of the subcommand: 0 to 1. */
   readonly alike: number
   /** How many values it takes. */
   readonly taken: number
@@ -36,9 +36,9 @@ const FUNCTION_WORDS = new Set(
 const stems = (text: string): string[] => words(text).map(stem)
 
 interface Vocabulary {
-  /** The stems of each `asked` sentence, by "command form". */
+  /** The stems of each `asked` sentence, by "command subcommand". */
   readonly sentences: ReadonlyMap<string, readonly (readonly string[])[]>
-  /** The fewer forms use a word, the more it weighs. */
+  /** The fewer subcommands use a word, the more it weighs. */
   weigh(words: Iterable<string>): number
 }
 
@@ -48,8 +48,8 @@ function vocabularyOf(commands: Commands): Vocabulary {
   const known = vocabularies.get(commands)
   if (known) return known
   const sentences = new Map(
-    commands.flatMap(({ name, forms, asked }) =>
-      Object.keys(forms).map(
+    commands.flatMap(({ name, subcommands, asked }) =>
+      Object.keys(subcommands).map(
         (form) =>
           [`${name} ${form}`, (asked[form] ?? []).map((each) => [...new Set(stems(withoutQuantities(each)))])] as const,
       ),
@@ -84,27 +84,27 @@ function likeness(text: string, key: string, commands: Commands): number {
 }
 
 /** The best first. */
-export function rankForms(text: string, command: Command, commands: Commands): readonly RankedForm[] {
-  // The figures of "0902-0949" would fit many forms, but only one with outages can read them.
+export function rankSubcommands(text: string, command: Command, commands: Commands): readonly RankedSubcommand[] {
+  // The figures of "0902-0949" would fit many subcommands, but only one with outages can read them.
   const isDated = valuesIn(text).some(({ kind }) => kind === 'range' || kind === 'time' || kind === 'day')
   const hasOutage = command.picks === undefined && isDated && hasOwnSpelling(text)
-  return Object.entries(command.forms)
+  return Object.entries(command.subcommands)
     .filter(([, { hidden }]) => !hidden)
-    .map(([name, form]) => {
-      const { raw, left, quantities, guessed, named } = takeSpots(form.options, text, 'line', {}, true)
+    .map(([name, subcommand]) => {
+      const { raw, left, quantities, guessed, named } = takeSpots(subcommand.options, text, 'line', {}, true)
       // An expression of three parts says more than one option.
       const taken = Math.max(Object.keys(raw).length, quantitiesIn(text).length - quantities.length)
       // A value that is known by the words beside it says those words too.
       const alike = Math.min(1, likeness(left, `${command.name} ${name}`, commands) + 0.06 * Math.min(named.length, 3))
       const fit = 2 * alike + 0.5 * Math.min(taken, 4) + 0.3 * Math.min(named.length, 2)
-      const score = fit - 0.2 * guessed.length - 2 * overWeight(quantities) - 0.8 * missingOf(form, raw).length
+      const score = fit - 0.2 * guessed.length - 2 * overWeight(quantities) - 0.8 * missingOf(subcommand, raw).length
       const readsAll = hasOutage && raw.outages && words(left).every((word) => FUNCTION_WORDS.has(word))
       return { form: name, alike, taken, score: readsAll ? score + 2 : score }
     })
     .sort((a, b) => b.score - a.score)
 }
 
-/** A quantity that a form has no place for speaks against it; a bare small number less than one with a unit. */
+/** A quantity that a subcommand has no place for speaks against it; a bare small number less than one with a unit. */
 const overWeight = (quantities: readonly Quantity[]): number =>
   quantities.reduce(
     (sum, { kind, text }) => sum + (kind === 'time' || (kind === 'number' && !/^\d\d[.,]\d/.test(text)) ? 0.4 : 0.8),

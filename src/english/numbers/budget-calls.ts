@@ -21,7 +21,7 @@ const spending = ({ window }: Facts, spends: string, lasts: string | undefined) 
 const observed = ({ window }: Facts, outages: string, excluded?: string) =>
   availabilityCall('observed', { outages, window, excluded })
 
-export const BUDGET_FORMS: readonly Row[] = [
+export const BUDGET_CALLS: readonly Row[] = [
   // What is left of a budget.
   {
     for: ['budget', 'allowed', 'had', 'page'],
