@@ -68,11 +68,11 @@ async function benchSize(megabytes: number, dir: string): Promise<Row[]> {
   folder.close()
   if (folder.index.documentCount !== bareIndex.documentCount) throw new Error('some documents were skipped')
   const { short, paste } = await searchTimes(folder)
-  const row = (what: string, unit: string, own: number, peer: string, other: number): Row => ({
+  const row = (what: string, unit: string, measured: number, peer: string, other: number): Row => ({
     what: `${what}, ${megabytes} MB of documents`,
-    ours: `${own.toFixed(0)} ${unit}`,
+    ours: `${measured.toFixed(0)} ${unit}`,
     peer: `${peer}, ${other.toFixed(0)} ${unit}`,
-    ratio: own / other,
+    ratio: measured / other,
   })
   return [
     row('indexing', 'ms CPU', ours.ms, 'bare MiniSearch', bare.ms),

@@ -42,20 +42,20 @@ export function writeGrown(directory: string, count: number, like: readonly Entr
     // Drawn one after another, these may come out as a phrase that no file may hold.
     .filter((word) => !word.endsWith('ca') && !['pick', 'always', 'zero', 'exactly', 'jwt'].includes(word))
   const coin = (): string => Array.from({ length: 3 }, () => pick(SYLLABLES)).join('')
-  const text = (size: number, own: readonly string[], most = 80): string =>
-    Array.from({ length: size }, () => (random() < 0.12 ? pick(own) : pick(prose)))
+  const text = (size: number, entryWords: readonly string[], most = 80): string =>
+    Array.from({ length: size }, () => (random() < 0.12 ? pick(entryWords) : pick(prose)))
       .join(' ')
       .slice(0, most)
       .trim()
-  const list = (items: number, size: number, own: readonly string[]): string =>
-    Array.from({ length: items }, () => `- ${text(size, own)}`).join('\n')
+  const list = (items: number, size: number, entryWords: readonly string[]): string =>
+    Array.from({ length: items }, () => `- ${text(size, entryWords)}`).join('\n')
 
   for (const folder of ['topics', 'concepts']) mkdirSync(join(directory, folder), { recursive: true })
   const titles = Array.from({ length: count }, (_, at) => `${coin()} ${coin()} ${at}`)
   const ids = titles.map((title) => title.replaceAll(' ', '-'))
   const aliases = ids.map((_, at) => [`${coin()} ${coin()} ${coin()} ${at}`, `${coin()}${at}`])
   titles.forEach((title, at) => {
-    const own = [coin(), coin(), coin(), ...title.split(' ').slice(0, 2)]
+    const entryWords = [coin(), coin(), coin(), ...title.split(' ').slice(0, 2)]
     const id = (step: number): string => ids[(at + step) % count] ?? ''
     writeFileSync(
       join(directory, 'concepts', `${ids[at]}.md`),
@@ -64,20 +64,20 @@ title: ${title}
 topic: grown
 kind: practice
 aliases: [${(aliases[at] ?? []).join(', ')}]
-words: [${Array.from({ length: 12 }, () => text(2, own)).join(', ')}]
+words: [${Array.from({ length: 12 }, () => text(2, entryWords)).join(', ')}]
 related: [${id(1)}, ${id(2)}, ${id(3)}]
 reviewed_on: 2026-11-22
 sources:
-  - {who: A team, year: 2026, title: "Of ${text(4, own)}", url: "https://example.org/${ids[at]}", supports: "${text(6, own)}", primary: true}
+  - {who: A team, year: 2026, title: "Of ${text(4, entryWords)}", url: "https://example.org/${ids[at]}", supports: "${text(6, entryWords)}", primary: true}
 ---
 
 ## Definition
 
-${text(22, own, 190)}.
+${text(22, entryWords, 190)}.
 
 ## Why
 
-${text(16, own, 150)}.
+${text(16, entryWords, 150)}.
 
 ## Number
 
@@ -85,42 +85,42 @@ At two a day that is \`2 * ${at} = ${2 * at}\` of them.
 
 ## Trap
 
-${text(24, own, 200)}.
+${text(24, entryWords, 200)}.
 
 ## How
 
-${text(60, own, 600)}.
+${text(60, entryWords, 600)}.
 
 ## Trade-offs
 
-- ${text(7, own)} / ${text(7, own)}
-- ${text(7, own)} / ${text(7, own)}
+- ${text(7, entryWords)} / ${text(7, entryWords)}
+- ${text(7, entryWords)} / ${text(7, entryWords)}
 
 ## Use when
 
-${list(2, 8, own)}
+${list(2, 8, entryWords)}
 
 ## Avoid when
 
-${list(2, 8, own)}
+${list(2, 8, entryWords)}
 
 ## Looks like
 
-${list(3, 10, own)}
+${list(3, 10, entryWords)}
 
 ## Examples
 
-- ${text(8, own)} with **${pick(own)}** set to \`${pick(own)}=on\`
-- ${text(12, own)}
+- ${text(8, entryWords)} with **${pick(entryWords)}** set to \`${pick(entryWords)}=on\`
+- ${text(12, entryWords)}
 
 ## Confused with
 
-- [${titles[(at + 1) % count]}](${id(1)}): ${text(12, own)}
+- [${titles[(at + 1) % count]}](${id(1)}): ${text(12, entryWords)}
 
 ## Asked as
 
 \`\`\`
-${Array.from({ length: 30 }, () => text(10, own)).join('\n')}
+${Array.from({ length: 30 }, () => text(10, entryWords)).join('\n')}
 \`\`\`
 `,
     )

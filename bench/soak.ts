@@ -185,7 +185,7 @@ while (minutes() < MINUTES && bot.alive()) {
 const lasted = (performance.now() - began) / 1000
 await Promise.all(under)
 const atEnd = await measure()
-const own = process.cpuUsage(ownAtStart)
+const driverCpu = process.cpuUsage(ownAtStart)
 if (sent > told.sent) tellMinute()
 await bot.stop().catch((error: Error) => failed(error.message))
 slack.close()
@@ -198,7 +198,7 @@ console.log(`
 commands  ${sent} sent (${(sent / lasted).toFixed(0)} a second), ${answered} answered, ${silent} met with silence, ${wrongs()} errors; Slack turned ${slack.refused()} messages away, Discord ${discord.refused()}
 outcomes  ${outcomes.join(', ')}
 latency   p50 ${ms(took, 0.5)}, p99 ${ms(took, 0.99)}, slowest ${ms(took, 1)}
-processor ${(cpu / lasted).toFixed(2)} of a core for the bot (${((1000 * cpu) / sent).toFixed(2)} ms a command), ${((own.user + own.system) / 1e6 / lasted).toFixed(2)} for this side; load of the machine ${loadavg()[0]?.toFixed(1)} on ${availableParallelism()} cores
+processor ${(cpu / lasted).toFixed(2)} of a core for the bot (${((1000 * cpu) / sent).toFixed(2)} ms a command), ${((driverCpu.user + driverCpu.system) / 1e6 / lasted).toFixed(2)} for this side; load of the machine ${loadavg()[0]?.toFixed(1)} on ${availableParallelism()} cores
 resident  ${byMinute(samples, 'rss')
   .map((size) => size.toFixed(0))
   .join(' ')} MB at the end of each minute; slope ${slopeOf(samples, 'rss').toFixed(2)} MB a minute

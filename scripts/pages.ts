@@ -62,10 +62,16 @@ function subcommandRows(command: Command, commands: Commands): Row[] {
   return shownSubcommands(command).map(([name, subcommand]) => {
     const options = Object.entries(subcommand.options).map(([option, { needed }]) => (needed ? option : `[${option}]`))
     const typed = [`/${command.name}`, ...(name === command.usual ? [] : [name]), ...options].join(' ')
-    const own = `/${command.name}${name === command.usual ? '' : ` ${name}`}`
-    const examples = [...command.examples, ...(subcommand.example === undefined ? [] : [subcommand.example]), own]
+    const commandLine = `/${command.name}${name === command.usual ? '' : ` ${name}`}`
+    const examples = [
+      ...command.examples,
+      ...(subcommand.example === undefined ? [] : [subcommand.example]),
+      commandLine,
+    ]
     // A command that reads its lines by itself needs the store for it.
-    const example = command.reads ? (subcommand.example ?? own) : examples.find((line) => subcommandOf(line) === name)
+    const example = command.reads
+      ? (subcommand.example ?? commandLine)
+      : examples.find((line) => subcommandOf(line) === name)
     return { typed, about: subcommand.about, example }
   })
 }
@@ -261,7 +267,9 @@ export function licencesPage(packages: Readonly<Record<string, Locked>>): string
     }))
     .sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : a.version < b.version ? -1 : 1))
   const seen = new Set<string>()
-  const own = rows.filter(({ name, version }) => !seen.has(`${name}@${version}`) && seen.add(`${name}@${version}`))
+  const uniqueRows = rows.filter(
+    ({ name, version }) => !seen.has(`${name}@${version}`) && seen.add(`${name}@${version}`),
+  )
   return [
     '# Licences',
     '',
@@ -269,7 +277,7 @@ export function licencesPage(packages: Readonly<Record<string, Locked>>): string
     '',
     '| package | version | licence |',
     '|---|---|---|',
-    ...own.map(
+    ...uniqueRows.map(
       ({ name, version, license, optional }) =>
         `| ${name}${optional ? ' (one platform)' : ''} | ${version} | ${cell(license)} |`,
     ),

@@ -94,7 +94,7 @@ export function createBlockRenderer({
   drawn = true,
 }: RenderOptions): Renderer<readonly SlackBlock[]> {
   const draws = drawn && surface === 'message'
-  const own: Renderer<readonly SlackBlock[]> = {
+  const blockRenderer: Renderer<readonly SlackBlock[]> = {
     heading: ({ text }) =>
       splitText(text, LIMITS.header).map((piece) => ({
         type: 'header',
@@ -125,14 +125,19 @@ export function createBlockRenderer({
     formula: ({ text }) => preformatted(text),
     code: ({ text }) => preformatted(text),
     // files.ts has taken out the files that could be uploaded.
-    file: (block) => insteadOf(block).flatMap((each) => renderBlock(own, each)),
+    file: (block) => insteadOf(block).flatMap((each) => renderBlock(blockRenderer, each)),
     chart: ({ chart: given, alt }) => {
       const chart = { ...given, labels: distinct(given.labels) }
       if (draws && fitsChart(chart)) return [...paragraphs([plain(alt)]), nativeChart(chart)]
       const { caption, head, rows } = chartTable(chart)
       return [
         ...paragraphs([plain(alt)]),
-        ...own.table({ kind: 'table', caption, head, rows: rows.map((row) => row.map((cell) => [plain(cell)])) }),
+        ...blockRenderer.table({
+          kind: 'table',
+          caption,
+          head,
+          rows: rows.map((row) => row.map((cell) => [plain(cell)])),
+        }),
       ]
     },
     buttons: ({ buttons, menu }) => {
@@ -152,10 +157,10 @@ export function createBlockRenderer({
     },
     form: ({ title, about, open }) => [
       ...paragraphs([plain(about)]),
-      ...own.buttons({ kind: 'buttons', buttons: [{ label: title, token: open }] }),
+      ...blockRenderer.buttons({ kind: 'buttons', buttons: [{ label: title, token: open }] }),
     ],
   }
-  return own
+  return blockRenderer
 }
 
 export const words = (text: string, most: number): types.PlainTextElement => ({

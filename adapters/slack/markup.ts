@@ -111,20 +111,23 @@ const tablesIn = (blocks: unknown): readonly unknown[] =>
  * it's resolved.
  */
 export function decodeMessage({ text, blocks, attachments }: MessageFields, isWhole = false): string {
-  const own = decodeFormatted(text)
+  const decodedText = decodeFormatted(text)
   // What a person types comes twice: as text, and as rich text.
   const shown = shownText(
-    listOf(blocks).filter((block) => own === '' || (block as Fields | null)?.type !== 'rich_text'),
+    listOf(blocks).filter((block) => decodedText === '' || (block as Fields | null)?.type !== 'rich_text'),
   )
   const attached = attachmentsIn(attachments).filter((each) => !isPreview(each))
-  return lines([shown.includes(own) ? '' : decodeFormatted(text, isWhole), shown, shownText(attached)])
+  return lines([shown.includes(decodedText) ? '' : decodeFormatted(text, isWhole), shown, shownText(attached)])
 }
 
 /** A message's own words, and those that it forwards. What a person attaches is a table or somebody else's, but an app writes there. */
 export function decodeByAuthor(message: MessageFields, isApp: boolean): { text: string; forwarded: string } {
   const all = attachmentsIn(message.attachments)
-  const own = all.filter((each) => !isShared(each) && (isApp || tablesIn(each.blocks).length > 0))
-  return { text: decodeMessage({ ...message, attachments: own }, true), forwarded: shownText(all.filter(isShared)) }
+  const authorsAttachments = all.filter((each) => !isShared(each) && (isApp || tablesIn(each.blocks).length > 0))
+  return {
+    text: decodeMessage({ ...message, attachments: authorsAttachments }, true),
+    forwarded: shownText(all.filter(isShared)),
+  }
 }
 
 /** The tables that somebody pasted into a message and the messages that they forwarded with it, but no link previews. */

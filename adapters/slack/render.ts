@@ -121,12 +121,12 @@ export function textOf(value: unknown): string {
   if (typeof value !== 'object' || value === null) return ''
   const block = value as { type?: string; text?: unknown; elements?: unknown; rows?: unknown }
   if (block.type === 'actions') return ''
-  const own = typeof block.text === 'string' ? block.text : textOf(block.text)
+  const blockText = typeof block.text === 'string' ? block.text : textOf(block.text)
   const inner =
     block.type === 'rich_text_section' || block.type === 'rich_text_preformatted'
       ? (block.elements as unknown[]).map(textOf).join('')
       : textOf(block.elements)
-  return [own, inner, textOf(block.rows)].filter(Boolean).join(' ')
+  return [blockText, inner, textOf(block.rows)].filter(Boolean).join(' ')
 }
 
 /**

@@ -29,7 +29,7 @@ export function trainChain({ examples, always, training }: ChainDataset): Traine
   const rows = new Map(features.map((feature, row) => [feature, row]))
   const known = examples.map((each) => ({
     ...each,
-    features: each.features.map((own) => own.flatMap((one) => rows.get(one) ?? [])),
+    features: each.features.map((tokenFeatures) => tokenFeatures.flatMap((one) => rows.get(one) ?? [])),
   }))
   const [weights, mean, squares] = [0, 0, 0.1].map((value) => new Float32Array(rows.size * TAGS).fill(value)) as [
     Float32Array,
@@ -56,11 +56,12 @@ export function trainChain({ examples, always, training }: ChainDataset): Traine
       const ranked = [...rows].map((each) => ({ each, size: strength(each) })).sort((a, b) => b.size - a.size)
       for (const { each } of ranked.slice(most)) rows.delete(each[0])
       const left = new Set(rows.values())
-      for (const each of known) each.features = each.features.map((own) => own.filter((row) => left.has(row)))
+      for (const each of known)
+        each.features = each.features.map((tokenFeatures) => tokenFeatures.filter((row) => left.has(row)))
     }
     const shuffled = known.map((each) => ({ ...each, place: random() })).sort((a, b) => a.place - b.place)
-    for (const { features: own, tags } of shuffled) {
-      const kept = own.map((all) => all.filter(() => random() >= dropout))
+    for (const { features: sentenceFeatures, tags } of shuffled) {
+      const kept = sentenceFeatures.map((all) => all.filter(() => random() >= dropout))
       const transitions = allowed.map((may, at) => may * Math.exp(weights[at] as number))
       const emissions = kept.map((each) => scoresOf(byRow, each).map(Math.exp))
       const pairs = new Float64Array(TAGS * TAGS)

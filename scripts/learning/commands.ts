@@ -60,11 +60,11 @@ function judgeExample({ name, text }: Sentence, model: Model, names: readonly st
 }
 
 export function commandData(): TrainingData {
-  const own = ownSentences()
-  const names = [...new Set(own.map(({ name }) => name))].sort()
-  const all = [...own, ...borrowedSentences(names)].map((each, at) => ({
+  const declaredSentences = ownSentences()
+  const names = [...new Set(declaredSentences.map(({ name }) => name))].sort()
+  const all = [...declaredSentences, ...borrowedSentences(names)].map((each, at) => ({
     ...each,
-    isOwn: at < own.length,
+    isOwn: at < declaredSentences.length,
     fold: (crc32(each.text) >>> 8) % FOLDS,
     label: names.indexOf(each.name),
     features: routeFeatures(each.text),

@@ -33,12 +33,12 @@ export function readLabelled(line: string): Labelled {
   const marks: Mark[] = []
   let text = ''
   let at = 0
-  for (const { 0: mark, 1: role = '', 2: own = '', index } of marked.matchAll(/\[([a-z]+):([^[\]]*)\]/g)) {
+  for (const { 0: mark, 1: role = '', 2: valueText = '', index } of marked.matchAll(/\[([a-z]+):([^[\]]*)\]/g)) {
     if (!isRole(role)) throw new Error(`"${role}" is no role: ${line}`)
-    if (own.trim() === '') throw new Error(`an empty mark: ${line}`)
+    if (valueText.trim() === '') throw new Error(`an empty mark: ${line}`)
     text += marked.slice(at, index)
-    marks.push({ role, from: text.length, to: text.length + own.length })
-    text += own
+    marks.push({ role, from: text.length, to: text.length + valueText.length })
+    text += valueText
     at = index + mark.length
   }
   text += marked.slice(at)

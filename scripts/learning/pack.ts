@@ -9,9 +9,12 @@ export function packWeights(models: readonly Trained[], about: Omit<Head, 'model
       .toSorted((a, b) => a - b)
       .map((feature) => {
         const start = (row(feature) as number) * classes
-        return { feature, own: Array.from(weights.subarray(start, start + classes)) }
+        return { feature, featureWeights: Array.from(weights.subarray(start, start + classes)) }
       })
-    const largest = kept.reduce((top, { own }) => own.reduce((max, each) => Math.max(max, Math.abs(each)), top), 0)
+    const largest = kept.reduce(
+      (top, { featureWeights }) => featureWeights.reduce((max, each) => Math.max(max, Math.abs(each)), top),
+      0,
+    )
     return { classes, kept, scale: largest / 127 }
   })
   const head: Head = {
@@ -30,9 +33,9 @@ export function packWeights(models: readonly Trained[], about: Omit<Head, 'model
     new Uint32Array(file.buffer, at, kept.length).set(kept.map(({ feature }) => feature))
     at += padded(4 * kept.length)
     const rows = new Int8Array(file.buffer, at, kept.length * classes)
-    for (const [row, { own }] of kept.entries())
+    for (const [row, { featureWeights }] of kept.entries())
       rows.set(
-        own.map((each) => Math.round(each / scale)),
+        featureWeights.map((each) => Math.round(each / scale)),
         row * classes,
       )
     at += padded(kept.length * classes)

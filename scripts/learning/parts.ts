@@ -18,11 +18,11 @@ export function readMarked(line: string): Marked {
     .replaceAll('\\n', '\n')
     .split(/\{(\w+:[^{}]+)\}/)
     .entries()) {
-    const own = at % 2 ? piece.slice(piece.indexOf(':') + 1) : piece
+    const pieceText = at % 2 ? piece.slice(piece.indexOf(':') + 1) : piece
     const kind = piece.split(':', 1)[0] as PartKind
     if (at % 2 && !PART_KINDS.includes(kind)) throw new Error(`unknown kind: ${line}`)
-    if (at % 2) marks.push({ kind, text: own, from: text.length, to: text.length + own.length })
-    text += own
+    if (at % 2) marks.push({ kind, text: pieceText, from: text.length, to: text.length + pieceText.length })
+    text += pieceText
   }
   return { text, marks }
 }
@@ -44,9 +44,12 @@ function kindExamples(tokens: readonly Token[], tags: readonly number[], { marks
   const groups = ['sentence', 'clause'] as const
   const talk = groups
     .flatMap((by) => [...Map.groupBy(tokens.keys(), (at) => tokens[at]?.[by]).values()])
-    .flatMap((own) => {
-      const [from = 0, to] = [own[0], (own.at(-1) ?? 0) + Number(own.at(-1) === tokens.length - 1)]
-      const isTalk = own.length > 3 && own.every((at) => tags[at] === 0)
+    .flatMap((tokenIndexes) => {
+      const [from = 0, to] = [
+        tokenIndexes[0],
+        (tokenIndexes.at(-1) ?? 0) + Number(tokenIndexes.at(-1) === tokens.length - 1),
+      ]
+      const isTalk = tokenIndexes.length > 3 && tokenIndexes.every((at) => tags[at] === 0)
       const [before, after] = [
         tags.slice(0, from).findLastIndex(Boolean) + 1,
         [...tags, 1].findIndex((tag, at) => at >= to && tag),

@@ -121,12 +121,12 @@ export function questionData(): TrainingData {
 export function measure(): void {
   const writers = readWriters()
   const all = unseen(writers, writers.size)
-  for (const [name, own] of all) {
+  for (const [name, foldExamples] of all) {
     const weights = learnJudge(
       [...all].flatMap(([other, lines]) => (other === name ? [] : lines)),
       JUDGE_ROUNDS,
     )
-    const answers = own.map(({ readings, right }) => {
+    const answers = foldExamples.map(({ readings, right }) => {
       const found = weigh(weights, readings)
       const best = found.indexOf(Math.max(...found))
       return { sure: (found[best] ?? 0) >= SURE, right: best === right && best >= 0 }

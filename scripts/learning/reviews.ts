@@ -40,10 +40,10 @@ export async function causeData(): Promise<TrainingData> {
 export function timelineData(): TrainingData {
   const timelines = textsIn('timelines').flatMap((text) => text.split(/\n\n+/))
   const lines = timelines.flatMap((timeline) => {
-    const own = timeline.split('\n').map((line) => line.split(' '))
-    return lineFeatures(own.map((line) => line.slice(2).join(' '))).map((features, at) => ({
+    const lineWords = timeline.split('\n').map((line) => line.split(' '))
+    return lineFeatures(lineWords.map((line) => line.slice(2).join(' '))).map((features, at) => ({
       features,
-      letters: own[at]?.[0] ?? '',
+      letters: lineWords[at]?.[0] ?? '',
     }))
   })
   const datasets = EDGES.map((edge) => ({

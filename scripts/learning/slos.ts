@@ -18,11 +18,11 @@ function ledgerExamples(line: string): readonly Example[] {
 }
 
 export function sloData(): TrainingData {
-  const own = linesOf(SLO_LINES).flatMap(ledgerExamples)
+  const sloExamples = linesOf(SLO_LINES).flatMap(ledgerExamples)
   // Questions that bring their own numbers want nothing that is stored.
   const others = linesOf(join(LINES, '*.txt'))
     .filter((_, at) => at % 6 === 0)
     .map((line) => ({ label: 0, features: ledgerFeatures(readLabelled(line).text) }))
   const training = { classes: LEDGER_WANTS.length, least: 4, most: 7000, rounds: 10, rate: 0.2, decay: 1e-3 }
-  return { datasets: [{ examples: [...own, ...own, ...others], training }] }
+  return { datasets: [{ examples: [...sloExamples, ...sloExamples, ...others], training }] }
 }

@@ -116,10 +116,10 @@ const median = (values: readonly number[]): number => values.toSorted((a, b) => 
 const row = (label: string, cells: readonly string[]): string =>
   label.padEnd(16) + cells.map((cell) => cell.padStart(14)).join('')
 
-function verdict(model: readonly Result[], own: readonly Result[]): string {
+function verdict(model: readonly Result[], builtIn: readonly Result[]): string {
   if (model.every(({ tokens }) => tokens.length === 0))
     return `The model never answered, so this says nothing about it. Try \`${shellLine('doctor')}\`.`
-  const more = (wanted: Grade): number => count(model, wanted) - count(own, wanted)
+  const more = (wanted: Grade): number => count(model, wanted) - count(builtIn, wanted)
   if (more('wrong') > 0 || more('right') < 0)
     return 'This model does worse than none. Unset NINES_MODEL, or try a larger one.'
   return more('right') > 0 || more('wrong') < 0
@@ -127,7 +127,7 @@ function verdict(model: readonly Result[], own: readonly Result[]): string {
     : 'This model does no better than none.'
 }
 
-function report(model: readonly Result[], own: readonly Result[]): string {
+function report(model: readonly Result[], builtIn: readonly Result[]): string {
   const cells = (results: readonly Result[]): string[] => [
     ...GRADES.map((each) => `${count(results, each)} (${Math.round((100 * count(results, each)) / results.length)}%)`),
     `${countText(Math.round(median(results.flatMap(({ ms }) => ms))))} ms`,
@@ -144,14 +144,14 @@ function report(model: readonly Result[], own: readonly Result[]): string {
   return [
     row(`${model.length} cases`, [...GRADES, 'median time']),
     row('With the model', cells(model)),
-    row('Built-in reader', cells(own)),
+    row('Built-in reader', cells(builtIn)),
     ...(requests.length > 0
       ? [
           `\nA typical request took ${input} tokens, and its reply ${output}. The server said that ${cached} came from its cache.`,
         ]
       : []),
     ...(reasons ? [`\nThe built-in reader stood in for the model on some: ${reasons}. See docs/model.md.`] : []),
-    `\n${verdict(model, own)}\n`,
+    `\n${verdict(model, builtIn)}\n`,
   ].join('\n')
 }
 
@@ -175,7 +175,7 @@ export async function evaluate(config: Config, flags: readonly string[]): Promis
     return { results: [] as Result[], try: (each: Case, nth: number) => tryCase(each, nth, bot, events), parts }
   }
   const model = await openReader({ ...config.model, workspaces: ['console:*'] })
-  const own = await openReader(undefined)
+  const builtIn = await openReader(undefined)
   // A slow model takes hours for all cases, so Ctrl-C ends the run with what it has.
   const interrupted = Promise.withResolvers<undefined>()
   const interrupt = (): void => interrupted.resolve(undefined)
@@ -184,7 +184,7 @@ export async function evaluate(config: Config, flags: readonly string[]): Promis
     const result = await Promise.race([interrupted.promise, model.try(each, nth)])
     if (!result) break
     model.results.push(result)
-    own.results.push(await own.try(each, nth))
+    builtIn.results.push(await builtIn.try(each, nth))
     if (process.stderr.isTTY) process.stderr.write(`${nth + 1} of ${size}\r`)
     const said = (each.thread[0] ? `a thread that starts with ${each.thread[0].say}` : each.say).replace(/\s+/g, ' ')
     if (result.grade !== 'right' && flags.includes('--misses'))
@@ -193,7 +193,7 @@ export async function evaluate(config: Config, flags: readonly string[]): Promis
   for (const signal of SIGNALS) process.off(signal, interrupt)
   const done = model.results.length
   if (done < size) process.stdout.write(`Stopped after ${done} of ${size} cases.\n`)
-  if (done > 0) process.stdout.write(report(model.results, own.results))
-  await Promise.all([model.parts.close(), own.parts.close()])
+  if (done > 0) process.stdout.write(report(model.results, builtIn.results))
+  await Promise.all([model.parts.close(), builtIn.parts.close()])
   return done < size ? INTERRUPTED : 0
 }

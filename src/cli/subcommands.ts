@@ -73,9 +73,11 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
       if (question.line === '' && question.files.length === 0)
         throw new UsageError(`ask needs a line: ${shellLine('ask "/concept cap"')}`)
       const { answerLine, explainLast } = await import('./console.ts')
-      const own = question.store !== undefined && { store: { engine: 'sqlite', file: question.store } as const }
-      if (messages.length === words.length) return answerLine({ ...read(), ...own }, question)
-      if (own) throw new UsageError('--explain starts from an empty store in memory, so leave out --store.')
+      const storeOverride = question.store !== undefined && {
+        store: { engine: 'sqlite', file: question.store } as const,
+      }
+      if (messages.length === words.length) return answerLine({ ...read(), ...storeOverride }, question)
+      if (storeOverride) throw new UsageError('--explain starts from an empty store in memory, so leave out --store.')
       // Without quotes, the shell has split one message into its words.
       return explainLast(read(), messages.some((each) => each.includes(' ')) ? messages : [question.line])
     },

@@ -49,9 +49,10 @@ export function crossCheck(
   }
   for (const { entry, lineOf, report } of concepts) {
     if (!topicIds.has(entry.topic)) report(lineOf(['topic']), `there is no topic "${entry.topic}"`)
-    const own = new Set([entry.title, entry.id, ...entry.aliases].map(nameKey))
+    const entryNames = new Set([entry.title, entry.id, ...entry.aliases].map(nameKey))
     entry.everyday.forEach((name, index) => {
-      if (!own.has(nameKey(name))) report(lineOf(['everyday', index]), `"${name}" is none of the names of this entry`)
+      if (!entryNames.has(nameKey(name)))
+        report(lineOf(['everyday', index]), `"${name}" is none of the names of this entry`)
     })
     if (entry.broader !== undefined && !entry.related.includes(entry.broader))
       report(lineOf(['broader']), `"${entry.broader}" is none of the related entries`)

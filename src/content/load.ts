@@ -49,8 +49,8 @@ type Reader<E> = (
 /** Reads and checks all files. Throws a ContentError that names every fault of our own; those of a team's are in what it returns. */
 export function loadContent(files: readonly ContentFile[]): Content {
   const [ours, theirs] = [files.filter(({ isTeams }) => !isTeams), files.filter(({ isTeams }) => isTeams)]
-  const own = loadOurs(ours)
-  if (theirs.length === 0) return { ...linkEntries(own), faults: [], taken: [] }
+  const builtIn = loadOurs(ours)
+  if (theirs.length === 0) return { ...linkEntries(builtIn), faults: [], taken: [] }
   const faults: Fault[] = []
   const reportFor = reporter(faults)
   const readable = theirs.filter((file) => {
@@ -67,7 +67,7 @@ export function loadContent(files: readonly ContentFile[]): Content {
         return []
       }
     })
-  const { taken, ...joined } = joinTeams(own, {
+  const { taken, ...joined } = joinTeams(builtIn, {
     concepts: drafts('concepts', readTeamFile.concepts),
     topics: drafts('topics', readTeamFile.topics),
     comparisons: drafts('comparisons', readTeamFile.comparisons),

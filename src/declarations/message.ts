@@ -55,7 +55,7 @@ export interface Report {
 
 export interface Message extends Clause {
   /** Without what is quoted, in code or a link, since those are somebody else's words. */
-  readonly own: string
+  readonly unquotedText: string
   readonly mood: 'question' | 'order' | 'statement' | 'hypothetical'
   /** It has a question in it. "Can you log that?" isn't one. */
   readonly asks: boolean

@@ -26,7 +26,7 @@ export interface Passage {
   /** The quantities that haven't been taken yet. */
   readonly quantities: readonly Quantity[]
   /** The quantity that belongs to the current option, by its label or because nothing else fits. */
-  readonly own?: Quantity | undefined
+  readonly assignedQuantity?: Quantity | undefined
 }
 
 export const TAKEN = '\u0001'

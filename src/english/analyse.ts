@@ -22,9 +22,12 @@ const VALUE_IN_CODE = /(?<![`\w])`(\d[\d.,:]* ?[%a-z]{0,7})`(?!`)/g
 export const unquoted = (text: string): string => text.replace(/[`>]/g, ' ').trim()
 
 /** The part of a message that its author says to us. */
-function ownWords(text: string): string {
-  const own = NOT_THEIRS.reduce((left, pattern) => left.replace(pattern, ' '), text.replace(VALUE_IN_CODE, '$1')).trim()
-  return own === '' ? unquoted(text) : own
+function withoutQuotations(text: string): string {
+  const unquotedText = NOT_THEIRS.reduce(
+    (left, pattern) => left.replace(pattern, ' '),
+    text.replace(VALUE_IN_CODE, '$1'),
+  ).trim()
+  return unquotedText === '' ? unquoted(text) : unquotedText
 }
 
 const YES =
@@ -71,7 +74,7 @@ export function analyse(
   { slos, clock, thread }: Omit<Scene, 'context'>,
   { hasGaps = false, isCommand = false } = {},
 ): Message {
-  const own = ownWords(text)
+  const unquotedText = withoutQuotations(text)
   const mentions = slos.length > 0 ? namesIn(text, slos) : []
   const values = valuesIn(text)
   function clauseAt({ from, to }: TextRange): Clause {
@@ -132,10 +135,10 @@ export function analyse(
       ...[period() ?? []].flat(),
     ])
   })
-  const speech = once(() => speechOf(own, thread.question !== undefined))
+  const speech = once(() => speechOf(unquotedText, thread.question !== undefined))
   return {
     ...clauseAt({ from: 0, to: text.length }),
-    own,
+    unquotedText,
     hasGaps,
     isCommand,
     asks,

@@ -29,28 +29,29 @@ export const FOLLOW_UP: Intent = {
   stage: 'follow-up',
   catches: 'what is a split brain? || how do we prevent that?',
   leaves: 'what is a split brain? || down 47m, slo 99.9 || why?',
-  propose({ own, names }, scene) {
-    if (!scene.thread.term?.ids.length || names.length > 0 || own.length > LONGEST) return undefined
-    const next = followsTerm(scene) && /^(?:and|what about|how about) (?!the |our )(.+?)\??$/i.exec(own)?.[1]
+  propose({ unquotedText, names }, scene) {
+    if (!scene.thread.term?.ids.length || names.length > 0 || unquotedText.length > LONGEST) return undefined
+    const next = followsTerm(scene) && /^(?:and|what about|how about) (?!the |our )(.+?)\??$/i.exec(unquotedText)?.[1]
     if (next && scene.context.library.isName(next)) return { call: answerCall({ query: next }) }
-    const { aspect, subject, asks } = parseQuestion(own)
+    const { aspect, subject, asks } = parseQuestion(unquotedText)
     if (!aspect || subject.length > 0) return undefined
-    const isMine = LASTING.has(aspect) || (followsTerm(scene) && !isOwnState(own) && (asks || aspect !== 'how'))
-    return isMine ? { call: answerCall({ query: own }) } : undefined
+    const isMine =
+      LASTING.has(aspect) || (followsTerm(scene) && !isOwnState(unquotedText) && (asks || aspect !== 'how'))
+    return isMine ? { call: answerCall({ query: unquotedText }) } : undefined
   },
 }
 
 /** Whether the library has a passage for the message that is sure enough to go before the ledger and the calculators. */
 function isAnswered(message: Message, scene: Scene): boolean {
-  const { own, speech } = message
-  const question = parseQuestion(own)
+  const { unquotedText, speech } = message
+  const question = parseQuestion(unquotedText)
   const isApplied = question.aspect === 'would-help' || question.aspect === 'is-this'
-  if (!question.asks || (!isApplied && isOwnState(own))) return false
+  if (!question.asks || (!isApplied && isOwnState(unquotedText))) return false
   // In a review, "could you check the backups?" hands out a task, and doesn't ask how it's done.
   if (isReview(scene.thread) && asksToDo(message)) return false
   if (speech.talk > MOST.talk || speech.live > MOST.live || speech.unknown > MOST.unknown) return false
   // A number that the written question doesn't have is probably there to be calculated with. Most sums end here, before the slow ranking.
-  const figures = own.match(/\b\d+/g) ?? []
+  const figures = unquotedText.match(/\b\d+/g) ?? []
   if (figures.length > 0 && !scene.context.library.answers().asksAbout(figures)) return false
   // So is a target in words, if a length stands beside it: "seconds a day at four nines".
   const kinds = message.values.map(({ kind }) => kind)
@@ -77,17 +78,17 @@ const canBeCalculated = ({ passage }: BestPassage): boolean =>
 function beatsCalculators(
   best: BestPassage,
   isSymptom: boolean,
-  { own, speech, values }: Message,
+  { unquotedText, speech, values }: Message,
   scene: Scene,
 ): boolean {
   const { echo, covered, generalAnswer, sameAspect } = best.evidence
   const isAsWritten = generalAnswer === true || (Number(echo) > 0.6 && Number(covered) > 0.6)
   const isStrong = best.score >= SURE.calculated
-  const [route] = routesIn(own, scene)
+  const [route] = routesIn(unquotedText, scene)
   const isRouted = route && route.probability > SURE.route && ['budget', 'calc', 'quiz'].includes(route.call.command)
-  if (isRouted || ownSentence(own, scene)?.call.command === 'calc') {
+  if (isRouted || ownSentence(unquotedText, scene)?.call.command === 'calc') {
     const isSameQuestion = isAsWritten && sameAspect === true && isStrong && values.length === 0
-    return (generalAnswer === true || isSameQuestion) && !ownSentence(own, scene)
+    return (generalAnswer === true || isSameQuestion) && !ownSentence(unquotedText, scene)
   }
   if (isSymptom || values.length > 0) return isAsWritten && isStrong
   if (!canBeCalculated(best) && !scene.thread.question) return true
@@ -100,13 +101,13 @@ export const QUESTION: Intent = {
   catches: 'will more bandwidth lower our latency?',
   leaves: 'down 47m, slo 99.9 || is that an SLA breach?',
   propose(message, scene) {
-    const { own, names } = message
+    const { unquotedText, names } = message
     const { library } = scene.context
-    if (names.length > 0 || own.length > LONGEST) return undefined
-    const isMine = library.isName(own)
-      ? !scene.thread.question && namesNumber(own, library)
+    if (names.length > 0 || unquotedText.length > LONGEST) return undefined
+    const isMine = library.isName(unquotedText)
+      ? !scene.thread.question && namesNumber(unquotedText, library)
       : isAnswered(message, scene)
-    return isMine ? { call: answerCall({ query: own }) } : undefined
+    return isMine ? { call: answerCall({ query: unquotedText }) } : undefined
   },
 }
 
@@ -115,11 +116,11 @@ export const IN_THREAD: Rule = {
   after: ['guess'],
   catches: 'what is a quorum?',
   leaves: 'list all topics',
-  apply(candidate, { own }, { context: { asker, library } }) {
+  apply(candidate, { unquotedText }, { context: { asker, library } }) {
     const { command, form, raw } = candidate.call
     const isLookUp = command === 'concept' && form === 'show' && !candidate.ask && raw.part === undefined
     return isLookUp && raw.term && asker.conversation
-      ? { ...candidate, call: answerCall({ query: library.isName(raw.term) ? raw.term : own }) }
+      ? { ...candidate, call: answerCall({ query: library.isName(raw.term) ? raw.term : unquotedText }) }
       : undefined
   },
 }
@@ -129,26 +130,29 @@ export const BEST_GUESS: Rule = {
   after: ['guess'],
   catches: 'how do I design for high availability?',
   leaves: 'thanks, that was it',
-  apply({ call, ask }, { own, speech, mood, values }, { thread, context: { asker, library } }) {
+  apply({ call, ask }, { unquotedText, speech, mood, values }, { thread, context: { asker, library } }) {
     if (ask || call.command !== HOME || !['quiet', 'unsure'].includes(call.form)) return undefined
-    if (mood === 'order' || own.length > LONGEST || thread.subject || thread.question) return undefined
-    const question = parseQuestion(own)
+    if (mood === 'order' || unquotedText.length > LONGEST || thread.subject || thread.question) return undefined
+    const question = parseQuestion(unquotedText)
     // In a direct message nobody else is meant, so a symptom needn't be a question.
     const isForUs = question.asks || (asker.direct && question.isSymptom)
     const isSilent = call.form === 'quiet'
     const isTold = isSilent && !isForUs
     const isTalk = speech.talk >= (isTold ? MOST.told : MOST.talk)
-    if (isSilent && (isTalk || isOwnState(own) || (thread.calculation && values[0]))) return undefined
+    if (isSilent && (isTalk || isOwnState(unquotedText) || (thread.calculation && values[0]))) return undefined
     const { best } = findAnswer({ question }, library)
-    if (isForUs && best?.evidence.symptom && best.score >= SURE.symptom) return { call: answerCall({ query: own }) }
+    if (isForUs && best?.evidence.symptom && best.score >= SURE.symptom)
+      return { call: answerCall({ query: unquotedText }) }
     // A remark with no symptom, aspect or passage only shares a word with its nearest entries.
     if (isTold && !question.isSymptom && !question.aspect && !best) return undefined
     // A symptom may sound like an outage to count, but without a value there's nothing to count.
     const ofTerm = speech.term + (question.isSymptom && values.length === 0 ? speech.numbers : 0)
-    const terms = likelyEntries(own, isTold ? ofTerm : 1, library).map(({ id }) => id)
+    const terms = likelyEntries(unquotedText, isTold ? ofTerm : 1, library).map(({ id }) => id)
     if (!terms[0]) return undefined
     // A passage that was turned down is still worth a button.
-    return { call: isForUs && !best ? answerCall({ query: own }) : homeCall('unsure', { terms: terms.join(' ') }) }
+    return {
+      call: isForUs && !best ? answerCall({ query: unquotedText }) : homeCall('unsure', { terms: terms.join(' ') }),
+    }
   },
 }
 
@@ -159,17 +163,19 @@ export const APPLIED: Intent = {
   leaves: 'cause: a bad deploy || would a burn rate alert have caught it?',
   propose(message, { thread, context: { library } }) {
     // "It was fine at 1%" after the question only gives background.
-    const own = /^.*\?/s.exec(message.own)?.[0] ?? message.own
-    const values = message.values.filter(({ from }) => from < own.length)
+    const questionText = /^.*\?/s.exec(message.unquotedText)?.[0] ?? message.unquotedText
+    const values = message.values.filter(({ from }) => from < questionText.length)
     if (!isReview(thread) || !isRequest(message) || wantOf(message) || values.some(({ kind }) => kind !== 'day'))
       return undefined
-    if (/\b(?:how|why|what(?! we| happened)|which|budget)\b/i.test(own)) return undefined
-    const named = library.namesIn(own).flatMap(({ entry }) => library.concept(entry.id) ?? [])
+    if (/\b(?:how|why|what(?! we| happened)|which|budget)\b/i.test(questionText)) return undefined
+    const named = library.namesIn(questionText).flatMap(({ entry }) => library.concept(entry.id) ?? [])
     const failure = named.find(({ kind }) => kind === 'failure')
-    if (failure && hasCue(own, 'isCase')) return { call: answerCall({ term: failure.id, aspect: 'is-this' }) }
+    if (failure && hasCue(questionText, 'isCase')) return { call: answerCall({ term: failure.id, aspect: 'is-this' }) }
     const remedy = named.find(
       ({ kind, id }) => ['pattern', 'mechanism', 'practice'].includes(kind) && id !== 'alerting',
     )
-    return remedy && hasCue(own, 'helps') ? { call: answerCall({ term: remedy.id, aspect: 'would-help' }) } : undefined
+    return remedy && hasCue(questionText, 'helps')
+      ? { call: answerCall({ term: remedy.id, aspect: 'would-help' }) }
+      : undefined
   },
 }

@@ -44,8 +44,8 @@ const ASKS_POLITELY = ['can you', 'could you', 'can u', 'would you']
 const OTHER_POSTS = ['summary', 'report', 'digest']
 const WISHES = ['i need', 'i want']
 
-function hasAny(phrases: readonly string[], { own }: Message): boolean {
-  const said = ` ${words(own).join(' ')} `
+function hasAny(phrases: readonly string[], { unquotedText }: Message): boolean {
+  const said = ` ${words(unquotedText).join(' ')} `
   return phrases.some((phrase) => said.includes(` ${phrase} `))
 }
 
@@ -54,7 +54,8 @@ const isRequest = (message: Message): boolean =>
   message.mood === 'order' || hasAny(WISHES, message) || asksAboutUse(message)
 const isAboutTerm = (message: Message): boolean => message.speech.term > 0.85 && !hasAny(NAMES_THE_BOT, message)
 
-const hasOurSubject = ({ own }: Message): boolean => words(own).some((word) => OUR_SUBJECTS.has(stem(word)))
+const hasOurSubject = ({ unquotedText }: Message): boolean =>
+  words(unquotedText).some((word) => OUR_SUBJECTS.has(stem(word)))
 
 /** "How do I upgrade Postgres?" shares its words with an entry, but nothing in it says that Nines is meant. */
 const mayBeEngineering = (message: Message): boolean =>
@@ -81,7 +82,7 @@ const NEVER = Number.POSITIVE_INFINITY
 
 /** The score that help needs if there's nothing else to offer but the library's guesses. */
 function neededOverGuesses(message: Message): number {
-  if (isAboutTerm(message) && !asksAboutUse(message) && EXPLAIN.test(message.own)) return NEVER
+  if (isAboutTerm(message) && !asksAboutUse(message) && EXPLAIN.test(message.unquotedText)) return NEVER
   if (message.asks || isRequest(message)) return mayBeEngineering(message) ? MATCH.likely : MATCH.possible
   return mayBeEngineering(message) ? MATCH.good : MATCH.likely
 }
@@ -100,12 +101,13 @@ function neededOverRefusal({ call, ask }: Candidate, message: Message, { thread 
 /** The score that help needs to go before the library. */
 function neededOverLibrary(message: Message, { context, thread }: Scene): number {
   const { library } = context
-  const question = parseQuestion(message.own)
+  const question = parseQuestion(message.unquotedText)
   const isFollowUp = isReview(thread) || (thread.term && question.subject.length === 0)
-  if (library.isName(message.own) || (isFollowUp && !hasAny([...NAMES_THE_BOT, ...ASKS_HOW], message))) return NEVER
+  if (library.isName(message.unquotedText) || (isFollowUp && !hasAny([...NAMES_THE_BOT, ...ASKS_HOW], message)))
+    return NEVER
   const { best, topic } = findAnswer({ question, told: toldIn(context) }, library)
   const namesBot = hasAny(NAMES_THE_BOT, message)
-  if (best?.passage.question?.toLowerCase() === message.own.toLowerCase()) return NEVER
+  if (best?.passage.question?.toLowerCase() === message.unquotedText.toLowerCase()) return NEVER
   if (!namesBot && hasAny(ASKS_ADVICE, message)) return MATCH.same
   if (!best && !topic) return neededOverGuesses(message)
   if (best?.by === 'thread' || isAboutTerm(message) || mayBeEngineering(message)) return MATCH.same
@@ -122,9 +124,9 @@ function lacksInput({ call, ask }: Candidate, { context, slos, thread }: Scene):
 }
 
 /** Whether the message is, word for word, one of the sentences that the call's subcommand was written for. */
-function isWrittenFor({ command, form }: Call, { own }: Message, { context }: Scene): boolean {
+function isWrittenFor({ command, form }: Call, { unquotedText }: Message, { context }: Scene): boolean {
   const sentences = context.commands.find(({ name }) => name === command)?.asked[form] ?? []
-  return sentences.includes(words(own).join(' '))
+  return sentences.includes(words(unquotedText).join(' '))
 }
 
 /** The score that help needs to go before a command. Doing a thing is better than saying how, unless that's the question. */
@@ -132,9 +134,10 @@ function neededOverCommand(read: Candidate, message: Message, scene: Scene): num
   const { command, form } = read.call
   // The router takes any post with a schedule for the quiz.
   if (command === 'quiz' && hasAny(OTHER_POSTS, message) && !hasAny(['quiz', 'question'], message)) return MATCH.likely
-  if (/\d/.test(message.own)) return hasAny(ASKS_HOW, message) ? MATCH.same : NEVER
+  if (/\d/.test(message.unquotedText)) return hasAny(ASKS_HOW, message) ? MATCH.same : NEVER
   // "Status?" and "what's left?" are never about the bot.
-  if (words(message.own).length < 4 || ownSentence(message.own, scene)?.call.command === HOME) return NEVER
+  if (words(message.unquotedText).length < 4 || ownSentence(message.unquotedText, scene)?.call.command === HOME)
+    return NEVER
   const isStuck = lacksInput(read, scene)
   const writes = isWrite(read.call, scene.context)
   if (hasAny(ASKS_HOW, message)) return isStuck || writes ? MATCH.good : MATCH.sure
@@ -142,7 +145,7 @@ function neededOverCommand(read: Candidate, message: Message, scene: Scene): num
   if (isStuck) return hasAny(NAMES_THE_BOT, message) ? MATCH.good : MATCH.same
   if (!message.asks || hasAny(ASKS_POLITELY, message) || isWrittenFor(read.call, message, scene)) return NEVER
   // The router takes most questions about the quiz for one about its schedule.
-  const isVague = command === 'quiz' && form === 'show' && !ownSentence(message.own, scene)
+  const isVague = command === 'quiz' && form === 'show' && !ownSentence(message.unquotedText, scene)
   return isVague || hasAny(NAMES_THE_BOT, message) ? MATCH.sure : MATCH.same
 }
 
@@ -193,7 +196,7 @@ export async function helpInstead(
   const ids = hits.map(({ entry }) => entry.id).join(' ')
   const isShown = best.score >= neededToShow(message)
   const mayBeTerm = message.speech.term > 0.3 && best.score < MATCH.same && (!isShown || isLookUp(read.call))
-  const [term] = mayBeTerm ? likelyEntries(message.own, 1, scene.context.library) : []
+  const [term] = mayBeTerm ? likelyEntries(message.unquotedText, 1, scene.context.library) : []
   const call = homeCall(isShown ? 'help-entry' : 'help-guesses', { ids, term: term?.id })
   // A thread that may have missed a change to its numbers stays in doubt.
   return { call, ...(isRefusal(read) && !read.ask && read.next && { next: read.next }) }

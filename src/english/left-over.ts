@@ -31,12 +31,12 @@ const ASKS_UPTIME = ['uptime', 'availability']
 /** "What's left today?" asks about now, and not about a window of one day. */
 const NOW = ['today', 'tonight', 'now']
 
-function partsOf({ own }: Message, { slos }: Scene): Part[] {
-  const span = spanIn(own)
-  const numbers = matchesOf(own, /#\d{1,6}\b/g).map(
+function partsOf({ unquotedText }: Message, { slos }: Scene): Part[] {
+  const span = spanIn(unquotedText)
+  const numbers = matchesOf(unquotedText, /#\d{1,6}\b/g).map(
     ({ 0: text, index }): Part => ({ kind: 'incident', text, from: index, to: index + text.length }),
   )
-  const others = findMentions(own, slos).filter(({ from, to }) => !span || to <= span.from || span.to <= from)
+  const others = findMentions(unquotedText, slos).filter(({ from, to }) => !span || to <= span.from || span.to <= from)
   return [...(span ? [{ ...span, kind: 'span' as const, text: span.period }] : []), ...numbers, ...others]
 }
 
@@ -70,7 +70,7 @@ function isUsedByModel(part: Part, call: Call, message: Message, scene: Scene): 
   const { kind, text } = part
   const { raw } = call
   if (kind === 'name' || NOW.includes(text.toLowerCase())) return isUsed(part, call, message, scene)
-  const isToLeaveOut = LEAVES_OUT.test(message.own) && ['date', 'severity', 'incident'].includes(kind)
+  const isToLeaveOut = LEAVES_OUT.test(message.unquotedText) && ['date', 'severity', 'incident'].includes(kind)
   if (isToLeaveOut && !raw.missing) return raw.without !== undefined
   if (kind === 'span' && spanIn(raw.period ?? '')) return true
   return HOLDERS[kind]?.some((option) => raw[option] !== undefined) ?? true
@@ -80,7 +80,7 @@ function isUsedByModel(part: Part, call: Call, message: Message, scene: Scene): 
 const over = (call: Call, period: string): Call =>
   OF_LEDGER.includes(call.form) ? withArguments(call, { period }) : sloCall('show', { name: call.raw.name, period })
 
-function readingsOf({ kind, text }: Part, call: Call, { own }: Message): Choice[] {
+function readingsOf({ kind, text }: Part, call: Call, { unquotedText }: Message): Choice[] {
   const { name, period } = call.raw
   const said = text.replace(/['’]s$/, '')
   const without = {
@@ -89,7 +89,7 @@ function readingsOf({ kind, text }: Part, call: Call, { own }: Message): Choice[
   }
   const listed = (raw: Partial<Raw>): Call =>
     withArguments(call.form === 'incidents' ? call : sloCall('incidents', { name, period }), raw)
-  const planned = PLANNED.test(own) && [
+  const planned = PLANNED.test(unquotedText) && [
     { label: `Mark ${said} as planned`, call: sloCall('edit', { name, incident: said, planned: 'yes' }) },
   ]
   const others: Partial<Record<Part['kind'], Choice[]>> = {
@@ -105,17 +105,17 @@ function readingsOf({ kind, text }: Part, call: Call, { own }: Message): Choice[
   }
   const all = others[kind] ?? []
   if (kind === 'name' || !others[kind]) return all
-  if (LEAVES_OUT.test(own)) return [without, ...all]
+  if (LEAVES_OUT.test(unquotedText)) return [without, ...all]
   if (planned && (kind === 'date' || kind === 'incident')) return [...planned, without]
-  return words(own).includes('since') ? all.toReversed() : all
+  return words(unquotedText).includes('since') ? all.toReversed() : all
 }
 
 /** "The outage on 2 Nov was maintenance" is about that incident, and not about maintenance as such. */
-export const callsOutagePlanned = ({ asks, own, values }: Message): boolean =>
+export const callsOutagePlanned = ({ asks, unquotedText, values }: Message): boolean =>
   !asks &&
-  PLANNED.test(own) &&
+  PLANNED.test(unquotedText) &&
   values.some(namesDay) &&
-  ['the downtime', 'the outage'].some((it) => own.toLowerCase().includes(it))
+  ['the downtime', 'the outage'].some((it) => unquotedText.toLowerCase().includes(it))
 
 /** The question to the ledger that a message may be, if the reader took its days for something else or gave up on it. */
 function likelyCall(
@@ -124,9 +124,9 @@ function likelyCall(
   { thread, slos }: Scene,
   parts: readonly Part[],
 ): Call | undefined {
-  const asked = words(message.own)
+  const asked = words(message.unquotedText)
   const isUptime = ASKS_UPTIME.some((word) => asked.includes(word))
-  const asksWithout = LEAVES_OUT.test(message.own) && (asked.includes('left') || asked.includes('downtime'))
+  const asksWithout = LEAVES_OUT.test(message.unquotedText) && (asked.includes('left') || asked.includes('downtime'))
   const isPlanned = callsOutagePlanned(message)
   const isOfLedger = isUptime || asked.includes('budget') || asksWithout || isPlanned
   const isMisread =
@@ -151,7 +151,7 @@ const MOST_READINGS = 2
 function checkQuestion(read: Candidate, message: Message, scene: Scene, isInCall = isUsed): Candidate {
   const parts = partsOf(message, scene)
   // The day of a deploy doesn't change the budget, but that of an outage to leave out does.
-  const subcommands = LEAVES_OUT.test(message.own) ? [...OF_LEDGER, 'deploy', 'freeze'] : OF_LEDGER
+  const subcommands = LEAVES_OUT.test(message.unquotedText) ? [...OF_LEDGER, 'deploy', 'freeze'] : OF_LEDGER
   const isOwn = !read.ask && read.call.command === 'slo' && subcommands.includes(read.call.form)
   const call = isOwn ? read.call : likelyCall(read, message, scene, parts)
   if (!call) return read
@@ -161,7 +161,7 @@ function checkQuestion(read: Candidate, message: Message, scene: Scene, isInCall
   const isTarget = ({ text }: Part): boolean => message.targets.some((target) => target.text === text)
   const isUnused = (part: Part): boolean =>
     !isInCall(part, call, message, scene) ||
-    (part.kind === 'severity' && LEAVES_OUT.test(message.own) && !call.raw.without && !call.raw.missing)
+    (part.kind === 'severity' && LEAVES_OUT.test(message.unquotedText) && !call.raw.without && !call.raw.missing)
   const left = parts.filter((part) => checked.includes(part.kind) && !isTarget(part) && isUnused(part))
   const [first, second] = left
   if (
@@ -169,7 +169,7 @@ function checkQuestion(read: Candidate, message: Message, scene: Scene, isInCall
     (tellsOutage && message.report.roles.some(({ role, value }) => role === 'day' && value.from === first.from))
   )
     return read
-  const isPeriod = first.kind === 'span' && !second && !LEAVES_OUT.test(message.own) && !call.raw.compare
+  const isPeriod = first.kind === 'span' && !second && !LEAVES_OUT.test(message.unquotedText) && !call.raw.compare
   if (isPeriod) return { ...(isOwn && read), call: over(call, first.text) }
   const readings = left.flatMap((part) => readingsOf(part, call, message)).slice(0, MOST_READINGS)
   const named = listText(left.slice(0, 3).map(({ text }) => quoted(text)))
@@ -180,11 +180,12 @@ function checkQuestion(read: Candidate, message: Message, scene: Scene, isInCall
 }
 
 /** A severity goes into a write that has a place for it. The write is only proposed, so its question shows that. */
-function withSeverity(read: Candidate, { own }: Message, { context }: Scene): Candidate {
+function withSeverity(read: Candidate, { unquotedText }: Message, { context }: Scene): Candidate {
   const { call } = read
   const takesIt =
     ['log', 'once', 'tell'].includes(call.form) && findSubcommand(context.commands, call)?.options.severity
-  const severity = takesIt && call.raw.severity === undefined && !call.raw.note?.includes(':') && severityIn(own)
+  const severity =
+    takesIt && call.raw.severity === undefined && !call.raw.note?.includes(':') && severityIn(unquotedText)
   return severity ? { ...read, call: withArguments(call, { severity }) } : read
 }
 

@@ -48,7 +48,7 @@ export async function isPlain(message: Message, scene: Scene): Promise<boolean> 
 export function isSure({ call, ask, unread = [] }: Candidate, message: Message, { context }: Scene): boolean {
   if (ask || unread.length > 0 || findSubcommand(context.commands, call)?.changes) return false
   if (call.command === 'concept')
-    return message.asks && message.speech.term > 0.5 && context.library.mentioned(message.own).length > 0
+    return message.asks && message.speech.term > 0.5 && context.library.mentioned(message.unquotedText).length > 0
   const isSum =
     (call.command === 'slo' && message.asks) ||
     context.commands.some((each) => each.name === call.command && each.calculates)

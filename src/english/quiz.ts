@@ -34,8 +34,8 @@ export const EXPLAIN_QUESTION: Intent = {
   stage: 'follow-up',
   catches: 'why not B?',
   leaves: 'why not a canary?',
-  propose({ own }, { thread }) {
-    const said = own.replaceAll('’', "'")
+  propose({ unquotedText }, { thread }) {
+    const said = unquotedText.replaceAll('’', "'")
     const letter = WHY_LETTER.exec(said)?.[1]?.toLowerCase()
     if (letter === undefined && (!THE_ANSWER.test(said) || (isElsewhere(thread) && !/quiz|day/i.test(said))))
       return undefined
@@ -122,11 +122,14 @@ function byItsValues(said: string, library: Services['library']): Refined | unde
 }
 
 /** It names the quiz, and isn't only about the speaker, the past or an idea. */
-export const wantsQuiz = ({ own, mood, asks }: Message): boolean =>
-  /\b(?<!pub )quiz(?:zes)?\b(?![ -](?:service|api|app|backend|db))|\b(?:daily|easier|harder) questions?\b/i.test(own) &&
+export const wantsQuiz = ({ unquotedText, mood, asks }: Message): boolean =>
+  /\b(?<!pub )quiz(?:zes)?\b(?![ -](?:service|api|app|backend|db))|\b(?:daily|easier|harder) questions?\b/i.test(
+    unquotedText,
+  ) &&
   (asks ||
     mood === 'order' ||
-    (mood !== 'hypothetical' && !/\b(?:i|me|my|was|were|\w+[^e]ed|lol|thanks|love|nice|great|fun)\b/i.test(own)))
+    (mood !== 'hypothetical' &&
+      !/\b(?:i|me|my|was|were|\w+[^e]ed|lol|thanks|love|nice|great|fun)\b/i.test(unquotedText)))
 
 export const QUIZ_RULES: readonly Rule[] = [
   {
@@ -135,11 +138,12 @@ export const QUIZ_RULES: readonly Rule[] = [
     catches: 'add our own question to the quiz',
     leaves: 'that quiz was fun',
     apply(candidate, message, { context }) {
-      const isLookUp = !candidate.ask && candidate.call.command === 'concept' && !context.library.isName(message.own)
+      const isLookUp =
+        !candidate.ask && candidate.call.command === 'concept' && !context.library.isName(message.unquotedText)
       if (!wantsQuiz(message) || !(isLookUp || isUnanswered(candidate))) return undefined
-      const meant = byItsValues(message.own, context.library)
+      const meant = byItsValues(message.unquotedText, context.library)
       if (meant) return { call: meant.call, unread: meant.limit ? [meant.limit] : [] }
-      const [, about] = message.own.toLowerCase().split('quiz us ')
+      const [, about] = message.unquotedText.toLowerCase().split('quiz us ')
       if (about) return { call: quizCall('now', { topic: topicsSaid(about, context.library).names }) }
       return { call: quizCall('help') }
     },
@@ -177,8 +181,8 @@ export const UNFAIR_QUESTION: Intent = {
   stage: 'follow-up',
   catches: 'that question was unfair',
   leaves: 'down 47m, slo 99.9 || that question was wrong',
-  propose({ own }, { thread }) {
-    if ((isElsewhere(thread) && !/quiz/i.test(own)) || !COMPLAINT.test(own)) return undefined
-    return { call: quizCall('complain', { which: meansDailyQuestion(own) ? 'daily' : 'latest' }) }
+  propose({ unquotedText }, { thread }) {
+    if ((isElsewhere(thread) && !/quiz/i.test(unquotedText)) || !COMPLAINT.test(unquotedText)) return undefined
+    return { call: quizCall('complain', { which: meansDailyQuestion(unquotedText) ? 'daily' : 'latest' }) }
   },
 }

@@ -150,7 +150,7 @@ interface ExtraNine {
   /** The unavailability all of them cause at that level: `n * (1 - S) / 10`. */
   readonly theirs: Ratio
   /** What is left for the service itself, `(1 - S) - theirs`. Nothing with ten dependencies, below zero with more. */
-  readonly own: Ratio
+  readonly leftForService: Ratio
   /** The availability if every dependency were only as good as the target: `S^n`, before any failure of the service. */
   readonly allAtTarget: Ratio
 }
@@ -167,7 +167,7 @@ export function extraNine(given: { readonly target: Ratio; readonly dependencies
   return {
     needed: complement(each),
     theirs,
-    own: sub(allowed, theirs),
+    leftForService: sub(allowed, theirs),
     allAtTarget: pow(given.target, given.dependencies),
   }
 }
@@ -228,11 +228,11 @@ export function commonCause(part: SystemPart, shared: Ratio): Ratio {
 
 function together(need: number, downs: readonly Ratio[], shared: Ratio): Ratio {
   const common = mul(shared, downs.reduce(least, ONE))
-  const own = downs.map((down) => sub(down, common))
-  return capped(common, shortfall(need, own))
+  const independent = downs.map((down) => sub(down, common))
+  return capped(common, shortfall(need, independent))
 }
 
-const capped = (common: Ratio, own: Ratio): Ratio => least(ONE, plus(common, own))
+const capped = (common: Ratio, independent: Ratio): Ratio => least(ONE, plus(common, independent))
 
 function rounded(down: Ratio): Ratio {
   if (down.n === 0n || bits(down.d) <= 256) return down

@@ -18,13 +18,13 @@ export function tagChances(
 ): Float64Array[] {
   const count = Math.sqrt(transitions.length)
   const forwards = [Float64Array.from({ length: count }, (_, tag) => Number(tag === 0))]
-  for (const own of emissions) {
+  for (const emission of emissions) {
     const [last, next] = [forwards.at(-1) as Float64Array, new Float64Array(count)]
     for (let tag = 0; tag < count; tag++) {
       let sum = 0
       for (let before = 0; before < count; before++)
         sum += (last[before] as number) * (transitions[before * count + tag] as number)
-      next[tag] = sum * (own[tag] as number)
+      next[tag] = sum * (emission[tag] as number)
     }
     normalize(next)
     forwards.push(next)
@@ -32,14 +32,15 @@ export function tagChances(
   let backward = new Float64Array(count).fill(1)
   const pair = new Float64Array(count * count)
   for (let token = emissions.length - 1; token >= 0; token--) {
-    const [last, own, next] = [
+    const [last, emission, next] = [
       forwards[token] as Float64Array,
       emissions[token] as Float64Array,
       new Float64Array(count),
     ]
     for (let before = 0; before < count; before++)
       for (let tag = 0; tag < count; tag++) {
-        const onward = (transitions[before * count + tag] as number) * (own[tag] as number) * (backward[tag] as number)
+        const onward =
+          (transitions[before * count + tag] as number) * (emission[tag] as number) * (backward[tag] as number)
         next[before] = (next[before] as number) + onward
         pair[before * count + tag] = (last[before] as number) * onward
       }

@@ -40,8 +40,8 @@ interface Tool {
   /** Patterns for the names of its error ratios, and of what else is needed. */
   readonly ratios: string
   readonly others: string
-  target(own: readonly Recorded[]): number
-  days(own: readonly Recorded[]): number
+  target(sloRules: readonly Recorded[]): number
+  days(sloRules: readonly Recorded[]): number
 }
 
 const TOOLS: readonly Tool[] = [
@@ -50,8 +50,8 @@ const TOOLS: readonly Tool[] = [
     label: 'sloth_id',
     ratios: 'slo:sli_error:ratio_rate[0-9smh]+',
     others: 'slo:objective:ratio|slo:time_period:days',
-    target: (own) => constant(own, 'slo:objective:ratio'),
-    days: (own) => constant(own, 'slo:time_period:days'),
+    target: (sloRules) => constant(sloRules, 'slo:objective:ratio'),
+    days: (sloRules) => constant(sloRules, 'slo:time_period:days'),
   },
   {
     tool: 'Pyrra',
@@ -59,12 +59,12 @@ const TOOLS: readonly Tool[] = [
     ratios: '[a-zA-Z0-9_:]+:burnrate[0-9smh]+',
     others: 'pyrra_objective|pyrra_window',
     // Without --generic-rules, the target is only in the alerts and the window only in a rule's name.
-    target: (own) =>
-      constant(own, 'pyrra_objective') ||
-      firstOf(own, ({ query = '' }) => /:burnrate.*\(1 ?- ?([\d.]+)\)/s.exec(query)?.[1]),
-    days: (own) =>
-      constant(own, 'pyrra_window') / 86_400 ||
-      firstOf(own, ({ name }) => /:(?:increase|count)\d+[dw]$/.test(name) && daysIn(name)),
+    target: (sloRules) =>
+      constant(sloRules, 'pyrra_objective') ||
+      firstOf(sloRules, ({ query = '' }) => /:burnrate.*\(1 ?- ?([\d.]+)\)/s.exec(query)?.[1]),
+    days: (sloRules) =>
+      constant(sloRules, 'pyrra_window') / 86_400 ||
+      firstOf(sloRules, ({ name }) => /:(?:increase|count)\d+[dw]$/.test(name) && daysIn(name)),
   },
 ]
 
@@ -119,11 +119,13 @@ export async function discover(client: Client, now: Ms): Promise<Discovered> {
       ...found.flat().map((series) => ({ ...series, name: series.labels.__name__ ?? '' })),
     ]
     const isRatio = new RegExp(`^${ratios}$`)
-    for (const [name, own] of Map.groupBy(all, ({ labels }) => labels?.[label])) {
-      const [shortest] = own.filter((each) => isRatio.test(each.name)).sort((a, b) => daysIn(a.name) - daysIn(b.name))
+    for (const [name, sloRules] of Map.groupBy(all, ({ labels }) => labels?.[label])) {
+      const [shortest] = sloRules
+        .filter((each) => isRatio.test(each.name))
+        .sort((a, b) => daysIn(a.name) - daysIn(b.name))
       if (!name || !shortest) continue
       // Sloth records 99.9 as 0.9990000000000001.
-      const [target, days] = [Number((read.target(own) * 100).toPrecision(12)), read.days(own)]
+      const [target, days] = [Number((read.target(sloRules) * 100).toPrecision(12)), read.days(sloRules)]
       if (target > 0 && target < 100 && Number.isInteger(days) && days > 0) {
         const recorded = { kind: 'ratio', selector: `${shortest.name}{${label}=${JSON.stringify(name)}}` } as const
         slos.push({

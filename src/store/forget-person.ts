@@ -58,15 +58,15 @@ const contains = (column: string, text: string) =>
   sql<boolean>`replace(${sql.ref(column)}, ${text}, '') <> ${sql.ref(column)}`
 
 export async function placesOnlyOf(db: Db, workspace: string, person: string, current: string): Promise<string[]> {
-  const [own, others] = [new Set([current]), new Set<string>()]
+  const [personsPlaces, others] = [new Set([current]), new Set<string>()]
   for (const [name, column] of Object.entries(AUTHORS)) {
     const { rows } = await sql<{ place: string; author: string }>`
       select distinct place, ${sql.ref(column)} as author from ${sql.table(name)} where workspace = ${workspace}`.execute(
       db,
     )
-    for (const { place, author } of rows) if (author !== '') (author === person ? own : others).add(place)
+    for (const { place, author } of rows) if (author !== '') (author === person ? personsPlaces : others).add(place)
   }
-  return [...own.difference(others)]
+  return [...personsPlaces.difference(others)]
 }
 
 /** Call it in a transaction. */

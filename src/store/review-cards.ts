@@ -94,13 +94,13 @@ export function storedReviewCards(db: Db) {
         .executeTakeFirst(),
     /** Ends a claim. What was changed in the meantime stays. Resolves to whether anything was. */
     async release(claimed: ReviewCard, to: CardChange): Promise<boolean> {
-      const own = update(claimed).where('claimedAt', '=', claimed.claimedAt).returning('id')
-      const done = own.set({ dueAt: null, ...to, claimedAt: null }).where('revision', '=', claimed.revision)
+      const claimUpdate = update(claimed).where('claimedAt', '=', claimed.claimedAt).returning('id')
+      const done = claimUpdate.set({ dueAt: null, ...to, claimedAt: null }).where('revision', '=', claimed.revision)
       if (await done.executeTakeFirst()) return false
       const { ref = claimed.ref, shown = claimed.shown } = to
       const unlessMoved = sql<string>`case when shown = ${claimed.shown} then ${shown} else shown end`
       // If the claim was taken over, this replica may have written over a newer card.
-      if (!(await own.set({ ref, shown: unlessMoved, claimedAt: null }).executeTakeFirst()))
+      if (!(await claimUpdate.set({ ref, shown: unlessMoved, claimedAt: null }).executeTakeFirst()))
         await change(claimed, { shown: '', dueAt: 0 })
       return true
     },

@@ -56,8 +56,10 @@ export function table<T extends TableName>(typed: Db, name: T, ...rest: readonly
     },
     /** Replaces the revision before. False if somebody else was faster. */
     async revise(row: Tables[T] & { readonly revision: number }, changed: Partial<Tables[T]> = row): Promise<boolean> {
-      const own = Object.fromEntries(Object.entries(row).filter(([column]) => key.includes(column)))
-      return (await update({ ...own, workspace: row.workspace, revision: row.revision - 1 } as never, changed)) > 0
+      const keyValues = Object.fromEntries(Object.entries(row).filter(([column]) => key.includes(column)))
+      return (
+        (await update({ ...keyValues, workspace: row.workspace, revision: row.revision - 1 } as never, changed)) > 0
+      )
     },
   }
 }

@@ -227,10 +227,10 @@ function callOf(line: Line, grammar: Grammar): Call {
   const words = [line.lead]
   for (const tail of tails) {
     // Behind the lead's note, a value would only be more of that note.
-    const own = grammar.takesText ? undefined : valuesOnly(tail, given, grammar)
-    if (own && Object.keys(own).every((name) => given[name] === undefined)) {
-      values.push(...Object.entries(own))
-      given = { ...given, ...own }
+    const unnamedValues = grammar.takesText ? undefined : valuesOnly(tail, given, grammar)
+    if (unnamedValues && Object.keys(unnamedValues).every((name) => given[name] === undefined)) {
+      values.push(...Object.entries(unnamedValues))
+      given = { ...given, ...unnamedValues }
     } else words.push(placeable({ text: tail, given, isTail: true }, grammar))
   }
   const complete = (call: Call): Call => merged(call, values, grammar)

@@ -74,10 +74,10 @@ function likeness(text: string, key: string, commands: Commands): number {
   const said = new Set(stems(text))
   const { sentences, weigh } = vocabularyOf(commands)
   const whole = weigh(said)
-  const scores = (sentences.get(key) ?? []).map((own) => {
-    const shared = weigh(own.filter((word) => said.has(word)))
+  const scores = (sentences.get(key) ?? []).map((sentenceWords) => {
+    const shared = weigh(sentenceWords.filter((word) => said.has(word)))
     // What the sentence says should be said. What is said besides (which service, which day) matters less.
-    const needed = Math.max(weigh(own), LEAST_WEIGHT)
+    const needed = Math.max(weigh(sentenceWords), LEAST_WEIGHT)
     return (shared / needed) * (0.6 + (0.4 * shared) / Math.max(needed, whole))
   })
   return Math.max(0, ...scores)

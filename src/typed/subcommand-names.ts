@@ -77,11 +77,11 @@ export function withOwnNames(command: Command, rest: string, commands: Commands)
   if (!found) return { command, rest }
   const meant = commands.find(({ name }) => found[1].startsWith(name)) ?? command
   if (meant !== command && CALCULATORS_OWN.test(rest)) return { command, rest }
-  const own = rest
+  const respelled = rest
     .replace(...found)
     .slice(meant.name.length)
     .trim()
-  return meant === command ? { command, rest: own } : withOwnNames(meant, own, commands)
+  return meant === command ? { command, rest: respelled } : withOwnNames(meant, respelled, commands)
 }
 
 /** Names, each before its value, to the end of the line. */

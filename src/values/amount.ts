@@ -63,8 +63,10 @@ export function amount<T>(spec: AmountSpec, given: Taking<T>): Kind<T> {
     spot(passage): Spot[] {
       // Without words of its own it takes its kind at once. With them, order only counts on a typed line, after all labels.
       const byOrder = !known || (passage.origin === 'line' && !passage.sure && !spec.labelledOnly)
-      const own = passage.quantities.find((each) => each === passage.own && !(passage.sure && spec.unsure?.(each)))
-      const found = own ?? (byOrder ? passage.quantities.find((each) => takes(each, passage)) : undefined)
+      const assigned = passage.quantities.find(
+        (each) => each === passage.assignedQuantity && !(passage.sure && spec.unsure?.(each)),
+      )
+      const found = assigned ?? (byOrder ? passage.quantities.find((each) => takes(each, passage)) : undefined)
       return found ? [found] : []
     },
   }

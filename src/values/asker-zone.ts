@@ -105,12 +105,12 @@ export const zone: Kind<string> = {
     const full = fullNames(text)
     // In "Berlin time please, nobody thinks in UTC", only the zone that isn't wanted has a full name.
     if (/\bquiz/i.test(text) || (full[0] && zonesIn(text)[1])) return []
-    const own = OWN_ZONE.exec(text)
-    if (full.length > 0 || !own) return full
-    const { 0: name, 1: verb, index } = own
+    const zoneMatch = OWN_ZONE.exec(text)
+    if (full.length > 0 || !zoneMatch) return full
+    const { 0: name, 1: verb, index } = zoneMatch
     // "My zone is wrong" names none.
     const isMeant = verb === 'to' || /^\p{Lu}/u.test(name) || zoneNamed(name) || shortZone(name)
-    return isMeant && !DISOWNED.test(text.slice(0, index)) ? matched(own) : []
+    return isMeant && !DISOWNED.test(text.slice(0, index)) ? matched(zoneMatch) : []
   },
 }
 

@@ -23,9 +23,9 @@ const BREAK = new RegExp(String.raw`[,;\n()|>${TAKEN}]|[.?!](?=\s)|\s(?:and|then
 export function around({ text, quantities }: Passage, quantity: Quantity): Words {
   // Quantities stand in order and do not overlap, so only its two neighbours matter.
   const at = placeOf(quantities, quantity.from)
-  const own = quantities[at]?.from === quantity.from
+  const isListed = quantities[at]?.from === quantity.from
   const previous = Math.max(0, quantity.from - REACH, quantities[at - 1]?.to ?? 0)
-  const next = Math.min(text.length, quantity.to + REACH, quantities[own ? at + 1 : at]?.from ?? text.length)
+  const next = Math.min(text.length, quantity.to + REACH, quantities[isListed ? at + 1 : at]?.from ?? text.length)
   const head = text.slice(previous, quantity.from)
   const tail = text.slice(quantity.to, next)
   const breaks = matchesOf(head, BREAK).at(-1)

@@ -49,13 +49,13 @@ export const whenAnswer: Answer = (message, before) => {
   // "Yesterday 14:02", then "20 minutes": what was said of the start still holds.
   const { start = report.change.at, day } = report.change
   const hasDay = day !== undefined || values.some(({ parts }) => parts?.day ?? parts?.fromDay)
-  const kept = valuesIn(before).flatMap(({ kind, text: own, parts }) =>
+  const kept = valuesIn(before).flatMap(({ kind, text: valueText, parts }) =>
     kind === 'time' && start === undefined
-      ? own
+      ? valueText
       : hasDay
         ? []
         : kind === 'day'
-          ? own
+          ? valueText
           : (parts?.day ?? parts?.fromDay ?? []),
   )
   return [...kept, text].join(' ')

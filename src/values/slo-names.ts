@@ -49,11 +49,11 @@ export const placeOf = ({ place, channel }: Asker): string => channel ?? place
 
 /** Those of a place, and those that other places share under names which this one doesn't have itself. */
 export function readable(rows: readonly SloRow[], place: string): readonly SloRow[] {
-  const own = rows.filter((row) => row.place === place && row.removed === 0)
-  const names = new Set(own.map(({ key }) => key))
+  const inChannel = rows.filter((row) => row.place === place && row.removed === 0)
+  const names = new Set(inChannel.map(({ key }) => key))
   const shared = rows.filter((row) => row.place !== place && row.removed === 0 && row.shared > 0)
   return [
-    ...own,
+    ...inChannel,
     ...shared.filter(({ key }, at) => !names.has(key) && shared.findIndex((other) => other.key === key) === at),
   ]
 }

@@ -56,8 +56,8 @@ export function takeSpots(
     const hidden = split && !kind.quantities ? quantities.filter((each) => each.kind === 'clock') : []
     const passage = { text: blanked(left, hidden, TAKEN), whole: text, origin, sure, quantities }
     const mayGuess = !sure && origin === 'sentence'
-    const own = labelled.get(name) ?? (mayGuess ? onlyFit(name, open(), passage) : undefined)
-    const spots = kind.spot({ ...passage, own })
+    const assignedQuantity = labelled.get(name) ?? (mayGuess ? onlyFit(name, open(), passage) : undefined)
+    const spots = kind.spot({ ...passage, assignedQuantity })
     if (spots.length === 0) continue
     raw[name] = spots.flatMap((spot) => spot.text.trim() || []).join(';')
     if (!sure && !kind.rest) guessed.push(name)

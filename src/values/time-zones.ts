@@ -151,28 +151,29 @@ export const zonesUsing = (name: string): readonly string[] =>
     at === 0 || rivalsFor ? zones.slice(0, 1) : [],
   )
 
-/** The zones or the offset that a name may mean to somebody in the zone `own`, the likeliest first. Empty if it's unknown. */
-export function zonesMeant(name: string, own = 'UTC'): readonly string[] {
+/** The zones or the offset that a name may mean to somebody in the zone `askerZone`, the likeliest first. Empty if it's unknown. */
+export function zonesMeant(name: string, askerZone = 'UTC'): readonly string[] {
   const entries = BY_NAME.get(lookupKey(name))
   if (!entries) return [readOffset(name) ?? zoneNamed(name) ?? []].flat()
-  if (entries.some(({ zones }) => zones.includes(own))) return [own]
-  const isLikely = ({ rivalsFor }: Entry, at: number): boolean => at === 0 || rivalsFor?.test(own) === true
+  if (entries.some(({ zones }) => zones.includes(askerZone))) return [askerZone]
+  const isLikely = ({ rivalsFor }: Entry, at: number): boolean => at === 0 || rivalsFor?.test(askerZone) === true
   return entries.filter(isLikely).map(({ zones }) => zones[0] as string)
 }
 
-/** The likeliest zone for a name, or `own` if there's no name. For whoever can't ask back. */
-export const zoneFor = (name: string | undefined, own: string): string => zonesMeant(name ?? '', own)[0] ?? own
+/** The likeliest zone for a name, or `askerZone` if there's no name. For whoever can't ask back. */
+export const zoneFor = (name: string | undefined, askerZone: string): string =>
+  zonesMeant(name ?? '', askerZone)[0] ?? askerZone
 
 /** These say that a time is on the asker's own clock. */
 export const isLocal = (name: string): boolean => /^(?:local|uhr|)$/.test(lookupKey(name))
 
 /**
  * The zone or offset that stands behind a clock time; undefined if none does. Throws a Refusal if it's unknown or ambiguous.
- * @param own the asker's zone
+ * @param askerZone the asker's zone
  */
-export function readZone(written = '', own?: string): string | undefined {
+export function readZone(written = '', askerZone?: string): string | undefined {
   if (isLocal(written)) return undefined
-  const zones = zonesMeant(written, own)
+  const zones = zonesMeant(written, askerZone)
   if (zones.length === 1) return zones[0]
   throw whichZone(written, zones)
 }

@@ -100,29 +100,34 @@ function asRepeats(value: Scanned, last: Scanned | undefined, text: string): Sca
 }
 
 /** Words and names that only look like a value: "the second one", "a daily job", "INC-4711", "503s". */
-function isLookAlike({ kind, from, to, text: own }: Scanned, text: string): boolean {
+function isLookAlike({ kind, from, to, text: valueText }: Scanned, text: string): boolean {
   const before = text.slice(Math.max(0, from - 9), from)
   // With its month, "the November 15th incident" is a day.
   if (kind === 'day')
     return (
-      /^(?:on )?(?:the )?\d+(?:st|nd|rd|th)$/i.test(own) && /^ (?:one|time|outage|incident)\b/i.test(text.slice(to))
+      /^(?:on )?(?:the )?\d+(?:st|nd|rd|th)$/i.test(valueText) &&
+      /^ (?:one|time|outage|incident)\b/i.test(text.slice(to))
     )
   if (kind === 'part')
     return (
-      /^half as$/i.test(own) ||
-      (/^a (?:third|fourth|fifth)$/i.test(own) &&
+      /^half as$/i.test(valueText) ||
+      (/^a (?:third|fourth|fifth)$/i.test(valueText) &&
         /\b(?:log|had|was) $/i.test(before) &&
         /^(?:,| (?:one|outage|incident|time)\b)/i.test(text.slice(to)))
     )
   // "SEV1s" isn't a second, and "microk8s" isn't eight.
-  if (kind === 'length' && /^\d+s$/.test(own) && /(?<![\d\p{L}])(?!x$)\p{L}+$/u.test(before)) return true
-  if (kind === 'length' && /^\ds$/.test(own) && severitiesIn(before + own).some((each) => each.to > before.length))
+  if (kind === 'length' && /^\d+s$/.test(valueText) && /(?<![\d\p{L}])(?!x$)\p{L}+$/u.test(before)) return true
+  if (
+    kind === 'length' &&
+    /^\ds$/.test(valueText) &&
+    severitiesIn(before + valueText).some((each) => each.to > before.length)
+  )
     return true
   if (kind === 'length')
-    return /^(?:(?:the |every )?[a-z]+|a second|50[0234]s)$/i.test(own) && !/another $/i.test(before)
+    return /^(?:(?:the |every )?[a-z]+|a second|50[0234]s)$/i.test(valueText) && !/another $/i.test(before)
   return (
     kind === 'number' &&
-    (/^(?:one|50[0-4]s?|4(?:29|0[134])s?|\d+\.\d+\.[\d.]+)$/i.test(own) ||
+    (/^(?:one|50[0-4]s?|4(?:29|0[134])s?|\d+\.\d+\.[\d.]+)$/i.test(valueText) ||
       /(?:\p{L}[-_]?|#|sev |round )$/iu.test(before) ||
       /^xx/i.test(text.slice(to)))
   )

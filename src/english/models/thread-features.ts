@@ -89,7 +89,7 @@ export function threadFeatures(
     ...names.map((name) => mix(224, name, hasNumbers)),
     ...stems.map((stem) => mix(225, stem, hasNumbers)),
     ...classes.map((each) => mix(226, each, asked)),
-    ...roles.slice(0, 3).flatMap((own) => own.slice(0, own.length - names.length)),
+    ...roles.slice(0, 3).flatMap((roleFeatures) => roleFeatures.slice(0, roleFeatures.length - names.length)),
   ]
   return { wanted: [...new Set(wanted)], roles }
 }

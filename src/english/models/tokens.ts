@@ -78,10 +78,10 @@ export function tokensOf(text: string, quantities: readonly Scanned[]): Tokens {
   for (const quantity of quantities) {
     add(quantity.from)
     places.push(words.length)
-    const own = kindOf(quantity)
-    words.push(own)
-    stems.push(own)
-    classes.push(own)
+    const quantityKind = kindOf(quantity)
+    words.push(quantityKind)
+    stems.push(quantityKind)
+    classes.push(quantityKind)
     clauses.push(clause)
     at = quantity.to
   }

@@ -15,10 +15,10 @@ import { type Answerable, readQuestion, sameNumbers, verdictOn } from './questio
 import { questionOf } from './recall.ts'
 
 /** Its words say that it's about something else: "paged after 4 minutes", "12 hosts". */
-function isExplained(text: string, { own, report }: Message): boolean {
+function isExplained(text: string, { unquotedText, report }: Message): boolean {
   const placed = report.roles.find(({ value }) => value.text === text)
   if (placed?.value.kind !== 'number') return placed?.role === 'aside'
-  const [after = ''] = own.slice(placed.value.to).split(/[,;.?!\d]/, 1)
+  const [after = ''] = unquotedText.slice(placed.value.to).split(/[,;.?!\d]/, 1)
   return COUNTED.test(after) && !AUDIENCE.test(after) && !TROUBLE.test(after)
 }
 
@@ -36,7 +36,7 @@ function askAbout(unused: readonly string[], candidate: Candidate, message: Mess
   const question = questionOf(call, clock)
   const agrees = (reading: Answerable): boolean =>
     question !== undefined && sameNumbers(withoutStart(reading)) === sameNumbers(withoutStart(question))
-  const { sure, offered } = verdictOn(readQuestion(message.own, clock))
+  const { sure, offered } = verdictOn(readQuestion(message.unquotedText, clock))
   // The built-in reader is only sure if what it leaves out can't matter.
   if (sure && agrees(sure)) return candidate
   const others = (sure ? [sure] : offered).filter((each) => each.missing.length === 0 && !agrees(each))

@@ -108,8 +108,13 @@ const MOST = 75
 /** @param offered all readings to choose from. What they share is left out if the button is too short. */
 export function inWords({ wanted, facts }: Question, offered: readonly Question[] = []): string {
   const all = said(facts)
-  const own = all.filter((phrase) => offered.some((other) => !said(other.facts).includes(phrase)))
-  const parts = offered.length > 1 && all.join(', ').length > MOST - 25 ? (own.length > 0 ? own : all.slice(0, 1)) : all
+  const distinctive = all.filter((phrase) => offered.some((other) => !said(other.facts).includes(phrase)))
+  const parts =
+    offered.length > 1 && all.join(', ').length > MOST - 25
+      ? distinctive.length > 0
+        ? distinctive
+        : all.slice(0, 1)
+      : all
   const lead = ASKS[wanted]
   const text = `${lead === undefined ? '' : `${lead}: `}${parts.join(', ')}${facts.window === undefined ? '' : ` ${window(facts.window)}`}`
   const whole = capitalized(text) || 'The budget'

@@ -201,10 +201,10 @@ export function verdictOn(readings: readonly WeighedReading[], before?: Question
   const isAwaited = before?.awaits && before.awaits in best.facts && best.probability >= LEAST_AWAITED
   const whole = before ? 1 - (isAwaited ? 1 : TALK_DISCOUNT) * other : 1
   if (best.probability >= FIRST * whole && !best.doubt) {
-    const own = sameNumbers(best)
-    const alike = sumOf(ours.filter((each) => sameNumbers(each) === own))
+    const bestNumbers = sameNumbers(best)
+    const alike = sumOf(ours.filter((each) => sameNumbers(each) === bestNumbers))
     const changesNothing = before && best.unused.length === 0 && isDeepStrictEqual(knownIn(best), knownIn(before))
-    const rivals = ours.filter((each) => each.probability >= RIVAL && sameNumbers(each) !== own)
+    const rivals = ours.filter((each) => each.probability >= RIVAL && sameNumbers(each) !== bestNumbers)
     const isWhole = best.missing.length === 0 && best.unused.length <= (best.claims?.length ?? 0)
     const least = isWhole && rivals.every(({ doubt }) => speaksAgainst(doubt) && !before) ? SURE_WITHOUT_RIVAL : SURE
     if (changesNothing ? alike >= SURE_OF_QUESTION : alike / whole >= least) return { sure: best, offered: [] }

@@ -43,10 +43,10 @@ function looksOf(
   const best = readings[rank === 0 ? 1 : 0]?.likely ?? 1e-9
   // The digits of "k8s", a "one" and the count of the listed outages are no values that were left over.
   const unused = quantities.filter(
-    ({ from, kind, value, text: own }, at) =>
+    ({ from, kind, value, text: valueText }, at) =>
       labelling.roles[at] === 'none' &&
       !/[a-z]-?$/i.test(text.slice(Math.max(0, from - 2), from)) &&
-      !/^one$/i.test(own) &&
+      !/^one$/i.test(valueText) &&
       !(kind === 'number' && value === facts.outages?.length),
   )
   const telling = unused.filter(({ kind }) => /percent|length|range|nines|part/.test(kind))

@@ -6,9 +6,10 @@ import { exact } from '../../values/scan/numbers.ts'
 import { COUNTED, impossible, isCount, isPercent, isQuarter, type LabelledMessage, percentOf } from './parts.ts'
 
 /** "0.00083" is a ratio, and so is any fraction that is called one or stands beside a target like 0.999. "1.4" is a percentage. */
-const isRatio = ({ value, text: own }: Scanned, text: string): boolean =>
+const isRatio = ({ value, text: valueText }: Scanned, text: string): boolean =>
   value < 1 &&
-  (/^0\.0\d{2}|e-/.test(own) || /\b(?:ratio|fraction|proportion|probability)\b|(?<![\d.])0?\.9\d+(?![\d%])/i.test(text))
+  (/^0\.0\d{2}|e-/.test(valueText) ||
+    /\b(?:ratio|fraction|proportion|probability)\b|(?<![\d.])0?\.9\d+(?![\d%])/i.test(text))
 
 function percentHit(message: LabelledMessage, one: Scanned): number {
   const { outages, errors } = message.known

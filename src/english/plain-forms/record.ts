@@ -25,9 +25,13 @@ async function recentIncident(name: string | undefined, { slos, context, clock }
   const review = await threadReview(context)
   const slo = name === undefined ? undefined : findName(name, slos)
   if (review.subject.hasOthers && (name === undefined || serviceNamed(name, review))) return defined({ name })
-  const own = review.incidents.findLast(({ endsAt, clocked }) => clocked && now - (endsAt ?? now) < RELAPSE_MS)
-  if (own && (name === undefined || slo?.name === review.slo?.name))
-    return own.endsAt || own.number === 0 ? optionsToFindOutage(own, review) : undefined
+  const reviewIncident = review.incidents.findLast(
+    ({ endsAt, clocked }) => clocked && now - (endsAt ?? now) < RELAPSE_MS,
+  )
+  if (reviewIncident && (name === undefined || slo?.name === review.slo?.name))
+    return reviewIncident.endsAt || reviewIncident.number === 0
+      ? optionsToFindOutage(reviewIncident, review)
+      : undefined
   const logged =
     slo &&
     (await loadUnplannedIncidents([slo], now - RELAPSE_MS, now + 1, context)).findLast((each) => each.incident.clocked)

@@ -46,22 +46,22 @@ export const EXPLAIN =
 /** How likely a calculator must be to go before the reader of budget questions. */
 export const CERTAIN = 0.9
 
-const spelled = cacheRecent((own) => spellOut(withoutRetracted(own), SENTENCE_RULES))
+const spelled = cacheRecent((unquotedText) => spellOut(withoutRetracted(unquotedText), SENTENCE_RULES))
 /** The words as the learned models know them. */
-const sentenceOf = ({ own }: Message): string => spelled(own)
+const sentenceOf = ({ unquotedText }: Message): string => spelled(unquotedText)
 const isCalculator = (call: Call): boolean => call.command === 'calc' && !isOurs(call)
 const hasNumbers = (message: Message): boolean => quantitiesIn(sentenceOf(message)).length > 0
 /** "One day off from the quiz" is no outage. */
-const isQuiz = ({ own }: Message): boolean =>
-  /\bquiz\b/i.test(own) && !/\b(?:down|outage|sl[oa]|budget|9\d)\b/i.test(own)
+const isQuiz = ({ unquotedText }: Message): boolean =>
+  /\bquiz\b/i.test(unquotedText) && !/\b(?:down|outage|sl[oa]|budget|9\d)\b/i.test(unquotedText)
 /** "What's an SLO" of "What's an SLO? I'm new here". */
-const openingOf = ({ own }: Message): string => /^what\D{0,80}?(?=[?,] \D+$)/i.exec(own)?.[0] ?? ''
+const openingOf = ({ unquotedText }: Message): string => /^what\D{0,80}?(?=[?,] \D+$)/i.exec(unquotedText)?.[0] ?? ''
 
 const CONDITIONS = ['when', 'if', 'once', 'after']
 
 /** "What do we do if the budget is gone?" has the words of a sum, but no figure answers it. */
 export function asksWhatToDo(message: Message): boolean {
-  const said = words(message.own)
+  const said = words(message.unquotedText)
   const condition = said.findIndex((word) => CONDITIONS.includes(word))
   const [subject = '', verb] = said.slice(0, Math.max(0, condition)).slice(-2)
   return said.includes('what') && ['we', 'i', 'to'].includes(subject) && verb === 'do' && !hasNumbers(message)
@@ -69,8 +69,9 @@ export function asksWhatToDo(message: Message): boolean {
 
 export const asksForTerm = (message: Message, { library }: Context): boolean =>
   library.isName(openingOf(message)) ||
-  EXPLAIN.test(message.own) ||
-  (/^\W*what is (?!the|our|that|it)\D*$/i.test(message.own) && library.mentioned(message.own).length > 0)
+  EXPLAIN.test(message.unquotedText) ||
+  (/^\W*what is (?!the|our|that|it)\D*$/i.test(message.unquotedText) &&
+    library.mentioned(message.unquotedText).length > 0)
 
 /** One with a slip in a number ("47mni") is left to the router, which refuses it. */
 function isCalculation(message: Message): boolean {
@@ -89,12 +90,13 @@ function awaitingValues(candidate: Candidate, message: Message, scene: Scene): C
 function followUp(message: Message, scene: Scene): Candidate | undefined {
   const before = questionBefore(message, scene)
   if (!before || isQuiz(message) || asksForTerm(message, scene.context)) return undefined
-  const { own, speech } = message
+  const { unquotedText, speech } = message
   const text = sentenceOf(message)
   // "Is that a split brain?" doesn't go on with the numbers.
-  const least = own.split(' ').length > 8 && !/\d/.test(own) ? 0.15 : 0.02
+  const least = unquotedText.split(' ').length > 8 && !/\d/.test(unquotedText) ? 0.15 : 0.02
   const isUnlikely = speech.numbers + speech.talk + speech.live < least
-  if (isUnlikely && !isRelative(own) && changedBy(own, before, scene.clock).length === 0) return undefined
+  if (isUnlikely && !isRelative(unquotedText) && changedBy(unquotedText, before, scene.clock).length === 0)
+    return undefined
   try {
     return readFollowUp(text, scene.clock, before)
   } catch (error) {
@@ -118,7 +120,7 @@ function numbersQuestion(message: Message, scene: Scene): Candidate | undefined 
   if (!isCalculation(message)) return undefined
   const candidate = readAsked(text, scene)
   // "> API down 13:04, back 13:33", and under it "what's left of 99.95?"
-  const hasQuoted = opened !== message.own && scan(opened).length > scan(text).length
+  const hasQuoted = opened !== message.unquotedText && scan(opened).length > scan(text).length
   const facts = candidate.next?.question?.facts
   const isLookUp = candidate.call.command === 'concept'
   if (hasQuoted && (facts ? saysNothingSpent(facts) : isLookUp)) return readAsked(opened, scene)
@@ -142,9 +144,9 @@ const INTENTS: readonly Omit<Intent, 'stage'>[] = [
     name: 'help or a greeting',
     catches: 'hello',
     leaves: 'help me with quorum',
-    propose({ own }, { thread }) {
-      if (HELP.test(own)) return { call: homeCall('help') }
-      return GREETING.test(own) && !(thread.question && /^ok(?:ay)?\?/i.test(own))
+    propose({ unquotedText }, { thread }) {
+      if (HELP.test(unquotedText)) return { call: homeCall('help') }
+      return GREETING.test(unquotedText) && !(thread.question && /^ok(?:ay)?\?/i.test(unquotedText))
         ? { call: homeCall('greeting') }
         : undefined
     },
@@ -154,12 +156,14 @@ const INTENTS: readonly Omit<Intent, 'stage'>[] = [
     catches: 'mttr',
     leaves: 'mttr of 12m 30m',
     propose(message, { context: { library, asker, commands } }) {
-      const isAsked = commands.some(({ asked }) => Object.values(asked).some((each) => each.includes(message.own)))
-      if (isAsked && library.namesIn(message.own)[0]?.entry.isShort) return undefined
+      const isAsked = commands.some(({ asked }) =>
+        Object.values(asked).some((each) => each.includes(message.unquotedText)),
+      )
+      if (isAsked && library.namesIn(message.unquotedText)[0]?.entry.isShort) return undefined
       if (!hasNumbers(message) && library.isName(sentenceOf(message))) return lookUp(sentenceOf(message))
       const name = openingOf(message)
       const isOnly =
-        asker.conversation && name && !/\b(?:vs|versus|differ\w*|and|or|now|then|ours?)\b/i.test(message.own)
+        asker.conversation && name && !/\b(?:vs|versus|differ\w*|and|or|now|then|ours?)\b/i.test(message.unquotedText)
       return isOnly && library.isName(name) && message.speech.numbers < 0.5 ? lookUp(name) : undefined
     },
   },
@@ -175,7 +179,7 @@ const INTENTS: readonly Omit<Intent, 'stage'>[] = [
     catches: 'what should we do when the budget runs out?',
     leaves: 'when does the budget run out?',
     propose: (message) =>
-      asksWhatToDo(message) && OF_BUDGET.test(message.own) ? lookUp(sentenceOf(message)) : undefined,
+      asksWhatToDo(message) && OF_BUDGET.test(message.unquotedText) ? lookUp(sentenceOf(message)) : undefined,
   },
   {
     name: 'a follow-up',

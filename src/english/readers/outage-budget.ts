@@ -59,8 +59,8 @@ const isWindow = ({ kind, value }: Scanned): boolean => kind === 'length' && val
 
 /** Undefined unless the SLO has a clause of its own, and rules place every other value. */
 export function budgetOfSentence(message: Message, { clock }: Scene): Candidate | undefined {
-  const { text, own, mood, clauses } = message
-  if (text !== own || !ASKS_LEFT.test(text) || asksForMore(text, message.report) || mood === 'hypothetical')
+  const { text, unquotedText, mood, clauses } = message
+  if (text !== unquotedText || !ASKS_LEFT.test(text) || asksForMore(text, message.report) || mood === 'hypothetical')
     return undefined
   const [target, other] = message.targets
   const promise = clauses.find(({ values }) => values.some(({ from }) => from === target?.from))

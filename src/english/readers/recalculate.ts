@@ -65,7 +65,7 @@ export function withoutText(call: Call, context: Context): Call | undefined {
     const value = parsed(kind, text, context)
     // A rate has words inside it: "250 checkout orders per second".
     const numbers = quantitiesIn(text)
-      .map(({ kind, text: own }) => (kind === 'rate' ? own.replace(COUNTED_THINGS, '$1/') : own))
+      .map(({ kind, text: valueText }) => (kind === 'rate' ? valueText.replace(COUNTED_THINGS, '$1/') : valueText))
       .join('; ')
     if (kind && isDeepStrictEqual(parsed(kind, numbers, context), value)) raw[name] = numbers
     else if (value !== undefined && numbers === '' && !kind?.rest) raw[name] = text

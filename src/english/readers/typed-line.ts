@@ -136,8 +136,8 @@ function readRefusedLine(line: Line, refusal: Refusal): Candidate {
   const likely = sure ? [sure] : offered
   if (isNarrow && likely[0] && !likely.some(({ call }) => call.form === named)) {
     // The subcommand that was typed gets a button, however unlikely the weights find it.
-    const own = readings.find(({ call }) => call.form === named)
-    throw which(own ? [likely[0], own] : likely)
+    const namedReading = readings.find(({ call }) => call.form === named)
+    throw which(namedReading ? [likely[0], namedReading] : likely)
   }
   if (sure) return withOrderChecked(understood(sure), line)
   throw offered[0] && (named === undefined || isNarrow) ? which(offered) : refusal
@@ -276,8 +276,8 @@ const inPercent = (text: string): string =>
 /** The same for two calls with the same values, however they are written. */
 function valuesOf({ raw }: Call): string {
   const options = Object.entries({ window: '30d', ...raw }).map(([name, text]) => {
-    const values = scan(inPercent(text)).map(({ kind, value, text: own }) => {
-      if (Number.isNaN(value)) return own.toLowerCase().replace(/\s/g, '')
+    const values = scan(inPercent(text)).map(({ kind, value, text: valueText }) => {
+      if (Number.isNaN(value)) return valueText.toLowerCase().replace(/\s/g, '')
       // 99.9 and 99.9% are one target.
       return (kind === 'number' && /target|part/.test(name) && value > 1 ? value / 100 : value).toPrecision(9)
     })

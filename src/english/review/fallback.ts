@@ -33,8 +33,11 @@ const isOpen = (candidate: Candidate, message: Message, scene: Scene): boolean =
 const isOfNumbers = ({ call }: Candidate): boolean => isOurs(call) || call.form === 'would'
 
 /** A card that the search found for words that asked for none. */
-const isStrayCard = ({ call }: Candidate, { own }: Message, { context: { library } }: Scene): boolean =>
-  call.command === 'concept' && !EXPLAIN.test(own) && !library.isName(own) && !library.isNearName(own)
+const isStrayCard = ({ call }: Candidate, { unquotedText }: Message, { context: { library } }: Scene): boolean =>
+  call.command === 'concept' &&
+  !EXPLAIN.test(unquotedText) &&
+  !library.isName(unquotedText) &&
+  !library.isNearName(unquotedText)
 
 /** It may lack its colon. */
 const isClockTime = ({ kind, text }: Scanned): boolean =>
@@ -59,7 +62,7 @@ export const DOUBTFUL_VALUE: Rule = {
   leaves: '/slo set api 99.9 || down 14:02-14:49 || it ended at 15:00',
   async apply(candidate, message, scene) {
     const { call } = candidate
-    const { masked, own, mood, targets } = message
+    const { masked, unquotedText, mood, targets } = message
     const isUnread = isOpen(candidate, message, scene)
     const isOnlyValue = message.values.length === 1 && !message.asks
     const value = message.values.find(
@@ -77,7 +80,7 @@ export const DOUBTFUL_VALUE: Rule = {
     const isInDoubt = isUnread || isGuessed || value.kind === 'number' || candidate.unread?.includes(value.text)
     if (!isInDoubt) return undefined
     if (CORRECTS.test(masked) || statesFact(message))
-      return { call: sloCall('remark', { text: own, kind: hintOf(message) }) }
+      return { call: sloCall('remark', { text: unquotedText, kind: hintOf(message) }) }
     return isGuessed && !isRealQuestion(message) ? { call: homeCall('quiet') } : undefined
   },
 }
@@ -90,13 +93,13 @@ function takesOthersTarget({ next }: Candidate, { masked }: Message, { target }:
 
 /** In "it was detected at 17:25, when we declared", nothing is asked. */
 const isRealQuestion = (message: Message): boolean =>
-  message.own.includes('?') || (/\b(?:how|what)\b/i.test(message.own) && asksOutright(message))
+  message.unquotedText.includes('?') || (/\b(?:how|what)\b/i.test(message.unquotedText) && asksOutright(message))
 
 /** It's no question, no small talk, and no order about something else than the incident. */
 function statesFact(message: Message): boolean {
-  const { masked, own, mood } = message
+  const { masked, unquotedText, mood } = message
   const isOrder = mood === 'order' && !/\b(?:it|that)\b/i.test(masked) && !momentIn(masked).role
-  return !isRealQuestion(message) && !TALK.test(own) && !isOrder
+  return !isRealQuestion(message) && !TALK.test(unquotedText) && !isOrder
 }
 
 export const OPENER: Rule = {
@@ -106,11 +109,11 @@ export const OPENER: Rule = {
   leaves: 'the site was down yesterday 8:20 to 9:05, what is left of the budget?',
   apply(candidate, message, scene) {
     const { call, ask, next } = candidate
-    const { own, asks, values, mood } = message
+    const { unquotedText, asks, values, mood } = message
     const lacksTarget = call.form === 'left' && !call.raw.target
     const outages = !ask && lacksTarget ? next?.question?.facts.outages : undefined
     const isTold = outages?.every(({ from, running, written }) => from !== undefined && !running && !written)
-    const wantsLength = (!asks || /\bhow long\b/i.test(own)) && !OF_BUDGET.test(own)
+    const wantsLength = (!asks || /\bhow long\b/i.test(unquotedText)) && !OF_BUDGET.test(unquotedText)
     // "It fell over at 2am, paged 2:07, back by 3:15"
     const [first] = values
     const lacksStart = first?.kind === 'time' && candidate.unread?.includes(first.text)
@@ -124,11 +127,13 @@ export const OPENER: Rule = {
       mood === 'statement' &&
       scene.context.asker.conversation &&
       !hasOutage(scene.thread.subject) &&
-      own.length <= LONGEST_SENTENCE
-    const hasTimes = values.some(({ kind }) => kind === 'time') && (cuesOf(own).broken.length > 0 || TROUBLE.test(own))
+      unquotedText.length <= LONGEST_SENTENCE
+    const hasTimes =
+      values.some(({ kind }) => kind === 'time') &&
+      (cuesOf(unquotedText).broken.length > 0 || TROUBLE.test(unquotedText))
     const isUnsureOfTimes = ask?.message === UNSURE && lacksTarget && first?.kind === 'time' && wantsLength
     return isStory && hasTimes && (isOpen(candidate, message, scene) || (isTold && lacksStart) || isUnsureOfTimes)
-      ? { call: sloCall('remark', { text: own, kind: hintOf(message) }) }
+      ? { call: sloCall('remark', { text: unquotedText, kind: hintOf(message) }) }
       : undefined
   },
 }
@@ -139,10 +144,10 @@ export const AFTER_DETOUR: Rule = {
   catches: '/slo set api 99.9 || log 20 minutes || what is an error budget? || how do we prevent that?',
   leaves: '/slo set api 99.9 || log 20 minutes || what is a split brain? || how do we prevent that?',
   apply({ call }, message, { thread, context: { library } }) {
-    const { own } = message
-    if (call.command !== 'concept' || !isReview(thread) || library.namesIn(own).length > 0) return undefined
+    const { unquotedText } = message
+    if (call.command !== 'concept' || !isReview(thread) || library.namesIn(unquotedText).length > 0) return undefined
     const isDetour = (library.concept(thread.term?.ids[0] ?? '')?.kind ?? 'failure') !== 'failure'
-    return isDetour && parseQuestion(own).aspect === 'prevent' && strangeIn(own).length < 3
+    return isDetour && parseQuestion(unquotedText).aspect === 'prevent' && strangeIn(unquotedText).length < 3
       ? { call: sloCall('prevent') }
       : undefined
   },
@@ -172,25 +177,31 @@ export const UNANSWERED: Rule = {
   leaves: '/slo set api 99.9 || log 20 minutes || what is a courier?',
   apply(candidate, message, scene) {
     const { call, ask } = candidate
-    const { own, mood, values } = message
-    if (!isReview(scene.thread) || own.length > LONGEST_SENTENCE) return undefined
+    const { unquotedText, mood, values } = message
+    if (!isReview(scene.thread) || unquotedText.length > LONGEST_SENTENCE) return undefined
     // The real budget is no answer to a what-if that no intent could read.
     const isReal = call.form === 'would' && !call.raw.imagined && !call.raw.target
     const isUnread = isUnanswered(candidate) || (values.some(isTimed) && isStrayCard(candidate, message, scene))
     if (mood === 'hypothetical' && hasOutage(scene.thread.subject) && (isReal || isUnread))
-      return { call: sloCall('remark', { text: own, kind: 'what-if' }) }
+      return { call: sloCall('remark', { text: unquotedText, kind: 'what-if' }) }
     const isTask = asksToDo(message)
     // These already say what's in the way, ask about a number, or offer to define a term.
     const isTold = ask ? values[0] : call.form.startsWith('no-') || (call.command === HOME && call.raw.name)
-    const isBeside = isOfNumbers(candidate) && !values[0] && strangeIn(message.masked)[1] && !OF_BUDGET.test(own)
+    const isBeside =
+      isOfNumbers(candidate) && !values[0] && strangeIn(message.masked)[1] && !OF_BUDGET.test(unquotedText)
     if (isTold || !(isUnanswered(candidate) || isBeside || (isTask && isStrayCard(candidate, message, scene))))
       return undefined
-    if (isTask) return { call: sloCall('cannot', { what: 'do', text: own }) }
-    if (!message.asks && /\b(?:wrong|right)\b/i.test(own) && !strangeIn(own.replace(OBJECTION, ''))[0])
+    if (isTask) return { call: sloCall('cannot', { what: 'do', text: unquotedText }) }
+    if (
+      !message.asks &&
+      /\b(?:wrong|right)\b/i.test(unquotedText) &&
+      !strangeIn(unquotedText.replace(OBJECTION, ''))[0]
+    )
       return { call: sloCall('cannot', { what: 'guess' }) }
     // The suggestions say what kind of line it is.
-    const isFact = !TALK.test(own) && (scene.context.library.namesIn(own)[0] ?? zonesIn(own)[0])
-    if (!message.asks) return { call: isFact ? sloCall('remark', { text: own }) : homeCall('quiet') }
-    return { call: sloCall('cannot', { what: 'know', text: own }) }
+    const isFact =
+      !TALK.test(unquotedText) && (scene.context.library.namesIn(unquotedText)[0] ?? zonesIn(unquotedText)[0])
+    if (!message.asks) return { call: isFact ? sloCall('remark', { text: unquotedText }) : homeCall('quiet') }
+    return { call: sloCall('cannot', { what: 'know', text: unquotedText }) }
   },
 }

@@ -81,7 +81,7 @@ export const IMAGINE: Intent = {
     // If the last what-if added an outage, the change may be for that one or for the real one.
     const hasImaginedOutage = !isPointed && kept.outages?.[thread.subject?.told.length ?? 0] !== undefined
     if ((goesOn && isUnclearNumber(message, change)) || (change && hasImaginedOutage))
-      return { call: sloCall('remark', { text: inMinutes(message.own, thread), kind: 'what-if' }) }
+      return { call: sloCall('remark', { text: inMinutes(message.unquotedText, thread), kind: 'what-if' }) }
     const options = change && (await whatIfOptions(message, change, kept, scene))
     return options && { call: sloCall('what-if', { ...options.which, ...terms, ...options.values }) }
   },

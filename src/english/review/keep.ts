@@ -102,11 +102,11 @@ export const TO_KEEP: Intent = {
   catches: 'cause: dns || please add a note that the vendor was slow',
   leaves: 'cause: dns || put a follow-up in our calendars for next week',
   propose(message, scene) {
-    const { text, own } = message
+    const { text, unquotedText } = message
     if (timelineIn(text)) return { call: sloCall('note', { text, kind: 'timeline' }) }
     const isMeant = isReview(scene.thread) || /:|\b(?:add|note|keep|record|todo|action)\b/i.test(text)
     const movesLine = REWORDS.test(text) && hasTime(text)
-    const kept = isMeant && !movesLine && !hasCue(own, 'elsewhere') ? keeping(message, scene) : undefined
+    const kept = isMeant && !movesLine && !hasCue(unquotedText, 'elsewhere') ? keeping(message, scene) : undefined
     const [line, second] = linesToKeep(text)
     // A remark would lose its time or its owner.
     if (!kept || line?.kind === 'timeline' || line?.owner) return kept

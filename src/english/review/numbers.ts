@@ -113,12 +113,12 @@ export const TIMES: Intent = {
     const want = wantOf(message)
     const hasClock =
       message.values.some(({ kind }) => kind === 'time') &&
-      !/\b(?:from|between|until|after)\b.*\?|^how/i.test(message.own)
+      !/\b(?:from|between|until|after)\b.*\?|^how/i.test(message.unquotedText)
     if (
       message.period ||
       message.targets.length > 0 ||
       hasClock ||
-      /\b(?:change|correct|update|set|move)\b/i.test(message.own)
+      /\b(?:change|correct|update|set|move)\b/i.test(message.unquotedText)
     )
       return undefined
     const { masked } = message
@@ -133,7 +133,7 @@ export const TIMES: Intent = {
     }
     const isCounted = scene.slos.some(({ name, indicator }) => name === thread.subject?.slo && indicator)
     if (want === 'extent' || (want === 'count' && isCounted)) return measureCall(message, scene, { what: 'extent' })
-    if (asked && !scene.context.library.asksMeaning(message.own)) return measureCall(message, scene, asked)
+    if (asked && !scene.context.library.asksMeaning(message.unquotedText)) return measureCall(message, scene, asked)
     const moment = want === 'when' && (/\b(?:did|was|were) ([^?]+)/i.exec(question)?.[1] ?? question)
     if (!moment) return undefined
     const zone = zoneNamed(zoneIn(moment) ?? '')
@@ -147,14 +147,14 @@ export const OF_THE_BUDGET: Intent = {
   catches: '/slo set api 99.9 || log 20 minutes || did we breach 99.95 this calendar month?',
   leaves: "/slo set api 99.9 || log 20 minutes || what's left?",
   propose(message, scene) {
-    const { own, targets, values } = message
+    const { unquotedText, targets, values } = message
     const { thread } = scene
     if (!isReview(thread) || !hasOutage(thread.subject) || !isOfSubject(message, scene) || targets.length > 1)
       return undefined
     const target = targets[0] && typedTarget(targets[0])
     const want = wantOf(message)
     const hasShare = values.some((each) => isShare(each) && each.from !== targets[0]?.from)
-    if (want === 'paged' && !hasShare && !/\bif\b|\b(?:alert|alarm) on\b/i.test(own))
+    if (want === 'paged' && !hasShare && !/\bif\b|\b(?:alert|alarm) on\b/i.test(unquotedText))
       return measureCall(message, scene, { what: 'paged', target })
     const measure = BUDGET_MEASURES.find((each) => each === want)
     if (!measure || asksMoreThanMeasure(message, measure, scene)) return undefined
@@ -162,7 +162,7 @@ export const OF_THE_BUDGET: Intent = {
     if (!isOnLedger(thread.subject) && (measure === 'cost' || measure === 'used'))
       return thread.scenario || message.period ? undefined : measureCall(message, scene, { what: 'left' })
     if (refersToWhatIf(message, scene)) return whatIfAsAvailability(message, scene)
-    const what = isNegated(measure, own) ? 'verdict' : measure
+    const what = isNegated(measure, unquotedText) ? 'verdict' : measure
     return measureCall(message, scene, { what, target, period: periodAsked(message, measure) })
   },
 }
@@ -171,24 +171,25 @@ type BudgetMeasure = (typeof BUDGET_MEASURES)[number]
 
 /** Whether the message has a condition, a value or a word that the measure would ignore. */
 function asksMoreThanMeasure(message: Message, measure: BudgetMeasure, { thread: { subject } }: Scene): boolean {
-  const { own, mood, targets, values } = message
-  const isWhatIf = mood === 'hypothetical' && !/\b(?:if|assuming) (?:nothing|no more|there)\b/i.test(own)
+  const { unquotedText, mood, targets, values } = message
+  const isWhatIf = mood === 'hypothetical' && !/\b(?:if|assuming) (?:nothing|no more|there)\b/i.test(unquotedText)
   if (isWhatIf && measure !== 'again') return true
   const hasOtherValue = values.some(
-    (each) => ((isShare(each) && !/weighted/i.test(own)) || each.kind === 'time') && each.from !== targets[0]?.from,
+    (each) =>
+      ((isShare(each) && !/weighted/i.test(unquotedText)) || each.kind === 'time') && each.from !== targets[0]?.from,
   )
-  if (hasOtherValue || /\b(?:(?<!I )need|zones?|high availability|cap|save|remember)\b/i.test(own)) return true
+  if (hasOtherValue || /\b(?:(?<!I )need|zones?|high availability|cap|save|remember)\b/i.test(unquotedText)) return true
   // A thread without a saved SLO keeps a new target, which a measure wouldn't do.
-  if (!isOnLedger(subject) && targets[0] && !hasCue(own, 'breach') && measure !== 'availability') return true
+  if (!isOnLedger(subject) && targets[0] && !hasCue(unquotedText, 'breach') && measure !== 'availability') return true
   if (measure === 'compare') return (subject?.incidents.length ?? 0) + (subject?.told.length ?? 0) < 2
-  return measure === 'availability' && /\bduring\b/i.test(own)
+  return measure === 'availability' && /\bduring\b/i.test(unquotedText)
 }
 
 /** Right after a what-if, "what's that as availability?" is about the what-if. */
-const refersToWhatIf = ({ own }: Message, { thread: { scenario, answered } }: Scene): boolean =>
+const refersToWhatIf = ({ unquotedText }: Message, { thread: { scenario, answered } }: Scene): boolean =>
   scenario !== undefined &&
   answered === 'error-budget' &&
-  /\b(?:that|then)\b(?! (?:month|quarter))/i.test(own.replace(/^\W*then\b/i, ''))
+  /\b(?:that|then)\b(?! (?:month|quarter))/i.test(unquotedText.replace(/^\W*then\b/i, ''))
 
 function whatIfAsAvailability({ targets }: Message, scene: Scene): Candidate | undefined {
   const { subject, scenario = {} } = scene.thread
@@ -203,11 +204,11 @@ const isNegated = (measure: BudgetMeasure, text: string): boolean =>
 
 /** A month by its name, a calendar window, any other period, or the day of an availability, in that order. */
 function periodAsked(message: Message, measure: BudgetMeasure): string | undefined {
-  const { own, values } = message
+  const { unquotedText, values } = message
   const named = values
     .find(({ kind, text }) => kind === 'period' && !/month|quarter|year|week/i.test(text.replace(/^month of/i, '')))
     ?.text.replace(/^month of /i, '')
-  const calendar = /(?<!last )\bcalendar (month|quarter|year)\b/i.exec(own)?.[1]?.toLowerCase()
+  const calendar = /(?<!last )\bcalendar (month|quarter|year)\b/i.exec(unquotedText)?.[1]?.toLowerCase()
   // In "Monday's outage", the day only says which incident is meant.
   const day = values.find(
     ({ kind, text, to }) =>
@@ -233,7 +234,7 @@ export const STANDING: Intent = {
       !isAsked ||
       !isReview(scene.thread) ||
       !hasOutage(subject) ||
-      (scene.thread.scenario && /\bthat\b/i.test(message.own))
+      (scene.thread.scenario && /\bthat\b/i.test(message.unquotedText))
     )
       return undefined
     return isOfSubject(message, scene) ? { call: sloCall('measure', { what: want }) } : undefined

@@ -21,22 +21,23 @@ export const SHOW: Intent = {
   catches: 'down 47m, slo 99.9 || summarize this for leadership',
   leaves: "down 47m, slo 99.9 || I'll write the postmortem",
   propose(message, scene) {
-    const { own } = message
+    const { unquotedText } = message
     const { thread } = scene
     const part = message.targets.length === 0 && wantOf(message)
     if (!part || !(part === 'postmortem' || isPart(part)) || onlyMentions(part, message)) return undefined
     const which = whichIn(message, scene)
     if (part === 'summary' && summarizesSomethingElse(message, scene)) return undefined
-    const namesReview = which.incident !== undefined || NAMES_REVIEW.test(own)
+    const namesReview = which.incident !== undefined || NAMES_REVIEW.test(unquotedText)
     const isAsked = knowsOutage(thread)
       ? isReview(thread) || PARTS_OF_ANY_OUTAGE.includes(part) || (namesReview && part === 'actions')
       : (namesReview || ordersDocument(part, message, scene)) && !hasOutageValue(message)
     if (!isAsked) return undefined
     // Whoever says this much about the cause is stating it, and not asking for it.
-    if (/^(?:cause|lessons|notes)$/.test(part) && !own.includes('?') && keywords(own).length > 4)
-      return { call: sloCall('remark', { text: own }) }
+    if (/^(?:cause|lessons|notes)$/.test(part) && !unquotedText.includes('?') && keywords(unquotedText).length > 4)
+      return { call: sloCall('remark', { text: unquotedText }) }
     if (part === 'postmortem') return { call: sloCall('postmortem', { ...which }) }
-    const isAll = part === 'actions' && /\b(?:all|other|earlier|previous|past|old) (?:incidents|reviews)\b/i.test(own)
+    const isAll =
+      part === 'actions' && /\b(?:all|other|earlier|previous|past|old) (?:incidents|reviews)\b/i.test(unquotedText)
     return { call: sloCall('review', { part, ...which, ...(isAll && { incident: 'all' }) }) }
   },
 }
@@ -48,30 +49,32 @@ const PARTS_OF_ANY_OUTAGE = ['summary', 'postmortem', 'customers', 'missing']
 
 /** Whether the message changes, supposes or states something about that part, instead of asking for it. */
 function onlyMentions(part: string, message: Message): boolean {
-  const { own, mood, asks } = message
-  if (/\b(?:log|down(?: for)?) (?:\S+ )?\d|\b(?:add|put|remove|drop)\b.*\b(?:timeline|action)/i.test(own)) return true
-  if (mood === 'hypothetical' && /\bif\b(?! you)/i.test(own) && part !== 'summary') return true
+  const { unquotedText, mood, asks } = message
+  if (/\b(?:log|down(?: for)?) (?:\S+ )?\d|\b(?:add|put|remove|drop)\b.*\b(?:timeline|action)/i.test(unquotedText))
+    return true
+  if (mood === 'hypothetical' && /\bif\b(?! you)/i.test(unquotedText) && part !== 'summary') return true
   if (asks) return false
   // "Forgot one, 15 minutes" says what was missing.
   if (part === 'missing' && message.report.outages.length > 0) return true
   // "Nobody owns action 2" doesn't ask for the list.
-  return /\b(?:action|todo|item) #?\d|\b(?:change|don't|do not)\b/i.test(own)
+  return /\b(?:action|todo|item) #?\d|\b(?:change|don't|do not)\b/i.test(unquotedText)
 }
 
 /** It asks for a summary of the ledger or of a term. */
-function summarizesSomethingElse({ own, masked }: Message, { context: { library } }: Scene): boolean {
-  if (/\b(?:slos|budgets?|incidents|outages|month|quarter)\b/i.test(own) && !/\bboth\b/i.test(own)) return true
+function summarizesSomethingElse({ unquotedText, masked }: Message, { context: { library } }: Scene): boolean {
+  if (/\b(?:slos|budgets?|incidents|outages|month|quarter)\b/i.test(unquotedText) && !/\bboth\b/i.test(unquotedText))
+    return true
   const topic = /\b(?:summar\w+|tl;? ?dr|recap|overview|rundown)(?: of| on)? (.+)/i.exec(masked)?.[1]
   return topic !== undefined && library.isName(topic) && !/incident|outage/i.test(topic)
 }
 
 /** It plainly asks for a postmortem or a note to customers, so the thread needn't have an outage. */
-function ordersDocument(part: string, { own, names }: Message, { slos }: Scene): boolean {
-  if (part === 'customers') return /\b(?:tell|draft|write)\b/i.test(own) && slos.length > 0
+function ordersDocument(part: string, { unquotedText, names }: Message, { slos }: Scene): boolean {
+  if (part === 'customers') return /\b(?:tell|draft|write)\b/i.test(unquotedText) && slos.length > 0
   return (
     part === 'postmortem' &&
-    /post[ -]?mort|report|rca|write[ -]?up|\bpir\b/i.test(own) &&
-    (names.length > 0 || hasCue(own, 'write') || /\b(?:give|please)\b/i.test(own))
+    /post[ -]?mort|report|rca|write[ -]?up|\bpir\b/i.test(unquotedText) &&
+    (names.length > 0 || hasCue(unquotedText, 'write') || /\b(?:give|please)\b/i.test(unquotedText))
   )
 }
 
@@ -88,21 +91,21 @@ export const START_REVIEW: Intent = {
   catches: "/slo set api 99.9 || /slo log 20m yesterday || ^let's review yesterday's outage",
   leaves: "/slo set api 99.9 || /slo log 20m yesterday || ^I'll review your PR today",
   propose(message, { slos, thread }) {
-    const { own, masked, values, names } = message
-    const isBare = /^(?:incident )?#\d+\??$/i.test(own)
-    if (own.length > LONGEST_SENTENCE || !(isBare || STARTS.test(own))) return undefined
+    const { unquotedText, masked, values, names } = message
+    const isBare = /^(?:incident )?#\d+\??$/i.test(unquotedText)
+    if (unquotedText.length > LONGEST_SENTENCE || !(isBare || STARTS.test(unquotedText))) return undefined
     if (
       values.some((each) => isTimed(each) || isShare(each)) ||
       /\b(?:log|prs?|pull request|tomorrow|next|later|will(?!.*\bnow\b)|remove|delete|open an?|who|when|why|how)\b|'ll\b/i.test(
-        own,
+        unquotedText,
       )
     )
       return undefined
-    const numbers = own.match(/(?<=#|\bincident )\d{1,6}\b/gi)
+    const numbers = unquotedText.match(/(?<=#|\bincident )\d{1,6}\b/gi)
     if (!numbers && !/\b(?:incident|outage|blip|downtime|theservice|one from)s?\b/i.test(masked)) return undefined
     // Nothing is logged without an SLO, so the reply says how to begin.
     if (slos.length === 0)
-      return /\b(?:let'?s|we|i'd)\b.*\bre(?:view|tro)/i.test(own) && !knowsOutage(thread)
+      return /\b(?:let'?s|we|i'd)\b.*\bre(?:view|tro)/i.test(unquotedText) && !knowsOutage(thread)
         ? { call: sloCall('review') }
         : undefined
     // In "today's review is about 29 July", the incident's day is the other one.
@@ -112,7 +115,7 @@ export const START_REVIEW: Intent = {
     const incident = numbers?.join() ?? days.find((day) => !/^today/i.test(day)) ?? pointerIn(masked).incident
     if (
       incident === undefined &&
-      (knowsOutage(thread) || !/\b(?:let'?s|we're|^review\w*)\b.*\b(?:incident|outage)\b/i.test(own))
+      (knowsOutage(thread) || !/\b(?:let'?s|we're|^review\w*)\b.*\b(?:incident|outage)\b/i.test(unquotedText))
     )
       return undefined
     return { call: sloCall('review', { name: names[0], incident }) }
@@ -127,24 +130,28 @@ export const HISTORY: Intent = {
   catches: '/slo set api 99.9 || has this happened before?',
   leaves: '/slo set api 99.9 || when was the last time we were down?',
   propose(message, { slos, thread }) {
-    const { own, values } = message
+    const { unquotedText, values } = message
     if (values.some((each) => isTimed(each) || isShare(each)) || wantOf(message) !== 'history') return undefined
-    const isOurs = /\b(?:we|us|our|this|incidents?|outages?|when)\b/i.test(own)
+    const isOurs = /\b(?:we|us|our|this|incidents?|outages?|when)\b/i.test(unquotedText)
     if (
       !knowsOutage(thread) &&
       !(
         isOurs &&
-        /\b(?:before|previous\w*|past|similar|ever|last)\b/i.test(own) &&
-        (slos.length > 0 || /\bhappened before\b/i.test(own))
+        /\b(?:before|previous\w*|past|similar|ever|last)\b/i.test(unquotedText) &&
+        (slos.length > 0 || /\bhappened before\b/i.test(unquotedText))
       )
     )
       return undefined
     // Without a word to look for, "when were we last down?" is the ledger's.
     if (
-      searchWords(own, slos).length === 0 &&
-      !/\b(?:this|that|it|similar|repeat|familiar|vu|bells?|recurring)\b(?! (?:month|year|week|quarter))/i.test(own)
+      searchWords(unquotedText, slos).length === 0 &&
+      !/\b(?:this|that|it|similar|repeat|familiar|vu|bells?|recurring)\b(?! (?:month|year|week|quarter))/i.test(
+        unquotedText,
+      )
     )
       return undefined
-    return { call: sloCall('similar', { text: own, cause: POINTS_BACK.test(own) ? 'yes' : undefined }) }
+    return {
+      call: sloCall('similar', { text: unquotedText, cause: POINTS_BACK.test(unquotedText) ? 'yes' : undefined }),
+    }
   },
 }

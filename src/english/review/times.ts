@@ -23,12 +23,14 @@ const NEEDS_TIMES =
   /\b(?:m?tt[adr]|budget|cost|spen[dt]|burn\w*|left|breach\w*|how long|downtime|availability|uptime|log (?:it|this|that))\b/i
 const GOES_ON = /\b(?:still (?:down|going|broken|ongoing|happening)|ongoing|(?:not|n't) (?:over|ended|back))\b/i
 /** The time of a plain form: the start or the end if it says which, and else the one that was asked for. */
-function edgesIn({ own }: Message, asked: string | undefined): Record<string, string> {
-  const [stamp] = stampsIn(own)
-  const edge = /\bend/i.test(own) ? 'end' : /\b(?:start|began)/i.test(own) ? 'start' : asked
+function edgesIn({ unquotedText }: Message, asked: string | undefined): Record<string, string> {
+  const [stamp] = stampsIn(unquotedText)
+  const edge = /\bend/i.test(unquotedText) ? 'end' : /\b(?:start|began)/i.test(unquotedText) ? 'start' : asked
   if (!stamp || !edge) return {}
   const { from, to, until } = stamp
-  return until ? { start: own.slice(from, to), end: own.slice(until.from, until.to) } : { [edge]: own.slice(from, to) }
+  return until
+    ? { start: unquotedText.slice(from, to), end: unquotedText.slice(until.from, until.to) }
+    : { [edge]: unquotedText.slice(from, to) }
 }
 
 export async function pickTimes(
@@ -36,14 +38,15 @@ export async function pickTimes(
   { thread: { subject }, context }: Scene,
   isPlain = false,
 ): Promise<Candidate | undefined> {
-  const { own, asks, mood, values } = message
-  if (subject?.review === undefined || mood === 'hypothetical' || own.length > LONGEST_SENTENCE) return undefined
+  const { unquotedText, asks, mood, values } = message
+  if (subject?.review === undefined || mood === 'hypothetical' || unquotedText.length > LONGEST_SENTENCE)
+    return undefined
   const isOpen = subject.incidents.length + subject.told.length === 0
-  if (!WHICH_LINES.test(own) && !isOpen) return undefined
+  if (!WHICH_LINES.test(unquotedText) && !isOpen) return undefined
   const review = await loadReview(subject, context)
   if (linesOfKind(review, 'timeline').length < 2) return undefined
   const call = timesCall(review)
-  if (WHICH_LINES.test(own)) return { call }
+  if (WHICH_LINES.test(unquotedText)) return { call }
 
   // The choices of an open question carry what was picked so far.
   const question = openQuestion(context)
@@ -54,18 +57,21 @@ export async function pickTimes(
   // The request may be a write, so it's only made for the person who was asked.
   const carried = { ...picked, ...(request && question?.waitsFor === context.asker.person && { request }) }
   const picking = (more: Record<string, string>) => ({ call: { ...call, raw: { ...call.raw, ...carried, ...more } } })
-  const last = /\blast (?:line|one)\W*$/i.test(own) && timelineEvents(review).at(-1)
+  const last = /\blast (?:line|one)\W*$/i.test(unquotedText) && timelineEvents(review).at(-1)
   if (isPlain && asked && last) return picking({ [asked]: String(last.at) })
   const edges = isPlain ? edgesIn(message, asked) : {}
   if (Object.keys(edges).length > 0) return picking(edges)
-  if (asked === 'end' && GOES_ON.test(own))
+  if (asked === 'end' && GOES_ON.test(unquotedText))
     return asking(
       new Refusal('no-incident', 'Then tell me when it ends, like “it ended at 14:49”.', '/slo review timeline'),
     )
   const hasOutage =
-    values.some(({ kind }) => kind === 'time') || /\b(?:down|outage)\b.*\d|\d ?(?:m|min\w*|h|hours?)\b/i.test(own)
-  return NEEDS_TIMES.test(own) && !hasOutage && (asks || mood === 'order' || own.split(' ').length < 6)
-    ? picking({ request: own })
+    values.some(({ kind }) => kind === 'time') ||
+    /\b(?:down|outage)\b.*\d|\d ?(?:m|min\w*|h|hours?)\b/i.test(unquotedText)
+  return NEEDS_TIMES.test(unquotedText) &&
+    !hasOutage &&
+    (asks || mood === 'order' || unquotedText.split(' ').length < 6)
+    ? picking({ request: unquotedText })
     : undefined
 }
 

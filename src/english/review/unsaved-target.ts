@@ -14,8 +14,9 @@ const asksAboutToday = ({ asks, text }: Message): boolean => asks && /\b(?:right
 
 /** The call for a review of several services, which answers for each or asks which is meant. Undefined for a statement. */
 function callForServices(message: Message, { raw: { target, show } }: Call): Call | undefined {
-  const { report, mood, targets, period, own } = message
-  if (report.outages[0]) return mood === 'hypothetical' ? sloCall('remark', { text: own, kind: 'what-if' }) : undefined
+  const { report, mood, targets, period, unquotedText } = message
+  if (report.outages[0])
+    return mood === 'hypothetical' ? sloCall('remark', { text: unquotedText, kind: 'what-if' }) : undefined
   if (!triesTarget(message)) return undefined
   if (targets[0] ?? period) return sloCall('what-if', { target: targets[0] && target, period })
   return sloCall('measure', { what: show ? 'recovery' : 'left' })

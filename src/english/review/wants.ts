@@ -71,12 +71,12 @@ const HAS_VERB =
 
 /** The sentences that want something of the bot. A few words without a verb do: "open actions", "a paragraph for the board". */
 function requestIn(text: string, asks: boolean): string {
-  const own = text.split(/(?<=[.?!,]) /).filter((part) => !SOMEBODY_ELSE.test(part))
-  const sentences = own.join(' ').split(/(?<=[.?!]) /)
+  const askersClauses = text.split(/(?<=[.?!,]) /).filter((part) => !SOMEBODY_ELSE.test(part))
+  const sentences = askersClauses.join(' ').split(/(?<=[.?!]) /)
   const asking = sentences.filter((sentence) => ASKS.test(sentence))
   if (asking.length > 0) return asking.join(' ')
   const last = sentences.at(-1) ?? ''
-  return own.join(' ') === text &&
+  return askersClauses.join(' ') === text &&
     (asks || (last.split(' ').length <= 12 && !HAS_VERB.test(last) && !/^(?:yeah|well|ah|oh|not)\b/i.test(last)))
     ? last
     : ''
@@ -119,5 +119,7 @@ const TASK =
   /(?:\b(?:(?:can|could|would|will) (?:you|u)|please|pls|kindly)(?: please| also| just| maybe| quickly)* )(?!(?:explain|tell|give|show|list|describe|define|clarify|remind (?:me|us)|teach|say|help|elaborate|simplify|compare|calculate|work|make|provide|share|point|walk|break|go|expand|dumb|rephrase|level|suggest|recommend|name|link|cite|put (?:that|it) in|convert|use|do|don'?t|not|ever|have|be)\b)\w/i
 
 /** It asks the bot to do something other than answer: "can you reprocess the message?" */
-export const asksToDo = ({ own, mood }: Message): boolean =>
-  TASK.test(own) || (hasCue(own, 'elsewhere') && mood !== 'question' && ASKS.test(own)) || mood === 'order'
+export const asksToDo = ({ unquotedText, mood }: Message): boolean =>
+  TASK.test(unquotedText) ||
+  (hasCue(unquotedText, 'elsewhere') && mood !== 'question' && ASKS.test(unquotedText)) ||
+  mood === 'order'

@@ -49,13 +49,13 @@ export const SILENCE_RULES = inConversation([
     catches: 'no quiz for me today, too busy',
     leaves: 'can you stop posting the quiz?',
     apply({ call, ask }, message, scene) {
-      const { own, speech } = message
+      const { unquotedText, speech } = message
       const isOffer = ask ? ask.code === 'confirm' : isWrite(call, scene.context)
-      if (isOffer ? ASKS.test(own) || ORDERS.test(own) || wantsQuiz(message) : !ask) return undefined
+      if (isOffer ? ASKS.test(unquotedText) || ORDERS.test(unquotedText) || wantsQuiz(message) : !ask) return undefined
       const before = questionBefore(message, scene)
-      if (before && isRelative(own)) return undefined
-      const chance = before ? chanceOfChange(own, { ...scene.clock, before }) : 0
-      if (before && ask?.code === 'not-understood' && !ASKS.test(own) && chance < CHANCE_OF_CHANGE.possible)
+      if (before && isRelative(unquotedText)) return undefined
+      const chance = before ? chanceOfChange(unquotedText, { ...scene.clock, before }) : 0
+      if (before && ask?.code === 'not-understood' && !ASKS.test(unquotedText) && chance < CHANCE_OF_CHANGE.possible)
         return QUIET
       return speech.talk < TALK.overQuestionBack || chance >= CHANCE_OF_CHANGE.likely ? undefined : QUIET
     },
@@ -67,11 +67,12 @@ export const SILENCE_RULES = inConversation([
     apply({ call, ask, next, isCertain }, message, { thread: { question: before }, context }) {
       const { command, form, raw } = call
       if (ask || isCertain || command === 'concept') return undefined
-      const { own, speech } = message
+      const { unquotedText, speech } = message
       if (command === HOME && form === 'greeting')
-        return own === '' || (context.asker.direct && HELLO.test(own)) ? undefined : QUIET
-      if (command === HOME && (form.startsWith('no-') || (form === 'help' && !/^\W*help\b/i.test(own)))) {
-        const isTold = (before && !ASKS.test(own) && speech.act < 0.9) || /^\w{3,}ing\b[^?]*$/.test(own)
+        return unquotedText === '' || (context.asker.direct && HELLO.test(unquotedText)) ? undefined : QUIET
+      if (command === HOME && (form.startsWith('no-') || (form === 'help' && !/^\W*help\b/i.test(unquotedText)))) {
+        const isTold =
+          (before && !ASKS.test(unquotedText) && speech.act < 0.9) || /^\w{3,}ing\b[^?]*$/.test(unquotedText)
         return message.mood !== 'order' && (likeliestOf(speech) === 'talk' || isTold) ? QUIET : undefined
       }
       if (!next?.question && command !== 'calc' && !isOurs(call)) return undefined
@@ -84,9 +85,9 @@ export const SILENCE_RULES = inConversation([
     name: 'a question about a term gets no calculator',
     catches: 'are random uuids bad as primary keys',
     leaves: 'how many uuids until a collision?',
-    apply({ call, ask }, { own, speech, values }) {
+    apply({ call, ask }, { unquotedText, speech, values }) {
       const isOfTerm = values.length === 0 && speech.term >= SURELY_TERM
-      return !ask && call.command === 'calc' && isOfTerm ? lookUp(own) : undefined
+      return !ask && call.command === 'calc' && isOfTerm ? lookUp(unquotedText) : undefined
     },
   },
   {
@@ -95,11 +96,12 @@ export const SILENCE_RULES = inConversation([
     catches: 'how many more minutes can we be down',
     leaves: 'what is an error budget?',
     apply(candidate, message, scene) {
-      const { own } = message
-      if (!isLookUp(candidate) || scene.thread.question || !OF_SLOS.test(own) || EXPLAIN.test(own)) return undefined
+      const { unquotedText } = message
+      if (!isLookUp(candidate) || scene.thread.question || !OF_SLOS.test(unquotedText) || EXPLAIN.test(unquotedText))
+        return undefined
       if (asksWhatToDo(message)) return undefined
-      return message.speech.numbers >= LEAST_NUMBERS && !scene.context.library.isName(own)
-        ? readWithoutNumbers(own, scene)
+      return message.speech.numbers >= LEAST_NUMBERS && !scene.context.library.isName(unquotedText)
+        ? readWithoutNumbers(unquotedText, scene)
         : undefined
     },
   },
@@ -109,10 +111,10 @@ export const SILENCE_RULES = inConversation([
     leaves: 'two nodes both think they are the primary',
     apply(candidate, message, scene) {
       if (!isLookUp(candidate)) return undefined
-      const { own, speech } = message
+      const { unquotedText, speech } = message
       const before = questionBefore(message, scene)
-      const isWanted = message.mood !== 'order' && wantsCard(own, speech, scene.context, before)
-      return isWanted ? undefined : withoutCard(own, speech, before, scene)
+      const isWanted = message.mood !== 'order' && wantsCard(unquotedText, speech, scene.context, before)
+      return isWanted ? undefined : withoutCard(unquotedText, speech, before, scene)
     },
   },
 ])
@@ -134,7 +136,7 @@ export const REPLY_RULES = inConversation([
       // In a review, hardly any question is small talk.
       const most = isInReview ? 0.99 : TALK.overNumbers
       const isAsked = call.form === 'quiet' ? message.asks && message.speech.talk < most : !call.raw.name
-      return isAsked ? { call: unsureCall(message.own, context), ...(next && { next }) } : undefined
+      return isAsked ? { call: unsureCall(message.unquotedText, context), ...(next && { next }) } : undefined
     },
   },
 ])
@@ -149,11 +151,11 @@ const OPENING =
 const CLEARLY_TALK = { atFirst: 0.55, inDiscussion: 0.2 }
 
 async function isForUs(message: Message, { thread, context: { asker } }: Scene): Promise<boolean> {
-  const { speech, isCommand, own } = message
+  const { speech, isCommand, unquotedText } = message
   if (isCommand || (await isDirectMessage(asker))) return true
   const isDiscussion = isReview(thread) || thread.calculation || (thread.question && !thread.question.isSaved)
   if (isDiscussion) return asker.direct && speech.talk < CLEARLY_TALK.inDiscussion
-  const asksUs = own.endsWith('?') && words(own).slice(0, 3).includes('you')
+  const asksUs = unquotedText.endsWith('?') && words(unquotedText).slice(0, 3).includes('you')
   return asksUs || asksForService(message) || speech.talk < CLEARLY_TALK.atFirst
 }
 
@@ -169,6 +171,6 @@ export const ADDRESSED: Rule = {
     if (!scene.thread.answered && matchWhole(OPENING, message, scene)) return { call: homeCall('greeting') }
     if (call.form !== 'quiet' || matchWhole(CLOSING, message, scene) || !(await isForUs(message, scene)))
       return undefined
-    return { call: unsureCall(message.own, scene.context), ...(next && { next }) }
+    return { call: unsureCall(message.unquotedText, scene.context), ...(next && { next }) }
   },
 }

@@ -29,7 +29,14 @@ export const THREAD_RULES: readonly Rule[] = [
     leaves: 'SLO 99.9, down at 14:02, recovered at 14:30',
     apply({ call, ask, next }, message, { thread }) {
       const { outages, excluded } = next?.question?.facts ?? {}
-      if (ask || thread.question || call.form !== 'left' || !outages || excluded || message.text !== message.own)
+      if (
+        ask ||
+        thread.question ||
+        call.form !== 'left' ||
+        !outages ||
+        excluded ||
+        message.text !== message.unquotedText
+      )
         return undefined
       const [span] =
         /(?<![\d:.-])\b\d\d?(?: ?[-–] ?| to | or )\d+ ?(?:m|mins?|minutes|h|hours)\b/i.exec(message.text) ?? []
@@ -52,7 +59,9 @@ export const THREAD_RULES: readonly Rule[] = [
     leaves: 'how much error budget is left',
     apply({ call, ask }, message, { context }) {
       if (ask || !context.asker.conversation || !isOurs(call) || Object.keys(call.raw).length > 0) return undefined
-      return asksForTerm(message, context) || /\bmeaning\b/i.test(message.own) ? lookUp(message.own) : undefined
+      return asksForTerm(message, context) || /\bmeaning\b/i.test(message.unquotedText)
+        ? lookUp(message.unquotedText)
+        : undefined
     },
   },
   {
@@ -63,7 +72,7 @@ export const THREAD_RULES: readonly Rule[] = [
     apply(candidate, message, scene) {
       const before = questionBefore(message, scene)
       if (!before || candidate.ask) return undefined
-      const whole = withThread(candidate, message.own, before, scene.clock)
+      const whole = withThread(candidate, message.unquotedText, before, scene.clock)
       const question = whole.next?.question
       return question && { ...whole, carried: carriedOver(before, question, message.text) }
     },
@@ -78,7 +87,7 @@ export const MISSED_CHANGE: Rule = {
   apply(candidate, message, scene) {
     const before = questionBefore(message, scene)
     if (!before || before.isSaved || !isAside(candidate)) return undefined
-    const chance = chanceOfChange(message.own, { ...scene.clock, before })
+    const chance = chanceOfChange(message.unquotedText, { ...scene.clock, before })
     if (chance < CHANCE_OF_CHANGE.possible) return undefined
     return chance < CHANCE_OF_CHANGE.likely
       ? { ...candidate, next: { question: inDoubt(before) } }

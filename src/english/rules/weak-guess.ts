@@ -53,8 +53,11 @@ const OWN =
 const ADVICE = /\b(?:why|should|need|can(?! you)|could|would|will|if|how (?:do|to)|good|enough)\b/i
 
 /** It asks for a fact about the team's own systems, which the library can't know. */
-export const isOwnState = (own: string): boolean =>
-  OWN.test(own.replace(/^.*[.!] /s, '')) && !ADVICE.test(own) && !EXPLAIN.test(own) && !parseQuestion(own).isSymptom
+export const isOwnState = (unquotedText: string): boolean =>
+  OWN.test(unquotedText.replace(/^.*[.!] /s, '')) &&
+  !ADVICE.test(unquotedText) &&
+  !EXPLAIN.test(unquotedText) &&
+  !parseQuestion(unquotedText).isSymptom
 
 /** "Kinesis partition" is a product and a name with nothing else, so it can only be a query. */
 function isProductsTerm(text: string, library: Library): boolean {
@@ -115,29 +118,36 @@ function hasGoodPassage(text: string, speech: Likely, context: Context, before: 
 }
 
 /** For a message that only the library's search had a guess for. */
-export function withoutCard(own: string, speech: Likely, before: Question | undefined, scene: Scene): Candidate {
+export function withoutCard(
+  unquotedText: string,
+  speech: Likely,
+  before: Question | undefined,
+  scene: Scene,
+): Candidate {
   const { asker, library } = scene.context
   const kind = likeliestOf(speech)
   if (
     kind === 'numbers' &&
-    /\d/.test(own) &&
-    (ASKS.test(own) || /9\d/.test(own)) &&
+    /\d/.test(unquotedText) &&
+    (ASKS.test(unquotedText) || /9\d/.test(unquotedText)) &&
     speech.talk < TALK.overQuestionBack
   ) {
     // However unlikely, a reading gives the form something to start from.
     const [reading] = before
       ? []
-      : readQuestion(own, scene.clock).filter((each): each is Answerable => each.call !== undefined)
-    return asking(reading ? which([reading]) : notUnderstood(own, before))
+      : readQuestion(unquotedText, scene.clock).filter((each): each is Answerable => each.call !== undefined)
+    return asking(reading ? which([reading]) : notUnderstood(unquotedText, before))
   }
-  if (isLimit(kind) && speech[kind] >= (before && !ASKS.test(own) ? 0.9 : LEAST_LIMIT))
+  if (isLimit(kind) && speech[kind] >= (before && !ASKS.test(unquotedText) ? 0.9 : LEAST_LIMIT))
     return { call: homeCall(`no-${kind}`) }
-  if (isOwnState(own) && ASKS.test(own) && library.namesIn(own).length > 0) return { call: homeCall('no-systems') }
-  const name = library.newName(own)
-  if (name !== undefined && ASKS.test(own) && speech.talk < TALK.overNumbers)
+  if (isOwnState(unquotedText) && ASKS.test(unquotedText) && library.namesIn(unquotedText).length > 0)
+    return { call: homeCall('no-systems') }
+  const name = library.newName(unquotedText)
+  if (name !== undefined && ASKS.test(unquotedText) && speech.talk < TALK.overNumbers)
     return { call: homeCall('unsure', { name }) }
   // A symptom that is told, not asked, deserves a word too.
-  return kind !== 'talk' && (ASKS.test(own) || speech.term + speech.unknown > (asker.direct && !before ? 0.7 : 0.95))
+  return kind !== 'talk' &&
+    (ASKS.test(unquotedText) || speech.term + speech.unknown > (asker.direct && !before ? 0.7 : 0.95))
     ? { call: homeCall('unsure') }
     : QUIET
 }

@@ -174,8 +174,9 @@ export const FREEZE: Rule = {
   after: ['ledger'],
   catches: '/slo set api 99.9 || do we have to freeze deploys?',
   leaves: '/slo set api 99.9 || can we deploy, or are we frozen?',
-  apply({ call, ask }, { own }) {
-    if (ask || !FREEZES_OR_SHIPS.exec(own)?.[1] || /\b(?:lift|end|un)\w* ?(?:the )?fr[eo]/i.test(own)) return undefined
+  apply({ call, ask }, { unquotedText }) {
+    if (ask || !FREEZES_OR_SHIPS.exec(unquotedText)?.[1] || /\b(?:lift|end|un)\w* ?(?:the )?fr[eo]/i.test(unquotedText))
+      return undefined
     if (call.form === 'deploy') return { call: sloCall('freeze', call.raw) }
     return call.raw.deploy ? { call: withArguments(call, { freeze: 'yes' }) } : undefined
   },

@@ -89,9 +89,14 @@ export function splitPeriods(text: string) {
 }
 
 /** The period whose predecessor the sentence names. Throws a Refusal if it names two that don't follow each other. */
-async function comparedPeriod(own: string | undefined, other: string, { context, clock }: Scene): Promise<string> {
+async function comparedPeriod(
+  basePeriod: string | undefined,
+  other: string,
+  { context, clock }: Scene,
+): Promise<string> {
   const earlier = await readPeriod(other, context, clock.zone)
-  const later = own ?? (earlier.kind === 'rolling' ? other : `this ${calendarUnit(earlier, clock.zone) ?? 'month'}`)
+  const later =
+    basePeriod ?? (earlier.kind === 'rolling' ? other : `this ${calendarUnit(earlier, clock.zone) ?? 'month'}`)
   if (later === other || periodBefore(await readPeriod(later, context, clock.zone), clock.zone).from === earlier.from)
     return later
   throw new Refusal(
@@ -172,15 +177,15 @@ export async function incidentsCall({ masked, names }: Message, scene: Scene, kn
   const { raw, rest } = splitQualifiers(undated)
   const compare = COMPARES.test(rest) ? 'yes' : undefined
   const other = compare && (periods.find(({ isOther }) => isOther) ?? periods[1])
-  const own = periods.find((each) => each !== other)?.period
+  const basePeriod = periods.find((each) => each !== other)?.period
   // In "for sev 2", the word after "for" only looks like a service.
   const isSeverityWord = known.name !== undefined && names.length === 0 && raw.severity?.startsWith(known.name)
   const call = sloCall('incidents', {
     ...known,
     ...(isSeverityWord && { name: undefined }),
     ...(rest.includes(NAME) && names.length === 1 && { name: names[0] }),
-    ...(own && !known.period && { period: own }),
-    ...(other && { period: await comparedPeriod(own, other.period, scene) }),
+    ...(basePeriod && !known.period && { period: basePeriod }),
+    ...(other && { period: await comparedPeriod(basePeriod, other.period, scene) }),
     ...(compare && { compare, ...(/mttr|repair|recover/i.test(rest) && { figure: 'repair' }) }),
     ...raw,
     ...(raw.about && { about: raw.about.replace(NAME, names.at(-1) ?? '') }),

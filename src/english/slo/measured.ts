@@ -68,9 +68,9 @@ export const DISCOVER: Intent = {
   stage: 'follow-up',
   catches: 'find our SLOs in Sloth',
   leaves: "grafana can't connect to prometheus",
-  propose: ({ own }) =>
+  propose: ({ unquotedText }) =>
     /\bdiscover (?:\w+ )?slos|\b(?:find|import|list|show|which|what(?= slos))\b(?=.*\bslos\b).*\b(?:sloth|pyrra|(?:in|from) prometheus)\b/i.test(
-      own,
+      unquotedText,
     )
       ? { call: sloCall('discover'), isCertain: true }
       : undefined,

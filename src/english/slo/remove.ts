@@ -39,8 +39,9 @@ export async function removalCall(message: Message, scene: Scene): Promise<Call 
     return sloCall('remove', meant ? optionsToFindOutage(meant, review) : {})
   }
   const isVague = ordinal !== undefined || /\b(?:all|both|incidents|outages)\b/i.test(rest) || valuesIn(rest)[0]
-  const own = isSameSlo(names[0], threadSlo(thread), scene) ? threadIncident(thread)?.toString() : undefined
-  if (!isVague && (incident ?? own)) return sloCall('remove', { incident: incident ?? own, name: names[0] })
+  const threadNumber = isSameSlo(names[0], threadSlo(thread), scene) ? threadIncident(thread)?.toString() : undefined
+  if (!isVague && (incident ?? threadNumber))
+    return sloCall('remove', { incident: incident ?? threadNumber, name: names[0] })
   if (!/incident|outage|\bone\b/i.test(masked)) return undefined
   throw new Refusal('which', 'Which incident should I remove? Tell me its number.', '/slo remove 2')
 }

@@ -62,10 +62,11 @@ export function logTold(name: string | undefined, report: Report, scene: Scene):
   const { thread, clock } = scene
   // The review itself knows the times of each of its services.
   if (thread.subject?.hasOthers) return { call: sloCall('log', { name, note: report.note }) }
-  const own = thread.subject?.told ?? []
+  const threadOutages = thread.subject?.told ?? []
   const isOther = !isSameSlo(thread.about?.raw.name, thread.subject?.slo, scene)
   // After a what-if, it's still what really happened.
-  const told = (own[0] && !isOther && !thread.scenario?.isGuess ? own : outagesAside(scene)) ?? own
+  const told =
+    (threadOutages[0] && !isOther && !thread.scenario?.isGuess ? threadOutages : outagesAside(scene)) ?? threadOutages
   const slo = name ?? (isOther ? thread.about?.raw.name : threadSlo(thread))
   if (!told[0] && threadIncident(thread)) return { call: sloCall('show', { name: slo }) }
   const outages = told.map((each) => applyChange(each, report.change, clock))
@@ -126,8 +127,8 @@ export async function isRunning(name: string | undefined, { slos, context, clock
 
 /** "It went down at 13:55" is about the review's outage if that began around then, on whichever day. */
 export async function isDuringReviewed(message: Message, scene: Scene): Promise<boolean> {
-  const review = stampsIn(message.own)[0] && (await reviewFor(message, scene))
-  const at = review && unlessRefused(() => timedLine(message.own, review, scene.clock.zone).at)
+  const review = stampsIn(message.unquotedText)[0] && (await reviewFor(message, scene))
+  const at = review && unlessRefused(() => timedLine(message.unquotedText, review, scene.clock.zone).at)
   const isNear = ({ startsAt, endsAt, clocked }: Incident) =>
     at && clocked && at < (endsAt ?? Number.POSITIVE_INFINITY) && startsAt - at < DAY_MS / 24
   return review?.incidents.some(isNear) === true

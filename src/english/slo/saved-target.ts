@@ -123,7 +123,7 @@ const FROM_LEDGER: Rule = {
   async apply(candidate, message, scene) {
     const { call, next, ask, unread = [] } = candidate
     const saved = isOurs(call) && savedFor(message, scene)
-    const { own, names, targets, asks } = message
+    const { unquotedText, names, targets, asks } = message
     const { outages, target, window, ...others } = next?.question?.facts ?? {}
     if (!saved || (!saved.slo && (targets[0] || standsAlone(message)))) return undefined
     // "How many 5 minute outages fit?" divides what the ledger has left, unless only the review can answer it.
@@ -138,7 +138,8 @@ const FROM_LEDGER: Rule = {
       ).offering([], { call: wouldCall(saved.name, {}, scene, { imagined: 'yes' }) })
     const hasOtherValues = Object.keys(next?.question ? others : call.raw).length > 0
     if (ask || hasOtherValues || !['left', 'observed', 'table'].includes(call.form)) return undefined
-    const isAboutUs = newOutages(candidate, scene)[0] || names[0] || /\b(?:we|us|our|left|remain\w*)\b/i.test(own)
+    const isAboutUs =
+      newOutages(candidate, scene)[0] || names[0] || /\b(?:we|us|our|left|remain\w*)\b/i.test(unquotedText)
     if (!isAboutUs && (targets[0] || call.form === 'table')) return undefined
     if (!mentionsBudgetOrOutage(message, scene)) return { call: homeCall(asks ? 'unsure' : 'quiet') }
     return { call: await ledgerCall(saved.name, candidate, message, scene), unread }
@@ -160,9 +161,12 @@ function newOutages({ next }: Candidate, { thread }: Scene): Outage[] {
 
 /** After an answer from the ledger, a value only counts as an outage beside a word for trouble or for "another". */
 function mentionsBudgetOrOutage(message: Message, { thread }: Scene): boolean {
-  const { masked, own, targets, values, mood } = message
+  const { masked, unquotedText, targets, values, mood } = message
   if (OF_BUDGET.test(masked.replace(/minutes/i, '')) || targets[0] || message.period) return true
-  return values.length > 0 && (TROUBLE.test(own) || (ANOTHER.test(own) && mood !== 'hypothetical') || !thread.about)
+  return (
+    values.length > 0 &&
+    (TROUBLE.test(unquotedText) || (ANOTHER.test(unquotedText) && mood !== 'hypothetical') || !thread.about)
+  )
 }
 
 /** The same question as the calculator's, with the reading's new outages on top of the ledger. */

@@ -40,12 +40,12 @@ function withWholeClause(part: Part, next: Part | undefined, text: string): Part
 /** Gives each owner and due day to the nearest action or task that has none. Without either, they're about an action that isn't named. */
 export function assigned(parts: readonly Part[], text: string): readonly Assigned[] {
   const whole = parts.map((part, at) => withWholeClause(part, parts[at + 1], text))
-  const { details = [], own = [] } = Object.groupBy(whole, (part) => (isDetail(part) ? 'details' : 'own'))
+  const { details = [], tasks = [] } = Object.groupBy(whole, (part) => (isDetail(part) ? 'details' : 'tasks'))
   // In "add a canary, I'll own that one", the task is the new action.
   const isEcho = (part: Part, at: number): boolean =>
-    part.kind === 'task' && own[at - 1]?.kind === 'action' && keywords(part.text).length < 2 && !/\d/.test(part.text)
+    part.kind === 'task' && tasks[at - 1]?.kind === 'action' && keywords(part.text).length < 2 && !/\d/.test(part.text)
   const unnamed = details.slice(0, 1).map((part): Assigned => ({ ...part, kind: 'task', text: '' }))
-  const all: Assigned[] = own[0] ? own.filter((part, at) => !isEcho(part, at)) : unnamed
+  const all: Assigned[] = tasks[0] ? tasks.filter((part, at) => !isEcho(part, at)) : unnamed
   const anchors = all.filter(({ kind }) => kind === 'action' || kind === 'task')
   const standing = withoutDenied(text)
   const pairs = details
@@ -100,9 +100,9 @@ function actionOf(part: Assigned, setting: Setting): { text: string; owner: stri
   const { who, due: day } = part
   const due = day && dueDayIn(day.text, review.clock)
   // A verb that we don't know keeps its subject. And a day that can't be read stays in the text.
-  const own = who?.to === part.from - 1 ? (asOrder(part.text) ?? message.text.slice(who.from, part.to)) : part.text
-  const last = day?.from === part.to + 1 && BEFORE_DUE.find((word) => own.endsWith(word))
-  const text = `${last ? own.slice(0, -last.length) : own}${day && !due ? ` (${day.text})` : ''}`
+  const wording = who?.to === part.from - 1 ? (asOrder(part.text) ?? message.text.slice(who.from, part.to)) : part.text
+  const last = day?.from === part.to + 1 && BEFORE_DUE.find((word) => wording.endsWith(word))
+  const text = `${last ? wording.slice(0, -last.length) : wording}${day && !due ? ` (${day.text})` : ''}`
   const [read, second] = actionsIn(text, context.asker.person, review.clock)
   const one = read && !second ? read : { text, owner: null, due: null }
   return { text: one.text, owner: ownerOf(part, setting) ?? one.owner, due: due ?? one.due }
@@ -126,10 +126,10 @@ export function newAction(part: Assigned, setting: Setting): Step {
 function actionsMeant({ text, kind }: Part, { message, review, context }: Setting): readonly ReviewLine[] {
   const { numbers } = readLineName(text)
   const isMine = words(text).some((word) => SPEAKER.has(word))
-  const score = ({ number, text: own, owner }: ReviewLine): number =>
-    (numbers.includes(number) && (kind === 'task' || sharedWords(own, text) < 2) ? 10 : 0) +
-    2 * sharedWords(own, text) +
-    sharedWords(own, message.own) +
+  const score = ({ number, text: lineText, owner }: ReviewLine): number =>
+    (numbers.includes(number) && (kind === 'task' || sharedWords(lineText, text) < 2) ? 10 : 0) +
+    2 * sharedWords(lineText, text) +
+    sharedWords(lineText, message.unquotedText) +
     (owner && (isMine ? owner === mention(context.asker.person) : text.includes(owner)) ? 3 : 0)
   return linesOfKind(review, 'action')
     .filter(({ done }) => !done)

@@ -90,7 +90,7 @@ function mayBeOfStep({ raw: { length, detected } }: Call, { text }: Part, { revi
 
 /** The library answers how to prevent what a message names, or the failure that was just asked about. */
 function isForLibrary({ text }: Part, { thread: { term, answered }, message, context: { library } }: Setting): boolean {
-  const question = parseQuestion(message.own)
+  const question = parseQuestion(message.unquotedText)
   if (question.aspect !== 'prevent') return false
   if (question.subject.length === 0)
     return term !== undefined && !term.isGuess && (answered === 'concept' || !!term.shown[0])
@@ -137,8 +137,8 @@ export function answers(call: Call, part: Assigned, setting: Setting): boolean {
 const WORTH_NAMING = 0.2
 
 /** The message describes a failure, and the library's search has no answer to it. */
-export const isDescribed = ({ text }: Part, { message: { own }, context }: Setting): boolean =>
-  rankFailures(own, context)
+export const isDescribed = ({ text }: Part, { message: { unquotedText }, context }: Setting): boolean =>
+  rankFailures(unquotedText, context)
     .slice(0, 1)
     .some(({ entry, score }) => score >= WORTH_NAMING && !context.library.mentioned(text).includes(entry.id)) &&
-  [own, text].every((each) => !findAnswer({ question: parseQuestion(each) }, context.library).best)
+  [unquotedText, text].every((each) => !findAnswer({ question: parseQuestion(each) }, context.library).best)

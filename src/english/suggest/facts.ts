@@ -50,12 +50,12 @@ export function offerFieldsForValue(call: Call, part: Assigned, { message }: Set
   const isOfMoment = (kind?: string): boolean => MOMENTS.some((each) => each === kind)
   if (call.form === 'remark' && isOfMoment(call.raw.kind)) return call
   const kind = isOfMoment(part.kind) ? part.kind : part.kind === 'event' ? 'timeline' : undefined
-  return sloCall('remark', { text: message.own, kind })
+  return sloCall('remark', { text: message.unquotedText, kind })
 }
 
 /** A story that goes on for days names them in other sentences than its start and its end. Its timeline knows where each time lies. */
 function placedOutage({ parts, message, review: { clock } }: Setting): string | undefined {
-  const story = readLayout(message.own)
+  const story = readLayout(message.unquotedText)
   const { lines = [], zone = clock.zone } = readTimeline(story, clock) ?? {}
   const [from, to] = (['start', 'end'] as const).map((edge) => {
     const time = stampsIn(lastOf(edge, parts)?.text ?? '').at(-1)?.time
@@ -92,7 +92,7 @@ export function ofOpening(part: Part, setting: Setting): Step | undefined {
   const edges = EDGES.flatMap((edge) => lastOf(edge, parts) ?? [])
   const [placed, day] = [placedOutage(setting), lastOf('day', parts)]
   // Of several shares, a part only has one, and each has to be offered.
-  const stated = findMentions(withoutDenied(setting.message.own)).filter(
+  const stated = findMentions(withoutDenied(setting.message.unquotedText)).filter(
     ({ role }) => role === 'hit' || role === 'spared',
   )
   const share = stated[1] ? { text: stated.map(({ phrase }) => phrase).join(', ') } : lastOf('share', parts)

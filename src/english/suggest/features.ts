@@ -107,20 +107,20 @@ export function kindFeatures(tokens: readonly Token[], [before, from, to, after]
     tokens
       .slice(start, end)
       .flatMap(({ stem }, at) => [mix(template, stem), mix(template + 1, word(start + at - 1), word(start + at))])
-  const own = tokens.slice(from, to)
+  const partTokens = tokens.slice(from, to)
   const lead = Math.max(before, from - REACH)
-  const closing = tokens.findLast(({ sentence }) => sentence === own.at(-1)?.sentence)
+  const closing = tokens.findLast(({ sentence }) => sentence === partTokens.at(-1)?.sentence)
   return [
     ...new Set([
-      mix(50, roughly(own.length), Number(closing?.word === QUESTION_MARK)),
+      mix(50, roughly(partTokens.length), Number(closing?.word === QUESTION_MARK)),
       mix(51, word(from)),
       mix(52, word(from), word(from + 1)),
-      mix(53, own[0]?.ending ?? 0, own[0]?.shape ?? 0),
+      mix(53, partTokens[0]?.ending ?? 0, partTokens[0]?.shape ?? 0),
       mix(54, word(from - 1)),
       mix(55, word(from - 2), word(from - 1)),
-      mix(56, word(from - 1), own[0]?.ending ?? 0),
+      mix(56, word(from - 1), partTokens[0]?.ending ?? 0),
       mix(57, word(to), word(to + 1)),
-      ...own.flatMap(({ word: each, shape }, at) => [
+      ...partTokens.flatMap(({ word: each, shape }, at) => [
         mix(58, each),
         mix(59, shape),
         mix(60, word(from + at - 1), shape),

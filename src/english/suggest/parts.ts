@@ -97,7 +97,7 @@ function tagsOf(tokens: readonly Token[], chances: readonly Float64Array[]): rea
   }
   const questions = new Set(tokens.flatMap(({ word, sentence }) => (word === QUESTION_MARK ? sentence : [])))
   const runs: number[][] = []
-  for (const [at, own] of chances.entries()) {
+  for (const [at, tokenChances] of chances.entries()) {
     const [tag, before] = [firstTagFor([at]), firstTagFor([at - 1])]
     // A name or a day has sharp edges.
     const isShort = SHORT.includes(tag)
@@ -108,7 +108,7 @@ function tagsOf(tokens: readonly Token[], chances: readonly Float64Array[]): rea
       before === firstTagOf('cause')
     const opens =
       asks ||
-      sum([...own].filter((_, each) => each % 2 === 1)) > 0.5 ||
+      sum([...tokenChances].filter((_, each) => each % 2 === 1)) > 0.5 ||
       (tag !== before && (isShort || SHORT.includes(before)))
     const last = runs.at(-1)
     if ((inside[at] ?? 0) < (isShort ? 0.5 : tag === firstTagOf('cause') ? NEIGHBOUR / 2 : NEIGHBOUR)) continue
@@ -124,9 +124,9 @@ function tagsOf(tokens: readonly Token[], chances: readonly Float64Array[]): rea
     const isEdge = (at: number): boolean =>
       sentences.has(tokens[at]?.sentence) && ((inside[at] ?? 0) > 0.5 || !tokens[at]?.isMark)
     const last = run.findLastIndex((at) => isEdge(at) && !JOINTS.includes(tokens[at]?.word ?? 0))
-    const own = run.slice(Math.max(0, run.findIndex(isEdge)), last + 1)
-    const tag = firstTagFor(own)
-    for (const at of own) tags[at] = tag + Number(at !== own[0])
+    const trimmedRun = run.slice(Math.max(0, run.findIndex(isEdge)), last + 1)
+    const tag = firstTagFor(trimmedRun)
+    for (const at of trimmedRun) tags[at] = tag + Number(at !== trimmedRun[0])
   }
   return tags
 }

@@ -67,16 +67,16 @@ async function ofRequest(part: Part, setting: Setting): Promise<Step | undefined
   const { context, message } = setting
   if (kind === 'prevent') return stepOf([{ ...REQUESTS.prevent, call: sloCall('prevent', { text }) }])
   if (kind === 'term' && isDescribed(part, setting))
-    return stepOf([{ label: "What that's called", call: sloCall('name-it', { text: message.own }) }])
+    return stepOf([{ label: "What that's called", call: sloCall('name-it', { text: message.unquotedText }) }])
   if (kind === 'log') return ofLog(setting)
-  const own = await readAlone(part, setting)
+  const partReading = await readAlone(part, setting)
   const usual = Object.entries(REQUESTS).find(([name]) => name === kind)?.[1]
   // A what-if's values may stand in the sentence before it.
-  const words = kind === 'whatif' && !valuesIn(text)[0] ? message.own : text
-  const isVague = kind === 'change' && !['line', 'edit'].includes(own?.form ?? '')
+  const words = kind === 'whatif' && !valuesIn(text)[0] ? message.unquotedText : text
+  const isVague = kind === 'change' && !['line', 'edit'].includes(partReading?.form ?? '')
   // The usual call would leave out a day or a target that was asked about.
   const hasValue = ['cost', 'availability', 'credit'].includes(kind) && valuesIn(text).length > 0
-  const made = isVague ? undefined : (own ?? FROM_WORDS[kind]?.(words) ?? (hasValue ? undefined : usual?.call))
+  const made = isVague ? undefined : (partReading ?? FROM_WORDS[kind]?.(words) ?? (hasValue ? undefined : usual?.call))
   if (!made) return undefined
   const effect = await findSubcommand(context.commands, made)
     ?.effect?.(made.raw, context)
@@ -100,9 +100,9 @@ function inPlaceOfOld(kind: LineKind, text: string, { review }: Setting): Choice
 function ofLine(line: LineKind, part: Part, setting: Setting): Step {
   const { text } = part
   const others = [...inPlaceOfOld(line, text, setting), ...keeps(part).filter(({ call }) => call.raw.kind !== line)]
-  const own = keptAs(line, text)
-  const said = `${line === 'timeline' ? 'Timeline' : own.label}: ${shortened(text, LONGEST_SAID)}`
-  const step = line === 'action' ? newAction(part, setting) : { ...own, said, others: [] }
+  const keepChoice = keptAs(line, text)
+  const said = `${line === 'timeline' ? 'Timeline' : keepChoice.label}: ${shortened(text, LONGEST_SAID)}`
+  const step = line === 'action' ? newAction(part, setting) : { ...keepChoice, said, others: [] }
   const [anew] = setting.parts.some(({ kind }) => kind === 'change') ? inPlaceOfOld(line, text, setting) : []
   if (anew) return { ...anew, said: `${anew.label}: ${shortened(text, LONGEST_SAID)}`, others: [step, ...others] }
   return { ...step, others: [...step.others, ...others] }

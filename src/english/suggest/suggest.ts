@@ -78,14 +78,15 @@ async function offerForUnreadMessage({ call }: Candidate, setting: Setting): Pro
   if (!only && guess && call.form === 'cannot' && guess.kind in REQUESTS)
     return sloCall('cannot', { ...call.raw, first: guess.kind })
   // The reader's own offer of a title, a zone or other words stands.
-  const [named] = !other || only?.kind === other.kind ? ofParts(message.own, setting.review) : []
-  if (named && (only?.kind === 'title' || named.call.form === 'line')) return sloCall('remark', { text: message.own })
+  const [named] = !other || only?.kind === other.kind ? ofParts(message.unquotedText, setting.review) : []
+  if (named && (only?.kind === 'title' || named.call.form === 'line'))
+    return sloCall('remark', { text: message.unquotedText })
   if (!only || (isOffer && named)) return undefined
   if (only && !other && (isFact(only) || only.kind === 'event') && !isOfDay(only) && message.values[0])
     return offerFieldsForValue(call, only, setting)
   // A value that no part has taken may be the incident's after all.
   const isExplained = likely.some(({ kind, chance }) => chance >= SURE && EXPLAINING.includes(kind))
-  const [field] = isOffer && !isExplained && !likely.some(isFact) ? offered(message.own, 'note', setting) : []
+  const [field] = isOffer && !isExplained && !likely.some(isFact) ? offered(message.unquotedText, 'note', setting) : []
   const isOfValue = ['note', 'title', ...(message.values.some(isShare) ? ['impact'] : [])]
   if (field && only && !other && (only.chance < LIKELY || isOfValue.includes(only.kind))) return call
   return offer(likely, field && field.call.form !== 'note' ? [field] : [], setting)
@@ -111,7 +112,7 @@ async function withUndoneParts(read: Candidate, setting: Setting): Promise<Candi
   const undone = likely.filter((part) => isSure(part) && !answers(call, part, setting))
   const isAnswered = !ask && parts.some((part) => answers(call, part, setting))
   const isSearch = call.command === 'concept' || ['similar', 'prevent'].includes(call.form)
-  const mayBeTold = !message.own.includes('?') || parts.some(({ kind }) => kind === 'change')
+  const mayBeTold = !message.unquotedText.includes('?') || parts.some(({ kind }) => kind === 'change')
   const isMisread = undone.some((part) =>
     part.kind === 'term' ? isDescribed(part, setting) : isSearch || mayBeTold || OFTEN_MISREAD.includes(part.kind),
   )
@@ -121,7 +122,7 @@ async function withUndoneParts(read: Candidate, setting: Setting): Promise<Candi
     message.report.doubts.every((doubt) => valuesIn(doubt)[0]) &&
     !setting.review.incidents[0] &&
     likely.some(({ kind, chance }) => kind === 'outage' && chance >= SURE) &&
-    stampsIn(message.own)[0]
+    stampsIn(message.unquotedText)[0]
   // An answer would be out of date if what comes before it in the message is done afterwards.
   const isStale = undone[0] === likely[0] && ['log', 'start', 'end'].includes(undone[0]?.kind ?? '')
   const instead =
@@ -151,7 +152,9 @@ export async function withSuggestion(read: Decision, message: Message, scene: Sc
   const { call, steps } = read
   // Whoever names a zone in a review mostly wants to read its times in that zone.
   const [zone] =
-    call.form === 'zone' && isReview(scene.thread) ? otherZones(message.own, await threadReview(scene.context)) : []
+    call.form === 'zone' && isReview(scene.thread)
+      ? otherZones(message.unquotedText, await threadReview(scene.context))
+      : []
   if (zone) return { ...read, also: { ...zone, question: "That doesn't change this review's times." } }
   const asked = openQuestion(scene.context)
   const isOpen = asked?.kind === 'choose' && asked.choices.some((each) => isSeveral(each.call))

@@ -133,8 +133,8 @@ export const UNDO: Intent = {
   propose(message, { thread: { undo, answered } }) {
     return undo &&
       !message.values[0] &&
-      /\b(?:undo|scra(?:tch|p)|revert|restore|back)\b/i.test(message.own) &&
-      ((answered === 'review-lines' && /last one/i.test(message.own)) || chanceOf(message, 'undo') > 0.5)
+      /\b(?:undo|scra(?:tch|p)|revert|restore|back)\b/i.test(message.unquotedText) &&
+      ((answered === 'review-lines' && /last one/i.test(message.unquotedText)) || chanceOf(message, 'undo') > 0.5)
       ? asking(confirmation('Should I undo my last change?', undo))
       : undefined
   },

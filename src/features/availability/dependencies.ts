@@ -67,15 +67,20 @@ export const dependencies = calculation({
   run({ target, count }) {
     if (equal(target.ratio, ONE))
       throw outOfRange('An SLO of 100% leaves no room for a dependency to fail. Try one below 100%.')
-    const { needed: each, theirs, own, allAtTarget } = extraNine({ target: target.ratio, dependencies: count })
+    const {
+      needed: each,
+      theirs,
+      leftForService,
+      allAtTarget,
+    } = extraNine({ target: target.ratio, dependencies: count })
     return {
       blocks: [
         text(
           bold(`Each dependency needs ${availabilityText(each)}`),
           `, one more nine than your ${targetText(target.ratio)}.\n`,
           `With ${plural(count, 'critical dependency', 'critical dependencies')}, that uses ${aboutShare(div(theirs, complement(target.ratio)))} of your error budget`,
-          sign(own) > 0
-            ? ` and leaves you ${limitText(mul(own, YEAR))} a year.`
+          sign(leftForService) > 0
+            ? ` and leaves you ${limitText(mul(leftForService, YEAR))} a year.`
             : ', so make some of them non-critical.',
         ),
       ],
@@ -97,7 +102,7 @@ export const dependencies = calculation({
         count,
         neededEach: each,
         theirsSecondsPerYear: mul(theirs, YEAR),
-        ownSecondsPerYear: mul(own, YEAR),
+        ownSecondsPerYear: mul(leftForService, YEAR),
         availabilityAtTarget: allAtTarget,
       },
     }

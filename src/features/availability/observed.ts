@@ -114,9 +114,9 @@ export const observed = calculation({
     const over = onItsDay(given, had.list)
     const clocked = had.list.some(({ from }) => from !== undefined)
     // As /budget does: what a rolling window was when this was asked, whenever its button is pressed.
-    const own =
+    const pinnedRaw =
       clocked && over.kind === 'rolling' ? { ...raw, window: endingAt(over.text, endOf(over, context.asker.now)) } : raw
-    const again = availabilityCall('observed', own)
+    const again = availabilityCall('observed', pinnedRaw)
     const zone = clocked ? await context.zones.get() : undefined
     const unplanned = withoutPlanned(had.list, planned)
     const counting = totalDowntime(unplanned, over, context.asker.now)
@@ -144,7 +144,7 @@ export const observed = calculation({
       sources: ['sre-risk'],
       buttons: [
         countPlanned(context, again),
-        !up && context.button('Budget left at 99.9%', budgetCall('left', { ...own, target: '99.9' })),
+        !up && context.button('Budget left at 99.9%', budgetCall('left', { ...pinnedRaw, target: '99.9' })),
       ],
       answer: {
         type: 'downtime' as const,
@@ -153,7 +153,7 @@ export const observed = calculation({
         availability,
         nines: ninesOrNull(availability),
       },
-      ...(own !== raw && { again }),
+      ...(pinnedRaw !== raw && { again }),
     }
   },
 })

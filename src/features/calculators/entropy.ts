@@ -160,7 +160,7 @@ export const entropy = calculator({
     const shown = numberText(Number(bits.toFixed(1)), 4)
     // Half of all guesses, on average. As a power of two the time never overflows.
     const log2Seconds = (speed: number): number => bits - 1 - Math.log2(speed)
-    const own = perSecond && { speed: roughRate(toNumber(perSecond)), time: log2Seconds(toNumber(perSecond)) }
+    const atGivenSpeed = perSecond && { speed: roughRate(toNumber(perSecond)), time: log2Seconds(toNumber(perSecond)) }
     return {
       blocks: [
         text(
@@ -168,8 +168,8 @@ export const entropy = calculator({
           length
             ? `: ${plural(length, 'random pick')} from ${size === undefined ? `${alphabet.name} (${numberText(of)} choices each)` : `${numberText(of)} choices`}.`
             : '.',
-          own
-            ? `\nGuessing it takes ${spell(own.time)} on average at ${own.speed}.`
+          atGivenSpeed
+            ? `\nGuessing it takes ${spell(atGivenSpeed.time)} on average at ${atGivenSpeed.speed}.`
             : `\nThat takes about ${power(bits - 1)} guesses on average.`,
         ),
         table({
@@ -180,7 +180,9 @@ export const entropy = calculator({
       ],
       formula: [
         !given && `bits = ${length} × log2(${numberText(of)}) ≈ ${shown}`,
-        own ? `time = 2^(${shown} − 1) / ${own.speed} ≈ ${spell(own.time)}` : `guesses = 2^(${shown} − 1)`,
+        atGivenSpeed
+          ? `time = 2^(${shown} − 1) / ${atGivenSpeed.speed} ≈ ${spell(atGivenSpeed.time)}`
+          : `guesses = 2^(${shown} − 1)`,
       ],
       assumes: [
         'the secret is truly random, because one a person made up is guessed far sooner',
@@ -188,7 +190,13 @@ export const entropy = calculator({
         'the offline speeds are for a stolen hash',
       ],
       sources: ['zxcvbn', 'nist63b'],
-      answer: { bits, length, alphabet: given ? null : of, guessesPerSecond: perSecond, log2Seconds: own?.time },
+      answer: {
+        bits,
+        length,
+        alphabet: given ? null : of,
+        guessesPerSecond: perSecond,
+        log2Seconds: atGivenSpeed?.time,
+      },
     }
   },
 })

@@ -191,8 +191,8 @@ async function show(
   const part = wanted === 'answer' ? 'card' : wanted
   const shown = { ...SHOW[found.type](found as never, part, context), thread: { term: termAfter(found, context) } }
   if (part !== 'card') return shown
-  const own = found.type === 'entry' && (library.teamTerm(typed) ?? library.teamTerm(found.entry.id))
-  if (!own) {
+  const teamTerm = found.type === 'entry' && (library.teamTerm(typed) ?? library.teamTerm(found.entry.id))
+  if (!teamTerm) {
     const question = parseQuestion(typed)
     const isName =
       library.isName(typed) || library.isNearName(typed) || (found.type === 'entry' && found.matched !== 'search')
@@ -205,11 +205,14 @@ async function show(
       ? answerReply(wording, context, { asked: typed, found, told })
       : withWarning(shown, typed, found, context)
   }
-  const entry = teamEntry(own)
-  if (entry.id === found.entry.id) return { ...shown, blocks: await termCard(own, context) }
+  const entry = teamEntry(teamTerm)
+  if (entry.id === found.entry.id) return { ...shown, blocks: await termCard(teamTerm, context) }
   // The team uses a name of the library for something else: both are shown, the team's first.
-  const both = prefixed(shown.blocks, 'In your team, ', bold(own.title), ` means: ${own.text}\n`)
-  return { ...shown, blocks: [...both, ...buttons([context.button(`Your ${own.title}`, showCall(entry, 'card'))])] }
+  const both = prefixed(shown.blocks, 'In your team, ', bold(teamTerm.title), ` means: ${teamTerm.text}\n`)
+  return {
+    ...shown,
+    blocks: [...both, ...buttons([context.button(`Your ${teamTerm.title}`, showCall(entry, 'card'))])],
+  }
 }
 
 /** What a follow-up to a page is about. */

@@ -58,7 +58,7 @@ function toldBy(entry: Searched): Partial<Record<'looks' | 'core' | 'body' | 'le
 function fragmentsOf(asked: readonly string[]): string[] {
   if (asked.length >= 10) return []
   return asked.flatMap((line) => {
-    const own = words(line).filter((word) => !isStop(word))
-    return own.slice(1).map((word, at) => `${own[at]} ${word}`)
+    const lineWords = words(line).filter((word) => !isStop(word))
+    return lineWords.slice(1).map((word, at) => `${lineWords[at]} ${word}`)
   })
 }

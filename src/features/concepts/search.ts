@@ -168,8 +168,8 @@ export function openSearch(saved: SavedSearch, entries: readonly Entry[], names:
     for (const { id, from, to } of names.mentions(list)) {
       const number = numbers.get(concepts.has(id) ? `concept:${id}` : `topic:${id}`)
       if (number === undefined) continue
-      const own = list.slice(from, to).filter((word) => !isStop(word))
-      const weight = own.reduce((sum, word) => sum + weigh(stem(word)), 0)
+      const nameWords = list.slice(from, to).filter((word) => !isStop(word))
+      const weight = nameWords.reduce((sum, word) => sum + weigh(stem(word)), 0)
       out.set(number, Math.max(out.get(number) ?? 0, weight / Math.max(whole, weight)))
     }
     return out
@@ -209,8 +209,8 @@ export function openSearch(saved: SavedSearch, entries: readonly Entry[], names:
     knows: (word) => tokens(word).every(({ stem, stop }) => !stop && knows(stem)),
 
     company(text, entry, name) {
-      const own = new Set(name.map(stem))
-      const others = [...new Set(terms(text))].filter((term) => !own.has(term))
+      const nameStems = new Set(name.map(stem))
+      const others = [...new Set(terms(text))].filter((term) => !nameStems.has(term))
       return weightOf(find(others).get(numbers.get(entryKey(entry)) ?? -1)?.queryTerms)
     },
   }

@@ -72,9 +72,9 @@ export const undoAll = subcommand({
     for (const [at, call] of [...all.entries()].toReversed()) {
       const last = done.at(-1)
       const thread = Object.assign({}, context.thread, ...done.map((reply) => reply.thread))
-      const own = findSubcommand(context.commands, call)
+      const undoSubcommand = findSubcommand(context.commands, call)
       const { raw } = confirmed(call, sure, context)
-      const reply = await own?.call(raw, { ...context, thread }).catch((error: unknown) => {
+      const reply = await undoSubcommand?.call(raw, { ...context, thread }).catch((error: unknown) => {
         if (!(error instanceof Refusal)) throw error
         // One Yes stands for this change and all before it.
         if (error.code === 'confirm')

@@ -84,8 +84,8 @@ export const board = subcommand({
   },
 })
 
-function ranking(top: readonly RankedScore[], names: ReadonlyMap<string, string>, own: string): Block {
-  const name = (who: string): Text => [person(names.get(who) ?? (who === own ? 'you' : who))]
+function ranking(top: readonly RankedScore[], names: ReadonlyMap<string, string>, askerId: string): Block {
+  const name = (who: string): Text => [person(names.get(who) ?? (who === askerId ? 'you' : who))]
   const rows = top.map((each) => [`${each.rank}`, name(each.person), `${each.right}`, `${each.answered}`])
   return table({ caption: 'Board', head: ['Rank', 'Who', 'Right', 'Answered'], rows })
 }

@@ -96,7 +96,7 @@ async function deleteData(context: Context): Promise<{ readonly said: string; re
   const saved = Object.entries({ SLO: slos, incident: incidents, 'review line': reviewLines, document: documents })
     .filter(([, count]) => count > 0)
     .map(([noun, count]) => plural(count, noun))
-  const own = [
+  const deletedLines = [
     "I've deleted your answers, practice history, time zone and board setting.",
     (messages > 0 || context.model) &&
       `I've also deleted ${plural(messages, 'message')} of yours that I kept for the language model, with my replies, and your wishes for drafts.`,
@@ -113,7 +113,7 @@ async function deleteData(context: Context): Promise<{ readonly said: string; re
   const copied = context.asker.conversation?.before ? ['drafted'] : []
   const forgotten = direct.includes(place) ? Object.keys(context.thread) : copied
   return {
-    said: [own, ...(isAlone ? [] : [teams])].map((line) => line.filter(Boolean).join(' ')).join('\n'),
+    said: [deletedLines, ...(isAlone ? [] : [teams])].map((line) => line.filter(Boolean).join(' ')).join('\n'),
     thread: Object.fromEntries(forgotten.map((part) => [part, undefined])),
   }
 }

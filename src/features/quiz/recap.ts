@@ -75,7 +75,7 @@ export async function findRecap(sources: Posting, post: Post, history?: readonly
     answers.filter(({ hidden }) => !hidden),
     ({ person }) => person,
   )
-  const scores = new Map([...players].map(([person, own]) => [person, tally(own).right]))
+  const scores = new Map([...players].map(([person, playerAnswers]) => [person, tally(playerAnswers).right]))
   const [best] = players.size < MIN_PLAYERS ? [] : await topGroups(sources, post, scores, 1, 1)
   const streaks = await topGroups(sources, post, await countStreaks(store, post, earlier), LEAST_STREAK, 2)
   const [hardest] = past

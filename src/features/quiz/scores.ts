@@ -118,8 +118,8 @@ async function getStreak(
   place: string,
 ): Promise<Streak | undefined> {
   const daily = (await posts.ofPlace(workspace, place, { limit: MAX_DAYS })).filter(isDaily)
-  const own = (await answers.ofPerson(workspace, person, { place, limit: MAX_DAYS })).filter(isDaily)
-  const answered = new Set(own.map(({ key }) => key))
+  const dailyAnswers = (await answers.ofPerson(workspace, person, { place, limit: MAX_DAYS })).filter(isDaily)
+  const answered = new Set(dailyAnswers.map(({ key }) => key))
   // A post with an answer was posted, whatever its state says.
   const days = daily.filter(({ state, key }) => state === 'posted' || state === 'revealed' || answered.has(key))
   if (days.length === 0) return undefined

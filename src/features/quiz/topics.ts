@@ -13,7 +13,7 @@ const LIST_WORDS = 60
 /** The id of the topic with this name; for the name of a concept, the topic it belongs to. */
 export function topicNamed(text: string, library: Services['library']): string | undefined {
   const low = text.trim().toLowerCase()
-  const own = library.topics.find(({ id, title, aliases }) =>
+  const namedTopic = library.topics.find(({ id, title, aliases }) =>
     [
       id,
       id.replaceAll('-', ' '),
@@ -22,7 +22,7 @@ export function topicNamed(text: string, library: Services['library']): string |
       ...aliases.map((each) => each.toLowerCase()),
     ].includes(low),
   )
-  if (own) return own.id
+  if (namedTopic) return namedTopic.id
   if (!library.isName(text) && !library.isNearName(text)) return undefined
   const found = library.look(text)
   if (found.type !== 'entry' || found.matched === 'search') return undefined

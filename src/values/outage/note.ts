@@ -15,15 +15,15 @@ const DIRECTION = /^ (?:longer|shorter|sooner|faster|quicker|less|more|later|ear
 export function noteOf(written: string, text: string, used: readonly Placement[], isTyped: boolean): string {
   const phrases = phrasesIn(text)
   const parts = phrases.map(({ from, to }, at) => {
-    const own = used.filter(({ value }) => from <= value.from && value.from < to)
-    const last = own.at(-1)
+    const usedInRange = used.filter(({ value }) => from <= value.from && value.from < to)
+    const last = usedInRange.at(-1)
     const isSaid = (words: string): boolean => (isTyped ? /\S/.test(words) : foreignWords(words).length > 0)
     if (!last) {
       const phrase = text.slice(from, to)
       const isAfter = isTyped || from > (used[0]?.value.from ?? 0)
       return isAfter && isSaid(phrase.replace(AFTER_VALUE, '')) ? written.slice(from, to) : ''
     }
-    const head = text.slice(from, own[0]?.value.from)
+    const head = text.slice(from, usedInRange[0]?.value.from)
     const direction = last.role === 'difference' ? DIRECTION.exec(text.slice(last.value.to, to))?.[0] : undefined
     const end = last.value.to + (direction?.length ?? 0)
     const start = end + (AFTER_VALUE.exec(text.slice(end, to))?.[0].length ?? 0)

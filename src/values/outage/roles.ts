@@ -286,11 +286,11 @@ export const ROLE_RULES: readonly RoleRule[] = [
       if (typed === 'values' && !/^ of\b/.test(after) && before.trim() === '' && !TWO_SIDED.test(nextWord(after)))
         return true
       if (TWO_SIDED.test(`${before} ${after}`)) return false
-      const own = after.replace(value.kind === 'part' ? /^ (?:of )?\w+/ : /^ of (?:the |our |all )*\w+/, '')
+      const afterValue = after.replace(value.kind === 'part' ? /^ (?:of )?\w+/ : /^ of (?:the |our |all )*\w+/, '')
       return (
-        (typed === 'values' && before.trim() === '' && (isOfAudience || !isLater || isPlainReport(own))) ||
+        (typed === 'values' && before.trim() === '' && (isOfAudience || !isLater || isPlainReport(afterValue))) ||
         TROUBLE.test(isOfAudience ? before + after : after) ||
-        foreignWords(before + own).every(isCommonWord)
+        foreignWords(before + afterValue).every(isCommonWord)
       )
     },
   },

@@ -48,11 +48,11 @@ export const unclearPlace: Finder = (text, values, clock) => {
   const { name, zone } = (time && leadingPlace(text.slice(time.to))) ?? {}
   if (!time || !name || !zone) return undefined
   const { kind, parts = {}, to } = time
-  const [own, theirs] = [clock.zone, zone].map((each) => {
+  const [inAskerZone, theirs] = [clock.zone, zone].map((each) => {
     const there = { now: clock.now, zone: each }
     return unlessRefused(() => (kind === 'range' ? readRange(parts, there).from : readTime(parts, there)))
   })
-  if (own === theirs && own !== undefined && !clock.isAssumed) return undefined
+  if (inAskerZone === theirs && inAskerZone !== undefined && !clock.isAssumed) return undefined
   return inNoteOr(text, { from: to + 1, to: to + 1 + name.length }, 'the time zone', `${capitalized(name)} time`, zone)
 }
 

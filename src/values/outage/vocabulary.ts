@@ -50,7 +50,7 @@ export function withoutValues(written: string): string {
   // The scanner alone would leave the words of "quarter past 4pm".
   const text = CLOCK_SPELLINGS.reduce((each, [pattern, spell]) => each.replace(pattern, spell), written)
   return scanFully(text)
-    .filter(({ kind, text: own }) => kind !== 'number' || /^\p{L}/u.test(own))
+    .filter(({ kind, text: valueText }) => kind !== 'number' || /^\p{L}/u.test(valueText))
     .reduceRight((left, { from, to }) => `${left.slice(0, from)} · ${left.slice(to)}`, text)
 }
 

@@ -90,14 +90,17 @@ export function listedActions(items: readonly Item[], isDone: boolean): Listed[]
     const status = given('status')
     if (matchesInAnyScript(IS_DROPPED, status ?? '') || matchesInAnyScript(DROPPED_MARK, text))
       return [text.replaceAll('~~', '')]
-    const own = actionOf(
+    const itemAction = actionOf(
       text,
       status === undefined
         ? isDone || details.some((each) => matchesInAnyScript(IS_DONE, each.text))
         : matchesInAnyScript(IS_DONE, status),
     )
-    const action = { ...own, text: [own.text, ...details.map(flatText).map(unescaped)].join(' – ') }
-    return [{ ...action, owner: given('owner') ?? own.owner, due: given('due') }, ...listedActions(tasks, isDone)]
+    const action = { ...itemAction, text: [itemAction.text, ...details.map(flatText).map(unescaped)].join(' – ') }
+    return [
+      { ...action, owner: given('owner') ?? itemAction.owner, due: given('due') },
+      ...listedActions(tasks, isDone),
+    ]
   })
 }
 

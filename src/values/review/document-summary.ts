@@ -91,8 +91,8 @@ export function leadOf(fields: readonly string[]): { readonly label: string; rea
 
 /** Without a section for its timeline, the times of a postmortem stand in its summary, or under a heading of another name. */
 export function timedSections(sections: readonly KnownSection[]): readonly KnownSection[] {
-  const own = sections.filter(({ kind }) => kind === 'timeline')
-  if (own.length > 0) return own
+  const timelines = sections.filter(({ kind }) => kind === 'timeline')
+  if (timelines.length > 0) return timelines
   const hasTimes = ({ rows }: Section): boolean =>
     splitParts(rows).some((part) => part.kind !== 'table' && textsOf(part).some((text) => stampsIn(text)[0]))
   return sections.filter((each) => (each.kind === undefined || each.kind === 'impact') && hasTimes(each))

@@ -78,16 +78,16 @@ const isGuess = (text: string): boolean =>
 function kindOfHeading(heading: string, parent: KnownSection | undefined, level: number): LineKind | undefined {
   const isShort = heading.split(' ').length <= 7
   const label = isShort ? LABEL_IN.exec(heading.replace(/\b(?:is|ai)\b/gi, ''))?.[0] : undefined
-  const own = kindOfLabel(label ?? '') ?? (isShort && CAUSE_HEADING.test(heading) ? 'cause' : undefined)
+  const headingKind = kindOfLabel(label ?? '') ?? (isShort && CAUSE_HEADING.test(heading) ? 'cause' : undefined)
   const above = parent?.kind
   // "Mitigation" is a phase under "Timeline", and a group of actions under "Action items".
-  if (above === 'timeline' && (level < BOLD || !own)) return above
-  if (above === 'action' && (!own || ['fix', 'note', 'impact'].includes(own))) return above
+  if (above === 'timeline' && (level < BOLD || !headingKind)) return above
+  if (above === 'action' && (!headingKind || ['fix', 'note', 'impact'].includes(headingKind))) return above
   const isOfActions =
     (isShort && ACTION_HEADING.test(heading) && !/^what went|areas? (?:for|of)/i.test(heading)) ||
     (matchesInAnyScript(HORIZON, heading) && (above === undefined || LESSONS.includes(above)))
-  if (isOfActions && (!own || own === 'fix' || own === 'note')) return 'action'
-  return own === 'title' ? undefined : (own ?? above)
+  if (isOfActions && (!headingKind || headingKind === 'fix' || headingKind === 'note')) return 'action'
+  return headingKind === 'title' ? undefined : (headingKind ?? above)
 }
 
 /** A section whose heading says nothing is of the kind of the one that it's part of. */
@@ -284,7 +284,8 @@ export function readPostmortem(text: string, isKnown = false, name = ''): Postmo
   const { fields, named, sections } = outline(text, isKnown) ?? {}
   if (!sections || !fields) return undefined
   const title = unescaped(named?.replace(/^(?:incident )?(?:post-?mortem|report|review)\s*[:–—-]\s*/i, '') ?? '')
-  const textOf = (own: readonly Section[]): string => own.flatMap(({ heading, rows }) => [heading, ...rows]).join('\n')
+  const textOf = (someSections: readonly Section[]): string =>
+    someSections.flatMap(({ heading, rows }) => [heading, ...rows]).join('\n')
   const timed = timedSections(sections)
   const isTimed = new Set(timed)
   const events = timelineText(timed, sections, named ?? '')

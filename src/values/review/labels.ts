@@ -108,17 +108,17 @@ function labelledIn(line: string): LineToKeep | undefined {
   // In "Finding (root cause): …" the brackets hold no owner.
   const inner = kindOfLabel(owner ?? '')
   const kind = (inner !== 'note' && inner) || (kindOfLabel(label) ?? 'note')
-  const own = text.replace(/^"([^"]*)"$/, '$1')
+  const withoutQuotes = text.replace(/^"([^"]*)"$/, '$1')
   const isOwner =
     owner &&
     !inner &&
-    own &&
+    withoutQuotes &&
     !/^(?:th(?:is|at)|it|you|the (?:record|list|review|post-?mortem|write-?up|doc))$/i.test(owner)
   return {
     kind,
     ...(isOwner && kind === 'action'
-      ? { text: own, owner }
-      : { text: isOwner && !/^(?:me|us)$/i.test(owner) ? `${own} (${owner})` : own }),
+      ? { text: withoutQuotes, owner }
+      : { text: isOwner && !/^(?:me|us)$/i.test(owner) ? `${withoutQuotes} (${owner})` : withoutQuotes }),
     replaces:
       ['cause', 'trigger', 'fix'].includes(kind) &&
       !/\b(?:another|more|also|second)\b/i.test(lead) &&

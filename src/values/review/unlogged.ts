@@ -127,9 +127,9 @@ export function withUnloggedOutages(
   { saved: _, toldOfOthers: __, ...subject }: Subject,
   rows: readonly Unlogged[],
 ): Subject {
-  const own = rows.filter((row) => isOfSubject(row, subject))
+  const subjectRows = rows.filter((row) => isOfSubject(row, subject))
   const others = Map.groupBy(
-    rows.filter((row) => !row.removed && !own.includes(row)),
+    rows.filter((row) => !row.removed && !subjectRows.includes(row)),
     ({ service }) => nameKey(service ?? ''),
   )
   const toldOfOthers = Object.fromEntries(
@@ -137,9 +137,9 @@ export function withUnloggedOutages(
   )
   return {
     ...subject,
-    told: own.flatMap(({ removed, outages }) => (removed ? [] : outages)),
+    told: subjectRows.flatMap(({ removed, outages }) => (removed ? [] : outages)),
     ...(others.size > 0 && { toldOfOthers }),
-    ...(rows.some(({ stored }) => stored) && { saved: own.flatMap(({ stored }) => stored?.outages ?? []) }),
+    ...(rows.some(({ stored }) => stored) && { saved: subjectRows.flatMap(({ stored }) => stored?.outages ?? []) }),
   }
 }
 

@@ -80,12 +80,15 @@ const COUNTED =
  */
 function thousands(text: string): RegExpExecArray[] {
   const isUsual = TWO_POINTS.test(text)
-  return matchesOf(text, ONE_POINT).filter(({ 0: own, index }) => {
-    const [before, after] = [text.slice(Math.max(0, index - 40), index), text.slice(index + own.length).slice(0, 40)]
+  return matchesOf(text, ONE_POINT).filter(({ 0: numeral, index }) => {
+    const [before, after] = [
+      text.slice(Math.max(0, index - 40), index),
+      text.slice(index + numeral.length).slice(0, 40),
+    ]
     const isTotal = /\d (?:\w+ )?(?:failed|errors|failures)(?: \w+)? (?:out )?of $/i.test(before)
     const isCount = COUNTED.test(after) || /^ (?:out )?of \d[\d.,]{3}/.test(after)
     const hasUnit = /^ (?:[mµn]?s|sec|min|h|hours?|seconds?|minutes?|days?)\b/i.test(after)
-    return isTotal || (!/^9\d\./.test(own) && (isCount || (isUsual && !hasUnit)))
+    return isTotal || (!/^9\d\./.test(numeral) && (isCount || (isUsual && !hasUnit)))
   })
 }
 

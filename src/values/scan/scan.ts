@@ -50,15 +50,15 @@ function quantityAt(text: string, from: number, rules: readonly Rule[]): Scanned
     if (taken === undefined) continue
     const [read, length] = Array.isArray(taken) ? taken : [taken, match[0].length]
     if (length === 0) continue
-    const own = text.slice(from, from + length)
+    const valueText = text.slice(from, from + length)
     const amount = typeof read !== 'number' ? read : Number.isFinite(read) ? fromNumber(read) : undefined
-    const scale = (kind === 'number' || kind === 'money' || kind === 'rate') && isThousands(own) ? 1000 : 1
+    const scale = (kind === 'number' || kind === 'money' || kind === 'rate') && isThousands(valueText) ? 1000 : 1
     const value = amount ? exact(toNumber(amount) * scale) : Number.NaN
     return {
       kind,
       from,
       to: from + length,
-      text: own,
+      text: valueText,
       value,
       ...(amount && { amount }),
       ...(match.groups && { parts: match.groups }),

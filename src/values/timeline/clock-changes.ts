@@ -42,10 +42,10 @@ export function withSecondPass<Line extends Timed>(
   const isOpen = turn < 0 && secondPassFrom === undefined
   const byLine = Map.groupBy(repeated, ({ line }) => line)
   return lines.map((line) => {
-    const own = byLine.get(line)
-    if (!own) return line
-    const moved = own.filter((each) => second.has(each)).map(({ edge, at, by }) => [edge, at + by])
-    return { ...line, ...Object.fromEntries(moved), ...(isOpen && { twice: own.map(({ at }) => at) }) }
+    const lineEntries = byLine.get(line)
+    if (!lineEntries) return line
+    const moved = lineEntries.filter((each) => second.has(each)).map(({ edge, at, by }) => [edge, at + by])
+    return { ...line, ...Object.fromEntries(moved), ...(isOpen && { twice: lineEntries.map(({ at }) => at) }) }
   })
 }
 

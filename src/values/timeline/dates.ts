@@ -45,7 +45,9 @@ export function dateReader(
     const others = [...atHand, ...dates.flatMap((each) => (each === written ? [] : (readings.get(each) ?? [])))]
     const fitting = days.filter((day) =>
       others.some(
-        (other) => apart(day, other) <= NEAR_DAYS && (atHand.includes(other) || !days.some((own) => own.equals(other))),
+        (other) =>
+          apart(day, other) <= NEAR_DAYS &&
+          (atHand.includes(other) || !days.some((possibleDay) => possibleDay.equals(other))),
       ),
     )
     if (fitting.length === 1 && /\d[/-]\d/.test(written)) return fitting

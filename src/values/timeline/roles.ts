@@ -108,10 +108,10 @@ export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles 
   for (const { first, ends, to } of parts) {
     if (first !== start || starts.length === 1) roles.set(first, 'start')
     if (to !== undefined) roles.set(ends[0], 'end')
-    const own = since.filter(({ at }) => at > first.at && at < (to ?? at))
+    const duringOutage = since.filter(({ at }) => at > first.at && at < (to ?? at))
     if (first !== start)
       roles.set(
-        own.find(({ noticed }) => noticed),
+        duringOutage.find(({ noticed }) => noticed),
         'detected',
       )
   }

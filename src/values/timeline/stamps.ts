@@ -103,10 +103,10 @@ export function dayIn(line: string): string | undefined {
 const STATED_ZONE = new RegExp(String.raw`\b(?:${UTC_OFFSET}|${IANA_NAME}|(?!z\b)${ABBREVIATION})`, 'i')
 
 /** The zones that a heading names, as IANA names or offsets. */
-export const zonesIn = (line: string, own = 'UTC'): readonly string[] => [
-  ...new Set(zoneNamesIn(line).map((name) => withIanaName(zoneFor(name, own)))),
+export const zonesIn = (line: string, askerZone = 'UTC'): readonly string[] => [
+  ...new Set(zoneNamesIn(line).map((name) => withIanaName(zoneFor(name, askerZone)))),
 ]
-export const zoneIn = (line: string, own?: string): string | undefined => zonesIn(line, own)[0]
+export const zoneIn = (line: string, askerZone?: string): string | undefined => zonesIn(line, askerZone)[0]
 
 /** The same as they're written: "All times in CET", "Time (UTC)", "Israel time". */
 export function zoneNamesIn(line: string): readonly string[] {

@@ -24,11 +24,11 @@ export function withLikelyEntries(reply: Reply, message: Message | undefined, co
   // A follow-up or a message in a review is about its thread, so it gets no entries.
   const isAboutThread = thread.question !== undefined || isInReview
   if (!message || isAboutThread || room === 0) return reply
-  const { own, speech, targets } = message
+  const { unquotedText, speech, targets } = message
   // A statement in which no sum was found may be a symptom, however much it sounds like a sum.
   const mayBeSymptom = !message.asks && 'code' in reply.answer && reply.answer.code === 'not-understood'
-  if (own.length > LONGEST || targets.length > 0 || (speech.numbers > SURE_SUM && !mayBeSymptom)) return reply
-  const entries = likelyEntries(own, speech.term, library).slice(0, room)
+  if (unquotedText.length > LONGEST || targets.length > 0 || (speech.numbers > SURE_SUM && !mayBeSymptom)) return reply
+  const entries = likelyEntries(unquotedText, speech.term, library).slice(0, room)
   if (entries.length === 0) return reply
   const these = entries.length > 1 ? 'these entries' : 'this entry'
   const { blocks } = withLine(reply, `If you're after an explanation, ${these} may help.`)

@@ -211,12 +211,12 @@ export const incidentList: Kind<Incidents> = {
     const clock = await clockOf(context)
     if (isOnlyOutages(given)) return withInstants(given, clock)
     if (ASKERS_ZONE.test(given) || !clock.zone.includes('/')) return given
-    const [own, other] = [clock.zone, 'UTC'].map((zone) =>
+    const [inAskerZone, other] = [clock.zone, 'UTC'].map((zone) =>
       unlessRefused(() => timesIn(given, { ...clock, zone }))?.map(({ taken, ...times }) =>
         Object.values(times).map((at, _, [first = 0]) => at - first),
       ),
     )
-    return String(own) === String(other) ? given : `${given} @${clock.zone}`
+    return String(inAskerZone) === String(other) ? given : `${given} @${clock.zone}`
   },
   read(text, { asker }) {
     const given = text.replace(ASKERS_ZONE, '')

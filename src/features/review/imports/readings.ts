@@ -95,10 +95,10 @@ function readingLabel({ stretches, share, failed }: Reading, zone: string): stri
  * Converts a reading to outages. A stretch that begins as the previous one ends is a further phase of that incident.
  */
 const readingOutages = ({ stretches, share }: Reading, zone: string): Outage[] =>
-  stretches.map(({ from, to, ...own }, at) => ({
+  stretches.map(({ from, to, ...stretchShare }, at) => ({
     ...timedAs(undefined, { from, to }, zone),
     ...share,
-    ...own,
+    ...stretchShare,
     ...(stretches[at - 1]?.to === from && { continues: true as const }),
   }))
 
