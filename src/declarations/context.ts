@@ -147,7 +147,7 @@ export interface Context extends Services {
 }
 
 /** The background for reading a sentence: the thread so far, the channel's SLOs and the asker's clock. */
-export interface Scene {
+export interface ReaderContext {
   readonly context: Context
   readonly thread: Thread
   /** The SLOs that the channel may read. Empty if the store is slow, or the message only names a term. */

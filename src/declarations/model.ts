@@ -3,7 +3,7 @@
 import type { z } from 'zod'
 import type { Call } from './call.ts'
 import type { Candidate } from './command.ts'
-import type { Asker, Context, Scene } from './context.ts'
+import type { Asker, Context, ReaderContext } from './context.ts'
 import type { Block, Reply } from './reply.ts'
 
 declare module './context.ts' {
@@ -116,7 +116,7 @@ export interface Model {
     picking: Picking<Role, Name>,
   ): Promise<Readonly<Record<Role, readonly number[]> & Record<Name, string>> | undefined>
   /** @param isPasted it came with a paste or holds a forwarded message, so it may not be the asker's own wish */
-  translate(text: string, scene: Scene, isPasted: boolean): Promise<Translation | undefined>
+  translate(text: string, readerContext: ReaderContext, isPasted: boolean): Promise<Translation | undefined>
   /** Needs `mayWrite`. It changes nothing. Throws if the store fails, and a Refusal if the task's incident can't be found. */
   write(task: Task, context: Context): Promise<Written | undefined>
   /** Why the model has failed this input, as `nines_model_fallbacks_total` names it. */

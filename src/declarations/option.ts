@@ -1,6 +1,6 @@
 // The options of a subcommand, and the kinds of value that they take.
 
-import type { Context, Scene } from './context.ts'
+import type { Context, ReaderContext } from './context.ts'
 import type { Message } from './message.ts'
 import type { Quantity, TextRange } from './values.ts'
 
@@ -86,7 +86,7 @@ export interface Kind<T> {
    */
   pin?(text: string, context: Context): string | Promise<string>
   /** The value, if a message answers a question back for it. `before` is what the option held. */
-  answer?(message: Message, before: string, scene: Scene): string | undefined
+  answer?(message: Message, before: string, readerContext: ReaderContext): string | undefined
   /** What to ask if it's missing, in place of its option's question. */
   readonly question?: string
   /** Texts that are offered where the value is missing, the likeliest first. */

@@ -1,6 +1,6 @@
 // Takes a message apart, once: its values, names, clauses and mood. Each part is worked out when an intent first asks for it.
 
-import type { Scene } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import { type Clause, type Message, NAME } from '../declarations/message.ts'
 import type { TextRange } from '../declarations/values.ts'
 import { CAUSE, clausesIn, noteStart } from '../values/outage/clauses.ts'
@@ -71,7 +71,7 @@ function once<T>(make: () => T): () => T {
 
 export function analyse(
   text: string,
-  { slos, clock, thread }: Omit<Scene, 'context'>,
+  { slos, clock, thread }: Omit<ReaderContext, 'context'>,
   { hasGaps = false, isCommand = false } = {},
 ): Message {
   const unquotedText = withoutQuotations(text)

@@ -1,7 +1,7 @@
 // Decides which plain words are a question for the library: follow-ups on the thread's term, and questions that it has a sure answer to.
 
 import { HOME, homeCall } from '../declarations/call.ts'
-import type { Scene } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { isReview } from '../declarations/thread.ts'
 import { findAnswer, likelyEntries, namesNumber, toldIn } from '../features/concepts/answer.ts'
@@ -22,46 +22,48 @@ const MOST = { talk: 0.97, told: 0.45, live: 0.6, unknown: 0.85 }
 /** These can only be about a term, so they still are after a detour. "Why?" could be about any answer. */
 const LASTING = new Set('prevent fix check downside trap when-not would-help example'.split(' '))
 
-const followsTerm = ({ thread }: Scene): boolean => thread.answered === 'concept' || thread.answered === 'comparison'
+const followsTerm = ({ thread }: ReaderContext): boolean =>
+  thread.answered === 'concept' || thread.answered === 'comparison'
 
 export const FOLLOW_UP: Intent = {
   name: 'a follow-up on a term',
   stage: 'follow-up',
   catches: 'what is a split brain? || how do we prevent that?',
   leaves: 'what is a split brain? || down 47m, slo 99.9 || why?',
-  propose({ unquotedText, names }, scene) {
-    if (!scene.thread.term?.ids.length || names.length > 0 || unquotedText.length > LONGEST) return undefined
-    const next = followsTerm(scene) && /^(?:and|what about|how about) (?!the |our )(.+?)\??$/i.exec(unquotedText)?.[1]
-    if (next && scene.context.library.isName(next)) return { call: answerCall({ query: next }) }
+  propose({ unquotedText, names }, readerContext) {
+    if (!readerContext.thread.term?.ids.length || names.length > 0 || unquotedText.length > LONGEST) return undefined
+    const next =
+      followsTerm(readerContext) && /^(?:and|what about|how about) (?!the |our )(.+?)\??$/i.exec(unquotedText)?.[1]
+    if (next && readerContext.context.library.isName(next)) return { call: answerCall({ query: next }) }
     const { aspect, subject, asks } = parseQuestion(unquotedText)
     if (!aspect || subject.length > 0) return undefined
     const isMine =
-      LASTING.has(aspect) || (followsTerm(scene) && !isOwnState(unquotedText) && (asks || aspect !== 'how'))
+      LASTING.has(aspect) || (followsTerm(readerContext) && !isOwnState(unquotedText) && (asks || aspect !== 'how'))
     return isMine ? { call: answerCall({ query: unquotedText }) } : undefined
   },
 }
 
 /** Whether the library has a passage for the message that is sure enough to go before the ledger and the calculators. */
-function isAnswered(message: Message, scene: Scene): boolean {
+function isAnswered(message: Message, readerContext: ReaderContext): boolean {
   const { unquotedText, speech } = message
   const question = parseQuestion(unquotedText)
   const isApplied = question.aspect === 'would-help' || question.aspect === 'is-this'
   if (!question.asks || (!isApplied && isOwnState(unquotedText))) return false
   // In a review, "could you check the backups?" hands out a task, and doesn't ask how it's done.
-  if (isReview(scene.thread) && asksToDo(message)) return false
+  if (isReview(readerContext.thread) && asksToDo(message)) return false
   if (speech.talk > MOST.talk || speech.live > MOST.live || speech.unknown > MOST.unknown) return false
   // A number that the written question doesn't have is probably there to be calculated with. Most sums end here, before the slow ranking.
   const figures = unquotedText.match(/\b\d+/g) ?? []
-  if (figures.length > 0 && !scene.context.library.answers().asksAbout(figures)) return false
+  if (figures.length > 0 && !readerContext.context.library.answers().asksAbout(figures)) return false
   // So is a target in words, if a length stands beside it: "seconds a day at four nines".
   const kinds = message.values.map(({ kind }) => kind)
   if (kinds.includes('nines') && kinds.includes('length')) return false
-  const told = followsTerm(scene) ? toldIn(scene.context) : undefined
-  const { best } = findAnswer({ question, told }, scene.context.library)
+  const told = followsTerm(readerContext) ? toldIn(readerContext.context) : undefined
+  const { best } = findAnswer({ question, told }, readerContext.context.library)
   if (!best || best.score < SURE.other) return false
   if (figures.some((figure) => !best.passage.question?.includes(figure))) return false
   if (isApplied) return best.by === 'name' && !canBeCalculated(best) && best.passage.section !== 'definition'
-  return best.by === 'thread' || beatsCalculators(best, question.isSymptom, message, scene)
+  return best.by === 'thread' || beatsCalculators(best, question.isSymptom, message, readerContext)
 }
 
 type BestPassage = NonNullable<ReturnType<typeof findAnswer>['best']>
@@ -79,19 +81,19 @@ function beatsCalculators(
   best: BestPassage,
   isSymptom: boolean,
   { unquotedText, speech, values }: Message,
-  scene: Scene,
+  readerContext: ReaderContext,
 ): boolean {
   const { echo, covered, generalAnswer, sameAspect } = best.evidence
   const isAsWritten = generalAnswer === true || (Number(echo) > 0.6 && Number(covered) > 0.6)
   const isStrong = best.score >= SURE.calculated
-  const [route] = routesIn(unquotedText, scene)
+  const [route] = routesIn(unquotedText, readerContext)
   const isRouted = route && route.probability > SURE.route && ['budget', 'calc', 'quiz'].includes(route.call.command)
-  if (isRouted || ownSentence(unquotedText, scene)?.call.command === 'calc') {
+  if (isRouted || ownSentence(unquotedText, readerContext)?.call.command === 'calc') {
     const isSameQuestion = isAsWritten && sameAspect === true && isStrong && values.length === 0
-    return (generalAnswer === true || isSameQuestion) && !ownSentence(unquotedText, scene)
+    return (generalAnswer === true || isSameQuestion) && !ownSentence(unquotedText, readerContext)
   }
   if (isSymptom || values.length > 0) return isAsWritten && isStrong
-  if (!canBeCalculated(best) && !scene.thread.question) return true
+  if (!canBeCalculated(best) && !readerContext.thread.question) return true
   return isStrong && (isAsWritten || speech.numbers < 0.3)
 }
 
@@ -100,13 +102,13 @@ export const QUESTION: Intent = {
   stage: 'question',
   catches: 'will more bandwidth lower our latency?',
   leaves: 'down 47m, slo 99.9 || is that an SLA breach?',
-  propose(message, scene) {
+  propose(message, readerContext) {
     const { unquotedText, names } = message
-    const { library } = scene.context
+    const { library } = readerContext.context
     if (names.length > 0 || unquotedText.length > LONGEST) return undefined
     const isMine = library.isName(unquotedText)
-      ? !scene.thread.question && namesNumber(unquotedText, library)
-      : isAnswered(message, scene)
+      ? !readerContext.thread.question && namesNumber(unquotedText, library)
+      : isAnswered(message, readerContext)
     return isMine ? { call: answerCall({ query: unquotedText }) } : undefined
   },
 }

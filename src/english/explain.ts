@@ -2,7 +2,7 @@
 
 import type { Call } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
-import type { Scene } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { printOutages } from '../values/outage/print.ts'
 import { INTENTS } from './intents.ts'
@@ -36,18 +36,18 @@ function valueLines({ values, targets, report }: Message): string[] {
 
 /** A typed line has no message. */
 export async function explanation(
-  read: Candidate & Partial<Decision> & { readonly message?: Message; readonly scene?: Scene },
+  read: Candidate & Partial<Decision> & { readonly message?: Message; readonly readerContext?: ReaderContext },
 ): Promise<string> {
-  const { message, scene, steps = [] } = read
+  const { message, readerContext, steps = [] } = read
   const decided = steps.map(({ name, candidate }) => `"${name}": ${candidateText(candidate)}`)
-  if (!message || !scene)
+  if (!message || !readerContext)
     return section(
       'Decided as a typed line (src/english/readers/typed-line.ts)',
       decided[0] ? decided : [candidateText(read)],
     ).join('\n')
   const candidates: string[] = []
   for (const { name, stage, propose } of INTENTS) {
-    const candidate = await orQuestionBack(() => propose(message, scene))
+    const candidate = await orQuestionBack(() => propose(message, readerContext))
     if (candidate) candidates.push(`${stage}, "${name}": ${candidateText(candidate)}`)
   }
   const kind = likeliestOf(message.speech)
@@ -64,7 +64,10 @@ export async function explanation(
       'Outages (src/values/outage/build.ts)',
       message.report.outages.map((each) => printOutages([each])),
     ),
-    ...section('Review (src/english/review/wants.ts)', knowsOutage(scene.thread) ? [wantOf(message) ?? 'nothing'] : []),
+    ...section(
+      'Review (src/english/review/wants.ts)',
+      knowsOutage(readerContext.thread) ? [wantOf(message) ?? 'nothing'] : [],
+    ),
     ...section('Candidates, in the order they are heard (src/english/understand.ts)', candidates),
     ...section('Decided by (search src/ for the name)', decided),
   ].join('\n')

@@ -2,7 +2,7 @@
 
 import { type Call, HOME, homeCall } from '../declarations/call.ts'
 import { type Candidate, findSubcommand } from '../declarations/command.ts'
-import type { Scene } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import { type Message, NAME } from '../declarations/message.ts'
 import { isReview } from '../declarations/thread.ts'
 import { findAnswer, likelyEntries, toldIn } from '../features/concepts/answer.ts'
@@ -88,7 +88,7 @@ function neededOverGuesses(message: Message): number {
 }
 
 /** The score that help needs to go before silence, "I don't know" or "I can't". */
-function neededOverRefusal({ call, ask }: Candidate, message: Message, { thread }: Scene): number {
+function neededOverRefusal({ call, ask }: Candidate, message: Message, { thread }: ReaderContext): number {
   if (call.form === 'quiet') return asksAboutUse(message) && !isReview(thread) ? MATCH.same : NEVER
   // In a review or a sum, most messages are about that, and the reader has buttons or a question for those.
   if (isReview(thread) && asksAboutUse(message)) return MATCH.good
@@ -99,7 +99,7 @@ function neededOverRefusal({ call, ask }: Candidate, message: Message, { thread 
 }
 
 /** The score that help needs to go before the library. */
-function neededOverLibrary(message: Message, { context, thread }: Scene): number {
+function neededOverLibrary(message: Message, { context, thread }: ReaderContext): number {
   const { library } = context
   const question = parseQuestion(message.unquotedText)
   const isFollowUp = isReview(thread) || (thread.term && question.subject.length === 0)
@@ -117,50 +117,53 @@ function neededOverLibrary(message: Message, { context, thread }: Scene): number
 }
 
 /** Whether a call would only ask for a value, an SLO or a review. */
-function lacksInput({ call, ask }: Candidate, { context, slos, thread }: Scene): boolean {
+function lacksInput({ call, ask }: Candidate, { context, slos, thread }: ReaderContext): boolean {
   if (ask || (call.command === 'slo' && slos.length === 0 && !thread.subject)) return true
   const subcommand = findSubcommand(context.commands, call)
   return subcommand !== undefined && missingOf(subcommand, call.raw).length > 0
 }
 
 /** Whether the message is, word for word, one of the sentences that the call's subcommand was written for. */
-function isWrittenFor({ command, form }: Call, { unquotedText }: Message, { context }: Scene): boolean {
+function isWrittenFor({ command, form }: Call, { unquotedText }: Message, { context }: ReaderContext): boolean {
   const sentences = context.commands.find(({ name }) => name === command)?.asked[form] ?? []
   return sentences.includes(words(unquotedText).join(' '))
 }
 
 /** The score that help needs to go before a command. Doing a thing is better than saying how, unless that's the question. */
-function neededOverCommand(read: Candidate, message: Message, scene: Scene): number {
+function neededOverCommand(read: Candidate, message: Message, readerContext: ReaderContext): number {
   const { command, form } = read.call
   // The router takes any post with a schedule for the quiz.
   if (command === 'quiz' && hasAny(OTHER_POSTS, message) && !hasAny(['quiz', 'question'], message)) return MATCH.likely
   if (/\d/.test(message.unquotedText)) return hasAny(ASKS_HOW, message) ? MATCH.same : NEVER
   // "Status?" and "what's left?" are never about the bot.
-  if (words(message.unquotedText).length < 4 || ownSentence(message.unquotedText, scene)?.call.command === HOME)
+  if (words(message.unquotedText).length < 4 || ownSentence(message.unquotedText, readerContext)?.call.command === HOME)
     return NEVER
-  const isStuck = lacksInput(read, scene)
-  const writes = isWrite(read.call, scene.context)
+  const isStuck = lacksInput(read, readerContext)
+  const writes = isWrite(read.call, readerContext.context)
   if (hasAny(ASKS_HOW, message)) return isStuck || writes ? MATCH.good : MATCH.sure
   if (writes && !message.asks) return NEVER
   if (isStuck) return hasAny(NAMES_THE_BOT, message) ? MATCH.good : MATCH.same
-  if (!message.asks || hasAny(ASKS_POLITELY, message) || isWrittenFor(read.call, message, scene)) return NEVER
+  if (!message.asks || hasAny(ASKS_POLITELY, message) || isWrittenFor(read.call, message, readerContext)) return NEVER
   // The router takes most questions about the quiz for one about its schedule.
-  const isVague = command === 'quiz' && form === 'show' && !ownSentence(message.unquotedText, scene)
+  const isVague = command === 'quiz' && form === 'show' && !ownSentence(message.unquotedText, readerContext)
   return isVague || hasAny(NAMES_THE_BOT, message) ? MATCH.sure : MATCH.same
 }
 
-function scoreNeeded(read: Candidate, message: Message, scene: Scene): number {
+function scoreNeeded(read: Candidate, message: Message, readerContext: ReaderContext): number {
   // After a term, "an example would help" is about that term.
-  if (scene.thread.answered === 'concept' && !message.asks && !message.isCommand && !isRequest(message)) return NEVER
+  if (readerContext.thread.answered === 'concept' && !message.asks && !message.isCommand && !isRequest(message))
+    return NEVER
   // What the team did is for its documents and incidents.
   const least = hasAny(['did we'], message) ? MATCH.same : 0
-  return Math.max(least, neededOverReading(read, message, scene))
+  return Math.max(least, neededOverReading(read, message, readerContext))
 }
 
-function neededOverReading(read: Candidate, message: Message, scene: Scene): number {
-  if (isRefusal(read)) return neededOverRefusal(read, message, scene)
+function neededOverReading(read: Candidate, message: Message, readerContext: ReaderContext): number {
+  if (isRefusal(read)) return neededOverRefusal(read, message, readerContext)
   if (read.call.command === 'quiz' && read.call.form === 'help') return MATCH.possible
-  return isLookUp(read.call) ? neededOverLibrary(message, scene) : neededOverCommand(read, message, scene)
+  return isLookUp(read.call)
+    ? neededOverLibrary(message, readerContext)
+    : neededOverCommand(read, message, readerContext)
 }
 
 /** Shows the entry that has a guessed command's name, such as "remind", among its questions. */
@@ -180,12 +183,12 @@ function neededToShow(message: Message): number {
 export async function helpInstead(
   read: Candidate,
   message: Message,
-  scene: Scene,
+  readerContext: ReaderContext,
   { isOfModel = false } = {},
 ): Promise<Candidate | undefined> {
   if (message.text.length > LONGEST || message.text.includes('\n')) return undefined
   const isTrusted = isOfModel && !isRefusal(read) && read.call.form !== 'help'
-  const needed = Math.max(scoreNeeded(read, message, scene), isTrusted ? MATCH.same : 0)
+  const needed = Math.max(scoreNeeded(read, message, readerContext), isTrusted ? MATCH.same : 0)
   const hits = needed === NEVER ? [] : await findHelp(questionIn(message))
   const [best] = hits
   if (!best || best.score < needed) return undefined
@@ -196,7 +199,7 @@ export async function helpInstead(
   const ids = hits.map(({ entry }) => entry.id).join(' ')
   const isShown = best.score >= neededToShow(message)
   const mayBeTerm = message.speech.term > 0.3 && best.score < MATCH.same && (!isShown || isLookUp(read.call))
-  const [term] = mayBeTerm ? likelyEntries(message.unquotedText, 1, scene.context.library) : []
+  const [term] = mayBeTerm ? likelyEntries(message.unquotedText, 1, readerContext.context.library) : []
   const call = homeCall(isShown ? 'help-entry' : 'help-guesses', { ids, term: term?.id })
   // A thread that may have missed a change to its numbers stays in doubt.
   return { call, ...(isRefusal(read) && !read.ask && read.next && { next: read.next }) }

@@ -1,7 +1,7 @@
 // What the reader is made of: intents that propose a call for a message, and rules that check the one that won.
 
 import type { Candidate } from '../declarations/command.ts'
-import type { Scene } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 
 /**
@@ -18,7 +18,7 @@ export interface Intent {
   readonly catches: string
   readonly leaves: string
   /** Undefined if the message wants something else. A value that can't be read may throw its Refusal. */
-  propose(message: Message, scene: Scene): Candidate | undefined | Promise<Candidate | undefined>
+  propose(message: Message, readerContext: ReaderContext): Candidate | undefined | Promise<Candidate | undefined>
 }
 
 /** Checks the candidate that won, and may put another in its place. */
@@ -26,5 +26,9 @@ export interface Rule extends Pick<Intent, 'name' | 'catches' | 'leaves'> {
   /** The stages whose candidates it sees. `typed` is a command. */
   readonly after: readonly (Intent['stage'] | 'typed')[]
   /** Undefined leaves the candidate alone. */
-  apply(candidate: Candidate, message: Message, scene: Scene): Candidate | undefined | Promise<Candidate | undefined>
+  apply(
+    candidate: Candidate,
+    message: Message,
+    readerContext: ReaderContext,
+  ): Candidate | undefined | Promise<Candidate | undefined>
 }

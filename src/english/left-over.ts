@@ -5,7 +5,7 @@
 
 import { type Call, type Choice, HOME, type Raw, sloCall, withArguments } from '../declarations/call.ts'
 import { type Candidate, findSubcommand, isCalculation } from '../declarations/command.ts'
-import type { Scene } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { ITS_LINE, quoted, Refusal } from '../declarations/refusal.ts'
 import { listText } from '../format/text.ts'
@@ -31,7 +31,7 @@ const ASKS_UPTIME = ['uptime', 'availability']
 /** "What's left today?" asks about now, and not about a window of one day. */
 const NOW = ['today', 'tonight', 'now']
 
-function partsOf({ unquotedText }: Message, { slos }: Scene): Part[] {
+function partsOf({ unquotedText }: Message, { slos }: ReaderContext): Part[] {
   const span = spanIn(unquotedText)
   const numbers = matchesOf(unquotedText, /#\d{1,6}\b/g).map(
     ({ 0: text, index }): Part => ({ kind: 'incident', text, from: index, to: index + text.length }),
@@ -43,7 +43,7 @@ function partsOf({ unquotedText }: Message, { slos }: Scene): Part[] {
 /** "SEV1" is in "sev 1,sev 2", and "the last month" in "last month". */
 const squeezed = (text: string): string => nameKey(text).replace(/['’]s\b|[^\p{L}\d]/gu, '')
 
-function isUsed({ kind, text }: Part, { raw }: Call, { period }: Message, { slos }: Scene): boolean {
+function isUsed({ kind, text }: Part, { raw }: Call, { period }: Message, { slos }: ReaderContext): boolean {
   if (kind === 'name')
     return raw.name === undefined || findName(raw.name, slos) === findName(text, slos) || raw.about !== undefined
   // A comparison names the period before its own. The first period of a message may be reworded in the call.
@@ -66,10 +66,10 @@ const HOLDERS: Partial<Record<Part['kind'], readonly string[]>> = {
 }
 
 /** A model rewords values, so it's enough that its call has an option that can hold the part. Its numbers have guards of their own. */
-function isUsedByModel(part: Part, call: Call, message: Message, scene: Scene): boolean {
+function isUsedByModel(part: Part, call: Call, message: Message, readerContext: ReaderContext): boolean {
   const { kind, text } = part
   const { raw } = call
-  if (kind === 'name' || NOW.includes(text.toLowerCase())) return isUsed(part, call, message, scene)
+  if (kind === 'name' || NOW.includes(text.toLowerCase())) return isUsed(part, call, message, readerContext)
   const isToLeaveOut = LEAVES_OUT.test(message.unquotedText) && ['date', 'severity', 'incident'].includes(kind)
   if (isToLeaveOut && !raw.missing) return raw.without !== undefined
   if (kind === 'span' && spanIn(raw.period ?? '')) return true
@@ -121,7 +121,7 @@ export const callsOutagePlanned = ({ asks, unquotedText, values }: Message): boo
 function likelyCall(
   read: Candidate,
   message: Message,
-  { thread, slos }: Scene,
+  { thread, slos }: ReaderContext,
   parts: readonly Part[],
 ): Call | undefined {
   const asked = words(message.unquotedText)
@@ -148,19 +148,19 @@ function likelyCall(
 
 const MOST_READINGS = 2
 
-function checkQuestion(read: Candidate, message: Message, scene: Scene, isInCall = isUsed): Candidate {
-  const parts = partsOf(message, scene)
+function checkQuestion(read: Candidate, message: Message, readerContext: ReaderContext, isInCall = isUsed): Candidate {
+  const parts = partsOf(message, readerContext)
   // The day of a deploy doesn't change the budget, but that of an outage to leave out does.
   const subcommands = LEAVES_OUT.test(message.unquotedText) ? [...OF_LEDGER, 'deploy', 'freeze'] : OF_LEDGER
   const isOwn = !read.ask && read.call.command === 'slo' && subcommands.includes(read.call.form)
-  const call = isOwn ? read.call : likelyCall(read, message, scene, parts)
+  const call = isOwn ? read.call : likelyCall(read, message, readerContext, parts)
   if (!call) return read
   // The days and times of an outage that it tells have gone into that outage.
   const tellsOutage = message.report.outages.length > 0 || call.raw.incident !== undefined || call.raw.as !== undefined
   const checked = tellsOutage ? ['span'] : ['date', 'period', 'span', 'severity', 'name', 'incident', 'time', 'share']
   const isTarget = ({ text }: Part): boolean => message.targets.some((target) => target.text === text)
   const isUnused = (part: Part): boolean =>
-    !isInCall(part, call, message, scene) ||
+    !isInCall(part, call, message, readerContext) ||
     (part.kind === 'severity' && LEAVES_OUT.test(message.unquotedText) && !call.raw.without && !call.raw.missing)
   const left = parts.filter((part) => checked.includes(part.kind) && !isTarget(part) && isUnused(part))
   const [first, second] = left
@@ -180,7 +180,7 @@ function checkQuestion(read: Candidate, message: Message, scene: Scene, isInCall
 }
 
 /** A severity goes into a write that has a place for it. The write is only proposed, so its question shows that. */
-function withSeverity(read: Candidate, { unquotedText }: Message, { context }: Scene): Candidate {
+function withSeverity(read: Candidate, { unquotedText }: Message, { context }: ReaderContext): Candidate {
   const { call } = read
   const takesIt =
     ['log', 'once', 'tell'].includes(call.form) && findSubcommand(context.commands, call)?.options.severity
@@ -207,14 +207,15 @@ function ignoredBy(
 }
 
 /** An export only says that these had no part. A calculation asks, because its figure might be another with them. */
-function withIgnored(read: Candidate, message: Message, scene: Scene): Candidate {
+function withIgnored(read: Candidate, message: Message, readerContext: ReaderContext): Candidate {
   const { call, ask, unread = [] } = read
   // It helps more to hear what a reading leaves out than only that it's unsure.
   const hasOneReading = !ask || ask.message === UNSURE
   const mayIgnore = hasOneReading && (call.raw.window !== undefined || ['export', 'table'].includes(call.form))
-  const ignored = mayIgnore ? partsOf(message, scene).flatMap((part) => ignoredBy(call, part, message)) : []
+  const ignored = mayIgnore ? partsOf(message, readerContext).flatMap((part) => ignoredBy(call, part, message)) : []
   if (ignored.length === 0) return read
-  if (!isCalculation(scene.context.commands, call)) return { ...read, unread: [...new Set([...unread, ...ignored])] }
+  if (!isCalculation(readerContext.context.commands, call))
+    return { ...read, unread: [...new Set([...unread, ...ignored])] }
   const periods = ignored.filter((text) => findMentions(text)[0]?.kind === 'period')
   const choices = [
     { label: `Ignore ${listText(ignored.slice(0, 3).map((text) => quoted(text, 20)))}`, call },
@@ -250,9 +251,9 @@ function isUsedByOther(part: Part, { raw }: Call): boolean {
 export function withTranslationChecked(
   candidates: readonly Candidate[],
   message: Message,
-  scene: Scene,
+  readerContext: ReaderContext,
 ): readonly Candidate[] {
-  if (scene.slos.length === 0 || message.text.length > LONGEST_SENTENCE) return candidates
+  if (readerContext.slos.length === 0 || message.text.length > LONGEST_SENTENCE) return candidates
   return candidates.map((candidate) => {
     const { call, ask, isDoubted } = candidate
     const others = candidates.filter((each) => each !== candidate)
@@ -260,13 +261,13 @@ export function withTranslationChecked(
     if (call.command !== 'slo' || ask || isDoubted || (others.length > 0 && !isLedgerQuestion)) return candidate
     const isInAnyCall: typeof isUsedByModel = (part, ...rest) =>
       isUsedByModel(part, ...rest) || others.some((other) => isUsedByOther(part, other.call))
-    return checkQuestion(candidate, message, scene, isInAnyCall)
+    return checkQuestion(candidate, message, readerContext, isInAnyCall)
   })
 }
 
 /** The same candidate if nothing that matters is left over. */
-export function withLeftOverChecked(read: Candidate, message: Message, scene: Scene): Candidate {
+export function withLeftOverChecked(read: Candidate, message: Message, readerContext: ReaderContext): Candidate {
   if (message.text.length > LONGEST_SENTENCE) return read
-  const checked = scene.slos.length > 0 ? checkQuestion(read, message, scene) : read
-  return withIgnored(withSeverity(checked, message, scene), message, scene)
+  const checked = readerContext.slos.length > 0 ? checkQuestion(read, message, readerContext) : read
+  return withIgnored(withSeverity(checked, message, readerContext), message, readerContext)
 }

@@ -2,7 +2,7 @@
 
 import { type Call, type Choice, sloCall, withArguments } from '../declarations/call.ts'
 import { type Candidate, findSubcommand, type Subcommand } from '../declarations/command.ts'
-import type { Scene } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import type { Message, Report } from '../declarations/message.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { pinRaw, pinSome } from '../declarations/subcommand.ts'
@@ -72,8 +72,8 @@ interface Offer {
 }
 
 /** An incident is offered for its SLO, or for each one that it may be on. */
-async function offerLog(call: Call, scene: Scene): Promise<Offer> {
-  const { slos, context, clock } = scene
+async function offerLog(call: Call, readerContext: ReaderContext): Promise<Offer> {
+  const { slos, context, clock } = readerContext
   const { name, when = '' } = call.raw
   const slo = name === undefined ? (slos[1] ? undefined : slos[0]) : findName(name, slos)
   const raw = await pinSome(findSubcommand(context.commands, call)?.options ?? {}, call.raw, context)
@@ -102,8 +102,8 @@ async function offerLog(call: Call, scene: Scene): Promise<Offer> {
 /** Beside the likeliest reading. */
 export const MOST_ALTERNATIVES = 5
 
-async function offerOf(call: Call, scene: Scene): Promise<Offer> {
-  const { context } = scene
+async function offerOf(call: Call, readerContext: ReaderContext): Promise<Offer> {
+  const { context } = readerContext
   const subcommand = findSubcommand(context.commands, call) as Subcommand
   const raw = await pinRaw(subcommand.options, call.raw, context, subcommand.example)
   const effect = await subcommand.effect?.(raw, context)
@@ -121,15 +121,16 @@ async function offerOf(call: Call, scene: Scene): Promise<Offer> {
 }
 
 /** Throws the Refusal that the write would. */
-export async function offerWrite(read: Candidate, message: Message, given: Scene): Promise<Candidate> {
+export async function offerWrite(read: Candidate, message: Message, given: ReaderContext): Promise<Candidate> {
   // The asker's zone is only looked up for a message with a time, but the offer may show one anyway.
-  const scene = { ...given, clock: await clockOf(given.context) }
+  const readerContext = { ...given, clock: await clockOf(given.context) }
   const { call, unread = [] } = read
   const isLog = call.command === 'slo' && ['log', 'once'].includes(call.form)
   // It asks for the SLO or the length first.
-  if (isLog && (scene.slos.length === 0 || !(call.raw.when ?? hasOutage(scene.thread.subject)))) return read
+  if (isLog && (readerContext.slos.length === 0 || !(call.raw.when ?? hasOutage(readerContext.thread.subject))))
+    return read
   try {
-    const { code, question, choices } = await (isLog && call.raw.when ? offerLog : offerOf)(call, scene)
+    const { code, question, choices } = await (isLog && call.raw.when ? offerLog : offerOf)(call, readerContext)
     const offer = [call, ...choices.map((each) => each.call)].map(callWords).join(' ')
     const leftOut = unread[0]
       ? ` That leaves out ${listText(unread.map((words) => quoted(words)))}.`

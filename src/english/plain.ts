@@ -1,7 +1,7 @@
 // The messages that the built-in reader keeps when there's a language model, and those that it takes back if the model ignores them.
 
 import { type Candidate, findSubcommand } from '../declarations/command.ts'
-import type { Scene } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { openQuestion } from '../declarations/question-back.ts'
 import { isReview } from '../declarations/thread.ts'
@@ -21,31 +21,34 @@ const LABEL = /^[^:\n]{1,30}:\s/
 /** It has no comma, list or second sentence. */
 const isOneClause = (text: string): boolean => !/[,;\n]|[.!?]\s+\S|\s(?:\d[.)]|[•*+])\s/.test(text.trim())
 
-export const isLabelled = async (message: Message, scene: Scene): Promise<boolean> =>
-  LABEL.test(message.text) && Boolean(await orQuestionBack(() => LABELLED.propose(message, scene)))
+export const isLabelled = async (message: Message, readerContext: ReaderContext): Promise<boolean> =>
+  LABEL.test(message.text) && Boolean(await orQuestionBack(() => LABELLED.propose(message, readerContext)))
 
 /** Where an incident is being talked about, "Split brain?" may ask whether it was one. */
-const mayBeDiagnosis = (text: string, { thread, context: { overhears, asker } }: Scene): boolean =>
+const mayBeDiagnosis = (text: string, { thread, context: { overhears, asker } }: ReaderContext): boolean =>
   text.endsWith('?') && (isReview(thread) || (overhears && asker.recent !== undefined))
 
 /** It's empty, a term's exact name, a postmortem or a table to import, a fixed phrase, or a short answer or labelled line. */
-export async function isPlain(message: Message, scene: Scene): Promise<boolean> {
+export async function isPlain(message: Message, readerContext: ReaderContext): Promise<boolean> {
   const { text, values } = message
-  const isName = values.length === 0 && scene.context.library.isName(text)
-  if (text === '' || (isName && !mayBeDiagnosis(text, scene))) return true
+  const isName = values.length === 0 && readerContext.context.library.isName(text)
+  if (text === '' || (isName && !mayBeDiagnosis(text, readerContext))) return true
   // The model doesn't see a practice question, and has no call to answer one.
-  if (ownPractice(scene.context) && (await readPlainForm(FIRST_STEP_FORMS, message, scene))?.call.command === 'quiz')
+  if (
+    ownPractice(readerContext.context) &&
+    (await readPlainForm(FIRST_STEP_FORMS, message, readerContext))?.call.command === 'quiz'
+  )
     return true
   if (readPostmortem(text)?.timeline) return true
   // A value would be taken out of a longer answer, and the rest lost.
-  const mayAnswer = openQuestion(scene.context)?.kind !== 'value' || isOneClause(text)
+  const mayAnswer = openQuestion(readerContext.context)?.kind !== 'value' || isOneClause(text)
   for (const { propose } of [...(mayAnswer ? [ANSWER] : []), IMPORT, ACTIONS])
-    if (await orQuestionBack(() => propose(message, scene))) return true
-  return isOneClause(text) && isLabelled(message, scene)
+    if (await orQuestionBack(() => propose(message, readerContext))) return true
+  return isOneClause(text) && isLabelled(message, readerContext)
 }
 
 /** Whether a reading is a sum that uses all of a question's numbers, or a term that the question names. */
-export function isSure({ call, ask, unread = [] }: Candidate, message: Message, { context }: Scene): boolean {
+export function isSure({ call, ask, unread = [] }: Candidate, message: Message, { context }: ReaderContext): boolean {
   if (ask || unread.length > 0 || findSubcommand(context.commands, call)?.changes) return false
   if (call.command === 'concept')
     return message.asks && message.speech.term > 0.5 && context.library.mentioned(message.unquotedText).length > 0

@@ -159,11 +159,12 @@ export const AMEND_TIME: Intent = {
   stage: 'label',
   catches: 'post the quiz every day at 9 || actually make it 10',
   leaves: 'down 9 minutes, slo 99.9 || actually make it 10',
-  propose(message, scene) {
-    const asked = openQuestion(scene.context)
+  propose(message, readerContext) {
+    const asked = openQuestion(readerContext.context)
     const offered = asked && answersTo(asked).find(({ command, raw }) => command === 'quiz' && raw.time)
-    if (!offered && scene.thread.answered !== 'quiz-schedule') return undefined
-    const { hour, zone, days } = matchWhole(OTHER_TIME, message, scene) ?? matchWhole(OTHER_DAYS, message, scene) ?? {}
+    if (!offered && readerContext.thread.answered !== 'quiz-schedule') return undefined
+    const { hour, zone, days } =
+      matchWhole(OTHER_TIME, message, readerContext) ?? matchWhole(OTHER_DAYS, message, readerContext) ?? {}
     if (!hour && !days) return undefined
     return { call: withArguments(offered ?? quizCall('change'), defined({ time: hour, zone, days })) }
   },

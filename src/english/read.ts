@@ -3,7 +3,7 @@
 
 import { type Call, withArguments } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
-import type { Scene } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { isOnLedger, isReview } from '../declarations/thread.ts'
 import { hasOutage } from '../features/review/record/review.ts'
@@ -21,14 +21,14 @@ import { withSuggestion } from './suggest/suggest.ts'
 import { type Decision, decide } from './understand.ts'
 
 /** Whether its outages come from this message, or from a condition that it follows up. */
-function isGuessedOutage({ raw: { name, outages } }: Call, scene: Scene): boolean {
-  const { scenario } = scene.thread
-  const known = [toldOutages(name, scene), scenario?.isGuess ? [] : (scenario?.outages ?? [])]
+function isGuessedOutage({ raw: { name, outages } }: Call, readerContext: ReaderContext): boolean {
+  const { scenario } = readerContext.thread
+  const known = [toldOutages(name, readerContext), scenario?.isGuess ? [] : (scenario?.outages ?? [])]
   return outages !== undefined && known.every((each) => printOutages(each) !== outages)
 }
 
 /** A calculation's outages would become the thread's own, and count in the next answer about a saved SLO or the review. */
-function withoutKeeping(read: Candidate, { thread, slos }: Scene): Candidate {
+function withoutKeeping(read: Candidate, { thread, slos }: ReaderContext): Candidate {
   const { question } = read.next ?? {}
   const { target, window, ...spent } = question?.facts ?? {}
   const { outages = [] } = question ? knownIn(question) : {}
@@ -46,25 +46,35 @@ function withoutKeeping(read: Candidate, { thread, slos }: Scene): Candidate {
 }
 
 /** What becomes of a reading that wasn't plain. */
-async function asProposal(read: Candidate, message: Message, scene: Scene): Promise<Candidate> {
+async function asProposal(read: Candidate, message: Message, readerContext: ReaderContext): Promise<Candidate> {
   const { call, ask, next: { subject, ...others } = {} } = read
   const proposal = () => ({ next: others, askedAbout: { zone: message.report.outages[0]?.zone } })
-  if (call.form === 'would' && isGuessedOutage(call, scene))
+  if (call.form === 'would' && isGuessedOutage(call, readerContext))
     return ask ? read : { ...read, call: withArguments(call, { unsure: 'yes' }), ...proposal() }
-  if (ask || !isWrite(call, scene.context)) return withoutKeeping(read, scene)
-  return (await orQuestionBack(async () => ({ ...(await offerWrite(read, message, scene)), ...proposal() }))) ?? read
+  if (ask || !isWrite(call, readerContext.context)) return withoutKeeping(read, readerContext)
+  return (
+    (await orQuestionBack(async () => ({ ...(await offerWrite(read, message, readerContext)), ...proposal() }))) ?? read
+  )
 }
 
 /** @param isPasted the words came with a paste, so they aren't checked for values that the call left out */
-export async function readMessage(message: Message, scene: Scene, isPasted: boolean): Promise<Decision> {
-  const decided = await decide(message, scene)
-  const isOfIncident = scene.slos.length > 0 && callsOutagePlanned(message)
-  const help = !decided.isPlain && !isOfIncident && (await helpInstead(decided, message, scene))
+export async function readMessage(
+  message: Message,
+  readerContext: ReaderContext,
+  isPasted: boolean,
+): Promise<Decision> {
+  const decided = await decide(message, readerContext)
+  const isOfIncident = readerContext.slos.length > 0 && callsOutagePlanned(message)
+  const help = !decided.isPlain && !isOfIncident && (await helpInstead(decided, message, readerContext))
   if (help) return { ...help, steps: [...decided.steps, { name: 'help has the answer', candidate: help }] }
-  const read = await withSuggestion(decided, message, scene)
-  if (decided.isPlain) return { ...answeredByReview(read, message, scene), steps: read.steps }
-  const candidate = await asProposal(isPasted ? read : withLeftOverChecked(read, message, scene), message, scene)
+  const read = await withSuggestion(decided, message, readerContext)
+  if (decided.isPlain) return { ...answeredByReview(read, message, readerContext), steps: read.steps }
+  const candidate = await asProposal(
+    isPasted ? read : withLeftOverChecked(read, message, readerContext),
+    message,
+    readerContext,
+  )
   const isSame = candidate.call === read.call && candidate.ask === read.ask
   const steps = isSame ? read.steps : [...read.steps, { name: 'it is only proposed', candidate }]
-  return { ...answeredByReview(candidate, message, scene), steps }
+  return { ...answeredByReview(candidate, message, readerContext), steps }
 }

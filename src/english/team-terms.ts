@@ -3,7 +3,7 @@
 import { nameKey } from '../content/entry.ts'
 import { type Call, conceptCall } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
-import type { Scene } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { Refusal } from '../declarations/refusal.ts'
 import type { Library } from '../features/concepts/library.ts'
@@ -85,7 +85,7 @@ export const TEAM_TERMS: Intent = {
 
 export function proposeTerm(
   { text: said, hasGaps, isCommand }: Message,
-  { context: { library }, slos }: Scene,
+  { context: { library }, slos }: ReaderContext,
 ): Candidate | undefined {
   const line = oneLine(said)
   const definition = parseDefinition(line, library)

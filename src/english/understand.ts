@@ -1,7 +1,7 @@
 // The way of a message in plain words: it's taken apart once, the intents are heard in order, and the rules check the one that won.
 
 import type { Candidate } from '../declarations/command.ts'
-import type { Scene } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import type { Rule } from './intent.ts'
 import { INTENTS, RULES } from './intents.ts'
@@ -15,10 +15,10 @@ export interface Decision extends Candidate {
 }
 
 /** The first intent that proposes something wins. The models' scores aren't comparable, so the order decides. */
-export async function decide(message: Message, scene: Scene): Promise<Decision> {
+export async function decide(message: Message, readerContext: ReaderContext): Promise<Decision> {
   for (const { name, stage, propose } of INTENTS) {
-    const candidate = await orQuestionBack(() => propose(message, scene))
-    if (candidate) return check({ ...candidate, steps: [{ name, candidate }] }, stage, message, scene)
+    const candidate = await orQuestionBack(() => propose(message, readerContext))
+    if (candidate) return check({ ...candidate, steps: [{ name, candidate }] }, stage, message, readerContext)
   }
   throw new Error('no intent took the message')
 }
@@ -28,12 +28,12 @@ export async function check(
   { steps: first, ...winner }: Decision,
   stage: Rule['after'][number],
   message: Message,
-  scene: Scene,
+  readerContext: ReaderContext,
 ): Promise<Decision> {
   const steps = [...first]
   let current: Candidate = winner
   for (const { name, after, apply } of RULES) {
-    const candidate = after.includes(stage) && (await orQuestionBack(() => apply(current, message, scene)))
+    const candidate = after.includes(stage) && (await orQuestionBack(() => apply(current, message, readerContext)))
     if (!candidate) continue
     steps.push({ name, candidate })
     current = candidate

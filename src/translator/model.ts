@@ -223,9 +223,9 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
         ]
         return picked && Object.fromEntries(Object.entries(picked).map(indexes))
       },
-      translate(text, scene, isPasted) {
+      translate(text, readerContext, isPasted) {
         messageLength = text.length
-        return translate(text, scene, isPasted, model)
+        return translate(text, readerContext, isPasted, model)
       },
       failure: () => fallback ?? (wasTooLong ? 'too-long' : undefined),
       write: async (task, context) => (fallback ? undefined : write(task, context, model, config.timeoutMs)),

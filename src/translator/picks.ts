@@ -1,7 +1,7 @@
 // The two things that the model picks by number: the lines of a pasted timeline, and the passages that answer a question about a term.
 
 import { type Call, sloCall } from '../declarations/call.ts'
-import type { Context, Scene } from '../declarations/context.ts'
+import type { Context, ReaderContext } from '../declarations/context.ts'
 import type { Model } from '../declarations/model.ts'
 import { unlessRefused } from '../declarations/refusal.ts'
 import { shortlist } from '../features/concepts/shortlist.ts'
@@ -73,7 +73,7 @@ export async function pickLines(
 export async function pickPassages(
   message: string,
   asked: readonly Call[],
-  { context, thread }: Scene,
+  { context, thread }: ReaderContext,
   model: Model,
 ): Promise<Call | undefined> {
   const searches = asked.flatMap(({ raw: { term, other, aspect, query } }) => [

@@ -5,7 +5,7 @@
 
 import { type Call, partsOf, withoutWording } from '../declarations/call.ts'
 import { findSubcommand, isCalculation } from '../declarations/command.ts'
-import type { Context, Scene } from '../declarations/context.ts'
+import type { Context, ReaderContext } from '../declarations/context.ts'
 import { answersTo, isExpired, type OpenQuestion, openQuestion } from '../declarations/question-back.ts'
 import { unlessRefused } from '../declarations/refusal.ts'
 import type { Clock } from '../declarations/values.ts'
@@ -126,10 +126,10 @@ async function documentsLines(context: Context): Promise<string[]> {
 }
 
 /** The channel's SLOs and recent incidents, and the open actions that aren't this review's. */
-async function loadChannel(message: string, review: Review, scene: Scene) {
-  const { context, thread, clock } = scene
+async function loadChannel(message: string, review: Review, readerContext: ReaderContext) {
+  const { context, thread, clock } = readerContext
   const readers = await forAllReaders(context)
-  const slos = readableBy(readers.asker, scene.slos)
+  const slos = readableBy(readers.asker, readerContext.slos)
   const now = clock.now.epochMilliseconds
   const named = slos.filter(({ key }) => message.toLowerCase().includes(key) || key === thread.subject?.slo)
   const shown = [...new Set([...named, ...usualSlos(slos, placeOf(context.asker)), ...slos])].slice(0, MOST.slos)
@@ -156,13 +156,13 @@ async function loadChannel(message: string, review: Review, scene: Scene) {
  */
 export async function loadState(
   message: string,
-  scene: Scene,
+  readerContext: ReaderContext,
   hints: readonly string[],
   most: number,
 ): Promise<{ readonly text: string; readonly state: State; readonly review: Review }> {
-  const { context, thread } = scene
+  const { context, thread } = readerContext
   const [review, zone] = await Promise.all([loadReview(thread.subject ?? NO_SUBJECT, context), context.zones.get()])
-  const writer: Clock = zone ? { now: scene.clock.now, zone } : { ...scene.clock, isAssumed: true }
+  const writer: Clock = zone ? { now: readerContext.clock.now, zone } : { ...readerContext.clock, isAssumed: true }
   const clocks = [review.clock, writer] as const
   const question = visibleQuestion(context)
   const term = thread.term?.ids.flatMap((id) => context.library.entry(id)?.title ?? []) ?? []
@@ -180,7 +180,7 @@ export async function loadState(
     ...take(titled('Last calls:', thread.calls ?? [])),
     ...take([...questionLines(question, review.clock), ...heldUpLines(question)], ROOM.question),
   ]
-  const { lines: channelLines, actions } = await loadChannel(message, review, scene)
+  const { lines: channelLines, actions } = await loadChannel(message, review, readerContext)
   const actionsRoom = Math.min(ACTIONS_ROOM.most, most * ACTIONS_ROOM.share)
   const actionLines = fitting(
     actions.map(({ printed }) => printed),

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, defined, MOST_CALLS, sloCall, withArguments, withoutWording } from '../declarations/call.ts'
 import { type Candidate, isCalculation, type Subcommand } from '../declarations/command.ts'
-import type { Context, Scene } from '../declarations/context.ts'
+import type { Context, ReaderContext } from '../declarations/context.ts'
 import type { Model, Translation } from '../declarations/model.ts'
 import { confirmation, Refusal } from '../declarations/refusal.ts'
 import { pinRaw, pinSome, readArgs, UNSAID } from '../declarations/subcommand.ts'
@@ -36,7 +36,7 @@ const ASKS = ['slo ask', 'nines search']
 
 interface Reading {
   readonly model: Model
-  readonly scene: Scene
+  readonly readerContext: ReaderContext
   readonly sources: Sources
   readonly review: Review
   /** The message may have somebody else's words. If it `isQuoted`, it says so. */
@@ -91,12 +91,12 @@ async function agreedTo(
   subcommand: Subcommand | undefined,
   reading: Reading,
 ): Promise<Call | undefined> {
-  const { sources, scene, isPasted } = reading
+  const { sources, readerContext, isPasted } = reading
   const awaited = sources.awaited.filter((call) => callName(call) === callName(proposal))
   if (awaited.length === 0 || isPasted || !opensWithYes(sources.message)) return undefined
-  const raw = defined(await pinSome(subcommand?.options ?? {}, proposal.raw, scene.context))
+  const raw = defined(await pinSome(subcommand?.options ?? {}, proposal.raw, readerContext.context))
   // The question names the incident or the line exactly, and the model may not.
-  const effect = await subcommand?.effect?.(raw, scene.context).catch((error: unknown) => {
+  const effect = await subcommand?.effect?.(raw, readerContext.context).catch((error: unknown) => {
     if (!(error instanceof Refusal)) throw error
   })
   const spellings = [proposal.raw, raw, effect?.call?.raw ?? raw].map(defined)
@@ -132,7 +132,7 @@ async function checkCall(
   if (!isGuarded && doubts.length === 0) return { fault, candidate: { call: open, readings } }
   const leeway = { mayLackValue: !isGuarded || subcommand.schedules === true, followsOthers: earlier.length > 0 }
   const askIn = (context: Context): Promise<Checked> => askFirst(open, subcommand, doubts.join(' '), leeway, context)
-  const asked = await askIn(reading.scene.context)
+  const asked = await askIn(reading.readerContext.context)
   const askAgain = async (context: Context) => (await askIn(context)).candidate
   const candidate = asked.candidate && { ...asked.candidate, askAgain, readings, isDoubted: doubts.length > 0 }
   return { fault: fault || (asked.fault ?? ''), ...(candidate && { candidate }) }
@@ -148,8 +148,8 @@ function withNumbers(
   reading: Reading,
   isAnswered: boolean,
 ): Candidate[] {
-  const { scene, sources } = reading
-  const calculates = (call: Call): boolean => isCalculation(scene.context.commands, call)
+  const { readerContext, sources } = reading
+  const calculates = (call: Call): boolean => isCalculation(readerContext.context.commands, call)
   const shown = candidates.flatMap(({ readings = [], ask }) => [...readings, ask?.message]).join(' ')
   const last = candidates.findLastIndex(({ isFaulty }) => !isFaulty)
   const calls = [...proposals, ...candidates.map(({ call }) => call)]
@@ -209,9 +209,9 @@ function repairTurns(
   call: Call,
   fault: string,
   instruction: string,
-  { model, scene }: Reading,
+  { model, readerContext }: Reading,
 ): readonly string[] | undefined {
-  const { subcommands, tokens } = cachedCatalogue(scene.context.commands)
+  const { subcommands, tokens } = cachedCatalogue(readerContext.context.commands)
   const [name, subcommand] = [callName(call), subcommands.get(callName(call))]
   const refusal = `Nines refused ${name}: ${fault}`
   const before = [...turns, JSON.stringify(reply)]
@@ -240,8 +240,8 @@ async function checkAll(
   reading: Reading,
   isAnswered: boolean,
 ): Promise<{ readonly candidates: Candidate[]; readonly repair: readonly string[] | undefined }> {
-  const { model, scene } = reading
-  const { subcommands } = cachedCatalogue(scene.context.commands)
+  const { model, readerContext } = reading
+  const { subcommands } = cachedCatalogue(readerContext.context.commands)
   const candidates: Candidate[] = []
   let repair: readonly string[] | undefined
   for (const [at, proposal] of proposals.entries()) {
@@ -288,8 +288,8 @@ async function requestCalls(
   reading: Reading,
   isWanted: (proposal: Proposal) => boolean = () => true,
 ): Promise<Translation | undefined> {
-  const { model, scene, sources, review, layout } = reading
-  const { subcommands } = cachedCatalogue(scene.context.commands)
+  const { model, readerContext, sources, review, layout } = reading
+  const { subcommands } = cachedCatalogue(readerContext.context.commands)
   const reply = await model.ask({ turns, schema: CALLS })
   if (!reply) return undefined
   const round = { turns, reply }
@@ -312,7 +312,7 @@ async function requestCalls(
   if (repaired && countSound(repaired.candidates) >= countSound(checked.candidates)) return repaired
 
   const needsPassages = terms.length > 0 && !isAnswered
-  const passages = needsPassages ? await pickPassages(sources.message, terms, scene, model) : undefined
+  const passages = needsPassages ? await pickPassages(sources.message, terms, readerContext, model) : undefined
   const unanswered = needsPassages && !passages ? terms.map((term) => faulty(term, undefined)) : []
   const answers = [passages, ask && askCall(ask, terms, reading)].flatMap((call) => (call ? { call } : []))
   const candidates = [...withNumbers(checked.candidates, others, reading, isAnswered), ...unanswered, ...answers]
@@ -325,7 +325,7 @@ async function requestCalls(
 }
 
 /** Returns the tokens that a request has left for the message and the state. */
-const roomFor = ({ context }: Scene, model: Model): number =>
+const roomFor = ({ context }: ReaderContext, model: Model): number =>
   model.contextTokens - REPLY_TOKENS - cachedCatalogue(context.commands).tokens - REPAIR_TOKENS
 
 /**
@@ -334,23 +334,23 @@ const roomFor = ({ context }: Scene, model: Model): number =>
  */
 export async function translate(
   message: string,
-  scene: Scene,
+  readerContext: ReaderContext,
   isPasted: boolean,
   model: Model,
 ): Promise<Translation | undefined> {
   const found = findTimeline(message)
   const layout = found?.isProse ? undefined : found
-  const room = roomFor(scene, model)
+  const room = roomFor(readerContext, model)
   if (layout && estimateLinesTokens([message]) > room - LEAST_STATE) {
-    const call = await pickLines(message, layout, model, scene.context)
+    const call = await pickLines(message, layout, model, readerContext.context)
     return call && { candidates: [{ call }] }
   }
   const hints = layout
     ? [TIMELINE_HINT]
-    : titled('Calls that may fit:', cachedCatalogue(scene.context.commands).describe(message))
-  const { text, state, review } = await loadState(message, scene, hints, room)
-  const sources = collectSources(message, state, scene.context)
+    : titled('Calls that may fit:', cachedCatalogue(readerContext.context.commands).describe(message))
+  const { text, state, review } = await loadState(message, readerContext, hints, room)
+  const sources = collectSources(message, state, readerContext.context)
   const origin = { isPasted: isPasted || hasForeignText(message), isQuoted: isPasted || hasBlockQuote(message) }
-  const read = await requestCalls([text], { model, scene, sources, review, layout, ...origin })
+  const read = await requestCalls([text], { model, readerContext, sources, review, layout, ...origin })
   return read && layout ? { ...read, candidates: withTimelineKept(read.candidates, message, layout, review) } : read
 }

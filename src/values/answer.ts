@@ -1,6 +1,6 @@
 // Reads a message that is just the value that the bot asked for: "9am please", "we're in Berlin".
 
-import type { Scene } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import type { Kind } from '../declarations/option.ts'
 import { Refusal } from '../declarations/refusal.ts'
@@ -13,7 +13,7 @@ export function bareAnswer(
   this: Kind<unknown>,
   { text }: Message,
   before: string,
-  { context }: Scene,
+  { context }: ReaderContext,
 ): string | undefined {
   const said = text.slice(0, 100).replace(AROUND_VALUE, '')
   const value = /^[ap]m$/i.test(said) ? before + said : said

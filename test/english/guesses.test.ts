@@ -49,13 +49,13 @@ describe('sentences from training/ that are not plain', () => {
     ['a logged review', `${REVIEW} || ${LINES}`, review],
     ['a review that is not logged', `${SAVED} || ${TIMELINE} || ${LINES}`, review],
     ['a review without an SLO', `${TIMELINE} || ${LINES}`, review],
-  ])('change nothing of %s', { tags: 'slow', timeout: 300_000 }, (_, scene, usual) =>
+  ])('change nothing of %s', { tags: 'slow', timeout: 300_000 }, (_, readerContext, usual) =>
     fc.assert(
       fc.asyncProperty(
         fc.array(fc.oneof(usual, usual, others), { minLength: 1, maxLength: 20, size: 'max' }),
         async (sentences) => {
           const chat = openChat()
-          await chat.say(scene)
+          await chat.say(readerContext)
           const before = await state(chat)
           for (const say of sentences) {
             const [, decided] = (await chat.explain(say)).split(/^Decided.*\n/m)

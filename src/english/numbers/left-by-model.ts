@@ -2,7 +2,7 @@
 
 import type { Call } from '../../declarations/call.ts'
 import { type Candidate, isCalculation } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { drop, type Question } from '../../declarations/question.ts'
 import { ITS_LINE, quoted, Refusal } from '../../declarations/refusal.ts'
@@ -31,7 +31,12 @@ function withoutStart({ wanted, facts }: Question): Question {
 
 const isWhatIf = ({ command, form }: Call): boolean => command === 'slo' && ['what-if', 'would'].includes(form)
 
-function askAbout(unused: readonly string[], candidate: Candidate, message: Message, { clock }: Scene): Candidate {
+function askAbout(
+  unused: readonly string[],
+  candidate: Candidate,
+  message: Message,
+  { clock }: ReaderContext,
+): Candidate {
   const { call } = candidate
   const question = questionOf(call, clock)
   const agrees = (reading: Answerable): boolean =>
@@ -56,10 +61,12 @@ function askAbout(unused: readonly string[], candidate: Candidate, message: Mess
 export function withUnusedAsked(
   candidates: readonly Candidate[],
   message: Message,
-  scene: Scene,
+  readerContext: ReaderContext,
 ): readonly Candidate[] {
   const unused = candidates.flatMap(({ unread = [] }) => unread)
-  const calculation = candidates.findLast(({ call }) => isCalculation(scene.context.commands, call) || isWhatIf(call))
+  const calculation = candidates.findLast(
+    ({ call }) => isCalculation(readerContext.context.commands, call) || isWhatIf(call),
+  )
   if (!calculation || calculation.ask || unused.length === 0) return candidates
-  return candidates.map((each) => (each === calculation ? askAbout(unused, each, message, scene) : each))
+  return candidates.map((each) => (each === calculation ? askAbout(unused, each, message, readerContext) : each))
 }

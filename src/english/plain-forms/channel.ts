@@ -2,7 +2,7 @@
 
 import { type Call, homeCall, quizCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { confirmation } from '../../declarations/refusal.ts'
 import { topicNamed } from '../../features/quiz/topics.ts'
@@ -55,21 +55,21 @@ export const CHANNEL_FORMS: readonly PlainForm[] = [
     ],
     examples: ['no more CAP questions in the quiz', 'drop security from the quiz'],
     after: DAILY,
-    read: ({ topic = '' }, _, scene) => withoutTopic(topic, scene),
+    read: ({ topic = '' }, _, readerContext) => withoutTopic(topic, readerContext),
   },
   {
     does: "Saves a team's term",
     templates: ['[remember [that|:]] {term} (means|stands for|is short for) [:] {text}'],
     examples: ['FOO means our order service'],
-    read: ({ term = '' }, message, scene) =>
-      termCall(message.text.slice(message.text.indexOf(term)), message, scene, 'term-save'),
+    read: ({ term = '' }, message, readerContext) =>
+      termCall(message.text.slice(message.text.indexOf(term)), message, readerContext, 'term-save'),
   },
   {
     does: 'Removes it',
     templates: ['forget {term}'],
     examples: ['forget FOO'],
     after: 'FOO means our order service',
-    read: ({ term }, message, scene) => termCall(`forget ${term}`, message, scene, 'term-remove'),
+    read: ({ term }, message, readerContext) => termCall(`forget ${term}`, message, readerContext, 'term-remove'),
   },
   {
     does: 'Sets your time zone',
@@ -80,7 +80,7 @@ export const CHANNEL_FORMS: readonly PlainForm[] = [
 ]
 
 /** "No more Raft questions" names one term, and its whole topic would go. That's worth a question. */
-function withoutTopic(name: string, { context: { library } }: Scene): Candidate {
+function withoutTopic(name: string, { context: { library } }: ReaderContext): Candidate {
   const topic = library.topic(topicNamed(name, library) ?? '')
   const call = quizCall('leave-out', { topics: topic?.id })
   const found = library.look(name)
@@ -89,7 +89,7 @@ function withoutTopic(name: string, { context: { library } }: Scene): Candidate 
   return { call, ask: confirmation(question, call) }
 }
 
-function termCall(text: string, message: Message, scene: Scene, form: string): Call | undefined {
-  const calls = [message.text, text].map((each) => proposeTerm({ ...message, text: each }, scene)?.call)
+function termCall(text: string, message: Message, readerContext: ReaderContext, form: string): Call | undefined {
+  const calls = [message.text, text].map((each) => proposeTerm({ ...message, text: each }, readerContext)?.call)
   return calls.findLast((call) => call?.form === form)
 }

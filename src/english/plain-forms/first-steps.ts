@@ -1,7 +1,7 @@
 // The plain forms for what a newcomer says first: asking for help, starting a review, and going on with a practice question.
 
 import { homeCall, quizCall, sloCall } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { findHelp, MATCH } from '../../features/help/answers.ts'
 import { ownPractice, whyCall } from '../../features/quiz/command-why.ts'
@@ -12,7 +12,7 @@ import type { PlainForm } from './form.ts'
 const PRACTISED = '/quiz practice || A'
 
 /** After any other answer, "why?" and "next" are about that. */
-const followsQuiz = ({ thread: { answered = '' } }: Scene): boolean => answered.startsWith('quiz')
+const followsQuiz = ({ thread: { answered = '' } }: ReaderContext): boolean => answered.startsWith('quiz')
 
 export const FIRST_STEP_FORMS: readonly PlainForm[] = [
   {
@@ -99,15 +99,15 @@ export const FIRST_STEP_FORMS: readonly PlainForm[] = [
     templates: ['(why [not|is that]|how come|explain [it|that]) [?]'],
     examples: ['why?'],
     after: PRACTISED,
-    read: (_, __, scene) => (followsQuiz(scene) ? whyCall('latest') : undefined),
+    read: (_, __, readerContext) => (followsQuiz(readerContext) ? whyCall('latest') : undefined),
   },
   {
     does: 'Asks you the next practice question',
     templates: ['((next|another|one more) [one|question]|skip [it|this one]) [?]'],
     examples: ['next'],
     after: PRACTISED,
-    read(_, __, scene) {
-      const practice = followsQuiz(scene) ? ownPractice(scene.context) : undefined
+    read(_, __, readerContext) {
+      const practice = followsQuiz(readerContext) ? ownPractice(readerContext.context) : undefined
       return practice && quizCall('practice', { topics: practice.topics })
     },
   },

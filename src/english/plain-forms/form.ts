@@ -2,7 +2,7 @@
 
 import type { Call } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
@@ -17,7 +17,7 @@ export interface PlainForm {
   readonly examples: readonly string[]
   readonly after?: string
   /** Undefined if the sentence could mean something else in this thread. Then it's only proposed. */
-  read(filled: Filled, message: Message, scene: Scene): Reading | Promise<Reading>
+  read(filled: Filled, message: Message, readerContext: ReaderContext): Reading | Promise<Reading>
 }
 
 type Reading = Candidate | Call | undefined
@@ -31,12 +31,12 @@ const asOneTemplate = cachePerObject((templates: readonly string[]) => templates
 export async function readPlainForm(
   forms: readonly PlainForm[],
   message: Message,
-  scene: Scene,
+  readerContext: ReaderContext,
 ): Promise<Candidate | undefined> {
   if (message.text.length > LONGEST_SENTENCE) return undefined
   for (const { templates, read } of forms) {
-    const filled = matchWhole(asOneTemplate(templates), message, scene)
-    const reading = filled && (await read(filled, message, scene))
+    const filled = matchWhole(asOneTemplate(templates), message, readerContext)
+    const reading = filled && (await read(filled, message, readerContext))
     if (reading) return 'call' in reading ? reading : { call: reading }
   }
   return undefined

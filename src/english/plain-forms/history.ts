@@ -30,7 +30,8 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       'is our MTTR better than last month?',
     ],
     after: LOGGED,
-    read: (_, message, scene) => (scene.slos.length > 0 ? incidentsCall(message, scene) : undefined),
+    read: (_, message, readerContext) =>
+      readerContext.slos.length > 0 ? incidentsCall(message, readerContext) : undefined,
   },
   {
     does: "Lists the channel's overdue actions",
@@ -81,9 +82,9 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
     templates: ['(which|what) (incidents|outages) (involved|involve|mentioned|mention) {term} [?]'],
     examples: ['which incidents involved the mailer?'],
     after: LOGGED,
-    async read(_, message, scene) {
-      if (scene.slos.length === 0) return undefined
-      const call = await incidentsCall(message, scene)
+    async read(_, message, readerContext) {
+      if (readerContext.slos.length === 0) return undefined
+      const call = await incidentsCall(message, readerContext)
       return withArguments(call, { period: call.raw.period ?? 'all' })
     },
   },

@@ -68,8 +68,10 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     templates: ['log (it|that|this|them) [<on>|(as|under) {name}] [: {text}]'],
     examples: ['log it'],
     after: `${SAVED} || down 12 minutes`,
-    read: ({ service, name = service, text = '' }, message, scene) =>
-      isCertainOutage(scene) && !hasTime(text) ? logTold(name, { ...message.report, note: text }, scene) : undefined,
+    read: ({ service, name = service, text = '' }, message, readerContext) =>
+      isCertainOutage(readerContext) && !hasTime(text)
+        ? logTold(name, { ...message.report, note: text }, readerContext)
+        : undefined,
   },
   {
     does: 'Starts an incident',
@@ -80,10 +82,14 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     ],
     examples: ['checkout went down at 14:02', 'checkout is down'],
     after: SAVED,
-    async read({ service, time = 'now', text }, message, scene) {
-      if (scene.slos.length === 0 || (await isDuringReviewed(message, scene))) return undefined
-      const call = sloCall('log', { name: service ?? threadSlo(scene.thread), when: `since ${time}`, note: text })
-      return { call, next: inZoneOf(readReport(`since ${time}`, scene.clock).outages, scene.thread) }
+    async read({ service, time = 'now', text }, message, readerContext) {
+      if (readerContext.slos.length === 0 || (await isDuringReviewed(message, readerContext))) return undefined
+      const call = sloCall('log', {
+        name: service ?? threadSlo(readerContext.thread),
+        when: `since ${time}`,
+        note: text,
+      })
+      return { call, next: inZoneOf(readReport(`since ${time}`, readerContext.clock).outages, readerContext.thread) }
     },
   },
   {
@@ -91,9 +97,10 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     templates: ["({service}|it|we) ((is|are|'s|'re|came) back [up]|recovered) [now|again|[at|since] {time}]"],
     examples: ['checkout is back', 'checkout recovered at 14:49'],
     after: `${SAVED} || checkout went down at 14:02`,
-    async read({ service, time }, message, scene) {
-      if (!(await isRunning(service, scene))) return time && service ? correction(message, scene) : undefined
-      return sloCall('end', { name: service ?? onlyThreadSlo(scene.thread), when: time })
+    async read({ service, time }, message, readerContext) {
+      if (!(await isRunning(service, readerContext)))
+        return time && service ? correction(message, readerContext) : undefined
+      return sloCall('end', { name: service ?? onlyThreadSlo(readerContext.thread), when: time })
     },
   },
   {
@@ -104,22 +111,24 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     ],
     examples: ["down 12 minutes, what's left?", 'another 10 minutes yesterday'],
     after: `${SAVED} || log 5 minutes`,
-    read: (_, message, scene) => toldOutage(message, scene),
+    read: (_, message, readerContext) => toldOutage(message, readerContext),
   },
   {
     does: 'Calculates with an SLO of its own',
     templates: ['[we were] down [for] <long> , [our] SLO [is] {target} over {window} [<left>]'],
     examples: ['we were down 47 minutes, SLO 99.9 over 30 days'],
     after: SAVED,
-    read: (_, message, scene) => withOwnSlo(message, scene),
+    read: (_, message, readerContext) => withOwnSlo(message, readerContext),
   },
   {
     does: 'Tries an outage',
     templates: ["what if (we|{service}) ('re|are|were|is|was) down [for] [another] {length} [?]"],
     examples: ["what if we're down another 20 minutes?"],
     after: SAVED,
-    read: (_, message, scene) =>
-      isReview(scene.thread) && !ANOTHER.test(message.masked) ? undefined : TELL_OUTAGE.propose(message, scene),
+    read: (_, message, readerContext) =>
+      isReview(readerContext.thread) && !ANOTHER.test(message.masked)
+        ? undefined
+        : TELL_OUTAGE.propose(message, readerContext),
   },
   {
     does: 'Corrects its times',
@@ -132,14 +141,15 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     ],
     examples: ['no, it was 57', 'it ended at 14:55', 'it ran 5 minutes longer', 'move the start to 13:50'],
     after: LOGGED,
-    read: async (_, message, scene) => (await pickTimes(message, scene, true)) ?? correction(message, scene),
+    read: async (_, message, readerContext) =>
+      (await pickTimes(message, readerContext, true)) ?? correction(message, readerContext),
   },
   {
     does: "Answers the question for a timeline's start or end",
     templates: ['[at] ({moment}|{range}|[the] last (line|one))'],
     examples: ['the last line'],
     after: '14:02 errors start\n14:10 paged\n14:22 traffic juggled\n14:40 Bo has a go',
-    read: (_, message, scene) => pickTimes(message, scene, true),
+    read: (_, message, readerContext) => pickTimes(message, readerContext, true),
   },
   {
     does: 'Corrects its share, or marks it as planned',
@@ -147,16 +157,16 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     examples: ['it was 30% of requests', 'only half the users', 'that one was planned'],
     after: LOGGED,
     // After a what-if, "only 25%" tries another share.
-    read: (_, message, scene) =>
-      scene.thread.scenario && !/\bwas\b/i.test(message.text) ? undefined : correction(message, scene),
+    read: (_, message, readerContext) =>
+      readerContext.thread.scenario && !/\bwas\b/i.test(message.text) ? undefined : correction(message, readerContext),
   },
   {
     does: 'Removes an incident',
     templates: ['(delete|remove) (the last (one|incident)|(#|incident) {number})', 'forget the {length} one'],
     examples: ['delete the last one'],
     after: LOGGED,
-    async read({ number }, message, scene) {
-      const call = await removalCall(message, scene)
+    async read({ number }, message, readerContext) {
+      const call = await removalCall(message, readerContext)
       return call && (number ? call : { call, isCommand: true })
     },
   },

@@ -1,7 +1,7 @@
 // The plain forms for a budget or an uptime without some incidents or over several periods, and for one incident by its day.
 
 import { sloCall } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { words } from '../../values/scan/words.ts'
 import { spanIn } from '../../values/span.ts'
@@ -15,7 +15,10 @@ const INCIDENT =
   '(the (outage|incident|downtime|one) [on|of|from] {day}|the {day} (outage|incident)|(#|incident [#]) {number})'
 
 /** Undefined without a saved SLO or in a thread with a target of its own, because then the calculators take the question. */
-const sloOf = (service: string | undefined, { slos, thread }: Scene): { name: string | undefined } | undefined =>
+const sloOf = (
+  service: string | undefined,
+  { slos, thread }: ReaderContext,
+): { name: string | undefined } | undefined =>
   slos[0] && !(thread.question && !thread.question.isSaved && !service)
     ? { name: service ?? threadSlo(thread) ?? (slos[1] ? undefined : slos[0].name) }
     : undefined
@@ -28,8 +31,8 @@ export const PERIOD_FORMS: readonly PlainForm[] = [
     ],
     examples: ['what is our uptime without #1?', "what's left, not counting the outage today?"],
     after: LOGGED,
-    read({ service, period, day, number, severity }, _, scene) {
-      const slo = sloOf(service, scene)
+    read({ service, period, day, number, severity }, _, readerContext) {
+      const slo = sloOf(service, readerContext)
       return slo && sloCall('show', { ...slo, period, without: number ?? day ?? severity })
     },
   },
@@ -41,8 +44,8 @@ export const PERIOD_FORMS: readonly PlainForm[] = [
     ],
     examples: ['uptime from 2026-11-01 to 2026-11-10', 'what was our uptime in September and October?'],
     after: LOGGED,
-    read({ service, day }, { text }, scene) {
-      const slo = sloOf(service, scene)
+    read({ service, day }, { text }, readerContext) {
+      const slo = sloOf(service, readerContext)
       const period = day ? `${words(text).includes('since') ? 'since ' : ''}${day}` : spanIn(text)?.period
       const isUptime = words(text).some((word) => word === 'uptime' || word === 'availability')
       return (

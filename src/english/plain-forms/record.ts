@@ -2,7 +2,7 @@
 
 import { allOf, type Call, defined, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import { confirmation } from '../../declarations/refusal.ts'
 import { eventsFor } from '../../features/review/questions/named-events.ts'
 import { optionsToFindOutage } from '../../features/review/record/find.ts'
@@ -20,7 +20,7 @@ import { LOGGED, type PlainForm, SAVED } from './form.ts'
 const RELAPSE_MS = 4 * 3_600_000
 
 /** The options that name the incident which has just ended: the review's, or else that of the SLO. */
-async function recentIncident(name: string | undefined, { slos, context, clock }: Scene) {
+async function recentIncident(name: string | undefined, { slos, context, clock }: ReaderContext) {
   const now = clock.now.epochMilliseconds
   const review = await threadReview(context)
   const slo = name === undefined ? undefined : findName(name, slos)
@@ -39,7 +39,12 @@ async function recentIncident(name: string | undefined, { slos, context, clock }
 }
 
 /** Asks first if the message names something that the thread doesn't know as a service: "Mia is back". */
-function unlessStranger(name: string | undefined, call: Call, question: string, { slos, thread }: Scene): Candidate {
+function unlessStranger(
+  name: string | undefined,
+  call: Call,
+  question: string,
+  { slos, thread }: ReaderContext,
+): Candidate {
   const others = Object.keys(thread.subject?.toldOfOthers ?? {})
   const known = [thread.subject?.service, thread.service, ...others, ...slos.map((slo) => slo.name)]
   const isKnown = name === undefined || known.some((each) => each && nameKey(each) === nameKey(name))
@@ -47,7 +52,7 @@ function unlessStranger(name: string | undefined, call: Call, question: string, 
 }
 
 /** The message's time, so that a later yes means the same. */
-const nowText = ({ clock }: Scene): string => utcText(clock.now.epochMilliseconds)
+const nowText = ({ clock }: ReaderContext): string => utcText(clock.now.epochMilliseconds)
 
 const ENDED = `${SAVED} || checkout went down at 16:02 || checkout is back`
 
@@ -80,10 +85,15 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     templates: ["({name}|it|we) ((is|are|'s|'re|came) back [up]|recovered) [now|again|[at|since] {time}]"],
     examples: ["it's back"],
     after: 'down since 16:02, still ongoing, SLO 99.9 over 30d',
-    read({ name, time }, _, scene) {
-      const { told = [], toldOfOthers = {} } = scene.thread.subject ?? {}
+    read({ name, time }, _, readerContext) {
+      const { told = [], toldOfOthers = {} } = readerContext.thread.subject ?? {}
       if (![told, ...Object.values(toldOfOthers)].flat().some(({ running }) => running)) return undefined
-      return unlessStranger(name, sloCall('end', { name, when: time ?? nowText(scene) }), 'Is the outage over?', scene)
+      return unlessStranger(
+        name,
+        sloCall('end', { name, when: time ?? nowText(readerContext) }),
+        'Is the outage over?',
+        readerContext,
+      )
     },
   },
   {
@@ -94,11 +104,12 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     ],
     examples: ['checkout is still down', "it's down again", "nope, it isn't fixed after all"],
     after: ENDED,
-    async read({ name, time }, { text }, scene) {
-      const which = await recentIncident(name, scene)
-      const values = text.includes('again') ? { phase: `since ${time ?? nowText(scene)}` } : { end: 'running' }
+    async read({ name, time }, { text }, readerContext) {
+      const which = await recentIncident(name, readerContext)
+      const values = text.includes('again') ? { phase: `since ${time ?? nowText(readerContext)}` } : { end: 'running' }
       return (
-        which && unlessStranger(name, sloCall('edit', { ...which, ...values }), 'Should I reopen the outage?', scene)
+        which &&
+        unlessStranger(name, sloCall('edit', { ...which, ...values }), 'Should I reopen the outage?', readerContext)
       )
     },
   },

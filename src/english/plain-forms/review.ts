@@ -1,7 +1,7 @@
 // The plain forms for the lines of a review.
 
 import { type Call, sloCall } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { findLines } from '../../features/review/editing/edit-line.ts'
@@ -24,11 +24,11 @@ const actionNamed = ({ number }: Filled, { text }: Message): string =>
   number ? `action ${number}` : (/\w+ action/i.exec(text)?.[0] ?? '')
 
 /** A bare number is only an action if the review has that one. */
-const hasAction = async (line: string, { context }: Scene): Promise<boolean> =>
+const hasAction = async (line: string, { context }: ReaderContext): Promise<boolean> =>
   findLines(line, await threadReview(context)).lines.length > 0
 
 /** The call that gives a line new words. "Change the impact to 30%" and "change the timeline to UTC" aren't about its words. */
-export function rewording(filled: Filled, message: Message, { thread }: Scene): Call | undefined {
+export function rewording(filled: Filled, message: Message, { thread }: ReaderContext): Call | undefined {
   const { label, text = '' } = filled
   const isValue = foreignWords(text).length === 0 || zoneNamed(text) !== undefined
   const line = label ? `the ${label}` : actionNamed(filled, message)
@@ -51,9 +51,9 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
     templates: ['(<action>|{number}) is done', 'mark <action> [as] done', 'close <action>'],
     examples: ['1 is done'],
     after: WITH_ACTION,
-    async read(filled, message, scene) {
+    async read(filled, message, readerContext) {
       const line = actionNamed(filled, message)
-      return /action/i.test(message.text) || (await hasAction(line, scene))
+      return /action/i.test(message.text) || (await hasAction(line, readerContext))
         ? sloCall('line', { line, to: 'done' })
         : undefined
     },

@@ -1,6 +1,6 @@
 // The slots of templates: what each one takes, and where a value of it can end.
 
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import type { Scanned } from '../../declarations/values.ts'
@@ -23,7 +23,7 @@ interface Slot {
   /** For the manual. */
   readonly takes: string
   /** The ends of the values that begin at `from`, the longest first. */
-  ends(from: number, message: Message, scene: Scene): readonly number[]
+  ends(from: number, message: Message, readerContext: ReaderContext): readonly number[]
 }
 
 const value = (takes: string, fits: (value: Scanned) => boolean): Slot => ({
@@ -32,13 +32,13 @@ const value = (takes: string, fits: (value: Scanned) => boolean): Slot => ({
 })
 
 /** Up to `most` words. */
-const phrase = (takes: string, most: number, fits: (text: string, scene: Scene) => unknown): Slot => ({
+const phrase = (takes: string, most: number, fits: (text: string, readerContext: ReaderContext) => unknown): Slot => ({
   takes,
-  ends: (from, { text }, scene) =>
+  ends: (from, { text }, readerContext) =>
     matchesOf(text.slice(from), /[^\s,:.!?](?=[,:.!?]*(?:\s|$))/g)
       .slice(0, most)
       .map(({ index }) => from + index + 1)
-      .filter((to) => fits(text.slice(from, to), scene))
+      .filter((to) => fits(text.slice(from, to), readerContext))
       .reverse(),
 })
 
@@ -49,12 +49,12 @@ const pattern = (takes: string, start: RegExp): Slot => ({
 
 const isTarget = ({ text }: Scanned): boolean => targetsIn(`SLO ${text}`).length > 0
 const isName = (text: string): boolean => /^[\p{L}\d_./& -]+$/u.test(text) && !text.split(' ').some(isCommonWord)
-const isSaved = (text: string, { slos }: Scene): boolean => slos.some(({ key }) => key === nameKey(text))
+const isSaved = (text: string, { slos }: ReaderContext): boolean => slos.some(({ key }) => key === nameKey(text))
 const NAME_OR_TEAM = /^(?:me|\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)?|(?:the )?\S+ team)$/u
 
 export const SLOTS = {
   service: phrase('a saved SLO', 5, isSaved),
-  name: phrase('a name for an SLO', 2, (text, scene) => isName(text) || isSaved(text, scene)),
+  name: phrase('a name for an SLO', 2, (text, readerContext) => isName(text) || isSaved(text, readerContext)),
   target: value('99.9 or three nines', isTarget),
   versus: value('a second target', isTarget),
   window: {

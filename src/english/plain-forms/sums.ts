@@ -1,7 +1,7 @@
 // The plain forms for two everyday sums: when the budget runs out at the pace so far, and two targets side by side.
 
 import { availabilityCall, budgetCall } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { windowAsTyped } from '../../features/slo/ledger.ts'
 import { scan } from '../../values/scan/scan.ts'
@@ -23,7 +23,7 @@ const WHICH =
   "(should (we|I) (go (for|with)|aim (for|at)|pick|choose|promise|target|use)|compare|[what's|what is] [the] difference [in downtime] between|[how much] downtime [for|at|with])"
 
 /** The window of the SLO that a thread is about, or of the channel's only one. */
-function knownWindow({ thread, slos }: Scene): string | undefined {
+function knownWindow({ thread, slos }: ReaderContext): string | undefined {
   const ofThread = thread.question && knownIn(thread.question).window
   const slo = slos.length === 1 ? slos[0] : slos.find(({ name }) => name === threadSlo(thread))
   return ofThread ?? (slo && windowAsTyped(slo))
@@ -37,7 +37,7 @@ export const SUM_FORMS: readonly PlainForm[] = [
       '40% of the budget used after 10 of 30 days, when does it run out?',
       "we've spent 25% of our budget in 6 days. how long will it last at this pace?",
     ],
-    read({ share, number, length, window }, { text }, scene) {
+    read({ share, number, length, window }, { text }, readerContext) {
       const said = words(text)
       // The 10 of "10 of 30 days" has the window's unit.
       const unit = said.includes('day') ? 'days' : /^\d+ ?(\D+)$/.exec(window ?? '')?.[1]
@@ -48,7 +48,7 @@ export const SUM_FORMS: readonly PlainForm[] = [
       )
       if (!lasts || windows.size > 1) return undefined
       const left = `${share} ${said.includes('left') ? 'left' : 'used'}`
-      return budgetCall('rate', { left, lasts, window: window ?? knownWindow(scene) })
+      return budgetCall('rate', { left, lasts, window: window ?? knownWindow(readerContext) })
     },
   },
   {
@@ -57,11 +57,11 @@ export const SUM_FORMS: readonly PlainForm[] = [
       `(${WHICH} {target} (or|and|to|with|vs [.]|versus)|{target} (or|vs [.]|versus)|how much (more|less) downtime does {target} allow than) {versus} [[,] [per|in|over|for] ({window}|{period})] [?]`,
     ],
     examples: ['should we go for 99.9 or 99.95?', 'three nines vs four nines over 90 days'],
-    read({ target, versus, window, period }, _, scene) {
-      const { question, subject } = scene.thread
+    read({ target, versus, window, period }, _, readerContext) {
+      const { question, subject } = readerContext.thread
       // After an outage, it rather asks what that outage costs at each target.
       if (hasOutage(subject) || (question && !question.isSaved && tellsCase(knownIn(question)))) return undefined
-      return availabilityCall('compare', { target, versus, window: window ?? period ?? knownWindow(scene) })
+      return availabilityCall('compare', { target, versus, window: window ?? period ?? knownWindow(readerContext) })
     },
   },
 ]

@@ -25,5 +25,5 @@ export const PLAIN_FORM: Intent = {
   stage: 'plain',
   catches: '/slo set api 99.9 || api went down at 14:02',
   leaves: '/slo set api 99.9 || api went down at 14:02?',
-  propose: (message, scene) => readPlainForm(PLAIN_FORMS, message, scene),
+  propose: (message, readerContext) => readPlainForm(PLAIN_FORMS, message, readerContext),
 }

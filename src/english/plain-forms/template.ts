@@ -2,7 +2,7 @@
 //
 // `(a|b)` is one of several, `[a]` may be left out, `<name>` is a phrase from `phrases.ts`, and `{name}` is a slot from `slots.ts`.
 
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
 import { PHRASES } from './phrases.ts'
@@ -68,18 +68,20 @@ function hasWordAt(text: string, at: number, word: string): boolean {
   return text.slice(at, to).toLowerCase() === word && !(isLetter(text[to - 1]) && isLetter(text[to]))
 }
 
-const knownEnds = cachePerObject((_: Message) => cachePerObject((_: Scene) => new Map<string, readonly number[]>()))
+const knownEnds = cachePerObject((_: Message) =>
+  cachePerObject((_: ReaderContext) => new Map<string, readonly number[]>()),
+)
 
 /** Dozens of templates try the same slot at the same place of a message. */
-function slotEnds(slot: SlotName, at: number, message: Message, scene: Scene): readonly number[] {
-  const [known, key] = [knownEnds(message)(scene), `${slot} ${at}`]
-  const ends = known.get(key) ?? SLOTS[slot].ends(at, message, scene)
+function slotEnds(slot: SlotName, at: number, message: Message, readerContext: ReaderContext): readonly number[] {
+  const [known, key] = [knownEnds(message)(readerContext), `${slot} ${at}`]
+  const ends = known.get(key) ?? SLOTS[slot].ends(at, message, readerContext)
   known.set(key, ends)
   return ends
 }
 
 /** Undefined unless the template accounts for every word. "Checkout is back?" only matches one that has the question mark. */
-export function matchWhole(template: string, message: Message, scene: Scene): Filled | undefined {
+export function matchWhole(template: string, message: Message, readerContext: ReaderContext): Filled | undefined {
   const { text } = message
   const end = /^(?:can|could) you /i.test(text) ? /^[\s.!?]*$/ : /^[\s.!]*$/
 
@@ -90,7 +92,7 @@ export function matchWhole(template: string, message: Message, scene: Scene): Fi
     if ('word' in step)
       return hasWordAt(text, at, step.word) ? match(step.next, at + step.word.length, filled) : undefined
     if ('anyOf' in step) return firstResult(step.anyOf, (choice) => match(choice, at, filled))
-    return firstResult(slotEnds(step.slot, at, message, scene), (to) =>
+    return firstResult(slotEnds(step.slot, at, message, readerContext), (to) =>
       match(step.next, to, { ...filled, [step.slot]: text.slice(at, to) }),
     )
   }

@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../declarations/call.ts'
 import { type Candidate, findSubcommand, type Subcommand } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Question } from '../../declarations/question.ts'
 import { factsIn } from '../../declarations/question.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
@@ -40,8 +40,8 @@ const EXPRESSION = /^[\d.% ]+(?:>[\d.% ]+)+$|\w;\d|\|\||>\s*\(|\)\s*>|x\d+ need 
 /**
  * The call of a question with numbers in it. Throws a Refusal that offers the likeliest readings where none is sure.
  */
-export function readAsked(text: string, scene: Scene): Candidate {
-  const understood = likeliest(text, scene)
+export function readAsked(text: string, readerContext: ReaderContext): Candidate {
+  const understood = likeliest(text, readerContext)
   const { call, next: { question } = {} } = understood
   if (!question) return understood
   askUntold(text, call, question)
@@ -49,8 +49,8 @@ export function readAsked(text: string, scene: Scene): Candidate {
 }
 
 /** "Did we break the SLO?": the call that asks for the first missing value; undefined if it isn't clear what is wanted. */
-export function readWithoutNumbers(text: string, scene: Scene): Candidate | undefined {
-  const best = readQuestion(text, scene.clock).find(({ missing }) => missing.length > 0)
+export function readWithoutNumbers(text: string, readerContext: ReaderContext): Candidate | undefined {
+  const best = readQuestion(text, readerContext.clock).find(({ missing }) => missing.length > 0)
   if (!best?.call || best.probability < LEAST_ASKED || best.unused.length > 0) return undefined
   const { wanted, facts, call } = best
   return { call, next: { question: awaiting({ wanted, facts }, text) } }
@@ -58,16 +58,16 @@ export function readWithoutNumbers(text: string, scene: Scene): Candidate | unde
 const LEAST_ASKED = 0.1
 
 /** The router's best call among the commands that aren't about budgets or availability. */
-const routedElsewhere = (text: string, scene: Scene): Candidate => routed(text, scene, isOurs)
+const routedElsewhere = (text: string, readerContext: ReaderContext): Candidate => routed(text, readerContext, isOurs)
 
 const hasManyWords = (text: string): boolean => text.split(' ').length >= 10
 const hasClockTime = (text: string): boolean => /\d:\d/.test(text)
 
 /** Decides between the readings of the learned weights and the call of the router, which goes by the subcommands' own sentences. */
-function likeliest(text: string, scene: Scene): Candidate {
-  if (ASKS_NAME.test(text) && !CHECKS.test(text)) return routedElsewhere(text, scene)
-  if (EXPRESSION.test(text) || LENGTH_OF_LENGTH.test(text) || hasSlip(text)) return routed(text, scene)
-  const readings = readQuestion(text, scene.clock).filter(
+function likeliest(text: string, readerContext: ReaderContext): Candidate {
+  if (ASKS_NAME.test(text) && !CHECKS.test(text)) return routedElsewhere(text, readerContext)
+  if (EXPRESSION.test(text) || LENGTH_OF_LENGTH.test(text) || hasSlip(text)) return routed(text, readerContext)
+  const readings = readQuestion(text, readerContext.clock).filter(
     ({ facts, wanted }) => wanted === 'other' || factsIn(facts)[0],
   )
   const { sure, offered } = verdictOn(readings)
@@ -75,15 +75,17 @@ function likeliest(text: string, scene: Scene): Candidate {
   const isComplete = sure && !isBare(sure.facts) && sure.missing.length === 0
   const isBeyondDoubt = sure && sure.probability >= BEYOND_DOUBT && !ASKS_WHY.test(text)
   if (readings[0] && !isComplete && !isBeyondDoubt && !DEPENDS.test(text) && isForLibrary(text))
-    return routedElsewhere(text, scene)
-  if (sure) return fromSureReading(sure, text, scene)
-  if (readings[0] && isConfirmedByRules(readings[0], text, scene)) return understood(readings[0])
+    return routedElsewhere(text, readerContext)
+  if (sure) return fromSureReading(sure, text, readerContext)
+  if (readings[0] && isConfirmedByRules(readings[0], text, readerContext)) return understood(readings[0])
   const offTopicChance = readings.find(({ wanted }) => wanted === 'other')?.probability ?? 0
-  return offered[0] ? fromUnsureReadings(offered, offTopicChance, text, scene) : fromRouter(offTopicChance, text, scene)
+  return offered[0]
+    ? fromUnsureReadings(offered, offTopicChance, text, readerContext)
+    : fromRouter(offTopicChance, text, readerContext)
 }
 
 /** The rules for outages place every value, and find the same length and share. Then only the SLO is left to ask for. */
-function isConfirmedByRules(reading: WeighedReading, text: string, { clock }: Scene): reading is Answerable {
+function isConfirmedByRules(reading: WeighedReading, text: string, { clock }: ReaderContext): reading is Answerable {
   const { wanted, missing, unused, doubt, facts } = reading
   if (wanted !== 'budget' || !missing.includes('target') || unused.length > 0 || doubt) return false
   const { outages, doubts, aside, problem } = readReport(text, clock)
@@ -92,21 +94,22 @@ function isConfirmedByRules(reading: WeighedReading, text: string, { clock }: Sc
   return outages.some(({ percent }) => percent) && weighed(outages) === weighed(facts.outages ?? [])
 }
 
-function fromSureReading(sure: Answerable, text: string, scene: Scene): Candidate {
-  const other = isBare(sure.facts) || DEPENDS.test(text) ? unlessRefused(() => routed(text, scene)) : undefined
+function fromSureReading(sure: Answerable, text: string, readerContext: ReaderContext): Candidate {
+  const other = isBare(sure.facts) || DEPENDS.test(text) ? unlessRefused(() => routed(text, readerContext)) : undefined
   // "Will we make 99.9 this month?" has a target and a window, and no arithmetic answers it.
   if (other && (other.call.command === 'nines' || other.call.form === 'dependencies')) return other
-  const read = withNames(understood(sure), text, scene)
-  return !scene.thread.question && /\d/.test(text) ? { ...read, isCertain: true } : read
+  const read = withNames(understood(sure), text, readerContext)
+  return !readerContext.thread.question && /\d/.test(text) ? { ...read, isCertain: true } : read
 }
 
 /** For a message without a reading to offer. */
-function fromRouter(offTopicChance: number, text: string, scene: Scene): Candidate {
-  const other = routed(text, scene)
-  if (!isOurs(other.call) || asksBack(other.call, text, scene)) return other
-  if (offTopicChance >= LEAST_OFF_TOPIC || (isProse(text) && !hasClockTime(text))) return routedElsewhere(text, scene)
+function fromRouter(offTopicChance: number, text: string, readerContext: ReaderContext): Candidate {
+  const other = routed(text, readerContext)
+  if (!isOurs(other.call) || asksBack(other.call, text, readerContext)) return other
+  if (offTopicChance >= LEAST_OFF_TOPIC || (isProse(text) && !hasClockTime(text)))
+    return routedElsewhere(text, readerContext)
   // It may be a calculation, but only the router could read it, so its guess is only offered.
-  throw offerLine(other.call, scene.context.commands)
+  throw offerLine(other.call, readerContext.context.commands)
 }
 
 /** Throws a Refusal that offers the readings, unless the router knows better or the likeliest has to ask back anyway. */
@@ -114,17 +117,17 @@ function fromUnsureReadings(
   offered: readonly Answerable[],
   offTopicChance: number,
   text: string,
-  scene: Scene,
+  readerContext: ReaderContext,
 ): Candidate {
   const [first, second] = offered as readonly [Answerable, ...Answerable[]]
   // Many words, no target and no likely reading: that's a story with numbers in it.
   const isStory = first.probability < 0.4 && hasManyWords(text) && !/9\d[.,%]\S|nines|budget|\bsl[oa]\b/i.test(text)
-  if (isStory) return routedElsewhere(text, scene)
+  if (isStory) return routedElsewhere(text, readerContext)
   askWindow(first)
   // Readings to press help more than the router's "I don't know what 70 means".
-  const other = unlessRefused(() => routed(text, scene))
+  const other = unlessRefused(() => routed(text, readerContext))
   if (!other) throw which(offered)
-  if (routerWins(other.call, offered, text, scene)) return other
+  if (routerWins(other.call, offered, text, readerContext)) return other
   // Whichever was meant, the target comes first.
   const isClear = !second || isDeepStrictEqual(first.facts, second.facts) || first.probability > 2 * second.probability
   if (isClear && first.missing.includes('target') && unreadOf(first).length === 0) return understood(first)
@@ -134,35 +137,35 @@ function fromUnsureReadings(
     ? offered.every(({ facts, unclear }) => isBare(facts) && !unclear) || offTopicChance > 0.05
     : offTopicChance > 0.15
   if (hasManyWords(text) && isBare(first.facts) && isOffTopic && !hasClockTime(text))
-    return routedElsewhere(text, scene)
+    return routedElsewhere(text, readerContext)
   throw which(offered)
 }
 
 /** Whether the router's call goes before the readings that could be offered. */
-function routerWins(call: Call, offered: readonly Answerable[], text: string, scene: Scene): boolean {
+function routerWins(call: Call, offered: readonly Answerable[], text: string, readerContext: ReaderContext): boolean {
   if (!isOurs(call)) return call.command !== 'concept'
   // The router's question back would forget an outage that only the readings have found.
   const readingsKnowMore =
     call.form !== 'dependencies' && offered.some(({ missing, facts }) => (missing[0] ? facts.outages : !isBare(facts)))
-  return !readingsKnowMore && asksBack(call, text, scene)
+  return !readingsKnowMore && asksBack(call, text, readerContext)
 }
 
 /** Facts hold no names, so "cdn 99.95 > app 99.9" is taken from the other reader if it has found the same system. */
-function withNames(read: Candidate, text: string, scene: Scene): Candidate {
+function withNames(read: Candidate, text: string, readerContext: ReaderContext): Candidate {
   if (read.call.form !== 'compose') return read
   const shape = ({ raw }: Call): string | undefined =>
     raw.system?.match(/(?<!\w)x?\d[\d.]*|\bneed\b|>|\|\||[()]/g)?.join(' ')
-  const call = unlessRefused(() => routed(text, scene))?.call
+  const call = unlessRefused(() => routed(text, readerContext))?.call
   return call && shape(call) === shape(read.call) ? { ...read, call } : read
 }
 
 /** "Down 47" and "1500 failed" are asked for the unit and for the total. What dependencies need and which alerts to set is asked in
  * few words, all of them their own. */
 const UNFINISHED = /^(?:\d+|\d+:\d\d|\S+ failed)$/
-const asksBack = (call: Call, text: string, scene: Scene): boolean =>
+const asksBack = (call: Call, text: string, readerContext: ReaderContext): boolean =>
   call.form === 'dependencies' ||
   (call.form === 'alerts' && /alert|page|polic|threshold/i.test(text)) ||
-  missingOf(findSubcommand(scene.context.commands, call) as Subcommand, call.raw).length > 0 ||
+  missingOf(findSubcommand(readerContext.context.commands, call) as Subcommand, call.raw).length > 0 ||
   (call.raw.traffic === undefined && UNFINISHED.test(call.raw.outages ?? ''))
 
 /** "The last 3 mnths" is asked about. */

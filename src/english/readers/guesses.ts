@@ -3,7 +3,7 @@
 
 import { type Call, homeCall } from '../../declarations/call.ts'
 import { type Candidate, findSubcommand } from '../../declarations/command.ts'
-import type { Context, Scene } from '../../declarations/context.ts'
+import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isKnownSymptom, likelyEntries } from '../../features/concepts/answer.ts'
@@ -81,27 +81,27 @@ function isCalculation(message: Message): boolean {
 }
 
 /** "Did we break the SLO?" has to remember that an outage is still to be told. */
-function awaitingValues(candidate: Candidate, message: Message, scene: Scene): Candidate {
+function awaitingValues(candidate: Candidate, message: Message, readerContext: ReaderContext): Candidate {
   const open =
-    isOurs(candidate.call) && !hasNumbers(message) ? readWithoutNumbers(sentenceOf(message), scene) : undefined
+    isOurs(candidate.call) && !hasNumbers(message) ? readWithoutNumbers(sentenceOf(message), readerContext) : undefined
   return open?.call.form === candidate.call.form ? open : candidate
 }
 
-function followUp(message: Message, scene: Scene): Candidate | undefined {
-  const before = questionBefore(message, scene)
-  if (!before || isQuiz(message) || asksForTerm(message, scene.context)) return undefined
+function followUp(message: Message, readerContext: ReaderContext): Candidate | undefined {
+  const before = questionBefore(message, readerContext)
+  if (!before || isQuiz(message) || asksForTerm(message, readerContext.context)) return undefined
   const { unquotedText, speech } = message
   const text = sentenceOf(message)
   // "Is that a split brain?" doesn't go on with the numbers.
   const least = unquotedText.split(' ').length > 8 && !/\d/.test(unquotedText) ? 0.15 : 0.02
   const isUnlikely = speech.numbers + speech.talk + speech.live < least
-  if (isUnlikely && !isRelative(unquotedText) && changedBy(unquotedText, before, scene.clock).length === 0)
+  if (isUnlikely && !isRelative(unquotedText) && changedBy(unquotedText, before, readerContext.clock).length === 0)
     return undefined
   try {
-    return readFollowUp(text, scene.clock, before)
+    return readFollowUp(text, readerContext.clock, before)
   } catch (error) {
     // A whole question for a calculator has nothing to do with the outage before it.
-    const [first] = routesIn(text, scene)
+    const [first] = routesIn(text, readerContext)
     const isWhole = first && isCalculator(first.call) && first.probability > 0.55 && Object.keys(first.call.raw)[1]
     if (isWhole && error instanceof Refusal) return undefined
     throw error
@@ -115,19 +115,19 @@ function isOnTopicOf(call: Call, text: string, { commands, library }: Context): 
   return topic !== undefined && likelyEntries(text, 1, library).some(({ id }) => library.concept(id)?.topic === topic)
 }
 
-function numbersQuestion(message: Message, scene: Scene): Candidate | undefined {
+function numbersQuestion(message: Message, readerContext: ReaderContext): Candidate | undefined {
   const [text, opened] = [sentenceOf(message), unquoted(message.text)]
   if (!isCalculation(message)) return undefined
-  const candidate = readAsked(text, scene)
+  const candidate = readAsked(text, readerContext)
   // "> API down 13:04, back 13:33", and under it "what's left of 99.95?"
   const hasQuoted = opened !== message.unquotedText && scan(opened).length > scan(text).length
   const facts = candidate.next?.question?.facts
   const isLookUp = candidate.call.command === 'concept'
-  if (hasQuoted && (facts ? saysNothingSpent(facts) : isLookUp)) return readAsked(opened, scene)
+  if (hasQuoted && (facts ? saysNothingSpent(facts) : isLookUp)) return readAsked(opened, readerContext)
   // A term's card is no answer to a sum.
   if (isLookUp && quantitiesIn(text).filter((each) => /\d/.test(each.text)).length > 1) {
-    const [route] = routesIn(text, scene)
-    const { clock, context } = scene
+    const [route] = routesIn(text, readerContext)
+    const { clock, context } = readerContext
     const isSeconded =
       route && !message.asks && isOnTopicOf(route.call, text, context) && !isKnownSymptom(text, context)
     const calculation =
@@ -191,29 +191,31 @@ const INTENTS: readonly Omit<Intent, 'stage'>[] = [
     name: "a form's own sentence",
     catches: 'when is the next quiz?',
     leaves: "don't pause the quiz",
-    propose(message, scene) {
-      const candidate = ownSentence(sentenceOf(message), scene)
-      return candidate && awaitingValues(candidate, message, scene)
+    propose(message, readerContext) {
+      const candidate = ownSentence(sentenceOf(message), readerContext)
+      return candidate && awaitingValues(candidate, message, readerContext)
     },
   },
   {
     name: 'a calculator',
     catches: 'eight cores, 90% parallel, what speedup?',
     leaves: 'two replicas of 99.5 in parallel',
-    propose(message, scene) {
+    propose(message, readerContext) {
       const text = sentenceOf(message)
-      const [first] = isCalculation(message) && !ASKS_WHY.test(text) ? routesIn(text, scene) : []
+      const [first] = isCalculation(message) && !ASKS_WHY.test(text) ? routesIn(text, readerContext) : []
       if (!first || first.probability < CERTAIN || !isCalculator(first.call)) return undefined
       // Another reader may have a part for the numbers that this one leaves over.
-      const isPartial = first.over.length > 0 && (/\bslo\b|budget/i.test(text) || verdictCall(text, scene.clock))
-      return isPartial ? undefined : withAllNumbers(first, text, scene)
+      const isPartial =
+        first.over.length > 0 && (/\bslo\b|budget/i.test(text) || verdictCall(text, readerContext.clock))
+      return isPartial ? undefined : withAllNumbers(first, text, readerContext)
     },
   },
   {
     name: 'an outage and its SLO',
     catches: 'down at 08:40 for 18 minutes, our SLO is 99.9%, how much budget is left?',
     leaves: 'down 18 minutes, our SLO is 99.9%, would that page?',
-    propose: (message, scene) => (isCalculation(message) ? budgetOfSentence(message, scene) : undefined),
+    propose: (message, readerContext) =>
+      isCalculation(message) ? budgetOfSentence(message, readerContext) : undefined,
   },
   {
     name: 'a question with numbers',
@@ -225,7 +227,8 @@ const INTENTS: readonly Omit<Intent, 'stage'>[] = [
     name: 'the router or the search',
     catches: 'both nodes think they are the primary',
     leaves: 'split brain',
-    propose: (message, scene) => awaitingValues(routed(sentenceOf(message), scene), message, scene),
+    propose: (message, readerContext) =>
+      awaitingValues(routed(sentenceOf(message), readerContext), message, readerContext),
   },
 ]
 

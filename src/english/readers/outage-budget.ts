@@ -2,7 +2,7 @@
 
 import { budgetCall, type Call, defined } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message, Report } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -58,7 +58,7 @@ const ASKS_LEFT = /\bbudget\b[^.,]*\b(?:left|used|remain\w*)\b|\bwhat'?s left\b/
 const isWindow = ({ kind, value }: Scanned): boolean => kind === 'length' && value >= 7 * 86_400
 
 /** Undefined unless the SLO has a clause of its own, and rules place every other value. */
-export function budgetOfSentence(message: Message, { clock }: Scene): Candidate | undefined {
+export function budgetOfSentence(message: Message, { clock }: ReaderContext): Candidate | undefined {
   const { text, unquotedText, mood, clauses } = message
   if (text !== unquotedText || !ASKS_LEFT.test(text) || asksForMore(text, message.report) || mood === 'hypothetical')
     return undefined

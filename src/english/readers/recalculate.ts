@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Call, Raw } from '../../declarations/call.ts'
 import { type Candidate, findSubcommand, type Subcommand } from '../../declarations/command.ts'
-import type { Context, Scene } from '../../declarations/context.ts'
+import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Kind } from '../../declarations/option.ts'
 import { answersTo, openQuestions } from '../../declarations/question-back.ts'
@@ -100,14 +100,14 @@ interface Edit {
   readonly sign: number
 }
 
-async function recalculate(message: Message, scene: Scene): Promise<Candidate | undefined> {
-  const { context } = scene
-  const { calculation } = scene.thread
+async function recalculate(message: Message, readerContext: ReaderContext): Promise<Candidate | undefined> {
+  const { context } = readerContext
+  const { calculation } = readerContext.thread
   const subcommand = calculation && findSubcommand(context.commands, calculation.call)
   if (!subcommand || message.text.length > LONGEST) return undefined
   const { call } = calculation
   const edit = parseEdit(message, subcommand, calculation, context)
-  if (!edit || meansSomethingElse(edit, message.text, call, scene)) return undefined
+  if (!edit || meansSomethingElse(edit, message.text, call, readerContext)) return undefined
   const { text, sign, isNamed, unknownWords } = edit
   const example = subcommand.example ?? '/nines help'
   const changes = newValues(edit, call, subcommand)
@@ -164,7 +164,12 @@ function parseEdit(
 }
 
 /** Whether the message is more likely about the thread's outage, small talk, or a question for another calculator. */
-function meansSomethingElse(edit: Edit, message: string, call: Call, { thread, clock, context }: Scene): boolean {
+function meansSomethingElse(
+  edit: Edit,
+  message: string,
+  call: Call,
+  { thread, clock, context }: ReaderContext,
+): boolean {
   const { left, isNamed, unknownWords, isQualified, sign } = edit
   const hasOtherWords = unknownWords.length > 0 || isQualified
   // "Another 10 minutes" more likely goes on with the outage that the thread began with.

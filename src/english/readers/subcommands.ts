@@ -2,7 +2,7 @@
 
 import { type Call, conceptCall } from '../../declarations/call.ts'
 import { type Candidate, type Commands, findSubcommand } from '../../declarations/command.ts'
-import type { Context, Scene } from '../../declarations/context.ts'
+import type { Context, ReaderContext } from '../../declarations/context.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { listText } from '../../format/text.ts'
 import { lineMended, writeLine } from '../../typed/command-line.ts'
@@ -63,7 +63,7 @@ const refined = (call: Call, left: string, { library }: Context): Refined =>
   call.command === 'quiz' ? refineQuiz(call, left, library) : { call, left }
 
 /** A subcommand's own sentence needs no model. */
-export function ownSentence(text: string, { context }: Scene): Candidate | undefined {
+export function ownSentence(text: string, { context }: ReaderContext): Candidate | undefined {
   const same = callOfExampleSentence(text, context.commands)
   const subcommand = same && findSubcommand(context.commands, same)
   if (!subcommand || (subcommand.changes && !(mayWrite(text) && NAMES_QUIZ.test(text)))) return undefined
@@ -76,24 +76,29 @@ export function ownSentence(text: string, { context }: Scene): Candidate | undef
 type Routes = readonly (ReturnType<typeof route>[number] & Refined)[]
 
 /** Several intents ask for the routes of one message. */
-const recent = new WeakMap<Scene, { readonly text: string; readonly routes: Routes }>()
+const recent = new WeakMap<ReaderContext, { readonly text: string; readonly routes: Routes }>()
 
-export function routesIn(text: string, scene: Scene): Routes {
-  const known = recent.get(scene)
+export function routesIn(text: string, readerContext: ReaderContext): Routes {
+  const known = recent.get(readerContext)
   if (known?.text === text) return known.routes
-  const routes = route(text, scene.context.commands).map((each) => ({
+  const routes = route(text, readerContext.context.commands).map((each) => ({
     ...each,
-    ...refined(each.call, each.left, scene.context),
+    ...refined(each.call, each.left, readerContext.context),
   }))
-  recent.set(scene, { text, routes })
+  recent.set(readerContext, { text, routes })
   return routes
 }
 
 /** The call of a route. Throws a Refusal if a number that should have been one of its values isn't. */
-export function withAllNumbers({ call, left, over }: RoutedSubcommand, text: string, scene: Scene): Candidate {
-  const { commands } = scene.context
+export function withAllNumbers(
+  { call, left, over }: RoutedSubcommand,
+  text: string,
+  readerContext: ReaderContext,
+): Candidate {
+  const { commands } = readerContext.context
   const wrong = mistyped(text, left, false)
-  const read = (mended: string): Call | undefined => verdictCall(mended, scene.clock) ?? routed(mended, scene).call
+  const read = (mended: string): Call | undefined =>
+    verdictCall(mended, readerContext.clock) ?? routed(mended, readerContext).call
   try {
     if (wrong) throw refuseMistyped(wrong, lineMended(text, wrong, call, commands, read))
     if (over.length === 0) return { call, unread: [] }
@@ -113,16 +118,20 @@ export function withAllNumbers({ call, left, over }: RoutedSubcommand, text: str
 }
 
 /** The likeliest subcommand. The library looks up what asks for none. */
-export function routed(text: string, scene: Scene, except: (call: Call) => boolean = () => false): Candidate {
-  const { commands } = scene.context
-  const routes = routesIn(text, scene).filter(
+export function routed(
+  text: string,
+  readerContext: ReaderContext,
+  except: (call: Call) => boolean = () => false,
+): Candidate {
+  const { commands } = readerContext.context
+  const routes = routesIn(text, readerContext).filter(
     ({ call, left }) => !except(call) && (!findSubcommand(commands, call)?.changes || mayWrite(text, left)),
   )
   const verbatim = routes.find(
     ({ call, left }) =>
       !findSubcommand(commands, call)?.changes && callOfExampleSentence(left, commands)?.form === call.form,
   )
-  if (verbatim && verbatim.over.length === 0) return withAllNumbers(verbatim, text, scene)
+  if (verbatim && verbatim.over.length === 0) return withAllNumbers(verbatim, text, readerContext)
   const [best] = routes
   const subcommand = best && findSubcommand(commands, best.call)
   if (!subcommand) return lookUp(text)
@@ -135,5 +144,7 @@ export function routed(text: string, scene: Scene, except: (call: Call) => boole
     best.probability < (isWhole ? SURE.whole : SURE.partial)
   )
     return lookUp(text)
-  return subcommand.changes ? { call, unread: best.limit ? [best.limit] : [] } : withAllNumbers(best, text, scene)
+  return subcommand.changes
+    ? { call, unread: best.limit ? [best.limit] : [] }
+    : withAllNumbers(best, text, readerContext)
 }

@@ -14,13 +14,13 @@ export const OUTAGE_WITHOUT_LENGTH: Intent = {
   stage: 'ledger',
   catches: 'the site was down for a while',
   leaves: 'the site was down for an hour',
-  propose(message, scene) {
-    const { question, subject } = scene.thread
+  propose(message, readerContext) {
+    const { question, subject } = readerContext.thread
     // In a review or a sum, it only retells what the thread knows.
     if (subject || (question && !question.isSaved)) return undefined
-    const filled = matchWhole(WAS_DOWN, message, scene)
+    const filled = matchWhole(WAS_DOWN, message, readerContext)
     if (!filled) return undefined
-    if (scene.slos.length === 0)
+    if (readerContext.slos.length === 0)
       return { call: budgetCall('left', {}), next: { question: { wanted: 'budget', facts: {}, awaits: 'outages' } } }
     const [name] = message.names
     // Another service's outage spends none of the saved budgets.

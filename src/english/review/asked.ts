@@ -1,6 +1,6 @@
 // What the intents of a review share: whether a thread is one, and which incident a message is about, if any.
 
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
 import type { Which } from '../../features/review/record/find.ts'
@@ -17,7 +17,7 @@ import { isSameSlo } from '../slo/subject.ts'
 export const knowsOutage = (thread: Thread): boolean => isReview(thread) || hasOutage(thread.subject)
 
 /** The incident and the SLO that a message names, unless that's the thread's own. */
-export function whichIn(message: Message, { thread, slos }: Scene): Which {
+export function whichIn(message: Message, { thread, slos }: ReaderContext): Which {
   const numbers = message.text.match(/(?<=#)\d{1,6}\b/g) ?? []
   const day = message.values.find(
     ({ kind, from }) =>
@@ -58,11 +58,15 @@ export function pointedAt(text: string, review: Review): ReviewedIncident | unde
 }
 
 /** The thread's review, if the message may be about its incidents. */
-export async function reviewFor(message: Message, scene: Scene): Promise<Review | undefined> {
-  const { subject } = scene.thread
-  const isOwn = subject?.hasOthers || message.names.every((name) => isSameSlo(name, subject?.slo, scene))
-  return subject && isReview(scene.thread) && hasOutage(subject) && isOwn && message.text.length <= LONGEST_SENTENCE
-    ? loadReview(subject, scene.context)
+export async function reviewFor(message: Message, readerContext: ReaderContext): Promise<Review | undefined> {
+  const { subject } = readerContext.thread
+  const isOwn = subject?.hasOthers || message.names.every((name) => isSameSlo(name, subject?.slo, readerContext))
+  return subject &&
+    isReview(readerContext.thread) &&
+    hasOutage(subject) &&
+    isOwn &&
+    message.text.length <= LONGEST_SENTENCE
+    ? loadReview(subject, readerContext.context)
     : undefined
 }
 

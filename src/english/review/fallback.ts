@@ -3,7 +3,7 @@
 
 import { HOME, homeCall, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isOnLedger, isReview, type Subject } from '../../declarations/thread.ts'
 import type { Scanned } from '../../declarations/values.ts'
@@ -27,13 +27,17 @@ import { isAboutOther, reviewFor, strangeIn } from './asked.ts'
 import { asksOutright, asksToDo } from './wants.ts'
 
 /** Nothing answered it, or only a card that it didn't ask for. */
-const isOpen = (candidate: Candidate, message: Message, scene: Scene): boolean =>
-  isUnanswered(candidate) || isStrayCard(candidate, message, scene)
+const isOpen = (candidate: Candidate, message: Message, readerContext: ReaderContext): boolean =>
+  isUnanswered(candidate) || isStrayCard(candidate, message, readerContext)
 
 const isOfNumbers = ({ call }: Candidate): boolean => isOurs(call) || call.form === 'would'
 
 /** A card that the search found for words that asked for none. */
-const isStrayCard = ({ call }: Candidate, { unquotedText }: Message, { context: { library } }: Scene): boolean =>
+const isStrayCard = (
+  { call }: Candidate,
+  { unquotedText }: Message,
+  { context: { library } }: ReaderContext,
+): boolean =>
   call.command === 'concept' &&
   !EXPLAIN.test(unquotedText) &&
   !library.isName(unquotedText) &&
@@ -60,19 +64,20 @@ export const DOUBTFUL_VALUE: Rule = {
   after: ['write', 'ledger', 'guess'],
   catches: '/slo set api 99.9 || down 14:02-14:49 || standup ended at 15:00',
   leaves: '/slo set api 99.9 || down 14:02-14:49 || it ended at 15:00',
-  async apply(candidate, message, scene) {
+  async apply(candidate, message, readerContext) {
     const { call } = candidate
     const { masked, unquotedText, mood, targets } = message
-    const isUnread = isOpen(candidate, message, scene)
+    const isUnread = isOpen(candidate, message, readerContext)
     const isOnlyValue = message.values.length === 1 && !message.asks
     const value = message.values.find(
       (each) => isTimed(each) || isShare(each) || (isClockTime(each) && (isOnlyValue || isUnread)),
     )
-    const review = (value ?? targets[0]) && !isWrite(call, scene.context) && (await reviewFor(message, scene))
+    const review =
+      (value ?? targets[0]) && !isWrite(call, readerContext.context) && (await reviewFor(message, readerContext))
     if (!review || mood === 'hypothetical') return undefined
     const { subject } = review
     if (!value || targets[0])
-      return takesOthersTarget(candidate, message, subject, scene) ? { call: homeCall('quiet') } : undefined
+      return takesOthersTarget(candidate, message, subject, readerContext) ? { call: homeCall('quiet') } : undefined
     // A further outage of a saved SLO is stated as a condition.
     const isFurther = call.form === 'would' && (call.raw.outages ?? '') !== printOutages(subject.told)
     if (isFurther && (message.asks || message.values.some(namesDay))) return undefined
@@ -86,7 +91,12 @@ export const DOUBTFUL_VALUE: Rule = {
 }
 
 /** "Their SLO is 99.5" would change the review's target to somebody else's. */
-function takesOthersTarget({ next }: Candidate, { masked }: Message, { target }: Subject, { thread }: Scene): boolean {
+function takesOthersTarget(
+  { next }: Candidate,
+  { masked }: Message,
+  { target }: Subject,
+  { thread }: ReaderContext,
+): boolean {
   const isTheirs = /\b(?:their|his|her|its)\b/i.test(masked) && !isOnLedger(thread.subject)
   return isTheirs && next?.question !== undefined && next.question.facts.target !== target
 }
@@ -107,7 +117,7 @@ export const OPENER: Rule = {
   after: ['guess'],
   catches: 'the site was down yesterday 8:20 to 9:05, we need to do a retro on it',
   leaves: 'the site was down yesterday 8:20 to 9:05, what is left of the budget?',
-  apply(candidate, message, scene) {
+  apply(candidate, message, readerContext) {
     const { call, ask, next } = candidate
     const { unquotedText, asks, values, mood } = message
     const lacksTarget = call.form === 'left' && !call.raw.target
@@ -117,22 +127,35 @@ export const OPENER: Rule = {
     // "It fell over at 2am, paged 2:07, back by 3:15"
     const [first] = values
     const lacksStart = first?.kind === 'time' && candidate.unread?.includes(first.text)
-    if (next && outages && isTold && !scene.slos[0] && !isReview(scene.thread) && wantsLength && !lacksStart) {
-      const { subject = NO_SUBJECT } = { ...scene.thread, ...inZoneOf(message.report.outages, scene.thread) }
+    if (
+      next &&
+      outages &&
+      isTold &&
+      !readerContext.slos[0] &&
+      !isReview(readerContext.thread) &&
+      wantsLength &&
+      !lacksStart
+    ) {
+      const { subject = NO_SUBJECT } = {
+        ...readerContext.thread,
+        ...inZoneOf(message.report.outages, readerContext.thread),
+      }
       return { call: sloCall('measure', { what: 'length' }), next: { ...next, subject: { ...subject, told: outages } } }
     }
     // A story that no reader could follow still has its times.
     const isStory =
       !asks &&
       mood === 'statement' &&
-      scene.context.asker.conversation &&
-      !hasOutage(scene.thread.subject) &&
+      readerContext.context.asker.conversation &&
+      !hasOutage(readerContext.thread.subject) &&
       unquotedText.length <= LONGEST_SENTENCE
     const hasTimes =
       values.some(({ kind }) => kind === 'time') &&
       (cuesOf(unquotedText).broken.length > 0 || TROUBLE.test(unquotedText))
     const isUnsureOfTimes = ask?.message === UNSURE && lacksTarget && first?.kind === 'time' && wantsLength
-    return isStory && hasTimes && (isOpen(candidate, message, scene) || (isTold && lacksStart) || isUnsureOfTimes)
+    return isStory &&
+      hasTimes &&
+      (isOpen(candidate, message, readerContext) || (isTold && lacksStart) || isUnsureOfTimes)
       ? { call: sloCall('remark', { text: unquotedText, kind: hintOf(message) }) }
       : undefined
   },
@@ -175,21 +198,21 @@ export const UNANSWERED: Rule = {
   after: ['guess'],
   catches: '/slo set api 99.9 || log 20 minutes || how many couriers had no orders?',
   leaves: '/slo set api 99.9 || log 20 minutes || what is a courier?',
-  apply(candidate, message, scene) {
+  apply(candidate, message, readerContext) {
     const { call, ask } = candidate
     const { unquotedText, mood, values } = message
-    if (!isReview(scene.thread) || unquotedText.length > LONGEST_SENTENCE) return undefined
+    if (!isReview(readerContext.thread) || unquotedText.length > LONGEST_SENTENCE) return undefined
     // The real budget is no answer to a what-if that no intent could read.
     const isReal = call.form === 'would' && !call.raw.imagined && !call.raw.target
-    const isUnread = isUnanswered(candidate) || (values.some(isTimed) && isStrayCard(candidate, message, scene))
-    if (mood === 'hypothetical' && hasOutage(scene.thread.subject) && (isReal || isUnread))
+    const isUnread = isUnanswered(candidate) || (values.some(isTimed) && isStrayCard(candidate, message, readerContext))
+    if (mood === 'hypothetical' && hasOutage(readerContext.thread.subject) && (isReal || isUnread))
       return { call: sloCall('remark', { text: unquotedText, kind: 'what-if' }) }
     const isTask = asksToDo(message)
     // These already say what's in the way, ask about a number, or offer to define a term.
     const isTold = ask ? values[0] : call.form.startsWith('no-') || (call.command === HOME && call.raw.name)
     const isBeside =
       isOfNumbers(candidate) && !values[0] && strangeIn(message.masked)[1] && !OF_BUDGET.test(unquotedText)
-    if (isTold || !(isUnanswered(candidate) || isBeside || (isTask && isStrayCard(candidate, message, scene))))
+    if (isTold || !(isUnanswered(candidate) || isBeside || (isTask && isStrayCard(candidate, message, readerContext))))
       return undefined
     if (isTask) return { call: sloCall('cannot', { what: 'do', text: unquotedText }) }
     if (
@@ -200,7 +223,7 @@ export const UNANSWERED: Rule = {
       return { call: sloCall('cannot', { what: 'guess' }) }
     // The suggestions say what kind of line it is.
     const isFact =
-      !TALK.test(unquotedText) && (scene.context.library.namesIn(unquotedText)[0] ?? zonesIn(unquotedText)[0])
+      !TALK.test(unquotedText) && (readerContext.context.library.namesIn(unquotedText)[0] ?? zonesIn(unquotedText)[0])
     if (!message.asks) return { call: isFact ? sloCall('remark', { text: unquotedText }) : homeCall('quiet') }
     return { call: sloCall('cannot', { what: 'know', text: unquotedText }) }
   },

@@ -1,7 +1,7 @@
 // What-ifs on the incident under review: "if we'd been done 10 minutes quicker?", "and with 10%?".
 
 import { defined, type Raw, sloCall } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Change } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
@@ -31,7 +31,7 @@ const AT_ONCE = /\b(?:right away|straight ?away|immediately|instantly|at once|fr
 const REFERS_BACK = /\b(?:it|that|thing|outage)(?:'d| had| was| were| is| only| lasted| took)|\binstead\b/i
 
 /** What a what-if changes. A time counts only if its words say that it's the start or the end. */
-function imagined(message: Message, { clock, thread }: Scene): Change | undefined {
+function imagined(message: Message, { clock, thread }: ReaderContext): Change | undefined {
   const { rest, ordinal, incident } = pointerIn(message.masked.replace(BY_DAYTIME, 'it'))
   if ((ordinal ?? incident) !== undefined && /\b(?:without|w\/o) it\b/i.test(rest)) return { factor: 0 }
   const text = inMinutes(withoutDenied(rest), thread)
@@ -60,9 +60,9 @@ export const IMAGINE: Intent = {
   catches:
     "/slo set api 99.9 || log 14:02-14:49 || if we'd skipped the restart and been done 10 minutes quicker? || 20?",
   leaves: '/slo set api 99.9 || log 14:02-14:49 || what if we are down another 20 minutes?',
-  async propose(message, scene) {
+  async propose(message, readerContext) {
     const { masked, mood, targets, period } = message
-    const { thread, slos } = scene
+    const { thread, slos } = readerContext
     const isPointed = slos.length > 0 && pointerIn(masked).incident !== undefined
     if (masked.length > LONGEST_SENTENCE || !(isPointed || (isReview(thread) && hasOutage(thread.subject))))
       return undefined
@@ -77,12 +77,12 @@ export const IMAGINE: Intent = {
     const detected = imaginedDetection(masked)
     if (detected) return { call: sloCall('what-if', { ...terms, detected }) }
     if (asksForMore(masked, message.report)) return undefined
-    const change = imagined(message, scene)
+    const change = imagined(message, readerContext)
     // If the last what-if added an outage, the change may be for that one or for the real one.
     const hasImaginedOutage = !isPointed && kept.outages?.[thread.subject?.told.length ?? 0] !== undefined
     if ((goesOn && isUnclearNumber(message, change)) || (change && hasImaginedOutage))
       return { call: sloCall('remark', { text: inMinutes(message.unquotedText, thread), kind: 'what-if' }) }
-    const options = change && (await whatIfOptions(message, change, kept, scene))
+    const options = change && (await whatIfOptions(message, change, kept, readerContext))
     return options && { call: sloCall('what-if', { ...options.which, ...terms, ...options.values }) }
   },
 }
@@ -116,13 +116,13 @@ async function whatIfOptions(
   message: Message,
   change: Change,
   kept: Scenario,
-  scene: Scene,
+  readerContext: ReaderContext,
 ): Promise<{ which: Raw; values: Raw } | undefined> {
   const { masked } = message
   const isSameIncident =
     kept.change !== undefined && pointerIn(masked).rest === masked && (kept.incident ?? kept.nth) !== undefined
   const lastIncident = defined(kept.incident ? { incident: String(kept.incident) } : { nth: kept.nth })
-  const which = isSameIncident ? lastIncident : await whichIncident(message, change, scene)
+  const which = isSameIncident ? lastIncident : await whichIncident(message, change, readerContext)
   // A new time keeps the share that was imagined before, and a new share keeps the time.
   const { percent, of, ...time } = (isSameIncident && kept.change) || {}
   const { factor, ...whole } = { ...(change.percent === undefined ? drop({ percent, of }) : time), ...change }

@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
@@ -43,7 +43,7 @@ export const PASTE: Intent = {
 }
 
 /** The call that keeps the lines of a message, unless they rather ask something or give a value. */
-function keeping(message: Message, { thread }: Scene): Candidate | undefined {
+function keeping(message: Message, { thread }: ReaderContext): Candidate | undefined {
   const [first] = linesToKeep(message.text)
   if (!first) return undefined
   const { kind, text, isLoose } = first
@@ -80,7 +80,8 @@ export const LABELLED: Intent = {
   stage: 'plain',
   catches: 'root cause: the disk filled up',
   leaves: 'down 47m, slo 99.9 || follow-up: what about 99.95?',
-  propose: (message, scene) => (MARK.test(message.text) && isLabelled(message) ? keeping(message, scene) : undefined),
+  propose: (message, readerContext) =>
+    MARK.test(message.text) && isLabelled(message) ? keeping(message, readerContext) : undefined,
 }
 
 /** It's no plain form, because the words before the instruction may take it back or make it a condition. */
@@ -89,9 +90,10 @@ export const LATE_REWORDING: Intent = {
   stage: 'label',
   catches: 'cause: dns || ah wait, change that cause to: a full disk',
   leaves: 'cause: dns || ah wait, another cause: a full disk',
-  propose(message, scene) {
-    const filled = message.text.includes(':') && matchWhole('{term} [{term}] [,|.|!] <reword> : {text}', message, scene)
-    const call = filled && rewording(filled, message, scene)
+  propose(message, readerContext) {
+    const filled =
+      message.text.includes(':') && matchWhole('{term} [{term}] [,|.|!] <reword> : {text}', message, readerContext)
+    const call = filled && rewording(filled, message, readerContext)
     return call ? { call } : undefined
   },
 }
@@ -101,12 +103,13 @@ export const TO_KEEP: Intent = {
   stage: 'label',
   catches: 'cause: dns || please add a note that the vendor was slow',
   leaves: 'cause: dns || put a follow-up in our calendars for next week',
-  propose(message, scene) {
+  propose(message, readerContext) {
     const { text, unquotedText } = message
     if (timelineIn(text)) return { call: sloCall('note', { text, kind: 'timeline' }) }
-    const isMeant = isReview(scene.thread) || /:|\b(?:add|note|keep|record|todo|action)\b/i.test(text)
+    const isMeant = isReview(readerContext.thread) || /:|\b(?:add|note|keep|record|todo|action)\b/i.test(text)
     const movesLine = REWORDS.test(text) && hasTime(text)
-    const kept = isMeant && !movesLine && !hasCue(unquotedText, 'elsewhere') ? keeping(message, scene) : undefined
+    const kept =
+      isMeant && !movesLine && !hasCue(unquotedText, 'elsewhere') ? keeping(message, readerContext) : undefined
     const [line, second] = linesToKeep(text)
     // A remark would lose its time or its owner.
     if (!kept || line?.kind === 'timeline' || line?.owner) return kept

@@ -2,7 +2,7 @@
 
 import { type Raw, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isOnLedger, isReview } from '../../declarations/thread.ts'
 import { BUDGET_MEASURES } from '../../features/review/questions/measure-budget.ts'
@@ -75,11 +75,11 @@ export function lengthAsked(question: string): Raw | undefined {
 /** Undefined if it points at an incident that isn't under review. */
 async function measureCall(
   message: Message,
-  scene: Scene,
+  readerContext: ReaderContext,
   raw: Readonly<Record<string, string | undefined>>,
 ): Promise<Candidate | undefined> {
-  const which = whichIn(message, scene)
-  const review = await threadReview(scene.context)
+  const which = whichIn(message, readerContext)
+  const review = await threadReview(readerContext.context)
   const pointed =
     which.incident === undefined && review.incidents.length > 1 ? pointedAt(message.masked, review) : undefined
   if (pointed === null && pointerIn(message.masked).ordinal !== undefined) return undefined
@@ -87,9 +87,10 @@ async function measureCall(
   return { call: sloCall('measure', { ...which, nth, ...raw }) }
 }
 
-const isOfSubject = (message: Message, scene: Scene): boolean =>
+const isOfSubject = (message: Message, readerContext: ReaderContext): boolean =>
   !isAboutOther(message) &&
-  (isSameSlo(message.names[0], scene.thread.subject?.slo, scene) || isOtherService(message.names[0], scene)) &&
+  (isSameSlo(message.names[0], readerContext.thread.subject?.slo, readerContext) ||
+    isOtherService(message.names[0], readerContext)) &&
   !message.values.some(
     ({ kind, text, to }) =>
       ['range', 'rate', 'bytes', 'bandwidth'].includes(kind) ||
@@ -105,10 +106,10 @@ export const TIMES: Intent = {
   stage: 'label',
   catches: '/slo set api 99.9 || log yesterday 14:02-14:49 UTC || how long was it?',
   leaves: '/slo set api 99.9 || log yesterday 14:02-14:49 UTC || how long can we still be down?',
-  async propose(message, scene) {
-    const { thread } = scene
+  async propose(message, readerContext) {
+    const { thread } = readerContext
     const isTimedOutage = thread.subject?.told.some(({ from }) => from !== undefined)
-    if (!(isReview(thread) || isTimedOutage) || message.mood === 'hypothetical' || !isOfSubject(message, scene))
+    if (!(isReview(thread) || isTimedOutage) || message.mood === 'hypothetical' || !isOfSubject(message, readerContext))
       return undefined
     const want = wantOf(message)
     const hasClock =
@@ -129,15 +130,17 @@ export const TIMES: Intent = {
         /\bour mttr\b/i.test(masked) &&
         !/\b(?:this|here|that|mttd)\b/i.test(masked) &&
         thread.subject?.told.length === 0
-      return isOurMean ? undefined : measureCall(message, scene, { what: 'metrics' })
+      return isOurMean ? undefined : measureCall(message, readerContext, { what: 'metrics' })
     }
-    const isCounted = scene.slos.some(({ name, indicator }) => name === thread.subject?.slo && indicator)
-    if (want === 'extent' || (want === 'count' && isCounted)) return measureCall(message, scene, { what: 'extent' })
-    if (asked && !scene.context.library.asksMeaning(message.unquotedText)) return measureCall(message, scene, asked)
+    const isCounted = readerContext.slos.some(({ name, indicator }) => name === thread.subject?.slo && indicator)
+    if (want === 'extent' || (want === 'count' && isCounted))
+      return measureCall(message, readerContext, { what: 'extent' })
+    if (asked && !readerContext.context.library.asksMeaning(message.unquotedText))
+      return measureCall(message, readerContext, asked)
     const moment = want === 'when' && (/\b(?:did|was|were) ([^?]+)/i.exec(question)?.[1] ?? question)
     if (!moment) return undefined
     const zone = zoneNamed(zoneIn(moment) ?? '')
-    return measureCall(message, scene, { what: 'when', to: moment.replace(/ in \S+(?: time)?$/, ''), zone })
+    return measureCall(message, readerContext, { what: 'when', to: moment.replace(/ in \S+(?: time)?$/, ''), zone })
   },
 }
 
@@ -146,31 +149,35 @@ export const OF_THE_BUDGET: Intent = {
   stage: 'label',
   catches: '/slo set api 99.9 || log 20 minutes || did we breach 99.95 this calendar month?',
   leaves: "/slo set api 99.9 || log 20 minutes || what's left?",
-  propose(message, scene) {
+  propose(message, readerContext) {
     const { unquotedText, targets, values } = message
-    const { thread } = scene
-    if (!isReview(thread) || !hasOutage(thread.subject) || !isOfSubject(message, scene) || targets.length > 1)
+    const { thread } = readerContext
+    if (!isReview(thread) || !hasOutage(thread.subject) || !isOfSubject(message, readerContext) || targets.length > 1)
       return undefined
     const target = targets[0] && typedTarget(targets[0])
     const want = wantOf(message)
     const hasShare = values.some((each) => isShare(each) && each.from !== targets[0]?.from)
     if (want === 'paged' && !hasShare && !/\bif\b|\b(?:alert|alarm) on\b/i.test(unquotedText))
-      return measureCall(message, scene, { what: 'paged', target })
+      return measureCall(message, readerContext, { what: 'paged', target })
     const measure = BUDGET_MEASURES.find((each) => each === want)
-    if (!measure || asksMoreThanMeasure(message, measure, scene)) return undefined
+    if (!measure || asksMoreThanMeasure(message, measure, readerContext)) return undefined
     // Without a saved SLO, the budget that is left already says what share was used.
     if (!isOnLedger(thread.subject) && (measure === 'cost' || measure === 'used'))
-      return thread.scenario || message.period ? undefined : measureCall(message, scene, { what: 'left' })
-    if (refersToWhatIf(message, scene)) return whatIfAsAvailability(message, scene)
+      return thread.scenario || message.period ? undefined : measureCall(message, readerContext, { what: 'left' })
+    if (refersToWhatIf(message, readerContext)) return whatIfAsAvailability(message, readerContext)
     const what = isNegated(measure, unquotedText) ? 'verdict' : measure
-    return measureCall(message, scene, { what, target, period: periodAsked(message, measure) })
+    return measureCall(message, readerContext, { what, target, period: periodAsked(message, measure) })
   },
 }
 
 type BudgetMeasure = (typeof BUDGET_MEASURES)[number]
 
 /** Whether the message has a condition, a value or a word that the measure would ignore. */
-function asksMoreThanMeasure(message: Message, measure: BudgetMeasure, { thread: { subject } }: Scene): boolean {
+function asksMoreThanMeasure(
+  message: Message,
+  measure: BudgetMeasure,
+  { thread: { subject } }: ReaderContext,
+): boolean {
   const { unquotedText, mood, targets, values } = message
   const isWhatIf = mood === 'hypothetical' && !/\b(?:if|assuming) (?:nothing|no more|there)\b/i.test(unquotedText)
   if (isWhatIf && measure !== 'again') return true
@@ -186,15 +193,15 @@ function asksMoreThanMeasure(message: Message, measure: BudgetMeasure, { thread:
 }
 
 /** Right after a what-if, "what's that as availability?" is about the what-if. */
-const refersToWhatIf = ({ unquotedText }: Message, { thread: { scenario, answered } }: Scene): boolean =>
+const refersToWhatIf = ({ unquotedText }: Message, { thread: { scenario, answered } }: ReaderContext): boolean =>
   scenario !== undefined &&
   answered === 'error-budget' &&
   /\b(?:that|then)\b(?! (?:month|quarter))/i.test(unquotedText.replace(/^\W*then\b/i, ''))
 
-function whatIfAsAvailability({ targets }: Message, scene: Scene): Candidate | undefined {
-  const { subject, scenario = {} } = scene.thread
+function whatIfAsAvailability({ targets }: Message, readerContext: ReaderContext): Candidate | undefined {
+  const { subject, scenario = {} } = readerContext.thread
   if (!isOnLedger(subject) || targets[0]) return undefined
-  return { call: wouldCall(subject?.slo, scenario, scene, { uptime: 'yes' }) }
+  return { call: wouldCall(subject?.slo, scenario, readerContext, { uptime: 'yes' }) }
 }
 
 /** A yes or no to "didn't we breach it?" could be taken either way. */
@@ -222,8 +229,8 @@ export const STANDING: Intent = {
   stage: 'ledger',
   catches: '/slo set api 99.9 || log 20 minutes || is the friday launch still on or not',
   leaves: '/slo set api 99.9 || log 20 minutes || the friday launch is still on',
-  propose(message, scene) {
-    const { subject } = scene.thread
+  propose(message, readerContext) {
+    const { subject } = readerContext.thread
     const want = subject && wantOf(message)
     const hasNumbers =
       message.targets[0] || message.values.some((each) => isShare(each) || /\d ?(?:m|h)/i.test(each.text))
@@ -232,12 +239,12 @@ export const STANDING: Intent = {
     // Right after a what-if, "how much of the budget is that?" goes on with it.
     if (
       !isAsked ||
-      !isReview(scene.thread) ||
+      !isReview(readerContext.thread) ||
       !hasOutage(subject) ||
-      (scene.thread.scenario && /\bthat\b/i.test(message.unquotedText))
+      (readerContext.thread.scenario && /\bthat\b/i.test(message.unquotedText))
     )
       return undefined
-    return isOfSubject(message, scene) ? { call: sloCall('measure', { what: want }) } : undefined
+    return isOfSubject(message, readerContext) ? { call: sloCall('measure', { what: want }) } : undefined
   },
 }
 

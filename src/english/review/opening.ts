@@ -24,11 +24,11 @@ export const FIRST_OUTAGE: Intent = {
   stage: 'write',
   catches: 'checkout is down',
   leaves: 'checkout is down?',
-  async propose(message, scene) {
-    const { thread, slos, context } = scene
+  async propose(message, readerContext) {
+    const { thread, slos, context } = readerContext
     if (slos.length > 0 || !context.asker.conversation || isReview(thread) || hasOutage(thread.subject))
       return undefined
-    const filled = matchWhole(IS_DOWN, message, scene)
+    const filled = matchWhole(IS_DOWN, message, readerContext)
     if (!filled) return undefined
     const since = `since ${filled.time ?? 'now'}`
     // "Now" and "20 minutes ago" have to mean the same when the yes comes later.

@@ -1,7 +1,7 @@
 // Corrections of an incident: "it ended at 14:55", "my bad, 57 minutes". Any other value is offered, in `fallback.ts`.
 
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../declarations/call.ts'
-import type { Context, Scene } from '../../declarations/context.ts'
+import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Change, Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
@@ -39,10 +39,14 @@ export function changeOptions({ start, end, percent, of, planned, ...rest }: Cha
 }
 
 /** The options that say which incident. They're empty if the subcommand has to ask, and undefined if there's none. */
-export async function whichIncident(message: Message, change: Change, scene: Scene): Promise<Raw | undefined> {
+export async function whichIncident(
+  message: Message,
+  change: Change,
+  readerContext: ReaderContext,
+): Promise<Raw | undefined> {
   const { incident: named, ordinal, isPlural } = pointerIn(message.masked)
   const [name] = message.names
-  const review = await reviewFor(message, scene)
+  const review = await reviewFor(message, readerContext)
   const pointed = review && pointedAt(message.masked, review)
   if (review && pointed) return optionsToFindOutage(pointed, review)
   const isNumbered = /^\d/.test(named ?? '')
@@ -52,16 +56,18 @@ export async function whichIncident(message: Message, change: Change, scene: Sce
   const staysInReview = review && loggedIncidents(review).length === 0 && !isNumbered
   if (named !== undefined && !staysInReview) return defined({ incident: named, name })
   if (ordinal !== undefined && !staysInReview) return undefined
-  const last = threadIncident(scene.thread)
+  const last = threadIncident(readerContext.thread)
   if (!review || (last && !review.subject.incidents.includes(last)))
-    return last && isSameSlo(name, threadSlo(scene.thread), scene) ? { incident: String(last) } : undefined
+    return last && isSameSlo(name, threadSlo(readerContext.thread), readerContext)
+      ? { incident: String(last) }
+      : undefined
   if (isPlural && review.incidents.length > 1) return {}
-  const incident = likeliestIncident(review, change, scene)
+  const incident = likeliestIncident(review, change, readerContext)
   return incident ? optionsToFindOutage(incident, review) : {}
 }
 
 /** The review's only incident, the one nearest to the new time, or else the latest, as long as the review has no lines. */
-function likeliestIncident(review: Review, change: Change, { thread, clock }: Scene): Incident | undefined {
+function likeliestIncident(review: Review, change: Change, { thread, clock }: ReaderContext): Incident | undefined {
   const { incidents, lines } = review
   const time = change.end ?? change.start
   const line = time && incidents.every(({ clocked }) => clocked) && timedLine(time, review, clock.zone)
@@ -76,7 +82,7 @@ const IS_ABOUT_IT =
 const IS_ANOTHER = /\b(?:once more|again|another|too|as well|been|now|in \d+)\b|^(?:\d+\/\d+|100 ?%)\W*$/i
 
 /** The change that a message makes, unless its value may belong to something else. */
-function changeIn({ clauses }: Message, { thread, clock }: Scene, proposed?: Outage): Change | undefined {
+function changeIn({ clauses }: Message, { thread, clock }: ReaderContext, proposed?: Outage): Change | undefined {
   const { rest } = pointerIn(
     clauses
       .map(({ masked }) => masked)
@@ -108,25 +114,25 @@ function changeIn({ clauses }: Message, { thread, clock }: Scene, proposed?: Out
 const STATES_FACT = /\b(?:correction|actually|really|in (?:fact|truth|reality))\b/i
 
 /** Undefined if the thread has no incident, or the value may be for something else that it has. */
-export async function correction(message: Message, scene: Scene): Promise<Call | undefined> {
-  const { thread, slos } = scene
+export async function correction(message: Message, readerContext: ReaderContext): Promise<Call | undefined> {
+  const { thread, slos } = readerContext
   const { masked, names, text } = message
   const isPointed = slos.length > 0 && pointerIn(masked).incident !== undefined
   // A thread that only calculates has its own follow-ups.
   const hasIncident = isReview(thread)
     ? !hasOwnTarget(message, thread) || !isOnLedger(thread.subject)
     : threadIncident(thread) !== undefined
-  if (!(isPointed || hasIncident) || proposedOutages(scene)) return undefined
+  if (!(isPointed || hasIncident) || proposedOutages(readerContext)) return undefined
   // Right after a what-if, a value may be for either.
   if (!isPointed && isAfterWhatIf(thread) && !STATES_FACT.test(text)) return undefined
-  const other = names.find((name) => !isSameSlo(name, thread.undo?.raw.name ?? threadSlo(thread), scene))
+  const other = names.find((name) => !isSameSlo(name, thread.undo?.raw.name ?? threadSlo(thread), readerContext))
   if (!isPointed && other !== undefined) {
     const incident = threadIncident(thread)?.toString()
     const moves = incident && message.values.length === 0 && CORRECTS.test(masked) && !message.asks
     return moves ? sloCall('edit', { incident, move: other }) : undefined
   }
-  const change = !hasTime(text.slice(noteStart(text))) && changeIn(message, scene)
-  const which = change && (await whichIncident(message, change, scene))
+  const change = !hasTime(text.slice(noteStart(text))) && changeIn(message, readerContext)
+  const which = change && (await whichIncident(message, change, readerContext))
   return change && which ? sloCall('edit', { ...which, ...changeOptions(change, 'when') }) : undefined
 }
 
@@ -138,7 +144,7 @@ function offeredLog(context: Context): Call | undefined {
 }
 
 /** The outages of an offer to log them, or of the last answer's condition. */
-function proposedOutages({ thread, clock, context }: Scene): readonly Outage[] | undefined {
+function proposedOutages({ thread, clock, context }: ReaderContext): readonly Outage[] | undefined {
   const { scenario } = thread
   const offered = offeredLog(context)
   if (offered) return unlessRefused(() => readOutages(offered.raw.when ?? '', clock))
@@ -150,20 +156,20 @@ export const AMEND: Intent = {
   stage: 'label',
   catches: '/slo set api 99.9 || we lost 12 minutes this morning, how bad is that? || no, it was 15',
   leaves: '/slo set api 99.9 || down 12 minutes || no, it was 15',
-  propose(message, scene) {
-    const { scenario, about } = scene.thread
-    const offered = offeredLog(scene.context)
+  propose(message, readerContext) {
+    const { scenario, about } = readerContext.thread
+    const offered = offeredLog(readerContext.context)
     const { masked } = message
-    const proposed = mayAskToWrite(message) && !ORDERS_LOG.test(masked) && proposedOutages(scene)
+    const proposed = mayAskToWrite(message) && !ORDERS_LOG.test(masked) && proposedOutages(readerContext)
     const last = proposed && !pointerIn(masked).incident && proposed.at(-1)
     if (!last) return undefined
     const isOver = last.running && !message.asks && ENDED.test(masked) && !NOT_OVER.test(masked)
     const end = message.values.find(({ kind }) => kind === 'time')?.text ?? 'now'
-    const change = isOver ? { end } : changeIn(message, scene, last)
+    const change = isOver ? { end } : changeIn(message, readerContext, last)
     if (!change) return undefined
-    const outage = applyChange(last, change, scene.clock)
+    const outage = applyChange(last, change, readerContext.clock)
     const outages = proposed.with(-1, outage)
-    if (!offered) return { call: wouldCall(about?.raw.name, { ...scenario, outages }, scene) }
+    if (!offered) return { call: wouldCall(about?.raw.name, { ...scenario, outages }, readerContext) }
     const { share, planned } = editValues(change)
     return { call: withArguments(offered, { when: printOutages(outages), ...defined({ share, planned }) }) }
   },
@@ -174,8 +180,8 @@ export const CORRECT: Intent = {
   stage: 'write',
   catches: '/slo set api 99.9 || log 20 minutes || my bad, make it 25 minutes',
   leaves: '/slo set api 99.9 || log 20 minutes || the meeting was 25 minutes',
-  async propose(message, scene) {
-    const call = mayAskToWrite(message) && !message.targets[0] && (await correction(message, scene))
+  async propose(message, readerContext) {
+    const call = mayAskToWrite(message) && !message.targets[0] && (await correction(message, readerContext))
     return call ? { call } : undefined
   },
 }

@@ -1,7 +1,7 @@
 // Plain words that ask for a review or a part of it: the summary, the postmortem, open actions, or earlier incidents like it.
 
 import { sloCall } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { searchWords } from '../../features/review/search/incident-index.ts'
@@ -20,17 +20,17 @@ export const SHOW: Intent = {
   stage: 'label',
   catches: 'down 47m, slo 99.9 || summarize this for leadership',
   leaves: "down 47m, slo 99.9 || I'll write the postmortem",
-  propose(message, scene) {
+  propose(message, readerContext) {
     const { unquotedText } = message
-    const { thread } = scene
+    const { thread } = readerContext
     const part = message.targets.length === 0 && wantOf(message)
     if (!part || !(part === 'postmortem' || isPart(part)) || onlyMentions(part, message)) return undefined
-    const which = whichIn(message, scene)
-    if (part === 'summary' && summarizesSomethingElse(message, scene)) return undefined
+    const which = whichIn(message, readerContext)
+    if (part === 'summary' && summarizesSomethingElse(message, readerContext)) return undefined
     const namesReview = which.incident !== undefined || NAMES_REVIEW.test(unquotedText)
     const isAsked = knowsOutage(thread)
       ? isReview(thread) || PARTS_OF_ANY_OUTAGE.includes(part) || (namesReview && part === 'actions')
-      : (namesReview || ordersDocument(part, message, scene)) && !hasOutageValue(message)
+      : (namesReview || ordersDocument(part, message, readerContext)) && !hasOutageValue(message)
     if (!isAsked) return undefined
     // Whoever says this much about the cause is stating it, and not asking for it.
     if (/^(?:cause|lessons|notes)$/.test(part) && !unquotedText.includes('?') && keywords(unquotedText).length > 4)
@@ -61,7 +61,7 @@ function onlyMentions(part: string, message: Message): boolean {
 }
 
 /** It asks for a summary of the ledger or of a term. */
-function summarizesSomethingElse({ unquotedText, masked }: Message, { context: { library } }: Scene): boolean {
+function summarizesSomethingElse({ unquotedText, masked }: Message, { context: { library } }: ReaderContext): boolean {
   if (/\b(?:slos|budgets?|incidents|outages|month|quarter)\b/i.test(unquotedText) && !/\bboth\b/i.test(unquotedText))
     return true
   const topic = /\b(?:summar\w+|tl;? ?dr|recap|overview|rundown)(?: of| on)? (.+)/i.exec(masked)?.[1]
@@ -69,7 +69,7 @@ function summarizesSomethingElse({ unquotedText, masked }: Message, { context: {
 }
 
 /** It plainly asks for a postmortem or a note to customers, so the thread needn't have an outage. */
-function ordersDocument(part: string, { unquotedText, names }: Message, { slos }: Scene): boolean {
+function ordersDocument(part: string, { unquotedText, names }: Message, { slos }: ReaderContext): boolean {
   if (part === 'customers') return /\b(?:tell|draft|write)\b/i.test(unquotedText) && slos.length > 0
   return (
     part === 'postmortem' &&

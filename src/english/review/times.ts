@@ -2,7 +2,7 @@
 
 import { calcCall, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { openQuestion } from '../../declarations/question-back.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -35,7 +35,7 @@ function edgesIn({ unquotedText }: Message, asked: string | undefined): Record<s
 
 export async function pickTimes(
   message: Message,
-  { thread: { subject }, context }: Scene,
+  { thread: { subject }, context }: ReaderContext,
   isPlain = false,
 ): Promise<Candidate | undefined> {
   const { unquotedText, asks, mood, values } = message

@@ -3,7 +3,7 @@
 
 import { type Call, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isOnLedger, isReview, type Subject } from '../../declarations/thread.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
@@ -31,7 +31,7 @@ function todaysBalance({ form, raw }: Call, message: Message, subject: Subject):
     : undefined
 }
 
-export function answeredByReview(read: Candidate, message: Message, { thread }: Scene): Candidate {
+export function answeredByReview(read: Candidate, message: Message, { thread }: ReaderContext): Candidate {
   const { call, ask, next } = read
   const { subject } = thread
   if (ask || !subject || !isReview(thread) || !hasOutage(subject) || isOnLedger(subject)) return read

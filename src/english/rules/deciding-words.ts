@@ -102,9 +102,9 @@ const DECIDING_WORDS: readonly DecidingWords[] = [
 export const DECIDING_WORD_RULES: readonly Rule[] = DECIDING_WORDS.map(({ said, areUnused, ...rule }) => ({
   ...rule,
   after: ['guess'],
-  apply(candidate, { unquotedText }, scene) {
+  apply(candidate, { unquotedText }, readerContext) {
     const { call, ask, next: { question } = {} } = candidate
-    const [words] = (!ask && !scene.thread.question && said.exec(unquotedText)) || []
+    const [words] = (!ask && !readerContext.thread.question && said.exec(unquotedText)) || []
     if (words === undefined || !areUnused(question?.facts ?? {}, candidate)) return undefined
     const message = `I can't tell what ${quoted(words)} changes. Which numbers should I use?`
     const label = question ? inWords(question) : 'All of them'

@@ -25,20 +25,21 @@ export const OTHER_OBJECTIVE: Rule = {
   after: ['write', 'ledger', 'guess'],
   catches: 'the db was down for 3 hours, did we meet our 2 hour RTO?',
   leaves: 'the db was down for 3 hours, past our RTO. how much budget is left?',
-  apply({ call: read, ask }, { unquotedText, asks, values, targets }, scene) {
+  apply({ call: read, ask }, { unquotedText, asks, values, targets }, readerContext) {
     const said = words(unquotedText)
     const [objective, form] = OBJECTIVES.find(([name]) => said.includes(name)) ?? []
     if (!objective || !form || !values[0] || targets[0] || OF_BUDGET.some((word) => said.includes(word)))
       return undefined
     const isOfLedger = read.command === 'slo' && asks && (ask || read.form === 'would')
     if (!isOfLedger && !isOurs(read) && ask?.code !== 'not-understood') return undefined
-    const [best] = routesIn(unquotedText, scene)
+    const [best] = routesIn(unquotedText, readerContext)
     if (best?.call.form === form && best.probability >= CERTAIN && !best.over[0]) return { call: best.call }
-    const { options = {}, example = '/calc' } = findSubcommand(scene.context.commands, { command: 'calc', form }) ?? {}
+    const { options = {}, example = '/calc' } =
+      findSubcommand(readerContext.context.commands, { command: 'calc', form }) ?? {}
     const given = takeSpots(options, unquotedText, 'sentence').raw[objective] ?? UNSAID
     const call = calcCall(form, given === UNSAID ? {} : { [objective]: given })
     const message = `I can check that against your ${objective.toUpperCase()}. Which numbers should I use?`
-    const kept = withoutText(call, scene.context)
+    const kept = withoutText(call, readerContext.context)
     return {
       ...asking(new Refusal('missing', message, example).offering([], { call })),
       next: { calculation: kept && { call: kept } },

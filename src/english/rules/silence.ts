@@ -2,7 +2,7 @@
 
 import { HOME, homeCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isDirectMessage } from '../../declarations/people.ts'
 import { isOnLedger, isReview } from '../../declarations/thread.ts'
@@ -39,8 +39,10 @@ const inConversation = (rules: readonly (Omit<Rule, 'after'> & { readonly holdsA
   rules.map((rule) => ({
     ...rule,
     after: ['guess'],
-    apply: (candidate, message, scene) =>
-      scene.context.asker.conversation || rule.holdsAnywhere ? rule.apply(candidate, message, scene) : undefined,
+    apply: (candidate, message, readerContext) =>
+      readerContext.context.asker.conversation || rule.holdsAnywhere
+        ? rule.apply(candidate, message, readerContext)
+        : undefined,
   }))
 
 export const SILENCE_RULES = inConversation([
@@ -48,13 +50,13 @@ export const SILENCE_RULES = inConversation([
     name: 'talk gets no question back',
     catches: 'no quiz for me today, too busy',
     leaves: 'can you stop posting the quiz?',
-    apply({ call, ask }, message, scene) {
+    apply({ call, ask }, message, readerContext) {
       const { unquotedText, speech } = message
-      const isOffer = ask ? ask.code === 'confirm' : isWrite(call, scene.context)
+      const isOffer = ask ? ask.code === 'confirm' : isWrite(call, readerContext.context)
       if (isOffer ? ASKS.test(unquotedText) || ORDERS.test(unquotedText) || wantsQuiz(message) : !ask) return undefined
-      const before = questionBefore(message, scene)
+      const before = questionBefore(message, readerContext)
       if (before && isRelative(unquotedText)) return undefined
-      const chance = before ? chanceOfChange(unquotedText, { ...scene.clock, before }) : 0
+      const chance = before ? chanceOfChange(unquotedText, { ...readerContext.clock, before }) : 0
       if (before && ask?.code === 'not-understood' && !ASKS.test(unquotedText) && chance < CHANCE_OF_CHANGE.possible)
         return QUIET
       return speech.talk < TALK.overQuestionBack || chance >= CHANCE_OF_CHANGE.likely ? undefined : QUIET
@@ -95,13 +97,18 @@ export const SILENCE_RULES = inConversation([
     holdsAnywhere: true,
     catches: 'how many more minutes can we be down',
     leaves: 'what is an error budget?',
-    apply(candidate, message, scene) {
+    apply(candidate, message, readerContext) {
       const { unquotedText } = message
-      if (!isLookUp(candidate) || scene.thread.question || !OF_SLOS.test(unquotedText) || EXPLAIN.test(unquotedText))
+      if (
+        !isLookUp(candidate) ||
+        readerContext.thread.question ||
+        !OF_SLOS.test(unquotedText) ||
+        EXPLAIN.test(unquotedText)
+      )
         return undefined
       if (asksWhatToDo(message)) return undefined
-      return message.speech.numbers >= LEAST_NUMBERS && !scene.context.library.isName(unquotedText)
-        ? readWithoutNumbers(unquotedText, scene)
+      return message.speech.numbers >= LEAST_NUMBERS && !readerContext.context.library.isName(unquotedText)
+        ? readWithoutNumbers(unquotedText, readerContext)
         : undefined
     },
   },
@@ -109,12 +116,12 @@ export const SILENCE_RULES = inConversation([
     name: 'a weak guess gets no card',
     catches: 'who is on call?',
     leaves: 'two nodes both think they are the primary',
-    apply(candidate, message, scene) {
+    apply(candidate, message, readerContext) {
       if (!isLookUp(candidate)) return undefined
       const { unquotedText, speech } = message
-      const before = questionBefore(message, scene)
-      const isWanted = message.mood !== 'order' && wantsCard(unquotedText, speech, scene.context, before)
-      return isWanted ? undefined : withoutCard(unquotedText, speech, before, scene)
+      const before = questionBefore(message, readerContext)
+      const isWanted = message.mood !== 'order' && wantsCard(unquotedText, speech, readerContext.context, before)
+      return isWanted ? undefined : withoutCard(unquotedText, speech, before, readerContext)
     },
   },
 ])
@@ -127,11 +134,11 @@ export const REPLY_RULES = inConversation([
     name: 'a question or an instruction gets a reply',
     catches: 'Sara could you update the wiki pls',
     leaves: 'lol, what a day',
-    apply({ call, ask, next }, message, scene) {
-      const { thread, context } = scene
+    apply({ call, ask, next }, message, readerContext) {
+      const { thread, context } = readerContext
       if (ask || call.command !== HOME || (call.form !== 'quiet' && call.form !== 'unsure')) return undefined
       const isInReview = isOnLedger(thread.subject) || thread.subject?.review
-      const isOrder = message.mood === 'order' || (isInReview && matchWhole(EDITING_ORDER, message, scene))
+      const isOrder = message.mood === 'order' || (isInReview && matchWhole(EDITING_ORDER, message, readerContext))
       if (isOrder) return { call: homeCall('unable') }
       // In a review, hardly any question is small talk.
       const most = isInReview ? 0.99 : TALK.overNumbers
@@ -150,7 +157,7 @@ const OPENING =
 /** How likely a message must be talk to get no reply. People say more to each other where an outage or a sum is being discussed. */
 const CLEARLY_TALK = { atFirst: 0.55, inDiscussion: 0.2 }
 
-async function isForUs(message: Message, { thread, context: { asker } }: Scene): Promise<boolean> {
+async function isForUs(message: Message, { thread, context: { asker } }: ReaderContext): Promise<boolean> {
   const { speech, isCommand, unquotedText } = message
   if (isCommand || (await isDirectMessage(asker))) return true
   const isDiscussion = isReview(thread) || thread.calculation || (thread.question && !thread.question.isSaved)
@@ -164,13 +171,18 @@ export const ADDRESSED: Rule = {
   after: ['guess'],
   catches: 'purple monkey dishwasher',
   leaves: '@thanks',
-  async apply({ call, ask, next }, message, scene) {
+  async apply({ call, ask, next }, message, readerContext) {
     // An emoji may arrive as its name between colons.
     const hasWords = /\p{L}|^\d/u.test(message.text.replace(/:[\w+-]+:/g, ''))
     if (ask || call.command !== HOME || !hasWords) return undefined
-    if (!scene.thread.answered && matchWhole(OPENING, message, scene)) return { call: homeCall('greeting') }
-    if (call.form !== 'quiet' || matchWhole(CLOSING, message, scene) || !(await isForUs(message, scene)))
+    if (!readerContext.thread.answered && matchWhole(OPENING, message, readerContext))
+      return { call: homeCall('greeting') }
+    if (
+      call.form !== 'quiet' ||
+      matchWhole(CLOSING, message, readerContext) ||
+      !(await isForUs(message, readerContext))
+    )
       return undefined
-    return { call: unsureCall(message.unquotedText, scene.context), ...(next && { next }) }
+    return { call: unsureCall(message.unquotedText, readerContext.context), ...(next && { next }) }
   },
 }

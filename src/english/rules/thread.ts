@@ -69,10 +69,10 @@ export const THREAD_RULES: readonly Rule[] = [
     after: ['guess'],
     catches: 'down 47m, slo 99.9 || and for 99.95?',
     leaves: 'down 47m, slo 99.9 || thanks',
-    apply(candidate, message, scene) {
-      const before = questionBefore(message, scene)
+    apply(candidate, message, readerContext) {
+      const before = questionBefore(message, readerContext)
       if (!before || candidate.ask) return undefined
-      const whole = withThread(candidate, message.unquotedText, before, scene.clock)
+      const whole = withThread(candidate, message.unquotedText, before, readerContext.clock)
       const question = whole.next?.question
       return question && { ...whole, carried: carriedOver(before, question, message.text) }
     },
@@ -84,10 +84,10 @@ export const MISSED_CHANGE: Rule = {
   after: ['guess'],
   catches: 'down 47m and 12m, slo 99.9 || I think those overlapped',
   leaves: 'down 47m and 12m, slo 99.9 || thanks',
-  apply(candidate, message, scene) {
-    const before = questionBefore(message, scene)
+  apply(candidate, message, readerContext) {
+    const before = questionBefore(message, readerContext)
     if (!before || before.isSaved || !isAside(candidate)) return undefined
-    const chance = chanceOfChange(message.unquotedText, { ...scene.clock, before })
+    const chance = chanceOfChange(message.unquotedText, { ...readerContext.clock, before })
     if (chance < CHANCE_OF_CHANGE.possible) return undefined
     return chance < CHANCE_OF_CHANGE.likely
       ? { ...candidate, next: { question: inDoubt(before) } }

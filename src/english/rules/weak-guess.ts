@@ -2,7 +2,7 @@
 
 import { homeCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Context, Scene } from '../../declarations/context.ts'
+import type { Context, ReaderContext } from '../../declarations/context.ts'
 import { type Message, SPEECH, type Speech } from '../../declarations/message.ts'
 import type { Question } from '../../declarations/question.ts'
 import { isReview } from '../../declarations/thread.ts'
@@ -122,9 +122,9 @@ export function withoutCard(
   unquotedText: string,
   speech: Likely,
   before: Question | undefined,
-  scene: Scene,
+  readerContext: ReaderContext,
 ): Candidate {
-  const { asker, library } = scene.context
+  const { asker, library } = readerContext.context
   const kind = likeliestOf(speech)
   if (
     kind === 'numbers' &&
@@ -135,7 +135,7 @@ export function withoutCard(
     // However unlikely, a reading gives the form something to start from.
     const [reading] = before
       ? []
-      : readQuestion(unquotedText, scene.clock).filter((each): each is Answerable => each.call !== undefined)
+      : readQuestion(unquotedText, readerContext.clock).filter((each): each is Answerable => each.call !== undefined)
     return asking(reading ? which([reading]) : notUnderstood(unquotedText, before))
   }
   if (isLimit(kind) && speech[kind] >= (before && !ASKS.test(unquotedText) ? 0.9 : LEAST_LIMIT))

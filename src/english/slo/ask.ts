@@ -1,7 +1,7 @@
 // Decides whether plain words ask about the ledger, and what: "can we deploy?", "how often were we down in November?".
 
 import { type Call, homeCall, sloCall, withArguments } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isOnLedger } from '../../declarations/thread.ts'
@@ -36,22 +36,23 @@ const SERVICE_RETURNS =
   /^(?!.*\b(?:budgets?|sl[oa]s?|target|minutes|green|back (?:within|inside|under))\b).*\b(?:back (?:up|on ?line|to normal)|(?:be|(?:is|are) (?:the )?\w+|theservice(?: is| com\w+)?) back)\b/i
 
 /** Undefined if it asks nothing of the ledger, or has numbers that the answer wouldn't use. */
-function readQuery(message: Message, scene: Scene): Call | Promise<Call> | undefined {
-  if (asksSomethingElse(message, scene)) return undefined
-  const query = parseQuery(message, scene)
+function readQuery(message: Message, readerContext: ReaderContext): Call | Promise<Call> | undefined {
+  if (asksSomethingElse(message, readerContext)) return undefined
+  const query = parseQuery(message, readerContext)
   const isRecovery = asksRecovery(query)
   if (isRecovery && SERVICE_RETURNS.test(query.text)) return homeCall('no-forecast')
   refuseOtherDay(query)
   const topic = isRecovery ? 'left' : (certainTopic(query) ?? guessedTopic(query))
   if (!topic || onlySoundsLike(topic, query)) return undefined
   if (topic === 'list' && asksUnloggedCause(query)) return undefined
-  if (scene.slos.length === 0 && !scene.thread.question && asksForOurSlos(topic, query)) return sloCall('show')
+  if (readerContext.slos.length === 0 && !readerContext.thread.question && asksForOurSlos(topic, query))
+    return sloCall('show')
   if (isForCalculator(topic, query)) return undefined
   return isRecovery ? recoveryCall(query) : CALL_BY_TOPIC[topic](query)
 }
 
 /** A term, advice, a postmortem or a calculation. */
-function asksSomethingElse(message: Message, { thread, slos, context }: Scene): boolean {
+function asksSomethingElse(message: Message, { thread, slos, context }: ReaderContext): boolean {
   const { masked: text, names } = message
   // "And backups?" may go on to another SLO.
   const switchesSlo = thread.about && /^and\b/i.test(text) && names.length > 0
@@ -65,7 +66,7 @@ function asksSomethingElse(message: Message, { thread, slos, context }: Scene): 
 }
 
 /** The thread calculates with a target that somebody typed, and doesn't review a saved SLO. */
-const usesTypedTarget = ({ message, scene: { thread } }: Query): boolean =>
+const usesTypedTarget = ({ message, readerContext: { thread } }: Query): boolean =>
   hasOwnTarget(message, thread) && !isOnLedger(thread.subject)
 
 const hasRareWords = (text: string): boolean => !foreignWords(text).every(isCommonWord)
@@ -73,7 +74,7 @@ const hasRareWords = (text: string): boolean => !foreignWords(text).every(isComm
 /** "When does the budget come back?" */
 function asksRecovery(query: Query): boolean {
   const { text, named, hasNumbers } = query
-  const { slos } = query.scene
+  const { slos } = query.readerContext
   if (slos.length === 0 || hasNumbers || usesTypedTarget(query)) return false
   if (named !== undefined && findName(named, slos) === undefined) return false
   return (
@@ -85,8 +86,8 @@ function asksRecovery(query: Query): boolean {
 }
 
 /** Throws a Refusal for "what was left on Tuesday?". */
-function refuseOtherDay({ text, period = '', scene }: Query): void {
-  if (scene.slos.length > 0 && /\b(?:was|will(?: \w+){1,2}) left\b/i.test(text) && /day|\d|^next/i.test(period))
+function refuseOtherDay({ text, period = '', readerContext }: Query): void {
+  if (readerContext.slos.length > 0 && /\b(?:was|will(?: \w+){1,2}) left\b/i.test(text) && /day|\d|^next/i.test(period))
     throw new Refusal(
       'bad-window',
       "I can only tell what's left now, or what was left of a past week, month or quarter.",
@@ -95,9 +96,9 @@ function refuseOtherDay({ text, period = '', scene }: Query): void {
 }
 
 /** The topic of a follow-up, or of a review's question that names the budget outright. Neither needs the learned weights. */
-function certainTopic({ message, scene, text, followed }: Query): Topic | undefined {
+function certainTopic({ message, readerContext, text, followed }: Query): Topic | undefined {
   const isRequest = message.asks || /^(?:give|show|tell) /i.test(text)
-  if (isRequest && ASKS_LEFT.test(text) && isOnLedger(scene.thread.subject)) return 'left'
+  if (isRequest && ASKS_LEFT.test(text) && isOnLedger(readerContext.thread.subject)) return 'left'
   return followed && (TOPIC_BY_SUBCOMMAND[followed.form] ?? 'left')
 }
 
@@ -112,7 +113,7 @@ function guessedTopic(query: Query): Topic | undefined {
 }
 
 /** The more a message looks like a question about a saved SLO, the less likely a guess has to be. */
-function leastChance({ message: { names, asks }, scene: { slos, thread }, text }: Query): number {
+function leastChance({ message: { names, asks }, readerContext: { slos, thread }, text }: Query): number {
   if (slos.length === 0) return 0.7
   const isOffTopic =
     names.length === 0 &&
@@ -124,8 +125,8 @@ function leastChance({ message: { names, asks }, scene: { slos, thread }, text }
 }
 
 /** Whether the message has words or numbers that the answer to this topic would ignore. */
-function onlySoundsLike(topic: Topic, { scene, text, hasNumbers }: Query): boolean {
-  const isReviewed = isOnLedger(scene.thread.subject)
+function onlySoundsLike(topic: Topic, { readerContext, text, hasNumbers }: Query): boolean {
+  const isReviewed = isOnLedger(readerContext.thread.subject)
   // The real budget doesn't answer a what-if that no intent could read.
   if (isReviewed && topic === 'left' && /\b(?:if(?! (?:nothing|no more|you))|suppose|without the)\b/i.test(text))
     return true
@@ -136,9 +137,9 @@ function onlySoundsLike(topic: Topic, { scene, text, hasNumbers }: Query): boole
 }
 
 /** "What caused this?" only asks for the list of incidents if there's a ledger, and a word points to it. */
-function asksUnloggedCause({ message, scene, text, period }: Query): boolean {
+function asksUnloggedCause({ message, readerContext, text, period }: Query): boolean {
   const pointsToLedger = message.names.length > 0 || period !== undefined || OF_LEDGER.test(text)
-  return message.speech.cause > 0.5 && (scene.slos.length === 0 || !pointsToLedger)
+  return message.speech.cause > 0.5 && (readerContext.slos.length === 0 || !pointsToLedger)
 }
 
 const asksForOurSlos = (topic: Topic, { text }: Query): boolean =>
@@ -147,7 +148,7 @@ const asksForOurSlos = (topic: Topic, { text }: Query): boolean =>
 /** Whether the question is better answered from the thread's own numbers than from the ledger. */
 function isForCalculator(topic: Topic, query: Query): boolean {
   const { text, rest, period } = query
-  const { slos, thread } = query.scene
+  const { slos, thread } = query.readerContext
   // Without saved SLOs, only the team's history can't be answered in another way.
   const asksOurHistory = topic === 'list' && /\b(?:we|our|us|this|time|incidents|outages)\b/i.test(text)
   if (slos.length === 0 && !asksOurHistory) return true

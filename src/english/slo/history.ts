@@ -3,7 +3,7 @@
 // Whatever else narrows it is named in a question back, because the count of all incidents would be the answer to another question.
 
 import { type Call, type Raw, sloCall } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import { type Message, NAME } from '../../declarations/message.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { periodBefore } from '../../features/review/history/periods.ts'
@@ -92,7 +92,7 @@ export function splitPeriods(text: string) {
 async function comparedPeriod(
   basePeriod: string | undefined,
   other: string,
-  { context, clock }: Scene,
+  { context, clock }: ReaderContext,
 ): Promise<string> {
   const earlier = await readPeriod(other, context, clock.zone)
   const later =
@@ -172,7 +172,11 @@ function refuseLeftOver(rest: string, call: Call): void {
 }
 
 /** The list of incidents that a question asks for. Throws a Refusal if it can't be narrowed as the question says. */
-export async function incidentsCall({ masked, names }: Message, scene: Scene, known: Partial<Raw> = {}): Promise<Call> {
+export async function incidentsCall(
+  { masked, names }: Message,
+  readerContext: ReaderContext,
+  known: Partial<Raw> = {},
+): Promise<Call> {
   const { periods, rest: undated } = splitPeriods(masked)
   const { raw, rest } = splitQualifiers(undated)
   const compare = COMPARES.test(rest) ? 'yes' : undefined
@@ -185,7 +189,7 @@ export async function incidentsCall({ masked, names }: Message, scene: Scene, kn
     ...(isSeverityWord && { name: undefined }),
     ...(rest.includes(NAME) && names.length === 1 && { name: names[0] }),
     ...(basePeriod && !known.period && { period: basePeriod }),
-    ...(other && { period: await comparedPeriod(basePeriod, other.period, scene) }),
+    ...(other && { period: await comparedPeriod(basePeriod, other.period, readerContext) }),
     ...(compare && { compare, ...(/mttr|repair|recover/i.test(rest) && { figure: 'repair' }) }),
     ...raw,
     ...(raw.about && { about: raw.about.replace(NAME, names.at(-1) ?? '') }),
@@ -206,13 +210,13 @@ export const ACROSS: Intent = {
   stage: 'label',
   catches: '/slo set api 99.9 || how often did we have outages because of DNS?',
   leaves: '/slo set api 99.9 || what is MTTD?',
-  async propose(message, scene) {
+  async propose(message, readerContext) {
     const { masked: text, asks } = message
-    const { slos, thread, context } = scene
+    const { slos, thread, context } = readerContext
     if (slos.length === 0 || text.length > LONGEST_SENTENCE || text.includes('\n')) return undefined
     // One incident has no mean.
     if (thread.subject?.incidents.length === 1 && MEAN.test(text))
-      return { call: await incidentsCall(message, scene, { figure: 'repair' }), isCertain: true }
+      return { call: await incidentsCall(message, readerContext, { figure: 'repair' }), isCertain: true }
     const isOrder = /^(?:list|show|count|compare|only|just|incidents|outages)\b/i.test(text)
     if (!(asks || isOrder) || context.library.asksMeaning(message.text)) return undefined
     const { periods, rest: undated } = splitPeriods(text)
@@ -243,7 +247,7 @@ export const ACROSS: Intent = {
     if (!isAcross || !isNarrowed || hasOwnNumbers || isOfReview || asksAdvice) return undefined
     const { period, ...same } = (isFollowUp && before) || {}
     return {
-      call: await incidentsCall(message, scene, { ...same, ...(periods.length === 0 && period && { period }) }),
+      call: await incidentsCall(message, readerContext, { ...same, ...(periods.length === 0 && period && { period }) }),
       isCertain: true,
     }
   },

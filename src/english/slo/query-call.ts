@@ -16,21 +16,34 @@ export const CALL_BY_TOPIC: Readonly<Record<Topic, (query: Query) => Call | Prom
 }
 
 /** In a review of several services, a question that names no SLO or period is about all that the review has. */
-const isAboutWholeReview = ({ message, scene, isAboutAllSlos, period, followed }: Query): boolean =>
-  scene.thread.subject?.hasOthers === true && !message.names[0] && !isAboutAllSlos && period === undefined && !followed
+const isAboutWholeReview = ({ message, readerContext, isAboutAllSlos, period, followed }: Query): boolean =>
+  readerContext.thread.subject?.hasOthers === true &&
+  !message.names[0] &&
+  !isAboutAllSlos &&
+  period === undefined &&
+  !followed
 
 /** The options for what comes on top of the ledger: the thread's unlogged outages, or its what-if. Undefined if there's neither. */
-function unloggedOptions({ message, scene, text, named, name, isAboutAllSlos, followed }: Query): Raw | undefined {
-  const { thread } = scene
+function unloggedOptions({
+  message,
+  readerContext,
+  text,
+  named,
+  name,
+  isAboutAllSlos,
+  followed,
+}: Query): Raw | undefined {
+  const { thread } = readerContext
   // Only a follow-up goes on with a what-if. Any other question is about the real state.
-  const keepsScenario = (followed || message.mood === 'hypothetical') && isSameSlo(named, thread.about?.raw.name, scene)
+  const keepsScenario =
+    (followed || message.mood === 'hypothetical') && isSameSlo(named, thread.about?.raw.name, readerContext)
   const scenario = keepsScenario ? thread.scenario : undefined
-  const isThreadSlo = !isAboutAllSlos && isSameSlo(named, threadSlo(thread), scene)
+  const isThreadSlo = !isAboutAllSlos && isSameSlo(named, threadSlo(thread), readerContext)
   const countsUnlogged =
-    (isThreadSlo || isOtherService(named, scene)) &&
+    (isThreadSlo || isOtherService(named, readerContext)) &&
     !/\b(?:logged|without)\b/i.test(text) &&
-    toldOutages(name, scene).length > 0
-  return scenario || countsUnlogged ? wouldCall(name, scenario ?? {}, scene).raw : undefined
+    toldOutages(name, readerContext).length > 0
+  return scenario || countsUnlogged ? wouldCall(name, scenario ?? {}, readerContext).raw : undefined
 }
 
 /** "When are we back within budget?" */
@@ -43,7 +56,7 @@ export function recoveryCall(query: Query): Call {
 function leftCall(query: Query): Call {
   if (isAboutWholeReview(query)) return sloCall('measure', { what: 'left' })
   const { text, named, name, isAboutAllSlos, followed } = query
-  const [slo, secondSlo] = query.scene.slos
+  const [slo, secondSlo] = query.readerContext.slos
   const asked = query.period ?? followed?.raw.period
   // "What's left today?" isn't about a window of one day.
   const period = asked !== undefined && valuesIn(asked).some(({ kind }) => kind === 'day') ? undefined : asked
@@ -63,11 +76,11 @@ function deployCall(query: Query): Call {
   return sloCall('deploy', { name: query.followed ? query.named : query.message.names[0] })
 }
 
-function listCall({ message, scene, text, named, name, period, followed }: Query): Call | Promise<Call> {
-  const { about } = scene.thread
+function listCall({ message, readerContext, text, named, name, period, followed }: Query): Call | Promise<Call> {
+  const { about } = readerContext.thread
   const lastList = about?.form === 'incidents' ? about : undefined
   const ever = /\b(?:ever|all time|on record)\b|\bwhen\b.*\blast\b/i.test(text) ? 'all' : undefined
-  return incidentsCall(message, scene, {
+  return incidentsCall(message, readerContext, {
     ...followed?.raw,
     name: lastList || /\b(?:it|its|(?:is|was) (?:this|that))\b/i.test(text) ? name : named,
     period: period ?? followed?.raw.period ?? ever ?? lastList?.raw.period,

@@ -1,7 +1,7 @@
 // Takes a question to the ledger apart: which SLO and period it's about, and whether it only follows up the last one.
 
 import type { Call } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import { type Message, NAME } from '../../declarations/message.ts'
 import { withoutValues } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
@@ -15,7 +15,7 @@ export type Topic = (typeof TOPICS)[number]
 
 export interface Query {
   readonly message: Message
-  readonly scene: Scene
+  readonly readerContext: ReaderContext
   /** The message with the names of SLOs masked, and the same without its periods. */
   readonly text: string
   readonly rest: string
@@ -38,9 +38,9 @@ export const ONLY_GOES_ON =
 const ORDINAL = /\b(?:\d+(?:st|nd|rd|th)|first|second|third|fourth|fifth) (?=time|outage|incident|one)/gi
 const ALL_SLOS = /\b(?:slos|budgets|services|overall|everything|all of them|overview|which (?:one|service|slo))\b/i
 
-export function parseQuery(message: Message, scene: Scene): Query {
+export function parseQuery(message: Message, readerContext: ReaderContext): Query {
   const { masked: text, names } = message
-  const { thread } = scene
+  const { thread } = readerContext
   const { periods, rest } = splitPeriods(text.replace(ORDINAL, ''))
   const period = periods[0]?.period
   const hasNumbers =
@@ -57,5 +57,5 @@ export function parseQuery(message: Message, scene: Scene): Query {
   const followed = isFollowUp ? thread.about : undefined
   const usualName = followed ? followed.raw.name : threadSlo(thread)
   const name = named ?? (isAboutAllSlos ? undefined : usualName)
-  return { message, scene, text, rest, period, hasNumbers, isAboutAllSlos, named, name, followed }
+  return { message, readerContext, text, rest, period, hasNumbers, isAboutAllSlos, named, name, followed }
 }

@@ -1,7 +1,7 @@
 // Free words that remove: "get rid of yesterday's outage", "we don't need the checkout SLO any more".
 
 import { type Call, sloCall } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
@@ -20,12 +20,12 @@ const REMOVES =
   /\b(?:delete|remove|drop|scratch|scrap|discard|erase|cancel|forget|unlog|retire|stop tracking|get rid of|take .{2,20} (?:out|off)|false alarm|duplicate)\b/i
 
 /** Undefined unless it points at an incident. The subcommand asks which one if several may be meant. */
-export async function removalCall(message: Message, scene: Scene): Promise<Call | undefined> {
-  const { thread, slos } = scene
+export async function removalCall(message: Message, readerContext: ReaderContext): Promise<Call | undefined> {
+  const { thread, slos } = readerContext
   const { masked, values, names } = message
   if (slos.length === 0 && !isReview(thread)) return undefined
   const { incident, ordinal, rest } = pointerIn(masked)
-  const review = await reviewFor(message, scene)
+  const review = await reviewFor(message, readerContext)
   const length = values.find(({ kind }) => kind === 'length')
   if (length && incident === undefined) {
     // "Scratch that, 57 minutes" corrects.
@@ -39,7 +39,9 @@ export async function removalCall(message: Message, scene: Scene): Promise<Call 
     return sloCall('remove', meant ? optionsToFindOutage(meant, review) : {})
   }
   const isVague = ordinal !== undefined || /\b(?:all|both|incidents|outages)\b/i.test(rest) || valuesIn(rest)[0]
-  const threadNumber = isSameSlo(names[0], threadSlo(thread), scene) ? threadIncident(thread)?.toString() : undefined
+  const threadNumber = isSameSlo(names[0], threadSlo(thread), readerContext)
+    ? threadIncident(thread)?.toString()
+    : undefined
   if (!isVague && (incident ?? threadNumber))
     return sloCall('remove', { incident: incident ?? threadNumber, name: names[0] })
   if (!/incident|outage|\bone\b/i.test(masked)) return undefined
@@ -51,8 +53,8 @@ export const REMOVE: Intent = {
   stage: 'write',
   catches: '/slo set api 99.9 || log 20 minutes || delete that incident',
   leaves: '/slo set api 99.9 || log 20 minutes || delete the pod',
-  async propose(message, scene) {
-    const { thread, slos } = scene
+  async propose(message, readerContext) {
+    const { thread, slos } = readerContext
     const { masked, names } = message
     // Words in quotes name a line, whatever they say.
     if ((!slos[0] && !isReview(thread)) || !mayAskToWrite(message) || masked.includes('"')) return undefined
@@ -64,7 +66,7 @@ export const REMOVE: Intent = {
     if (isOfSlo)
       return message.values[0] ? undefined : { call: sloCall('forget', { name: names[0] ?? thread.about?.raw.name }) }
     const points = /\b(?:it|that|this|incidents?|outages?|entry|one|alarm)\b/i.test(pointerIn(main.masked).rest)
-    const call = points && (await removalCall(message, scene))
+    const call = points && (await removalCall(message, readerContext))
     return call ? { call } : undefined
   },
 }

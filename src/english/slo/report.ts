@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Clause, Message, Report } from '../../declarations/message.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
@@ -38,7 +38,7 @@ export const mayAskToWrite = ({ mood, text }: Message): boolean =>
   mood !== 'hypothetical' && text.length <= LONGEST_SENTENCE
 
 /** The SLO of a report. One that is only named in its note doesn't count. Throws a Refusal if it names two. */
-function sloReported({ clauses }: Message, { slos, thread }: Scene): string | undefined {
+function sloReported({ clauses }: Message, { slos, thread }: ReaderContext): string | undefined {
   const reporting = clauses.filter(({ masked, values }) => foreignWords(masked).length === 0 || values.some(isTimed))
   const names = reporting.flatMap((each) => each.names)
   if (new Set(names.map((each) => findName(each, slos))).size > 1)
@@ -48,25 +48,26 @@ function sloReported({ clauses }: Message, { slos, thread }: Scene): string | un
 }
 
 /** The outages that the last answer worked with, if they aren't the thread's own. */
-function outagesAside({ thread: { scenario, question, subject, answered }, thread }: Scene) {
+function outagesAside({ thread: { scenario, question, subject, answered }, thread }: ReaderContext) {
   const calculated = !isReview(thread) && !question?.isSaved && question?.facts.outages
   const shown = calculated || (answered === 'error-budget' && scenario?.outages) || undefined
   return shown && printOutages(shown) !== printOutages(subject?.told ?? []) ? shown : undefined
 }
 
 /** Whether "it" can only be the thread's own outage. */
-export const isCertainOutage = (scene: Scene): boolean => outagesAside(scene) === undefined
+export const isCertainOutage = (readerContext: ReaderContext): boolean => outagesAside(readerContext) === undefined
 
 /** Logs what the thread has told, perhaps with a share, a day or a note. */
-export function logTold(name: string | undefined, report: Report, scene: Scene): Candidate {
-  const { thread, clock } = scene
+export function logTold(name: string | undefined, report: Report, readerContext: ReaderContext): Candidate {
+  const { thread, clock } = readerContext
   // The review itself knows the times of each of its services.
   if (thread.subject?.hasOthers) return { call: sloCall('log', { name, note: report.note }) }
   const threadOutages = thread.subject?.told ?? []
-  const isOther = !isSameSlo(thread.about?.raw.name, thread.subject?.slo, scene)
+  const isOther = !isSameSlo(thread.about?.raw.name, thread.subject?.slo, readerContext)
   // After a what-if, it's still what really happened.
   const told =
-    (threadOutages[0] && !isOther && !thread.scenario?.isGuess ? threadOutages : outagesAside(scene)) ?? threadOutages
+    (threadOutages[0] && !isOther && !thread.scenario?.isGuess ? threadOutages : outagesAside(readerContext)) ??
+    threadOutages
   const slo = name ?? (isOther ? thread.about?.raw.name : threadSlo(thread))
   if (!told[0] && threadIncident(thread)) return { call: sloCall('show', { name: slo }) }
   const outages = told.map((each) => applyChange(each, report.change, clock))
@@ -78,11 +79,11 @@ export function logTold(name: string | undefined, report: Report, scene: Scene):
  * @param main the clause with the word for logging
  * @param isOrder it says "log" or "record" outright, and not just "add" or "put"
  */
-function leastChanceToLog(message: Message, main: Clause, isOrder: boolean, scene: Scene): number {
+function leastChanceToLog(message: Message, main: Clause, isOrder: boolean, readerContext: ReaderContext): number {
   if (!isOrder) return main.names[0] && isPlainReport(main.masked) && message.mood === 'order' ? 0 : 0.7
-  const { subject } = scene.thread
+  const { subject } = readerContext.thread
   const meansKnownOutage =
-    !hasTime(message.report.when) && (subject?.told[0] ?? subject?.hasOthers ?? outagesAside(scene))
+    !hasTime(message.report.when) && (subject?.told[0] ?? subject?.hasOthers ?? outagesAside(readerContext))
   return meansKnownOutage || message.names[0] || isPlainReport(main.masked) ? 0 : 0.2
 }
 
@@ -91,20 +92,20 @@ export const LOG: Intent = {
   stage: 'write',
   catches: '/slo set api 99.9 || please log a 10 minute outage',
   leaves: '/slo set api 99.9 || did you log the 10 minutes on api?',
-  propose(message, scene) {
+  propose(message, readerContext) {
     const { clauses, report, period } = message
-    const { thread, slos, clock } = scene
+    const { thread, slos, clock } = readerContext
     const main = mayAskToWrite(message) && clauses.find(({ masked }) => LOGS.test(masked))
     if (!main || /\b(?:don'?t|do not|never|later)\b|'ll\b/i.test(main.text)) return undefined
     const isOrder = clauses.some(({ masked }) => ORDERS_LOG.test(masked))
     // "Add 10 minutes" goes on with a calculation.
     if (!isOrder && (!slos[0] || (thread.question && !main.names[0]))) return undefined
-    if (chanceOf(message, 'log') < leastChanceToLog(message, main, isOrder, scene)) return undefined
-    const name = sloReported(message, scene)
+    if (chanceOf(message, 'log') < leastChanceToLog(message, main, isOrder, readerContext)) return undefined
+    const name = sloReported(message, readerContext)
     // In "Thanks. Please record this incident", the second sentence is the order, and no note.
     const note = report.note.includes(main.text.replace(/^[^\p{L}\p{N}]+|[^\p{L}\p{N}]+$/gu, '')) ? '' : report.note
     if (!hasTime(report.when) && period === undefined && !report.problem)
-      return isOrder ? logTold(message.names[0], { ...report, note }, scene) : undefined
+      return isOrder ? logTold(message.names[0], { ...report, note }, readerContext) : undefined
     // "Last week" and "99.5%" have no place in an incident.
     const { from = 0, to = 0 } = (period && periodIn(message.text)) || {}
     const targets = /\bsl[oa]\b/i.test(message.text) ? [] : message.targets.map(({ text }) => text)
@@ -116,7 +117,7 @@ export const LOG: Intent = {
 }
 
 /** Whether that SLO has a logged incident without an end. Without a name, any SLO may. */
-export async function isRunning(name: string | undefined, { slos, context, clock }: Scene): Promise<boolean> {
+export async function isRunning(name: string | undefined, { slos, context, clock }: ReaderContext): Promise<boolean> {
   const now = clock.now.epochMilliseconds
   const meant = name === undefined ? slos : [findName(name, slos) ?? []].flat()
   const rows = await withStore(context, (store) =>
@@ -126,9 +127,9 @@ export async function isRunning(name: string | undefined, { slos, context, clock
 }
 
 /** "It went down at 13:55" is about the review's outage if that began around then, on whichever day. */
-export async function isDuringReviewed(message: Message, scene: Scene): Promise<boolean> {
-  const review = stampsIn(message.unquotedText)[0] && (await reviewFor(message, scene))
-  const at = review && unlessRefused(() => timedLine(message.unquotedText, review, scene.clock.zone).at)
+export async function isDuringReviewed(message: Message, readerContext: ReaderContext): Promise<boolean> {
+  const review = stampsIn(message.unquotedText)[0] && (await reviewFor(message, readerContext))
+  const at = review && unlessRefused(() => timedLine(message.unquotedText, review, readerContext.clock.zone).at)
   const isNear = ({ startsAt, endsAt, clocked }: Incident) =>
     at && clocked && at < (endsAt ?? Number.POSITIVE_INFINITY) && startsAt - at < DAY_MS / 24
   return review?.incidents.some(isNear) === true
@@ -150,22 +151,22 @@ export const START_OR_END: Intent = {
   stage: 'write',
   catches: '/slo set api 99.9 || ugh, api fell over 10 minutes ago',
   leaves: '/slo set api 99.9 || is api down?',
-  async propose(message, scene) {
-    const { thread, slos } = scene
+  async propose(message, readerContext) {
+    const { thread, slos } = readerContext
     const { masked, names, report, asks } = message
     const state = reportedState(message)
     if (!slos[0] || !(state.isDown || state.isOver) || !mayAskToWrite(message) || message.targets[0]) return undefined
-    if (!isAboutSavedSlo(message, scene)) return undefined
-    const name = sloReported(message, scene)
-    if (await isRunning(names[0], scene)) {
+    if (!isAboutSavedSlo(message, readerContext)) return undefined
+    const name = sloReported(message, readerContext)
+    if (await isRunning(names[0], readerContext)) {
       const { start, end } = edgesIn(message)
       const when = end ?? (report.change.seconds && !start ? report.when : undefined)
       return state.isOver ? { call: sloCall('end', { name: names[0] ?? onlyThreadSlo(thread), when }) } : undefined
     }
     const isCorrection = threadIncident(thread) !== undefined && (CORRECTS.test(masked) || !names[0])
-    if (asks || isCorrection || message.period || (await isDuringReviewed(message, scene))) return undefined
-    const incident = newIncident(message, state, scene)
-    return incident && { call: logCall(name, incident, scene.clock) }
+    if (asks || isCorrection || message.period || (await isDuringReviewed(message, readerContext))) return undefined
+    const incident = newIncident(message, state, readerContext)
+    return incident && { call: logCall(name, incident, readerContext.clock) }
   },
 }
 
@@ -183,7 +184,7 @@ function reportedState({ clauses }: Message): State {
 }
 
 /** Whether what went down or came back is a saved SLO's service, by its plain words or else by the learned weights. */
-function isAboutSavedSlo(message: Message, { thread }: Scene): boolean {
+function isAboutSavedSlo(message: Message, { thread }: ReaderContext): boolean {
   const [name] = message.names
   const cued = message.clauses.filter(({ masked }) => STARTED.test(masked) || ENDED.test(masked))
   if ((name ?? threadIncident(thread)) && cued.some(({ masked }) => isPlainReport(masked))) return true
@@ -199,7 +200,7 @@ function impliedStart({ report, names }: Message, { statements }: State): string
 }
 
 /** The report to log if no incident is running. Undefined if the message doesn't say when it began. */
-function newIncident(message: Message, state: State, { clock }: Scene): Report | undefined {
+function newIncident(message: Message, state: State, { clock }: ReaderContext): Report | undefined {
   const { report } = message
   const { start, end } = edgesIn(message)
   const [outage] = report.outages

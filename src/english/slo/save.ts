@@ -1,7 +1,7 @@
 // Reads an SLO from free words: "our SLO for checkout is 99.9", "raise checkout to 99.95".
 
 import { type Call, sloCall } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Scanned } from '../../declarations/values.ts'
@@ -78,8 +78,8 @@ interface Terms {
   readonly isOnlyName: boolean
 }
 
-function readSlo(message: Message, scene: Scene): Call | undefined {
-  const request = parseRequest(message, scene)
+function readSlo(message: Message, readerContext: ReaderContext): Call | undefined {
+  const request = parseRequest(message, readerContext)
   const { text, saves, remembers, corrects } = request
   if ((message.asks && !remembers) || message.mood === 'hypothetical') return undefined
   const [target, secondTarget] = targetsIn(text)
@@ -87,12 +87,14 @@ function readSlo(message: Message, scene: Scene): Call | undefined {
   const namesSavedSlo = message.names[0] && (target || saves)
   if (isGuess && !namesSavedSlo && chanceOf(message, 'save', 'told') < (saves ? 0.15 : 0.5)) return undefined
   if (secondTarget && remembers) throw new Refusal('several', 'Tell me one SLO at a time, please.', SET_EXAMPLE)
-  const terms = parseTerms(request, target, scene)
+  const terms = parseTerms(request, target, readerContext)
   if (!terms || !(target || takesEarlierTarget(request, terms))) return undefined
-  return isGuess && meansSomethingElse(request, terms, scene) ? undefined : saveCall(request, terms, scene)
+  return isGuess && meansSomethingElse(request, terms, readerContext)
+    ? undefined
+    : saveCall(request, terms, readerContext)
 }
 
-function parseRequest(message: Message, { thread: { about } }: Scene): Request {
+function parseRequest(message: Message, { thread: { about } }: ReaderContext): Request {
   const statements = message.asks ? message.clauses.map(({ text }) => text).join(' ') : message.text
   const whole = withoutDenied(statements).replace(/ +/g, ' ')
   const { rest: text = whole, words: hours } = businessHoursIn(whole) ?? {}
@@ -111,7 +113,7 @@ function parseRequest(message: Message, { thread: { about } }: Scene): Request {
 function parseTerms(
   { text, shares, corrects }: Request,
   target: Scanned | undefined,
-  { slos }: Scene,
+  { slos }: ReaderContext,
 ): Terms | undefined {
   // A number that touches a letter or a dash is part of a name.
   const values = scan(text).filter(
@@ -136,7 +138,11 @@ function takesEarlierTarget({ text, remembers, corrects }: Request, { isOnlyName
 }
 
 /** It changes a calculation, names no SLO, or speaks of an alert or a measurement. */
-function meansSomethingElse({ text, saves }: Request, { names, savedName }: Terms, { thread, slos }: Scene): boolean {
+function meansSomethingElse(
+  { text, saves }: Request,
+  { names, savedName }: Terms,
+  { thread, slos }: ReaderContext,
+): boolean {
   const { about, question } = thread
   // In a calculation, "the contract says 99.5" and "make it 99.95" change its target.
   const isCalculating =
@@ -146,7 +152,11 @@ function meansSomethingElse({ text, saves }: Request, { names, savedName }: Term
 }
 
 /** What the message leaves out comes from the last calculation, the saved SLO or the last answer. */
-function saveCall({ text, hours, saves, corrects, shares }: Request, terms: Terms, { thread, slos }: Scene): Call {
+function saveCall(
+  { text, hours, saves, corrects, shares }: Request,
+  terms: Terms,
+  { thread, slos }: ReaderContext,
+): Call {
   const { about, question } = thread
   const name = terms.savedName ?? terms.names[0] ?? about?.raw.name ?? (slos[1] ? undefined : slos[0]?.name)
   const saved = name === undefined ? undefined : findName(name, slos)

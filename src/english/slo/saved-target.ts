@@ -2,7 +2,7 @@
 
 import { budgetCall, type Call, homeCall, printJson, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
@@ -73,7 +73,7 @@ interface SavedSlo {
 }
 
 /** The saved SLO that a question is about, unless its thread has a target of its own. */
-function savedFor(message: Message, { thread, slos }: Scene): SavedSlo | undefined {
+function savedFor(message: Message, { thread, slos }: ReaderContext): SavedSlo | undefined {
   const isLong = message.text.length > LONGEST_SENTENCE
   if (slos.length === 0 || isLong || hasOwnTarget(message, thread)) return undefined
   const name =
@@ -94,8 +94,8 @@ export const APART_FROM_LEDGER: Pick<Candidate, 'also'> = {
 }
 
 /** An outage with its own target and window. It only goes to the ledger if those are a saved SLO's. */
-export function withOwnSlo(message: Message, scene: Scene): Candidate | undefined {
-  const { slos, thread } = scene
+export function withOwnSlo(message: Message, readerContext: ReaderContext): Candidate | undefined {
+  const { slos, thread } = readerContext
   const [window, goal] = [message.values.at(-1), message.targets[0]]
   if (!slos[0] || !window || !goal || isReview(thread)) return undefined
   const [target, outages] = [Number.parseFloat(typedTarget(goal)), message.report.outages.slice(0, 1)]
@@ -108,7 +108,10 @@ export function withOwnSlo(message: Message, scene: Scene): Candidate | undefine
 }
 
 /** "Three hours in April" were on some day of April. */
-async function dayInPastPeriod({ period, values }: Message, { context, clock }: Scene): Promise<string | undefined> {
+async function dayInPastPeriod(
+  { period, values }: Message,
+  { context, clock }: ReaderContext,
+): Promise<string | undefined> {
   const span = period && !values.some(namesDay) && (await readPeriod(period, context, clock.zone))
   return span && span.to < clock.now.epochMilliseconds
     ? localOf(span.from, clock.zone).toPlainDate().toString()
@@ -120,47 +123,47 @@ const FROM_LEDGER: Rule = {
   after: ['guess'],
   catches: '/slo set api 99.9 || we were offline for three hours in April. what was our uptime?',
   leaves: '/slo set api 99.9 || what does 99.99 allow per month?',
-  async apply(candidate, message, scene) {
+  async apply(candidate, message, readerContext) {
     const { call, next, ask, unread = [] } = candidate
-    const saved = isOurs(call) && savedFor(message, scene)
+    const saved = isOurs(call) && savedFor(message, readerContext)
     const { unquotedText, names, targets, asks } = message
     const { outages, target, window, ...others } = next?.question?.facts ?? {}
     if (!saved || (!saved.slo && (targets[0] || standsAlone(message)))) return undefined
     // "How many 5 minute outages fit?" divides what the ledger has left, unless only the review can answer it.
-    if (!ask && call.raw.each && others.mttr && needsReview(saved, scene))
+    if (!ask && call.raw.each && others.mttr && needsReview(saved, readerContext))
       return { call: sloCall('measure', { what: 'fits', length: lengthText(others.mttr) }) }
     // A reading to press would count only the outage that the thread remembers, and not the ledger.
-    if (ask && scene.thread.question?.isSaved && call.form === 'left')
+    if (ask && readerContext.thread.question?.isSaved && call.form === 'left')
       throw new Refusal(
         'not-understood',
         "I can't tell what to work out. Which numbers should I use?",
         '/slo',
-      ).offering([], { call: wouldCall(saved.name, {}, scene, { imagined: 'yes' }) })
+      ).offering([], { call: wouldCall(saved.name, {}, readerContext, { imagined: 'yes' }) })
     const hasOtherValues = Object.keys(next?.question ? others : call.raw).length > 0
     if (ask || hasOtherValues || !['left', 'observed', 'table'].includes(call.form)) return undefined
     const isAboutUs =
-      newOutages(candidate, scene)[0] || names[0] || /\b(?:we|us|our|left|remain\w*)\b/i.test(unquotedText)
+      newOutages(candidate, readerContext)[0] || names[0] || /\b(?:we|us|our|left|remain\w*)\b/i.test(unquotedText)
     if (!isAboutUs && (targets[0] || call.form === 'table')) return undefined
-    if (!mentionsBudgetOrOutage(message, scene)) return { call: homeCall(asks ? 'unsure' : 'quiet') }
-    return { call: await ledgerCall(saved.name, candidate, message, scene), unread }
+    if (!mentionsBudgetOrOutage(message, readerContext)) return { call: homeCall(asks ? 'unsure' : 'quiet') }
+    return { call: await ledgerCall(saved.name, candidate, message, readerContext), unread }
   },
 }
 
 /** The calculator knows neither the thread's unlogged outages nor a budget in events, and a review knows both. */
-function needsReview({ name, slo }: SavedSlo, scene: Scene): boolean {
-  const { subject } = scene.thread
+function needsReview({ name, slo }: SavedSlo, readerContext: ReaderContext): boolean {
+  const { subject } = readerContext.thread
   const countsEvents = Boolean(slo?.traffic) && subject?.slo === slo?.name && isOnLedger(subject)
-  return countsEvents || toldOutages(name, scene).length > 0
+  return countsEvents || toldOutages(name, readerContext).length > 0
 }
 
 /** The outages of a reading without those that the thread remembers, which are logged or counted already. */
-function newOutages({ next }: Candidate, { thread }: Scene): Outage[] {
+function newOutages({ next }: Candidate, { thread }: ReaderContext): Outage[] {
   const known = thread.question?.facts.outages ?? []
   return (next?.question?.facts.outages ?? []).filter((each) => !known.some(({ seconds }) => seconds === each.seconds))
 }
 
 /** After an answer from the ledger, a value only counts as an outage beside a word for trouble or for "another". */
-function mentionsBudgetOrOutage(message: Message, { thread }: Scene): boolean {
+function mentionsBudgetOrOutage(message: Message, { thread }: ReaderContext): boolean {
   const { masked, unquotedText, targets, values, mood } = message
   if (OF_BUDGET.test(masked.replace(/minutes/i, '')) || targets[0] || message.period) return true
   return (
@@ -174,14 +177,17 @@ async function ledgerCall(
   name: string | undefined,
   candidate: Candidate,
   message: Message,
-  scene: Scene,
+  readerContext: ReaderContext,
 ): Promise<Call> {
   const { call, next } = candidate
   const { targets, period, mood } = message
-  const added = newOutages(candidate, scene)
-  const day = added[0] && (await dayInPastPeriod(message, scene))
-  return wouldCall(name, { target: targets[0] && next?.question?.facts.target?.toString(), period }, scene, {
-    outages: printOutages([...toldOutages(name, scene), ...added.map((each) => (day ? { ...each, day } : each))]),
+  const added = newOutages(candidate, readerContext)
+  const day = added[0] && (await dayInPastPeriod(message, readerContext))
+  return wouldCall(name, { target: targets[0] && next?.question?.facts.target?.toString(), period }, readerContext, {
+    outages: printOutages([
+      ...toldOutages(name, readerContext),
+      ...added.map((each) => (day ? { ...each, day } : each)),
+    ]),
     imagined: added[0] && (day || mood === 'hypothetical') ? 'yes' : '',
     uptime: call.form === 'observed' ? 'yes' : '',
     alone: added[0] && (targets[0] || standsAlone(message)) ? printJson(call) : '',
@@ -193,10 +199,10 @@ const SAVED_TARGET: Rule = {
   after: ['guess'],
   catches: '/slo set api 99.9 || ^2% errors, when do we run out?',
   leaves: '/slo set api 99.9 || ^2% errors at 99.5, when do we run out?',
-  async apply(candidate, message, scene) {
+  async apply(candidate, message, readerContext) {
     const { call, next, ask } = candidate
-    const { thread, context } = scene
-    const saved = (isOurs(call) || next?.question) && !message.targets[0] && savedFor(message, scene)
+    const { thread, context } = readerContext
+    const saved = (isOurs(call) || next?.question) && !message.targets[0] && savedFor(message, readerContext)
     if (!saved) return undefined
     const { slo } = saved
     const question = next?.question

@@ -1,7 +1,7 @@
 // Which SLO and which incident a message is about: the one that it points at, or the thread's.
 
 import type { Call } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { isOnLedger, type Thread } from '../../declarations/thread.ts'
@@ -11,9 +11,9 @@ import type { Intent } from '../intent.ts'
 
 /** Proposes the call that `read` finds in a sentence. A longer message is a story. */
 export const proposing =
-  (read: (message: Message, scene: Scene) => Call | Promise<Call> | undefined): Intent['propose'] =>
-  async (message, scene) => {
-    const call = message.text.length <= LONGEST_SENTENCE && (await read(message, scene))
+  (read: (message: Message, readerContext: ReaderContext) => Call | Promise<Call> | undefined): Intent['propose'] =>
+  async (message, readerContext) => {
+    const call = message.text.length <= LONGEST_SENTENCE && (await read(message, readerContext))
     return call ? { call } : undefined
   }
 
@@ -25,7 +25,7 @@ export const threadSlo = ({ subject, about }: Thread): string | undefined =>
 export const onlyThreadSlo = (thread: Thread): string | undefined =>
   thread.subject?.hasOthers ? undefined : threadSlo(thread)
 
-export const isSameSlo = (name: string | undefined, other: string | undefined, { slos }: Scene): boolean =>
+export const isSameSlo = (name: string | undefined, other: string | undefined, { slos }: ReaderContext): boolean =>
   name === undefined || other === undefined || findName(name, slos)?.name === other
 
 /** The incident that was last logged or changed here, or else the latest under review. */
@@ -36,10 +36,10 @@ export function threadIncident({ about, subject, undo }: Thread): number | undef
 }
 
 /** The outages of that SLO that the thread has told and not logged. */
-export function toldOutages(name: string | undefined, scene: Scene): readonly Outage[] {
-  const { slo, told = [], toldOfOthers = {} } = scene.thread.subject ?? {}
-  if (isSameSlo(name, slo, scene)) return told
-  const key = findName(name ?? '', scene.slos)?.key ?? ''
+export function toldOutages(name: string | undefined, readerContext: ReaderContext): readonly Outage[] {
+  const { slo, told = [], toldOfOthers = {} } = readerContext.thread.subject ?? {}
+  if (isSameSlo(name, slo, readerContext)) return told
+  const key = findName(name ?? '', readerContext.slos)?.key ?? ''
   return (Object.hasOwn(toldOfOthers, key) && toldOfOthers[key]) || []
 }
 
@@ -63,5 +63,5 @@ export const inZoneOf = ([first]: readonly Outage[], { subject = { incidents: []
   first?.zone && subject.incidents.length === 0 ? { subject: { ...subject, zone: subject.zone ?? first.zone } } : {}
 
 /** Whether a name is that of a further service of the review, with an outage that only the review knows. */
-export const isOtherService = (name: string | undefined, scene: Scene): boolean =>
-  !isSameSlo(name, scene.thread.subject?.slo, scene) && toldOutages(name, scene).length > 0
+export const isOtherService = (name: string | undefined, readerContext: ReaderContext): boolean =>
+  !isSameSlo(name, readerContext.thread.subject?.slo, readerContext) && toldOutages(name, readerContext).length > 0

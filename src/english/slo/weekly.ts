@@ -1,7 +1,7 @@
 // Plain words that show, schedule or stop the weekly post: "post a summary every monday at 9".
 
 import { type Call, sloCall } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { optional } from '../../declarations/option.ts'
 import { zoneBeside } from '../../values/asker-zone.ts'
@@ -25,7 +25,7 @@ export function weeklyCall({ text }: Message): Call {
   return sloCall('weekly', { when: state || raw.days ? parts.filter(Boolean).join(' ').replaceAll(';', ' ') : '' })
 }
 
-function readWeekly(message: Message, { slos }: Scene): Call | undefined {
+function readWeekly(message: Message, { slos }: ReaderContext): Call | undefined {
   const { text, asks } = message
   if (slos.length === 0 || /\b(?:quiz|question|meeting)/i.test(text)) return undefined
   if (chanceOf(message, 'weekly') < 0.5 || !/weekly|every|each|days\b|a week|monthly|fortnight/i.test(text))

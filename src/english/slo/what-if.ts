@@ -4,7 +4,7 @@
 
 import { type Call, type defined, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
@@ -40,20 +40,20 @@ const PLANS = /\b(?:can|could) (?:we|theservice) (?:still )?(?:do|take|run|fit|a
 export function wouldCall(
   name: string | undefined,
   scenario: Scenario,
-  scene: Scene,
+  readerContext: ReaderContext,
   more: Parameters<typeof defined>[0] = {},
 ): Call {
   const { target, period, incident, change, instead, outages } = scenario
   return sloCall('would', {
     name,
-    outages: printOutages(outages ?? toldOutages(name, scene)),
+    outages: printOutages(outages ?? toldOutages(name, readerContext)),
     target,
     period,
     incident: incident?.toString(),
     instead,
     as: change && printChange(change),
     imagined: outages && !scenario.isGuess ? 'yes' : undefined,
-    apart: outages || scene.thread.subject?.isApart ? 'yes' : undefined,
+    apart: outages || readerContext.thread.subject?.isApart ? 'yes' : undefined,
     ...more,
   })
 }
@@ -65,8 +65,8 @@ interface Start {
 }
 
 /** Undefined if the message is for a calculator, or has nothing to do with a saved SLO. */
-function startOf(message: Message, scene: Scene): Start | undefined {
-  const { thread, slos } = scene
+function startOf(message: Message, readerContext: ReaderContext): Start | undefined {
+  const { thread, slos } = readerContext
   const { text, targets, period } = message
   const isDetour = isOnLedger(thread.subject) && message.mood === 'hypothetical' && !thread.question?.facts.outages
   if (slos.length === 0 || text.length > LONGEST_SENTENCE || (hasOwnTarget(message, thread) && !isDetour))
@@ -77,7 +77,7 @@ function startOf(message: Message, scene: Scene): Start | undefined {
     (message.names[0] || !isOnLedger(thread.subject) ? message.name : undefined) ??
     (isAnew || thread.answered !== 'error-budget' ? undefined : thread.about?.raw.name) ??
     threadSlo(thread)
-  const kept = !isAnew && isSameSlo(name, thread.about?.raw.name, scene) ? thread.scenario : undefined
+  const kept = !isAnew && isSameSlo(name, thread.about?.raw.name, readerContext) ? thread.scenario : undefined
   // "Down 12 minutes this week" says when it was, and not which window is meant.
   const isWindow =
     period !== undefined &&
@@ -107,17 +107,17 @@ export const TELL_OUTAGE: Intent = {
   stage: 'ledger',
   catches: '/slo set api 99.9 || we lost 12 minutes, how bad is that?',
   leaves: '/slo set api 99.9 || pull the error logs from 08:30 to 08:40',
-  propose(message, scene) {
-    const start = startOf(message, scene)
+  propose(message, readerContext) {
+    const start = startOf(message, readerContext)
     if (!start) return undefined
     const { report } = message
-    const repeat = repeatCall(start.name, message, scene)
+    const repeat = repeatCall(start.name, message, readerContext)
     if (repeat) return { call: repeat }
-    if (!givesOutage(message, scene)) return undefined
+    if (!givesOutage(message, readerContext)) return undefined
     const isPlan = PLANS.test(message.masked)
     // What is planned for a day is charged to today's budget.
     const outages = isPlan ? report.outages.map(({ seconds, percent }) => drop({ seconds, percent })) : report.outages
-    const call = wouldCall(start.name, scenarioWith(outages, start, message, scene), scene, {
+    const call = wouldCall(start.name, scenarioWith(outages, start, message, readerContext), readerContext, {
       ...(isPlan ? { deploy: 'yes' } : deployOf(message)),
       imagined: isImagined(message) ? 'yes' : '',
       apart: ANOTHER.test(message.masked) || isImagined(message) ? 'yes' : '',
@@ -132,17 +132,20 @@ export const TELL_OUTAGE: Intent = {
 const isImagined = ({ mood, masked }: Message): boolean => mood === 'hypothetical' || PLANS.test(masked)
 
 /** For "it happened again" without a time or a length. */
-function repeatCall(name: string | undefined, message: Message, scene: Scene): Call | undefined {
+function repeatCall(name: string | undefined, message: Message, readerContext: ReaderContext): Call | undefined {
   const { masked, mood, values } = message
-  const { subject, about } = scene.thread
+  const { subject, about } = readerContext.thread
   if (values.some(isTimed) || !RECURRED.test(masked)) return undefined
   if (mood === 'hypothetical' && hasOutage(subject))
     return sloCall('what-if', { times: /twice/i.test(masked) ? '3' : '2' })
-  return about && wouldCall(name, {}, scene, { again: 'yes', apart: 'yes', imagined: isImagined(message) ? 'yes' : '' })
+  return (
+    about &&
+    wouldCall(name, {}, readerContext, { again: 'yes', apart: 'yes', imagined: isImagined(message) ? 'yes' : '' })
+  )
 }
 
 /** Whether the lengths in the message are downtime of a saved SLO. */
-function givesOutage(message: Message, { thread }: Scene): boolean {
+function givesOutage(message: Message, { thread }: ReaderContext): boolean {
   const { masked, names, report, mood } = message
   if (report.outages.length === 0 || (mood === 'order' && !/^\W*add\b/i.test(masked))) return false
   // A question that brings its own target is only about a saved SLO if it names it, or imagines it.
@@ -155,10 +158,15 @@ function givesOutage(message: Message, { thread }: Scene): boolean {
 }
 
 /** The scenario with the message's outages, after the earlier ones that still count. */
-function scenarioWith(outages: readonly Outage[], { name, scenario }: Start, message: Message, scene: Scene): Scenario {
+function scenarioWith(
+  outages: readonly Outage[],
+  { name, scenario }: Start,
+  message: Message,
+  readerContext: ReaderContext,
+): Scenario {
   const [isWhatIf, isOnTop] = [isImagined(message), adds(message)]
   const ofScenario = isOnTop && (isWhatIf || scenario.isGuess) && scenario.outages
-  const earlier = ofScenario || (isOnTop || isWhatIf ? toldOutages(name, scene) : [])
+  const earlier = ofScenario || (isOnTop || isWhatIf ? toldOutages(name, readerContext) : [])
   // A new fact ends a what-if on a logged incident.
   const { target, period } = scenario
   return { ...(isWhatIf ? scenario : { target, period }), outages: [...earlier, ...outages] }
@@ -169,27 +177,29 @@ export const OTHER_TARGET: Intent = {
   stage: 'ledger',
   catches: "/slo set api 99.9 || what's left? || and for 99.95?",
   leaves: '/slo set api 99.9 || ^what does 99.95 allow?',
-  propose(message, scene) {
-    const start = startOf(message, scene)
+  propose(message, readerContext) {
+    const start = startOf(message, readerContext)
     if (!start || !message.targets[0]) return undefined
     const { report, names, asks, text } = message
     const isWhatIf = message.mood === 'hypothetical'
-    const goesOn = scene.thread.about !== undefined || isOnLedger(scene.thread.subject)
+    const goesOn = readerContext.thread.about !== undefined || isOnLedger(readerContext.thread.subject)
     if (report.when !== '' || report.doubts[0] || report.aside[0] || report.change.percent !== undefined)
       return undefined
     if (names.length === 0 && !goesOn && !(isWhatIf && /\bour\b/i.test(text))) return undefined
     // Under review, any other reader would leave out what the ledger has.
     const isReviewed =
-      isOnLedger(scene.thread.subject) && report.outages.length === 0 && message.speech.term + message.speech.talk < 0.7
+      isOnLedger(readerContext.thread.subject) &&
+      report.outages.length === 0 &&
+      message.speech.term + message.speech.talk < 0.7
     return isWhatIf || isReviewed || (isPlain(message) && (asks || goesOn))
-      ? { call: wouldCall(start.name, start.scenario, scene, deployOf(message)) }
+      ? { call: wouldCall(start.name, start.scenario, readerContext, deployOf(message)) }
       : undefined
   },
 }
 
 /** An outage in a plain form is a fact. Undefined if it may as well correct the thread's, or go on with a what-if. */
-export function toldOutage(message: Message, scene: Scene): Candidate | undefined {
-  const { thread, slos } = scene
+export function toldOutage(message: Message, readerContext: ReaderContext): Candidate | undefined {
+  const { thread, slos } = readerContext
   const { report, masked, names, values } = message
   const [outage] = report.outages
   const isFurther = ANOTHER.test(masked)
@@ -199,9 +209,9 @@ export function toldOutage(message: Message, scene: Scene): Candidate | undefine
       ? { call: sloCall('tell', { when: report.when, share: printImpact(outage) }) }
       : undefined
   const name = names[0] ?? threadSlo(thread)
-  const told = toldOutages(name, scene)
-  const hasLogged = threadIncident(thread) !== undefined && isSameSlo(name, threadSlo(thread), scene)
+  const told = toldOutages(name, readerContext)
+  const hasLogged = threadIncident(thread) !== undefined && isSameSlo(name, threadSlo(thread), readerContext)
   const isNew = isFurther ? !thread.calculation : values.some(namesDay) || !(told[0] || (hasLogged && !message.asks))
   const raw = { outages: printOutages([...told, ...report.outages]), ...(isFurther && { apart: 'yes' }) }
-  return isNew ? { call: wouldCall(name, {}, scene, raw), next: inZoneOf(report.outages, thread) } : undefined
+  return isNew ? { call: wouldCall(name, {}, readerContext, raw), next: inZoneOf(report.outages, thread) } : undefined
 }

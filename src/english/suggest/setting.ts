@@ -1,7 +1,7 @@
 // What the suggestions for a message are made from, and what they're made of.
 
 import type { Choice } from '../../declarations/call.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import type { Part } from './parts.ts'
@@ -12,7 +12,7 @@ export interface Assigned extends Part {
   readonly due?: Part | undefined
 }
 
-export interface Setting extends Scene {
+export interface Setting extends ReaderContext {
   readonly message: Message
   readonly parts: readonly Assigned[]
   readonly review: Review

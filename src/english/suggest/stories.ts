@@ -1,7 +1,7 @@
 // A story in prose that opens a review: whether a message is one, and what the built-in reader has missed of it.
 
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
@@ -42,7 +42,7 @@ function isMistimed(story: Layout, { parts, review }: Setting): boolean {
 }
 
 /** Outside a review, what the reader couldn't place may begin one: an outage with its times, or a statement about the thread's. */
-export function opensReview(read: Candidate, message: Message, { thread }: Scene): boolean {
+export function opensReview(read: Candidate, message: Message, { thread }: ReaderContext): boolean {
   if (message.asks || !(gaveUp(read) || read.call.command === 'concept' || (read.ask && !hasOutage(thread.subject))))
     return false
   const isTold = hasOutage(thread.subject)
@@ -59,7 +59,7 @@ export function opensReview(read: Candidate, message: Message, { thread }: Scene
 export const isToldAsNumbers = (
   { call, ask }: Candidate,
   { asks, values, text }: Message,
-  { thread }: Scene,
+  { thread }: ReaderContext,
 ): boolean =>
   !ask &&
   !asks &&

@@ -4,7 +4,7 @@
 
 import { type Call, isSeveral, sloCall, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { openQuestion } from '../../declarations/question-back.ts'
 import { isReview } from '../../declarations/thread.ts'
@@ -148,31 +148,35 @@ async function suggested(read: Candidate, story: Layout | undefined, setting: Se
 }
 
 /** The reader's decision, or a question in its place or beside it. */
-export async function withSuggestion(read: Decision, message: Message, scene: Scene): Promise<Decision> {
+export async function withSuggestion(
+  read: Decision,
+  message: Message,
+  readerContext: ReaderContext,
+): Promise<Decision> {
   const { call, steps } = read
   // Whoever names a zone in a review mostly wants to read its times in that zone.
   const [zone] =
-    call.form === 'zone' && isReview(scene.thread)
-      ? otherZones(message.unquotedText, await threadReview(scene.context))
+    call.form === 'zone' && isReview(readerContext.thread)
+      ? otherZones(message.unquotedText, await threadReview(readerContext.context))
       : []
   if (zone) return { ...read, also: { ...zone, question: "That doesn't change this review's times." } }
-  const asked = openQuestion(scene.context)
+  const asked = openQuestion(readerContext.context)
   const isOpen = asked?.kind === 'choose' && asked.choices.some((each) => isSeveral(each.call))
   if (isOpen && steps[0]?.name !== ANSWER.name && words(message.text)[0] === 'yes' && words(message.text).length < 7)
     return { steps, call: sloCall('cannot', { what: 'part' }) }
   const isStory = steps[0]?.name === PASTE.name
   const isSettled = read.isPlain ? !isStory : !gaveUp(read) && !isKnown(call)
-  if (!scene.context.asker.conversation || isSettled || message.text.length > LONGEST) return read
+  if (!readerContext.context.asker.conversation || isSettled || message.text.length > LONGEST) return read
   const paste = call.form === 'note' && call.raw.kind ? findTimeline(message.text) : undefined
   const isOurs = paste
     ? paste.isProse
-    : isReview(scene.thread) ||
+    : isReview(readerContext.thread) ||
       call.form === 'remark' ||
-      isToldAsNumbers(read, message, scene) ||
-      opensReview(read, message, scene)
+      isToldAsNumbers(read, message, readerContext) ||
+      opensReview(read, message, readerContext)
   const parts = isOurs ? assigned(partsOf(message.text), message.text) : []
   if (parts.length === 0) return read
-  const setting = { ...scene, message, parts, review: await threadReview(scene.context) }
+  const setting = { ...readerContext, message, parts, review: await threadReview(readerContext.context) }
   const candidate = await suggested(read, paste, setting)
   const isSame = candidate.call === call && !candidate.also
   return isSame

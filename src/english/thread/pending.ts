@@ -4,7 +4,7 @@
 
 import { type Call, type Choice, homeCall, isSeveral, type Raw, withArguments } from '../../declarations/call.ts'
 import { type Candidate, findSubcommand } from '../../declarations/command.ts'
-import type { Context, Scene } from '../../declarations/context.ts'
+import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isExpired, type OpenQuestion, openQuestion } from '../../declarations/question-back.ts'
 import { confirmation, Refusal } from '../../declarations/refusal.ts'
@@ -37,9 +37,9 @@ function chosen({ text, asks, agrees, values }: Message, choices: readonly Choic
 }
 
 /** Reads "99.9 over 7 days" as the answer to "What's your SLO?", which asks for the target alone. */
-function targetWithWindow(message: Message, scene: Scene): Raw | undefined {
+function targetWithWindow(message: Message, readerContext: ReaderContext): Raw | undefined {
   const [target] = message.targets
-  if (!target || !matchWhole(TERMS, message, scene)) return undefined
+  if (!target || !matchWhole(TERMS, message, readerContext)) return undefined
   const value = message.values.find(({ kind }) => kind === 'length' || kind === 'period')
   // "Per quarter" and "quarterly" are no values, but `/slo set` reads their last word.
   const window = value ? windowText(value, message.text) : words(message.text).findLast((word) => UNITS.includes(word))
@@ -49,17 +49,18 @@ function targetWithWindow(message: Message, scene: Scene): Raw | undefined {
 const UNITS = ['week', 'month', 'quarter', 'year'].flatMap((unit) => [unit, `${unit}ly`])
 const TERMS = `[it's|it is] {target} [,] [over|per|in|for|each|every] [a] [rolling] ({window}|[calendar] (${UNITS.join('|')})) [rolling]`
 
-function answered(asked: OpenQuestion, message: Message, scene: Scene): Call | undefined {
+function answered(asked: OpenQuestion, message: Message, readerContext: ReaderContext): Call | undefined {
   if (asked.kind === 'confirm')
     return message.agrees || (asked.call.form === 'once' && /^(?:just )?log it\W*$/i.test(message.text))
       ? asked.call
       : undefined
   if (asked.kind === 'choose') return chosen(message, asked.choices)?.call
   const { call, option } = asked
-  const { options = {} } = findSubcommand(scene.context.commands, call) ?? {}
-  const terms = option === 'target' && options.target?.kind.answer && options.window && targetWithWindow(message, scene)
+  const { options = {} } = findSubcommand(readerContext.context.commands, call) ?? {}
+  const terms =
+    option === 'target' && options.target?.kind.answer && options.window && targetWithWindow(message, readerContext)
   if (terms) return withArguments(call, terms)
-  const value = options[option]?.kind.answer?.(message, call.raw[option] ?? '', scene)
+  const value = options[option]?.kind.answer?.(message, call.raw[option] ?? '', readerContext)
   return value === undefined ? undefined : { ...call, raw: { ...call.raw, [option]: value } }
 }
 
@@ -110,17 +111,17 @@ export const ANSWER: Intent = {
   stage: 'plain',
   catches: 'our SLO for checkout is 99.9 || sure',
   leaves: 'our SLO for checkout is 99.9 || no || sure',
-  propose(message, scene) {
-    const { asker, commands } = scene.context
-    const asked = openQuestion(scene.context)
+  propose(message, readerContext) {
+    const { asker, commands } = readerContext.context
+    const asked = openQuestion(readerContext.context)
     if (!asked) return undefined
     const isTheirs = asked.waitsFor === asker.person
-    const call = answered(asked, message, scene)
-    if (!call) return message.agrees === false && isTheirs ? declined(scene.thread) : undefined
+    const call = answered(asked, message, readerContext)
+    if (!call) return message.agrees === false && isTheirs ? declined(readerContext.thread) : undefined
     const mayWrite = isTheirs && !isExpired(asked, asker.now)
     return findSubcommand(commands, call)?.changes && !mayWrite
-      ? notAllowed(asked, call, message, scene.context)
-      : accepted(call, message, scene.thread)
+      ? notAllowed(asked, call, message, readerContext.context)
+      : accepted(call, message, readerContext.thread)
   },
 }
 

@@ -1,4 +1,4 @@
-import type { Scene } from '../../declarations/context.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { drop, type Question } from '../../declarations/question.ts'
 import { FELL_BY } from '../../values/outage/share.ts'
@@ -35,7 +35,7 @@ const leavesScenario = ({ text, values, mood, targets }: Message): boolean =>
     : values.length === 0 && REAL_STATE.test(text)
 
 /** The question that a message may change. */
-export function questionBefore(message: Message, { thread, slos }: Scene): Question | undefined {
+export function questionBefore(message: Message, { thread, slos }: ReaderContext): Question | undefined {
   const { question, scenario, subject } = thread
   if (!question) return undefined
   // What the thread remembers of a saved SLO is only a part of what was spent.

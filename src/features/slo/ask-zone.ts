@@ -23,12 +23,12 @@ const askerTag = ({ asker }: Context, message: string): string => String(crc32(a
 const askerZoneKind: Kind<string> = {
   ...zone,
   // Take an unknown place name as an answer too. Reading it then fails, and the zone is asked for again.
-  answer(message, before, scene) {
+  answer(message, before, readerContext) {
     const isName =
       /^\p{L}+(?: \p{L}+)?$/u.test(message.text) &&
       message.agrees === undefined &&
       !foreignWords(message.masked).every(isCommonWord)
-    return bareAnswer.call(this, message, before, scene) ?? (isName ? message.text : undefined)
+    return bareAnswer.call(this, message, before, readerContext) ?? (isName ? message.text : undefined)
   },
 }
 

@@ -3,7 +3,7 @@
 import { badButton, type CallPress, decodePress, type Press, type StoredPress } from '../../../declarations/buttons.ts'
 import { type Call, homeCall, type Raw } from '../../../declarations/call.ts'
 import { type Candidate, findSubcommand } from '../../../declarations/command.ts'
-import type { Context, Scene } from '../../../declarations/context.ts'
+import type { Context, ReaderContext } from '../../../declarations/context.ts'
 import type { Message } from '../../../declarations/message.ts'
 import type { Translation } from '../../../declarations/model.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
@@ -24,7 +24,7 @@ import type { SentFile } from '../../delivery/download.ts'
 import { filledIn } from '../../delivery/form-fields.ts'
 import { findStoredCall } from '../reply/stored-calls.ts'
 import type { Lookups } from './lookups.ts'
-import { clockFor } from './scene.ts'
+import { clockFor } from './reader-context.ts'
 
 /** Hashes of a message's words, and of the calls that it made. */
 export interface Meaning {
@@ -72,7 +72,7 @@ export type Request =
   | (CallPress &
       Candidate & {
         readonly steps?: Decision['steps']
-        readonly scene?: Scene
+        readonly readerContext?: ReaderContext
         readonly message?: Message
         /** Set if the call is one of several that the language model made of a message, or that one button makes. */
         readonly translation?: Translation

@@ -3,7 +3,7 @@
 // That message wasn't addressed to the bot and anybody may have written it, so it's only used for a calculation.
 
 import { type Candidate, isCalculation } from '../../../declarations/command.ts'
-import type { Context, Scene } from '../../../declarations/context.ts'
+import type { Context, ReaderContext } from '../../../declarations/context.ts'
 import type { Message } from '../../../declarations/message.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import { analyse } from '../../../english/analyse.ts'
@@ -32,8 +32,8 @@ export async function readAsReply(
   message: Message,
   alone: Candidate,
   context: Context,
-  sceneFor: (text: string) => Promise<Scene>,
-): Promise<(Decision & { readonly message: Message; readonly scene: Scene }) | undefined> {
+  readerContextFor: (text: string) => Promise<ReaderContext>,
+): Promise<(Decision & { readonly message: Message; readonly readerContext: ReaderContext }) | undefined> {
   const { text = '', forwarded } = context.asker.repliedTo ?? {}
   const before = withoutMentions(clean(text || forwarded || ''))
   const isUsable = before !== '' && before.length <= LONGEST_TEXT
@@ -42,8 +42,8 @@ export async function readAsReply(
   const lacksNumbers = alone.ask !== undefined || (isAboutNumbers && valuesIn(message.text).length === 0)
   if (!lacksNumbers || valuesIn(before).length === 0) return undefined
   const both = `${before}\n${message.text}`
-  const scene = await sceneFor(both)
-  const whole = analyse(both, scene)
-  const decision = await readMessage(whole, scene, false)
-  return calculates(decision, context) && !decision.also ? { ...decision, message: whole, scene } : undefined
+  const readerContext = await readerContextFor(both)
+  const whole = analyse(both, readerContext)
+  const decision = await readMessage(whole, readerContext, false)
+  return calculates(decision, context) && !decision.also ? { ...decision, message: whole, readerContext } : undefined
 }

@@ -1,5 +1,5 @@
 import type { Candidate } from '../../../declarations/command.ts'
-import type { Context, Scene } from '../../../declarations/context.ts'
+import type { Context, ReaderContext } from '../../../declarations/context.ts'
 import type { Message } from '../../../declarations/message.ts'
 import { analyse } from '../../../english/analyse.ts'
 import { helpOnCommand } from '../../../english/help.ts'
@@ -7,11 +7,11 @@ import { readMessage } from '../../../english/read.ts'
 import { isUnanswered } from '../../../english/readers/ask-back.ts'
 import { check, type Decision } from '../../../english/understand.ts'
 import type { Lookups } from './lookups.ts'
+import { loadReaderContext, wholeReaderContext } from './reader-context.ts'
 import { readAsReply } from './replied-to.ts'
-import { loadScene, wholeScene } from './scene.ts'
 import { understand } from './translation.ts'
 
-type Understood = Candidate & { readonly message?: Message; readonly scene?: Scene }
+type Understood = Candidate & { readonly message?: Message; readonly readerContext?: ReaderContext }
 
 /** How the words reached the bot. */
 interface Origin {
@@ -22,15 +22,15 @@ interface Origin {
 
 /** Applies the reader's rules to a typed command that lacks a value. */
 export async function fillIn(typed: Candidate, context: Context, lookups: Lookups): Promise<Decision> {
-  const scene = await loadScene('', context, lookups)
-  return check({ ...typed, steps: [] }, 'typed', analyse('', scene), scene)
+  const readerContext = await loadReaderContext('', context, lookups)
+  return check({ ...typed, steps: [] }, 'typed', analyse('', readerContext), readerContext)
 }
 
 /** Reads a guessed command as plain words, without the model, which gets no commands. Undefined if that leads nowhere. */
 export async function readGuess(text: string, context: Context, lookups: Lookups): Promise<Understood | undefined> {
-  const scene = await loadScene(text, context, lookups)
-  const message = analyse(text, scene, { isCommand: true })
-  const read = await readMessage(message, scene, false)
+  const readerContext = await loadReaderContext(text, context, lookups)
+  const message = analyse(text, readerContext, { isCommand: true })
+  const read = await readMessage(message, readerContext, false)
   const isSearch = read.call.command === 'concept' && context.library.namesIn(text).length === 0
   const isVague = ['help', 'help-guesses'].includes(read.call.form)
   const leadsNowhere = isUnanswered(read) || isSearch || isVague
@@ -39,7 +39,7 @@ export async function readGuess(text: string, context: Context, lookups: Lookups
   const isOurs = context.commands.some((command) => command.name === name.toLowerCase())
   const help = !isOurs && (leadsNowhere || read.call.command === 'concept') && (await helpOnCommand(name))
   if (help) return { call: help }
-  return leadsNowhere ? undefined : { ...read, message, scene }
+  return leadsNowhere ? undefined : { ...read, message, readerContext }
 }
 
 export async function readSentence(
@@ -50,12 +50,12 @@ export async function readSentence(
 ): Promise<Understood> {
   // A sentence may follow /nines.
   const text = line.replace(/^\/\S+\s+/, '')
-  const scene = await loadScene(text, context, lookups)
-  const message = analyse(text, scene, { hasGaps, isCommand })
-  const candidate = await understand(message, scene, () => wholeScene(context, lookups), isPasted)
+  const readerContext = await loadReaderContext(text, context, lookups)
+  const message = analyse(text, readerContext, { hasGaps, isCommand })
+  const candidate = await understand(message, readerContext, () => wholeReaderContext(context, lookups), isPasted)
   const asReply =
     context.asker.repliedTo &&
     !('translation' in candidate) &&
-    (await readAsReply(message, candidate, context, (both) => loadScene(both, context, lookups)))
-  return { ...(asReply || { ...candidate, message, scene }), modelFailure: candidate.modelFailure }
+    (await readAsReply(message, candidate, context, (both) => loadReaderContext(both, context, lookups)))
+  return { ...(asReply || { ...candidate, message, readerContext }), modelFailure: candidate.modelFailure }
 }

@@ -167,7 +167,7 @@ interface AllMade {
 export async function withOtherCalls(first: Answered, context: Context, make: Make): Promise<AllMade> {
   const { request } = first
   if (!request) return { all: [first], shown: [first], answered: [] }
-  const { act, message, scene, translation } = request
+  const { act, message, readerContext, translation } = request
   const [firstCandidate = request, ...queue] = translation?.candidates ?? []
   const run: Run = { context, queue, made: [], notMade: new Map(), obstacles: [], answered: [] }
   for (const each of translation?.leftOut ?? []) run.notMade.set(each, 'failure')
@@ -176,7 +176,7 @@ export async function withOtherCalls(first: Answered, context: Context, make: Ma
   // A held call is answered in the thread, where its message was. It doesn't get the current message, which says
   // nothing about it.
   const makeCall = (candidate: Queued): Promise<Answered> => {
-    const source = candidate.wasHeld ? { act: 'answer' } : { act, message, scene, translation }
+    const source = candidate.wasHeld ? { act: 'answer' } : { act, message, readerContext, translation }
     return make(drop({ ...candidate, ...source }) as Request, run.context.thread)
   }
   async function repaired(made: Answered, { call, wasHeld }: Queued): Promise<Answered> {

@@ -1,6 +1,6 @@
 // Loads what a text is read against: the thread, the channel's SLOs and the clock.
 
-import type { Context, Scene } from '../../../declarations/context.ts'
+import type { Context, ReaderContext } from '../../../declarations/context.ts'
 import { openQuestion } from '../../../declarations/question-back.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -20,10 +20,10 @@ export const clockFor = async (text: string, context: Context): Promise<Clock> =
     : { now: context.asker.now, zone: 'UTC', isAssumed: true }
 
 /**
- * Loads the scene that a text is read in: the thread, the saved SLOs and the clock. Without the store, the text is read
+ * Loads the reader context that a text is read in: the thread, the saved SLOs and the clock. Without the store, the text is read
  * as if nothing were saved.
  */
-export async function loadScene(text: string, context: Context, { read }: Lookups): Promise<Scene> {
+export async function loadReaderContext(text: string, context: Context, { read }: Lookups): Promise<ReaderContext> {
   const { thread, asker, library } = context
   // A question about a term doesn't wait for the store.
   const isTerm = !thread.about && !openQuestion(context) && library.asksMeaning(text)
@@ -31,8 +31,8 @@ export async function loadScene(text: string, context: Context, { read }: Lookup
   return { context, thread, slos: readableBy(asker, rows), clock: await clockFor(text, context) }
 }
 
-/** Loads the scene with all that a language model may need. Returns undefined if any part couldn't be read. */
-export async function wholeScene(context: Context, lookups: Lookups): Promise<Scene | undefined> {
-  const scene = { ...(await loadScene('', context, lookups)), clock: await clockOf(context) }
-  return lookups.failure ? undefined : scene
+/** Loads the reader context with all that a language model may need. Returns undefined if any part couldn't be read. */
+export async function wholeReaderContext(context: Context, lookups: Lookups): Promise<ReaderContext | undefined> {
+  const readerContext = { ...(await loadReaderContext('', context, lookups)), clock: await clockOf(context) }
+  return lookups.failure ? undefined : readerContext
 }
