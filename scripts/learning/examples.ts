@@ -10,7 +10,7 @@ import { threadFeatures } from '../../src/english/models/thread-features.ts'
 import { tokensOf } from '../../src/english/models/tokens.ts'
 import type { Sentence } from '../../src/english/numbers/follow-up.ts'
 import { judged } from '../../src/english/numbers/reading-features.ts'
-import { keyOf, type Reading, readingOf, readingsOf } from '../../src/english/numbers/readings.ts'
+import { keyOf, type ParsedQuestion, readingOf, readingsOf } from '../../src/english/numbers/readings.ts'
 import { knownIn } from '../../src/english/numbers/thread.ts'
 import { awaiting } from '../../src/english/numbers/untold.ts'
 import { scan } from '../../src/values/scan/scan.ts'
@@ -23,7 +23,7 @@ export interface Taught {
   /** What its thread has asked so far, by the labels of the lines before it. */
   readonly before: Question | undefined
   /** Undefined if no command answers it. */
-  readonly right: Reading | undefined
+  readonly right: ParsedQuestion | undefined
   /** It goes on from something that isn't known, so the judge can't learn from it. */
   readonly isAdrift: boolean
   readonly wanted: Example

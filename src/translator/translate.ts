@@ -34,7 +34,7 @@ const TERM = 'concept answer'
 /** Both ask a question, and may bring words to search the team's history for. */
 const ASKS = ['slo ask', 'nines search']
 
-interface Reading {
+interface TranslationContext {
   readonly model: Model
   readonly readerContext: ReaderContext
   readonly sources: Sources
@@ -89,9 +89,9 @@ async function askFirst(
 async function agreedTo(
   proposal: Proposal,
   subcommand: Subcommand | undefined,
-  reading: Reading,
+  translationContext: TranslationContext,
 ): Promise<Call | undefined> {
-  const { sources, readerContext, isPasted } = reading
+  const { sources, readerContext, isPasted } = translationContext
   const awaited = sources.awaited.filter((call) => callName(call) === callName(proposal))
   if (awaited.length === 0 || isPasted || !opensWithYes(sources.message)) return undefined
   const raw = defined(await pinSome(subcommand?.options ?? {}, proposal.raw, readerContext.context))
@@ -104,8 +104,8 @@ async function agreedTo(
 }
 
 /** Whether pasted text may have steered a call into changing what the record had before. */
-function mayBeSteered(call: Call, earlier: readonly Call[], reading: Reading): boolean {
-  const { isPasted, isQuoted, layout, review } = reading
+function mayBeSteered(call: Call, earlier: readonly Call[], translationContext: TranslationContext): boolean {
+  const { isPasted, isQuoted, layout, review } = translationContext
   if (!isPasted || fillsIn(call, earlier, review)) return false
   const isLogged = review.incidents.some(({ number }) => number > 0)
   return isQuoted || isLogged || !layout || !takesTimesOf(call, layout, review.clock)
@@ -116,14 +116,14 @@ async function checkCall(
   proposal: Proposal,
   subcommand: Subcommand | undefined,
   earlier: readonly Call[],
-  reading: Reading,
+  translationContext: TranslationContext,
 ): Promise<Checked> {
-  const agreed = await agreedTo(proposal, subcommand, reading)
+  const agreed = await agreedTo(proposal, subcommand, translationContext)
   if (agreed) return { candidate: { call: agreed, isCommand: true } }
   if (!subcommand) return { fault: "there's no such call" }
-  const { call, faults, readings, doubts } = check(proposal, subcommand, reading.sources)
+  const { call, faults, readings, doubts } = check(proposal, subcommand, translationContext.sources)
   const fault = Object.values(faults).join('. ')
-  const isGuarded = needsPress(proposal, subcommand, mayBeSteered(proposal, earlier, reading))
+  const isGuarded = needsPress(proposal, subcommand, mayBeSteered(proposal, earlier, translationContext))
   // A call that needs confirming has to be complete, because the answer to a question back would be written without a
   // confirmation.
   if (fault && (isGuarded || Object.keys(faults).some((name) => !Object.hasOwn(subcommand.options, name))))
@@ -132,7 +132,7 @@ async function checkCall(
   if (!isGuarded && doubts.length === 0) return { fault, candidate: { call: open, readings } }
   const leeway = { mayLackValue: !isGuarded || subcommand.schedules === true, followsOthers: earlier.length > 0 }
   const askIn = (context: Context): Promise<Checked> => askFirst(open, subcommand, doubts.join(' '), leeway, context)
-  const asked = await askIn(reading.readerContext.context)
+  const asked = await askIn(translationContext.readerContext.context)
   const askAgain = async (context: Context) => (await askIn(context)).candidate
   const candidate = asked.candidate && { ...asked.candidate, askAgain, readings, isDoubted: doubts.length > 0 }
   return { fault: fault || (asked.fault ?? ''), ...(candidate && { candidate }) }
@@ -145,10 +145,10 @@ async function checkCall(
 function withNumbers(
   candidates: readonly Candidate[],
   proposals: readonly Proposal[],
-  reading: Reading,
+  translationContext: TranslationContext,
   isAnswered: boolean,
 ): Candidate[] {
-  const { readerContext, sources } = reading
+  const { readerContext, sources } = translationContext
   const calculates = (call: Call): boolean => isCalculation(readerContext.context.commands, call)
   const shown = candidates.flatMap(({ readings = [], ask }) => [...readings, ask?.message]).join(' ')
   const last = candidates.findLastIndex(({ isFaulty }) => !isFaulty)
@@ -179,7 +179,7 @@ function isPartOfWish(proposal: Proposal, all: readonly Proposal[], subcommands:
  * Builds the `slo ask` call with the whole message as its question, because the model may have shortened or reworded
  * the message. The model's own words are only searched for.
  */
-function askCall(ask: Call, terms: readonly Call[], { sources, model }: Reading): Call {
+function askCall(ask: Call, terms: readonly Call[], { sources, model }: TranslationContext): Call {
   const { incident, name, lines, term, words, search = words } = ask.raw
   const searches = [term, ...terms.map(({ raw }) => Object.values(raw).join(' '))].filter(Boolean)
   const hasOnlyKnownWords = (value = ''): boolean => stemsIn(value).every((word) => sources.words.has(word))
@@ -209,7 +209,7 @@ function repairTurns(
   call: Call,
   fault: string,
   instruction: string,
-  { model, readerContext }: Reading,
+  { model, readerContext }: TranslationContext,
 ): readonly string[] | undefined {
   const { subcommands, tokens } = cachedCatalogue(readerContext.context.commands)
   const [name, subcommand] = [callName(call), subcommands.get(callName(call))]
@@ -237,10 +237,10 @@ const areTooMany = (calls: readonly Call[]): boolean =>
 async function checkAll(
   proposals: readonly Proposal[],
   round: Round,
-  reading: Reading,
+  translationContext: TranslationContext,
   isAnswered: boolean,
 ): Promise<{ readonly candidates: Candidate[]; readonly repair: readonly string[] | undefined }> {
-  const { model, readerContext } = reading
+  const { model, readerContext } = translationContext
   const { subcommands } = cachedCatalogue(readerContext.context.commands)
   const candidates: Candidate[] = []
   let repair: readonly string[] | undefined
@@ -249,11 +249,11 @@ async function checkAll(
     const earlier = proposals.slice(0, at)
     const { fault, candidate } = areTooMany([...earlier, proposal])
       ? {}
-      : await checkCall(proposal, subcommand, earlier, reading)
+      : await checkCall(proposal, subcommand, earlier, translationContext)
     // While it answers, the model can make a read-only call itself, so a faulty one isn't worth a repair or a question.
     const isLookup = isAnswered && !subcommand?.changes && !subcommand?.waits
     if (isLookup && (fault || candidate?.ask)) continue
-    if (fault) repair ??= repairTurns(round, proposal, fault, 'Give all calls again.', reading)
+    if (fault) repair ??= repairTurns(round, proposal, fault, 'Give all calls again.', translationContext)
     const step = fault ? `asks back (${fault})` : candidate?.ask ? 'needs a press' : 'passed'
     model.explain(
       candidate
@@ -268,14 +268,19 @@ async function checkAll(
 const countSound = (candidates: readonly Candidate[]): number => candidates.filter(({ isFaulty }) => !isFaulty).length
 
 /** Asks the model for a call in place of one that its subcommand refused. */
-async function repairCall(call: Call, refusal: string, round: Round, reading: Reading): Promise<Candidate | undefined> {
-  const turns = repairTurns(round, call, refusal, 'Give only that call again.', reading)
+async function repairCall(
+  call: Call,
+  refusal: string,
+  round: Round,
+  translationContext: TranslationContext,
+): Promise<Candidate | undefined> {
+  const turns = repairTurns(round, call, refusal, 'Give only that call again.', translationContext)
   const earlier = parseProposals(round.reply)
   // The message's other calls have been made or will be, so only the refused one may come back.
   const isNew = (proposal: Proposal): boolean => !earlier.some((old) => isDeepStrictEqual(old.raw, proposal.raw))
   const isReplacement = (proposal: Proposal): boolean =>
     earlier.length === 1 || (callName(proposal) === callName(call) && isNew(proposal))
-  const candidates = (turns && (await requestCalls(turns, reading, isReplacement)))?.candidates ?? []
+  const candidates = (turns && (await requestCalls(turns, translationContext, isReplacement)))?.candidates ?? []
   return candidates.length === 1 && countSound(candidates) === 1 ? candidates[0] : undefined
 }
 
@@ -285,10 +290,10 @@ async function repairCall(call: Call, refusal: string, round: Round, reading: Re
  */
 async function requestCalls(
   turns: readonly string[],
-  reading: Reading,
+  translationContext: TranslationContext,
   isWanted: (proposal: Proposal) => boolean = () => true,
 ): Promise<Translation | undefined> {
-  const { model, readerContext, sources, review, layout } = reading
+  const { model, readerContext, sources, review, layout } = translationContext
   const { subcommands } = cachedCatalogue(readerContext.context.commands)
   const reply = await model.ask({ turns, schema: CALLS })
   if (!reply) return undefined
@@ -306,21 +311,30 @@ async function requestCalls(
   const ask = wanted.find((each) => ASKS.includes(callName(each)))
   const others = wanted.filter((each) => ![TERM, ...ASKS].includes(callName(each)))
   const isAnswered = ask !== undefined && model.mayWrite
-  const checked = await checkAll(others, round, { ...reading, sources: { ...sources, proposals: others } }, isAnswered)
-  const repaired = checked.repair && (await requestCalls(checked.repair, reading))
+  const checked = await checkAll(
+    others,
+    round,
+    { ...translationContext, sources: { ...sources, proposals: others } },
+    isAnswered,
+  )
+  const repaired = checked.repair && (await requestCalls(checked.repair, translationContext))
   // A repair that fails, or forgets the other calls, mustn't cost those.
   if (repaired && countSound(repaired.candidates) >= countSound(checked.candidates)) return repaired
 
   const needsPassages = terms.length > 0 && !isAnswered
   const passages = needsPassages ? await pickPassages(sources.message, terms, readerContext, model) : undefined
   const unanswered = needsPassages && !passages ? terms.map((term) => faulty(term, undefined)) : []
-  const answers = [passages, ask && askCall(ask, terms, reading)].flatMap((call) => (call ? { call } : []))
-  const candidates = [...withNumbers(checked.candidates, others, reading, isAnswered), ...unanswered, ...answers]
+  const answers = [passages, ask && askCall(ask, terms, translationContext)].flatMap((call) => (call ? { call } : []))
+  const candidates = [
+    ...withNumbers(checked.candidates, others, translationContext, isAnswered),
+    ...unanswered,
+    ...answers,
+  ]
   // Slow calls come last, because the thread's next messages don't wait for them.
   const waits = ({ call }: Candidate): number => Number(subcommands.get(callName(call))?.waits ?? false)
   return {
     candidates: candidates.sort((a, b) => waits(a) - waits(b)),
-    repair: (call, refusal) => repairCall(call, refusal, round, reading),
+    repair: (call, refusal) => repairCall(call, refusal, round, translationContext),
   }
 }
 

@@ -20,11 +20,11 @@ import { weighed } from './option-texts.ts'
 import { readingWith } from './other-readings.ts'
 import { LabelledMessage, type Part } from './parts.ts'
 import { judged } from './reading-features.ts'
-import { type Reading, readingsOf } from './readings.ts'
+import { type ParsedQuestion, readingsOf } from './readings.ts'
 import { knownIn } from './thread.ts'
 import { unusualRole } from './unusual-roles.ts'
 
-export interface WeighedReading extends Question, Pick<Reading, 'call' | 'missing'> {
+export interface WeighedReading extends Question, Pick<ParsedQuestion, 'call' | 'missing'> {
   readonly probability: number
   /** What the message does to its thread, such as "add". */
   readonly change?: Wanted
@@ -62,12 +62,12 @@ export function readQuestion(text: string, asked: Asked, learned: Learned = open
   const readings = readingsOf(learned, message, before)
   const weights = weigh(learned.judge, judged(readings, message, learned, before))
   return (before ? withinLabels(weights, readings, text) : weights)
-    .map((probability, at) => meant(readings[at] as Reading, probability, message, before))
+    .map((probability, at) => meant(readings[at] as ParsedQuestion, probability, message, before))
     .sort((a, b) => b.probability - a.probability)
 }
 
 /** The judge may only go so far against the labels on whether a follow-up is talk. */
-function withinLabels(weights: readonly number[], readings: readonly Reading[], text: string): number[] {
+function withinLabels(weights: readonly number[], readings: readonly ParsedQuestion[], text: string): number[] {
   const other = readings.findIndex(({ wanted }) => wanted === 'other')
   const [byJudge, byLabels = 0] = [weights[other], readings[other]?.likely]
   if (byJudge === undefined) return [...weights]
@@ -80,7 +80,7 @@ function withinLabels(weights: readonly number[], readings: readonly Reading[], 
 
 /** A reading with the numbers that it leaves out. */
 function meant(
-  reading: Reading,
+  reading: ParsedQuestion,
   probability: number,
   { text, quantities, ...clock }: Sentence,
   before?: Question,

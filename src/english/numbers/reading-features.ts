@@ -8,7 +8,7 @@ import { MORE } from '../models/labels.ts'
 import { speechOf } from '../models/speech.ts'
 import type { Sentence } from './follow-up.ts'
 import { awaitedIn } from './match-call.ts'
-import type { Reading } from './readings.ts'
+import type { ParsedQuestion } from './readings.ts'
 import { knownIn, tellsCase } from './thread.ts'
 
 /** How many readings are compared. */
@@ -20,7 +20,12 @@ const COMMON: readonly Wanted[] = ['other', 'budget', 'allowed', 'had', 'togethe
 const flag = (holds: boolean): number => (holds ? 1 : 0)
 
 /** The features of the first few readings. */
-export function judged(readings: readonly Reading[], message: Sentence, models: Models, before?: Question): number[][] {
+export function judged(
+  readings: readonly ParsedQuestion[],
+  message: Sentence,
+  models: Models,
+  before?: Question,
+): number[][] {
   const speech = speechOf(message.text, before !== undefined, models.speech)
   const numbers = Math.log((speech.numbers + 1e-3) / (1.001 - speech.numbers)) / 3
   const term = Math.log(speech.term + speech.unknown + 1e-3) / 3
@@ -32,9 +37,9 @@ export function judged(readings: readonly Reading[], message: Sentence, models: 
 }
 
 function looksOf(
-  reading: Reading,
+  reading: ParsedQuestion,
   rank: number,
-  readings: readonly Reading[],
+  readings: readonly ParsedQuestion[],
   { text, quantities }: Sentence,
 ): number[] {
   const { told: facts, labelling, likely, missing, spare, wanted } = reading
@@ -94,7 +99,7 @@ function looksOf(
 }
 
 /** How a reading fits its thread. The weights depend on the order of these features. */
-function fitOf(reading: Reading, before: Question, message: Sentence): number[] {
+function fitOf(reading: ParsedQuestion, before: Question, message: Sentence): number[] {
   const { text, quantities } = message
   const { labelling, call } = reading
   const awaited = awaitedIn(before)
@@ -120,7 +125,7 @@ function fitOf(reading: Reading, before: Question, message: Sentence): number[] 
 
 /** Whether it goes on with the same question, and gives the value that was asked for. */
 function questionChanges(
-  reading: Reading,
+  reading: ParsedQuestion,
   before: Question,
   { text, quantities }: Sentence,
   awaited?: Fact,
@@ -146,7 +151,12 @@ function questionChanges(
 }
 
 /** Which facts it drops, adds or changes by a lot, and which numbers it leaves unused. */
-function factChanges(reading: Reading, before: Question, { text, quantities }: Sentence, awaited?: Fact): boolean[] {
+function factChanges(
+  reading: ParsedQuestion,
+  before: Question,
+  { text, quantities }: Sentence,
+  awaited?: Fact,
+): boolean[] {
   const { told: given, labelling } = reading
   const [known, next] = [knownIn(before), knownIn(reading)]
   const [had, has] = [known.outages?.length ?? 0, next.outages?.length ?? 0]

@@ -10,7 +10,7 @@ import { type MatchedCall, matchCall } from './match-call.ts'
 import { readFacts } from './read.ts'
 import { knownIn } from './thread.ts'
 
-export interface Reading extends Question, Pick<MatchedCall, 'missing' | 'spare'> {
+export interface ParsedQuestion extends Question, Pick<MatchedCall, 'missing' | 'spare'> {
   /** How likely the labels are, all labellings that come to the same added up. */
   readonly likely: number
   /** The likeliest labelling that comes to it. */
@@ -22,10 +22,10 @@ export interface Reading extends Question, Pick<MatchedCall, 'missing' | 'spare'
 }
 
 /** What a reading comes to: two of them are one if this is the same. */
-export const keyOf = ({ wanted, call }: Reading): string => (call ? JSON.stringify(call) : wanted)
+export const keyOf = ({ wanted, call }: ParsedQuestion): string => (call ? JSON.stringify(call) : wanted)
 
 /** Undefined if the numbers can't play these roles, or nothing answers the question. */
-export function readingOf(labelling: Labelling, message: Sentence, before?: Question): Reading | undefined {
+export function readingOf(labelling: Labelling, message: Sentence, before?: Question): ParsedQuestion | undefined {
   const known = before && knownIn(before)
   const { wanted, roles } = labelling
   const { text, quantities, ...clock } = message
@@ -42,8 +42,8 @@ export function readingOf(labelling: Labelling, message: Sentence, before?: Ques
 }
 
 /** @param before what the thread has asked so far, if there is one */
-export function readingsOf(models: Models, message: Sentence, before?: Question): readonly Reading[] {
-  const found = new Map<string, Reading>()
+export function readingsOf(models: Models, message: Sentence, before?: Question): readonly ParsedQuestion[] {
+  const found = new Map<string, ParsedQuestion>()
   for (const labelling of label(models, message.text, message.quantities, before)) {
     const reading = readingOf(labelling, message, before)
     if (!reading) continue

@@ -17,10 +17,10 @@ export interface PlainForm {
   readonly examples: readonly string[]
   readonly after?: string
   /** Undefined if the sentence could mean something else in this thread. Then it's only proposed. */
-  read(filled: Filled, message: Message, readerContext: ReaderContext): Reading | Promise<Reading>
+  read(filled: Filled, message: Message, readerContext: ReaderContext): PlainFormResult | Promise<PlainFormResult>
 }
 
-type Reading = Candidate | Call | undefined
+type PlainFormResult = Candidate | Call | undefined
 
 export const SAVED = '/slo set checkout 99.9'
 export const LOGGED = `${SAVED} || /slo log checkout 14:02-14:49`

@@ -214,14 +214,14 @@ export interface SloPeriod {
 }
 
 /** What Prometheus has for a period. */
-export interface Reading {
+export interface PrometheusSeries {
   readonly indicator: Indicator
   readonly steps: readonly Step[]
   /** The share of the budget that Sloth or Pyrra says is spent. */
   readonly recordedFigure?: number | undefined
 }
 
-export interface Measured extends Reading, Counts {
+export interface Measured extends PrometheusSeries, Counts {
   /** The steps without planned work, which `bad` and `total` add up. */
   readonly counted: readonly Step[]
   /** The seconds of budget that one failed request spends, or one second of downtime for a gauge. */

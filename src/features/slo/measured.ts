@@ -27,7 +27,7 @@ import type { Incident } from '../../store/slos.ts'
 import {
   budgetBalance,
   type Measured,
-  type Reading,
+  type PrometheusSeries,
   type SloPeriod,
   type SloStatus,
   secondsSpent,
@@ -97,7 +97,7 @@ export function spentDuringGaps(
 }
 
 /** Works out an SLO's status from what Prometheus measured. Throws NoData if nothing was counted. */
-export function measuredStatus(of: SloPeriod, reading: Reading, supposed = ZERO): MeasuredStatus {
+export function measuredStatus(of: SloPeriod, reading: PrometheusSeries, supposed = ZERO): MeasuredStatus {
   const { slo, target, period, incidents, clock } = of
   const { steps, indicator } = reading
   const elapsed = elapsedSpan(of)

@@ -13,7 +13,7 @@ import { doubtText, MOST_OUTAGES } from './report.ts'
 import { METRIC, RESPONSE, TROUBLE, takesOff } from './roles.ts'
 import { IN_NOTE, inNoteOr, type UnclearWord } from './unclear-word.ts'
 
-type Reading = UnclearWord['readings'][number]
+type NumberMeaning = UnclearWord['readings'][number]
 
 /** The place of a percentage and the word beside it, if that names a gauge: "95% disk", "cpu at 95%". */
 export function gaugeAround(text: string, { from, to }: TextRange): TextRange | undefined {
@@ -37,7 +37,7 @@ const TIES: ReadonlySet<string> = new Set(
 const rewritten = (text: string, time: Scanned, number: TextRange, by: string): string =>
   replaced(replaced(text, number, ''), time, by)
 
-function asFactor(text: string, time: Scanned, { value, before, after }: Placement): Reading[] {
+function asFactor(text: string, time: Scanned, { value, before, after }: Placement): NumberMeaning[] {
   const [sign = ''] = /(?<!\p{L})[x×*] ?$/iu.exec(before) ?? []
   const count = value.value
   const saysHowOften =
@@ -48,7 +48,7 @@ function asFactor(text: string, time: Scanned, { value, before, after }: Placeme
   return [{ label: `${count} × ${time.text}`, text: rewritten(text, time, number, `${count} x ${time.text}`) }]
 }
 
-function asLength(text: string, time: Scanned, { value, before, after }: Placement): Reading[] {
+function asLength(text: string, time: Scanned, { value, before, after }: Placement): NumberMeaning[] {
   const isOfOutage = TROUBLE.test(words(before).slice(-2).join(' ') + after) && JOINS.test(before)
   if (TIES.has(words(before).at(-1) ?? '') && !isOfOutage) return []
   // Seconds beside minutes are rather a latency.
@@ -63,15 +63,15 @@ function asLength(text: string, time: Scanned, { value, before, after }: Placeme
 }
 
 /** "20m at 1430" */
-function asStart(text: string, time: Scanned, { value, before }: Placement): Reading[] {
+function asStart(text: string, time: Scanned, { value, before }: Placement): NumberMeaning[] {
   const [, hour, minute] = /^([01]\d|2[0-3])([0-5]\d)$/.exec(value.text) ?? []
   if (!hour || time.kind !== 'length' || !['at', 'from', 'around'].includes(before.trim())) return []
   const number = { from: value.from - before.length, to: value.to }
   return [{ label: `From ${hour}:${minute}`, text: rewritten(text, time, number, `${time.text} at ${hour}:${minute}`) }]
 }
 
-function asClockTime(text: string, time: Scanned, { value }: Placement): Reading[] {
-  const as = (label: string, by: string): Reading[] => [{ label, text: rewritten(text, time, value, by) }]
+function asClockTime(text: string, time: Scanned, { value }: Placement): NumberMeaning[] {
+  const as = (label: string, by: string): NumberMeaning[] => [{ label, text: rewritten(text, time, value, by) }]
   if (value.kind === 'range')
     return time.kind === 'range'
       ? as('Another outage', `${time.text} and ${value.text}`)

@@ -10,12 +10,12 @@ import { ratio } from '../../math/rational.ts'
 import { JOINS } from './build.ts'
 import { outagesText, printOutages } from './print.ts'
 
-interface Reading {
+interface OutageChoice {
   readonly label: string
   readonly outages: readonly Outage[]
 }
 
-function ofLength(text: string, { outages, doubts, roles }: Report): readonly Reading[] {
+function ofLength(text: string, { outages, doubts, roles }: Report): readonly OutageChoice[] {
   const [range, other] = outages.filter(({ from }) => from)
   const told = roles.flatMap(({ role, value }) => (role === 'time' || role === 'doubt' ? value : []))
   const [value, second] = told.filter(({ kind }) => kind === 'length')
@@ -38,7 +38,7 @@ function ofLength(text: string, { outages, doubts, roles }: Report): readonly Re
 }
 
 /** "Stripe was down 10:00-11:00, but we only failed 10:20-10:35" */
-function ofRanges({ outages, doubts, roles }: Report): readonly Reading[] {
+function ofRanges({ outages, doubts, roles }: Report): readonly OutageChoice[] {
   const ranges = roles.flatMap(({ role, value }) => (role === 'time' && value.kind === 'range' ? value : []))
   if (outages.length !== 2 || ranges.length !== 2 || doubts.length !== 1 || doubts[0] !== ranges[1]?.text) return []
   const each = ranges.map(({ parts }, at) => ({
@@ -49,7 +49,7 @@ function ofRanges({ outages, doubts, roles }: Report): readonly Reading[] {
 }
 
 /** The likeliest first. Empty if the message has no such value. */
-export const readingsOf = (text: string, report: Report): readonly Reading[] => [
+export const readingsOf = (text: string, report: Report): readonly OutageChoice[] => [
   ...ofLength(text, report),
   ...ofRanges(report),
 ]

@@ -73,29 +73,29 @@ const FIELD = /^(?:\*\*[^*]{2,40}(?::\*\*|\*\*:)|\p{Lu}[\p{L} /]{1,24}: )/u
 const SET_APART = /^(?:([*_])[^*_].*\1|\[[^\]]*\]|<[^>]*>|\{.*\})$/
 
 /** The parts that have been read so far. */
-interface Reading {
+interface ParsedSections {
   readonly parts: Part[]
   /** The items of the last list that a deeper one may belong to, outermost first. */
   open: { readonly indent: number; readonly item: Item }[]
 }
 
 export function splitParts(rows: readonly string[]): readonly Part[] {
-  const reading: Reading = { parts: [], open: [] }
+  const parsed: ParsedSections = { parts: [], open: [] }
   let isCode = false
   for (const [at, row] of rows.entries()) {
     if (FENCE.test(row)) {
       isCode = !isCode
-      if (isCode) reading.parts.push({ kind: 'code' })
-    } else if (!isCode && /[\p{L}\d]/u.test(row)) addRow(reading, row, rows[at - 1], rows[at + 1])
+      if (isCode) parsed.parts.push({ kind: 'code' })
+    } else if (!isCode && /[\p{L}\d]/u.test(row)) addRow(parsed, row, rows[at - 1], rows[at + 1])
   }
-  return reading.parts
+  return parsed.parts
 }
 
 /** The row of dashes under a table's head. */
 const TABLE_RULE = /^[\s:|-]+\|[\s:|-]+$/
 
-function addRow(reading: Reading, row: string, above = '', below = ''): void {
-  const { parts } = reading
+function addRow(parsed: ParsedSections, row: string, above = '', below = ''): void {
+  const { parts } = parsed
   const text = row.trim()
   const last = parts.at(-1)
   const followsText = /[^\s*_=-]/.test(above)
@@ -104,22 +104,22 @@ function addRow(reading: Reading, row: string, above = '', below = ''): void {
   else if (last?.kind === 'table' && followsText && text.includes('|')) last.rows.push(cellsOf(row))
   else if (text.startsWith('|') || (text.includes('|') && TABLE_RULE.test(below)))
     parts.push({ kind: 'table', rows: [cellsOf(row)] })
-  else if (spaces !== undefined) addItem(reading, itemText.trim(), spaces.replaceAll('\t', '    ').length)
-  else addText(reading, row, followsText)
+  else if (spaces !== undefined) addItem(parsed, itemText.trim(), spaces.replaceAll('\t', '    ').length)
+  else addText(parsed, row, followsText)
 }
 
 /** Adds an item under the nearest one that is indented at least two spaces less, or starts a list with it. */
-function addItem(reading: Reading, text: string, indent: number): void {
+function addItem(parsed: ParsedSections, text: string, indent: number): void {
   const item = { text, children: [] }
-  const last = reading.parts.at(-1)
-  const parents = last?.kind === 'list' ? reading.open.filter((each) => each.indent + 1 < indent) : []
+  const last = parsed.parts.at(-1)
+  const parents = last?.kind === 'list' ? parsed.open.filter((each) => each.indent + 1 < indent) : []
   if (last?.kind === 'list') (parents.at(-1)?.item.children ?? last.items).push(item)
-  else reading.parts.push({ kind: 'list', items: [item] })
-  reading.open = [...parents, { indent, item }]
+  else parsed.parts.push({ kind: 'list', items: [item] })
+  parsed.open = [...parents, { indent, item }]
 }
 
 /** Adds plain text to the item or the paragraph that it continues, or starts a paragraph with it. */
-function addText({ parts, open }: Reading, row: string, followsText: boolean): void {
+function addText({ parts, open }: ParsedSections, row: string, followsText: boolean): void {
   const text = row.trim()
   const last = parts.at(-1)
   const isField = FIELD.test(text)

@@ -54,7 +54,7 @@ function isAmbiguousBy({ kind, parts = {} }: Scanned, clock: Clock, near: Ms): b
   }
 }
 
-export interface Reading {
+export interface ChosenZone {
   readonly clock: Clock
   /** A sentence that says which zone was used. It's empty if there was no choice. */
   readonly remark: string
@@ -72,7 +72,7 @@ export async function clockForOptions(
   review: Review,
   context: Context,
   check: (clock: Clock) => unknown = () => true,
-): Promise<Reading> {
+): Promise<ChosenZone> {
   const given = options.filter((name) => name in call.raw)
   const texts = given.map((name) => call.raw[name] ?? '')
   const needsKnownZone = review.clock.isAssumed && loggedIncidents(review).length > 0

@@ -28,7 +28,7 @@ export function causesOrNote(incident: PastIncident): readonly string[] {
   return causes.length > 0 ? causes : [incident.note].filter(Boolean)
 }
 
-interface Reading {
+interface CauseKeywords {
   /** The cause's keywords, sorted, so that "the cert expired" and "an expired certificate" are the same. */
   readonly words: string
   readonly failure: Concept | undefined
@@ -37,8 +37,11 @@ interface Reading {
 /** Yield to the event loop after this many causes, so that other messages aren't held up. */
 const CAUSES_IN_A_TURN = 100
 
-async function readCauses(causes: readonly string[], context: Pick<Context, 'library'>): Promise<Map<string, Reading>> {
-  const readings = new Map<string, Reading>()
+async function readCauses(
+  causes: readonly string[],
+  context: Pick<Context, 'library'>,
+): Promise<Map<string, CauseKeywords>> {
+  const readings = new Map<string, CauseKeywords>()
   const failureOf = createFailureFinder(context)
   for (const cause of new Set(causes)) {
     if (readings.size % CAUSES_IN_A_TURN === 0) await turn()
@@ -66,7 +69,7 @@ export async function recurringCauses(
     withCauses.map(({ cause }) => cause),
     context,
   )
-  const read = withCauses.map((each) => ({ ...each, ...(readings.get(each.cause) as Reading) }))
+  const read = withCauses.map((each) => ({ ...each, ...(readings.get(each.cause) as CauseKeywords) }))
   const slos = [...new Set(now.map(({ owner }) => owner))]
   const isNow = new Set(now)
   return [...Map.groupBy(read, ({ failure, words }) => failure ?? words).values()]

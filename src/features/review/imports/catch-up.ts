@@ -59,7 +59,7 @@ async function loadMessages({ files, asker, readsThreads }: Context, clock: Cloc
 
 const changedAt = ({ at, editedAt = at }: Pick<ThreadMessage, 'at' | 'editedAt'>): Ms => editedAt
 
-interface Reading extends Pick<Offer, 'facts' | 'proposals'> {
+interface ThreadFindings extends Pick<Offer, 'facts' | 'proposals'> {
   readonly by: 'model' | 'rules'
   /** The first message that the model had no room for. */
   readonly unread?: ThreadMessage | undefined
@@ -69,7 +69,7 @@ interface Reading extends Pick<Offer, 'facts' | 'proposals'> {
  * Picks lines and facts from the messages, with the model if there is one that answers, and otherwise by rules. The
  * model also gets old messages while there's room, because a new message may retract one of them.
  */
-async function read({ messages, since }: Stretch, review: Review, model: Model | undefined): Promise<Reading> {
+async function read({ messages, since }: Stretch, review: Review, model: Model | undefined): Promise<ThreadFindings> {
   const size = (message: ThreadMessage): number => sizeForModel(splitIntoItems(message))
   const room = model ? roomForItems(model) : FOR_MODEL.request
   const fresh = messages.filter((message) => changedAt(message) > since)
@@ -106,9 +106,9 @@ const AGAIN: Readonly<Record<Stretch['source'], string>> = {
  * Offers what a pass found that the review lacks, or says that there was nothing. It also records where the pass
  * stopped, so that the next one can go on from there.
  */
-async function replyTo(stretch: Stretch, reading: Reading, review: Review, context: Context): Promise<Reply> {
+async function replyTo(stretch: Stretch, findings: ThreadFindings, review: Review, context: Context): Promise<Reply> {
   const { source, messages, cutAt, after, since, taken = [] } = stretch
-  const { by, unread, ...picked } = reading
+  const { by, unread, ...picked } = findings
   const { facts, proposals: all } = newProposals(review, {
     ...picked,
     proposals: picked.proposals.filter((each) => changedAt(each) > since),
@@ -186,8 +186,8 @@ export const catchUpSubcommand = subcommand({
     const since = files.length === 0 || history.messages.some(({ at }) => at === decided) ? decided : 0
     const stretch: Stretch = { ...history, source: files.length > 0 ? 'transcript' : 'thread', after, since }
     const needsPress = model !== undefined && files.some(({ isPasted }) => !isPasted)
-    const reading = await read(stretch, review, needsPress ? undefined : model)
-    const reply = await replyTo(stretch, reading, review, context)
+    const findings = await read(stretch, review, needsPress ? undefined : model)
+    const reply = await replyTo(stretch, findings, review, context)
     return {
       ...reply,
       blocks: [...reply.blocks, ...(needsPress ? await modelOffer(review, context) : [])],
@@ -205,8 +205,8 @@ export const readHeldTranscript = subcommand({
     const review = await reviewHere(context)
     const { model, content } = await loadUploadForModel(`transcript/${upload}`, context)
     const stretch: Stretch = JSON.parse(content)
-    const reading = await read(stretch, review, model)
-    if (reading.by !== 'model') throw modelFailed()
-    return replyTo(stretch, reading, review, context)
+    const findings = await read(stretch, review, model)
+    if (findings.by !== 'model') throw modelFailed()
+    return replyTo(stretch, findings, review, context)
   },
 })

@@ -28,7 +28,7 @@ import { serviceNamesText } from '../wording/what-happened.ts'
 import { timedAs } from './stretches.ts'
 
 /** One way to count the outage. */
-interface Reading {
+interface OutageCount {
   /** The spans of downtime. One that has its own share is a phase. */
   readonly stretches: readonly (Stretch & Share)[]
   readonly share?: Share | undefined
@@ -54,13 +54,13 @@ const replaced = (stretches: readonly Stretch[], others: readonly Stretch[]): St
   )
 
 /** The likely ways to count the outage: one or two for each value that wasn't counted, and always the original reading. */
-function likelyReadings(read: Reading, left: readonly LeftOver[], now: number): Reading[] {
+function likelyReadings(read: OutageCount, left: readonly LeftOver[], now: number): OutageCount[] {
   // A reading with other times still needs a share, so it gets the likely share if there's exactly one.
   const [likely, otherShare] = left.flatMap(({ share, instead, isUnlikely }) =>
     share && !instead && !isUnlikely ? share : [],
   )
   const retimed = likely && !otherShare ? { ...read, share: likely } : read
-  function readingsOf({ instead, share, failed }: LeftOver): Reading[] {
+  function readingsOf({ instead, share, failed }: LeftOver): OutageCount[] {
     const hasPhases = instead?.some(({ percent }) => percent !== undefined)
     const isPossible = instead?.every(({ from, to }) => from < to && to <= now + 600_000)
     return [
@@ -80,7 +80,7 @@ function likelyReadings(read: Reading, left: readonly LeftOver[], now: number): 
 
 const rounded = (percent = 100): number => Number(percent.toPrecision(3))
 
-function readingLabel({ stretches, share, failed }: Reading, zone: string): string {
+function readingLabel({ stretches, share, failed }: OutageCount, zone: string): string {
   const length = stretches.reduce((sum, { from, to }) => sum + to - from, 0)
   const isOneDay = new Set(stretches.map(({ from }) => dateText(from, zone))).size === 1
   const ranges = stretches.map(
@@ -94,7 +94,7 @@ function readingLabel({ stretches, share, failed }: Reading, zone: string): stri
 /**
  * Converts a reading to outages. A stretch that begins as the previous one ends is a further phase of that incident.
  */
-const readingOutages = ({ stretches, share }: Reading, zone: string): Outage[] =>
+const readingOutages = ({ stretches, share }: OutageCount, zone: string): Outage[] =>
   stretches.map(({ from, to, ...stretchShare }, at) => ({
     ...timedAs(undefined, { from, to }, zone),
     ...share,
@@ -140,7 +140,7 @@ export interface Waiting {
  * `left` is empty, the reason for asking is that the start or the end was guessed.
  */
 export function offerReadings(
-  read: Reading,
+  read: OutageCount,
   left: readonly LeftOver[],
   { remarks, ...waiting }: Waiting,
   review: Review,

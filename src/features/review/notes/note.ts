@@ -32,7 +32,7 @@ import {
   timedLine,
   timeOfLine,
 } from '../editing/timed-line.ts'
-import { clockForOptions, type Reading } from '../editing/zones.ts'
+import { type ChosenZone, clockForOptions } from '../editing/zones.ts'
 import { keepPaste, keepPostmortem } from '../imports/paste.ts'
 import { addLine, type Draft, type Edit } from '../record/edits.ts'
 import { ACTION_FIELDS, fieldOptions } from '../record/fields.ts'
@@ -167,7 +167,7 @@ async function clockForLines(
   call: Call,
   review: Review,
   context: Context,
-): Promise<Reading> {
+): Promise<ChosenZone> {
   const [only, ...others] = lines
   const [stamp] = only?.kind === 'timeline' && others.length === 0 ? stampsIn(only.text) : []
   const timeInText = stamp && only?.text.slice(stamp.from, stamp.to)

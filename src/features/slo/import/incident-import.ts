@@ -19,7 +19,7 @@ import { loadSlos, placeKey, requireChannelSlo, SET_EXAMPLE, slosMeant } from '.
 import { changedBy, FIRST_REVISION, untilWritten } from '../history.ts'
 import { incidentText, tookText } from '../incident.ts'
 import { incidentLength } from '../ledger.ts'
-import { type Reading, readIncidents } from './incidents.ts'
+import { type ParsedIncidentTable, readIncidents } from './incidents.ts'
 import type { NewIncident } from './join.ts'
 import { firstFew, type Plan, SHOWN } from './plan.ts'
 import { parseTable } from './recognise.ts'
@@ -140,7 +140,7 @@ const columnLabels = (columns: readonly Column[]): string =>
   listText(firstFew([...new Set(columns.map(columnLabel))], 25))
 
 function previewBlocks(
-  reading: Reading,
+  reading: ParsedIncidentTable,
   fresh: readonly NewIncident[],
   slos: readonly SloRow[],
   clock: Clock,

@@ -18,7 +18,7 @@ import { openSheet, type Sheet } from './sheet.ts'
 import { isLog, mostlyHas, withStatusSettled } from './states.ts'
 import { withUnnamed } from './unnamed.ts'
 
-export interface Reading {
+export interface ParsedIncidentTable {
   readonly incidents: readonly NewIncident[]
   /** Whether the file is Nines' own CSV, and nothing in it was assumed or left out. */
   readonly isNinesCsv: boolean
@@ -41,7 +41,7 @@ export async function readIncidents(
   slos: readonly SloRow[],
   clock: Clock,
   answers: Answers,
-): Promise<Reading> {
+): Promise<ParsedIncidentTable> {
   // Each pass over a wide table takes a while, so other people's messages get their turn in between.
   await turn()
   const table = asLog(withStatusSettled(withUnnamed(withOwnCounts(given), slos), answers.state))
