@@ -69,13 +69,13 @@ export const IMAGINE: Intent = {
     const kept = SUPPOSES_ANEW.test(masked) ? {} : (thread.scenario ?? {})
     const goesOn = continuesWhatIf(masked, kept, thread)
     if (!(mood === 'hypothetical' || TRIES.test(masked) || goesOn) || targets[1]) return undefined
-    const terms = {
+    const objective = {
       target: targets[0] ? typedTarget(targets[0]) : kept.target,
       period: period ?? kept.period,
       ...deployOf(message),
     }
     const detected = imaginedDetection(masked)
-    if (detected) return { call: sloCall('what-if', { ...terms, detected }) }
+    if (detected) return { call: sloCall('what-if', { ...objective, detected }) }
     if (asksForMore(masked, message.report)) return undefined
     const change = imagined(message, readerContext)
     // If the last what-if added an outage, the change may be for that one or for the real one.
@@ -83,7 +83,7 @@ export const IMAGINE: Intent = {
     if ((goesOn && isUnclearNumber(message, change)) || (change && hasImaginedOutage))
       return { call: sloCall('remark', { text: inMinutes(message.unquotedText, thread), kind: 'what-if' }) }
     const options = change && (await whatIfOptions(message, change, kept, readerContext))
-    return options && { call: sloCall('what-if', { ...options.which, ...terms, ...options.values }) }
+    return options && { call: sloCall('what-if', { ...options.which, ...objective, ...options.values }) }
   },
 }
 

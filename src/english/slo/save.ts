@@ -68,7 +68,7 @@ interface Request {
 }
 
 /** The values of an SLO in a message. */
-interface Terms {
+interface MentionedObjective {
   readonly target: Scanned | undefined
   readonly window: Scanned | undefined
   /** The words that may be its name, and the first of them that is a saved SLO's. */
@@ -87,11 +87,11 @@ function readSlo(message: Message, readerContext: ReaderContext): Call | undefin
   const namesSavedSlo = message.names[0] && (target || saves)
   if (isGuess && !namesSavedSlo && chanceOf(message, 'save', 'told') < (saves ? 0.15 : 0.5)) return undefined
   if (secondTarget && remembers) throw new Refusal('several', 'Tell me one SLO at a time, please.', SET_EXAMPLE)
-  const terms = parseTerms(request, target, readerContext)
-  if (!terms || !(target || takesEarlierTarget(request, terms))) return undefined
-  return isGuess && meansSomethingElse(request, terms, readerContext)
+  const objective = parseObjective(request, target, readerContext)
+  if (!objective || !(target || takesEarlierTarget(request, objective))) return undefined
+  return isGuess && meansSomethingElse(request, objective, readerContext)
     ? undefined
-    : saveCall(request, terms, readerContext)
+    : saveCall(request, objective, readerContext)
 }
 
 function parseRequest(message: Message, { thread: { about } }: ReaderContext): Request {
@@ -110,11 +110,11 @@ function parseRequest(message: Message, { thread: { about } }: ReaderContext): R
 }
 
 /** Undefined if the text has a number that is neither the target nor the window. */
-function parseTerms(
+function parseObjective(
   { text, shares, corrects }: Request,
   target: Scanned | undefined,
   { slos }: ReaderContext,
-): Terms | undefined {
+): MentionedObjective | undefined {
   // A number that touches a letter or a dash is part of a name.
   const values = scan(text).filter(
     ({ kind, from, to }) => kind !== 'day' && !/[\p{L}_-]/u.test(`${text[from - 1] ?? ''}${text[to] ?? ''}`),
@@ -132,7 +132,10 @@ function parseTerms(
 }
 
 /** Whether a message without a target says where to take it from: the last calculation, the last answer or a saved SLO. */
-function takesEarlierTarget({ text, remembers, corrects }: Request, { isOnlyName, savedName }: Terms): boolean {
+function takesEarlierTarget(
+  { text, remembers, corrects }: Request,
+  { isOnlyName, savedName }: MentionedObjective,
+): boolean {
   if (isOnlyName) return remembers && /\b(?:that|this|it)(?: slo)? (?:as|for)\b/i.test(text)
   return corrects || savedName !== undefined
 }
@@ -140,7 +143,7 @@ function takesEarlierTarget({ text, remembers, corrects }: Request, { isOnlyName
 /** It changes a calculation, names no SLO, or speaks of an alert or a measurement. */
 function meansSomethingElse(
   { text, saves }: Request,
-  { names, savedName }: Terms,
+  { names, savedName }: MentionedObjective,
   { thread, slos }: ReaderContext,
 ): boolean {
   const { about, question } = thread
@@ -154,19 +157,19 @@ function meansSomethingElse(
 /** What the message leaves out comes from the last calculation, the saved SLO or the last answer. */
 function saveCall(
   { text, hours, saves, corrects, shares }: Request,
-  terms: Terms,
+  objective: MentionedObjective,
   { thread, slos }: ReaderContext,
 ): Call {
   const { about, question } = thread
-  const name = terms.savedName ?? terms.names[0] ?? about?.raw.name ?? (slos[1] ? undefined : slos[0]?.name)
+  const name = objective.savedName ?? objective.names[0] ?? about?.raw.name ?? (slos[1] ? undefined : slos[0]?.name)
   const saved = name === undefined ? undefined : findName(name, slos)
-  const earlier = terms.isOnlyName
+  const earlier = objective.isOnlyName
     ? { target: question?.facts.target?.toString(), window: question?.facts.window }
     : { target: saved?.target ?? about?.raw.target, window: corrects && about?.raw.window }
-  const window = terms.window ? windowText(terms.window, text) : earlier.window
+  const window = objective.window ? windowText(objective.window, text) : earlier.window
   const raw = {
     name: saved?.name ?? name,
-    target: terms.target ? typedTarget(terms.target) : earlier.target,
+    target: objective.target ? typedTarget(objective.target) : earlier.target,
     // The subcommand asks about business hours.
     window: [window, hours].filter(Boolean).join(' '),
   }

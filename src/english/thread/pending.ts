@@ -39,7 +39,7 @@ function chosen({ text, asks, agrees, values }: Message, choices: readonly Choic
 /** Reads "99.9 over 7 days" as the answer to "What's your SLO?", which asks for the target alone. */
 function targetWithWindow(message: Message, readerContext: ReaderContext): Raw | undefined {
   const [target] = message.targets
-  if (!target || !matchWhole(TERMS, message, readerContext)) return undefined
+  if (!target || !matchWhole(OBJECTIVE_TEMPLATE, message, readerContext)) return undefined
   const value = message.values.find(({ kind }) => kind === 'length' || kind === 'period')
   // "Per quarter" and "quarterly" are no values, but `/slo set` reads their last word.
   const window = value ? windowText(value, message.text) : words(message.text).findLast((word) => UNITS.includes(word))
@@ -47,7 +47,7 @@ function targetWithWindow(message: Message, readerContext: ReaderContext): Raw |
 }
 
 const UNITS = ['week', 'month', 'quarter', 'year'].flatMap((unit) => [unit, `${unit}ly`])
-const TERMS = `[it's|it is] {target} [,] [over|per|in|for|each|every] [a] [rolling] ({window}|[calendar] (${UNITS.join('|')})) [rolling]`
+const OBJECTIVE_TEMPLATE = `[it's|it is] {target} [,] [over|per|in|for|each|every] [a] [rolling] ({window}|[calendar] (${UNITS.join('|')})) [rolling]`
 
 function answered(asked: OpenQuestion, message: Message, readerContext: ReaderContext): Call | undefined {
   if (asked.kind === 'confirm')
@@ -57,9 +57,9 @@ function answered(asked: OpenQuestion, message: Message, readerContext: ReaderCo
   if (asked.kind === 'choose') return chosen(message, asked.choices)?.call
   const { call, option } = asked
   const { options = {} } = findSubcommand(readerContext.context.commands, call) ?? {}
-  const terms =
+  const objective =
     option === 'target' && options.target?.kind.answer && options.window && targetWithWindow(message, readerContext)
-  if (terms) return withArguments(call, terms)
+  if (objective) return withArguments(call, objective)
   const value = options[option]?.kind.answer?.(message, call.raw[option] ?? '', readerContext)
   return value === undefined ? undefined : { ...call, raw: { ...call.raw, [option]: value } }
 }

@@ -38,7 +38,7 @@ const toolsName: Kind<string> = { ...selector, name: 'name', expects: 'a name fr
 
 /** Cleans and shortens a name from Prometheus, where a label's value can hold anything. */
 const shownName = (name: string): string => cut(oneLine(clean(name)), LONGEST_NAME)
-const discoveredTerms = ({ target, days }: Origin) => ({ target, window: `${days}d` })
+const discoveredObjective = ({ target, days }: Origin) => ({ target, window: `${days}d` })
 
 /** Somebody from another company in a shared channel may read its SLOs, but not look around in Prometheus. */
 function refuseOutsider({ asker }: Context): void {
@@ -80,7 +80,7 @@ async function tryIndicator(name: string | undefined, from: string | undefined, 
   const prometheus = prometheusOf(context, context.asker.workspace)
   const { origin } = indicator
   const slo = origin
-    ? { name: readName(name ?? shownName(origin.name)), window: readWindow(discoveredTerms(origin).window) }
+    ? { name: readName(name ?? shownName(origin.name)), window: readWindow(discoveredObjective(origin).window) }
     : requireChannelSlo(await sloMeant(name, context), context.asker)
   const to = context.asker.now.epochMilliseconds
   return {
@@ -127,7 +127,7 @@ export const connect = subcommand({
     const { origin } = indicator
     const saved = await saveSlo(
       slo.name,
-      { ...(origin && discoveredTerms(origin)), indicator: JSON.stringify(indicator) },
+      { ...(origin && discoveredObjective(origin)), indicator: JSON.stringify(indicator) },
       context,
     )
     const { row, before } = saved
@@ -211,7 +211,7 @@ export const discover = subcommand({
         const says = figure === undefined ? '' : `, which says ${percentText(figure)} is spent`
         return spans(
           bold(shownName(origin.name)),
-          `: ${promiseText(discoveredTerms(origin))}, from ${origin.tool}${says}`,
+          `: ${promiseText(discoveredObjective(origin))}, from ${origin.tool}${says}`,
           kind === 'ratio' ? '. I can only read its error ratio, without counts.' : '',
         )
       }),

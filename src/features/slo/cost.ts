@@ -12,12 +12,12 @@ import type { Period } from '../../values/period.ts'
 import {
   exclusiveEnd,
   isCalendar,
+  objectiveUntil,
   periodAt,
   periodTraffic,
   type SloPeriod,
   type SloStatus,
   spending,
-  termsUntil,
   type Unmeasured,
 } from './ledger.ts'
 import { isMeasured, measuredAt, withIncidents } from './measured.ts'
@@ -44,7 +44,7 @@ export interface Cost extends SloPeriod {
  * A target or window to use instead of the SLO's own. `window` is either in the SLO's format, such as "30d", or one
  * fixed period.
  */
-export interface OtherTerms {
+export interface OtherObjective {
   readonly target?: string | undefined
   readonly window?: string | Period | undefined
 }
@@ -69,7 +69,7 @@ function windowsTouched(
   slo: SloRow,
   incidents: readonly Incident[],
   clock: Clock,
-  other: OtherTerms = {},
+  other: OtherObjective = {},
 ): SloPeriod[] {
   const now = clock.now.epochMilliseconds
   const windowOver = (period: Period, { target }: Pick<SloRow, 'target'>): SloPeriod => ({
@@ -80,22 +80,22 @@ function windowsTouched(
     incidents,
     clock,
   })
-  if (typeof other.window === 'object') return [windowOver(other.window, termsUntil(slo, other.window.to, now))]
+  if (typeof other.window === 'object') return [windowOver(other.window, objectiveUntil(slo, other.window.to, now))]
   const windows: SloPeriod[] = []
   let [rest, until] = [sortedPhases(incidents), now]
   while (rest.length > 0 && windows.length < MOST_WINDOWS) {
     const end = overAt(rest, until)
-    const terms = termsUntil(slo, end, now)
-    const window = other.window ?? terms.window
+    const objective = objectiveUntil(slo, end, now)
+    const window = other.window ?? objective.window
     // An outage that ends at midnight doesn't touch the next month.
     const endsJustBefore = isCalendar(window) && !rest.some(({ startsAt }) => startsAt >= end)
     const period = periodAt(
-      { window, zone: terms.zone },
+      { window, zone: objective.zone },
       Temporal.Instant.fromEpochMilliseconds(endsJustBefore ? end - 1 : end),
     )
     // A new target holds for all of the calendar window that it was set in.
-    const atClose = termsUntil(slo, period.to, now)
-    windows.unshift(windowOver(period, atClose.window === terms.window ? atClose : terms))
+    const atClose = objectiveUntil(slo, period.to, now)
+    windows.unshift(windowOver(period, atClose.window === objective.window ? atClose : objective))
     rest = rest.filter(({ startsAt }) => startsAt < period.from)
     until = period.from
   }
@@ -174,7 +174,7 @@ export async function incidentCosts(
   incidents: readonly { readonly slo: SloRow; readonly incident: Incident }[],
   sources: Sources,
   clock: Clock,
-  other: OtherTerms = {},
+  other: OtherObjective = {},
 ): Promise<readonly (Cost | Unmeasured)[]> {
   const costs: (Cost | Unmeasured)[] = []
   for (const group of Map.groupBy(incidents, ({ slo }) => JSON.stringify([slo.place, slo.key, slo.name])).values()) {

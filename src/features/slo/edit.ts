@@ -70,8 +70,8 @@ export interface LedgerChange {
 }
 
 /** Words what's left of the budget, followed by remarks on what that figure alone doesn't show. */
-export const balanceText = (status: Standing, terms: string, remarks: readonly string[]): Text =>
-  spans(bold(leftText(status)), ` (${terms}).`, ...remarks.map((remark) => remark && ` ${remark.trim()}`))
+export const balanceText = (status: Standing, objective: string, remarks: readonly string[]): Text =>
+  spans(bold(leftText(status)), ` (${objective}).`, ...remarks.map((remark) => remark && ` ${remark.trim()}`))
 
 /**
  * Says that the incident numbered `wanted` overlaps another, and how the overlap is counted. Empty if there's no

@@ -22,7 +22,7 @@ import { eventsPerSecond } from '../../values/traffic.ts'
 import { shareAsRatio, sortedPhases, splitIntoPhases } from './phases.ts'
 
 /** What an SLO promised at a time. */
-interface Terms {
+interface Objective {
   readonly target: string
   readonly window: string
   readonly zone: string
@@ -33,23 +33,23 @@ interface Terms {
 /** A window or a traffic that is replaced within this time was a mistake, such as 30 days for a calendar month, and never applies. */
 const SLIP_MS = 3_600_000
 
-/** Every version of the SLO's terms, the oldest first and today's last. */
-function termsHistory(slo: SloRow): readonly Terms[] {
-  const all = [...(JSON.parse(slo.history) as Terms[]), slo]
-  const isSlip = ({ window, since }: Terms, at: number): boolean =>
+/** Every version of the SLO's objective, the oldest first and today's last. */
+function objectiveHistory(slo: SloRow): readonly Objective[] {
+  const all = [...(JSON.parse(slo.history) as Objective[]), slo]
+  const isSlip = ({ window, since }: Objective, at: number): boolean =>
     window !== all[at - 1]?.window &&
     all.slice(at + 1).some((next) => next.window !== window && next.since - since < SLIP_MS)
-  return all.filter((terms, at) => !isSlip(terms, at))
+  return all.filter((objective, at) => !isSlip(objective, at))
 }
 
-/** The terms that applied at a time. A window that ended before a change keeps the old terms. */
-export function termsAt(slo: SloRow, at: Ms): Terms {
-  const versions = termsHistory(slo)
+/** The objective that applied at a time. A window that ended before a change keeps the old objective. */
+export function objectiveAt(slo: SloRow, at: Ms): Objective {
+  const versions = objectiveHistory(slo)
   return versions.findLast(({ since }) => since < at) ?? versions[0] ?? slo
 }
 
-/** The terms for a period that ends at `end`. One that isn't over yet has today's terms. */
-export const termsUntil = (slo: SloRow, end: Ms, now: Ms): Terms => (end < now ? termsAt(slo, end) : slo)
+/** The objective for a period that ends at `end`. One that isn't over yet has today's objective. */
+export const objectiveUntil = (slo: SloRow, end: Ms, now: Ms): Objective => (end < now ? objectiveAt(slo, end) : slo)
 
 /**
  * Returns the events a second in a period, if the SLO counts events and isn't connected. A traffic figure that was
@@ -57,7 +57,7 @@ export const termsUntil = (slo: SloRow, end: Ms, now: Ms): Terms => (end < now ?
  */
 export function periodTraffic(slo: SloRow, { from, to, kind }: Period, now: Ms): Ratio | undefined {
   if (!slo.traffic || slo.indicator) return undefined
-  const withTraffic = to < now ? termsHistory(slo).filter(({ traffic }) => traffic) : []
+  const withTraffic = to < now ? objectiveHistory(slo).filter(({ traffic }) => traffic) : []
   const lasting = withTraffic.filter(
     ({ since }, at) => (withTraffic[at + 1]?.since ?? Number.POSITIVE_INFINITY) - since >= SLIP_MS,
   )
@@ -68,7 +68,7 @@ export function periodTraffic(slo: SloRow, { from, to, kind }: Period, now: Ms):
 export const isCalendar = (window: string): boolean => /^(?:week|month|quarter|year)$/.test(window)
 
 /** The window as a period is typed: "30d", "this month". */
-export const windowAsTyped = ({ window }: Pick<Terms, 'window'>): string =>
+export const windowAsTyped = ({ window }: Pick<Objective, 'window'>): string =>
   isCalendar(window) ? `this ${window}` : window
 
 /** Returns the days in a window such as "30d". A calendar window gets its usual length. */
@@ -76,7 +76,7 @@ export const windowDays = (window: string): number =>
   ({ week: 7, month: 30, quarter: 90, year: 365 })[window] ?? Number.parseInt(window, 10)
 
 /** The window of an SLO at a moment. */
-export function periodAt({ window, zone }: Pick<Terms, 'window' | 'zone'>, now: Temporal.Instant): Period {
+export function periodAt({ window, zone }: Pick<Objective, 'window' | 'zone'>, now: Temporal.Instant): Period {
   const calendar = isCalendar(window)
     ? readCalendar(`${calendarName(window, todayOf({ now, zone }))}@${zone}`)
     : undefined

@@ -209,15 +209,15 @@ export function unitText({ traffic, indicator }: SloRow, before: SloRow | undefi
 const savedHere = async (name: string, context: Context): Promise<SloRow | undefined> =>
   (await loadSlos(context)).find(({ key, place }) => key === nameKey(name) && place === placeOf(context.asker))
 
-/** The terms that a call would save, and the question whether to save them. */
-async function proposedTerms(given: string, goal: Target, over: string | undefined, context: Context, raw: Raw) {
+/** The objective that a call would save, and the question whether to save it. */
+async function proposedObjective(given: string, goal: Target, over: string | undefined, context: Context, raw: Raw) {
   const name = readName(given)
   refuseBusinessHours(name, raw)
   const saved = await savedHere(name, context)
   const window = over === undefined ? (saved?.window ?? '30d') : readWindow(over)
-  const terms = { name, target: targetToPercent(goal), window }
+  const objective = { name, target: targetToPercent(goal), window }
   const replaced = saved ? ` That replaces ${promiseText(saved)}.` : ''
-  return { terms, question: `Should I remember that ${name} is ${promiseText(terms)}?${replaced}` }
+  return { objective, question: `Should I remember that ${name} is ${promiseText(objective)}?${replaced}` }
 }
 
 const changesMoreThanTarget = ({ window, shared, traffic }: Raw): boolean => Boolean(window || shared || traffic)
@@ -247,7 +247,7 @@ export const set = subcommand({
   example: SET_EXAMPLE,
   lacks: (raw) => (raw.target || changesMoreThanTarget(raw) ? [] : ['target']),
   async effect({ name, target: goal, window, shared, traffic }, context, raw): Promise<Effect> {
-    const { question } = await proposedTerms(
+    const { question } = await proposedObjective(
       name,
       goal ?? (await savedTarget(name, context, raw)),
       window,
@@ -331,12 +331,12 @@ export const offer = subcommand({
     window: optional(overKind, 'Its window'),
   },
   async run({ name: given, target: goal, window: over }, context, raw): Promise<Reply> {
-    const { terms, question } = await proposedTerms(given, goal, over, context, raw)
+    const { objective, question } = await proposedObjective(given, goal, over, context, raw)
     const { now, zone } = await clockOf(context)
-    const label = `Save ${terms.name}: ${over === 'month' ? `${terms.target}% a month` : promiseText(terms)}`
+    const label = `Save ${objective.name}: ${over === 'month' ? `${objective.target}% a month` : promiseText(objective)}`
     return {
       blocks: [text(question), ...buttons([context.button(label, sloCall('set', raw))])],
-      answer: buildSloAnswer({ ...terms, zone, shared: 0 }, 'asked', now),
+      answer: buildSloAnswer({ ...objective, zone, shared: 0 }, 'asked', now),
       awaits: { kind: 'confirm', call: sloCall('set', raw) },
       // Until the SLO is saved, the thread's calculations use the proposed target and window.
       thread: {
@@ -344,7 +344,7 @@ export const offer = subcommand({
         question: {
           wanted: 'budget',
           facts: {
-            ...threadAboutSlo(terms, sloCall('offer')).question?.facts,
+            ...threadAboutSlo(objective, sloCall('offer')).question?.facts,
             ...(context.thread.subject?.told[0] && { outages: context.thread.subject.told }),
           },
         },

@@ -14,13 +14,13 @@ import { DAY_MS } from '../../values/time.ts'
 import { withStore } from './command-context.ts'
 import {
   exclusiveEnd,
+  objectiveUntil,
   periodAt,
   periodTraffic,
   type SloPeriod,
   type SloStatus,
   type Standing,
   spending,
-  termsUntil,
   type Unmeasured,
 } from './ledger.ts'
 import { elapsedSpan, measuredStatus, parseIndicator } from './measured.ts'
@@ -71,7 +71,7 @@ export async function loadStandingForPeriod(
 ): Promise<Standing> {
   const incidents = await loadIncidents(slo, period, context)
   const now = clock.now.epochMilliseconds
-  const { target } = termsUntil(slo, period.to, now)
+  const { target } = objectiveUntil(slo, period.to, now)
   const of = { slo, target, period, traffic: periodTraffic(slo, period, now), incidents, clock }
   const indicator = parseIndicator(slo)
   if (!indicator) return { ...of, ...spending(of) }

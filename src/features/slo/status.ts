@@ -27,6 +27,7 @@ import { incidentLine, incidentWithCostToJson, listedAnswer, MOST_LISTED } from 
 import { dayText, isoText, onDayText, pinnedTime, shortTimeText, timeText } from './incident-time.ts'
 import {
   leavesAt,
+  objectiveAt,
   periodAt,
   type SloPeriod,
   type SloStatus,
@@ -34,7 +35,6 @@ import {
   type Standing,
   secondsSpent,
   targetAsRatio,
-  termsAt,
 } from './ledger.ts'
 import { countsRequests, isMeasured, spentBefore, spentBy } from './measured.ts'
 import {
@@ -101,7 +101,7 @@ export function balanceInSeconds(status: Spending | Standing): Seconds<number | 
 /** Says in one line where an SLO stands. The figures are rounded, and the working has the exact ones. */
 export function statusLine(status: SloStatus): Span[] {
   const { slo, target, period, spent, clock } = status
-  const earlier = termsAt(slo, period.from).target
+  const earlier = objectiveAt(slo, period.from).target
   const isChanged = target === slo.target && earlier !== target && slo.since <= period.to
   const since = isChanged
     ? ` The target has been ${target}% since ${dayText(targetSince(slo), clock)}, and I use it for the whole window.`
@@ -124,7 +124,7 @@ export function statusLine(status: SloStatus): Span[] {
 
 /** When the current target was set. It skips later revisions that only changed the window or the sharing. */
 function targetSince(slo: SloRow, since = slo.since): Ms {
-  const before = termsAt(slo, since)
+  const before = objectiveAt(slo, since)
   return before.target === slo.target && before.since < since ? targetSince(slo, before.since) : since
 }
 

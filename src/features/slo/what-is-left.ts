@@ -13,8 +13,8 @@ export async function withWhatIsLeft(call: Call, slo: SloRow, context: Context):
   const { left: given, gone, spends, target = slo.target, window } = call.raw
   const drainsBudget = ['burn', 'rate'].includes(call.form) || call.raw.each
   const statesBalance = given ?? gone ?? spends
-  const hasSloTerms = target === slo.target && window === windowAsTyped(slo)
-  if (!drainsBudget || statesBalance || !hasSloTerms) return call
+  const hasSavedObjective = target === slo.target && window === windowAsTyped(slo)
+  if (!drainsBudget || statesBalance || !hasSavedObjective) return call
   const { left, spent, budget } = await loadStatus(slo, context, await clockOf(context))
   if (call.raw.each) {
     const used = sign(spent) === 0 ? '' : `${Number((toNumber(div(spent, budget)) * 100).toFixed(9))}% used`

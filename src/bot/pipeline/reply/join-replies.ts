@@ -43,14 +43,14 @@ function givesBalance({ outcome, request, writes }: Answered): boolean {
 }
 
 /**
- * Names the SLO whose real budget this reply gives, or whose terms it changes. An earlier figure for that SLO would be
+ * Names the SLO whose real budget this reply gives, or whose objective it changes. An earlier figure for that SLO would be
  * needless or out of date.
  * @param services those with a balance in the message's receipts. The answer for a target that isn't saved has no name.
  */
 function budgetReplacedBy(answered: Answered, services: readonly string[]): readonly string[] {
   const { answer } = answered.outcome.reply
-  const hasNewTerms = answer.type === 'slo' && 'saved' in answer && answer.saved !== 'asked'
-  if (!hasNewTerms && !givesBalance(answered)) return []
+  const hasNewObjective = answer.type === 'slo' && 'saved' in answer && answer.saved !== 'asked'
+  if (!hasNewObjective && !givesBalance(answered)) return []
   if ('name' in answer) return [String(answer.name)]
   const asked = answered.request?.call.raw.name
   return asked === undefined ? services : [asked]

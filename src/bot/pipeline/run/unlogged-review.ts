@@ -42,7 +42,7 @@ const leaves = (review: string, { changes = {} }: Answered): boolean =>
 export async function withWayBack(answered: Answered, { context, lookups, buttons }: Turn): Promise<Answered> {
   const { asker, thread } = context
   if (!thread.subject) return answered
-  const { told, saved, toldOfOthers, round, review, ...terms } = thread.subject
+  const { told, saved, toldOfOthers, round, review, ...scope } = thread.subject
   if (review === undefined || !leaves(review, answered)) return answered
   const key = { workspace: asker.workspace, place: placeOf(asker), review }
   const rows = (await lookups.read(({ reviews }) => reviews.lines(key, []))) ?? []
@@ -52,7 +52,7 @@ export async function withWayBack(answered: Answered, { context, lookups, button
 
   const note = `This thread's earlier review isn't logged, so its ${plural(lines.length, 'line')} will expire.`
   const { outcome } = withLastLine(answered, note)
-  const call = sloCall('go-back', { review, subject: printJson(terms) })
+  const call = sloCall('go-back', { review, subject: printJson(scope) })
   const back = buttonRow([buttons.button('Go back to it', { act: 'answer', call })])
   const afterNote = outcome.reply.blocks.findLastIndex((block) => !isRow(block)) + 1
   const reply = await buttons.keep({ ...outcome.reply, blocks: outcome.reply.blocks.toSpliced(afterNote, 0, ...back) })

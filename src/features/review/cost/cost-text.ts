@@ -18,11 +18,11 @@ import { isRunning } from '../record/review.ts'
 import type { ReviewedService } from '../record/services.ts'
 import { type Costs, knownCosts, type OfService } from './cost.ts'
 
-export const termsText = ({ target, period }: SloPeriod): string => `${target}% ${period.text}`
+export const objectiveText = ({ target, period }: SloPeriod): string => `${target}% ${period.text}`
 
 /** Formats the target and the window. The SLO's name comes first if there are several services or SLOs. */
-export const namedTerms = (cost: SloPeriod & OfService, all: readonly SloPeriod[]): string =>
-  `${cost.isOneOfSeveral || all.some(({ slo }) => slo.name !== cost.slo.name) ? `${cost.slo.name}, ` : ''}${termsText(cost)}`
+export const namedObjectiveText = (cost: SloPeriod & OfService, all: readonly SloPeriod[]): string =>
+  `${cost.isOneOfSeveral || all.some(({ slo }) => slo.name !== cost.slo.name) ? `${cost.slo.name}, ` : ''}${objectiveText(cost)}`
 
 const costShare = (cost: Cost): string =>
   sign(cost.end.budget) === 0
@@ -66,20 +66,20 @@ export function costText(cost: Cost, all: Costs, precision: Precision = 'chat'):
 }
 
 /** Says what the target and the window were at the time, if the SLO has changed since. */
-function formerTermsText(cost: Cost): string {
+function formerObjectiveText(cost: Cost): string {
   const { slo, target, period } = cost
-  const withCurrentTerms =
+  const withCurrentObjective =
     slo.key === '' ? period : periodAt(slo, Temporal.Instant.fromEpochMilliseconds(period.to - 1))
   const isSame =
     target === slo.target &&
-    withCurrentTerms.kind === period.kind &&
-    withCurrentTerms.to - withCurrentTerms.from === period.to - period.from
-  return isSame ? '' : ` The SLO was ${termsText(cost)} then.`
+    withCurrentObjective.kind === period.kind &&
+    withCurrentObjective.to - withCurrentObjective.from === period.to - period.from
+  return isSame ? '' : ` The SLO was ${objectiveText(cost)} then.`
 }
 
 /** Describes a cost for the card, such as "Took 23% of the budget. 34 minutes left after it." */
 export const cardCostText = (cost: Cost, all: Costs): string =>
-  `Took ${costShare(cost)} of ${budgetName(cost, all)}. ${leftText(cost.end)} after it.${formerTermsText(cost)}${uncountedText(cost.slo, cost.incidents)}`
+  `Took ${costShare(cost)} of ${budgetName(cost, all)}. ${leftText(cost.end)} after it.${formerObjectiveText(cost)}${uncountedText(cost.slo, cost.incidents)}`
 
 /**
  * Explains that an incident cost less than its length because earlier incidents had already counted part of that time.
@@ -132,7 +132,7 @@ export function costItems(costs: Costs, label: string, hasBalance = (_: Cost): b
     const name = budgetName(cost, costs, 'error budget', 'Error budget')
     return [
       ...incidents.flatMap((incident) => countedImpactText(window, incident) ?? []),
-      `${label}: ${namedTerms(cost, costs)}. This took ${costText(cost, [cost], 'document')}${methodText(cost)}.${overlapText(cost)}${uncountedText(cost.slo, cost.incidents)}`,
+      `${label}: ${namedObjectiveText(cost, costs)}. This took ${costText(cost, [cost], 'document')}${methodText(cost)}.${overlapText(cost)}${uncountedText(cost.slo, cost.incidents)}`,
       ...(hasBalance(cost) ? [`${name}: ${before} before, ${after} after.${meanwhileText(cost)}`] : []),
     ]
   })

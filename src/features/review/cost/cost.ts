@@ -13,7 +13,7 @@ import { printOutages } from '../../../values/outage/print.ts'
 import type { Period } from '../../../values/period.ts'
 import { readPeriod } from '../../../values/period.ts'
 import { isEstimated } from '../../slo/amounts.ts'
-import { type Cost, incidentCosts, including, type OtherTerms, overAt } from '../../slo/cost.ts'
+import { type Cost, incidentCosts, including, type OtherObjective, overAt } from '../../slo/cost.ts'
 import { FIRST_REVISION } from '../../slo/history.ts'
 import { incidentsOfOutages, isoText } from '../../slo/incident-time.ts'
 import {
@@ -61,8 +61,8 @@ export function sloOfIncident(
   // The window is read as `/slo set` reads it, so saving the SLO changes no figure. A period such as "October" stays text.
   const { window: statedWindow = '30d' } = subject
   const window = unlessRefused(() => readWindow(inDays(statedWindow))) ?? statedWindow
-  const terms = { target, window, zone: clock.zone }
-  return { ...unsaved, ...terms, name: hasSeveralServices(review) ? name : '', shared: 0 }
+  const objective = { target, window, zone: clock.zone }
+  return { ...unsaved, ...objective, name: hasSeveralServices(review) ? name : '', shared: 0 }
 }
 
 const hasNoDays = ({ subject }: Review): boolean => subject.told.every(({ day, from }) => (day ?? from) === undefined)
@@ -75,12 +75,12 @@ const reachesOutside = (review: Review, { from, to }: Period): boolean =>
   )
 
 /** The target and window that were asked for. "28d" or "month" is the window that the incident is in, and any other period has fixed dates. */
-async function termsAsked(
+async function objectiveAsked(
   { target, period }: Asked,
   slo: SloRow,
   review: Review,
   context: Context,
-): Promise<OtherTerms> {
+): Promise<OtherObjective> {
   const window = period ?? slo.window
   if (isCalendar(window) || /^\d+d$/.test(window)) return { target, window: period }
   const zone = isCalendar(slo.window) ? slo.zone : review.clock.zone
@@ -95,7 +95,7 @@ export function inStatedPeriod<T extends Incident>(
   incident: T,
   review: Review,
   asked: Asked,
-  window: OtherTerms['window'],
+  window: OtherObjective['window'],
 ): T {
   const { number, clocked, startsAt, endsAt } = incident
   const hasNoDay = number === 0 && !clocked && hasNoDays(review)
@@ -112,19 +112,19 @@ export async function costsOfReview(review: Review, context: Context, asked: Ask
   })
   const [first] = incidents
   if (!first) return []
-  const terms = await termsAsked(asked, first.slo, review, context)
+  const objective = await objectiveAsked(asked, first.slo, review, context)
   const placed = incidents.map(({ slo, incident }) => ({
     slo,
-    incident: inStatedPeriod(incident, review, asked, terms.window),
+    incident: inStatedPeriod(incident, review, asked, objective.window),
   }))
-  const costs = await incidentCosts(placed, context, review.clock, terms)
+  const costs = await incidentCosts(placed, context, review.clock, objective)
   return hasSeveralServices(review) ? costs.map((cost) => ({ ...cost, isOneOfSeveral: true })) : costs
 }
 
 /** Where an SLO of the review stands today with only its logged incidents, or in the fixed period that was named as its window. */
 export async function storedToday(slo: SloRow, review: Review, context: Context, asked: Asked = {}): Promise<Standing> {
   const { clock } = review
-  const { window = slo.window } = await termsAsked(asked, slo, review, context)
+  const { window = slo.window } = await objectiveAsked(asked, slo, review, context)
   const period = typeof window === 'string' ? periodAt({ window, zone: slo.zone }, clock.now) : window
   return loadStandingForPeriod(slo, context, clock, period)
 }
@@ -140,15 +140,15 @@ export async function budgetToday(review: Review, context: Context, asked: Asked
   return 'problem' in standing ? standing : including(standing, unlogged, asked.target)
 }
 
-/** Whether today's window has all that the incidents cost, on the same terms. Then today's balance is the one that people want. */
+/** Whether today's window has all that the incidents cost, on the same objective. Then today's balance is the one that people want. */
 export function isOfToday(costs: readonly SloPeriod[], today: Standing): boolean {
   const [cost, other] = costs
   if (!cost || other) return !cost
   const lengthOf = ({ period }: SloPeriod): number => period.to - period.from
-  const isSameTerms =
+  const isSameObjective =
     cost.target === today.target && lengthOf(cost) === lengthOf(today) && isDeepStrictEqual(cost.traffic, today.traffic)
   const isInside = cost.incidents.every(({ startsAt }) => startsAt >= today.period.from)
-  return isSameTerms && (isInside || cost.period.from === today.period.from)
+  return isSameObjective && (isInside || cost.period.from === today.period.from)
 }
 
 export const knownCosts = (costs: Costs): readonly Cost[] => costs.filter((cost): cost is Cost => 'spent' in cost)

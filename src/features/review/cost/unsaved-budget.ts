@@ -23,12 +23,12 @@ import { type Supposition, splitByWindow } from '../../slo/suppose.ts'
 import { threadReview } from '../record/load.ts'
 import { NO_SUBJECT, type Review, unloggedIncidents } from '../record/review.ts'
 import { sloOfIncident } from './cost.ts'
-import { pastWindowText, termsText } from './cost-text.ts'
+import { objectiveText, pastWindowText } from './cost-text.ts'
 import { closingText, loadOutcomes, type WhatIf } from './what-if-budget.ts'
 
 /** Formats the target and the window, and says so if nobody has named the window. */
-export const unsavedTermsText = (status: SloStatus, isWindowNamed: boolean): string =>
-  isWindowNamed ? termsText(status) : `${status.target}%, assuming 30 days`
+export const unsavedObjectiveText = (status: SloStatus, isWindowNamed: boolean): string =>
+  isWindowNamed ? objectiveText(status) : `${status.target}%, assuming 30 days`
 
 const MOST_NAMED = 5
 
@@ -72,7 +72,7 @@ export async function unsavedBudget(
   const balance = aboutBalance(spent, budget)
   const figures = balanceLead(
     { ...balance, spent: `${balance.spent} ${incidents.every(isFullOutage) ? 'down' : 'used'}` },
-    unsavedTermsText(status, (whatIf.period ?? review.subject.window) !== undefined),
+    unsavedObjectiveText(status, (whatIf.period ?? review.subject.window) !== undefined),
     sign(budget) === 0 ? null : div(spent, budget),
     met,
     pastWindowText(status) + countedText(supposition, review) + closingText(outcomes, whatIf) + runsOutText(status),

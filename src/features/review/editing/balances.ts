@@ -8,8 +8,8 @@ import type { SloRow } from '../../../store/schema.ts'
 import { balanceText, outsideText } from '../../slo/edit.ts'
 import type { Standing } from '../../slo/ledger.ts'
 import { budgetLeftCall, budgetToday, costsOfReview, sloOfIncident } from '../cost/cost.ts'
-import { pastWindowText, serviceCostText, termsText, uncountedText } from '../cost/cost-text.ts'
-import { asItHappened, unsavedBudget, unsavedTermsText } from '../cost/unsaved-budget.ts'
+import { objectiveText, pastWindowText, serviceCostText, uncountedText } from '../cost/cost-text.ts'
+import { asItHappened, unsavedBudget, unsavedObjectiveText } from '../cost/unsaved-budget.ts'
 import { carried } from '../record/find.ts'
 import { affectedService, byService, hasSeveralServices, type Review, unloggedIncidents } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
@@ -53,13 +53,13 @@ export async function balancesAndButtons(
   const { name } = affectedService(review)
   const [call, slo] = [budgetLeftCall(review), sloOfIncident(review, undefined)]
   if (!call || !slo) return { reply, balances: new Map([[name, []]]) }
-  const { status, answer, terms } = await loadBalance(slo, call, review, context)
+  const { status, answer, terms: objective } = await loadBalance(slo, call, review, context)
   const unlogged = unloggedIncidents(review)
   const outside = unlogged.slice(-1).map((each) => outsideText(each, status))
   const remarks = [pastWindowText(status), ...outside, uncountedText(review.slo, unlogged)]
   return {
     reply: { ...reply, blocks: buttons([...row, context.button('Show the working', call)]), answer, again: call },
-    balances: new Map([[name, balanceText(status, terms, remarks)]]),
+    balances: new Map([[name, balanceText(status, objective, remarks)]]),
   }
 }
 
@@ -68,9 +68,9 @@ async function loadBalance(slo: SloRow, call: Call, review: Review, context: Con
   const { subject } = review
   if (!review.slo) {
     const { status, reply } = await unsavedBudget(slo, asItHappened(review), review, context)
-    return { status, answer: reply.answer, terms: unsavedTermsText(status, subject.window !== undefined) }
+    return { status, answer: reply.answer, terms: unsavedObjectiveText(status, subject.window !== undefined) }
   }
   const status = (await budgetToday(review, context)) as Standing
   const { answer } = await delegateTo(call, { ...context, thread: { ...context.thread, subject } })
-  return { status, answer, terms: termsText(status) }
+  return { status, answer, terms: objectiveText(status) }
 }

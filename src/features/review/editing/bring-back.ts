@@ -23,7 +23,7 @@ import { freeText } from '../record/options.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import { NO_SUBJECT } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
-import { parseRevisions, termsSchema } from '../record/undo.ts'
+import { parseRevisions, scopeSchema } from '../record/undo.ts'
 import { linesReply } from './reply.ts'
 import { clearedThread, countsText, lossText, planRemoval } from './start-over.ts'
 
@@ -35,7 +35,7 @@ const OPTIONS = {
 }
 type Values = Args<typeof OPTIONS>
 
-const subjectSchema = termsSchema.extend({
+const subjectSchema = scopeSchema.extend({
   window: z.string().optional(),
   zone: z.string().optional(),
   firstZone: z.string().optional(),
@@ -80,9 +80,9 @@ function subjectToRestore(
   { thread }: Context,
 ): Subject | undefined {
   if (subject === undefined || thread.subject?.review === review) return undefined
-  const terms = parsedAs(subjectSchema, subject)
-  if (!terms) throw badButton()
-  return { ...terms, review, told: [], round: thread.subject?.round }
+  const scope = parsedAs(subjectSchema, subject)
+  if (!scope) throw badButton()
+  return { ...scope, review, told: [], round: thread.subject?.round }
 }
 
 export const goBack = subcommand({

@@ -15,10 +15,10 @@ export function checkWindow({ name, slo, target }: Service, { subject }: Review,
   if (given === undefined || slo || given === ofReview) return
   const [window, usual] = [readWindow(given), unlessRefused(() => readWindow(inDays(ofReview)))]
   if (window === usual) return
-  const terms = target ? `as ${promiseText({ target, window })}` : 'as an SLO'
+  const objective = target ? `as ${promiseText({ target, window })}` : 'as an SLO'
   const withoutWindow = withArguments(call, { window: '' })
   throw confirmation(
-    `Only a saved SLO can have another window than the rest of this review. Should I save ${name} ${terms}?`,
+    `Only a saved SLO can have another window than the rest of this review. Should I save ${name} ${objective}?`,
     allOf([sloCall('set', { name, target: target && `${target}%`, window: given }), withoutWindow]),
     [{ label: "Use the review's window", call: withoutWindow }],
   )

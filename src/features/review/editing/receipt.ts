@@ -167,7 +167,7 @@ function lacksTarget({ before, after }: Receipt): boolean {
 function detailsText({ before, after, isDetour }: Receipt, changes: readonly Change[], hasFigures: boolean): string {
   // The line with the figures names the service and its target.
   const fields = changes.filter(
-    ({ topic, isNew }) => topic === 'field' || (topic === 'terms' && !(isNew && hasFigures)),
+    ({ topic, isNew }) => topic === 'field' || (topic === 'objective' && !(isNew && hasFigures)),
   )
   const details = sentences(...new Set(fields.map(({ sentence }) => sentence)), linesText(changes, before, after))
   const [incident] = loggedIncidents(after)

@@ -159,7 +159,7 @@ function fieldGroups(review: Review): readonly Group[] {
     (each, at) => incidentFormFields(each, at, review),
   )
   const of = (lines: readonly ReviewLine[]): Field[] => lines.flatMap((line) => lineFormFields(line, review))
-  const { title, zone, ...terms } = REVIEW_FIELDS
+  const { title, zone, ...objectiveFields } = REVIEW_FIELDS
   return [
     {
       label: 'Title, times and share',
@@ -185,7 +185,7 @@ function fieldGroups(review: Review): readonly Group[] {
     },
     {
       label: 'Service and target',
-      fields: review.slo || hasSeveralServices(review) ? [] : declaredFields(terms, review),
+      fields: review.slo || hasSeveralServices(review) ? [] : declaredFields(objectiveFields, review),
     },
     {
       label: 'Timeline',

@@ -61,7 +61,7 @@ interface Extras extends Pick<Receipt, 'lead'> {
   /** The SLO's name as it was typed. */
   readonly name?: string | undefined
   /** The thread's previous service and target, if the call replaced them before making its edits. */
-  readonly oldTerms?: Pick<Review, 'service' | 'target'>
+  readonly oldObjective?: Pick<Review, 'service' | 'target'>
 }
 
 export async function editReply(
@@ -72,7 +72,7 @@ export async function editReply(
 ): Promise<Reply> {
   const saved = await saveEdits(review, edits, context, extras.check)
   const figures = await figuresAfter(saved, edits, extras, context)
-  const before = { ...saved.before, ...extras.oldTerms }
+  const before = { ...saved.before, ...extras.oldObjective }
   const reply = withChanged(withReceipt(figures, { ...extras, before, after: saved.review }, context), saved, context)
   const next = extras.instead ?? moveLinesChoice(saved)
   return next ? withFirstButton(reply, context.button(next.label, next.call)) : reply
@@ -111,7 +111,7 @@ const changesBudget = ({ before, review, changes }: Saved): boolean =>
 /** Shows the budget only if the edits changed it. The JSON answer has the budget either way. */
 async function figuresAfter(saved: Saved, edits: readonly Edit[], extras: Extras, context: Context): Promise<Figures> {
   const figures = await allFigures(saved, edits, extras, context)
-  if (extras.lead || extras.oldTerms || changesBudget(saved)) return figures
+  if (extras.lead || extras.oldObjective || changesBudget(saved)) return figures
   const undo = figures.reply.thread?.undo
   return withoutBudget({ ...figures.reply, blocks: buttons([undo && context.button('Undo', undo)]) })
 }
@@ -136,7 +136,7 @@ async function allFigures(saved: Saved, edits: readonly Edit[], extras: Extras, 
     ...incidents,
     ...loggedIncidents({ incidents: unchanged }).map((each) => ({ ...each, revision: undefined })),
   ]
-  const touchesUnlogged = changesUnlogged(saved) || unchanged.length > 0 || extras.oldTerms !== undefined
+  const touchesUnlogged = changesUnlogged(saved) || unchanged.length > 0 || extras.oldObjective !== undefined
   const involvesSeveralServices = hasSeveralServices(review) || hasSeveralServices(before)
   if (involvesSeveralServices && (rows.length > 0 || touchesUnlogged))
     return balancesAndButtons(review, undo, context, extras.lead ? undefined : affectedServices(saved))

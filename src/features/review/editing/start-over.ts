@@ -58,12 +58,12 @@ export async function planRemoval(context: Context): Promise<Removal> {
     counts && `I removed this review's ${counts}.`,
     logged && `The log still has ${logged}, with any lines.`,
   ]
-  const { told, saved, toldOfOthers, round, review, ...terms } = subject
+  const { told, saved, toldOfOthers, round, review, ...scope } = subject
   return {
     lines,
     unlogged: unloggedWrites(outages, asker.now),
     said: present(sentences).join(' '),
-    undo: sloCall('bring-back', { review, ...printRevisions(lines, outages), subject: printJson(terms) }),
+    undo: sloCall('bring-back', { review, ...printRevisions(lines, outages), subject: printJson(scope) }),
   }
 }
 

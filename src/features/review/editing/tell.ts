@@ -62,7 +62,7 @@ async function planTell(args: Args<typeof OPTIONS>, context: Context, raw: Raw):
   const times = [words, phases].filter(Boolean).join(' ')
   const call = sloCall('tell', raw)
   const oneOfSeveral = await serviceAmongSeveral(args, times, call, context)
-  const review = oneOfSeveral?.review ?? (await loadReview(await subjectWithTerms(args, times, context), context))
+  const review = oneOfSeveral?.review ?? (await loadReview(await subjectWithObjective(args, times, context), context))
   if (oneOfSeveral && times === '')
     return { correction: defined({ ...raw, name: oneOfSeveral.name, service: '', window: '' }) }
   const needsTimes = share !== undefined || (review.incidents.length === 0 && !args.service)
@@ -120,7 +120,7 @@ export const tell = subcommand({
 async function onlyServiceReply(
   review: Review,
   edits: readonly Edit[],
-  args: Terms & Details,
+  args: ObjectiveArguments & Details,
   remark: string,
   raw: Raw,
   context: Context,
@@ -129,19 +129,19 @@ async function onlyServiceReply(
   const named = review.slo ? { ...review, subject: { ...review.subject, slo: review.slo.name } } : review
   const service = review.slo ? undefined : args.service
   const { subject } = context.thread
-  const oldTerms = { service: subject?.service ?? subject?.slo, target: subject?.target?.toString() }
+  const oldObjective = { service: subject?.service ?? subject?.slo, target: subject?.target?.toString() }
   const isChanged = changesBetween(named, applyEdits(named, edits)).length > 0
-  if (isChanged) return editReply(named, edits, context, { remark, oldTerms })
+  if (isChanged) return editReply(named, edits, context, { remark, oldObjective })
   // Details about an incident that the review already has are a correction.
   const [only, other] = review.incidents
   const hasDetails = Object.keys(details).length > 0
-  const hasTerms = (args.target ?? args.window ?? args.name ?? (review.slo && args.service)) !== undefined
-  const isCorrection = hasTerms ? hasDetails && other : hasDetails || (only && service)
+  const hasObjective = (args.target ?? args.window ?? args.name ?? (review.slo && args.service)) !== undefined
+  const isCorrection = hasObjective ? hasDetails && other : hasDetails || (only && service)
   if (isCorrection)
     return editIncident.call(defined({ ...details, service, target: review.slo ? undefined : raw.target }), context)
   if (only && hasDetails)
-    return editReply(named, [{ op: 'change-incident', id: only.id, set: details }], context, { remark, oldTerms })
-  const receipt = { before: { ...named, ...oldTerms }, after: named, remark }
+    return editReply(named, [{ op: 'change-incident', id: only.id, set: details }], context, { remark, oldObjective })
+  const receipt = { before: { ...named, ...oldObjective }, after: named, remark }
   return withReceipt(await balancesAndButtons(named, undefined, context), receipt, context)
 }
 
@@ -158,7 +158,7 @@ function repeatedPhaseNumber({ startsAt, endsAt }: Incident, { phases }: Inciden
   return index > 0 || isOnlyFirstPhase ? String(index + 1) : undefined
 }
 
-interface Terms {
+interface ObjectiveArguments {
   readonly name: string | undefined
   readonly service: string | undefined
   readonly target: Target | undefined
@@ -174,7 +174,12 @@ const MOST_SERVICES = 10
  * Returns undefined if the review stays a review of one service, which the caller then handles. That includes a name
  * without times, which the caller takes as the new name for the review's only service.
  */
-async function serviceAmongSeveral({ name, service, target }: Terms, times: string, call: Call, context: Context) {
+async function serviceAmongSeveral(
+  { name, service, target }: ObjectiveArguments,
+  times: string,
+  call: Call,
+  context: Context,
+) {
   const { subject } = context.thread
   const given = service || name
   const isNamed = (subject?.slo ?? subject?.service) !== undefined
@@ -201,8 +206,8 @@ async function serviceAmongSeveral({ name, service, target }: Terms, times: stri
 }
 
 /** Returns the thread's subject with the SLO, or the service and the target, that the call names. */
-async function subjectWithTerms(
-  { name, service, target, window }: Terms,
+async function subjectWithObjective(
+  { name, service, target, window }: ObjectiveArguments,
   times: string,
   context: Context,
 ): Promise<Subject> {
@@ -222,7 +227,7 @@ async function subjectWithTerms(
       `This review is about ${threadSlo}. To add ${slo ?? unsavedService}, tell me when that was down.`,
       '/slo incidents',
     )
-  const terms =
+  const objective =
     slo === undefined
       ? drop({ service: unsavedService, target: target && Number(targetToPercent(target)), window })
       : {}
@@ -231,5 +236,5 @@ async function subjectWithTerms(
   const zone = setsZone ? readReport(times, await clockOf(context)).outages[0]?.zone : undefined
   // Without a thread, each command is a review of its own.
   const round = context.asker.conversation ? undefined : context.asker.now.epochMilliseconds
-  return { ...subject, slo, ...terms, ...drop({ zone, round }) }
+  return { ...subject, slo, ...objective, ...drop({ zone, round }) }
 }

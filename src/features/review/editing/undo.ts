@@ -36,7 +36,7 @@ import { loadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { NO_SUBJECT, type Review } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
-import { parseRevisions, printRevisions, termsUndoSchema, withTermsRestored } from '../record/undo.ts'
+import { parseRevisions, printRevisions, scopeUndoSchema, withScopeRestored } from '../record/undo.ts'
 import { balancesAndButtons } from './balances.ts'
 import { linesReply, withReceipt } from './reply.ts'
 
@@ -102,11 +102,11 @@ async function earlierLogged(
  */
 async function earlierSubject(values: Values, context: Context): Promise<Subject | undefined> {
   const { review, told: addedStarts, before, after, target } = values
-  const terms = parsedAs(termsUndoSchema, values.held ?? '')
+  const scope = parsedAs(scopeUndoSchema, values.held ?? '')
   const threadSubject = context.thread.subject?.review === review ? context.thread.subject : undefined
-  const subject = terms && threadSubject ? withTermsRestored(threadSubject, terms) : threadSubject
+  const subject = scope && threadSubject ? withScopeRestored(threadSubject, scope) : threadSubject
   if (!subject) {
-    const needsThread = after !== undefined || (terms && !values.unlogged)
+    const needsThread = after !== undefined || (scope && !values.unlogged)
     if (threadSubject || needsThread) throw changedSince()
     return undefined
   }
@@ -114,7 +114,7 @@ async function earlierSubject(values: Values, context: Context): Promise<Subject
     return { ...subject, told: subject.told.filter(({ from }) => !addedStarts?.split(' ').includes(String(from))) }
   if (after !== outagesFingerprint(subject.told)) throw changedSince()
   const outages = before ? readOutages(before, await clockOf(context)) : []
-  const withDetails = outages.map((outage, nth) => ({ ...outage, ...terms?.details?.[nth] }))
+  const withDetails = outages.map((outage, nth) => ({ ...outage, ...scope?.details?.[nth] }))
   return { ...subject, told: withDetails, ...(target && { target: Number(target) }) }
 }
 

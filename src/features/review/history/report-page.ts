@@ -16,11 +16,11 @@ import {
   budgetBalance,
   incidentLength,
   isCalendar,
+  objectiveAt,
   periodDowntime,
   type SloStatus,
   type Standing,
   targetAsRatio,
-  termsAt,
 } from '../../slo/ledger.ts'
 import { isMeasured } from '../../slo/measured.ts'
 import { coverageText, gapsText, unloggedGaps } from '../../slo/measured-text.ts'
@@ -86,7 +86,7 @@ function fewText(names: readonly string[]): string {
  * doesn't mean that all went well.
  */
 const isUntracked = ({ slo, period, incidents }: Standing): boolean =>
-  !slo.indicator && incidents.length === 0 && termsAt(slo, 0).since >= period.to
+  !slo.indicator && incidents.length === 0 && objectiveAt(slo, 0).since >= period.to
 
 /** Words the report's headline, as in "November 2026: checkout was over budget; search was within budget." */
 export function headline(report: Report): string {

@@ -22,7 +22,14 @@ import { worstFirst } from '../../slo/remaining.ts'
 import { known } from '../../slo/standing.ts'
 import { balanceInSeconds, leftText, runsOutText, secondsAnswer } from '../../slo/status.ts'
 import { type Asked, budgetToday, costsOfReview, isOfToday } from '../cost/cost.ts'
-import { costText, namedTerms, overlapText, termsText, uncountedText, windowText } from '../cost/cost-text.ts'
+import {
+  costText,
+  namedObjectiveText,
+  objectiveText,
+  overlapText,
+  uncountedText,
+  windowText,
+} from '../cost/cost-text.ts'
 import { asMeasured, totalDowntime, withCountedShare } from '../cost/impact.ts'
 import { affectedService, hasSeveralServices, isRunning, type Review } from '../record/review.ts'
 
@@ -97,7 +104,7 @@ async function compared(review: Review, context: Context, asked: Asked): Promise
 /** How many more incidents of the same size fit into what's left today. */
 function repeats(costs: readonly Cost[], status: SloStatus): Measured {
   const cost = sum(costs.filter(({ slo }) => slo.key === status.slo.key).map(({ spent }) => spent))
-  const left = `${leftText(status)} (${termsText(status)})`
+  const left = `${leftText(status)} (${objectiveText(status)})`
   if (sign(cost) <= 0) return { status, sentence: [`This incident spends nothing of the budget. ${left}.`] }
   const count = Math.max(0, Math.floor(toNumber(div(status.left, cost))))
   const verdict = count === 0 ? "You can't afford another one" : `You can afford ${count} more`
@@ -150,7 +157,7 @@ function outsideText(review: Review, costs: readonly Cost[]): string {
 export const noTarget = (): Refusal =>
   new Refusal('missing', "What's your SLO? For example 99.9.", SET_EXAMPLE, ['99.9', '99.95', '99.5'], 'target')
 
-const todayText = (today: SloStatus): string => ` ${leftText(today)} (${termsText(today)}).${runsOutText(today)}`
+const todayText = (today: SloStatus): string => ` ${leftText(today)} (${objectiveText(today)}).${runsOutText(today)}`
 
 /**
  * Says how much budget the incident took and how much is left. The balance is today's if the incident is in today's
@@ -165,7 +172,7 @@ function spentOn(review: Review, costs: readonly Cost[], today: Standing): Measu
     outsideText(review, costs),
   ]
   if (isOfToday(costs, today)) return { status: known(today), sentence: [...lead, todayText(known(today))] }
-  const after = costs.map((cost) => ` ${leftText(cost.end)} after it (${namedTerms(cost, costs)}).`)
+  const after = costs.map((cost) => ` ${leftText(cost.end)} after it (${namedObjectiveText(cost, costs)}).`)
   return { status: last.end, sentence: [...lead, ...after] }
 }
 
@@ -179,7 +186,7 @@ const balancesBefore = (costs: readonly Cost[]): Measured => ({
   sentence: costs.flatMap((cost, at) => [
     at > 0 ? ' ' : '',
     bold(leftText(cost.start)),
-    ` before this incident (${namedTerms(cost, costs)}).`,
+    ` before this incident (${namedObjectiveText(cost, costs)}).`,
   ]),
 })
 
@@ -248,12 +255,12 @@ function verdictOn(
   const first = judged(what, worst, { service }, hasTarget, review)
   const rest = others.map((other) =>
     hasTarget
-      ? ` ${leftText(other)} (${namedTerms(other, costs)}).`
+      ? ` ${leftText(other)} (${namedObjectiveText(other, costs)}).`
       : ` It's ${achievedText(other.availability, ONE)} ${windowText(other)}.`,
   )
   const isTodayNew =
     differs && today.slo.key === worst.slo.key && !others.some(({ period }) => period.to === today.period.to)
-  const since = isTodayNew && review.slo ? `\nToday: ${leftText(today).toLowerCase()} (${termsText(today)}).` : ''
+  const since = isTodayNew && review.slo ? `\nToday: ${leftText(today).toLowerCase()} (${objectiveText(today)}).` : ''
   return { ...first, sentence: [...first.sentence, ...rest, since] }
 }
 

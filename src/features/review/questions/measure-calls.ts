@@ -27,7 +27,7 @@ import { worstFirst } from '../../slo/remaining.ts'
 import { known } from '../../slo/standing.ts'
 import { balanceInSeconds, leftText, runsOutText } from '../../slo/status.ts'
 import { budgetLeftCall, budgetToday, costsOfReview } from '../cost/cost.ts'
-import { termsText } from '../cost/cost-text.ts'
+import { objectiveText } from '../cost/cost-text.ts'
 import { asMeasured, firstPage, totalDowntime, withCountedShare } from '../cost/impact.ts'
 import { isRunning, type Review } from '../record/review.ts'
 import { minutesText } from '../record/time-text.ts'
@@ -54,9 +54,9 @@ async function pagedReply(target: string, review: Review, context: Context): Pro
   if (incident.phases) {
     const after = firstPage(incident, standing)
     const verdict = after === undefined ? "It wouldn't have paged" : `It would have paged after ${tookText(after)}`
-    const terms = `, by the SRE Workbook's burn rate alerts over all its phases (${target}% ${standing.period.text}).`
+    const objective = `, by the SRE Workbook's burn rate alerts over all its phases (${target}% ${standing.period.text}).`
     const answer = { type: 'review-measure', what: 'paged', ...(after !== undefined && { seconds: after / 1000 }) }
-    return { blocks: [text(bold(verdict), terms)], answer }
+    return { blocks: [text(bold(verdict), objective)], answer }
   }
   const raw = defined({
     target,
@@ -131,13 +131,16 @@ async function budgetReply(
   review: Review,
   context: Context,
 ): Promise<Reply> {
-  const terms = { target: percent, period }
-  const call = budgetLeftCall(review, { ...terms, ...(what !== 'left' && { [what]: 'yes' }) })
+  const objective = { target: percent, period }
+  const call = budgetLeftCall(review, { ...objective, ...(what !== 'left' && { [what]: 'yes' }) })
   const reply = await delegateTo(call as Call, context)
   const [first, ...rest] = reply.blocks
   // The answer for a target that isn't saved already says when the budget runs out.
   if (first?.kind !== 'text' || !review.slo || !isRunning(review)) return reply
-  return { ...reply, blocks: [text(...first.text, runsOutText(await budgetToday(review, context, terms))), ...rest] }
+  return {
+    ...reply,
+    blocks: [text(...first.text, runsOutText(await budgetToday(review, context, objective))), ...rest],
+  }
 }
 
 /** How many more outages of a given length the budget allows. */
@@ -148,7 +151,7 @@ async function fitsReply({ limit, percent, period }: Asked, review: Review, cont
   const outages = count === 0 ? 'No more outages' : plural(count, 'more outage')
   const lead = `${outages} of ${minutesText(each)} ${count === 1 ? 'fits' : 'fit'}`
   return {
-    blocks: [text(bold(lead), `. ${leftText(status)} (${termsText(status)}).`)],
+    blocks: [text(bold(lead), `. ${leftText(status)} (${objectiveText(status)}).`)],
     answer: { type: 'review-measure', what: 'fits', budget: balanceInSeconds(status) } as Answer,
   }
 }

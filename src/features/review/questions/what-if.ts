@@ -24,7 +24,7 @@ import { known } from '../../slo/standing.ts'
 import { balanceInSeconds, leftText } from '../../slo/status.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { budgetToday, sloOfIncident } from '../cost/cost.ts'
-import { termsText } from '../cost/cost-text.ts'
+import { objectiveText } from '../cost/cost-text.ts'
 import { unsavedBudget } from '../cost/unsaved-budget.ts'
 import { savedSloWhatIf } from '../cost/what-if-budget.ts'
 import { applyEdits } from '../record/edits.ts'
@@ -106,7 +106,7 @@ async function budgetAhead(
   const what = args.another ? `you lose ${listText(ahead.map(lossText))}` : 'the same happens'
   return {
     blocks: [
-      text(bold(leftText(status)), ` (${termsText(status)}) if ${what} on ${day}, and nothing else until then.`),
+      text(bold(leftText(status)), ` (${objectiveText(status)}) if ${what} on ${day}, and nothing else until then.`),
     ],
     answer: { type: 'review-measure', what: 'left', ...balanceInSeconds(status), hypothetical: true } as Answer,
   }

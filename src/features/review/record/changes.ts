@@ -25,8 +25,8 @@ import { affectedService, hasSeveralServices, type ReviewedIncident, type Snapsh
 import { lengthAmounts, sinceStartText } from './time-text.ts'
 
 export interface Change {
-  /** `terms` are the service and its target, and a `field` is any other single value, such as the severity. */
-  readonly topic: 'outage' | 'detection' | 'terms' | 'field' | 'line'
+  /** The `objective` is the service and its target, and a `field` is any other single value, such as the severity. */
+  readonly topic: 'outage' | 'detection' | 'objective' | 'field' | 'line'
   /** Names what changed without quoting anybody's text, such as "the times" or "action 2". */
   readonly what: string
   /** The change as a sentence, such as "End 14:49 → 14:55, so 47 → 53 minutes." */
@@ -44,7 +44,7 @@ export interface Change {
 }
 
 const { service: SERVICE, target: TARGET, ...OWN_FIELDS } = REVIEW_FIELDS
-const TERMS = { service: SERVICE, target: TARGET }
+const OBJECTIVE_FIELDS = { service: SERVICE, target: TARGET }
 
 /** Lists every difference between two versions of a review: in its incidents, its fields and its lines. */
 export function changesBetween(before: Snapshot, after: Snapshot): readonly Change[] {
@@ -55,11 +55,14 @@ export function changesBetween(before: Snapshot, after: Snapshot): readonly Chan
   })
   // Don't report the review's target if each of several services has its own, or if a saved SLO now supplies it.
   const hasOwnTarget = !hasSeveralServices(before) && !after.slo
-  const terms = fieldChanges(TERMS, shown(before), { ...shown(after), target: (hasOwnTarget ? after : before).target })
+  const objectiveChanges = fieldChanges(OBJECTIVE_FIELDS, shown(before), {
+    ...shown(after),
+    target: (hasOwnTarget ? after : before).target,
+  })
   return [
     ...pairedIncidents(before, after).flatMap(({ old, next }) => incidentChanges(old, next, before, after)),
     ...fieldChanges(OWN_FIELDS, shown(before), shown(after)),
-    ...terms.map((change): Change => ({ ...change, topic: 'terms' })),
+    ...objectiveChanges.map((change): Change => ({ ...change, topic: 'objective' })),
     ...pairedLines(before.lines, after.lines).flatMap(([old, next]) =>
       lineChanges(old, next, after.clock).map((change) => ({
         ...change,
@@ -159,14 +162,22 @@ function incidentChanges(
   if (!old) return [{ ...outage, sentence: `Down: ${incidentText(next, clock)}.`, isNew: true }, ...details]
   const [from, to] = [affectedService(before, old), affectedService(after, next)]
   const withService = (words: string): string => (isSeveral ? `${from.name}: ${words}` : words)
-  const terms = fieldChanges(TERMS, ...[from, to].map(({ name, target }) => ({ service: name, target })))
+  const objectiveChanges = fieldChanges(
+    OBJECTIVE_FIELDS,
+    ...[from, to].map(({ name, target }) => ({ service: name, target })),
+  )
   const difference = differenceText(old, next, clock)
   const [was, is] = [detectedAt(before, old), detectedAt(after, next)]
   const isDetectionSet = was !== is && old.detected !== next.detected
   return present<Change>([
     difference && { ...outage, what: 'the outage', sentence: withService(difference) },
-    ...(isSeveral ? terms : []).map(
-      ({ sentence }): Change => ({ topic: 'terms', what: 'the outage', sentence: withService(sentence), spends: true }),
+    ...(isSeveral ? objectiveChanges : []).map(
+      ({ sentence }): Change => ({
+        topic: 'objective',
+        what: 'the outage',
+        sentence: withService(sentence),
+        spends: true,
+      }),
     ),
     isDetectionSet && { topic: 'detection', what: 'the detection', sentence: detectionText(was, is, next, clock) },
     ...details,

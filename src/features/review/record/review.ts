@@ -113,10 +113,10 @@ export function withNextService(subject: Subject, review: Services): Subject {
   const [next] = byService(review)
   if (!next || review.incidents.some(({ service }) => !service)) return subject
   const { slo, name, target } = next
-  const terms = { slo: slo?.name, service: slo ? undefined : name, target: target ? Number(target) : undefined }
+  const objective = { slo: slo?.name, service: slo ? undefined : name, target: target ? Number(target) : undefined }
   return {
     ...subject,
-    ...terms,
+    ...objective,
     incidents: loggedIncidents(next).map(({ number }) => number),
     told: [],
     saved: undefined,

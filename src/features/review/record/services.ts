@@ -22,21 +22,21 @@ export function serviceNamed(name: string | undefined, review: Review): Reviewed
 /** Narrows the review to one service. The result is only for answering, and never becomes a thread's subject. */
 export function onlyService(review: Review, service: ReviewedService): Review {
   const { name, slo, target } = service
-  const terms = { slo: slo?.name, service: slo ? undefined : name, target: target ? Number(target) : undefined }
+  const objective = { slo: slo?.name, service: slo ? undefined : name, target: target ? Number(target) : undefined }
   const told = unloggedIncidents(service).flatMap((incident) => incident.reported ?? [])
   const { detected } = review.incidents[0] ?? {}
   const logged = loggedIncidents(service).map(({ number }) => number)
   return {
     ...review,
     slo,
-    service: terms.service,
+    service: objective.service,
     target,
     incidents: service.incidents.map((incident, at) => ({
       ...incident,
       service: undefined,
       ...(at === 0 && { detected }),
     })),
-    subject: { ...review.subject, ...terms, incidents: logged, told, saved: told },
+    subject: { ...review.subject, ...objective, incidents: logged, told, saved: told },
   }
 }
 

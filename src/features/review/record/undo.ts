@@ -1,5 +1,5 @@
 // Builds the call that undoes a saved change. Each row goes back one revision. The call itself carries the subject's
-// earlier terms, which are its incident numbers, SLO, service and target.
+// earlier scope, which is its incident numbers, SLO, service and target.
 
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
@@ -13,7 +13,7 @@ import { byService, hasSeveralServices, type Review } from './review.ts'
 import type { Saved } from './save.ts'
 import { threadAfter } from './thread.ts'
 
-export const termsSchema = z.object({
+export const scopeSchema = z.object({
   incidents: z.array(z.number()),
   slo: z.string().optional(),
   service: z.string().optional(),
@@ -21,12 +21,12 @@ export const termsSchema = z.object({
 })
 
 /**
- * A subject's terms before a change, with the terms after the change in `left`. Only buttons from earlier releases have
+ * A subject's scope before a change, with the scope after the change in `left`. Only buttons from earlier releases have
  * `details`.
  */
-export const termsUndoSchema = termsSchema.extend({
+export const scopeUndoSchema = scopeSchema.extend({
   details: z.array(z.partialRecord(z.enum(DETAILS), z.string())).optional(),
-  left: termsSchema,
+  left: scopeSchema,
 })
 
 /** The options that name these rows, each with its revision. */
@@ -45,11 +45,11 @@ const MOST_ROWS = 2 * MOST_LINES
 export const parseRevisions = (text = ''): Map<number, number> =>
   new Map([...text.matchAll(/\b(\d{1,9})\.(\d+)/g)].slice(0, MOST_ROWS).map(([, id, at]) => [Number(id), Number(at)]))
 
-const pickTerms = ({ incidents, slo, service, target }: Subject) => ({ incidents, slo, service, target })
+const pickScope = ({ incidents, slo, service, target }: Subject) => ({ incidents, slo, service, target })
 
-/** Restores the terms that a change touched. Returns undefined if one of them has changed again since. */
-export function withTermsRestored(subject: Subject, undo: z.infer<typeof termsUndoSchema>): Subject | undefined {
-  const touched = termsSchema.keyof().options.filter((name) => !isDeepStrictEqual(undo[name], undo.left[name]))
+/** Restores the parts of the scope that a change touched. Returns undefined if one of them has changed again since. */
+export function withScopeRestored(subject: Subject, undo: z.infer<typeof scopeUndoSchema>): Subject | undefined {
+  const touched = scopeSchema.keyof().options.filter((name) => !isDeepStrictEqual(undo[name], undo.left[name]))
   if (touched.some((name) => !isDeepStrictEqual(subject[name], undo.left[name]))) return undefined
   return { ...subject, ...Object.fromEntries(touched.map((name) => [name, undo[name]])) }
 }
@@ -69,14 +69,14 @@ const findSloName = (row: Saved['incidents'][number], ...reviews: readonly Revie
  */
 export function undoCall(saved: Omit<Saved, 'changes'>, context: Context): Call | undefined {
   const { before, review, incidents, unlogged, lines } = saved
-  const [old, left] = [pickTerms(before.subject), pickTerms(review.subject)]
+  const [old, left] = [pickScope(before.subject), pickScope(review.subject)]
   const hasOtherIncidents = review.incidents.length > 0 && !isDeepStrictEqual(old.incidents, left.incidents)
   // A change to another incident than the thread's own leaves the thread's subject alone, so there's none to restore.
   const isOfThread = context.asker.conversation && threadAfter(review, context).subject
-  const hasOtherTerms = (changesUnlogged(saved) || hasOtherIncidents) && !isDeepStrictEqual(old, left)
-  const oldTerms = hasOtherTerms && isOfThread ? printJson({ ...old, left }) : undefined
+  const hasOtherScope = (changesUnlogged(saved) || hasOtherIncidents) && !isDeepStrictEqual(old, left)
+  const oldScope = hasOtherScope && isOfThread ? printJson({ ...old, left }) : undefined
   const isSeveral = [before, review].some(hasSeveralServices)
-  const isOfReview = oldTerms !== undefined || unlogged.length > 0 || (isSeveral && incidents.length > 0)
+  const isOfReview = oldScope !== undefined || unlogged.length > 0 || (isSeveral && incidents.length > 0)
   const name = review.slo?.name ?? before.slo?.name
   // For one incident alone, `ledgerChange` has an Undo that is short enough for a button.
   if (lines.length === 0 && !isOfReview) return incidents.length > 1 ? undoCallFor(incidents, name) : undefined
@@ -86,6 +86,6 @@ export function undoCall(saved: Omit<Saved, 'changes'>, context: Context): Call 
     at: String(Math.floor(context.asker.now.epochMilliseconds / 1000)),
     ...(incidents.length > 0 && undoCallFor(incidents, name).raw),
     names: isSeveral && incidents[0] ? printJson(incidents.map((row) => findSloName(row, before, review))) : undefined,
-    held: oldTerms,
+    held: oldScope,
   })
 }

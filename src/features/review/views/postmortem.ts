@@ -16,7 +16,7 @@ import { loadSlos } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { incidentFields, incidentToJson, tookText } from '../../slo/incident.ts'
 import { costAnswers, costFields, costsOfReview, knownCosts } from '../cost/cost.ts'
-import { costItems, sharesText, termsText } from '../cost/cost-text.ts'
+import { costItems, objectiveText, sharesText } from '../cost/cost-text.ts'
 import { asMeasured, firstPage } from '../cost/impact.ts'
 import { findReview, noOutage, optionsToFindReview, pointerTo } from '../record/find.ts'
 import { findGaps } from '../record/gaps.ts'
@@ -186,7 +186,7 @@ function summaryBlock({ review, costs }: Postmortem): Block {
   return text(
     `${storyText(review)}${detectionText(review)}`,
     cost &&
-      ` ${review.slo || hasSeveralServices(review) ? 'It' : `Measured against a target of ${termsText(cost)}, it`} took ${sharesText(costs)}.`,
+      ` ${review.slo || hasSeveralServices(review) ? 'It' : `Measured against a target of ${objectiveText(cost)}, it`} took ${sharesText(costs)}.`,
     ...firstOf('impact'),
     ...written(` ${causeText(review, 600)}`),
     ...firstOf('fix'),

@@ -30,7 +30,7 @@ import type { Standing } from '../../slo/ledger.ts'
 import { balanceInSeconds, leftText, secondsAnswer } from '../../slo/status.ts'
 import type { actionsAnswer } from '../actions/actions.ts'
 import { budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost/cost.ts'
-import { namedTerms } from '../cost/cost-text.ts'
+import { namedObjectiveText } from '../cost/cost-text.ts'
 import { asMeasured } from '../cost/impact.ts'
 import { measureSubcommand } from '../questions/measure.ts'
 import { findReview, optionsToFindReview, pointerTo } from '../record/find.ts'
@@ -166,7 +166,7 @@ function balanceSpans(balance: Standing, all: readonly Standing[], { incidents, 
   const isRecent = incidents.length === 0 || now - overAt(incidents, now) < DAY_MS
   const asOf = isRecent ? '' : balance.period.to < now || all.length > 1 ? ' when it was over' : ' as of today'
   const left = leftText(balance, 'chat', ' of error budget')
-  return spans(' ', bold(left), `${asOf} (${namedTerms(balance, all)}).`)
+  return spans(' ', bold(left), `${asOf} (${namedObjectiveText(balance, all)}).`)
 }
 
 type Writer = (review: Review, balances: readonly Standing[], context: Context) => readonly Block[]

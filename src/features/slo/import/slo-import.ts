@@ -16,7 +16,8 @@ import { nextRevision, promiseText } from '../set.ts'
 import { firstFew, type Plan } from './plan.ts'
 import { readSloFile, unknownKinds } from './slo-files.ts'
 
-const termsText = (slo: SloRow): string => `${promiseText(slo)}${slo.traffic ? `, at ${trafficText(slo.traffic)}` : ''}`
+const objectiveText = (slo: SloRow): string =>
+  `${promiseText(slo)}${slo.traffic ? `, at ${trafficText(slo.traffic)}` : ''}`
 
 /**
  * Reads a file of SLOs into a plan with a preview, without storing anything yet. Throws a Refusal for a faulty file.
@@ -40,10 +41,10 @@ export async function planSlos(file: string, context: Context): Promise<Plan> {
         asker,
         zone,
       )
-      const was = stored?.removed === 0 ? termsText(stored) : undefined
-      return was === termsText(row)
+      const was = stored?.removed === 0 ? objectiveText(stored) : undefined
+      return was === objectiveText(row)
         ? []
-        : [{ row, was, line: `${row.name} is ${termsText(row)}${was ? ` (was ${was})` : ''}` }]
+        : [{ row, was, line: `${row.name} is ${objectiveText(row)}${was ? ` (was ${was})` : ''}` }]
     })
   }
 
