@@ -12,7 +12,7 @@ import { hasOutage, NO_SUBJECT } from '../../features/review/record/review.ts'
 import { printOutages } from '../../values/outage/print.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { LABEL } from '../../values/review/kinds.ts'
-import { momentIn } from '../../values/review/moments.ts'
+import { namedEventIn } from '../../values/review/named-event.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
 import { zonesIn } from '../../values/timeline/stamps.ts'
 import { isShare, isTimed, namesDay } from '../../values/values.ts'
@@ -51,7 +51,7 @@ const isClockTime = ({ kind, text }: Scanned): boolean =>
 function hintOf({ masked, values }: Message): string {
   const named = /\b(?:the|as) (start|end)\b/i.exec(masked)?.[1]?.toLowerCase()
   const timed = masked.split(/[,.] /).findLast((part) => /\d/.test(part))
-  const role = named ?? momentIn(timed ?? '').role ?? momentIn(masked).role
+  const role = named ?? namedEventIn(timed ?? '').role ?? namedEventIn(masked).role
   return (role === 'start' || role === 'end' || role === 'detected') && values.some(isClockTime) ? role : 'note'
 }
 
@@ -108,7 +108,7 @@ const isRealQuestion = (message: Message): boolean =>
 /** It's no question, no small talk, and no order about something else than the incident. */
 function statesFact(message: Message): boolean {
   const { masked, unquotedText, mood } = message
-  const isOrder = mood === 'order' && !/\b(?:it|that)\b/i.test(masked) && !momentIn(masked).role
+  const isOrder = mood === 'order' && !/\b(?:it|that)\b/i.test(masked) && !namedEventIn(masked).role
   return !isRealQuestion(message) && !TALK.test(unquotedText) && !isOrder
 }
 

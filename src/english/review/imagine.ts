@@ -12,7 +12,7 @@ import { TROUBLE } from '../../values/outage/roles.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { periodIn } from '../../values/period.ts'
 import { pointerIn } from '../../values/pointer.ts'
-import { momentIn } from '../../values/review/moments.ts'
+import { namedEventIn } from '../../values/review/named-event.ts'
 import { inMinutes } from '../../values/slo-answers.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 import { targetsIn, typedTarget, withoutDenied } from '../../values/values.ts'
@@ -46,7 +46,7 @@ function imagined(message: Message, { clock, thread }: ReaderContext): Change | 
   if (message.values.length === 0 && change.percent === 100 && !/\b(?:was|been|hit)\b/i.test(rest)) return undefined
   const time = outages[0] ? undefined : (change.end ?? change.start ?? change.at)
   if (time === undefined) return values
-  const role = momentIn(rest.split(/[,?]/).find((part) => part.includes(time)) ?? '').role
+  const role = namedEventIn(rest.split(/[,?]/).find((part) => part.includes(time)) ?? '').role
   return role === 'end' || ENDED.test(rest.replace(/roll\w* back/i, '')) || /\bup (?:at|by)\b/i.test(rest)
     ? { end: time }
     : /\bit (?:had )?(?:started|beg[au]n)/i.test(rest)
@@ -100,7 +100,7 @@ function continuesWhatIf(text: string, kept: Scenario, thread: Thread): boolean 
 /** When the incident is imagined to have been detected: at a clock time, or at its "start". */
 function imaginedDetection(text: string): string | undefined {
   const [stamp, other] = stampsIn(text)
-  if (!(stamp || AT_ONCE.test(text)) || other || ENDED.test(text) || momentIn(text).role !== 'detected')
+  if (!(stamp || AT_ONCE.test(text)) || other || ENDED.test(text) || namedEventIn(text).role !== 'detected')
     return undefined
   return stamp ? text.slice(stamp.from, stamp.to) : 'start'
 }

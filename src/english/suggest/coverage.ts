@@ -10,7 +10,7 @@ import { detectedAt } from '../../features/review/record/detection.ts'
 import { distanceTo } from '../../features/review/record/review.ts'
 import { rankFailures } from '../../features/review/search/failures.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
-import { momentIn } from '../../values/review/moments.ts'
+import { namedEventIn } from '../../values/review/named-event.ts'
 import { words } from '../../values/scan/words.ts'
 import { dayIn, stampsIn } from '../../values/timeline/stamps.ts'
 import { isTimed, valuesIn } from '../../values/values.ts'
@@ -70,7 +70,7 @@ function isOfOutage({ text }: Part, { review, clock }: Setting): boolean {
   const [stamp] = stampsIn(text)
   const at = stamp && !stamp.until && unlessRefused(() => timedLine(text, review, clock.zone).at)
   if (at) return review.incidents.some((incident) => incident.clocked && distanceTo(incident, at) < HOUR_MS)
-  const { role } = momentIn(text)
+  const { role } = namedEventIn(text)
   return (role === 'detected' || role === 'cause') && valuesIn(text).some(isTimed) && !ANOTHER.test(text)
 }
 

@@ -3,7 +3,7 @@
 import { allOf, type Call, type Choice, sloCall } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { valueChoices, withColons } from '../../features/review/offers/offer-values.ts'
-import { type Hint, MOMENTS } from '../../features/review/offers/remark.ts'
+import { type Hint, MILESTONES } from '../../features/review/offers/remark.ts'
 import { inDays } from '../../features/slo/set.ts'
 import { dateText, dayOf, weekdayNear } from '../../values/day.ts'
 import { findMentions } from '../../values/mentions.ts'
@@ -47,9 +47,9 @@ export function ofDay({ text }: Part, { review }: Setting): Step | undefined {
 
 /** The reader's offer of what a value could be, with a better guess if it has none of its own. */
 export function offerFieldsForValue(call: Call, part: Assigned, { message }: Setting): Call {
-  const isOfMoment = (kind?: string): boolean => MOMENTS.some((each) => each === kind)
-  if (call.form === 'remark' && isOfMoment(call.raw.kind)) return call
-  const kind = isOfMoment(part.kind) ? part.kind : part.kind === 'event' ? 'timeline' : undefined
+  const isOfMilestone = (kind?: string): boolean => MILESTONES.some((each) => each === kind)
+  if (call.form === 'remark' && isOfMilestone(call.raw.kind)) return call
+  const kind = isOfMilestone(part.kind) ? part.kind : part.kind === 'event' ? 'timeline' : undefined
   return sloCall('remark', { text: message.unquotedText, kind })
 }
 

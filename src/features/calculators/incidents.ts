@@ -185,7 +185,9 @@ function ofLengths(list: readonly Ratio[], metric = 'Mean length'): Measured[] {
 function ofTimes(list: readonly Timeline[]): Measured[] {
   return METRICS.flatMap(({ name, from, to }) => {
     const spansOf = list.flatMap((times) => {
-      const [start, end] = [from, to].map((moments) => moments.find((moment) => times[moment] !== undefined))
+      const [start, end] = [from, to].map((milestones) =>
+        milestones.find((milestone) => times[milestone] !== undefined),
+      )
       const [a, b] = [start && times[start], end && times[end]]
       return a === undefined || b === undefined
         ? []

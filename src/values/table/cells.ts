@@ -13,12 +13,12 @@ import { blanked, isShare, valuesIn } from '../values.ts'
 import { badFile, Doubt } from './problems.ts'
 
 /** An instant in epoch milliseconds, or a day and a time as chat's readers take them. `until` ends a range in one cell. */
-export interface Moment {
+export interface Timestamp {
   readonly at?: number
   readonly day?: string | undefined
   readonly time?: string | undefined
   readonly zone?: string | undefined
-  readonly until?: Moment
+  readonly until?: Timestamp
 }
 
 const NUMERIC_DATE = /(?<=^(?:[a-z]{3,9},? )?)(\d\d?)([./-])(\d\d?)(?:\2(\d{4}|\d\d)\b|(?<=\/\d+)(?= |$))/i
@@ -70,11 +70,11 @@ function wholly(cell: string, filler: RegExp): readonly Scanned[] {
 }
 
 /** Reads a cell as an instant, a day, a time of day or a range. Throws a Refusal if the cell can't be read. */
-export function readMoment(cell: string, dayFirst: boolean): Moment {
+export function readTimestamp(cell: string, dayFirst: boolean): Timestamp {
   const unreadable = () => badFile(`I can't read ${quoted(cell)} as a date or a time.`)
   if (/^1\d{9}(?:\d{3}|\.\d+)?$/.test(cell)) return { at: Math.round(Number(cell) * (Number(cell) < 1e11 ? 1000 : 1)) }
   const [from = '', to, more] = cell.split(/ ?(?:→|->) ?/)
-  if (to && more === undefined) return { ...readMoment(from, dayFirst), until: readMoment(to, dayFirst) }
+  if (to && more === undefined) return { ...readTimestamp(from, dayFirst), until: readTimestamp(to, dayFirst) }
   // Nines' own export marks a day without a time: "2026-12-19T11:00:00 day".
   const text = spelledOut(cell.replace(/ day$/, 'Z'), dayFirst)
   if (INSTANT.test(text)) {
@@ -86,7 +86,7 @@ export function readMoment(cell: string, dayFirst: boolean): Moment {
   }
   // Take a negative offset off first, because the chat parser would read "05:02 -08:00" as a range.
   const [, local, zone] = /^(\S+ .{0,40}:\d\d(?: [AP]M)?) (?:UTC|GMT)?(-[01]\d:?[03]0)$/i.exec(text) ?? []
-  if (local) return { ...readMoment(local, dayFirst), zone }
+  if (local) return { ...readTimestamp(local, dayFirst), zone }
   // Most cells look like this, and scanning each would take most of an import's time.
   const plain = /^(?:(\d{4}-\d\d-\d\d)(?:[T ]|$))?(\d\d?:\d\d(?::\d\d)?)?$/.exec(text)
   if (plain) return { day: plain[1], time: plain[2] }

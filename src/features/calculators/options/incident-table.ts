@@ -3,7 +3,7 @@
 import { drop } from '../../../declarations/question.ts'
 import { quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { matchesOf } from '../../../values/scan/patterns.ts'
-import { findZoneName, isDayFirst, readLengths, readMoment } from '../../../values/table/cells.ts'
+import { findZoneName, isDayFirst, readLengths, readTimestamp } from '../../../values/table/cells.ts'
 import { type Column, hasTimes as hasStartAndEnd, recogniseColumn, withRole } from '../../../values/table/columns.ts'
 import { Doubt } from '../../../values/table/problems.ts'
 import { readTable, type Table } from '../../../values/table/table.ts'
@@ -13,8 +13,8 @@ import {
   type IncidentLine,
   type IncidentRow,
   LABELLED,
+  labelledMilestone,
   type Milestone,
-  momentOf,
   STAMPS,
   type Stamp,
   stampsIn,
@@ -22,7 +22,7 @@ import {
 
 const SEPARATOR = /[,;\t|]/
 
-const milestoneOf = ({ words = '' }: Column): Milestone | undefined => momentOf(HEADING.exec(words)?.groups)
+const milestoneOf = ({ words = '' }: Column): Milestone | undefined => labelledMilestone(HEADING.exec(words)?.groups)
 
 export function isHeader(line: string): boolean {
   if (hasTimes(line)) return false
@@ -72,7 +72,7 @@ function dateOrder(cells: readonly string[]): boolean | undefined {
 
 /** What an import wouldn't take, such as "yesterday" or an unclear date, is read or asked about as it is after a label. */
 function stampOf(cell: string, dayFirst: boolean | undefined): Stamp {
-  const read = dayFirst === undefined ? undefined : unlessRefused(() => readMoment(cell, dayFirst))
+  const read = dayFirst === undefined ? undefined : unlessRefused(() => readTimestamp(cell, dayFirst))
   if (!read) return stampsIn(cell)[0] ?? {}
   if (read.at === undefined) return { date: read.day, clock: read.time, zone: read.zone }
   const [date, clock] = new Date(read.at).toISOString().split(/[TZ]/)

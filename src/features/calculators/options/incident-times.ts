@@ -20,9 +20,9 @@ import {
   type IncidentLine,
   type IncidentRow,
   LABELLED,
+  labelledMilestone,
+  MILESTONES,
   type Milestone,
-  MOMENTS,
-  momentOf,
   type Stamp,
   stampsIn,
   type Timeline,
@@ -64,7 +64,7 @@ export function timelines(text: string, clock: Clock, example: string): readonly
     if (Object.keys(row).length < 2 && seconds === undefined)
       throw new Refusal(
         'bad-times',
-        `What happened at the times in ${quoted(line)}? Label at least two with one of ${MOMENTS.join(', ')}.`,
+        `What happened at the times in ${quoted(line)}? Label at least two with one of ${MILESTONES.join(', ')}.`,
         '/calc incidents detected 14:02 acknowledged 14:05 mitigated 14:30 resolved 14:49',
       )
     try {
@@ -98,9 +98,9 @@ function labelledRows(text: string, example: string): IncidentRow[] {
 /** Several incidents on one line: the next begins where the first label comes again, after at least one other. */
 function eachIncident(line: string): string[] {
   const labels = matchesOf(line, LABELLED)
-  const moments = labels.map(({ groups }) => momentOf(groups))
+  const milestones = labels.map(({ groups }) => labelledMilestone(groups))
   const starts = labels.flatMap(({ index }, at) =>
-    at > 0 && moments[at] === moments[0] && moments[at - 1] !== moments[0] ? index : [],
+    at > 0 && milestones[at] === milestones[0] && milestones[at - 1] !== milestones[0] ? index : [],
   )
   return [0, ...starts].map((from, at) => line.slice(from, starts[at]))
 }
@@ -108,8 +108,8 @@ function eachIncident(line: string): string[] {
 function labelledIn(line: string): IncidentLine {
   const row: IncidentLine = {}
   for (const { groups = {} } of matchesOf(line, LABELLED)) {
-    const moment = momentOf(groups)
-    if (moment) row[moment] ??= groups
+    const milestone = labelledMilestone(groups)
+    if (milestone) row[milestone] ??= groups
   }
   return row
 }
@@ -151,16 +151,16 @@ function placed(row: IncidentLine, line: string, asker: Clock, example: string):
   // Without a day or a zone, no clock change can lie between the times.
   const clock = (firstDay ?? zone) === undefined ? { ...asker, zone: 'UTC' } : asker
   const day = firstDay ?? anyDay(stamps, clock).toString()
-  const times = MOMENTS.flatMap((moment) => row[moment]?.clock ?? [])
+  const times = MILESTONES.flatMap((milestone) => row[milestone]?.clock ?? [])
   // The first am or pm says in which half of the day it began, as in "2:00-2:30pm".
   const start = startBefore(
     times[0] ?? '',
     times.find((time) => !mayBePm(time)),
   )
-  let last: { readonly moment: Milestone; readonly at: number } | undefined
+  let last: { readonly milestone: Milestone; readonly at: number } | undefined
   let first: number | undefined
-  for (const moment of MOMENTS.filter((each) => row[each])) {
-    const stamp = row[moment] as Stamp
+  for (const milestone of MILESTONES.filter((each) => row[each])) {
+    const stamp = row[milestone] as Stamp
     const time = last ? (stamp.clock ?? '') : start
     if (Number.isNaN(minutesOf(time))) refuse(`${quoted(time)} isn't a real time.`)
     const parts = { day: dayOn(stamp) ?? day, time, zone: stamp.zone ?? zone }
@@ -169,9 +169,9 @@ function placed(row: IncidentLine, line: string, asker: Clock, example: string):
     if (before) refuseBareHour(start, time, { from: first ?? at, to: at })
     const seconds = at / 1000 + Number(/(?<=:\d\d:\d\d)\.\d+/.exec(time)?.[0] ?? 0)
     if (last && seconds < Math.max(...Object.values(out)))
-      refuse(`${moment} is before ${last.moment}. Put them in order, and add dates if they're days apart.`)
-    out[moment] = seconds
-    last = { moment, at }
+      refuse(`${milestone} is before ${last.milestone}. Put them in order, and add dates if they're days apart.`)
+    out[milestone] = seconds
+    last = { milestone, at }
     first ??= at
   }
   return out
@@ -210,7 +210,7 @@ export function pastedTimeline(text: string, clock: Clock): readonly Timeline[] 
       acknowledged: during(timeOf('responded')),
       resolved: to,
     })
-      .flatMap(([moment, at]) => (at === undefined ? [] : `${moment} ${new Date(at).toISOString()}`))
+      .flatMap(([milestone, at]) => (at === undefined ? [] : `${milestone} ${new Date(at).toISOString()}`))
       .join(' ')
   }
   if (!doubt)

@@ -6,8 +6,8 @@ import { OTHER_DAY } from '../../../values/scan/respell.ts'
 import { DAY as SCANNED_DAY } from '../../../values/scan/times.ts'
 import { ZONE_NAME } from '../../../values/time-zones.ts'
 
-export const MOMENTS = ['started', 'detected', 'acknowledged', 'mitigated', 'resolved'] as const
-export type Milestone = (typeof MOMENTS)[number]
+export const MILESTONES = ['started', 'detected', 'acknowledged', 'mitigated', 'resolved'] as const
+export type Milestone = (typeof MILESTONES)[number]
 /** Seconds since an instant that all moments of one incident share. */
 export type Timeline = Readonly<Partial<Record<Milestone, number>>> & {
   /** The pasted lines that were taken as its start and its end. */
@@ -21,7 +21,7 @@ const WORDS: Readonly<Record<Milestone, string>> = {
   mitigated: 'mitigat(?:ed|ion)|restored|recovered|fixed|repaired',
   resolved: 'resol(?:ved|ution)|closed|end(?:ed|s)?|finished|done',
 }
-const WORD = MOMENTS.map((moment) => `(?<${moment}>${WORDS[moment]})`).join('|')
+const WORD = MILESTONES.map((milestone) => `(?<${milestone}>${WORDS[milestone]})`).join('|')
 const SUFFIX = '(?:[ _]?(?:at|on|time|timestamp))?'
 const DAY = `(?:${OTHER_DAY}|${SCANNED_DAY})`
 const ZONE = String.raw`${ZONE_NAME}|[+-]\d{2}:?\d{2}`
@@ -40,8 +40,8 @@ export const HEADING = new RegExp(`^["\\s]*(?:(?:time|date|incident|was)[ _]?)?(
 export type Stamp = Readonly<Record<string, string | undefined>>
 export type IncidentLine = Partial<Record<Milestone, Stamp>>
 
-export const momentOf = (groups: Stamp = {}): Milestone | undefined =>
-  MOMENTS.find((moment) => groups[moment] !== undefined)
+export const labelledMilestone = (groups: Stamp = {}): Milestone | undefined =>
+  MILESTONES.find((milestone) => groups[milestone] !== undefined)
 export const stampsIn = (text: string): Stamp[] => matchesOf(text, STAMPS).map(({ groups = {} }) => groups)
 export const hasTimes = (text: string): boolean => stampsIn(text).length + matchesOf(text, LABELLED).length > 0
 

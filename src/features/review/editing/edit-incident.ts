@@ -19,7 +19,7 @@ import { checkFailed } from '../../slo/traffic.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { fieldOptions, givenFields, INCIDENT_FIELDS, REVIEW_FIELDS } from '../record/fields.ts'
 import { findOutage, findReview, NTH, optionsToFindOutage, whichOutage } from '../record/find.ts'
-import { utcText } from '../record/moments.ts'
+import { utcText } from '../record/instants.ts'
 import { freeText } from '../record/options.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import {

@@ -26,7 +26,7 @@ import { phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
 import { addLine, applyEdits, type Edit } from '../record/edits.ts'
 import { givenFields, INCIDENT_FIELDS } from '../record/fields.ts'
-import { readDetection, readMoment, utcText } from '../record/moments.ts'
+import { readDetection, readInstant, utcText } from '../record/instants.ts'
 import { freeText } from '../record/options.ts'
 import { distanceTo, type Review, type ReviewedIncident } from '../record/review.ts'
 
@@ -59,7 +59,7 @@ export function incidentChange(values: NewValues, incident: Incident, clock: Clo
     const given = values[option]
     if (!given || (option === 'end' && meansRunning(given))) return undefined
     const day = clocked ? undefined : incidentToOutage(incident, clock).day
-    return utcText(readMoment(given, option, clocked ? old : undefined, clock, day))
+    return utcText(readInstant(given, option, clocked ? old : undefined, clock, day))
   }
   const parsed = { ...readCorrection(values.when ?? '', clock), ...readNewLength(values.length ?? '', clock) }
   const start = read('start', startsAt)

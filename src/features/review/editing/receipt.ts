@@ -18,7 +18,7 @@ import {
   phaseText,
 } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
-import { timeBeside } from '../record/moments.ts'
+import { timeBeside } from '../record/instants.ts'
 import {
   affectedService,
   byService,

@@ -24,7 +24,7 @@ import {
   REVIEW_FIELDS,
 } from '../record/fields.ts'
 import { optionsToFindOutage, POINTER, pointedReview } from '../record/find.ts'
-import { readMoment, utcText } from '../record/moments.ts'
+import { readInstant, utcText } from '../record/instants.ts'
 import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import { checkTimes } from '../record/save.ts'
@@ -77,7 +77,7 @@ function firstIncident(changed: ChangedFields, review: Review): Edit[] {
   const moment = (name: string): string => {
     const given = changed.get(name)
     if (!given) throw new Refusal('missing', `When did it ${name}? I need both times.`, '/slo review', [], name)
-    return utcText(readMoment(given, name, timelineEvents(review)[0]?.at, clock))
+    return utcText(readInstant(given, name, timelineEvents(review)[0]?.at, clock))
   }
   const phases = changed.get('phases')
   const times =

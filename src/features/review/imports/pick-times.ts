@@ -17,7 +17,7 @@ import { editIncident } from '../editing/edit-incident.ts'
 import { withChanged } from '../editing/reply.ts'
 import { checkTimesAreClear, timedLine } from '../editing/timed-line.ts'
 import { CARRIED, carriedReview, optionsToFindOutage } from '../record/find.ts'
-import { utcText } from '../record/moments.ts'
+import { utcText } from '../record/instants.ts'
 import { freeText, NOTE_EXAMPLE, oneOf } from '../record/options.ts'
 import { linesOfKind, nearest, type Review, type ReviewedIncident } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
@@ -30,8 +30,8 @@ import { checkOutage } from './paste-check.ts'
 import { leftOverText, offerReadings, shareRemark } from './readings.ts'
 import { stretchEdits } from './stretches.ts'
 
-const MOMENTS = { start: 'Start', detected: 'Detection', end: 'End' } as const
-type Moment = keyof typeof MOMENTS
+const MILESTONE_LABELS = { start: 'Start', detected: 'Detection', end: 'End' } as const
+type Milestone = keyof typeof MILESTONE_LABELS
 /** The most options that a menu can hold on every platform. */
 const MOST_IN_MENU = 25
 
@@ -83,17 +83,18 @@ export function askForLine(
 /**
  * Builds the menu of lines for one moment. For a long timeline, the menu has only the lines around the current pick.
  */
-function buildLineMenu(moment: Moment, picked: Picked, review: Review, context: Context): Block {
+function buildLineMenu(milestone: Milestone, picked: Picked, review: Review, context: Context): Block {
   const events = timelineEvents(review)
-  const taken = events.findIndex(({ role }) => role === moment)
-  const middle = taken < 0 && moment === 'end' ? events.length : taken
+  const taken = events.findIndex(({ role }) => role === milestone)
+  const middle = taken < 0 && milestone === 'end' ? events.length : taken
   const shown = events.slice(0, Math.max(MOST_IN_MENU, middle + MOST_IN_MENU / 2)).slice(-MOST_IN_MENU)
   return {
     kind: 'buttons',
-    menu: MOMENTS[moment],
+    menu: MILESTONE_LABELS[milestone],
     buttons: shown.flatMap(
       (event) =>
-        context.button(lineLabel(event, review.clock.zone), pickCall(review, { ...picked, [moment]: event.at })) ?? [],
+        context.button(lineLabel(event, review.clock.zone), pickCall(review, { ...picked, [milestone]: event.at })) ??
+        [],
     ),
   }
 }
@@ -101,11 +102,11 @@ function buildLineMenu(moment: Moment, picked: Picked, review: Review, context: 
 /** Shows which lines were taken, and a menu of lines for each moment. */
 function picker(review: Review, context: Context): Reply {
   const events = timelineEvents(review)
-  const moments = Object.keys(MOMENTS) as Moment[]
-  const taken = (moment: Moment): string =>
+  const milestones = Object.keys(MILESTONE_LABELS) as Milestone[]
+  const taken = (milestone: Milestone): string =>
     events
       .flatMap((event) =>
-        event.role === moment ? lineLabel(lineAt(events, event.at, moment) ?? event, review.clock.zone) : [],
+        event.role === milestone ? lineLabel(lineAt(events, event.at, milestone) ?? event, review.clock.zone) : [],
       )
       .join('; ')
   return {
@@ -114,9 +115,12 @@ function picker(review: Review, context: Context): Reply {
       text('These are the lines I took. Pick another to change one, or tell me the time.'),
       {
         kind: 'facts',
-        facts: moments.map((moment) => ({ label: MOMENTS[moment], value: spans(taken(moment) || 'not known') })),
+        facts: milestones.map((milestone) => ({
+          label: MILESTONE_LABELS[milestone],
+          value: spans(taken(milestone) || 'not known'),
+        })),
       },
-      ...moments.map((moment) => buildLineMenu(moment, {}, review, context)),
+      ...milestones.map((milestone) => buildLineMenu(milestone, {}, review, context)),
     ],
     answer: buildTimesAnswer(review),
   }
@@ -154,15 +158,15 @@ export const timesSubcommand = subcommand({
     asked: optional(oneOf('moment', ['start', 'end']), 'Which of them a bare time answers'),
   },
   async overwrites(args, context): Promise<Overwrite | undefined> {
-    const moments = (['start', 'detected', 'end'] as const).filter((moment) => args[moment] !== undefined)
-    if (!moments[0] || args.show) return undefined
+    const milestones = (['start', 'detected', 'end'] as const).filter((milestone) => args[milestone] !== undefined)
+    if (!milestones[0] || args.show) return undefined
     const review = reviewOfMenus.get(context) ?? (await carriedReview(args, context))
     reviewOfMenus.set(context, review)
-    const times = moments.map((moment) => pickedTime(args[moment], review) ?? 0)
+    const times = milestones.map((milestone) => pickedTime(args[milestone], review) ?? 0)
     const incident = incidentToCorrect(review, times[0] ?? 0)
     const stored = { start: incident?.startsAt, detected: incident?.detected, end: incident?.endsAt }
-    const changes = moments.flatMap((moment, at) => {
-      const [from, to] = [stored[moment], times[at]]
+    const changes = milestones.flatMap((milestone, at) => {
+      const [from, to] = [stored[milestone], times[at]]
       return from && to && from !== to ? { from, to } : []
     })
     const { zone } = review.clock

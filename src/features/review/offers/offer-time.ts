@@ -15,11 +15,11 @@ import { linesLeftBehind } from '../editing/left-behind.ts'
 import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
 import { optionsToFindOutage } from '../record/find.ts'
-import { momentText, timeBeside, utcText } from '../record/moments.ts'
+import { instantText, timeBeside, utcText } from '../record/instants.ts'
 import { linesOfKind, nearest, type Review, type ReviewedIncident } from '../record/review.ts'
 import { bestMatches, lineAt, timelineEvents } from '../timeline/events.ts'
 import { withShiftedStep } from './offer-what-ifs.ts'
-import { choice, isMoment, MOMENTS, MOST_OFFERED, type Moment, type Remark } from './remark.ts'
+import { choice, isMilestone, MILESTONES, type Milestone, MOST_OFFERED, type Remark } from './remark.ts'
 
 /** A time that a remark gives, and what the choices for it have in common. */
 interface Time {
@@ -51,7 +51,7 @@ function meantLine(
   const named = bestMatches(linesOfKind(review, 'timeline'), text).filter(({ happenedAt }) => happenedAt !== at)
   const withOldTime = named.find(({ happenedAt }) => others.some((old) => old === happenedAt))
   const ofDetection = hint === 'detected' && incident ? detectionLine(incident, at, review) : undefined
-  const onlyNamed = named.length === 1 && !isMoment(hint) ? named[0] : undefined
+  const onlyNamed = named.length === 1 && !isMilestone(hint) ? named[0] : undefined
   const line = withOldTime ?? ofDetection ?? onlyNamed
   return { line, isNamed: line !== undefined && named.includes(line), hasOldTime: withOldTime !== undefined }
 }
@@ -70,7 +70,7 @@ function downSince({ at, remark: { text, review } }: Time, keep: Choice): Choice
  * Returns an incident's current start, end and detection. An unknown one gets an estimate, so that the nearest to `at`
  * can be found.
  */
-function currentMoments(incident: ReviewedIncident, at: Ms, review: Review): Record<Moment, Ms> {
+function currentMilestones(incident: ReviewedIncident, at: Ms, review: Review): Record<Milestone, Ms> {
   const { startsAt: start, endsAt } = incident
   const end = endsAt ?? at
   return { start, end, detected: detectedAt(review, incident) ?? (start + end) / 2 }
@@ -79,26 +79,26 @@ function currentMoments(incident: ReviewedIncident, at: Ms, review: Review): Rec
 const WHAT_IF_VERBS = { start: 'started', end: 'ended', detected: 'was detected' }
 
 /** A choice for each moment that the time could be. The one that the remark hints at comes first, and then the nearest. */
-function momentChoices({ at, remark: { hint, review } }: Time, incident: ReviewedIncident): Choice[] {
+function milestoneChoices({ at, remark: { hint, review } }: Time, incident: ReviewedIncident): Choice[] {
   const { zone } = review.clock
   const { startsAt, endsAt, clocked } = incident
-  const old = currentMoments(incident, at, review)
+  const old = currentMilestones(incident, at, review)
   const isPossible = {
     start: (!clocked || at < old.end) && (hint !== 'what-if' || at < startsAt),
     end: !clocked || at > startsAt,
     detected: clocked && at >= startsAt - (hint === 'detected' ? DAY_MS : 0) && at <= old.end,
   }
-  const distance = (moment: Moment): Ms => (moment === hint ? -1 : Math.abs(old[moment] - at))
-  return MOMENTS.filter((moment) => isPossible[moment])
+  const distance = (milestone: Milestone): Ms => (milestone === hint ? -1 : Math.abs(old[milestone] - at))
+  return MILESTONES.filter((milestone) => isPossible[milestone])
     .sort((a, b) => distance(a) - distance(b))
-    .map((moment) => {
+    .map((milestone) => {
       const raw = {
         ...optionsToFindOutage(incident, review),
-        [moment]: momentText(at, clocked && endsAt ? old[moment] : 0),
+        [milestone]: instantText(at, clocked && endsAt ? old[milestone] : 0),
       }
       return hint === 'what-if'
-        ? choice(`What if it ${WHAT_IF_VERBS[moment]} at ${clockText(at, zone)}?`, sloCall('what-if', raw))
-        : choice(`${capitalized(moment)} ${timeBeside(at, old[moment], zone)}`, sloCall('edit', raw))
+        ? choice(`What if it ${WHAT_IF_VERBS[milestone]} at ${clockText(at, zone)}?`, sloCall('what-if', raw))
+        : choice(`${capitalized(milestone)} ${timeBeside(at, old[milestone], zone)}`, sloCall('edit', raw))
     })
 }
 
@@ -114,20 +114,20 @@ function corrections(
   const { hint, review } = remark
   const { line } = meant
   const { startsAt, endsAt } = incident
-  const moments = momentChoices(time, incident)
-  const [likeliest] = moments
+  const milestones = milestoneChoices(time, incident)
+  const [likeliest] = milestones
   const edge = (['start', 'end'] as const).find((each) => likeliest?.call.raw[each])
   // If the remark mentions the old time or its line, offer to move that line too.
-  const mentionsOld = edge && [line?.happenedAt, ...others].includes(currentMoments(incident, at, review)[edge])
+  const mentionsOld = edge && [line?.happenedAt, ...others].includes(currentMilestones(incident, at, review)[edge])
   const corrected = edge === 'start' ? { startsAt: at, endsAt } : { startsAt, endsAt: at }
   const moveAlong = mentionsOld && linesLeftBehind(incident, corrected, review)
   if (likeliest && moveAlong) {
     const both = choice(`${likeliest.label}, with its line`, allOf([likeliest.call, moveAlong.call]))
     // The line about a page should usually keep its time, even if the outage's start was taken from that line.
     const first = line?.role === 'detected' ? [likeliest, both] : [both, likeliest]
-    return [...first, ...moves, keep, ...moments.slice(1)]
+    return [...first, ...moves, keep, ...milestones.slice(1)]
   }
-  const shown = moments.slice(0, MOST_OFFERED - 1 - moves.length)
+  const shown = milestones.slice(0, MOST_OFFERED - 1 - moves.length)
   // An earlier sign of trouble, such as a tweet before the page, changes the detection but doesn't move the page's
   // line.
   if (line && !meant.isNamed) return [...shown.slice(0, 1), ...moves, ...shown.slice(1), keep]
@@ -158,7 +158,7 @@ export function timeChoices(value: Scanned, others: readonly Scanned[], remark: 
   const isFuture = at > now.epochMilliseconds
   const incident = nearest(review.incidents, at)
   if (hint === 'what-if')
-    return incident && !isFuture ? withShiftedStep(momentChoices(time, incident), at, text, incident, review) : []
+    return incident && !isFuture ? withShiftedStep(milestoneChoices(time, incident), at, text, incident, review) : []
 
   const meant = meantLine(time, incident)
   const moves = (meant.line ? [meant.line] : []).map(({ id, text: words }) =>

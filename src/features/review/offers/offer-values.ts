@@ -12,7 +12,7 @@ import { readOutages } from '../../../values/outage/options.ts'
 import { printChange, printImpact, printOutages } from '../../../values/outage/print.ts'
 import { readReport } from '../../../values/outage/report.ts'
 import { readingsOf } from '../../../values/outage/within.ts'
-import { momentIn } from '../../../values/review/moments.ts'
+import { namedEventIn } from '../../../values/review/named-event.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../../../values/values.ts'
 import { clockText } from '../../slo/incident-time.ts'
@@ -21,12 +21,12 @@ import { shareAsRatio } from '../../slo/phases.ts'
 import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
 import { optionsToFindOutage } from '../record/find.ts'
-import { utcText } from '../record/moments.ts'
+import { utcText } from '../record/instants.ts'
 import { distanceTo, type Review } from '../record/review.ts'
 import { fromToText, minutesText, zoneLabel } from '../record/time-text.ts'
 import { timeChoices } from './offer-time.ts'
 import { inPlaceOfReal } from './offer-what-ifs.ts'
-import { choice, type Hint, isMoment, MOMENTS, MOST_OFFERED, type Remark } from './remark.ts'
+import { choice, type Hint, isMilestone, MILESTONES, MOST_OFFERED, type Remark } from './remark.ts'
 
 /** Anything longer is a due day or a window. */
 const LONGEST_SECONDS = 7 * 86_400
@@ -62,7 +62,8 @@ function detectionChoices(afterStart: string, shift: number | undefined, review:
 function imaginedLengthChoices(value: Scanned, { text, review }: Remark): Choice[] {
   const shown = minutesText(value.value * 1000)
   const length = printChange({ seconds: value.value })
-  const isOfDetection = momentIn(text).role === 'detected' && review.incidents.some((each) => detectedAt(review, each))
+  const isOfDetection =
+    namedEventIn(text).role === 'detected' && review.incidents.some((each) => detectedAt(review, each))
   const detected = choice(
     `What if detected after ${shown}?`,
     sloCall('what-if', { detected: `${shown} after the start` }),
@@ -170,11 +171,11 @@ function isOld(value: Scanned, { review, hint }: Remark): boolean {
   const at = value.kind === 'time' && unlessRefused(() => timedLine(value.text, review, review.clock.zone).at)
   // If the remark hints at one moment, compare only with that moment, since a new start may well equal the time of the
   // page.
-  const moments = isMoment(hint) ? [hint] : MOMENTS
+  const milestones = isMilestone(hint) ? [hint] : MILESTONES
   return review.incidents.some((each) =>
     at
       ? Object.entries({ start: each.startsAt, end: each.endsAt, detected: detectedAt(review, each) }).some(
-          ([moment, old]) => old === at && moments.some((one) => one === moment),
+          ([milestone, old]) => old === at && milestones.some((one) => one === milestone),
         )
       : value.kind === 'length'
         ? incidentLength(each, 0) === value.value * 1000
@@ -204,8 +205,8 @@ export const withColons = (text: string, review: Review): string =>
 /** Works out which moment a time refers to from the words of its own clause, for a remark with several times. */
 function hintBeside({ text: time }: Scanned, { text, hint }: Remark): Hint {
   const clauses = clausesIn(text).map(({ from, to }) => text.slice(from, to))
-  const { role } = momentIn(clauses.find((clause) => clause.includes(time)) ?? '')
-  return hint === 'what-if' ? hint : (MOMENTS.find((each) => each === role) ?? hint)
+  const { role } = namedEventIn(clauses.find((clause) => clause.includes(time)) ?? '')
+  return hint === 'what-if' ? hint : (MILESTONES.find((each) => each === role) ?? hint)
 }
 
 /**
@@ -245,8 +246,8 @@ export function valueChoices(remark: Remark): { readonly choices: readonly Choic
   const [last = [], ...earlier] = singles
   const firsts = earlier.flatMap((each) => each.slice(0, 1)).slice(0, 2)
   const ofSingles = firsts[0] ? [...last.slice(0, 1), ...firsts, ...last.slice(1, 2)] : last
-  const isOfMoment = isMoment(remark.hint)
-  const ofTimes = isOfMoment ? singles.filter((_, at) => lastFew[at]?.kind === 'time').flat() : []
+  const isOfMilestone = isMilestone(remark.hint)
+  const ofTimes = isOfMilestone ? singles.filter((_, at) => lastFew[at]?.kind === 'time').flat() : []
   const choices =
     remark.review.incidents.length === 0
       ? [...whole, ...ofSingles]

@@ -16,7 +16,7 @@ import { cannot } from './cannot.ts'
 import { meantText, ofParts, otherKeeps, withKeeps } from './offer-lines.ts'
 import { valueChoices, withColons } from './offer-values.ts'
 import { earlierEnds, usualWhatIfs } from './offer-what-ifs.ts'
-import { type Hint, MOMENTS, MOST_OFFERED, type Remark } from './remark.ts'
+import { type Hint, MILESTONES, MOST_OFFERED, type Remark } from './remark.ts'
 import { offerReply } from './reply.ts'
 
 export const offerAnswer = z.strictObject({ type: z.literal('review-offer') })
@@ -73,7 +73,7 @@ export const offerLine = subcommand({
   options: {
     text: needed(prose, 'The remark, word for word'),
     kind: optional(
-      oneOf<Hint>('kind', [...LINE_KINDS, ...MOMENTS, 'what-if', 'question'], kindOfLabel),
+      oneOf<Hint>('kind', [...LINE_KINDS, ...MILESTONES, 'what-if', 'question'], kindOfLabel),
       'What it most likely is',
     ),
   },

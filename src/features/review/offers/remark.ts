@@ -6,11 +6,11 @@ import type { LineKind } from '../../../values/review/kinds.ts'
 import type { Review } from '../record/review.ts'
 
 export const MOST_OFFERED = 4
-export const MOMENTS = ['start', 'end', 'detected'] as const
-export type Moment = (typeof MOMENTS)[number]
+export const MILESTONES = ['start', 'end', 'detected'] as const
+export type Milestone = (typeof MILESTONES)[number]
 
 /** What the code or model that read the remark thinks it's about. */
-export type Hint = LineKind | Moment | 'what-if' | 'question'
+export type Hint = LineKind | Milestone | 'what-if' | 'question'
 
 export interface Remark {
   /**
@@ -24,6 +24,6 @@ export interface Remark {
   readonly clocks: readonly [Clock, Clock]
 }
 
-export const isMoment = (hint: Hint): hint is Moment => MOMENTS.some((each) => each === hint)
+export const isMilestone = (hint: Hint): hint is Milestone => MILESTONES.some((each) => each === hint)
 
 export const choice = (label: string, call: Call): Choice => ({ label, call })

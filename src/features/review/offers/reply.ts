@@ -5,7 +5,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { type Button, buttons, list, menu, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { LINE_KINDS } from '../../../values/review/kinds.ts'
 import { impliedTime } from '../editing/timed-line.ts'
-import { utcText } from '../record/moments.ts'
+import { utcText } from '../record/instants.ts'
 import type { Review } from '../record/review.ts'
 
 export interface Offer {

@@ -29,7 +29,7 @@ import { clockForOptions } from '../editing/zones.ts'
 import { detectedAt } from '../record/detection.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { type findOutage, NTH } from '../record/find.ts'
-import { readDetection, readMoment, utcText } from '../record/moments.ts'
+import { readDetection, readInstant, utcText } from '../record/instants.ts'
 import { freeText, oneOf } from '../record/options.ts'
 import { distanceTo, type Review, type ReviewedIncident } from '../record/review.ts'
 import { eventFor } from './named-events.ts'
@@ -75,7 +75,7 @@ function movedStep(
     throw badWhen(
       `${clockText(event.at, review.clock.zone)} wasn't during the outage, so I can't tell what moving it would change.`,
     )
-  return [event.at, readMoment(at, 'at', event.at, clock)]
+  return [event.at, readInstant(at, 'at', event.at, clock)]
 }
 
 /**
@@ -83,15 +83,15 @@ function movedStep(
  * rarely imagine a longer outage, so the earlier of the two times is taken.
  */
 function earliestEnd(given: string, { startsAt, endsAt, clocked }: Incident, clock: Clock): string {
-  const at = clocked && endsAt && endsAt - startsAt > DAY_MS / 2 ? readMoment(given, 'end', endsAt, clock) : 0
-  const early = at && readMoment(given, 'end', at - DAY_MS, clock)
+  const at = clocked && endsAt && endsAt - startsAt > DAY_MS / 2 ? readInstant(given, 'end', endsAt, clock) : 0
+  const early = at && readInstant(given, 'end', at - DAY_MS, clock)
   return at > (endsAt ?? at) && early > startsAt ? utcText(early) : given
 }
 
 /** Reads the imagined end of a running or recent outage. Unlike any other time of day, it may lie up to 12 hours ahead. */
 function comingEnd(given: string, { startsAt }: Incident, clock: Clock): string {
   const readings = [0, 2, 4, 6, 8, 10, 12].map((hours) =>
-    readMoment(given, 'end', clock.now.add({ hours }).epochMilliseconds, clock),
+    readInstant(given, 'end', clock.now.add({ hours }).epochMilliseconds, clock),
   )
   const at = readings.find((each) => each > startsAt)
   return at ? utcText(at) : given

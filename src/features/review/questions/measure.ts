@@ -14,7 +14,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { zone as zoneKind } from '../../../values/asker-zone.ts'
 import { dateText } from '../../../values/day.ts'
 import { pointerIn } from '../../../values/pointer.ts'
-import { momentIn, STEP_ENDS } from '../../../values/review/moments.ts'
+import { namedEventIn, STEP_ENDS } from '../../../values/review/named-event.ts'
 import { targetKind } from '../../../values/target.ts'
 import type { Role } from '../../../values/timeline/roles.ts'
 import { lineLabel } from '../../../values/timeline/timeline.ts'
@@ -31,7 +31,7 @@ import type { Asked } from '../cost/cost.ts'
 import { costsOfReview, knownCosts } from '../cost/cost.ts'
 import { asMeasured, totalDowntime } from '../cost/impact.ts'
 import { findReview, NTH, noOutage } from '../record/find.ts'
-import { utcText } from '../record/moments.ts'
+import { utcText } from '../record/instants.ts'
 import { freeText, oneOf } from '../record/options.ts'
 import { affectedService, byService, hasSeveralServices, linesOfKind, nearest, type Review } from '../record/review.ts'
 import { asOneOutage, onlyService, serviceNamed } from '../record/services.ts'
@@ -165,7 +165,7 @@ async function metrics(review: Review, context: Context): Promise<Reply | undefi
     const { detected, response } = milestones(review, incident)
     const times = { started: incident.startsAt, detected, acknowledged: response?.at, resolved: incident.endsAt }
     return Object.entries(times)
-      .flatMap(([moment, at]) => (at ? `${moment} ${isoText(at)}` : []))
+      .flatMap(([milestone, at]) => (at ? `${milestone} ${isoText(at)}` : []))
       .join(' ')
   })
   const reply = await delegateTo(calcCall('incidents', { list: rows.join('\n') }), context)
@@ -231,7 +231,8 @@ function threadWithFirstTarget(review: Review, { target, period }: Asked, contex
 async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context: Context, raw: Raw): Promise<Reply> {
   const { what: asked, from = 'start', to = 'end', length: limit, tiers, zone: named, nth, target, period } = args
   // The time to a detection is counted from the start of the outage that was detected.
-  const noticed = asked === 'between' && from === 'start' && momentIn(to).role === 'detected' && eventsFor(to, whole)[0]
+  const noticed =
+    asked === 'between' && from === 'start' && namedEventIn(to).role === 'detected' && eventsFor(to, whole)[0]
   const meant = whole.incidents[Number(nth) - 1] ?? (noticed ? nearest(whole.incidents, noticed.at) : undefined)
   const picked = whole.incidents.length > 1 ? meant : undefined
   // A question such as "from the end of the first to the start of the second" needs both outages.

@@ -2,7 +2,7 @@
 
 import { quoted } from '../../../declarations/refusal.ts'
 import { pointerIn } from '../../../values/pointer.ts'
-import { momentIn } from '../../../values/review/moments.ts'
+import { namedEventIn } from '../../../values/review/named-event.ts'
 import { roleOf } from '../../../values/timeline/roles.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { timedLine } from '../editing/timed-line.ts'
@@ -30,7 +30,7 @@ export function eventsFor(phrase: string, review: Review): readonly TimelineEven
     const { at } = timedLine(phrase, review, review.clock.zone)
     return [kept.find((event) => event.at === at) ?? { at, text: '' }]
   }
-  const { role, rest: otherWords } = momentIn(phrase)
+  const { role, rest: otherWords } = namedEventIn(phrase)
   const [incident] = review.incidents
   const detected = role === 'detected' && incident && detectedAt(review, incident)
   const ofRole = events.find((event) => role && event.role === role) ?? events.find(({ at }) => at === detected)
@@ -59,13 +59,13 @@ export function eventsFor(phrase: string, review: Review): readonly TimelineEven
  * mean the start of the outage.
  */
 function isRole(phrase: string, { slo }: Review): boolean {
-  const { role, rest } = momentIn(phrase)
+  const { role, rest } = namedEventIn(phrase)
   return role !== 'start' || searchWords(rest, slo ? [slo] : []).length === 0
 }
 
 /** Returns the event that a phrase most likely means, or else a sentence that says what the timeline lacks. */
 export function eventFor(phrase: string, review: Review): TimelineEvent | string {
-  const { role, clause } = momentIn(phrase)
+  const { role, clause } = namedEventIn(phrase)
   return (
     eventsFor(phrase, review)[0] ??
     `The timeline doesn't say when ${isRole(phrase, review) && clause ? clause : `${quoted(phrase)} was`}. Tell me with a line like “timeline: 14:10 ${role === 'detected' ? 'paged' : '…'}”.`

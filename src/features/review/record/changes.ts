@@ -20,7 +20,7 @@ import { incidentLength, meanShare } from '../../slo/ledger.ts'
 import { barePhase, haveSamePhases, retimed, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { detectedAt } from './detection.ts'
 import { ACTION_FIELDS, type FieldDeclaration, fieldEntries, INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
-import { timeBeside } from './moments.ts'
+import { timeBeside } from './instants.ts'
 import { affectedService, hasSeveralServices, type ReviewedIncident, type Snapshot } from './review.ts'
 import { lengthAmounts, sinceStartText } from './time-text.ts'
 

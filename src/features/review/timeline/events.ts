@@ -31,7 +31,7 @@ export const isSameMinute = (a: Ms, b: Ms): boolean => Math.floor(a / 60_000) ==
 
 /** The timeline's events, with each line at its own time. A start, a detection or an end without a line at its time gets an event too. */
 export function timelineEvents(review: Review, lines = linesOfKind(review, 'timeline')): readonly TimelineEvent[] {
-  const moments = review.incidents
+  const milestones = review.incidents
     .filter(({ clocked }) => clocked)
     .flatMap((incident) =>
       (
@@ -48,15 +48,15 @@ export function timelineEvents(review: Review, lines = linesOfKind(review, 'time
     )
   const events: TimelineEvent[] = lines.map((line) => {
     const { text, role, happenedAt } = line
-    const isOfField = moments.length > 0 && (role === 'start' || role === 'detected' || role === 'end')
+    const isOfField = milestones.length > 0 && (role === 'start' || role === 'detected' || role === 'end')
     return { at: happenedAt ?? 0, text, role: isOfField ? undefined : (role ?? undefined), line }
   })
-  for (const moment of moments) {
-    const there = events.filter(({ at, line }) => line && isSameMinute(at, moment.at))
-    const match = there.find(({ line }) => line?.role === moment.role) ?? there.find(({ role }) => !role) ?? there[0]
+  for (const milestone of milestones) {
+    const there = events.filter(({ at, line }) => line && isSameMinute(at, milestone.at))
+    const match = there.find(({ line }) => line?.role === milestone.role) ?? there.find(({ role }) => !role) ?? there[0]
     const isTaken = match?.role === 'start' || match?.role === 'detected'
-    if (!match) events.splice(moment.role === 'start' ? 0 : events.length, 0, moment)
-    else if (!isTaken || moment.role === 'end') events[events.indexOf(match)] = { ...match, role: moment.role }
+    if (!match) events.splice(milestone.role === 'start' ? 0 : events.length, 0, milestone)
+    else if (!isTaken || milestone.role === 'end') events[events.indexOf(match)] = { ...match, role: milestone.role }
   }
   return events.sort((a, b) => a.at - b.at)
 }

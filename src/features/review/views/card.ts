@@ -28,8 +28,8 @@ import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
 import { carried, noOutage, optionsToFindReview, POINTER, pointedReview, pointerTo } from '../record/find.ts'
 import { findGaps } from '../record/gaps.ts'
+import { timeBeside } from '../record/instants.ts'
 import { loadReview } from '../record/load.ts'
-import { timeBeside } from '../record/moments.ts'
 import {
   byService,
   hasSeveralServices,
@@ -64,7 +64,7 @@ function timesLine(incident: Incident, review: Review, isOfSeveral = false): str
   const { startsAt, endsAt, clocked, share, phases, planned } = incident
   const { zone, now } = review.clock
   const first = review.incidents[0]?.startsAt ?? startsAt
-  const moments = [
+  const milestones = [
     [startsAt, 'started'],
     [!isOfSeveral && detectedAt(review, incident), 'detected'],
     [endsAt, 'ended'],
@@ -72,7 +72,7 @@ function timesLine(incident: Incident, review: Review, isOfSeveral = false): str
   const length = endsAt === null ? 'still down' : minutesText(incidentLength(incident, now.epochMilliseconds))
   return (
     [
-      ...(clocked ? moments.flatMap(([at, what]) => (at ? `${timeBeside(at, first, zone)} ${what}` : [])) : []),
+      ...(clocked ? milestones.flatMap(([at, what]) => (at ? `${timeBeside(at, first, zone)} ${what}` : [])) : []),
       `${length}${share === '1/1' || phases ? '' : `, ${extentText(incident)}`}${planned ? ', planned' : ''}`,
       ...detailTexts(isOfSeveral ? { ...incident, severity: null, lead: null } : incident),
     ].join(' · ') + (phases ? `\nPhases: ${phasesText(incident, first, zone)}` : '')

@@ -34,7 +34,7 @@ import { costItems } from '../cost/cost-text.ts'
 import { totalDowntime } from '../cost/impact.ts'
 import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
-import { timeBeside } from '../record/moments.ts'
+import { timeBeside } from '../record/instants.ts'
 import {
   affectedService,
   byService,

@@ -20,8 +20,8 @@ import { costItems, objectiveText, sharesText } from '../cost/cost-text.ts'
 import { asMeasured, firstPage } from '../cost/impact.ts'
 import { findReview, noOutage, optionsToFindReview, pointerTo } from '../record/find.ts'
 import { findGaps } from '../record/gaps.ts'
+import { timeBeside } from '../record/instants.ts'
 import { incidentAnswers, reviewedFields } from '../record/json.ts'
-import { timeBeside } from '../record/moments.ts'
 import {
   affectedService,
   byService,

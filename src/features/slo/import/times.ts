@@ -4,7 +4,7 @@ import { quoted, unlessRefused } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { IncidentRow, Ms } from '../../../store/schema.ts'
 import { readDay } from '../../../values/day.ts'
-import { findZoneName, isDayFirst, type Moment, readLengths, readMoment } from '../../../values/table/cells.ts'
+import { findZoneName, isDayFirst, readLengths, readTimestamp, type Timestamp } from '../../../values/table/cells.ts'
 import { type Role, withRole } from '../../../values/table/columns.ts'
 import { badFile, Doubt } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
@@ -22,7 +22,8 @@ const DETECTED = /detect|alerted|paged/i
 /** A longer incident more likely has a mistyped date. */
 const LONGEST_LIKELY_MS = 14 * DAY_MS
 
-const isTimed = (moment: Moment | undefined): moment is Moment => (moment?.at ?? moment?.time) !== undefined
+const isTimed = (timestamp: Timestamp | undefined): timestamp is Timestamp =>
+  (timestamp?.at ?? timestamp?.time) !== undefined
 
 /** Durations are often rounded to the minute. */
 const agree = (a: Ms, b: Ms): boolean => Math.abs(a - b) <= Math.max(60_000, a * 0.02)
@@ -74,21 +75,21 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   }
 
   /** Reads a row's start or end, whose day and time may be in two separate columns. */
-  function readRowMoment(row: Row, role: Role, cells = sheet.cells(row, role)): Moment | undefined {
-    let moment: Moment | undefined
+  function readRowTimestamp(row: Row, role: Role, cells = sheet.cells(row, role)): Timestamp | undefined {
+    let timestamp: Timestamp | undefined
     for (const { column, text } of cells) {
-      const read = readMoment(text.replace(/\s+/g, ' '), dayFirst)
-      if (read.at !== undefined && moment) continue
+      const read = readTimestamp(text.replace(/\s+/g, ' '), dayFirst)
+      if (read.at !== undefined && timestamp) continue
       // The time of "Created" doesn't belong to the day in "Start date".
-      if (moment?.day && read.day) continue
+      if (timestamp?.day && read.day) continue
       sheet.used.add(column)
-      moment = {
-        ...(moment?.time ? moment : { ...read, zone: read.zone ?? zones.get(column) }),
-        day: moment?.day ?? withYear(read.day, row),
+      timestamp = {
+        ...(timestamp?.time ? timestamp : { ...read, zone: read.zone ?? zones.get(column) }),
+        day: timestamp?.day ?? withYear(read.day, row),
       }
-      if (moment.at !== undefined || (moment.day && moment.time)) break
+      if (timestamp.at !== undefined || (timestamp.day && timestamp.time)) break
     }
-    return moment
+    return timestamp
   }
 
   function rowZone(row: Row): string {
@@ -113,13 +114,13 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     return tableZone ?? clock.zone
   }
 
-  function toInstants(row: Row, start: Moment, end: Moment | undefined): { from: Ms; to?: Ms } {
-    const parts = ({ day, time, zone }: Moment) => ({
+  function toInstants(row: Row, start: Timestamp, end: Timestamp | undefined): { from: Ms; to?: Ms } {
+    const parts = ({ day, time, zone }: Timestamp) => ({
       day,
       time,
       zone: zone ?? start.zone ?? end?.zone ?? rowZone(row),
     })
-    const instant = (moment: Moment, near?: Ms): Ms => moment.at ?? readTime(parts(moment), clock, { near })
+    const instant = (timestamp: Timestamp, near?: Ms): Ms => timestamp.at ?? readTime(parts(timestamp), clock, { near })
     if (!isTimed(end)) return { from: instant(start) }
     const isClockRange = start.time && end.time && !end.day && end.time !== start.time
     if (isClockRange) return readRange(rangeBetween(parts(start), parts(end)), clock)
@@ -172,12 +173,12 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   }
 
   /** When the incident was detected. Undefined unless a separate column, such as "Detected", has a time after the start. */
-  function readDetection(row: Row, start: Moment, from: Ms): Ms | undefined {
+  function readDetection(row: Row, start: Timestamp, from: Ms): Ms | undefined {
     const [cell] = sheet.cells(row, 'start').filter(({ column }, rank) => rank > 0 && DETECTED.test(column.name))
     if (!cell) return undefined
     const at = unlessRefused(() => {
-      const moment = readRowMoment(row, 'start', [cell])
-      return isTimed(moment) ? toInstants(row, start, moment).to : undefined
+      const timestamp = readRowTimestamp(row, 'start', [cell])
+      return isTimed(timestamp) ? toInstants(row, start, timestamp).to : undefined
     })
     if (at === undefined)
       sheet.assumptions.add(`I left out the times under ${quoted(cell.column.name)} that I can't read.`)
@@ -213,8 +214,8 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   }
 
   /** The start in epoch milliseconds, and the time from there to the end if both have a time of day. */
-  function readSpan(row: Row, start: Moment, end: Moment | undefined): { from: Ms; between?: Ms } {
-    if (!isTimed(start)) return { from: onDay(readDay((start as Moment).day ?? '', clock), 0, clock).startsAt }
+  function readSpan(row: Row, start: Timestamp, end: Timestamp | undefined): { from: Ms; between?: Ms } {
+    if (!isTimed(start)) return { from: onDay(readDay((start as Timestamp).day ?? '', clock), 0, clock).startsAt }
     const { from, to } = toInstants(row, start, end)
     if (to === undefined) return { from }
     if (to < from) throw badFile('It ends before it begins.')
@@ -222,10 +223,10 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   }
 
   return (row) => {
-    const start = readRowMoment(row, 'start')
+    const start = readRowTimestamp(row, 'start')
     for (const role of ['start', 'end'] as const) noteStandIn(row, role)
     if (!start || (start.at ?? start.day) === undefined) throw badFile('It has no start date.')
-    const end = start.until ?? readRowMoment(row, endRole)
+    const end = start.until ?? readRowTimestamp(row, endRole)
     const clocked = isTimed(start) && !sheet.cells(row, 'start')[0]?.text.endsWith(' day')
     const { from, between } = readSpan(row, start, end)
     const duration = readDuration(row, between)

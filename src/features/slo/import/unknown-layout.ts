@@ -5,7 +5,7 @@ import { z } from 'zod'
 import type { Model } from '../../../declarations/model.ts'
 import { quoted, unlessRefused } from '../../../declarations/refusal.ts'
 import { cut } from '../../../format/text.ts'
-import { readLengths, readMoment } from '../../../values/table/cells.ts'
+import { readLengths, readTimestamp } from '../../../values/table/cells.ts'
 import type { Column, Role } from '../../../values/table/columns.ts'
 import type { Table } from '../../../values/table/table.ts'
 
@@ -56,7 +56,7 @@ export function guessColumns({ columns, rows }: Table): string | undefined {
     const cells = rows.slice(0, SAMPLE_ROWS).flatMap((row) => row.cells[index] || [])
     return cells.length > 0 && cells.every((cell) => unlessRefused(() => read(cell)))
   }
-  const isTimed = (cell: string): boolean => cell.includes(':') && cell.length > 8 && Boolean(readMoment(cell, true))
+  const isTimed = (cell: string): boolean => cell.includes(':') && cell.length > 8 && Boolean(readTimestamp(cell, true))
   const [start, end] = columns.filter((column) => holds(column, isTimed))
   const length = columns.find((column) => holds(column, (cell) => readLengths(cell, undefined, true).written))
   const over = end ? `${end.index}=end` : length && `${length.index}=length`

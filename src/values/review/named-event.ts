@@ -3,7 +3,7 @@
 import type { Role } from '../timeline/roles.ts'
 
 /** The words for the moments that every incident has. */
-const MOMENTS: readonly (readonly [Role, RegExp, string])[] = [
+const EVENT_WORDS: readonly (readonly [Role, RegExp, string])[] = [
   ['responded', /\b(?:ack\w*|respon\w+|react\w*|pick\w* (?:it )?up)\b/gi, 'somebody responded'],
   [
     'cause',
@@ -23,7 +23,7 @@ const MOMENTS: readonly (readonly [Role, RegExp, string])[] = [
   ['start', /\b(?:start\w*|beg[aiu]n\w*|onset|impact|outage|incident|down|break\w*|broke)\b/gi, 'it started'],
 ]
 
-export interface Moment {
+export interface NamedEvent {
   readonly role: Role | undefined
   /** Completes "The timeline doesn't say when ...". */
   readonly clause: string | undefined
@@ -31,8 +31,8 @@ export interface Moment {
   readonly rest: string
 }
 
-export function momentIn(phrase: string): Moment {
-  const [role, pattern, clause] = MOMENTS.find(([, words]) => phrase.search(words) >= 0) ?? []
+export function namedEventIn(phrase: string): NamedEvent {
+  const [role, pattern, clause] = EVENT_WORDS.find(([, words]) => phrase.search(words) >= 0) ?? []
   const rest = pattern ? phrase.replace(pattern, ' ') : phrase
   return {
     role,

@@ -14,7 +14,7 @@ import { clockText } from '../../slo/incident-time.ts'
  * Parses one point in time. A time without a day falls on `day`, or else on the day that puts it nearest to `near`.
  * Throws a Refusal unless the text is exactly one time.
  */
-export function readMoment(given: string, option: string, near: Ms | undefined, clock: Clock, day?: string): Ms {
+export function readInstant(given: string, option: string, near: Ms | undefined, clock: Clock, day?: string): Ms {
   const [value, other] = valuesIn(given)
   if (value?.kind === 'time' && !other && foreignWords(given).length === 0)
     return readTimeOption(value, option, clock, { near, day })
@@ -26,7 +26,7 @@ export function readMoment(given: string, option: string, near: Ms | undefined, 
 export function readDetection(given: string, { startsAt }: Incident, old: Ms | undefined, clock: Clock): Ms {
   const [length, other] = valuesIn(given)
   const isLater = length?.kind === 'length' && !other && given === `${length.text} after the start`
-  return isLater ? startsAt + length.value * 1000 : readMoment(given, 'detected', old ?? startsAt, clock)
+  return isLater ? startsAt + length.value * 1000 : readInstant(given, 'detected', old ?? startsAt, clock)
 }
 
 /** Formats an instant in UTC, so that every option parses it the same way in any zone. */
@@ -36,7 +36,7 @@ export const utcText = (at: Ms): string => `${dateTimeText(at, 'UTC')} UTC`
  * Formats a new time for a button's call. Within six hours of `old` the date is left out, so that the button still
  * works if the incident has moved to another day since.
  */
-export const momentText = (at: Ms, old: Ms): string => utcText(at).slice(Math.abs(at - old) < DAY_MS / 4 ? 11 : 0)
+export const instantText = (at: Ms, old: Ms): string => utcText(at).slice(Math.abs(at - old) < DAY_MS / 4 ? 11 : 0)
 
 /** Formats a time such as "14:02", and adds its day if that differs from the day of `beside`. */
 export const timeBeside = (at: Ms, beside: Ms, zone: string): string =>
