@@ -99,9 +99,9 @@ function withPhrases(
     entry: E,
     ids: readonly string[],
   ): E => {
-    const places = ids.map((id) => `${folder}/${id}`).filter((place) => added.has(place))
-    const more = places.flatMap((place) => (added.get(place)?.source ?? '').split('\n'))
-    for (const place of places) added.delete(place)
+    const paths = ids.map((id) => `${folder}/${id}`).filter((path) => added.has(path))
+    const more = paths.flatMap((path) => (added.get(path)?.source ?? '').split('\n'))
+    for (const path of paths) added.delete(path)
     const phrases = more.map((line) => line.trim()).filter((line) => line !== '' && line.length <= LONGEST_PHRASE)
     return more.length === 0
       ? entry
@@ -113,7 +113,7 @@ function withPhrases(
     comparisons: entries.comparisons.map((each) => add('comparisons', each, [each.pair.join('-vs-')])),
     elsewhere: entries.elsewhere.map((each) => add('elsewhere', each, [each.id])),
   }
-  for (const [place, file] of added) reportFor(file)(1, `there is no ${place}.md that people ask for`)
+  for (const [path, file] of added) reportFor(file)(1, `there is no ${path}.md that people ask for`)
   return out
 }
 
@@ -123,13 +123,13 @@ const MOST_ASKED = 500
 function loadOurs(files: readonly ContentFile[]): Entries {
   const faults: Fault[] = []
   const reportFor = reporter(faults)
-  const byPlace = Map.groupBy(files, ({ folder, id }) => `${folder}/${id}`)
+  const byPath = Map.groupBy(files, ({ folder, id }) => `${folder}/${id}`)
 
   /** What people say of an entry: what its own file says, and the files of phrases that are named after it. */
   const askedOf = (folder: keyof typeof PHRASES, file: ContentFile, page: MarkdownFile): string[] => {
     const section = page.sections.find(({ name }) => name === 'Asked as')
     const phrases = section?.nodes[0] ? readFence(section.nodes[0], reportFor(file)) : []
-    const more = byPlace.get(`asked/${folder}/${file.id}`) ?? []
+    const more = byPath.get(`asked/${folder}/${file.id}`) ?? []
     for (const each of more) phrases.push(...readPhrases(each.source, reportFor(each), phrases))
     const [least, most] = isShortPage(page) ? [0, PHRASES.concepts[1]] : PHRASES[folder]
     if (phrases.length < least || phrases.length > most) {
@@ -168,7 +168,7 @@ function loadOurs(files: readonly ContentFile[]): Entries {
   for (const file of files) {
     if (file.problem !== undefined) reportFor(file)(1, file.problem)
     const entry = file.folder.startsWith('asked/') ? `${file.folder.slice('asked/'.length)}/${file.id}` : undefined
-    if (entry !== undefined && !byPlace.has(entry)) reportFor(file)(1, `there is no ${entry}.md that people ask for`)
+    if (entry !== undefined && !byPath.has(entry)) reportFor(file)(1, `there is no ${entry}.md that people ask for`)
   }
   const concepts = read('concepts', readConcept)
   const topics = read('topics', readTopic)
@@ -256,7 +256,7 @@ function linkEntries({ concepts, topics, ...rest }: Entries): Entries {
   const claimed = new Set(concepts.flatMap(({ id, title, aliases }) => [id, title, ...aliases].map(nameKey)))
   const relations = full.flatMap(({ id, related }) => related.map((to) => ({ from: id, to })))
   const namedBy = Map.groupBy(relations, ({ to }) => to)
-  const placeOf = ({ number }: Topic): number => number || Number.POSITIVE_INFINITY
+  const rankOf = ({ number }: Topic): number => number || Number.POSITIVE_INFINITY
   const byTopic = Map.groupBy(full, ({ topic }) => topic)
   return {
     ...rest,
@@ -272,6 +272,6 @@ function linkEntries({ concepts, topics, ...rest }: Entries): Entries {
         ...entry,
         terms: [...new Set([...entry.terms, ...(byTopic.get(entry.id) ?? []).map(({ id }) => id)])],
       }))
-      .sort((a, b) => placeOf(a) - placeOf(b) || (a.id < b.id ? -1 : 1)),
+      .sort((a, b) => rankOf(a) - rankOf(b) || (a.id < b.id ? -1 : 1)),
   }
 }

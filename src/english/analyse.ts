@@ -96,10 +96,10 @@ export function analyse(
   }
   const head = text.slice(0, noteStart(text))
   const isPolite = POLITE.test(head)
-  const parts = clausesIn(head).map((place) => {
-    const clause = clauseAt(place)
+  const parts = clausesIn(head).map((range) => {
+    const clause = clauseAt(range)
     return {
-      place,
+      range,
       clause,
       asks: QUESTION.test(isPolite ? clause.masked.replace(POLITE, '').replaceAll('?', '') : clause.masked),
     }
@@ -110,7 +110,7 @@ export function analyse(
     withoutDenied(
       blanked(asks ? text : head, [
         ...mentions,
-        ...parts.flatMap(({ place, clause }) => (CAUSE.test(clause.text) ? place : [])),
+        ...parts.flatMap(({ range, clause }) => (CAUSE.test(clause.text) ? range : [])),
       ]),
     ),
   )
@@ -124,8 +124,8 @@ export function analyse(
     const stranger = mentions.length === 0 && (slos.length > 0 || /\blog\b/i.test(head)) ? name() : undefined
     const unknown =
       stranger === undefined ? [] : [{ from: text.indexOf(stranger), to: text.indexOf(stranger) + stranger.length }]
-    const questions = parts.flatMap(({ place, clause, asks }) =>
-      asks && clause.values.length === 0 && !IMAGINED.test(clause.text) ? place : [],
+    const questions = parts.flatMap(({ range, clause, asks }) =>
+      asks && clause.values.length === 0 && !IMAGINED.test(clause.text) ? range : [],
     )
     return readReport(text, clock, [
       ...mentions,

@@ -91,8 +91,9 @@ function checkFigures(name: string, { raw, quotedWords }: Proposal, subcommand: 
   )
   // The reading names every figure of the quote, and not only those that our parsers missed.
   const isQuoted = (figure: Figure): boolean => {
-    const places = sources.messageFigures.filter((each) => matchesMessageFigure(figure, each))
-    if (places.length > 0) return times.length === 0 && places.some(({ of }) => of.text && quote?.includes(of.text))
+    const occurrences = sources.messageFigures.filter((each) => matchesMessageFigure(figure, each))
+    if (occurrences.length > 0)
+      return times.length === 0 && occurrences.some(({ of }) => of.text && quote?.includes(of.text))
     return figure.kind === 'time' && times.length === 0 && !isInRecord(figure, sources)
   }
   const read = unknown.length > 0 ? all.filter((each) => unknown.includes(each) || isQuoted(each)) : []

@@ -32,8 +32,8 @@ export function overlap(text: string, other: string): number {
 /** Finds a text in the first source that has it. Gives its spelling there, and the clauses that it's a part of. */
 function findCopied(text: string, sources: readonly string[]): { exact: string; clauses: string } | undefined {
   for (const source of sources) {
-    const place = findExactly(text, source) ?? findExactly(text.replace(/[.!]$/, ''), source)
-    if (place) return { exact: source.slice(place.from, place.to), clauses: clausesAt(source, place) }
+    const range = findExactly(text, source) ?? findExactly(text.replace(/[.!]$/, ''), source)
+    if (range) return { exact: source.slice(range.from, range.to), clauses: clausesAt(source, range) }
   }
   return undefined
 }

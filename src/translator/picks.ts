@@ -58,8 +58,8 @@ export async function pickLines(
   model.explain(`picked the lines for start;detected;end, counting from 0: ${lines}`)
   /** Returns a name as the paste spells it, if the paste has that name and the field accepts it. */
   const nameFor = (given: string, { kind }: FieldDeclaration): string | undefined => {
-    const place = given.trim() ? findExactly(given.trim(), text) : undefined
-    const spelling = place && text.slice(place.from, place.to)
+    const range = given.trim() ? findExactly(given.trim(), text) : undefined
+    const spelling = range && text.slice(range.from, range.to)
     return spelling && unlessRefused(() => kind.read(spelling, context)) ? spelling : undefined
   }
   const service = nameFor(picked.service, REVIEW_FIELDS.service)

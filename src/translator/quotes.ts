@@ -36,7 +36,7 @@ export function findQuote(quote: string, message: string): string | undefined {
   const pieces = quote.split(/\||…|\.{3}/).flatMap((each) => each.trim() || [])
   const found = pieces.map((piece) => findExactly(piece, message))
   if (found.length === 0 || found.includes(undefined)) return undefined
-  return [...new Set(found.map((place) => message.slice(place?.from, place?.to)))].join(' … ')
+  return [...new Set(found.map((range) => message.slice(range?.from, range?.to)))].join(' … ')
 }
 
 /** Whether our parsers are sure of a value. They aren't of a bare number, of "a couple of hours", or of "13h20" (a length or a time). */

@@ -97,8 +97,8 @@ export async function peopleLines(text: string, { asker }: Context): Promise<str
   const names = fetched && (await within(NAMES_TIMEOUT_MS, fetched).catch(() => undefined))
   const typed = [[asker.person, asker.name] as const, ...(names ?? [])].flatMap(([id, name]) => {
     const [first = ''] = name.split(/[\s._]+/)
-    const place = first.length > 1 ? findExactly(first, text.replace(/['’]s\b/g, '  ')) : undefined
-    return place ? `${mention(id)} may be "${text.slice(place.from, place.to)}"` : []
+    const range = first.length > 1 ? findExactly(first, text.replace(/['’]s\b/g, '  ')) : undefined
+    return range ? `${mention(id)} may be "${text.slice(range.from, range.to)}"` : []
   })
   return typed.length > 0 ? [`People: ${typed.join(', ')}`] : []
 }

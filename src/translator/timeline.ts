@@ -86,9 +86,9 @@ export function withTimelineKept(
   const isStated = calls.some(givesTimes) || addsToKnown
   const paste = sloCall('paste', { text: restOfPaste(message, layout, calls), stated: isStated ? 'yes' : undefined })
   // The paste follows the outage and the notes, so that it adds neither again. If nobody has given an outage, the paste has to.
-  const place = calls.findLastIndex((call) =>
+  const position = calls.findLastIndex((call) =>
     isStated ? givesTimes(call) || call.form === 'note' : call.form === 'set',
   )
   const all = candidates.map((each): Candidate => ({ ...each, unread: [] }))
-  return all.toSpliced(place + 1, 0, { call: paste, unread: ignoredShares(message, calls, review.clock) })
+  return all.toSpliced(position + 1, 0, { call: paste, unread: ignoredShares(message, calls, review.clock) })
 }

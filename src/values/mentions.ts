@@ -53,8 +53,8 @@ function mentionsInSentence(sentence: string, names: readonly SloName[]): Mentio
     offset: from,
   })
   const words = [
-    ...severitiesIn(sentence).map((place) => named('severity', place)),
-    ...(names.length > 0 ? mentionsIn(sentence, names) : []).map((place) => named('name', place)),
+    ...severitiesIn(sentence).map((range) => named('severity', range)),
+    ...(names.length > 0 ? mentionsIn(sentence, names) : []).map((range) => named('name', range)),
   ]
   const valued = ({ value, role, phrase }: Placement): Mention[] => {
     const kind = KINDS[value.kind]

@@ -22,7 +22,7 @@ const BREAK = new RegExp(String.raw`[,;\n()|>${TAKEN}]|[.?!](?=\s)|\s(?:and|then
 /** The words before a quantity, back to what ends them; and those after. */
 export function around({ text, quantities }: Passage, quantity: Quantity): Words {
   // Quantities stand in order and do not overlap, so only its two neighbours matter.
-  const at = placeOf(quantities, quantity.from)
+  const at = quantityIndexAt(quantities, quantity.from)
   const isListed = quantities[at]?.from === quantity.from
   const previous = Math.max(0, quantity.from - REACH, quantities[at - 1]?.to ?? 0)
   const next = Math.min(text.length, quantity.to + REACH, quantities[isListed ? at + 1 : at]?.from ?? text.length)
@@ -43,7 +43,7 @@ export interface Words {
 const plain = (text: string): string => text.toLowerCase().replaceAll('=', ' ')
 
 /** Where the first quantity stands that begins at `from` or after it. */
-function placeOf(quantities: readonly Quantity[], from: number): number {
+function quantityIndexAt(quantities: readonly Quantity[], from: number): number {
   let [low, high] = [0, quantities.length]
   while (low < high) {
     const middle = (low + high) >> 1

@@ -8,8 +8,8 @@ export const matched = (match: RegExpExecArray | null | undefined, text?: string
   match ? [{ from: match.index, to: match.index + match[0].trimEnd().length, text: text ?? match[0] }] : []
 
 /** One value that is written in several places. All of them are taken, and the first carries the text. */
-export const together = (places: readonly TextRange[], text: string): Spot[] =>
-  places.map(({ from, to }, at) => ({ from, to, text: at === 0 ? text : '' }))
+export const together = (ranges: readonly TextRange[], text: string): Spot[] =>
+  ranges.map(({ from, to }, at) => ({ from, to, text: at === 0 ? text : '' }))
 
 export const overlap = (a: TextRange, b: TextRange): boolean => a.from < b.to && b.from < a.to
 

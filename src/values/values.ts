@@ -160,8 +160,8 @@ export const isShare = ({ kind }: Scanned): boolean => kind === 'percent' || kin
 export const hasTime = (text: string): boolean => valuesIn(text).some(isTimed)
 
 /** The text with spaces in these places, so that everything else stays where it is. */
-export const blanked = (text: string, places: readonly TextRange[], blank = ' '): string =>
-  places.reduce((rest, place) => replaced(rest, place, blank.repeat(place.to - place.from)), text)
+export const blanked = (text: string, ranges: readonly TextRange[], blank = ' '): string =>
+  ranges.reduce((rest, range) => replaced(rest, range, blank.repeat(range.to - range.from)), text)
 
 /** "The doc says 47 minutes but it was really 58", "it used to be 99.5, now it's 99.9" */
 const RETRACTED =

@@ -54,7 +54,7 @@ interface Focus {
   readonly quantity: Scanned
   /** Its index among the quantities, and among the words. */
   readonly at: number
-  readonly place: number
+  readonly tokenIndex: number
   readonly kind: number
   readonly size: number
 }
@@ -62,7 +62,13 @@ interface Focus {
 /** The features of one quantity that don't depend on what is wanted, or on the roles of the others. */
 export function quantityFeatures(text: string, quantities: readonly Scanned[], tokens: Tokens, at: number): number[] {
   const quantity = quantities[at] as Scanned
-  const focus = { quantity, at, place: tokens.places[at] as number, kind: kindOf(quantity), size: sizeOf(quantity) }
+  const focus = {
+    quantity,
+    at,
+    tokenIndex: tokens.tokenIndexes[at] as number,
+    kind: kindOf(quantity),
+    size: sizeOf(quantity),
+  }
   const out = neighbourFeatures(focus, text, tokens)
   addWordsUpToNextNumber(out, focus, tokens, -1)
   addWordsUpToNextNumber(out, focus, tokens, 1)
@@ -82,9 +88,13 @@ function touching(code: number): number {
 }
 
 /** How it's written, and the three words on either side. */
-function neighbourFeatures({ quantity, place, kind, size }: Focus, text: string, { words, stems }: Tokens): number[] {
-  const word = (offset: number): number => words[place + offset] ?? EDGE
-  const stem = (offset: number): number => stems[place + offset] ?? EDGE
+function neighbourFeatures(
+  { quantity, tokenIndex, kind, size }: Focus,
+  text: string,
+  { words, stems }: Tokens,
+): number[] {
+  const word = (offset: number): number => words[tokenIndex + offset] ?? EDGE
+  const stem = (offset: number): number => stems[tokenIndex + offset] ?? EDGE
   return [
     mix(1, kind),
     mix(2, kind, size),
@@ -110,11 +120,16 @@ function neighbourFeatures({ quantity, place, kind, size }: Focus, text: string,
 }
 
 /** Up to seven words to the left (-1) or the right (1). It stops at another quantity. */
-function addWordsUpToNextNumber(out: number[], { place, kind }: Focus, { stems }: Tokens, direction: -1 | 1): void {
+function addWordsUpToNextNumber(
+  out: number[],
+  { tokenIndex, kind }: Focus,
+  { stems }: Tokens,
+  direction: -1 | 1,
+): void {
   const numberTemplate = direction < 0 ? 21 : 23
   const wordTemplate = direction < 0 ? 22 : 24
   for (let step = 1; step <= 7; step++) {
-    const at = place + direction * step
+    const at = tokenIndex + direction * step
     if (at < 0 || at >= stems.length) return
     const stem = stems[at] as number
     const isQuantity = stem <= KINDS.length
@@ -124,10 +139,10 @@ function addWordsUpToNextNumber(out: number[], { place, kind }: Focus, { stems }
 }
 
 /** The classes of the words in its clause, the nearest first. */
-function addWordClasses(out: number[], { place, kind, size }: Focus, { words, classes, clauses }: Tokens): void {
+function addWordClasses(out: number[], { tokenIndex, kind, size }: Focus, { words, classes, clauses }: Tokens): void {
   const classesTowards = (step: number): number[] => {
     const found: number[] = []
-    for (let each = place + step; clauses[each] === clauses[place]; each += step)
+    for (let each = tokenIndex + step; clauses[each] === clauses[tokenIndex]; each += step)
       if (classes[each]) found.push(classes[each] as number)
     return found
   }
@@ -142,10 +157,10 @@ function addWordClasses(out: number[], { place, kind, size }: Focus, { words, cl
   }
   out.push(
     mix(108, kind, left[0], right[0]),
-    mix(109, kind, classes[place - 1]),
-    mix(110, kind, classes[place + 1]),
-    mix(111, kind, words[place - 1] ?? EDGE, classes[place - 2]),
-    mix(112, kind, words[place + 1] ?? EDGE, classes[place + 2]),
+    mix(109, kind, classes[tokenIndex - 1]),
+    mix(110, kind, classes[tokenIndex + 1]),
+    mix(111, kind, words[tokenIndex - 1] ?? EDGE, classes[tokenIndex - 2]),
+    mix(112, kind, words[tokenIndex + 1] ?? EDGE, classes[tokenIndex + 2]),
   )
 }
 
@@ -154,12 +169,12 @@ function addRivals(
   out: number[],
   { at, kind, size }: Focus,
   quantities: readonly Scanned[],
-  { classes, places }: Tokens,
+  { classes, tokenIndexes }: Tokens,
 ): void {
   for (const [other, each] of quantities.slice(0, 8).entries()) {
     if (other === at) continue
     out.push(mix(113, kind * 100 + size, kindOf(each), sizeOf(each)))
-    const beside = places[other] as number
+    const beside = tokenIndexes[other] as number
     if (kindOf(each) === kind)
       out.push(mix(114, size, sizeOf(each), classes[beside - 1] || classes[beside + 1] || classes[beside - 2]))
   }
@@ -186,7 +201,7 @@ function addRank(out: number[], { quantity, at, kind, size }: Focus, quantities:
 /** What follows from what is wanted and from the roles given so far. `roles` are numbers of ROLES, from the first quantity on. */
 export function roleFeatures(
   quantities: readonly Scanned[],
-  { words, places }: Tokens,
+  { words, tokenIndexes }: Tokens,
   at: number,
   wanted: number,
   roles: readonly number[],
@@ -195,18 +210,18 @@ export function roleFeatures(
   const kind = kindOf(quantity)
   const size = sizeOf(quantity)
   const last = at > 0 ? (roles[at - 1] as number) + 1 : 0
-  const gap = at > 0 ? (places[at] as number) - (places[at - 1] as number) : 0
+  const gap = at > 0 ? (tokenIndexes[at] as number) - (tokenIndexes[at - 1] as number) : 0
   let [sameKind, given] = [0, 0]
   for (let each = 0; each < at; each++) {
     const role = roles[each] as number
     given |= 1 << role
     if (kindOf(quantities[each] as Scanned) === kind) sameKind = role + 1
   }
-  const between = gap === 2 ? (words[(places[at] as number) - 1] as number) : gap
+  const between = gap === 2 ? (words[(tokenIndexes[at] as number) - 1] as number) : gap
   return [
     mix(40, wanted, kind),
     mix(41, wanted, kind, size),
-    mix(42, wanted, words[(places[at] as number) - 1] ?? EDGE),
+    mix(42, wanted, words[(tokenIndexes[at] as number) - 1] ?? EDGE),
     mix(43, last, kind),
     mix(44, last, kind, between),
     mix(45, last, kind, size),

@@ -12,12 +12,16 @@ const LONGEST = 400
 
 export function speechFeatures(whole: string, inThread: boolean): number[] {
   const text = whole.slice(0, LONGEST)
-  const { words, stems, classes, places } = tokensOf(text, scan(text))
+  const { words, stems, classes, tokenIndexes } = tokensOf(text, scan(text))
   const asks = text.includes('?') ? 1 : 0
-  const out = [mix(1, Math.min(words.length >> 2, 5), asks), mix(2, words[0] ?? 0), mix(3, Math.min(places.length, 3))]
+  const out = [
+    mix(1, Math.min(words.length >> 2, 5), asks),
+    mix(2, words[0] ?? 0),
+    mix(3, Math.min(tokenIndexes.length, 3)),
+  ]
   if (inThread)
     out.push(
-      mix(9, asks, Math.min(places.length, 2)),
+      mix(9, asks, Math.min(tokenIndexes.length, 2)),
       mix(10, words[0] ?? 0),
       mix(11, Math.min(words.length >> 1, 8), asks),
     )
@@ -25,7 +29,8 @@ export function speechFeatures(whole: string, inThread: boolean): number[] {
     out.push(mix(4, classes[at] as number), mix(5, words[at - 1] ?? 0, word))
     if (inThread) out.push(mix(12, stems[at] as number))
     // Words count more than numbers do: "brb, 5 min" and "no, 5 min" differ in nothing else.
-    if (!places.includes(at)) out.push(mix(6, word), mix(7, stems[at] as number), mix(8, stems[at] as number, asks))
+    if (!tokenIndexes.includes(at))
+      out.push(mix(6, word), mix(7, stems[at] as number), mix(8, stems[at] as number, asks))
   }
   return [...new Set(out)]
 }

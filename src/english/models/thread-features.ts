@@ -44,7 +44,7 @@ function distance({ kind, value }: Scanned, name: string, known: number): number
 export function threadFeatures(
   before: Question | undefined,
   quantities: readonly Scanned[],
-  { words, stems, classes, places }: Tokens,
+  { words, stems, classes, tokenIndexes }: Tokens,
 ): { readonly wanted: readonly number[]; readonly roles: readonly (readonly number[])[] } {
   if (!before) return { wanted: [], roles: [] }
   const known = knownIn(before)
@@ -69,7 +69,7 @@ export function threadFeatures(
       mix(201, kind, near[0]),
       mix(202, near[0] ?? 0, count),
       mix(203, near[0] ?? 0, changed),
-      mix(204, near[0] ?? 0, words[(places[at] as number) - 1] ?? EDGE),
+      mix(204, near[0] ?? 0, words[(tokenIndexes[at] as number) - 1] ?? EDGE),
       mix(205, kind, asked),
       mix(206, kind, asked, size),
       mix(207, kind, awaited),

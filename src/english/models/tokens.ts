@@ -13,7 +13,7 @@ export interface Tokens {
   /** The number of the clause that each word stands in. */
   readonly clauses: readonly number[]
   /** Where in the row each quantity stands. */
-  readonly places: readonly number[]
+  readonly tokenIndexes: readonly number[]
 }
 
 export const KINDS: readonly ScannedKind[] = [
@@ -60,7 +60,7 @@ export function mix(template: number, a: number, b = 0, c = 0): number {
 const WORD = /\p{L}+(?:['’]\p{L}+)?|[?:;,.()=/+>|\n-]/gu
 
 export function tokensOf(text: string, quantities: readonly Scanned[]): Tokens {
-  const [words, stems, places]: [number[], number[], number[]] = [[], [], []]
+  const [words, stems, tokenIndexes]: [number[], number[], number[]] = [[], [], []]
   const [classes, clauses]: [number[], number[]] = [[], []]
   const low = text.toLowerCase()
   let clause = 0
@@ -77,7 +77,7 @@ export function tokensOf(text: string, quantities: readonly Scanned[]): Tokens {
   }
   for (const quantity of quantities) {
     add(quantity.from)
-    places.push(words.length)
+    tokenIndexes.push(words.length)
     const quantityKind = kindOf(quantity)
     words.push(quantityKind)
     stems.push(quantityKind)
@@ -86,5 +86,5 @@ export function tokensOf(text: string, quantities: readonly Scanned[]): Tokens {
     at = quantity.to
   }
   add(low.length)
-  return { words, stems, classes, clauses, places }
+  return { words, stems, classes, clauses, tokenIndexes }
 }

@@ -35,8 +35,8 @@ const termFeature = (term: string): number => mix(8, hashOf(term))
 
 /** Words and their pairs, and the kinds of the values with the words beside them. */
 export function routeFeatures(text: string): number[] {
-  const { words, stems, places } = tokensOf(text, scan(text))
-  const kinds = places.map((at) => words[at] as number).sort((a, b) => a - b)
+  const { words, stems, tokenIndexes } = tokensOf(text, scan(text))
+  const kinds = tokenIndexes.map((at) => words[at] as number).sort((a, b) => a - b)
   const hasValues = Number(/\d/.test(text))
   const features = [
     mix(0, hasValues),

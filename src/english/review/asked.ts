@@ -92,4 +92,4 @@ const OF_OUR_SLO = new Set(
 /** "Was there a data breach?", "what's AWS's uptime?": the question has the words of one about the review, and is about something else. */
 export const isAboutOther = ({ masked }: Message): boolean =>
   !/\b9\d/.test(masked) &&
-  WHOSE.some((place) => [...masked.matchAll(place)].some(([, word = '']) => strangeIn(word, OF_OUR_SLO).length > 0))
+  WHOSE.some((pattern) => [...masked.matchAll(pattern)].some(([, word = '']) => strangeIn(word, OF_OUR_SLO).length > 0))

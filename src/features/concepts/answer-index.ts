@@ -78,16 +78,16 @@ export function createAnswerIndex(concepts: readonly Concept[]): AnswerIndex {
   const weightOf = (entries = 8): number => Math.log(1 + concepts.length / (2 + entries))
   const weights = new Map(entriesWith.entries().map(([stem, entries]) => [stem, weightOf(entries)]))
   const unknownWeight = weightOf()
-  const places = new Map(concepts.map(({ id }, place) => [id, place]))
+  const positions = new Map(concepts.map(({ id }, position) => [id, position]))
   const withFigures = written.filter(({ question }) => /\d/.test(question))
   const shortOnes = Map.groupBy(concepts.filter(isShort), nearestOf)
 
   return {
     familyOf(entries) {
       const ids = entries.flatMap((entry) => [nearestOf(entry), ...(shortOnes.get(entry.id) ?? []).map(({ id }) => id)])
-      return [...new Set(ids.flatMap((id) => places.get(id) ?? []))]
+      return [...new Set(ids.flatMap((id) => positions.get(id) ?? []))]
         .sort((a, b) => a - b)
-        .flatMap((place) => concepts[place] ?? [])
+        .flatMap((position) => concepts[position] ?? [])
     },
     respell: (word) => speller.near(word, 1).find(({ distance }) => distance <= 1)?.word,
     entriesFor: cacheRecent((text) => {

@@ -16,9 +16,9 @@ export interface CheckedAnswer {
  * Checks the option at `place`, counted from 0 in the order shown. Undefined if there is no such option: somebody may have tampered
  * with the button.
  */
-export function checkAnswer(question: QuizQuestion, place: number): CheckedAnswer | undefined {
+export function checkAnswer(question: QuizQuestion, optionIndex: number): CheckedAnswer | undefined {
   const options = lettered(question)
-  const chosen = options[place]
+  const chosen = options[optionIndex]
   const answer = options.find((option) => option.right)
   return chosen && answer && { right: chosen.right, chosen, answer }
 }
@@ -41,13 +41,13 @@ export async function answerPost(
   { store, bank }: QuizData,
   who: PersonKey,
   postId: string,
-  place: number,
+  optionIndex: number,
   now: Temporal.Instant,
 ): Promise<AnswerResult | undefined> {
   const { workspace, person } = who
   const post = await store.posts.find(workspace, postId)
   const question = post && questionOf(post, bank)
-  const given = question && checkAnswer(question, place)
+  const given = question && checkAnswer(question, optionIndex)
   if (!given) return undefined
   if (post.state === 'revealed') return { question, given, counted: undefined, first: false }
   const at = now.epochMilliseconds
@@ -55,7 +55,7 @@ export async function answerPost(
     workspace,
     post: postId,
     person,
-    option: place,
+    option: optionIndex,
     correct: given.right,
     at,
     editAt: at + EDIT_AFTER_MS,
@@ -71,12 +71,12 @@ export async function answerPractice(
   { store, bank }: QuizData,
   who: PersonKey,
   practice: { readonly question: string; readonly seed: string },
-  place: number,
+  optionIndex: number,
   now: Temporal.Instant,
 ): Promise<AnswerResult | undefined> {
   const found = bank.byId(practice.question)
   const question = found && shuffled(found, practice.seed)
-  const given = question && checkAnswer(question, place)
+  const given = question && checkAnswer(question, optionIndex)
   if (!given) return undefined
   const at = now.epochMilliseconds
   const claim = `practice/${who.person}/${practice.question}/${practice.seed}`

@@ -132,13 +132,13 @@ export const answer = subcommand({
   example: EXAMPLE,
   async run({ choice, post, question, seed }, context, raw): Promise<Reply<z.infer<typeof markAnswer>>> {
     const { asker } = context
-    const place = 'ABCD'.indexOf(choice.trim().toUpperCase())
-    if (place < 0 || choice.trim().length !== 1) throw new Refusal('not-a-choice', 'Pick A, B, C or D.', EXAMPLE)
+    const optionIndex = 'ABCD'.indexOf(choice.trim().toUpperCase())
+    if (optionIndex < 0 || choice.trim().length !== 1) throw new Refusal('not-a-choice', 'Pick A, B, C or D.', EXAMPLE)
     const result = await withQuiz(context, async (quiz) => {
       const { answerPost, answerPractice } = await import('./answer.ts')
-      if (post !== undefined) return answerPost(quiz, asker, post, place, asker.now)
+      if (post !== undefined) return answerPost(quiz, asker, post, optionIndex, asker.now)
       if (question === undefined) return undefined
-      return answerPractice(quiz, asker, { question, seed: seed ?? '' }, place, asker.now)
+      return answerPractice(quiz, asker, { question, seed: seed ?? '' }, optionIndex, asker.now)
     })
     if (!result) throw retired()
     const reply = answerReply(result, post ?? null, context, raw.topics)

@@ -95,7 +95,7 @@ export function revealMessage(given: {
 }): Reply<RevealAnswer> {
   const { question, answered } = given
   const options = lettered(question)
-  const counts = options.map((_, place) => given.counts[place] ?? 0)
+  const counts = options.map((_, optionIndex) => given.counts[optionIndex] ?? 0)
   const right = options.find((option) => option.right)
   return {
     blocks: [

@@ -59,4 +59,4 @@ export interface LetteredOption extends QuizOption {
 
 /** The options with their letters, in the order of the question. */
 export const lettered = (question: QuizQuestion): readonly LetteredOption[] =>
-  question.options.map((option, place) => ({ ...option, letter: 'ABCD'.charAt(place) }))
+  question.options.map((option, optionIndex) => ({ ...option, letter: 'ABCD'.charAt(optionIndex) }))

@@ -38,7 +38,7 @@ export function createPostUpdater(given: Posting) {
 
   const answersTo = async (post: Post): Promise<{ counts: readonly number[]; answered: number }> => {
     const chosen = await answers.counts(post.workspace, post.id)
-    const counts = [0, 1, 2, 3].map((place) => chosen.find(({ option }) => option === place)?.count ?? 0)
+    const counts = [0, 1, 2, 3].map((optionIndex) => chosen.find(({ option }) => option === optionIndex)?.count ?? 0)
     return { counts, answered: counts.reduce((sum, count) => sum + count, 0) }
   }
 

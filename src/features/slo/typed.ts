@@ -101,15 +101,15 @@ export const LEDGER_READERS: Readers = {
 /** Splits off a severity that stands by itself. In "not a sev1" and after the colon, it's a part of the note. */
 function takeSeverity(words: Words): readonly [severity: string | undefined, rest: Words] {
   const { text, given, slos } = words
-  const [place, other] = severitiesIn(text.slice(0, noteStart(text)))
-  if (!place || other || given.severity) return [undefined, words]
-  const [before, after] = [text.slice(0, place.from), text.slice(place.to)]
+  const [range, other] = severitiesIn(text.slice(0, noteStart(text)))
+  if (!range || other || given.severity) return [undefined, words]
+  const [before, after] = [text.slice(0, range.from), text.slice(range.to)]
   const isOwnWord = /(?:^|[^:] )$/.test(before) && /^(?:$|[ ,:])/.test(after)
   const isInPhrase = isStop(/(\S+) $/.exec(before)?.[1]?.toLowerCase() ?? '') && !before.endsWith('last ')
-  const isInName = (savedName(text, slos)?.[0]?.length ?? 0) > place.from
+  const isInName = (savedName(text, slos)?.[0]?.length ?? 0) > range.from
   if (!isOwnWord || isInPhrase || isInName) return [undefined, words]
   const rest = `${before.replace(/,? $/, '')}${after}`.trim()
-  return [readSeverity(text.slice(place.from, place.to)), { ...words, text: rest }]
+  return [readSeverity(text.slice(range.from, range.to)), { ...words, text: rest }]
 }
 
 /** A reader whose call has that severity, as do the answers to its questions. */

@@ -189,10 +189,10 @@ const standIn = ({ kind, value }: Scanned, written: string): Outage =>
   kind === 'length' ? { seconds: value } : { seconds: 3600, written }
 
 /** The nearest day in the same clause. */
-const dayBeside = (place: TextRange, days: readonly Scanned[], text: string): string | undefined =>
+const dayBeside = (range: TextRange, days: readonly Scanned[], text: string): string | undefined =>
   days
-    .filter((each) => !/[,;.?\n]|\b(?:and|plus)\b/i.test(between(text, each, place)))
-    .sort((a, b) => between(text, a, place).length - between(text, b, place).length)[0]?.text
+    .filter((each) => !/[,;.?\n]|\b(?:and|plus)\b/i.test(between(text, each, range)))
+    .sort((a, b) => between(text, a, range).length - between(text, b, range).length)[0]?.text
 
 /**
  * Adds an outage's date, and its zone if it has a clock time.
@@ -232,9 +232,9 @@ export function buildOutages<S extends Share>(
   const all = groups.map((group): PlacedOutage<S> => {
     const [first, last = first] = group
     const length = last.kind === 'length' ? last : undefined
-    const place = { from: Math.min(first.from, last.from), to: Math.max(first.to, last.to), length }
+    const range = { from: Math.min(first.from, last.from), to: Math.max(first.to, last.to), length }
     const isShared = first.kind !== 'length' || groups.length === 1 || startsWithDay
-    const day = dayBeside(place, days, text) ?? (isShared ? shared : undefined)
+    const day = dayBeside(range, days, text) ?? (isShared ? shared : undefined)
     shared = ownDay(first) ?? shared
     const written = writtenAs(group, text, day)
     const question = timeOrLengthQuestion(group, text, {
@@ -242,7 +242,7 @@ export function buildOutages<S extends Share>(
       isStrict,
       hasEnd: isEnd(text, first),
     })
-    if (question) return { ...place, problem: question, outage: standIn(first, written) }
+    if (question) return { ...range, problem: question, outage: standIn(first, written) }
     try {
       // An unclear zone that holds for all times is asked about like any other.
       if (first.kind !== 'length') readZone(named, asker.zone)
@@ -251,11 +251,11 @@ export function buildOutages<S extends Share>(
       const time = timeOf(group, text, { day, isForLength: !values.isReport || isChange }, clock)
       const outage = withDayAndZone(time, first, { day, zone }, clock)
       const isZoneGuessed = clock.isAssumed && !(isAbsolute(first) && isAbsolute(last))
-      return { ...place, outage: isZoneGuessed ? { ...outage, written } : outage }
+      return { ...range, outage: isZoneGuessed ? { ...outage, written } : outage }
     } catch (problem) {
       if (!(problem instanceof Refusal)) throw problem
       return {
-        ...place,
+        ...range,
         problem: withWholeReadings(problem, group, day, values.isRunning ? written : written.replace(/^since /, '')),
         outage: standIn(first, written),
       }

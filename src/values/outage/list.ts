@@ -47,7 +47,7 @@ export const sharesIn = (text: string, quantities: readonly Quantity[], times: r
     const share = partOf(each)
     const isCount = each.kind === 'of' && compare(each.whole, MANY) >= 0
     if (!share || (isCount && times.every((time) => SEPARATOR.test(between(text, time, each))))) return []
-    const isGood = sparedIn(text).some((place) => overlap(place, each))
+    const isGood = sparedIn(text).some((range) => overlap(range, each))
     const impact = isGood ? complement(share) : share
     const { n, d } = each.kind === 'of' ? { n: each.part.n, d: each.whole.n } : share
     const words = `${each.kind === 'percent' ? each.text : `${n} of ${d}`}${isGood ? ' good' : ''}`
@@ -251,7 +251,7 @@ export function listIn(text: string, clock: Clock): readonly Listed[] {
 }
 
 /** Whether an outage has a start and an end. "1:30, 2:15" are rather two lengths. */
-function isWhole(written: string, place: TextRange, times: readonly Scanned[]): boolean {
-  const [first, second] = times.filter((each) => overlap(each, place))
+function isWhole(written: string, range: TextRange, times: readonly Scanned[]): boolean {
+  const [first, second] = times.filter((each) => overlap(each, range))
   return first?.kind === 'range' || (second !== undefined && !SEPARATOR.test(written) && !/^\d:\d\d \d/.test(written))
 }

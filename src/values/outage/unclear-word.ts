@@ -30,14 +30,14 @@ type Finder = (text: string, values: readonly Scanned[], clock: Clock) => Unclea
 
 export const IN_NOTE = 'Part of the note'
 
-export function inNoteOr(text: string, place: TextRange, what: string, label: string, plain: string): UnclearWord {
-  const word = text.slice(place.from, place.to)
+export function inNoteOr(text: string, range: TextRange, what: string, label: string, plain: string): UnclearWord {
+  const word = text.slice(range.from, range.to)
   return {
-    ...place,
+    ...range,
     question: `Is ${quoted(word)} ${what}, or part of the note?`,
     readings: [
-      { label, text: replaced(text, place, plain) },
-      { label: IN_NOTE, text: replaced(text, place, ''), note: word },
+      { label, text: replaced(text, range, plain) },
+      { label: IN_NOTE, text: replaced(text, range, ''), note: word },
     ],
   }
 }
@@ -92,8 +92,8 @@ const unclearWeekday: Finder = (text, values, clock) => {
   const today = todayOf(clock)
   const [day] = daysMeant(word, today)
   if (goesOn || next?.from === value.to + 1 || !day) return undefined
-  const place = { from: value.to - word.length, to: value.to }
-  const unclear = inNoteOr(text, place, 'the day', weekdayText(day, today), word)
+  const range = { from: value.to - word.length, to: value.to }
+  const unclear = inNoteOr(text, range, 'the day', weekdayText(day, today), word)
   // Today is the day either way.
   return day.equals(today) ? { ...unclear, readings: unclear.readings.slice(1) } : unclear
 }
@@ -265,12 +265,12 @@ const unclearLength = (text: string): UnclearWord | undefined =>
     return UNCLEAR_LENGTHS.flatMap(({ pattern, readings: read }) => {
       const [words, first = '', second = ''] = pattern.exec(text.slice(from, to)) ?? []
       if (words === undefined) return []
-      const place = { from, to: from + words.length }
+      const range = { from, to: from + words.length }
       const readings = read(first, second).map(([label, plain = label]) => ({
         label,
-        text: replaced(text, place, plain),
+        text: replaced(text, range, plain),
       }))
-      return { ...place, question: `What do you mean by ${quoted(words)}?`, readings }
+      return { ...range, question: `What do you mean by ${quoted(words)}?`, readings }
     })
   })[0]
 
@@ -282,11 +282,11 @@ const unclearNo: Finder = (text, values) =>
   values.flatMap(({ to: from }) => {
     const [whole, word = ''] = /^(,? planned)[:?]? no (?=\p{L})/iu.exec(text.slice(from)) ?? []
     if (whole === undefined) return []
-    const place = { from, to: from + whole.length }
+    const range = { from, to: from + whole.length }
     const readings = [
       // A typed "yes" takes the first.
-      { label: 'Planned', text: replaced(text, place, ' planned: no ') },
-      { label: 'Not planned', text: replaced(text, place, ' unplanned: ') },
+      { label: 'Planned', text: replaced(text, range, ' planned: no ') },
+      { label: 'Not planned', text: replaced(text, range, ' unplanned: ') },
     ]
     return { from, to: from + word.length, question: 'Was that planned work, which spends no budget?', readings }
   })[0]

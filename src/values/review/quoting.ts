@@ -54,12 +54,12 @@ export function statesDenied(text: string, message: string): boolean {
 }
 
 /** The whole clauses around a place in a message, without a label such as "cause:". A negation may reach past an "and". */
-export function clausesAt(message: string, place: TextRange): string {
+export function clausesAt(message: string, range: TextRange): string {
   function around(pieces: readonly TextRange[]): string {
-    const from = pieces.findLast((piece) => piece.from <= place.from)?.from ?? 0
-    const lead = message.slice(from, place.from)
+    const from = pieces.findLast((piece) => piece.from <= range.from)?.from ?? 0
+    const lead = message.slice(from, range.from)
     const start = hasAny(NEGATIONS, lead) ? from : from + lead.lastIndexOf(': ') + 1
-    const whole = message.slice(start, pieces.find(({ to }) => to >= place.to)?.to)
+    const whole = message.slice(start, pieces.find(({ to }) => to >= range.to)?.to)
     return whole.replace(/^[\s,;•*–—-]*\s(?:and |but )?|[\s,;:]+$/g, '')
   }
   const clauses = around(clausesIn(message))

@@ -31,7 +31,7 @@ export function scanRespelled(text: string, parts: readonly Respelling[], scanne
   return scanner(whole + text.slice(end)).map((each) => ({ ...each, from: typedAt(each.from), to: typedAt(each.to) }))
 }
 
-const placeOf = ({ index, 0: whole }: RegExpExecArray): TextRange => ({ from: index, to: index + whole.length })
+const rangeOf = ({ index, 0: whole }: RegExpExecArray): TextRange => ({ from: index, to: index + whole.length })
 
 /** In characters. */
 export const LONGEST_ZONE = 60
@@ -97,8 +97,8 @@ const STAND_IN = /9999-\d\d-\d\d| Etc\/_+/g
 
 function scanWithStandIns(text: string): readonly Scanned[] {
   const standIns = new Map<string, string>()
-  const standingIn = (places: readonly TextRange[], nth: (count: number) => string): Respelling[] =>
-    places.map(({ from, to }) => ({ from, to, spelled: standInFor(text.slice(from, to), nth) }))
+  const standingIn = (ranges: readonly TextRange[], nth: (count: number) => string): Respelling[] =>
+    ranges.map(({ from, to }) => ({ from, to, spelled: standInFor(text.slice(from, to), nth) }))
   function standInFor(written: string, nth: (count: number) => string): string {
     if (!standIns.has(written)) standIns.set(written, nth(standIns.size))
     return standIns.get(written) as string
@@ -106,13 +106,13 @@ function scanWithStandIns(text: string): readonly Scanned[] {
   const { zones, others } = zonesAndOthers(text)
   const parts = [
     ...standingIn(zones, (count) => ` Etc/${'_'.repeat(count + 1)}`),
-    ...standingIn(matchesOf(text, OTHER_DAYS).map(placeOf), (count) =>
+    ...standingIn(matchesOf(text, OTHER_DAYS).map(rangeOf), (count) =>
       String(count)
         .padStart(4, '0')
         .replace(/(..)(..)/, '9999-$1-$2'),
     ),
-    ...others.map((place) => ({ ...place, spelled: '_' })),
-    ...thousands(text).map((match) => ({ ...placeOf(match), spelled: match[0].replace('.', '') })),
+    ...others.map((range) => ({ ...range, spelled: '_' })),
+    ...thousands(text).map((match) => ({ ...rangeOf(match), spelled: match[0].replace('.', '') })),
   ]
   if (parts.length === 0) return scan(text)
   const written = new Map([...standIns].map(([words, standIn]) => [standIn, words]))

@@ -64,16 +64,16 @@ function budgetReplacedBy(answered: Answered, services: readonly string[]): read
 function joinedBody(all: readonly Answered[], rowUnder: (each: Answered) => Block[], context: Context) {
   const receipts = all.flatMap(receiptsOf)
   const lastBudget = all.findLastIndex((each) => receiptsOf(each).some(({ balances }) => balances.size > 0))
-  const place = Math.max(
+  const position = Math.max(
     lastBudget,
     all.findIndex((each) => receiptsOf(each).length > 0),
   )
   const services = receipts.flatMap(({ balances }) => [...balances.keys()])
-  const stated = all.slice(place + 1).flatMap((each) => budgetReplacedBy(each, services))
+  const stated = all.slice(position + 1).flatMap((each) => budgetReplacedBy(each, services))
   const drawn = receipts.length > 0 ? drawReceipts(receipts, stated, context) : []
   const blocks = all.flatMap((each, at) => {
     const others = each.outcome.reply.blocks.slice(receiptsOf(each).length > 0 ? 1 : 0)
-    return [...[...(at === place ? drawn : []), ...others].filter((block) => !isRow(block)), ...rowUnder(each)]
+    return [...[...(at === position ? drawn : []), ...others].filter((block) => !isRow(block)), ...rowUnder(each)]
   })
   // Two calls may come with the same caveat.
   const isRepeated = (block: Block, at: number): boolean =>

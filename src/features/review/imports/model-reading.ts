@@ -100,9 +100,9 @@ function buildRequest(items: readonly Item[], { incidents, clock: { zone, now } 
 
 /** The part of an item that the model picked, or all of the item if it doesn't have that part. */
 function pickedPart(text: string, part: string, kind: string): string {
-  const place = findExactly(part, text)
-  if (!place) return text
-  const [exact, clauses] = [text.slice(place.from, place.to), clausesAt(text, place)]
+  const range = findExactly(part, text)
+  if (!range) return text
+  const [exact, clauses] = [text.slice(range.from, range.to), clausesAt(text, range)]
   return mayMislead(exact, clauses, kind) ? clauses : exact
 }
 
