@@ -10,7 +10,7 @@ import type {
   APIModalInteractionResponseCallbackData,
   SelectMenuDefaultValueType,
 } from 'discord.js'
-import type { Amendment } from '../../src/bot/delivery/calm.ts'
+import type { MessageEdit } from '../../src/bot/delivery/calm.ts'
 import type { Suggestion } from '../../src/declarations/option.ts'
 import {
   type BlockOf,
@@ -209,7 +209,7 @@ interface Amended {
 /** A message without the buttons that are spent, and with a reply's blocks under its text. Undefined if that can't be sent. */
 export function amended(
   components: readonly APIMessageTopLevelComponent[],
-  { isSpent, blocks }: Amendment,
+  { isSpent, blocks }: MessageEdit,
 ): Amended | undefined {
   const shown = components
     .filter(({ type }) => type !== ROW)

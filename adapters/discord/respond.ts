@@ -12,7 +12,7 @@ import {
   RESTJSONErrorCodes,
   type RepliableInteraction,
 } from 'discord.js'
-import { type Amendment, forChat, placed } from '../../src/bot/delivery/calm.ts'
+import { forChat, type MessageEdit, placed } from '../../src/bot/delivery/calm.ts'
 import type { Outcome } from '../../src/bot/delivery/delivery.ts'
 import { acknowledgingIfSlow, notice, share } from '../../src/bot/delivery/respond.ts'
 import type { Input } from '../../src/bot/pipeline/read/input.ts'
@@ -85,17 +85,17 @@ async function respondInPlace(
   const token = 'press' in input ? input.press : on && openerOf(asker, input.fill)
   const form = formOf(outcome.reply)
   if (form && token) rememberOpener(asker, form, token)
-  const { sent, amendment } = placed(outcome, { on: isPrivate ? 'private' : on && lookOf(componentsOf(on)), token })
-  if (sent && !amendment) return respondWith(interaction, asker, { ...outcome, ...sent })
+  const { sent, messageEdit } = placed(outcome, { on: isPrivate ? 'private' : on && lookOf(componentsOf(on)), token })
+  if (sent && !messageEdit) return respondWith(interaction, asker, { ...outcome, ...sent })
   await defer(interaction, asker)
-  const isAmended = on && amendment && (await amend(on, amendment))
-  const rest = sent ?? (amendment && !isAmended ? { ...outcome, to: 'asker' as const } : undefined)
+  const isAmended = on && messageEdit && (await amend(on, messageEdit))
+  const rest = sent ?? (messageEdit && !isAmended ? { ...outcome, to: 'asker' as const } : undefined)
   return rest && respondWith(interaction, asker, { ...rest, isLate: true })
 }
 
 /** Changes the message that a button stands on. Resolves to whether Discord took that. */
-async function amend(interaction: OnMessage, amendment: Amendment): Promise<boolean> {
-  const message = amended(componentsOf(interaction), amendment)
+async function amend(interaction: OnMessage, messageEdit: MessageEdit): Promise<boolean> {
+  const message = amended(componentsOf(interaction), messageEdit)
   if (!message) return false
   return retried(() => interaction.editReply({ ...message, flags: FOR_ALL, files: [] })).then(
     () => true,

@@ -123,11 +123,11 @@ async function answerOnMessage(
   origin: Origin,
   { pressed }: ButtonPress,
   outcome: Outcome,
-  { sent, amendment }: Placed,
+  { sent, messageEdit }: Placed,
 ): Promise<void> {
   if (sent) await respondWithFiles(origin, sent)
-  const isAmended = amendment && pressed && (await amend(origin, pressed, amendment))
-  if (amendment && !isAmended && !sent) await respondAs(origin, { ...outcome, to: 'asker' })
+  const isAmended = messageEdit && pressed && (await amend(origin, pressed, messageEdit))
+  if (messageEdit && !isAmended && !sent) await respondAs(origin, { ...outcome, to: 'asker' })
 }
 
 /** Shows the outcome of a button on a modal or the home tab in a modal. If that doesn't open, it goes to the person as a message. */
@@ -257,7 +257,7 @@ export function addListeners(app: App, { answer, forgetMessages, locate, respond
     if (wrong && !isLate) return ack({ response_action: 'errors', errors: { [wrong.field]: wrong.message } })
     const form = formOf(reply)
     const opener = openers.get(openerKey(asker, input.fill))
-    const { sent, amendment } = placedOn(outcome, asker, source, opener?.token)
+    const { sent, messageEdit } = placedOn(outcome, asker, source, opener?.token)
     const view = openedIn(asker, form ? renderForm(form) : renderModal(reply, title), source)
     const isReplaced = source !== undefined && sent?.act === 'replace' && sent.to === 'place'
     // The modal closes if the card or the question behind it shows what came of it.
@@ -267,7 +267,7 @@ export function addListeners(app: App, { answer, forgetMessages, locate, respond
         : ack({ response_action: 'update', view }))
     // The modal may have been closed in the meantime.
     else await client.views.update({ view_id: body.view.id, view }).catch(() => postReply(client, asker.person, reply))
-    if (opener && amendment) await amend(opener.origin, opener.pressed, amendment)
+    if (opener && messageEdit) await amend(opener.origin, opener.pressed, messageEdit)
     if (sent?.to === 'place' && !isPosted) {
       const edited = isReplaced ? await post(sent.reply, updateIn(client, asker.place, source.ts)) : undefined
       // If the bot isn't in the channel, the modal is the only confirmation.

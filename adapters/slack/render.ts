@@ -3,7 +3,7 @@
 // Only the top-level `text`, which notifications and screen readers use, is markup, so only that is escaped.
 
 import type { types } from '@slack/bolt'
-import type { Amendment } from '../../src/bot/delivery/calm.ts'
+import type { MessageEdit } from '../../src/bot/delivery/calm.ts'
 import {
   type Block,
   buttons,
@@ -99,7 +99,7 @@ function withText(renderer: Renderer<readonly SlackBlock[]>, block: Block): Bloc
 }
 
 /** A message as Slack sent it back, without the buttons that are spent and with a reply's blocks under its text. */
-export function amended(message: SlackMessage, { isSpent, blocks: added }: Amendment): SlackMessage {
+export function amended(message: SlackMessage, { isSpent, blocks: added }: MessageEdit): SlackMessage {
   const rows = message.blocks.flatMap((block) => {
     if (block.type !== 'actions') return []
     const elements = block.elements.filter((element) => {

@@ -1,7 +1,7 @@
 // Sends replies to Slack: to a channel, to one person, or to the response URL of a command or button.
 
 import type { types, webApi } from '@slack/bolt'
-import type { Amendment } from '../../src/bot/delivery/calm.ts'
+import type { MessageEdit } from '../../src/bot/delivery/calm.ts'
 import { notAllowedToPost, type Outcome } from '../../src/bot/delivery/delivery.ts'
 import { createSender } from '../../src/bot/delivery/resend.ts'
 import { notice, share } from '../../src/bot/delivery/respond.ts'
@@ -184,8 +184,12 @@ export async function respondAs(origin: Origin, { act, to, reply }: Outcome): Pr
 }
 
 /** Changes the message that a button stands on. Resolves to whether Slack took that. */
-export async function amend({ respond, url }: Origin, message: SlackMessage, amendment: Amendment): Promise<boolean> {
-  const changed = { ...toArguments(amended(message, amendment)), ...NO_UNFURL, replace_original: true }
+export async function amend(
+  { respond, url }: Origin,
+  message: SlackMessage,
+  messageEdit: MessageEdit,
+): Promise<boolean> {
+  const changed = { ...toArguments(amended(message, messageEdit)), ...NO_UNFURL, replace_original: true }
   return retried(() => respond(url, changed)).then(
     () => true,
     () => false,

@@ -53,7 +53,7 @@ export interface LeadingValue {
 }
 
 /** A kind of value: how its text is read, recognised in a line, completed and written into a button. */
-export interface Kind<T> {
+export interface ValueKind<T> {
   readonly name: string
   /** Completes "I need ...": what to type. */
   readonly expects: string
@@ -101,7 +101,7 @@ export interface Kind<T> {
 }
 
 export interface Option<T> {
-  readonly kind: Kind<NonNullable<T>>
+  readonly kind: ValueKind<NonNullable<T>>
   readonly about: string
   readonly needed: boolean
   /** What to ask if it is missing. */
@@ -116,21 +116,21 @@ export interface Option<T> {
   readonly none?: string
 }
 
-export const needed = <T>(kind: Kind<T>, about: string, question?: string): Option<T> => ({
-  kind: kind as Kind<NonNullable<T>>,
+export const needed = <T>(kind: ValueKind<T>, about: string, question?: string): Option<T> => ({
+  kind: kind as ValueKind<NonNullable<T>>,
   about,
   needed: true,
   ...(question !== undefined && { question }),
 })
 
-export const optional = <T>(kind: Kind<T>, about: string): Option<T | undefined> => ({
-  kind: kind as Kind<NonNullable<T>>,
+export const optional = <T>(kind: ValueKind<T>, about: string): Option<T | undefined> => ({
+  kind: kind as ValueKind<NonNullable<T>>,
   about,
   needed: false,
 })
 
-export const otherwise = <T>(kind: Kind<T>, fallback: string, about: string): Option<T> => ({
-  kind: kind as Kind<NonNullable<T>>,
+export const otherwise = <T>(kind: ValueKind<T>, fallback: string, about: string): Option<T> => ({
+  kind: kind as ValueKind<NonNullable<T>>,
   about,
   needed: false,
   fallback,

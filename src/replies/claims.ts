@@ -3,7 +3,7 @@
 import type { Raw } from '../declarations/call.ts'
 import type { ClaimedFigure, Subcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
-import { type Kind, optional } from '../declarations/option.ts'
+import { optional, type ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { type Answer, text } from '../declarations/reply.ts'
 import { readArgs } from '../declarations/subcommand.ts'
@@ -64,7 +64,7 @@ export function roundingOf(text: string): number {
  * @param fields the field of the answer for each kind of quantity. If several are of one kind, a word follows the kind: "duration left".
  */
 export function checkable<F extends Subcommand>(calculation: F, fields: Readonly<Record<string, string>>): F {
-  const figure: Kind<ClaimedFigure> = {
+  const figure: ValueKind<ClaimedFigure> = {
     name: 'figure to check',
     expects: 'a figure to check, such as 43m or 99.9%',
     example: calculation.example ?? '/nines help',

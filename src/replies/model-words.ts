@@ -7,7 +7,7 @@ import { badButton } from '../declarations/buttons.ts'
 import { type Call, homeCall, parsedAs, printJson } from '../declarations/call.ts'
 import type { Context } from '../declarations/context.ts'
 import type { Model, Written } from '../declarations/model.ts'
-import { type Kind, needed } from '../declarations/option.ts'
+import { needed, type ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { type Block, type Button, bold, type Reply, text } from '../declarations/reply.ts'
 import { subcommand } from '../declarations/subcommand.ts'
@@ -85,7 +85,7 @@ export const markedBlocks = async ({ kind, title, text: words, remarks, file }: 
 /** Shows the same words again. */
 export const repeatCall = (words: ModelWords): Call => homeCall('model-words', { words: printJson(words) })
 
-const words: Kind<ModelWords> = {
+const words: ValueKind<ModelWords> = {
   name: 'words',
   expects: 'what a language model wrote',
   example: '/nines help',

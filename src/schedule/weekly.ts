@@ -7,7 +7,7 @@ import { z } from 'zod'
 import type { LogProblem, Posted, Poster } from '../declarations/adapter.ts'
 import type { Overwrite, Subcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
-import { type Kind, type Option, optional } from '../declarations/option.ts'
+import { type Option, optional, type ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { code, type Reply, text } from '../declarations/reply.ts'
 import { goAhead, subcommand } from '../declarations/subcommand.ts'
@@ -58,7 +58,7 @@ const VERBS = { off: 'stops', pause: 'pauses', resume: 'resumes' } as const
 /** The subcommand that sets, shows, pauses or ends a weekly post in the asker's channel. */
 export function weeklySubcommand(post: WeeklyPost): Subcommand<{ when: Option<string | undefined> }> {
   const { kind, about, example } = post
-  const words: Kind<string> = { name: 'schedule', expects: 'a day and a time', example, rest: true, read: String }
+  const words: ValueKind<string> = { name: 'schedule', expects: 'a day and a time', example, rest: true, read: String }
   return subcommand({
     about,
     changes: true,

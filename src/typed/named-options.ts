@@ -3,7 +3,7 @@
 
 import { type Call, type Choice, defined, type Raw } from '../declarations/call.ts'
 import type { Subcommand } from '../declarations/command.ts'
-import type { Kind, LeadingValue } from '../declarations/option.ts'
+import type { LeadingValue, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal, unlessRefused } from '../declarations/refusal.ts'
 import { noSuchOption } from '../declarations/subcommand.ts'
 import { capitalized, cut, listText } from '../format/text.ts'
@@ -60,7 +60,7 @@ class Conflict extends Refusal {
 export const noPlaceFor = (text: string, example?: string): Refusal =>
   new Refusal('left-over', `I don't know what ${quoted(text)} means here. Leave it out, or name its option.`, example)
 
-const kindOf = (name: string, { subcommand }: Grammar): Kind<unknown> | undefined => subcommand.options[name]?.kind
+const kindOf = (name: string, { subcommand }: Grammar): ValueKind<unknown> | undefined => subcommand.options[name]?.kind
 const isProse = (name: string, grammar: Grammar): boolean => kindOf(name, grammar)?.prose === true
 
 /** Throws a Refusal if the line can't be read, or can be read in two ways. */

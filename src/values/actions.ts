@@ -1,6 +1,6 @@
 // Reads the text of an action: its owner, its due day, and whether it's a list of several.
 
-import type { Kind } from '../declarations/option.ts'
+import type { ValueKind } from '../declarations/option.ts'
 import { Refusal } from '../declarations/refusal.ts'
 import type { Clock } from '../declarations/values.ts'
 import { hasMention, MENTION, mention, personOf, SOMEBODY } from '../format/mentions.ts'
@@ -27,7 +27,7 @@ const ownerOf = (name: string, speaker: string): string | null =>
   NONE.test(name) ? null : SPEAKER.test(name) ? mention(speaker) : name
 
 /** The empty text stands for nobody. */
-export const owner: Kind<string> = {
+export const owner: ValueKind<string> = {
   name: 'person',
   expects: 'a person, a team or "me"',
   example: EXAMPLE,

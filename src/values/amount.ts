@@ -1,6 +1,6 @@
 // Parses simple amounts: durations, shares, counts, rates and sizes. Each kind declares the quantities it takes and their labels.
 
-import type { Kind, Passage, Spot } from '../declarations/option.ts'
+import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { countText } from '../format/numbers.ts'
@@ -44,7 +44,7 @@ interface Taking<T> {
 }
 
 /** A kind for one quantity. */
-export function amount<T>(spec: AmountSpec, given: Taking<T>): Kind<T> {
+export function amount<T>(spec: AmountSpec, given: Taking<T>): ValueKind<T> {
   const taking = { ...given, expects: spec.expects ?? given.expects }
   const isOther = spec.not && labelled(spec.not)
   const takes = (each: Quantity, passage: Passage): boolean =>
@@ -78,7 +78,7 @@ interface ListSpec extends AmountSpec {
 }
 
 /** A kind for all quantities of one sort: the text holds several, separated by anything. */
-export function amounts<T>(spec: ListSpec, taking: Taking<T>): Kind<readonly T[]> {
+export function amounts<T>(spec: ListSpec, taking: Taking<T>): ValueKind<readonly T[]> {
   const { atLeast = 1, atMost = 200 } = spec
   return {
     name: spec.name,
@@ -131,8 +131,8 @@ const DURATION: Taking<Ratio> = {
     value.n < 0n ? 'is negative.' : compare(value, HUNDRED_YEARS) > 0 ? 'is more than a hundred years.' : undefined,
   units: ['m', 'h', 's'],
 }
-export const duration = (spec: AmountSpec): Kind<Ratio> => amount(spec, DURATION)
-export const durations = (spec: ListSpec): Kind<readonly Ratio[]> =>
+export const duration = (spec: AmountSpec): ValueKind<Ratio> => amount(spec, DURATION)
+export const durations = (spec: ListSpec): ValueKind<readonly Ratio[]> =>
   amounts(spec, { ...DURATION, expects: 'durations with their units, such as 12m 30m 2h' })
 
 /** A share of the whole, 0 to 1: "30%", "a third", "1 of 3", and below 1 a bare number. */
@@ -145,14 +145,14 @@ const SHARE: Taking<Ratio> = {
   fault: (value) => (value.n < 0n ? 'is negative.' : compare(value, ONE) > 0 ? 'is over 100%.' : undefined),
   units: ['%'],
 }
-export const share = (spec: AmountSpec): Kind<Ratio> => amount(spec, SHARE)
+export const share = (spec: AmountSpec): ValueKind<Ratio> => amount(spec, SHARE)
 
 /** "3" or "3x" */
 const countOf = (quantity: Quantity): Ratio | undefined =>
   quantity.kind === 'number' ? quantity.value : quantity.kind === 'times' ? quantity.count : undefined
 
 /** A whole number. */
-export function whole(spec: AmountSpec & { readonly least?: number; readonly most?: number }): Kind<number> {
+export function whole(spec: AmountSpec & { readonly least?: number; readonly most?: number }): ValueKind<number> {
   const { least = 1, most = 1000 } = spec
   return amount(spec, {
     expects: `a whole number from ${countText(least)} to ${countText(most)}`,
@@ -165,7 +165,7 @@ export function whole(spec: AmountSpec & { readonly least?: number; readonly mos
 }
 
 /** A number above 0, whole or not. */
-export function real(spec: AmountSpec & { readonly least?: string; readonly most?: string }): Kind<Ratio> {
+export function real(spec: AmountSpec & { readonly least?: string; readonly most?: string }): ValueKind<Ratio> {
   const { least = '0', most = '1e15' } = spec
   return amount(spec, {
     expects: `a number${least === '0' ? '' : ` from ${least}`} up to ${most}, such as ${spec.sample}`,
@@ -178,7 +178,7 @@ export function real(spec: AmountSpec & { readonly least?: string; readonly most
 /** Makes kinds for a quantity that needs its unit. */
 const measure =
   (what: string, units: readonly string[], take: Taking<Ratio>['take']) =>
-  (spec: AmountSpec): Kind<Ratio> =>
+  (spec: AmountSpec): ValueKind<Ratio> =>
     amount(spec, { expects: `a ${what} such as ${spec.sample}`, take, units })
 
 /** How many a second. */

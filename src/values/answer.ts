@@ -2,7 +2,7 @@
 
 import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
-import type { Kind } from '../declarations/option.ts'
+import type { ValueKind } from '../declarations/option.ts'
 import { Refusal } from '../declarations/refusal.ts'
 
 const AROUND_VALUE =
@@ -10,7 +10,7 @@ const AROUND_VALUE =
 
 /** A kind's `answer`. */
 export function bareAnswer(
-  this: Kind<unknown>,
+  this: ValueKind<unknown>,
   { text }: Message,
   before: string,
   { context }: ReaderContext,

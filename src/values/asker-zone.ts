@@ -4,7 +4,7 @@
 // daily post would be an hour off for months.
 
 import type { Context } from '../declarations/context.ts'
-import type { Kind, Spot } from '../declarations/option.ts'
+import type { Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Clock } from '../declarations/values.ts'
 import { bareAnswer } from './answer.ts'
@@ -69,7 +69,7 @@ const fullNames = (text: string): Spot[] =>
 const OWN_ZONE =
   /(?<=(?:\bmy|^set|^change) (?:(?:time ?)?zone|tz)(?: (to|is)(?: now)?|:) )(?!not |now )[^\s,.?!]+(?: [^\s,.?!]+){0,2}?(?=(?: time)?(?: please| now)?(?:[,.?!]|$))/iu
 
-const named: Kind<string> = {
+const named: ValueKind<string> = {
   name: 'zone',
   expects: 'a time zone such as Europe/Berlin',
   example: '/nines zone Europe/Berlin',
@@ -98,7 +98,7 @@ const named: Kind<string> = {
       .map((name) => ({ label: name, value: name })),
 }
 
-export const zone: Kind<string> = {
+export const zone: ValueKind<string> = {
   ...named,
   rest: true,
   spot({ text }) {
@@ -118,7 +118,7 @@ const WORD = /(?<![\p{L}\p{N}/_=-])\p{L}{2,}(?:[/_-]\p{L}+)*(?![\p{L}/=])/gu
 const NAME = /(?<![\p{L}\p{N}/_=-])[A-Z]\p{L}+(?:[/_-]\p{L}+)*(?![\p{L}/=])/gu
 
 /** The same where it need not be all that is left of a line: names of cities are found too, on a line in small letters. */
-export const zoneBeside: Kind<string> = {
+export const zoneBeside: ValueKind<string> = {
   ...named,
   example: '/quiz daily 09:00 Europe/Berlin weekdays',
   likely: ['Europe/Berlin', 'Europe/London', 'America/New_York', 'UTC'],

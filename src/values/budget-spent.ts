@@ -1,6 +1,6 @@
 // Parses how much of a budget is spent ("60% used", "10m left", "a fifth") and how much of its window has passed ("after 10 days").
 
-import type { Kind, Passage, Spot } from '../declarations/option.ts'
+import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { compare, complement, mul, ONE, type Ratio, ratio } from '../math/rational.ts'
 import { refuseLeftOver } from './left-over.ts'
@@ -29,7 +29,7 @@ const USED_BEFORE = new RegExp(`(?<!\\p{L})(?:${USED})(?: (?:already|up|about|on
 const OF_BUDGET =
   'used spent burned burnt consumed gone eaten up left remaining remains unspent already earlier error budget'
 
-export const prior: Kind<Prior> = {
+export const prior: ValueKind<Prior> = {
   name: 'budget used',
   expects: 'a share of the budget such as "60% used" or "40% left", or the time that was left, such as "10m left"',
   example: '/budget 99.9 30d 12m 60% used',
@@ -67,7 +67,7 @@ export const prior: Kind<Prior> = {
 }
 
 /** For an option that is called "left", where a bare "40%" is what remains. */
-export const budgetLeft: Kind<Prior> = {
+export const budgetLeft: ValueKind<Prior> = {
   ...prior,
   read: (text, context) => prior.read(quantitiesIn(text)[0]?.text === text.trim() ? `${text} left` : text, context),
 }
@@ -78,7 +78,7 @@ const PART_BEFORE = /(?<!\p{L})(?:spend(?:s|ing)?|spent|uses?|used|burns?|burned
 const PART_AFTER = /^\s*(?:of (?:an?|the|our|its)\s?(?:\p{L}+ )?(?:error )?(?:budget)?|budget|in(?!\p{L}))/iu
 
 /** Above 1 where more than the budget is gone. */
-export const budgetPart: Kind<Ratio> = {
+export const budgetPart: ValueKind<Ratio> = {
   name: 'part of the budget',
   expects: PART_EXPECTS,
   example: PART_EXAMPLE,
@@ -104,7 +104,7 @@ export const budgetPart: Kind<Ratio> = {
 const BUDGET = /^[\s-]*(?:error )?budget(?!\p{L})/iu
 
 /** The window, which is the length that is said of the budget where there are two: "10% of a 30d budget in 3d". */
-export const windowOfBudget: Kind<Window> = {
+export const windowOfBudget: ValueKind<Window> = {
   ...windowOfRate,
   spot(passage: Passage) {
     const found = passage.quantities.find(
@@ -126,7 +126,7 @@ const ELAPSED_BEFORE = /(?<!\p{L})(?:after|gone|passed|elapsed|(?:in|over|for) t
 /** The passed seconds of a window of that length. */
 type Gone = (window: Ratio) => Ratio
 
-export const gone: Kind<Gone> = {
+export const gone: ValueKind<Gone> = {
   name: 'time that has passed',
   expects: ELAPSED_EXPECTS,
   example: ELAPSED_EXAMPLE,

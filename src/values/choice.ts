@@ -1,6 +1,6 @@
 // Parses one of a fixed set of choices, by its exact word or by one of its many spellings.
 
-import type { Kind, Spot } from '../declarations/option.ts'
+import type { Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { matched } from './spots.ts'
 
@@ -13,7 +13,7 @@ export function choice<const W extends string>(
   name: string,
   words: Readonly<Record<W, string>>,
   example: string,
-): Kind<W> {
+): ValueKind<W> {
   const list = Object.keys(words) as W[]
   const expects = `one of ${list.join(', ')}`
   const choices = list.map((value) => ({ label: words[value], value }))
@@ -42,7 +42,7 @@ interface SpelledChoice {
 }
 
 /** A kind for one of a list, known by how it is written anywhere in a text; the earlier ones go first. */
-export function named<T extends SpelledChoice>(what: string, list: readonly T[], example: string): Kind<T> {
+export function named<T extends SpelledChoice>(what: string, list: readonly T[], example: string): ValueKind<T> {
   const expects = `one of ${list.map(({ name }) => name).join(', ')}`
   const patterns = list.map((each) => ({
     each,

@@ -2,7 +2,7 @@
 // A relative date is made absolute before it goes into a button.
 
 import type { Context } from '../declarations/context.ts'
-import type { Kind, Spot } from '../declarations/option.ts'
+import type { Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { daysMeant, whichDay } from './day.ts'
 import { DAY, MONTH, WEEKDAY } from './scan/times.ts'
@@ -33,7 +33,7 @@ export function readDate(
 const todayFor = async (text: string, { asker, zones }: Context): Promise<Temporal.PlainDate> =>
   asker.now.toZonedDateTimeISO((!ISO.test(text) && (await zones.get())) || 'UTC').toPlainDate()
 
-export const date: Kind<Temporal.PlainDate> = {
+export const date: ValueKind<Temporal.PlainDate> = {
   name: 'date',
   expects: 'a date such as 2027-01-07, 7 January or monday',
   example: DATE_EXAMPLE,
@@ -115,7 +115,7 @@ export function readPeriod(text: string, today: Temporal.PlainDate): Period | un
 
 const PERIOD_EXAMPLE = '/quiz pause from 23 Dec to 2 Jan'
 
-export const period: Kind<Period> = {
+export const period: ValueKind<Period> = {
   name: 'period',
   expects: 'a period such as 23 Dec to 2 Jan, or next week',
   example: PERIOD_EXAMPLE,

@@ -1,6 +1,6 @@
 // Parses special kinds of outages: downtime for an SLA, planned maintenance, and failed requests without a total.
 
-import type { Kind, Passage, Spot } from '../declarations/option.ts'
+import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Quantity } from '../declarations/values.ts'
 import type { Ratio } from '../math/rational.ts'
@@ -17,7 +17,7 @@ const DATE =
   /\d{4}-?\d{2}-?\d{2}|today|yesterday|(?<!\p{L})(?:mon|tue|wed|thu|fri|sat|sun|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)/iu
 
 /** Reads outages that have a length, and refuses a count of requests. */
-function lengths(expects: string, example: string): Kind<readonly ParsedOutage[]> {
+function lengths(expects: string, example: string): ValueKind<readonly ParsedOutage[]> {
   return {
     ...outages,
     expects,
@@ -32,7 +32,7 @@ function lengths(expects: string, example: string): Kind<readonly ParsedOutage[]
 
 const isTime = ({ kind }: Quantity): boolean => kind === 'duration' || kind === 'clock'
 
-export const downtimes: Kind<readonly ParsedOutage[]> = {
+export const downtimes: ValueKind<readonly ParsedOutage[]> = {
   ...lengths('how long it was down, such as 50m or 9:37-13:54', '/calc sla-credit 99.9:10 99:25 down 50m'),
   name: 'downtime',
   likely: ['50m', '4h', '8h', '2d'],
@@ -65,7 +65,7 @@ const isPlanned = (passage: Passage, quantity: Quantity): boolean => {
   return isTime(quantity) && (BEFORE.test(before) || AFTER.test(after))
 }
 
-export const excluded: Kind<readonly ParsedOutage[]> = {
+export const excluded: ValueKind<readonly ParsedOutage[]> = {
   ...lengths('planned work that does not count, such as 45m or 02:00-04:00', '/budget 99.9 30d 25m excluding 4h'),
   name: 'planned work',
   early: true,
@@ -78,7 +78,7 @@ export const excluded: Kind<readonly ParsedOutage[]> = {
 /** `refusal` asks for the total, for where it isn't said. */
 export type Failed = { readonly basis: 'failed'; readonly bad: Ratio; readonly refusal: Refusal }
 
-export const outagesOrFailed: Kind<Outages | Failed> = {
+export const outagesOrFailed: ValueKind<Outages | Failed> = {
   ...outages,
   read(text, context) {
     try {

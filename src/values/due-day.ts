@@ -1,6 +1,6 @@
 // The day on which an action is due: finds it among the words around it, and writes it for people.
 
-import type { Kind } from '../declarations/option.ts'
+import type { ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Clock } from '../declarations/values.ts'
 import { dayOf, daysMeant, todayOf, weekdayText, whichDay } from './day.ts'
@@ -55,7 +55,7 @@ export function dueDay(text: string, clock: Clock): string | null {
 }
 
 /** Its value is still text, because `dueDay` needs the review's zone. */
-export const due: Kind<string> = {
+export const due: ValueKind<string> = {
   name: 'day',
   expects: 'a day such as Friday or 27 Nov',
   example: EXAMPLE,

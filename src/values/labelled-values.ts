@@ -3,7 +3,7 @@
 // A word between two values could label either, so all options are matched at once. Each value and each word is used only once, and the
 // matching with the closest labels wins.
 
-import type { Claim, Kind, Options, Passage, Wants } from '../declarations/option.ts'
+import type { Claim, Options, Passage, ValueKind, Wants } from '../declarations/option.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { around, BETWEEN, type Label, lazy } from './nearby-words.ts'
 import { matchesOf } from './scan/patterns.ts'
@@ -102,7 +102,7 @@ function namesAfter(setting: Setting, label: RegExp): Claim[] {
 }
 
 /** The kind's wants, without its labels in a text that `hasNone`: its value is written another way there, or can't be there at all. */
-export function unlabelledIf({ wants }: Kind<unknown>, hasNone: (text: string) => boolean): { wants?: Wants } {
+export function unlabelledIf({ wants }: ValueKind<unknown>, hasNone: (text: string) => boolean): { wants?: Wants } {
   if (!wants) return {}
   const claims: Wants['claims'] = (quantity, passage) => (hasNone(passage.whole) ? [] : wants.claims(quantity, passage))
   return { wants: { ...wants, claims } }

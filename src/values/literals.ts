@@ -1,10 +1,10 @@
 // Values that need no interpreting: text as it stands, and a whole number within bounds.
 
-import type { Kind } from '../declarations/option.ts'
+import type { ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 
 /** Texts over `most` characters are refused. */
-export const plainText = (name: string, most: number, example: string): Kind<string> => ({
+export const plainText = (name: string, most: number, example: string): ValueKind<string> => ({
   name,
   expects: `${/^[aeiou]/i.test(name) ? 'an' : 'a'} ${name}`,
   example,
@@ -14,7 +14,7 @@ export const plainText = (name: string, most: number, example: string): Kind<str
   },
 })
 
-export const passage: Kind<string> = {
+export const passage: ValueKind<string> = {
   name: 'text',
   expects: 'a piece of text, such as a message from an incident channel',
   example: '/nines explain after the failover we had a split brain and lost quorum',
@@ -22,7 +22,7 @@ export const passage: Kind<string> = {
   read: (text) => text,
 }
 
-export function count(name: string, least: number, most: number, example: string): Kind<number> {
+export function count(name: string, least: number, most: number, example: string): ValueKind<number> {
   const expects = `a whole number from ${least} to ${most}`
   return {
     name,

@@ -1,6 +1,6 @@
 // The option for outages: durations or clock ranges, full or partial ("30%", "1 of 3 regions"), or counted in requests.
 
-import { type Kind, type Passage, type Spot, TAKEN } from '../declarations/option.ts'
+import { type Passage, type Spot, TAKEN, type ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Clock, Quantity } from '../declarations/values.ts'
 import { equal, ONE, type Ratio, sum } from '../math/rational.ts'
@@ -169,7 +169,7 @@ export function inPlainSpelling(text: string, clock: Clock): string {
   return list && hasOwnSpelling(text) ? list.map(pinned).join(';') : text
 }
 
-export const outages: Kind<Outages> = {
+export const outages: ValueKind<Outages> = {
   name: 'outages',
   expects: EXPECTS,
   example: EXAMPLE,

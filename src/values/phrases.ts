@@ -1,6 +1,6 @@
 // Parses values that are written in words ("hourly", "no data loss") or followed by words that belong to them ("2% a year").
 
-import type { Kind, Spot } from '../declarations/option.ts'
+import type { Spot, ValueKind } from '../declarations/option.ts'
 import { UNSAID } from '../declarations/subcommand.ts'
 import type { Ratio } from '../math/rational.ts'
 import { unlabelledIf } from './labelled-values.ts'
@@ -8,7 +8,7 @@ import { compile } from './scan/patterns.ts'
 import { matched } from './spots.ts'
 
 /** The same kind, whose value may be followed by words that say nothing more: they are taken with it. */
-export const followed = <T>(kind: Kind<T>, tail: RegExp): Kind<T> => ({
+export const followed = <T>(kind: ValueKind<T>, tail: RegExp): ValueKind<T> => ({
   ...kind,
   spot: (passage): readonly Spot[] =>
     (kind.spot?.(passage) ?? []).map((spot) => {
@@ -18,7 +18,7 @@ export const followed = <T>(kind: Kind<T>, tail: RegExp): Kind<T> => ({
 })
 
 /** The same kind, for "two of 1 billion" too, where it is the whole that counts. */
-export const ofWhole = <T>(kind: Kind<T>): Kind<T> => ({
+export const ofWhole = <T>(kind: ValueKind<T>): ValueKind<T> => ({
   ...kind,
   spot(passage): readonly Spot[] {
     const found = passage.quantities.find((each) => each.kind === 'of' && each.part.n <= 2n)
@@ -28,7 +28,7 @@ export const ofWhole = <T>(kind: Kind<T>): Kind<T> => ({
 })
 
 /** The same kind, for numbers that are written in digits or as large ones: "until two are the same" counts nothing. */
-export const inDigits = <T>(kind: Kind<T>): Kind<T> => ({
+export const inDigits = <T>(kind: ValueKind<T>): ValueKind<T> => ({
   ...kind,
   spot: (passage): readonly Spot[] =>
     kind.spot?.({
@@ -44,7 +44,7 @@ const LARGE_NUMBER = new RegExp(
 )
 
 /** The same kind, for "1 trillion" and "a quadrillion" too. */
-export const inTrillions = <T>(kind: Kind<T>): Kind<T> => ({
+export const inTrillions = <T>(kind: ValueKind<T>): ValueKind<T> => ({
   ...kind,
   spot(passage): readonly Spot[] {
     const match = LARGE_NUMBER.exec(passage.text)
@@ -55,7 +55,7 @@ export const inTrillions = <T>(kind: Kind<T>): Kind<T> => ({
 })
 
 /** The same kind, which may also be written in words: each pattern stands for the text beside it. */
-export const withSynonyms = <T>(kind: Kind<T>, words: readonly (readonly [RegExp, string])[]): Kind<T> => ({
+export const withSynonyms = <T>(kind: ValueKind<T>, words: readonly (readonly [RegExp, string])[]): ValueKind<T> => ({
   ...kind,
   ...unlabelledIf(kind, (text) => words.some(([pattern]) => pattern.test(text))),
   read: (text, context) => kind.read(words.find(([pattern]) => whole(pattern).test(text))?.[1] ?? text, context),
@@ -73,14 +73,14 @@ const SAID =
   /(?<![\p{L}\d])(?:(?:rpo|recovery point(?: objective)?)\s*(?:=|:|of|is|must be)?\s*(?:0|zero|none)(?![\p{L}\d]|[.,]\d)|(?:no|zero|without(?: any)?) (?:(?:data ?)?loss|lost (?:data|writes|orders))|lossless|never lose (?:any )?(?:data|writes?|orders?)|0(?= data loss))/iu
 
 /** The kind, which may also say that nothing may be lost. */
-export const orNothing = (kind: Kind<Ratio>): Kind<Ratio> =>
+export const orNothing = (kind: ValueKind<Ratio>): ValueKind<Ratio> =>
   withSynonyms(kind, [
     [SAID, '0s'],
     [/^\s*(?:0|zero|none|nothing)\s*$/i, '0s'],
   ])
 
 /** The same kind, found in a sentence only if it has one of these words. "A second" and "an hour" are passed over there. */
-export const mentioned = <T>(kind: Kind<T>, words: RegExp): Kind<T> => ({
+export const mentioned = <T>(kind: ValueKind<T>, words: RegExp): ValueKind<T> => ({
   ...kind,
   spot(passage) {
     if (passage.origin === 'line') return kind.spot?.(passage) ?? []
@@ -90,7 +90,7 @@ export const mentioned = <T>(kind: Kind<T>, words: RegExp): Kind<T> => ({
 })
 
 /** The same kind, asked for if a sentence speaks of it without a value: "every service retries" isn't the default of one layer. */
-export const implied = <T>(kind: Kind<T>, words: RegExp, question: string): Kind<T> => ({
+export const implied = <T>(kind: ValueKind<T>, words: RegExp, question: string): ValueKind<T> => ({
   ...kind,
   spot(passage) {
     const found = kind.spot?.(passage) ?? []
@@ -101,4 +101,4 @@ export const implied = <T>(kind: Kind<T>, words: RegExp, question: string): Kind
 })
 
 /** The same kind, only taken by its option's name, so that it takes no value from another option. */
-export const byName = <T>({ spot, wants, words, known, ...kind }: Kind<T>): Kind<T> => kind
+export const byName = <T>({ spot, wants, words, known, ...kind }: ValueKind<T>): ValueKind<T> => kind

@@ -1,6 +1,6 @@
 // Parses rates: throughput, bandwidth, burn rates ("14.4x") and traffic ("2M a month"). In a typed command a bare throughput is per second.
 
-import type { Kind, Passage, Spot } from '../declarations/option.ts'
+import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
 import { abs, compare, mul, ONE, type Ratio, ratio, sign, sub } from '../math/rational.ts'
 import { type AmountSpec, amount, bandwidth, rate, real } from './amount.ts'
 import { isOne } from './labelled-values.ts'
@@ -16,7 +16,7 @@ export function perSecond(
     /** Beside another rate a number with its words is one too: "each box does 700, for 5000 rps". */
     readonly besideRate?: true
   },
-): Kind<Ratio> {
+): ValueKind<Ratio> {
   return amount(spec, {
     expects: `a rate such as ${spec.sample}`,
     take: (quantity) =>
@@ -44,7 +44,7 @@ const LINE =
   /(?<![\p{L}\p{N}.,])(?:(?:\d{1,12}(?:\.\d{1,6})?|an?|one|ten) ?-?)?(?:[kmgt](?:bit)?|kilobit|megabit|gigabit|terabit)(?:(?<=bit)s)?(?: (?=line|link|network|connection|pipe|uplink|nic|card|port)|(?<=bits?)(?![\p{L}/]| per| \/))/iu
 
 /** Bits a second; "100 Mbit" and "a gigabit line" too. */
-export function line(spec: AmountSpec): Kind<Ratio> {
+export function line(spec: AmountSpec): ValueKind<Ratio> {
   const strict = bandwidth(spec)
   return {
     ...strict,
@@ -80,7 +80,7 @@ const bareBurnRate = real({
   likely: ['14.4x', '6x', '1x'],
 })
 
-export const burnRateKind: Kind<Ratio> = {
+export const burnRateKind: ValueKind<Ratio> = {
   ...bareBurnRate,
   expects: 'a burn rate such as 14.4x',
   words: 'burn[ -]?rate|burn(?:s|ing|ed)?',
@@ -109,7 +109,7 @@ const FAILURES = /fail|error|bad|broken|5xx|drop|lost|incident|outage/i
 
 const bareTraffic = rate({ name: 'traffic', sample: '2M a day', likely: ['100 rps', '10k/day', '1M/day'] })
 
-export const traffic: Kind<Traffic> = {
+export const traffic: ValueKind<Traffic> = {
   ...bareTraffic,
   expects: 'how many requests come in, such as 100 rps or 2M a day',
   example: '/budget 99.9 28d 2M requests a day',

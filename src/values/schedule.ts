@@ -1,6 +1,6 @@
 // Parses the parts of a recurring schedule: weekdays ("mon-fri except wed") and a time of day ("9am").
 
-import type { Kind, Spot } from '../declarations/option.ts'
+import type { Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { bareAnswer } from './answer.ts'
 import { DAY_MINUTES, minutesOf, TIME, timeOfDayText, WITHOUT_COLON } from './clock-time.ts'
@@ -133,7 +133,7 @@ function readDayChange(text: string): DayChange | undefined {
   }
 }
 
-export const days: Kind<DayChange> = {
+export const days: ValueKind<DayChange> = {
   answer: bareAnswer,
   name: 'days',
   expects: 'days such as weekdays, daily, mon-thu or mon,wed,fri',
@@ -181,7 +181,7 @@ export function readTimeOfDay(text: string): string | undefined {
   return Number.isInteger(minutes) && minutes < DAY_MINUTES ? timeOfDayText(minutes) : undefined
 }
 
-export const timeOfDay: Kind<string> = {
+export const timeOfDay: ValueKind<string> = {
   answer: bareAnswer,
   name: 'time',
   expects: 'a time of day such as 09:00 or 9am',

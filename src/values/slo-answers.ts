@@ -1,14 +1,14 @@
 // Reads the answer to a question back about an SLO or an incident: its name, its time, its share or its number.
 
 import type { Message } from '../declarations/message.ts'
-import type { Kind } from '../declarations/option.ts'
+import type { ValueKind } from '../declarations/option.ts'
 import { openQuestion } from '../declarations/question-back.ts'
 import type { Thread } from '../declarations/thread.ts'
 import { printImpact, printOutages } from './outage/print.ts'
 import { foreignWords } from './outage/vocabulary.ts'
 import { typedTarget, valuesIn } from './values.ts'
 
-type Answer = NonNullable<Kind<string>['answer']>
+type Answer = NonNullable<ValueKind<string>['answer']>
 
 const NO_ANSWER =
   /\b(?:never ?mind|nvm|dunno|idk|skip|pass|unknown|unsure|complicated|whatever|none|nothing|tbd|brb|afk|lol|sec|huh|stop)\W*$/i

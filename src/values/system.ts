@@ -7,7 +7,7 @@
 //
 // Filler words are skipped. "in parallel" makes every part of the list an alternative, "in series" is the default.
 
-import type { Kind, Passage, Spot } from '../declarations/option.ts'
+import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { countText, targetText } from '../format/numbers.ts'
 import { cut } from '../format/text.ts'
@@ -240,7 +240,7 @@ const COMPARING = /(?<!\p{L})(?:differences?|versus|vs|compar(?:e|es|ed|ing)|bet
 
 const SIGNS = /\|\||->|→|>/
 
-export const system: Kind<SystemPart> = {
+export const system: ValueKind<SystemPart> = {
   name: 'system',
   ...EXPRESSION,
   rest: true,

@@ -2,7 +2,7 @@
 
 import type { Raw } from '../declarations/call.ts'
 import type { Subcommand } from '../declarations/command.ts'
-import { type Kind, type Options, type Passage, TAKEN } from '../declarations/option.ts'
+import { type Options, type Passage, TAKEN, type ValueKind } from '../declarations/option.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { matchLabels, onlyFit } from './labelled-values.ts'
 import { quantitiesIn } from './quantity.ts'
@@ -21,7 +21,7 @@ interface Taken {
 }
 
 /** The options in the order in which they look for values: first for those that are certainly theirs, then for what is left. */
-function turns(options: Options): { name: string; kind: Kind<unknown>; sure: boolean }[] {
+function turns(options: Options): { name: string; kind: ValueKind<unknown>; sure: boolean }[] {
   const guessing = Object.entries(options).map(([name, { kind }]) => ({ name, kind, sure: false }))
   const earlyFirst = guessing.toSorted((a, b) => Number(b.kind.early ?? false) - Number(a.kind.early ?? false))
   return [...earlyFirst.map(({ name, kind }) => ({ name, kind, sure: true })), ...guessing]

@@ -1,7 +1,7 @@
 // Parses a target ("99.9", "0.999", "three nines") and the availability reached against it ("SLI 99.85").
 // Digits become an exact ratio. Only a fraction of a nine, such as 3.5 nines, is rounded.
 
-import type { Kind, Passage, Spot } from '../declarations/option.ts'
+import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { targetOfNines } from '../math/availability.ts'
@@ -71,7 +71,7 @@ const telling = (quantity: Quantity): boolean =>
   hasNine(quantity) && (quantity.kind !== 'number' || /[.,]/.test(quantity.digits) || quantity.digits === '99')
 
 /** A target that is known by its words (`label`) where there are several in one text. */
-export function targetKind(name: string, label?: Label): Kind<Target> {
+export function targetKind(name: string, label?: Label): ValueKind<Target> {
   const ours = label && labelled(label)
   return {
     name,
@@ -108,7 +108,7 @@ function misplaced({ quantities, origin, text }: Passage): Quantity | undefined 
 /** The denominator of a target with 28 decimals of a percent: beyond, results are no numbers that a machine can print. */
 const FINEST = 10n ** 30n
 
-export const target: Kind<Target> = targetKind('target')
+export const target: ValueKind<Target> = targetKind('target')
 
 /** "0.1% down" is a target of 99.9%. */
 const ALLOWANCE = /^(.+%)\s*(?:down(?:time)?|errors|unavailable)$/i
@@ -206,7 +206,7 @@ const OF_ATTAINED =
   'attained achieved reached measured actual sli success rate succeeded good uptime availability available so far'
 
 /** A share of 0 to 1. */
-export const attained: Kind<Ratio> = {
+export const attained: ValueKind<Ratio> = {
   name: 'attained percentage',
   expects: ATTAINED_EXPECTS,
   example: EXAMPLE,
@@ -230,7 +230,7 @@ export const attained: Kind<Ratio> = {
 const GOOD = /(?<!\p{L})(?:good|ok|succeeded|success|reached|attained|available)(?!\p{L})/iu
 
 /** A kind for a share that fails, which also takes the share that went well: "98.7% good" is 1.3 %. */
-export const orGood = (kind: Kind<Ratio>): Kind<Ratio> => ({
+export const orGood = (kind: ValueKind<Ratio>): ValueKind<Ratio> => ({
   ...kind,
   read: (text, context) =>
     GOOD.test(text) ? complement(attained.read(text.replace(GOOD, ''), context)) : kind.read(text, context),

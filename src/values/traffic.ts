@@ -1,6 +1,6 @@
 // The usual traffic of an SLO that counts events, and how many events an incident failed.
 
-import type { Kind } from '../declarations/option.ts'
+import type { ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { thousands } from '../format/numbers.ts'
 import { compare, decimal, div, mul, type Ratio, ratio, sign, toFixed } from '../math/rational.ts'
@@ -23,7 +23,7 @@ export const TRAFFIC_ANNOTATION = 'nines/traffic'
 const [LEAST, MOST] = [ratio(1, DAY), ratio(1e9)]
 
 /** Reads "2M a day" as "2000000 a day", which is how an SLO stores it. "none" is the empty text. */
-export const usualTraffic: Kind<string> = {
+export const usualTraffic: ValueKind<string> = {
   name: 'traffic',
   expects: 'how many events come in, such as 2M a day or 100 rps',
   example: TRAFFIC_EXAMPLE,
@@ -70,7 +70,7 @@ const count = whole({
 })
 
 /** Reads "171,400" or "1.2M" as digits. "none" is the empty text, which takes a count away. */
-export const failedCount: Kind<string> = {
+export const failedCount: ValueKind<string> = {
   name: 'count',
   expects: count.expects,
   leading: (text) => leadingWords(text, (words) => NONE.test(words) || readNumber(words)),

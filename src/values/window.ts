@@ -1,6 +1,6 @@
 // Parses an SLO window: rolling ("30d", "4 weeks", a "month" of 30 days) or by the calendar ("this month", "Q3").
 
-import type { Kind, Passage, Spot } from '../declarations/option.ts'
+import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { compare, type Ratio, toNumber } from '../math/rational.ts'
@@ -102,7 +102,7 @@ const apart = (text: string): string =>
 
 const seconds = (quantity: Quantity): number => (quantity.kind === 'duration' ? toNumber(quantity.seconds) : 0)
 
-export const window: Kind<Window> = {
+export const window: ValueKind<Window> = {
   name: 'window',
   expects: EXPECTS,
   example: EXAMPLE,
@@ -141,7 +141,7 @@ export const window: Kind<Window> = {
 }
 
 /** A window beside a rate, where "for 50m" and "over 2h" say how long it went on. Less than a day has to be bare, or be called a window. */
-export const windowOfRate: Kind<Window> = {
+export const windowOfRate: ValueKind<Window> = {
   ...window,
   spot(passage) {
     const isLasting = (each: Quantity): boolean => {

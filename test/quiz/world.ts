@@ -12,7 +12,7 @@ import type { StoreConfig } from '../../src/store/config.ts'
 import { watchFaults } from '../support/faults.ts'
 import { asker, CONTENT, emptyStore, library } from '../support/world.ts'
 
-interface Standing {
+interface BudgetStatus {
   readonly place: string
   readonly key: string
   readonly ref: string
@@ -23,7 +23,7 @@ interface Standing {
 export interface QuizWorld {
   readonly bot: Bot
   readonly parts: Parts
-  readonly posts: Standing[]
+  readonly posts: BudgetStatus[]
   readonly events: Event[]
   /** What the platform says to the next posts; posted where nothing is said. */
   readonly answers: Posted[]
@@ -36,7 +36,7 @@ export interface QuizWorld {
 export const at = (text: string): Temporal.Instant => Temporal.Instant.from(text)
 
 export async function openQuizWorld(store: StoreConfig = emptyStore()): Promise<QuizWorld> {
-  const posts: Standing[] = []
+  const posts: BudgetStatus[] = []
   const answers: Posted[] = []
   const events: Event[] = []
   const { onEvent, log } = watchFaults({ onEvent: (event) => events.push(event) })

@@ -8,7 +8,7 @@ import { commands } from '../../src/commands.ts'
 import type { Call } from '../../src/declarations/call.ts'
 import { isAskable, type Subcommand } from '../../src/declarations/command.ts'
 import type { Context } from '../../src/declarations/context.ts'
-import type { Kind } from '../../src/declarations/option.ts'
+import type { ValueKind } from '../../src/declarations/option.ts'
 import { unlessRefused } from '../../src/declarations/refusal.ts'
 import { FRIDAY } from '../support/chat.ts'
 import { runsOf } from '../support/sweeps.ts'
@@ -40,7 +40,7 @@ const TEXTS: readonly (readonly [RegExp, readonly string[]])[] = [
 ]
 
 const context = { library, asker: asker({ now: FRIDAY.now }), commands } as Context
-function valuesFor(name: string, kind: Kind<unknown>): readonly string[] {
+function valuesFor(name: string, kind: ValueKind<unknown>): readonly string[] {
   if (kind.choices) return kind.choices.map(({ value }) => value)
   const reads = (text: string): boolean => unlessRefused(() => kind.read(text, context)) !== undefined
   if (kind.name === 'window' && kind.pin) return ['30d', '4 weeks', 'this month', '1h 30m']

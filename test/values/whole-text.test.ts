@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { commands } from '../../src/commands.ts'
 import type { Context } from '../../src/declarations/context.ts'
-import type { Kind } from '../../src/declarations/option.ts'
+import type { ValueKind } from '../../src/declarations/option.ts'
 import { Refusal } from '../../src/declarations/refusal.ts'
 import { readLine } from '../../src/typed/command-line.ts'
 import { asker, library, remembering } from '../support/world.ts'
@@ -22,7 +22,7 @@ const context = {
 } as unknown as Context
 
 const REFUSED = Symbol('refused')
-async function read(kind: Kind<unknown>, text: string): Promise<unknown> {
+async function read(kind: ValueKind<unknown>, text: string): Promise<unknown> {
   try {
     return kind.read((await kind.pin?.(text, context)) ?? text, context)
   } catch (error) {
@@ -32,7 +32,7 @@ async function read(kind: Kind<unknown>, text: string): Promise<unknown> {
 }
 
 /** What the examples of the commands give to each kind. */
-const typed = new Map<Kind<unknown>, string[]>()
+const typed = new Map<ValueKind<unknown>, string[]>()
 for (const { subcommands, examples, reads } of commands)
   for (const line of [...examples, ...Object.values(subcommands).flatMap(({ example }) => example ?? [])]) {
     const call = reads?.(line.replace(/^\S+ ?/, ''), ['checkout'], { now: who.now, zone: 'UTC' })
@@ -45,7 +45,7 @@ for (const { subcommands, examples, reads } of commands)
 
 const MODEL_WORDS = JSON.stringify({ kind: 'draft', title: 'For customers', text: 'It works again.' })
 const ANY = ['3', '14:02', 'yes', '43m', '43m left', '99.9%', 'tomorrow', 'checkout', 'Europe/Berlin', MODEL_WORDS]
-const seen = new Set<Kind<unknown>>()
+const seen = new Set<ValueKind<unknown>>()
 const OPTIONS = commands.flatMap(({ name, subcommands }) =>
   Object.entries(subcommands).flatMap(([form, { options }]) =>
     Object.entries(options).flatMap(([option, { kind, fallback, about }]) => {
@@ -77,7 +77,7 @@ const WORDS = fc.constantFrom(' except Friday', ' banana', ' unless')
 const TAKES_NAMES = /^(?:system|samples|response times|list of incidents)$/
 
 /** "2h until 09:16" is an incident of two hours, and its length is all that the list holds. */
-const onlySaysWhen = ({ name }: Kind<unknown>, more: string): boolean =>
+const onlySaysWhen = ({ name }: ValueKind<unknown>, more: string): boolean =>
   name === 'list of incidents' && more.includes('until')
 
 test.each(OPTIONS.filter(({ kind }) => kind.name !== 'term'))('$name', async ({ kind, texts }) => {

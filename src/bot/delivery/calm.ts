@@ -13,15 +13,15 @@ import { isAnswerTo, isNo } from '../thread/answered-question.ts'
 import type { Outcome } from './delivery.ts'
 
 /** An edit to the message whose button was pressed. Its text stays, used buttons go, and `blocks` are added. */
-export interface Amendment {
+export interface MessageEdit {
   isSpent(token: string): boolean
   readonly blocks: readonly Block[]
 }
 
 export interface Placed {
-  /** What to post or replace. Nothing, if the card or the amendment says it all. */
+  /** What to post or replace. Nothing, if the card or the edit says it all. */
   readonly sent?: Outcome
-  readonly amendment?: Amendment
+  readonly messageEdit?: MessageEdit
 }
 
 /** These answers only offer something. */
@@ -94,7 +94,7 @@ export function placed(outcome: Outcome, { on, token }: Used): Placed {
   const reply = forChat(outcome)
   if (on === 'question' && isDropped) return { sent: { to: 'place', act: 'replace', reply } }
   const dropsByButton = on === undefined && isDropped && answers && token
-  if (dropsByButton) return { amendment: { isSpent: () => true, blocks: withoutButtons(reply).blocks } }
+  if (dropsByButton) return { messageEdit: { isSpent: () => true, blocks: withoutButtons(reply).blocks } }
   if (to !== 'place' || act !== 'post') return { sent: { ...outcome, reply } }
   // A file can't be put into a message that is there already.
   if (on === 'question' && !hasFile(reply)) return { sent: { ...outcome, act: 'replace', reply } }
@@ -103,12 +103,12 @@ export function placed(outcome: Outcome, { on, token }: Used): Placed {
   const isSpent = (each: string): boolean =>
     on === 'question' || isUndo === true || answers !== undefined || each === token
   if (!isMinor || isQuestion)
-    return { sent: { ...outcome, reply }, ...(isAmended && { amendment: { isSpent, blocks: [] } }) }
+    return { sent: { ...outcome, reply }, ...(isAmended && { messageEdit: { isSpent, blocks: [] } }) }
 
   // A receipt with a further line or a next step still has something to tell whoever pressed.
   const receipt = without(outcome.reply, [...(outcome.onCard ?? []), 'Show the working', 'Show lines'])
   const toPresser: Outcome = { ...outcome, to: 'asker', act: on === 'private' ? 'replace' : 'post' }
   if (!isAmended) return on === 'card' && receipt.blocks.length === 1 ? {} : { sent: toPresser }
-  const amendment = { isSpent, blocks: withoutButtons(reply).blocks }
-  return buttonsOf(receipt).length > 0 ? { amendment, sent: toPresser } : { amendment }
+  const messageEdit = { isSpent, blocks: withoutButtons(reply).blocks }
+  return buttonsOf(receipt).length > 0 ? { messageEdit, sent: toPresser } : { messageEdit }
 }

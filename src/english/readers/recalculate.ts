@@ -6,7 +6,7 @@ import type { Call, Raw } from '../../declarations/call.ts'
 import { type Candidate, findSubcommand, type Subcommand } from '../../declarations/command.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import type { Kind } from '../../declarations/option.ts'
+import type { ValueKind } from '../../declarations/option.ts'
 import { answersTo, openQuestions } from '../../declarations/question-back.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import type { Calculation } from '../../declarations/thread.ts'
@@ -51,7 +51,7 @@ const COUNTED_THINGS =
   /^(\S+(?: (?:thousand|million|billion))?)(?: (?!thousand|million|billion)\p{L}+){1,2}?(?: ?\/ ?| (?:per|an?|each|every) )/iu
 
 const numbersIn = (text: string): string[] => quantitiesIn(text).map((each) => each.text)
-const parsed = (kind: Kind<unknown> | undefined, text: string, context: Context): unknown =>
+const parsed = (kind: ValueKind<unknown> | undefined, text: string, context: Context): unknown =>
   unlessRefused(() => kind?.read(text, context))
 const sizeOf = (text = ''): number => scan(text)[0]?.value ?? Number.NaN
 /** "m" of "55m". Undefined for "1h30m". */
@@ -190,7 +190,7 @@ function newValues({ changes, isQualified, sign }: Edit, call: Call, subcommand:
 }
 
 /** Whether the text has a word for this kind of value. Words such as "for" and "with" name nothing. */
-function isCalled({ words: pattern }: Kind<unknown>, text: string): boolean {
+function isCalled({ words: pattern }: ValueKind<unknown>, text: string): boolean {
   const found = pattern ? text.match(compile(`(?<!\\p{L})(?:${pattern})(?!\\p{L})`, 'giu')) : null
   return found?.some((each) => !/^(?:for|with|on|at|of|to|the|from|over|again)$/i.test(each)) ?? false
 }
@@ -207,7 +207,7 @@ function changesIn(
   context: Context,
   old?: string,
 ): { changes: Raw[]; left: string; isNamed: boolean } {
-  const kindOf = (name: string): Kind<unknown> => options[name]?.kind as Kind<unknown>
+  const kindOf = (name: string): ValueKind<unknown> => options[name]?.kind as ValueKind<unknown>
   const reads = (name: string, value: string): boolean => parsed(kindOf(name), value, context) !== undefined
   // The answer to a question back may be a unit, or a whole list.
   const whole = raw[awaited] ? `${raw[awaited]} ${text.trim()}` : text.trim()

@@ -1,7 +1,7 @@
 // Availability, MTBF and MTTR: any one from the other two, or all three from the failures in a period.
 
 import { z } from 'zod'
-import { type Kind, optional } from '../../declarations/option.ts'
+import { optional, type ValueKind } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { bold, text } from '../../declarations/reply.ts'
 import {
@@ -22,7 +22,7 @@ import { targetKind } from '../../values/target.ts'
 import { ninesOrNull, ninesText } from './downtime-table.ts'
 
 /** The same kind, which takes the length of a calendar period too. */
-const orCalendar = (kind: Kind<Ratio>): Kind<Ratio> => ({
+const orCalendar = (kind: ValueKind<Ratio>): ValueKind<Ratio> => ({
   ...kind,
   pin: pinCalendar,
   read: (text, context) => readCalendar(text)?.seconds ?? kind.read(text, context),

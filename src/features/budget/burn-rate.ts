@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { budgetCall } from '../../declarations/call.ts'
-import { type Kind, needed, optional, otherwise } from '../../declarations/option.ts'
+import { needed, optional, otherwise, type ValueKind } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { type Button, bold, text } from '../../declarations/reply.ts'
 import type { Quantity } from '../../declarations/values.ts'
@@ -59,7 +59,7 @@ const isTargetLike = (quantity: Quantity): boolean =>
   quantity.kind === 'percent' && compare(quantity.share, ratio(9, 10)) >= 0 && compare(quantity.share, ONE) < 0
 
 /** A share of requests that fail. */
-export const errorShare: Kind<Ratio> = {
+export const errorShare: ValueKind<Ratio> = {
   ...ERRORS,
   spot: (passage) =>
     ERRORS.spot?.({

@@ -1,6 +1,6 @@
 // Checks the range of a calculator's values before the arithmetic: absurdly large or precise numbers, and zeros to divide by.
 
-import type { Kind } from '../../declarations/option.ts'
+import type { ValueKind } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { compare, decimal, type Ratio, ratio, sign } from '../../math/rational.ts'
 import { outOfRange } from '../../replies/calculation.ts'
@@ -29,7 +29,10 @@ export const isWithin = (value: Ratio, least: string, most: string): boolean =>
   compare(value, decimal(least)) >= 0 && compare(value, decimal(most)) <= 0
 
 /** The kind, within bounds. `says` is what's wrong outside of them. */
-export const bounded = (kind: Kind<Ratio>, range: { least: string; most: string; says: string }): Kind<Ratio> => ({
+export const bounded = (
+  kind: ValueKind<Ratio>,
+  range: { least: string; most: string; says: string },
+): ValueKind<Ratio> => ({
   ...kind,
   read(text, context) {
     const value = kind.read(text, context)

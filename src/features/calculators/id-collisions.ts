@@ -2,7 +2,7 @@
 // long before the ids are. Floats will do: there are logarithms in it, and 2^122 needs no more than 16 digits.
 
 import { z } from 'zod'
-import { type Kind, optional } from '../../declarations/option.ts'
+import { optional, type ValueKind } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { bold, present, text } from '../../declarations/reply.ts'
 import { aboutShare, aboutText, durationText, numberText } from '../../format/numbers.ts'
@@ -61,7 +61,7 @@ export const FORMATS: readonly Format[] = [
 ]
 
 /** "1000 nanoids per second" is a rate and names the format too: the name takes no place of its own there. */
-const insideRates = <T>(kind: Kind<T>): Kind<T> => ({
+const insideRates = <T>(kind: ValueKind<T>): ValueKind<T> => ({
   ...kind,
   spot: (passage) =>
     (kind.spot?.(passage) ?? []).map((spot) => {

@@ -2,7 +2,7 @@
 // threshold can be added up over hosts and days, and percentiles can't, so this is the form in which a latency SLO is kept.
 
 import { z } from 'zod'
-import { type Kind, needed, otherwise } from '../../declarations/option.ts'
+import { needed, otherwise, type ValueKind } from '../../declarations/option.ts'
 import { bold, text } from '../../declarations/reply.ts'
 import { achievedText, countText, plural, shareText, spanText, targetText } from '../../format/numbers.ts'
 import { compare, complement, floor, mul, ratio } from '../../math/rational.ts'
@@ -14,7 +14,7 @@ import { samples, threshold, writtenTarget } from './options/latency.ts'
 
 const HALF = ratio(1, 2)
 /** Beside samples a percentage from a half up is the share that is asked for: "is 80% below 150 ms". */
-const percentFast: Kind<Target> = {
+const percentFast: ValueKind<Target> = {
   ...writtenTarget,
   spot(passage) {
     const found = writtenTarget.spot?.(passage) ?? []

@@ -1,7 +1,7 @@
 // Requirements side by side: which contradict each other by arithmetic alone.
 
 import { z } from 'zod'
-import { type Kind, optional } from '../../declarations/option.ts'
+import { optional, type ValueKind } from '../../declarations/option.ts'
 import { bold, list, present, spans, text } from '../../declarations/reply.ts'
 import type { Quantity } from '../../declarations/values.ts'
 import { numberText, plural, spanText, targetText } from '../../format/numbers.ts'
@@ -20,7 +20,10 @@ const time = (name: string, sample: string, before: string, after?: string) =>
 
 /** A pasted list of thousands must not be searched pair by pair. */
 const MOST_VALUES = 40
-const among = <T>(kind: Kind<T>, fits: (quantity: Quantity, text: string) => boolean = () => true): Kind<T> => ({
+const among = <T>(
+  kind: ValueKind<T>,
+  fits: (quantity: Quantity, text: string) => boolean = () => true,
+): ValueKind<T> => ({
   ...kind,
   spot: (passage) =>
     kind.spot?.({

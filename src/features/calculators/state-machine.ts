@@ -1,7 +1,7 @@
 // Reviews a state machine, draws it, and writes SQL that enforces it.
 
 import { z } from 'zod'
-import { type Kind, needed, otherwise } from '../../declarations/option.ts'
+import { needed, otherwise, type ValueKind } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { bold, text } from '../../declarations/reply.ts'
 import { plural } from '../../format/numbers.ts'
@@ -83,7 +83,7 @@ const grouped = <T>(list: readonly T[], key: (one: T) => unknown): readonly (rea
 const MOST_LINES = 30
 const MOST_NAMED = 8
 
-const table: Kind<string> = {
+const table: ValueKind<string> = {
   name: 'table',
   expects: 'the name of a table, such as orders or shop.orders',
   example: EXAMPLE,

@@ -5,7 +5,7 @@ import { nameKey } from '../../content/entry.ts'
 import { conceptCall } from '../../declarations/call.ts'
 import type { Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { type Kind, needed } from '../../declarations/option.ts'
+import { needed, type ValueKind } from '../../declarations/option.ts'
 import { checkOwner, namesOf } from '../../declarations/people.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Block, bold, buttons, code, person, type Reply, text } from '../../declarations/reply.ts'
@@ -31,7 +31,7 @@ const LONGEST_MEANING = 400
 /** All of a workspace's terms are held in memory and listed in one reply. */
 const MOST_TERMS = 200
 
-const termName: Kind<string> = {
+const termName: ValueKind<string> = {
   name: 'name',
   expects: 'a name of up to four words',
   example: EXAMPLE,

@@ -2,11 +2,11 @@
 
 import type { Entry } from '../../content/entry.ts'
 import type { Services } from '../../declarations/context.ts'
-import type { Kind } from '../../declarations/option.ts'
+import type { ValueKind } from '../../declarations/option.ts'
 import { termOf } from '../../replies/calls.ts'
 import type { Found } from './lookup.ts'
 
-export const term: Kind<Found> = {
+export const term: ValueKind<Found> = {
   name: 'term',
   expects: 'a term, two terms to compare, or what you are seeing',
   example: '/concept split brain',

@@ -1,7 +1,7 @@
 // Reads topics of the library from what somebody typed: one or several, by name.
 
 import type { Services } from '../../declarations/context.ts'
-import type { Kind } from '../../declarations/option.ts'
+import type { ValueKind } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 
 const EXAMPLE = '/quiz daily 09:00 Europe/Berlin weekdays availability, security'
@@ -44,7 +44,7 @@ function topicsIn(part: string, library: Services['library']): string[] {
 }
 
 /** Topic ids without duplicates, in the order typed. "all" gives an empty list. */
-export const topics: Kind<readonly string[]> = {
+export const topics: ValueKind<readonly string[]> = {
   name: 'topics',
   expects: 'topics such as availability, security',
   example: EXAMPLE,
@@ -78,4 +78,4 @@ function unknown(text: string, library: Pick<Services['library'], 'complete' | '
 }
 
 /** One topic; an empty list means all. */
-export const topic: Kind<readonly string[]> = { ...topics, name: 'topic', example: '/quiz practice availability' }
+export const topic: ValueKind<readonly string[]> = { ...topics, name: 'topic', example: '/quiz practice availability' }

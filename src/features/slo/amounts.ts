@@ -29,7 +29,7 @@ import {
   toFixed,
   toNumber,
 } from '../../math/rational.ts'
-import type { SloPeriod, SloStatus, Spending, Standing } from './ledger.ts'
+import type { BudgetStatus, SloPeriod, SloStatus, Spending } from './ledger.ts'
 import { countsRequests } from './measured.ts'
 
 export type Precision = 'chat' | 'document'
@@ -86,7 +86,7 @@ export function gapText(status: Spending | SloStatus, precision: Precision = 'ch
  * Words the balance, as in "12 minutes left", "31% of the budget left" or "Over budget by 4 minutes".
  * @param ofWhat follows an amount of time or events that is left, such as " of error budget"
  */
-export function leftText(status: Spending | Standing, precision: Precision = 'chat', ofWhat = ''): string {
+export function leftText(status: Spending | BudgetStatus, precision: Precision = 'chat', ofWhat = ''): string {
   if ('problem' in status) return 'Budget unknown'
   const gap = gapText(status, precision)
   if (!status.met) return `Over budget by ${gap}`
@@ -137,7 +137,7 @@ export const eventsAnswer = z
   })
   .partial()
 
-export function eventFields(status: Spending | Standing): z.infer<typeof eventsAnswer> {
+export function eventFields(status: Spending | BudgetStatus): z.infer<typeof eventsAnswer> {
   if ('problem' in status || !('slo' in status) || !status.traffic) return {}
   const { traffic, period } = status
   const events = (seconds: Ratio): number => toNumber(mul(seconds, traffic))

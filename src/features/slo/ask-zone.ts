@@ -4,7 +4,7 @@ import { crc32 } from 'node:zlib'
 import { type Call, defined, sloCall } from '../../declarations/call.ts'
 import { findSubcommand, type Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { type Kind, needed, optional } from '../../declarations/option.ts'
+import { needed, optional, type ValueKind } from '../../declarations/option.ts'
 import { overwriteBy } from '../../declarations/overwrite.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
@@ -20,7 +20,7 @@ import { incidentNumber, note } from './options.ts'
 /** A short checksum that shows who was asked. It's too short to identify a person, because a button outlives the deletion of their data. */
 const askerTag = ({ asker }: Context, message: string): string => String(crc32(asker.person + message) % 1000)
 
-const askerZoneKind: Kind<string> = {
+const askerZoneKind: ValueKind<string> = {
   ...zone,
   // Take an unknown place name as an answer too. Reading it then fails, and the zone is asked for again.
   answer(message, before, readerContext) {

@@ -23,6 +23,7 @@ import { dateText, readDay } from '../../values/day.ts'
 import { type Period, readPeriod } from '../../values/period.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { valuesIn } from '../../values/values.ts'
+import { loadStatus } from './budget-status.ts'
 import { buttonsOrMenu, slipText, slosMeant } from './command-context.ts'
 import { incidentLine, threadAboutSlo, tookText } from './incident.ts'
 import { isoText, readIncidentTime, timeText } from './incident-time.ts'
@@ -46,7 +47,6 @@ import {
   unloggedGaps,
 } from './measured-text.ts'
 import { period as periodKind, sloName } from './options.ts'
-import { loadStatus } from './standing.ts'
 import { logButton } from './status.ts'
 
 export const burnsAnswer = z.strictObject({

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { sloCall } from '../../declarations/call.ts'
 import type { Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { type Kind, optional } from '../../declarations/option.ts'
+import { optional, type ValueKind } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { type Button, bold, code, list, type Reply, spans, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
@@ -20,21 +20,26 @@ import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { LONGEST_NAME, nameKey } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
+import { loadBudgetStatusForPeriod } from './budget-status.ts'
 import { buttonsOrMenu, requireChannelSlo, SET_EXAMPLE, slipText, sloMeant } from './command-context.ts'
 import { targetAsRatio, windowDays } from './ledger.ts'
 import { percentText } from './measured-text.ts'
 import { sloName } from './options.ts'
 import { promiseText, readName, readWindow, savedReply, saveSlo } from './set.ts'
-import { loadStandingForPeriod } from './standing.ts'
 import { outlook, statusLine } from './status.ts'
 
-const selector: Kind<string> = {
+const selector: ValueKind<string> = {
   name: 'selector',
   expects: 'a metric with its labels',
   example: SET_EXAMPLE,
   read: String,
 }
-const toolsName: Kind<string> = { ...selector, name: 'name', expects: 'a name from /slo discover', read: unwrapped }
+const toolsName: ValueKind<string> = {
+  ...selector,
+  name: 'name',
+  expects: 'a name from /slo discover',
+  read: unwrapped,
+}
 
 /** Cleans and shortens a name from Prometheus, where a label's value can hold anything. */
 const shownName = (name: string): string => cut(oneLine(clean(name)), LONGEST_NAME)
@@ -131,7 +136,7 @@ export const connect = subcommand({
       context,
     )
     const { row, before } = saved
-    const standing = await loadStandingForPeriod(row, context, await clockOf(context), undefined, FIRST_READ_MS)
+    const budgetStatus = await loadBudgetStatusForPeriod(row, context, await clockOf(context), undefined, FIRST_READ_MS)
     const isNewPromise = before && promiseText(before) !== promiseText(row)
     const [label] = origin ? [] : labelsOnlyOfTotal(indicator)
     const headline = text(
@@ -147,7 +152,7 @@ export const connect = subcommand({
       hasSeries
         ? '\n'
         : " No series matches those errors, so I count none so far. If you've had some, check the labels.\n",
-      ...('problem' in standing ? [standing.problem] : [...statusLine(standing), outlook(standing)]),
+      ...('problem' in budgetStatus ? [budgetStatus.problem] : [...statusLine(budgetStatus), outlook(budgetStatus)]),
     )
     return savedReply(saved, headline, context, workingButton(row, context))
   },

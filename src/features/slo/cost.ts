@@ -9,6 +9,7 @@ import { type Ratio, sub } from '../../math/rational.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import type { Period } from '../../values/period.ts'
+import { loadBudgetStatusForPeriod, loadIncidents } from './budget-status.ts'
 import {
   exclusiveEnd,
   isCalendar,
@@ -22,7 +23,6 @@ import {
 } from './ledger.ts'
 import { isMeasured, measuredAt, withIncidents } from './measured.ts'
 import { sortedPhases } from './phases.ts'
-import { loadIncidents, loadStandingForPeriod } from './standing.ts'
 
 /** What some incidents cost in one window of one SLO. `incidents` are only those that were asked about. */
 export interface Cost extends SloPeriod {
@@ -117,7 +117,7 @@ export function including(status: SloStatus, incidents: readonly Incident[], tar
 async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unmeasured> {
   const { slo, target, period, incidents, clock } = of
   const now = clock.now.epochMilliseconds
-  const stored = await loadStandingForPeriod(slo, sources, clock, period)
+  const stored = await loadBudgetStatusForPeriod(slo, sources, clock, period)
   if ('problem' in stored) return { ...of, problem: stored.problem }
   const window = including(stored, incidents, target)
   const inside = sortedPhases(incidents).filter(

@@ -15,14 +15,14 @@ import { clockOf } from '../../values/asker-zone.ts'
 import { readPeriod } from '../../values/period.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
+import { loadBudgetStatusForPeriod } from './budget-status.ts'
 import { loadSlos, slipText, slosMeant, withStore } from './command-context.ts'
 import { incidentFields, incidentText, incidentToJson, threadAboutSlo } from './incident.ts'
-import { exclusiveEnd, type Standing } from './ledger.ts'
+import { type BudgetStatus, exclusiveEnd } from './ledger.ts'
 import { impactText } from './measured-text.ts'
 import { incidentNumber, sloName } from './options.ts'
 import { sortedPhases, splitIntoPhases } from './phases.ts'
 import { promiseText } from './set.ts'
-import { loadStandingForPeriod } from './standing.ts'
 import { balanceInSeconds, leftText, secondsAnswer } from './status.ts'
 
 export const LONGEST_NOTE = 300
@@ -70,7 +70,7 @@ export interface LedgerChange {
 }
 
 /** Words what's left of the budget, followed by remarks on what that figure alone doesn't show. */
-export const balanceText = (status: Standing, objective: string, remarks: readonly string[]): Text =>
+export const balanceText = (status: BudgetStatus, objective: string, remarks: readonly string[]): Text =>
   spans(bold(leftText(status)), ` (${objective}).`, ...remarks.map((remark) => remark && ` ${remark.trim()}`))
 
 /**
@@ -78,7 +78,7 @@ export const balanceText = (status: Standing, objective: string, remarks: readon
  * overlap.
  * @param subject how the sentence names the incident
  */
-function overlapText(wanted: number, subject: string, { incidents, traffic, clock }: Standing): string {
+function overlapText(wanted: number, subject: string, { incidents, traffic, clock }: BudgetStatus): string {
   const now = clock.now.epochMilliseconds
   const timed = incidents.filter(({ clocked, planned }) => clocked && !planned)
   const counted = timed.find(({ number }) => number === wanted)
@@ -94,14 +94,14 @@ function overlapText(wanted: number, subject: string, { incidents, traffic, cloc
 }
 
 /** Says that the incident ended before the window and so doesn't affect the balance. Empty otherwise. */
-export const outsideText = ({ endsAt }: Incident, { period }: Standing): string =>
+export const outsideText = ({ endsAt }: Incident, { period }: BudgetStatus): string =>
   endsAt !== null && endsAt < period.from ? 'It was before this window.' : ''
 
 /**
  * Returns the caveats for an incident's balance: an overlap, a time outside the window, or an estimated count.
  * @param earlier the numbers of the thread's incidents, one of which may have been logged by the same message
  */
-function ledgerRemarks(incident: Incident, earlier: readonly number[], status: Standing): string[] {
+function ledgerRemarks(incident: Incident, earlier: readonly number[], status: BudgetStatus): string[] {
   const { number, failed, planned, endsAt } = incident
   const isEstimate = status.traffic && !failed && !planned && endsAt !== null
   return present([
@@ -125,7 +125,7 @@ export async function ledgerChange(
 ): Promise<LedgerChange> {
   const { revision, removed, ...incident } = all.at(-1) as Logged
   const clock = more.clock ?? (await clockOf(context))
-  const status = await loadStandingForPeriod(slo, context, clock, undefined, BUDGET_WAIT_MS)
+  const status = await loadBudgetStatusForPeriod(slo, context, clock, undefined, BUDGET_WAIT_MS)
   const measured = 'problem' in status ? status.problem : removed ? '' : impactText(status, incident)
   const undoable = all.filter((each) => each.revision !== undefined)
   // Each channel numbers its own incidents.

@@ -245,7 +245,7 @@ export interface Unmeasured extends SloPeriod {
   readonly problem: string
 }
 
-export type Standing = SloStatus | Unmeasured
+export type BudgetStatus = SloStatus | Unmeasured
 
 /**
  * Works out the balance of a budget.

@@ -1,6 +1,6 @@
 // The kinds of values that /slo takes. Times and names stay text here, because reading them needs the channel's SLOs and the asker's zone.
 
-import type { Kind } from '../../declarations/option.ts'
+import type { ValueKind } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
@@ -14,7 +14,7 @@ import { nameAnswer, numberAnswer, shareAnswer, whenAnswer } from '../../values/
 import { valuesIn } from '../../values/values.ts'
 import { OPEN, SET_EXAMPLE } from './command-context.ts'
 
-const words = (name: string, expects: string, likely?: readonly string[]): Kind<string> => ({
+const words = (name: string, expects: string, likely?: readonly string[]): ValueKind<string> => ({
   name,
   expects,
   example: SET_EXAMPLE,
@@ -28,21 +28,21 @@ export const period = words('period', 'a period such as "this month", October or
   '30d',
   'this year',
 ])
-export const sloName: Kind<string> = {
+export const sloName: ValueKind<string> = {
   ...words('name', 'the name of an SLO'),
   stored: true,
   anyWords: true,
   answer: nameAnswer,
 }
 
-export const when: Kind<string> = {
+export const when: ValueKind<string> = {
   ...words('when', 'when it was, such as 14:02-14:49, or how long, such as 47m'),
   question: 'When was it? For example 14:02-14:49, since 14:02, or a length such as 47m.',
   answer: whenAnswer,
 }
 
 /** One or more whole outages. */
-export const wholeWhen: Kind<string> = {
+export const wholeWhen: ValueKind<string> = {
   ...when,
   async pin(text, context) {
     const clock = await clockOf(context)
@@ -51,7 +51,7 @@ export const wholeWhen: Kind<string> = {
 }
 
 /** The phases of one incident. */
-export const phaseList: Kind<string> = {
+export const phaseList: ValueKind<string> = {
   ...when,
   async pin(text, context) {
     const clock = await clockOf(context)
@@ -60,12 +60,12 @@ export const phaseList: Kind<string> = {
   },
 }
 
-export const impact: Kind<string> = {
+export const impact: ValueKind<string> = {
   ...words('share', 'the part of users or requests that it hit, such as 30%'),
   answer: shareAnswer,
   leading: leadingShare,
 }
-export const incidentNumber: Kind<string> = {
+export const incidentNumber: ValueKind<string> = {
   ...words('incident', '"last", or its number in the list'),
   answer: numberAnswer,
   leading(text) {
@@ -74,7 +74,7 @@ export const incidentNumber: Kind<string> = {
     return found === undefined ? undefined : { text: found, isSure: !/^(?:,| and | &)/.test(text.slice(found.length)) }
   },
 }
-export const note: Kind<string> = { ...words('note', 'a few words on it'), prose: true, mentions: true }
+export const note: ValueKind<string> = { ...words('note', 'a few words on it'), prose: true, mentions: true }
 export const query = words('query', 'a PromQL query with a range such as [5m]')
 
 const FORMATS = [
@@ -86,7 +86,7 @@ const FORMATS = [
 const findFormat = (text: string) =>
   FORMATS.find(([, names]) => leftOver(text, [], `as in to file format ${names}`) === undefined)?.[0]
 
-export const fileFormat: Kind<'openslo' | 'csv' | 'prometheus'> = {
+export const fileFormat: ValueKind<'openslo' | 'csv' | 'prometheus'> = {
   name: 'format',
   expects: 'openslo, csv or prometheus',
   example: SET_EXAMPLE,
@@ -103,7 +103,7 @@ export const fileFormat: Kind<'openslo' | 'csv' | 'prometheus'> = {
   },
 }
 
-export const yesOrNo: Kind<'yes' | 'no'> = {
+export const yesOrNo: ValueKind<'yes' | 'no'> = {
   name: 'choice',
   expects: 'yes or no',
   example: SET_EXAMPLE,
@@ -119,7 +119,7 @@ export const yesOrNo: Kind<'yes' | 'no'> = {
   },
 }
 
-export const sharing: Kind<SloRow['shared']> = {
+export const sharing: ValueKind<SloRow['shared']> = {
   ...yesOrNo,
   expects: 'yes, no or open',
   choices: [...(yesOrNo.choices ?? []), { label: 'Open for logging', value: 'open' }],

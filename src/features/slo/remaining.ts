@@ -14,9 +14,10 @@ import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { readPeriod } from '../../values/period.ts'
 import { balanceWords } from './amounts.ts'
+import { known, loadBudgetStatusForPeriod } from './budget-status.ts'
 import { loadSlos, slipText, sloMeant, slosMeant } from './command-context.ts'
 import { threadAboutSlo } from './incident.ts'
-import { isCalendar, type SloStatus, type Standing, targetAsRatio } from './ledger.ts'
+import { type BudgetStatus, isCalendar, type SloStatus, targetAsRatio } from './ledger.ts'
 import { countsRequests, isMeasured } from './measured.ts'
 import {
   coverageText,
@@ -30,7 +31,6 @@ import {
 import { period as periodKind, sloName } from './options.ts'
 import { policyText } from './policy.ts'
 import { hiddenSloText } from './set.ts'
-import { known, loadStandingForPeriod } from './standing.ts'
 import { balanceInSeconds, leftText, outlook, secondsAnswer, statusLine, statusReply } from './status.ts'
 import { leftOut, withoutReply } from './without.ts'
 
@@ -51,36 +51,36 @@ export const slosAnswer = z.strictObject({
 })
 
 /** Where an SLO stands in its own window, or in the period that was asked for. */
-async function loadStanding(slo: SloRow, over: string | undefined, context: Context): Promise<Standing> {
+async function loadBudgetStatus(slo: SloRow, over: string | undefined, context: Context): Promise<BudgetStatus> {
   const clock = await clockOf(context)
   const period =
     over === undefined ? undefined : await readPeriod(over, context, isCalendar(slo.window) ? slo.zone : clock.zone)
   if (period?.from === 0)
     throw new Refusal('bad-window', 'A budget needs a window. Which one?', '/slo', ['30d', 'this year'], 'period')
-  return loadStandingForPeriod(slo, context, clock, period)
+  return loadBudgetStatusForPeriod(slo, context, clock, period)
 }
 
 export const loadStatusOver = (slo: SloRow, over: string | undefined, context: Context): Promise<SloStatus> =>
-  loadStanding(slo, over, context).then(known)
+  loadBudgetStatus(slo, over, context).then(known)
 
 /** Sorts by the share of budget that is left. An SLO without numbers comes after the missed ones and before those that are met. */
-export function worstFirst<T extends Standing>(all: readonly T[]): readonly T[] {
-  const share = (each: Standing) =>
+export function worstFirst<T extends BudgetStatus>(all: readonly T[]): readonly T[] {
+  const share = (each: BudgetStatus) =>
     'problem' in each ? ratio(0) : sign(each.budget) === 0 ? each.left : div(each.left, each.budget)
   return all.toSorted((a, b) => compare(share(a), share(b)))
 }
 
-const isMissed = (each: Standing): boolean => 'met' in each && !each.met
-const sloNamesText = (all: readonly Standing[]): string => listText(all.map(({ slo }) => slo.name))
+const isMissed = (each: BudgetStatus): boolean => 'met' in each && !each.met
+const sloNamesText = (all: readonly BudgetStatus[]): string => listText(all.map(({ slo }) => slo.name))
 
 /** Finds what's wrong right now, whatever the budget says. */
-function currentTrouble(each: Standing): Trouble | undefined {
+function currentTrouble(each: BudgetStatus): Trouble | undefined {
   if (each.incidents.some(({ endsAt, planned }) => endsAt === null && !planned))
     return { verb: 'is', what: 'still down' }
   return isMeasured(each) ? measuredTrouble(each) : undefined
 }
 
-export function overviewLine(status: Standing): Text {
+export function overviewLine(status: BudgetStatus): Text {
   if ('problem' in status) return spans(bold(status.slo.name), `: unknown. ${status.problem}`)
   const { slo, target, met } = status
   const of = met && !countsRequests(status) ? ` of ${balanceWords(status).allowed}` : ''
@@ -92,7 +92,7 @@ export function overviewLine(status: Standing): Text {
   )
 }
 
-export function overviewLead(all: readonly Standing[]): string {
+export function overviewLead(all: readonly BudgetStatus[]): string {
   const [first, ...others] = all.filter(isMissed)
   const unknown = all.filter((each) => 'problem' in each)
   if (!first) return unknown.length > 0 ? `I have no numbers for ${sloNamesText(unknown)}.` : 'Every SLO here is met.'
@@ -101,7 +101,10 @@ export function overviewLead(all: readonly Standing[]): string {
     : `${others.length + 1} of ${all.length} SLOs are over budget.`
 }
 
-function overviewReply(lead: readonly (Span | string)[], all: readonly Standing[]): Reply<z.infer<typeof slosAnswer>> {
+function overviewReply(
+  lead: readonly (Span | string)[],
+  all: readonly BudgetStatus[],
+): Reply<z.infer<typeof slosAnswer>> {
   return {
     blocks: [text(...lead), list(all.map(overviewLine))],
     answer: {
@@ -144,7 +147,7 @@ export const show = subcommand({
     // The overview also includes the SLOs that other channels share.
     const readable = name === undefined ? await loadSlos(context) : []
     const slos = readable.length > 0 ? readable : await slosMeant(name, context)
-    const all = worstFirst(await Promise.all(slos.map((slo) => loadStanding(slo, period, context))))
+    const all = worstFirst(await Promise.all(slos.map((slo) => loadBudgetStatus(slo, period, context))))
     const one = name === undefined ? undefined : all.map(known)[0]
     const reply = one
       ? statusReply(one, context, [
@@ -166,7 +169,7 @@ export const show = subcommand({
  * Says in a sentence whether to deploy. `isFreeze` swaps yes and no, for "do we have to freeze?" in place of "can we
  * deploy?".
  */
-export function deployVerdict(all: readonly Standing[], isFreeze: boolean): string {
+export function deployVerdict(all: readonly BudgetStatus[], isFreeze: boolean): string {
   if (all.some(isMissed)) return isFreeze ? 'Yes, hold releases.' : 'No, hold releases.'
   if (all.some((each) => 'problem' in each)) return "I can't tell."
   const troubled = all.find(currentTrouble)
@@ -177,7 +180,7 @@ export function deployVerdict(all: readonly Standing[], isFreeze: boolean): stri
 
 /** Puts the verdict on a deploy before the numbers, and the policy after them. */
 export async function withVerdict(
-  all: readonly Standing[],
+  all: readonly BudgetStatus[],
   numbers: readonly (Span | string)[],
   context: Context,
   isFreeze: boolean,
@@ -204,7 +207,7 @@ const verdictSubcommand = (isFreeze: boolean): Subcommand<typeof VERDICT_OPTIONS
     example: '/slo deploy',
     async run({ name }, context): Promise<Reply> {
       const all = worstFirst(
-        await Promise.all((await slosMeant(name, context)).map((slo) => loadStanding(slo, undefined, context))),
+        await Promise.all((await slosMeant(name, context)).map((slo) => loadBudgetStatus(slo, undefined, context))),
       )
       const one = all.length === 1 ? all.map(known)[0] : undefined
       const lead = await withVerdict(

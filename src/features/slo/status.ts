@@ -26,13 +26,13 @@ import { budgetChart } from './chart.ts'
 import { incidentLine, incidentWithCostToJson, listedAnswer, MOST_LISTED } from './incident.ts'
 import { dayText, isoText, onDayText, pinnedTime, shortTimeText, timeText } from './incident-time.ts'
 import {
+  type BudgetStatus,
   leavesAt,
   objectiveAt,
   periodAt,
   type SloPeriod,
   type SloStatus,
   type Spending,
-  type Standing,
   secondsSpent,
   targetAsRatio,
 } from './ledger.ts'
@@ -87,8 +87,8 @@ export const secondsAnswer = z.strictObject({
 type Seconds<T> = Record<'budgetSeconds' | 'spentSeconds' | 'remainingSeconds', T> & z.infer<typeof eventsAnswer>
 
 export function balanceInSeconds(status: Spending): Seconds<number>
-export function balanceInSeconds(status: Spending | Standing): Seconds<number | null>
-export function balanceInSeconds(status: Spending | Standing): Seconds<number | null> {
+export function balanceInSeconds(status: Spending | BudgetStatus): Seconds<number | null>
+export function balanceInSeconds(status: Spending | BudgetStatus): Seconds<number | null> {
   const seconds = (part: 'budget' | 'spent' | 'left') => ('problem' in status ? null : toNumber(status[part]))
   return {
     budgetSeconds: seconds('budget'),
@@ -137,30 +137,30 @@ export function backBy(status: SloStatus, at: Ms): Ratio {
 }
 
 /** What `backBy` gives, in words such as "12 minutes". Empty if nothing comes back. */
-export function backText(standing: Standing, at: Ms): string {
-  if ('problem' in standing) return ''
-  const back = backBy(standing, at)
-  return sign(back) > 0 ? amountText(standing, back) : ''
+export function backText(budgetStatus: BudgetStatus, at: Ms): string {
+  if ('problem' in budgetStatus) return ''
+  const back = backBy(budgetStatus, at)
+  return sign(back) > 0 ? amountText(budgetStatus, back) : ''
 }
 
 /**
  * Says when the budget runs out if the running incident goes on. Empty if none is running, if the budget is gone, or if it outlasts the
  * window.
  */
-export function runsOutText(standing: Standing | undefined): string {
-  if (!standing || 'problem' in standing || isMeasured(standing) || sign(standing.left) <= 0) return ''
-  const { incidents, period, left, clock } = standing
+export function runsOutText(budgetStatus: BudgetStatus | undefined): string {
+  if (!budgetStatus || 'problem' in budgetStatus || isMeasured(budgetStatus) || sign(budgetStatus.left) <= 0) return ''
+  const { incidents, period, left, clock } = budgetStatus
   const now = clock.now.epochMilliseconds
   const running = incidents.flatMap(splitIntoPhases).filter(({ endsAt, planned }) => endsAt === null && !planned)
   // A count of failed events only changes when somebody corrects it, so there's nothing to extrapolate.
-  if (standing.traffic && running.some(({ failed }) => failed)) return ''
+  if (budgetStatus.traffic && running.some(({ failed }) => failed)) return ''
   const share = Math.max(0, ...running.map((phase) => toNumber(shareAsRatio(phase))))
   const horizon = period.kind === 'rolling' ? now + period.to - period.from : period.to
   // Older incidents may leave a rolling window meanwhile and give budget back, so repeat until the time settles.
   let [before, at] = [0, now]
   while (at - before >= 1000 && at < horizon) {
     before = at
-    at = now + Math.round((1000 * toNumber(add(left, backBy(standing, at)))) / share)
+    at = now + Math.round((1000 * toNumber(add(left, backBy(budgetStatus, at)))) / share)
   }
   if (at >= horizon || period.to < now) return ''
   return ` If it goes on like this, the budget runs out at about ${shortTimeText(at, clock)}.`

@@ -12,12 +12,12 @@ import type { Ms } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import { readable } from '../../values/slo-names.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
+import { loadBudgetStatusForPeriod } from './budget-status.ts'
 import { usualSlos } from './command-context.ts'
 import { extentText, failedEventsText, isFullOutage, tookText } from './incident.ts'
 import { incidentLength } from './ledger.ts'
 import { recoveryText } from './recovery.ts'
 import { overviewLead, overviewLine, worstFirst } from './remaining.ts'
-import { loadStandingForPeriod } from './standing.ts'
 import { backText } from './status.ts'
 
 const MOST_NAMED = 3
@@ -57,7 +57,7 @@ export const weeklySlos: WeeklyPost = {
     if (slos.length === 0) return 'there was no SLO here'
     const all = worstFirst(
       await Promise.all(
-        slos.map((slo) => loadStandingForPeriod(slo, { store: async () => store, prometheus }, { now, zone })),
+        slos.map((slo) => loadBudgetStatusForPeriod(slo, { store: async () => store, prometheus }, { now, zone })),
       ),
     )
     const at = now.epochMilliseconds

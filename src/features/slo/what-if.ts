@@ -2,7 +2,7 @@
 
 import { type Call, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { type Args, type Kind, optional } from '../../declarations/option.ts'
+import { type Args, optional, type ValueKind } from '../../declarations/option.ts'
 import type { Change, Outage } from '../../declarations/outage.ts'
 import { drop } from '../../declarations/question.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -36,7 +36,7 @@ import { statusLine, statusReply } from './status.ts'
 import { liesAhead, type Supposition, supposedStatus, supposedText, withScaledCount } from './suppose.ts'
 
 /** The value "yes" makes the subcommand ask how long the outage was, and the answer then replaces it. */
-const anotherOutage: Kind<string> = {
+const anotherOutage: ValueKind<string> = {
   ...when,
   answer: outageAnswer,
 }

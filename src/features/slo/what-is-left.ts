@@ -5,8 +5,8 @@ import type { Context } from '../../declarations/context.ts'
 import { div, sign, toNumber } from '../../math/rational.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
+import { loadStatus } from './budget-status.ts'
 import { windowAsTyped } from './ledger.ts'
-import { loadStatus } from './standing.ts'
 
 /** Adds the SLO's real balance to a calculation of a burn rate or of repeated outages, which would otherwise start from a full budget. */
 export async function withWhatIsLeft(call: Call, slo: SloRow, context: Context): Promise<Call> {

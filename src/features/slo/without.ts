@@ -1,7 +1,7 @@
 // What would be left of a budget, and what the uptime would be, if some of its incidents didn't count. It changes nothing.
 
 import type { Context } from '../../declarations/context.ts'
-import type { Kind } from '../../declarations/option.ts'
+import type { ValueKind } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { achievedText } from '../../format/numbers.ts'
@@ -22,7 +22,7 @@ const EXAMPLE = '/slo incidents'
  * The kind of option that names the incidents to leave out. The value stays text, because reading a day needs the
  * asker's zone.
  */
-export const leftOut: Kind<string> = {
+export const leftOut: ValueKind<string> = {
   name: 'incidents',
   expects: 'the numbers, days or severities of incidents',
   example: EXAMPLE,

@@ -1,6 +1,6 @@
 // Parses what incidents are picked by: their severities, and words of their cause.
 
-import type { Kind } from '../../declarations/option.ts'
+import type { ValueKind } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { leadingSeverity } from '../leading.ts'
 import { keywords } from './keywords.ts'
@@ -10,7 +10,7 @@ const EITHER = /\s*(?:,|;|\bor\b)\s*/i
 export const NO_SEVERITY = 'none'
 
 /** "SEV2 or worse" is SEV0, SEV1 and SEV2. */
-export const severities: Kind<readonly string[]> = {
+export const severities: ValueKind<readonly string[]> = {
   name: 'severity',
   expects: 'a severity such as SEV1 or major',
   example: '/slo incidents severity=SEV1',
@@ -43,7 +43,7 @@ export interface Topic {
 
 const ABOUT_EXAMPLE = '/slo incidents about=deploy'
 
-export const topic: Kind<Topic> = {
+export const topic: ValueKind<Topic> = {
   name: 'words',
   expects: 'words of a cause or a note, such as deploy',
   example: ABOUT_EXAMPLE,

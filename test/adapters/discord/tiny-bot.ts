@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { type Bot, createBot } from '../../../src/bot/bot.ts'
 import { command } from '../../../src/declarations/command.ts'
-import { type Kind, optional } from '../../../src/declarations/option.ts'
+import { optional, type ValueKind } from '../../../src/declarations/option.ts'
 import { type Reply, text } from '../../../src/declarations/reply.ts'
 import { subcommand } from '../../../src/declarations/subcommand.ts'
 import { nines } from '../../../src/features/help/command.ts'
@@ -30,7 +30,7 @@ export const CHART: Reply = {
 export const WORDS = Array.from({ length: 1200 }, (_, at) => `word${at}`)
 export const LONG: Reply = { blocks: [text(WORDS.join(' '))], answer: { type: 'tiny' } }
 
-const word: Kind<string> = {
+const word: ValueKind<string> = {
   name: 'word',
   expects: 'a word',
   example: '/tiny chart',

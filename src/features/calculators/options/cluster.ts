@@ -1,7 +1,7 @@
 // Parses quorum sizes ("n=5 w=3"), the size of a cluster ("RF3 on 7 nodes") and a partition ("5 into 3 2", "3 vs 2").
 // The first number of a partition is the total if a word or colon says so, or if the others add up to it.
 
-import type { Kind, Spot } from '../../../declarations/option.ts'
+import type { Spot, ValueKind } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import type { Quantity } from '../../../declarations/values.ts'
 import { toNumber } from '../../../math/rational.ts'
@@ -16,7 +16,7 @@ const DIGITS =
   '(?<digits>\\d{1,9})(?![.,]?\\p{N}|\\s*%|\\s*(?:[smhd]|ms|mins?|minutes?|hrs?|hours?|days?|secs?|seconds?)(?!\\p{L}))'
 
 /** "n=5 w=3", which would be five weeks otherwise, and "writes to 2 of 3", which would be a share: the digits (#) of the first pattern that fits. */
-export function written<T>(patterns: readonly string[], kind: Kind<T>): Kind<T> {
+export function written<T>(patterns: readonly string[], kind: ValueKind<T>): ValueKind<T> {
   const found = patterns.map((pattern) => new RegExp(pattern.replace('#', DIGITS), 'iu'))
   return {
     ...kind,
@@ -37,7 +37,7 @@ export function written<T>(patterns: readonly string[], kind: Kind<T>): Kind<T> 
 /** "how many nodes to survive 2 failures": as many as have a majority without these, 2f + 1. */
 const SURVIVING =
   /how many (?:[\p{L}-]+ )?(?:nodes|members|voters|brokers|replicas|copies|managers|masters|peers) (?:[\p{L}-]+ ){0,5}?(?:survive|tolerate|lose|withstand|outlive)s? (?:the (?:loss|failure) of )?(?<count>\d{1,3}|one|two|three|four|five)(?: [\p{L}-]+){0,3}\W*$/iu
-export const surviving = (kind: Kind<number>): Kind<number> => ({
+export const surviving = (kind: ValueKind<number>): ValueKind<number> => ({
   ...kind,
   spot(passage): readonly Spot[] {
     const [said = '', count = ''] = (passage.sure && SURVIVING.exec(passage.whole)) || []
@@ -61,7 +61,7 @@ const nodes = whole({
   labelledOnly: true,
 })
 
-export const clusterSize: Kind<number> = {
+export const clusterSize: ValueKind<number> = {
   ...nodes,
   ...unlabelledIf(nodes, (text) => !COPIES.test(text)),
   early: true,
@@ -102,7 +102,7 @@ const PLACES = /^ (?:sides?|rooms?|racks?|azs?|zones?|dcs?|data ?cent\w+|regions
 const PART =
   /\b(?:cut off|isolated|unreachable|lose|lost|of them|down|dead|left|alive|up|remain\w*|cluster|ensemble)\b/i
 
-export const split: Kind<Split> = {
+export const split: ValueKind<Split> = {
   name: 'split',
   expects: EXPECTS,
   example: EXAMPLE,

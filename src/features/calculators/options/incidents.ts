@@ -1,7 +1,7 @@
 // Parses pasted incidents: their durations ("12m 30m 2h") or their times.
 
 import { type Call, calcCall } from '../../../declarations/call.ts'
-import type { Kind, Spot } from '../../../declarations/option.ts'
+import type { Spot, ValueKind } from '../../../declarations/option.ts'
 import { quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import type { Clock, Quantity } from '../../../declarations/values.ts'
 import { compare, div, type Ratio, ratio } from '../../../math/rational.ts'
@@ -184,7 +184,7 @@ const withInstants = (text: string, clock: Clock): string =>
     return outages.some(({ length }) => !length) ? replaced(rest, item, outages.map(pinned).join(';')) : rest
   }, text)
 
-export const incidentList: Kind<Incidents> = {
+export const incidentList: ValueKind<Incidents> = {
   name: 'list of incidents',
   expects: EXPECTS,
   example: EXAMPLE,

@@ -2,7 +2,7 @@
 //
 // Among samples, "120,340,95" is three values and "1.2s 800ms" is two. A threshold or target needs a word or sign to stand out from them.
 
-import type { Kind, Passage, Spot } from '../../../declarations/option.ts'
+import type { Passage, Spot, ValueKind } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { compare, complement, decimal, mul, neg, type Ratio, ratio, sum } from '../../../math/rational.ts'
 import { duration, share } from '../../../values/amount.ts'
@@ -34,7 +34,7 @@ const secondsOf = (unit: string): Ratio => unitOf(unit) ?? ratio(1)
 const EXPECTS = 'measured values such as "12ms 15ms 210ms" or "12, 15, 210"'
 
 /** @param bare seconds of a number without a unit; where it is left out, such numbers stay plain numbers. */
-export function samples(name: string, bare?: Ratio): Kind<Samples> {
+export function samples(name: string, bare?: Ratio): ValueKind<Samples> {
   return {
     name,
     expects: EXPECTS,
@@ -81,7 +81,7 @@ const thresholdLabel = labelled({
 })
 const BARE = /^\d{1,9}(?:\.\d{1,6})?$/
 
-export const threshold: Kind<Ratio> = {
+export const threshold: ValueKind<Ratio> = {
   ...bareThreshold,
   expects: 'a threshold such as "under 300ms"',
   // Response times without a unit are milliseconds, and so is what they are held against.
@@ -105,7 +105,7 @@ export const threshold: Kind<Ratio> = {
 
 const targetLabel = labelled({ before: 'target|slo|objective|goal' })
 
-export const writtenTarget: Kind<Target> = {
+export const writtenTarget: ValueKind<Target> = {
   ...target,
   spot: (passage: Passage) =>
     target.spot?.({
@@ -127,7 +127,7 @@ const FINEST = 10n ** 6n
 
 const bareShare = share({ name: 'share of slow calls', sample: '1%', likely: ['1%', '0.1%', '5%'] })
 
-export const slowShare: Kind<Ratio> = {
+export const slowShare: ValueKind<Ratio> = {
   ...bareShare,
   expects: 'a share such as 1%, 1 of 100 or p99',
   read(text, context) {

@@ -1,13 +1,13 @@
 // Parses the inputs of the scaling calculators: coefficients, speed-ups ("10x") and headroom ("20% headroom", "run them at 80%").
 // In a sentence a coefficient needs its name, because any number could be one.
 
-import type { Kind, Passage, Spot } from '../../../declarations/option.ts'
+import type { Passage, Spot, ValueKind } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { compare, complement, type Ratio, ratio, toFixed, ZERO } from '../../../math/rational.ts'
 import { type AmountSpec, amount, real, share } from '../../../values/amount.ts'
 import { labelled } from '../../../values/nearby-words.ts'
 
-export const coefficient = (spec: AmountSpec): Kind<Ratio> =>
+export const coefficient = (spec: AmountSpec): ValueKind<Ratio> =>
   amount(
     { ...spec, usual: () => false },
     {
@@ -27,7 +27,7 @@ export const coefficient = (spec: AmountSpec): Kind<Ratio> =>
 const TIMES = /^(?:[- ]fold| times)\b/i
 const plain = real({ name: 'speed-up', sample: '10x', least: '0.01', most: '1e9' })
 
-export const speedUpKind: Kind<Ratio> = {
+export const speedUpKind: ValueKind<Ratio> = {
   ...plain,
   expects: 'a speed-up such as 10x',
   read: (text, context) => plain.read(text.trim().replace(/\s?(?:[x×]|times|-?fold)$/i, ''), context),
@@ -46,7 +46,7 @@ export const speedUpKind: Kind<Ratio> = {
 }
 
 /** The part in use; found by its words only. */
-export const inUse: Kind<Ratio> = {
+export const inUse: ValueKind<Ratio> = {
   ...share({
     name: 'utilisation',
     sample: '70%',
@@ -64,7 +64,10 @@ const HALF = ratio(1, 2)
 const UNSURE = /^(.+) of each$/
 
 /** A kind for the part kept free. A large share that nothing names is asked about, since it may be the part in use. */
-export function keptFree(kind: Kind<Ratio>, label: { readonly before: string; readonly after: string }): Kind<Ratio> {
+export function keptFree(
+  kind: ValueKind<Ratio>,
+  label: { readonly before: string; readonly after: string },
+): ValueKind<Ratio> {
   const isNamed = labelled(label)
   return {
     ...kind,

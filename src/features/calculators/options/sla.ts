@@ -1,7 +1,7 @@
 // Parses the terms of an SLA: the billing period, credit tiers ("99.9:10 99:25"), credit steps ("5% per 30 minutes") and the bill.
 // A billing month is a calendar month or 28 to 31 days. Shorter durations beside it are downtime.
 
-import type { Kind, Passage, Spot } from '../../../declarations/option.ts'
+import type { Passage, Spot, ValueKind } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import type { Quantity } from '../../../declarations/values.ts'
 import type { Tier } from '../../../math/error-budget.ts'
@@ -24,7 +24,7 @@ const lasts =
     compare(seconds, ratio(least * DAY - 3600)) >= 0 && compare(seconds, ratio(most * DAY + 3600)) <= 0
 const [isMonth, isQuarter] = [lasts(28, 31), lasts(90, 92)]
 
-export const billingPeriod: Kind<Window> = {
+export const billingPeriod: ValueKind<Window> = {
   ...window,
   name: 'month',
   expects: 'a month or a quarter, such as November, "last month", 30d or Q3',
@@ -69,7 +69,7 @@ const percent = (text: string): Ratio => mul(decimal(text.replace(',', '.')), HU
 const inPercent = (share: Ratio): string => toFixed(mul(share, ratio(100)), 12)
 const isShare = (value: Ratio): boolean => sign(value) > 0 && compare(value, ONE) <= 0
 
-export const tiers: Kind<Tiers> = {
+export const tiers: ValueKind<Tiers> = {
   name: 'tiers',
   expects: TIERS_EXPECTS,
   example: '/nines help',
@@ -128,7 +128,7 @@ const SAID = new RegExp(String.raw`(?<![\p{L}\p{N}.,])${STEPS_EACH}`, 'iu')
 
 const CAP = /^,? (?:max(?:imum)?\.?|cap(?:ped)?(?: at)?|up to|at most) (\d{1,3}(?:\.\d{1,6})?)\s?%/i
 
-export const creditSteps: Kind<CreditSteps> = {
+export const creditSteps: ValueKind<CreditSteps> = {
   name: 'credit for each length of downtime',
   expects: STEPS_EXPECTS,
   example: EXAMPLE,
@@ -168,7 +168,7 @@ const plain = real({
   labelledOnly: true,
 })
 
-export const money: Kind<Ratio> = {
+export const money: ValueKind<Ratio> = {
   ...plain,
   read(text, context) {
     const match = SIGNED.exec(text)

@@ -3,7 +3,7 @@
 // Semicolons or new lines separate chains, and commas separate states. A transition may name its event ("pending -pay-> paid",
 // "a --> b : event"). Diagram syntax ("stateDiagram-v2", "[*]", "digraph {") is understood or skipped.
 
-import type { Kind, Spot } from '../../../declarations/option.ts'
+import type { Spot, ValueKind } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { matchesOf } from '../../../values/scan/patterns.ts'
 
@@ -47,7 +47,7 @@ const CHAINS = new RegExp(`(?<![\\p{L}\\p{N}_])${CHAIN}(?:\\s*[;,\\n]\\s*(?:and 
 const refuse = (given: string, why: string): Refusal =>
   new Refusal('bad-machine', `I can't read ${quoted(given)}, because ${why}`, EXAMPLE)
 
-export const machine: Kind<Machine> = {
+export const machine: ValueKind<Machine> = {
   name: 'state machine',
   expects: EXPECTS,
   example: EXAMPLE,

@@ -13,20 +13,20 @@ import { printOutages } from '../../../values/outage/print.ts'
 import type { Period } from '../../../values/period.ts'
 import { readPeriod } from '../../../values/period.ts'
 import { isEstimated } from '../../slo/amounts.ts'
+import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
 import { type Cost, incidentCosts, including, type OtherObjective, overAt } from '../../slo/cost.ts'
 import { FIRST_REVISION } from '../../slo/history.ts'
 import { incidentsOfOutages, isoText } from '../../slo/incident-time.ts'
 import {
+  type BudgetStatus,
   isCalendar,
   periodAt,
   type SloPeriod,
-  type Standing,
   targetAsRatio,
   type Unmeasured,
   windowAsTyped,
 } from '../../slo/ledger.ts'
 import { inDays, readWindow } from '../../slo/set.ts'
-import { loadStandingForPeriod } from '../../slo/standing.ts'
 import { affectedService, hasSeveralServices, type Review, type ReviewedIncident } from '../record/review.ts'
 
 /** For each SLO and window, the earliest window first. Empty if no target is known. */
@@ -122,26 +122,35 @@ export async function costsOfReview(review: Review, context: Context, asked: Ask
 }
 
 /** Where an SLO of the review stands today with only its logged incidents, or in the fixed period that was named as its window. */
-export async function storedToday(slo: SloRow, review: Review, context: Context, asked: Asked = {}): Promise<Standing> {
+export async function storedToday(
+  slo: SloRow,
+  review: Review,
+  context: Context,
+  asked: Asked = {},
+): Promise<BudgetStatus> {
   const { clock } = review
   const { window = slo.window } = await objectiveAsked(asked, slo, review, context)
   const period = typeof window === 'string' ? periodAt({ window, zone: slo.zone }, clock.now) : window
-  return loadStandingForPeriod(slo, context, clock, period)
+  return loadBudgetStatusForPeriod(slo, context, clock, period)
 }
 
 /** Where the review's first SLO stands today, with the incidents that aren't logged. */
-export async function budgetToday(review: Review, context: Context, asked: Asked = {}): Promise<Standing | undefined> {
+export async function budgetToday(
+  review: Review,
+  context: Context,
+  asked: Asked = {},
+): Promise<BudgetStatus | undefined> {
   const slo = sloOfIncident(review, undefined, asked.target)
   if (!slo) return undefined
-  const standing = await storedToday(slo, review, context, asked)
+  const budgetStatus = await storedToday(slo, review, context, asked)
   const unlogged = review.incidents
     .filter(({ number, service }) => number === 0 && !service)
-    .map((incident) => inStatedPeriod(incident, review, asked, standing.period))
-  return 'problem' in standing ? standing : including(standing, unlogged, asked.target)
+    .map((incident) => inStatedPeriod(incident, review, asked, budgetStatus.period))
+  return 'problem' in budgetStatus ? budgetStatus : including(budgetStatus, unlogged, asked.target)
 }
 
 /** Whether today's window has all that the incidents cost, on the same objective. Then today's balance is the one that people want. */
-export function isOfToday(costs: readonly SloPeriod[], today: Standing): boolean {
+export function isOfToday(costs: readonly SloPeriod[], today: BudgetStatus): boolean {
   const [cost, other] = costs
   if (!cost || other) return !cost
   const lengthOf = ({ period }: SloPeriod): number => period.to - period.from

@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import type { Context } from '../../../declarations/context.ts'
-import type { Kind } from '../../../declarations/option.ts'
+import type { ValueKind } from '../../../declarations/option.ts'
 import { MENTION, mention, mentionsIn, withoutMentions } from '../../../format/mentions.ts'
 import { oneLine } from '../../../format/text.ts'
 import { asUpkeep } from '../../../store/attempt.ts'
@@ -21,7 +21,7 @@ export const printWishes = (wishes: readonly string[]): string => wishes.join(BE
 
 const words = plainText('wish', LONGEST_WISH, SET_EXAMPLE)
 
-export const wishKind: Kind<string> = {
+export const wishKind: ValueKind<string> = {
   ...words,
   prose: true,
   mentions: true,

@@ -3,7 +3,7 @@
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Task, Written } from '../../../declarations/model.ts'
-import { type Kind, optional } from '../../../declarations/option.ts'
+import { optional, type ValueKind } from '../../../declarations/option.ts'
 import { namesOf } from '../../../declarations/people.ts'
 import {
   type Answer,
@@ -60,7 +60,7 @@ declare module '../../../declarations/thread.ts' {
 }
 
 const readerName = plainText('reader', 80, SET_EXAMPLE)
-const reader: Kind<string> = {
+const reader: ValueKind<string> = {
   ...readerName,
   read(given, context) {
     const name = readerName.read(given, context).replace(/^for /i, '')

@@ -6,7 +6,7 @@ import { type Button, buttons, type Receipt, type Reply, spans } from '../../../
 import { delegateTo } from '../../../replies/delegate.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { balanceText, outsideText } from '../../slo/edit.ts'
-import type { Standing } from '../../slo/ledger.ts'
+import type { BudgetStatus } from '../../slo/ledger.ts'
 import { budgetLeftCall, budgetToday, costsOfReview, sloOfIncident } from '../cost/cost.ts'
 import { objectiveText, pastWindowText, serviceCostText, uncountedText } from '../cost/cost-text.ts'
 import { asItHappened, unsavedBudget, unsavedObjectiveText } from '../cost/unsaved-budget.ts'
@@ -70,7 +70,7 @@ async function loadBalance(slo: SloRow, call: Call, review: Review, context: Con
     const { status, reply } = await unsavedBudget(slo, asItHappened(review), review, context)
     return { status, answer: reply.answer, terms: unsavedObjectiveText(status, subject.window !== undefined) }
   }
-  const status = (await budgetToday(review, context)) as Standing
+  const status = (await budgetToday(review, context)) as BudgetStatus
   const { answer } = await delegateTo(call, { ...context, thread: { ...context.thread, subject } })
   return { status, answer, terms: objectiveText(status) }
 }

@@ -3,7 +3,7 @@
 // Corrections, the form and what-ifs all use it, so a what-if shows exactly what the correction would do.
 
 import { type Call, type Choice, withArguments } from '../../../declarations/call.ts'
-import { type Kind, optional } from '../../../declarations/option.ts'
+import { optional, type ValueKind } from '../../../declarations/option.ts'
 import type { Change } from '../../../declarations/outage.ts'
 import { drop } from '../../../declarations/question.ts'
 import { quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
@@ -30,7 +30,7 @@ import { readDetection, readInstant, utcText } from '../record/instants.ts'
 import { freeText } from '../record/options.ts'
 import { distanceTo, type Review, type ReviewedIncident } from '../record/review.ts'
 
-const momentAskedBy = (question: string): Kind<string> => ({ ...freeText, question })
+const momentAskedBy = (question: string): ValueKind<string> => ({ ...freeText, question })
 
 export const NEW_VALUES = {
   start: optional(momentAskedBy('When did it start?'), 'When it started, such as 14:02; its end stays'),

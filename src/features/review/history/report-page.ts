@@ -13,13 +13,13 @@ import { dateText } from '../../../values/day.ts'
 import { dueText } from '../../../values/due-day.ts'
 import { tookText } from '../../slo/incident.ts'
 import {
+  type BudgetStatus,
   budgetBalance,
   incidentLength,
   isCalendar,
   objectiveAt,
   periodDowntime,
   type SloStatus,
-  type Standing,
   targetAsRatio,
 } from '../../slo/ledger.ts'
 import { isMeasured } from '../../slo/measured.ts'
@@ -40,7 +40,7 @@ export interface Report {
   readonly unit: 'month' | 'quarter'
   readonly clock: Clock
   /** Where each SLO stands, the worst first. */
-  readonly standings: readonly Standing[]
+  readonly budgetStatuses: readonly BudgetStatus[]
   readonly figures: Figures
   readonly before: Figures
   readonly planned: number
@@ -85,27 +85,27 @@ function fewText(names: readonly string[]): string {
  * Whether the SLO was only saved after the period and has no incidents in the period. In that case an empty ledger
  * doesn't mean that all went well.
  */
-const isUntracked = ({ slo, period, incidents }: Standing): boolean =>
+const isUntracked = ({ slo, period, incidents }: BudgetStatus): boolean =>
   !slo.indicator && incidents.length === 0 && objectiveAt(slo, 0).since >= period.to
 
 /** Words the report's headline, as in "November 2026: checkout was over budget; search was within budget." */
 export function headline(report: Report): string {
-  const { standings, figures } = report
-  const names = (group: readonly Standing[]): string => fewText(group.map(({ slo }) => slo.name))
+  const { budgetStatuses, figures } = report
+  const names = (group: readonly BudgetStatus[]): string => fewText(group.map(({ slo }) => slo.name))
   const {
     met = [],
     missed = [],
     unknown = [],
     untracked = [],
-  } = Object.groupBy(standings, (each) =>
+  } = Object.groupBy(budgetStatuses, (each) =>
     'problem' in each ? 'unknown' : isUntracked(each) ? 'untracked' : each.met ? 'met' : 'missed',
   )
-  const verb = (group: readonly Standing[]): string =>
+  const verb = (group: readonly BudgetStatus[]): string =>
     (isRunning(report) ? ['is', 'are'] : ['was', 'were'])[Number(group.length > 1)] ?? ''
   const parts = present([
     missed.length > 0 && `${names(missed)} ${verb(missed)} over budget`,
     met.length > 0 &&
-      `${met.length > 1 && met.length === standings.length ? `all ${met.length} SLOs` : names(met)} ${verb(met)} within budget`,
+      `${met.length > 1 && met.length === budgetStatuses.length ? `all ${met.length} SLOs` : names(met)} ${verb(met)} within budget`,
     unknown.length > 0 && `I have no numbers for ${names(unknown)}`,
     untracked.length > 0 && `nothing is logged for ${names(untracked)}, which you only saved later`,
   ])
@@ -147,10 +147,10 @@ const table = (caption: string, head: readonly string[], rows: readonly (readonl
 const more = (count: number, most: number, where: string): Maybe<Block> =>
   count > most && text(`There ${count - most === 1 ? 'is' : 'are'} ${countText(count - most)} more. ${where}`.trim())
 
-const outageList = (outages: ReturnType<typeof byOutage>, { clock, standings }: Report, named: Named): Block =>
+const outageList = (outages: ReturnType<typeof byOutage>, { clock, budgetStatuses }: Report, named: Named): Block =>
   list(
     outages.map((all) => {
-      const slos = standings.length > 1 ? fewText([...new Set(all.map(({ owner }) => owner.name))]) : undefined
+      const slos = budgetStatuses.length > 1 ? fewText([...new Set(all.map(({ owner }) => owner.name))]) : undefined
       if (!all[0].outage || !all[1]) return spans(named(pastLine(all[0], clock, slos)))
       return spans(named(outageLine(all, clock)))
     }),
@@ -170,8 +170,8 @@ function achievedSoFar(status: SloStatus, now: Ms): string {
 }
 
 function budgetBlocks(report: Report, charts: ReadonlyMap<SloRow, readonly Block[]>): Maybe<Block>[] {
-  const { standings, unit, figures } = report
-  const { tracked = [], untracked = [] } = Object.groupBy(standings, (each) =>
+  const { budgetStatuses, unit, figures } = report
+  const { tracked = [], untracked = [] } = Object.groupBy(budgetStatuses, (each) =>
     isUntracked(each) ? 'untracked' : 'tracked',
   )
   const rows = tracked.map((each) => {

@@ -16,13 +16,13 @@ import { calendarName } from '../../../values/calendar-names.ts'
 import { calendarUnit } from '../../../values/calendar-unit.ts'
 import { readPeriod } from '../../../values/period.ts'
 import { localOf } from '../../../values/time.ts'
+import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
 import { budgetChart } from '../../slo/chart.ts'
 import { slipText, slosMeant } from '../../slo/command-context.ts'
 import { isoText } from '../../slo/incident-time.ts'
 import { isCalendar, type SloStatus, targetAsRatio } from '../../slo/ledger.ts'
 import { period as periodKind, sloName } from '../../slo/options.ts'
 import { worstFirst } from '../../slo/remaining.ts'
-import { loadStandingForPeriod } from '../../slo/standing.ts'
 import { balanceInSeconds, secondsAnswer } from '../../slo/status.ts'
 import { byDueDay, openHere } from '../actions/actions.ts'
 import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer } from './figures.ts'
@@ -85,8 +85,8 @@ async function gather(name: string | undefined, asked: string, context: Context)
   // A calendar SLO's month begins at midnight in the SLO's time zone, whatever the asker's zone is.
   const periodInSloZone = async (slo: SloRow) =>
     isCalendar(slo.window) && slo.zone !== zone ? readPeriod(id, context, slo.zone) : period
-  const standings = await Promise.all(
-    slos.map(async (slo) => loadStandingForPeriod(slo, context, clock, await periodInSloZone(slo))),
+  const budgetStatuses = await Promise.all(
+    slos.map(async (slo) => loadBudgetStatusForPeriod(slo, context, clock, await periodInSloZone(slo))),
   )
   const incidents = await loadHistory(slos, period, context)
   const incidentsBefore = await loadHistory(slos, earlier, context)
@@ -96,7 +96,7 @@ async function gather(name: string | undefined, asked: string, context: Context)
     id,
     unit,
     clock,
-    standings: worstFirst(standings),
+    budgetStatuses: worstFirst(budgetStatuses),
     figures,
     before,
     planned: incidents.filter(({ planned }) => planned).length,
@@ -108,13 +108,13 @@ async function gather(name: string | undefined, asked: string, context: Context)
 }
 
 function reportJson(report: Report, markdown: string): z.infer<typeof reportAnswer> {
-  const { id, standings, figures, before, recurring, overdue, unreviewed } = report
+  const { id, budgetStatuses, figures, before, recurring, overdue, unreviewed } = report
   return {
     type: 'slo-report',
     period: id,
     from: isoText(figures.period.from),
     to: isoText(figures.period.to),
-    slos: standings.map((each) => ({
+    slos: budgetStatuses.map((each) => ({
       name: each.slo.name,
       target: toNumber(targetAsRatio(each.target)),
       ...balanceInSeconds(each),
@@ -150,9 +150,9 @@ export const report = subcommand({
   waits: true,
   async run({ name, period = 'this month' }, context): Promise<Reply> {
     const gathered = await gather(name, period, context)
-    const { id, unit, standings, overdue, before } = gathered
+    const { id, unit, budgetStatuses, overdue, before } = gathered
     const charts = new Map(
-      standings
+      budgetStatuses
         .filter((each): each is SloStatus => 'met' in each)
         .map((each): [SloRow, readonly Block[]] => [each.slo, budgetChart(each)]),
     )
@@ -165,7 +165,7 @@ export const report = subcommand({
       blocks: [
         text(
           bold(headline(gathered)),
-          standings[0] && slipText(name, standings[0].slo),
+          budgetStatuses[0] && slipText(name, budgetStatuses[0].slo),
           ...summaryLines(gathered).map((line) => `\n${line}`),
         ),
         { kind: 'file', name: `reliability-${id}.md`, text: markdown },

@@ -3,7 +3,7 @@
 import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Effect, Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { type Kind, needed, optional } from '../../../declarations/option.ts'
+import { needed, optional, type ValueKind } from '../../../declarations/option.ts'
 import { drop } from '../../../declarations/question.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { present, type Reply } from '../../../declarations/reply.ts'
@@ -50,7 +50,7 @@ function isDuringIncident(note: string, review: Review, zone: string): boolean {
 }
 
 /** Reads the `time` option, which says when one line happened, or when a timeline that counts from "T+0" began. */
-const time: Kind<string> = {
+const time: ValueKind<string> = {
   ...freeText,
   expects: 'a time such as 14:22',
   question: 'When was that?',

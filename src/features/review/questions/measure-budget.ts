@@ -11,15 +11,15 @@ import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { ORDINALS } from '../../../values/review/line-name.ts'
 import { balanceWords } from '../../slo/amounts.ts'
+import { known } from '../../slo/budget-status.ts'
 import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import type { Cost } from '../../slo/cost.ts'
 import { tookText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import { leavesAt, periodDowntime, type SloStatus, type Standing, targetAsRatio } from '../../slo/ledger.ts'
+import { type BudgetStatus, leavesAt, periodDowntime, type SloStatus, targetAsRatio } from '../../slo/ledger.ts'
 import { countsRequests } from '../../slo/measured.ts'
 import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { worstFirst } from '../../slo/remaining.ts'
-import { known } from '../../slo/standing.ts'
 import { balanceInSeconds, leftText, runsOutText, secondsAnswer } from '../../slo/status.ts'
 import { type Asked, budgetToday, costsOfReview, isOfToday } from '../cost/cost.ts'
 import {
@@ -163,7 +163,7 @@ const todayText = (today: SloStatus): string => ` ${leftText(today)} (${objectiv
  * Says how much budget the incident took and how much is left. The balance is today's if the incident is in today's
  * window, and otherwise the balance right after the incident.
  */
-function spentOn(review: Review, costs: readonly Cost[], today: Standing): Measured {
+function spentOn(review: Review, costs: readonly Cost[], today: BudgetStatus): Measured {
   const last = costs.at(-1) as Cost
   const lead = [
     bold(`It took ${tookAll(costs)}.`),
@@ -241,7 +241,7 @@ function judged(
 function verdictOn(
   what: Verdict,
   costs: readonly Cost[],
-  today: Standing,
+  today: BudgetStatus,
   hasTarget: boolean,
   review: Review,
 ): Measured {

@@ -13,18 +13,18 @@ import type { Incident } from '../../../store/slos.ts'
 import { readChange } from '../../../values/outage/options.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import { DAY_MS, lengthText } from '../../../values/time.ts'
+import { known } from '../../slo/budget-status.ts'
 import { tookText } from '../../slo/incident.ts'
 import {
+  type BudgetStatus,
   incidentLength,
   type SloPeriod,
   type SloStatus,
-  type Standing,
   timeToRecover,
   windowDays,
 } from '../../slo/ledger.ts'
 import { shareAsRatio } from '../../slo/phases.ts'
 import { worstFirst } from '../../slo/remaining.ts'
-import { known } from '../../slo/standing.ts'
 import { balanceInSeconds, leftText, runsOutText } from '../../slo/status.ts'
 import { budgetLeftCall, budgetToday, costsOfReview } from '../cost/cost.ts'
 import { objectiveText } from '../cost/cost-text.ts'
@@ -48,13 +48,13 @@ function readLimit(limit: string | undefined, { clock }: Review): Ms {
 async function pagedReply(target: string, review: Review, context: Context): Promise<Reply> {
   const { slo, subject, clock } = review
   const costs = await costsOfReview(review, context, { target })
-  const standing = costs[0] as SloPeriod
-  const incident = withCountedShare(asMeasured(review, costs).incidents[0] as Incident, standing)
+  const budgetStatus = costs[0] as SloPeriod
+  const incident = withCountedShare(asMeasured(review, costs).incidents[0] as Incident, budgetStatus)
   // The calculator takes only one error rate, so an incident with phases is worked out here.
   if (incident.phases) {
-    const after = firstPage(incident, standing)
+    const after = firstPage(incident, budgetStatus)
     const verdict = after === undefined ? "It wouldn't have paged" : `It would have paged after ${tookText(after)}`
-    const objective = `, by the SRE Workbook's burn rate alerts over all its phases (${target}% ${standing.period.text}).`
+    const objective = `, by the SRE Workbook's burn rate alerts over all its phases (${target}% ${budgetStatus.period.text}).`
     const answer = { type: 'review-measure', what: 'paged', ...(after !== undefined && { seconds: after / 1000 }) }
     return { blocks: [text(bold(verdict), objective)], answer }
   }
@@ -146,7 +146,7 @@ async function budgetReply(
 /** How many more outages of a given length the budget allows. */
 async function fitsReply({ limit, percent, period }: Asked, review: Review, context: Context): Promise<Reply> {
   const each = readLimit(limit, review)
-  const status = known((await budgetToday(review, context, { target: percent, period })) as Standing)
+  const status = known((await budgetToday(review, context, { target: percent, period })) as BudgetStatus)
   const count = Math.max(0, Math.floor((toNumber(status.left) * 1000) / each))
   const outages = count === 0 ? 'No more outages' : plural(count, 'more outage')
   const lead = `${outages} of ${minutesText(each)} ${count === 1 ? 'fits' : 'fit'}`

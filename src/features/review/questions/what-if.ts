@@ -14,13 +14,13 @@ import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { outagesFingerprint } from '../../../values/review/unlogged.ts'
+import { known } from '../../slo/budget-status.ts'
 import { outagesInWords } from '../../slo/calls.ts'
 import { sloMeant } from '../../slo/command-context.ts'
 import { extentText, isFullOutage } from '../../slo/incident.ts'
 import { incidentsOfOutages, incidentToOutages } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { targetToPercent } from '../../slo/set.ts'
-import { known } from '../../slo/standing.ts'
 import { balanceInSeconds, leftText } from '../../slo/status.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { budgetToday, sloOfIncident } from '../cost/cost.ts'
@@ -96,12 +96,12 @@ async function budgetAhead(
     { ...imagined, clock: { ...imagined.clock, now } },
     ahead.map((each) => ({ op: 'add-incident', incident: { ...each, reported: undefined } })),
   )
-  const standing = await budgetToday(then, context, {
+  const budgetStatus = await budgetToday(then, context, {
     target: args.target && targetToPercent(args.target),
     period: args.period,
   })
-  if (!standing) throw noTarget()
-  const status = known(standing)
+  if (!budgetStatus) throw noTarget()
+  const status = known(budgetStatus)
   const day = dateText(ahead[0]?.startsAt ?? 0, imagined.clock.zone)
   const what = args.another ? `you lose ${listText(ahead.map(lossText))}` : 'the same happens'
   return {

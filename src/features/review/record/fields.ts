@@ -3,7 +3,7 @@
 // For a new field of an incident, add its name to `DETAILS` in `store/schema.ts` and its column in a migration. The compiler then asks for
 // its entry here.
 
-import { type Kind, type Option, optional } from '../../../declarations/option.ts'
+import { type Option, optional, type ValueKind } from '../../../declarations/option.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import type { Field } from '../../../declarations/reply.ts'
 import { countText } from '../../../format/numbers.ts'
@@ -26,7 +26,7 @@ export interface FieldDeclaration extends Pick<Field, 'label' | 'placeholder' | 
   /** The description of the field's option, shown in menus and to a language model. */
   readonly about: string
   /** Parses the field's value. An empty result means that the field has no value. */
-  readonly kind: Kind<string>
+  readonly kind: ValueKind<string>
   /** Formats the value for a sentence. By default the value is shown unchanged. */
   shown?(value: string): string
 }
@@ -34,7 +34,7 @@ export interface FieldDeclaration extends Pick<Field, 'label' | 'placeholder' | 
 type Declarations<Name extends string> = Readonly<Record<Name, FieldDeclaration>>
 
 /** Builds an option kind for a short text, where the value "none" clears the field. */
-const clearable = (name: string, read: Kind<string>['read']): Kind<string> => ({
+const clearable = (name: string, read: ValueKind<string>['read']): ValueKind<string> => ({
   name,
   expects: 'a word or two',
   example: SET_EXAMPLE,

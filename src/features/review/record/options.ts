@@ -1,6 +1,6 @@
 // The kinds of values that the subcommands of a review take.
 
-import type { Kind } from '../../../declarations/option.ts'
+import type { ValueKind } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { listText } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
@@ -10,7 +10,7 @@ import { SET_EXAMPLE } from '../../slo/command-context.ts'
 
 export const NOTE_EXAMPLE = '/slo note cause: the disk filled up'
 
-export const freeText: Kind<string> = {
+export const freeText: ValueKind<string> = {
   name: 'text',
   expects: 'a few words',
   example: SET_EXAMPLE,
@@ -19,10 +19,10 @@ export const freeText: Kind<string> = {
 }
 
 /** Text that is kept with the review. */
-export const prose: Kind<string> = { ...freeText, prose: true }
+export const prose: ValueKind<string> = { ...freeText, prose: true }
 
 /** A point in time in epoch milliseconds. Only buttons and menus send such a value. */
-export const instant: Kind<Ms> = {
+export const instant: ValueKind<Ms> = {
   ...freeText,
   name: 'instant',
   read(given) {
@@ -35,7 +35,7 @@ export const oneOf = <T extends string>(
   name: string,
   values: readonly T[],
   synonym: (given: string) => T | undefined = () => undefined,
-): Kind<T> => ({
+): ValueKind<T> => ({
   name,
   expects: listText(values, 'or'),
   example: SET_EXAMPLE,

@@ -26,7 +26,7 @@ import { CAUSES, KINDS, kindOfLabel, LESSONS, type LineKind, lineTitle } from '.
 import { DAY_MS } from '../../../values/time.ts'
 import { overAt } from '../../slo/cost.ts'
 import { WHICH } from '../../slo/edit.ts'
-import type { Standing } from '../../slo/ledger.ts'
+import type { BudgetStatus } from '../../slo/ledger.ts'
 import { balanceInSeconds, leftText, secondsAnswer } from '../../slo/status.ts'
 import type { actionsAnswer } from '../actions/actions.ts'
 import { budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost/cost.ts'
@@ -152,16 +152,16 @@ function keptLines(review: Review, kinds: readonly LineKind[], none: string): Bl
  * Returns today's balance if the review has one service and today's window includes its whole cost. Otherwise returns
  * the balance after the incidents in each window that they touch.
  */
-async function loadBalances(review: Review, costs: Costs, context: Context): Promise<readonly Standing[]> {
+async function loadBalances(review: Review, costs: Costs, context: Context): Promise<readonly BudgetStatus[]> {
   const today = await budgetToday(review, context)
   return today && !hasSeveralServices(review) && isOfToday(costs, today) ? [today] : costs.map(balanceAfter)
 }
 
-const balanceAfter = (cost: Costs[number]): Standing =>
+const balanceAfter = (cost: Costs[number]): BudgetStatus =>
   'problem' in cost ? cost : { ...cost.end, ...drop({ isOneOfSeveral: cost.isOneOfSeveral }) }
 
 /** Describes a balance, and says as of when unless the incident ended less than a day ago. */
-function balanceSpans(balance: Standing, all: readonly Standing[], { incidents, clock }: Review): Text {
+function balanceSpans(balance: BudgetStatus, all: readonly BudgetStatus[], { incidents, clock }: Review): Text {
   const now = clock.now.epochMilliseconds
   const isRecent = incidents.length === 0 || now - overAt(incidents, now) < DAY_MS
   const asOf = isRecent ? '' : balance.period.to < now || all.length > 1 ? ' when it was over' : ' as of today'
@@ -169,7 +169,7 @@ function balanceSpans(balance: Standing, all: readonly Standing[], { incidents, 
   return spans(' ', bold(left), `${asOf} (${namedObjectiveText(balance, all)}).`)
 }
 
-type Writer = (review: Review, balances: readonly Standing[], context: Context) => readonly Block[]
+type Writer = (review: Review, balances: readonly BudgetStatus[], context: Context) => readonly Block[]
 
 const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer>> = {
   start: (review) => [
@@ -258,7 +258,7 @@ export const buildReviewAnswer = (
   part: Part | 'start',
   review: Review,
   costs: Costs,
-  budget: Standing | undefined = costs.map(balanceAfter).at(-1),
+  budget: BudgetStatus | undefined = costs.map(balanceAfter).at(-1),
 ): z.infer<typeof reviewAnswer> => ({
   type: 'review',
   part,

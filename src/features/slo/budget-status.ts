@@ -13,13 +13,13 @@ import type { Period } from '../../values/period.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { withStore } from './command-context.ts'
 import {
+  type BudgetStatus,
   exclusiveEnd,
   objectiveUntil,
   periodAt,
   periodTraffic,
   type SloPeriod,
   type SloStatus,
-  type Standing,
   spending,
   type Unmeasured,
 } from './ledger.ts'
@@ -62,13 +62,13 @@ export async function loadIncidents(slo: SloRow, period: Period, context: Pick<C
 }
 
 /** Where an SLO stands, or why Prometheus can't tell. `waitMs` limits the wait, for replies that are still useful without the budget. */
-export async function loadStandingForPeriod(
+export async function loadBudgetStatusForPeriod(
   slo: SloRow,
   context: Pick<Context, 'store' | 'prometheus'>,
   clock: Clock,
   period = periodAt(slo, clock.now),
   waitMs?: number,
-): Promise<Standing> {
+): Promise<BudgetStatus> {
   const incidents = await loadIncidents(slo, period, context)
   const now = clock.now.epochMilliseconds
   const { target } = objectiveUntil(slo, period.to, now)
@@ -81,10 +81,11 @@ export async function loadStandingForPeriod(
   })
 }
 
-/** Returns the standing if it has numbers, and throws NoData otherwise. */
-export function known<T extends SloPeriod>(standing: T | Unmeasured): Exclude<T, Unmeasured> {
-  if ('problem' in standing) throw new NoData(`I can't tell where ${standing.slo.name} stands. ${standing.problem}`)
-  return standing as Exclude<T, Unmeasured>
+/** Returns the budget status if it has numbers, and throws NoData otherwise. */
+export function known<T extends SloPeriod>(budgetStatus: T | Unmeasured): Exclude<T, Unmeasured> {
+  if ('problem' in budgetStatus)
+    throw new NoData(`I can't tell where ${budgetStatus.slo.name} stands. ${budgetStatus.problem}`)
+  return budgetStatus as Exclude<T, Unmeasured>
 }
 
 /** Like `loadStandingForPeriod`, but rejects with NoData if the SLO is connected and Prometheus gives no numbers. */
@@ -93,4 +94,4 @@ export const loadStatus = (
   context: Pick<Context, 'store' | 'prometheus'>,
   clock: Clock,
   period?: Period,
-): Promise<SloStatus> => loadStandingForPeriod(slo, context, clock, period).then(known)
+): Promise<SloStatus> => loadBudgetStatusForPeriod(slo, context, clock, period).then(known)
