@@ -180,19 +180,19 @@ export function command<F extends Command['subcommands']>(declared: WithSubcomma
 
 function* commandFaults({ name, about, usual, asked, examples, subcommands }: Command): Generator<string> {
   yield* menuFaults('', name, about)
-  if (!(usual in subcommands)) yield `the usual form "${usual}" is not declared`
-  for (const form of Object.keys(asked))
-    if (!(form in subcommands)) yield `sentences for "${form}", which is not a form`
+  if (!(usual in subcommands)) yield `the usual subcommand "${usual}" is not declared`
+  for (const subcommand of Object.keys(asked))
+    if (!(subcommand in subcommands)) yield `sentences for "${subcommand}", which is not a subcommand`
   if (examples.length === 0) yield 'no example'
   for (const [subcommandName, subcommand] of Object.entries(subcommands))
     yield* subcommandFaults(subcommandName, subcommand)
 }
 
 function* subcommandFaults(subcommandName: string, subcommand: Subcommand): Generator<string> {
-  yield* menuFaults(`form "${subcommandName}": `, subcommandName, subcommand.about)
+  yield* menuFaults(`subcommand "${subcommandName}": `, subcommandName, subcommand.about)
   const options = Object.entries(subcommand.options)
   if (options.filter(([, option]) => option.kind.rest).length > 1)
-    yield `form "${subcommandName}": two options take the rest`
+    yield `subcommand "${subcommandName}": two options take the rest`
   let isAfterOptional = false
   for (const [name, option] of options) {
     const where = `option "${name}" of "${subcommandName}": `

@@ -36,7 +36,7 @@ describe('a declaration', () => {
   test.each([
     [{ name: 'Not a name' }, /a name is a lower-case word/],
     [{ usual: 'nope' }, /"nope" is not declared/],
-    [{ asked: { nope: ['x'] } }, /which is not a form/],
+    [{ asked: { nope: ['x'] } }, /which is not a subcommand/],
     [{ examples: [] }, /no example/],
     [{ about: 'x'.repeat(101) }, /over 100 characters/],
   ] as const)('of %o is refused with the name of the culprit', (change, message) => {

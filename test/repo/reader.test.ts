@@ -95,7 +95,7 @@ describe.each(Object.entries(FEATURES))('src/%s', (folder, most) => {
     const imports = sources.flatMap((source) => source.match(/^import [^']*'[^']*'/gm) ?? [])
 
     expect(imports).not.toEqual([])
-    expect(imports.filter((each) => /\b(?:Message|Scene)\b/.test(each))).toEqual([])
+    expect(imports.filter((each) => /\b(?:Message|ReaderContext)\b/.test(each))).toEqual([])
   })
 
   test('gains no English patterns', () => {

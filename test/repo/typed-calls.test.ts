@@ -19,7 +19,7 @@ import {
 } from '../../src/declarations/call.ts'
 import { findSubcommand } from '../../src/declarations/command.ts'
 
-test("a form that isn't declared doesn't compile", () => {
+test("a subcommand that isn't declared doesn't compile", () => {
   const calls = [
     // @ts-expect-error
     sloCall('logg'),
@@ -75,10 +75,10 @@ test('no call is written as a literal, which the compiler would let through', ()
   expect(literals).toEqual([])
 })
 
-type OpenForms = {
+type OpenSubcommands = {
   [C in CommandName]: {
     [F in SubcommandName<C>]: string extends OptionName<C, F> ? `${C} ${F}` : never
   }[SubcommandName<C>]
 }[CommandName]
-// A form that is annotated as a plain `Form` would take any option. The compiler names it here.
-const _noneIsOpen: Record<OpenForms, never> = {}
+// A subcommand that is annotated as a plain `Subcommand` would take any option. The compiler names it here.
+const _noneIsOpen: Record<OpenSubcommands, never> = {}

@@ -13,7 +13,7 @@ export interface CheckedAnswer {
 }
 
 /**
- * Checks the option at `place`, counted from 0 in the order shown. Undefined if there is no such option: somebody may have tampered
+ * Checks the option at `optionIndex`, counted from 0 in the order shown. Undefined if there is no such option: somebody may have tampered
  * with the button.
  */
 export function checkAnswer(question: QuizQuestion, optionIndex: number): CheckedAnswer | undefined {

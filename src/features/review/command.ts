@@ -19,7 +19,7 @@ import { end } from './editing/end.ts'
 import { showLines } from './editing/kept-lines.ts'
 import { logFirst, logOnce, logOutage, logReview } from './editing/log.ts'
 import { drawReceipts } from './editing/receipt.ts'
-import { recordForm } from './editing/record-form.ts'
+import { recordFormSubcommand } from './editing/record-form.ts'
 import { replaceOutages } from './editing/replace-outages.ts'
 import { recorded } from './editing/save-form.ts'
 import { shareLines } from './editing/share-lines.ts'
@@ -98,7 +98,7 @@ export const sloWithReviews = command({
     'start-over': startOver,
     'start-review': startReview,
     card,
-    record: recordForm,
+    record: recordFormSubcommand,
     recorded,
     review: reviewSubcommand,
     note: noteSubcommand,

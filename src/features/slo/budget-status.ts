@@ -88,7 +88,7 @@ export function known<T extends SloPeriod>(budgetStatus: T | Unmeasured): Exclud
   return budgetStatus as Exclude<T, Unmeasured>
 }
 
-/** Like `loadStandingForPeriod`, but rejects with NoData if the SLO is connected and Prometheus gives no numbers. */
+/** Like `loadBudgetStatusForPeriod`, but rejects with NoData if the SLO is connected and Prometheus gives no numbers. */
 export const loadStatus = (
   slo: SloRow,
   context: Pick<Context, 'store' | 'prometheus'>,

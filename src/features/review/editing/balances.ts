@@ -53,7 +53,7 @@ export async function balancesAndButtons(
   const { name } = affectedService(review)
   const [call, slo] = [budgetLeftCall(review), sloOfIncident(review, undefined)]
   if (!call || !slo) return { reply, balances: new Map([[name, []]]) }
-  const { status, answer, terms: objective } = await loadBalance(slo, call, review, context)
+  const { status, answer, objective } = await loadBalance(slo, call, review, context)
   const unlogged = unloggedIncidents(review)
   const outside = unlogged.slice(-1).map((each) => outsideText(each, status))
   const remarks = [pastWindowText(status), ...outside, uncountedText(review.slo, unlogged)]
@@ -68,9 +68,9 @@ async function loadBalance(slo: SloRow, call: Call, review: Review, context: Con
   const { subject } = review
   if (!review.slo) {
     const { status, reply } = await unsavedBudget(slo, asItHappened(review), review, context)
-    return { status, answer: reply.answer, terms: unsavedObjectiveText(status, subject.window !== undefined) }
+    return { status, answer: reply.answer, objective: unsavedObjectiveText(status, subject.window !== undefined) }
   }
   const status = (await budgetToday(review, context)) as BudgetStatus
   const { answer } = await delegateTo(call, { ...context, thread: { ...context.thread, subject } })
-  return { status, answer, terms: objectiveText(status) }
+  return { status, answer, objective: objectiveText(status) }
 }

@@ -214,7 +214,7 @@ export const fieldsReplacedBy = (name: string): string[] =>
 
 export const hashFieldValue = (value = ''): string => crc32(clean(value).trim()).toString(36)
 
-export const recordForm = subcommand({
+export const recordFormSubcommand = subcommand({
   about: 'A form to edit a review',
   hidden: 'plumbing',
   options: { ...POINTER, part: optional(freeText, '"missing", "owners", or the first field of a part') },

@@ -47,7 +47,7 @@ const OPTIONS = {
   ...WHICH,
   revision: optional(freeText, 'The revision of each logged incident'),
   names: optional(freeText, 'The SLO of each logged incident as JSON, if there are several'),
-  held: optional(freeText, "The subject's terms before and after, as JSON"),
+  held: optional(freeText, "The subject's scope before and after, as JSON"),
   at: optional(freeText, 'When it was changed, in epoch seconds'),
   told: optional(freeText, 'In released buttons: when the outages that came with the lines began'),
   before: optional(freeText, "In released buttons: the outages that aren't logged, as they were before"),

@@ -17,7 +17,7 @@ import { editIncident } from '../editing/edit-incident.ts'
 import { withChanged } from '../editing/reply.ts'
 import { checkTimesAreClear, timedLine } from '../editing/timed-line.ts'
 import { CARRIED, carriedReview, optionsToFindOutage } from '../record/find.ts'
-import { utcText } from '../record/instants.ts'
+import { type Milestone, utcText } from '../record/instants.ts'
 import { freeText, NOTE_EXAMPLE, oneOf } from '../record/options.ts'
 import { linesOfKind, nearest, type Review, type ReviewedIncident } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
@@ -31,7 +31,6 @@ import { leftOverText, offerReadings, shareRemark } from './readings.ts'
 import { stretchEdits } from './stretches.ts'
 
 const MILESTONE_LABELS = { start: 'Start', detected: 'Detection', end: 'End' } as const
-type Milestone = keyof typeof MILESTONE_LABELS
 /** The most options that a menu can hold on every platform. */
 const MOST_IN_MENU = 25
 

@@ -5,7 +5,6 @@ import { quoted, unlessRefused } from '../../../declarations/refusal.ts'
 import type { Scanned } from '../../../declarations/values.ts'
 import { capitalized } from '../../../format/text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
-
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
 import { DAY_MS, dateTimeText, localOf, readTime } from '../../../values/time.ts'
 import { dayIn, daysLaterIn } from '../../../values/timeline/stamps.ts'
@@ -15,11 +14,11 @@ import { linesLeftBehind } from '../editing/left-behind.ts'
 import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
 import { optionsToFindOutage } from '../record/find.ts'
-import { instantText, timeBeside, utcText } from '../record/instants.ts'
+import { instantText, MILESTONES, type Milestone, timeBeside, utcText } from '../record/instants.ts'
 import { linesOfKind, nearest, type Review, type ReviewedIncident } from '../record/review.ts'
 import { bestMatches, lineAt, timelineEvents } from '../timeline/events.ts'
 import { withShiftedStep } from './offer-what-ifs.ts'
-import { choice, isMilestone, MILESTONES, type Milestone, MOST_OFFERED, type Remark } from './remark.ts'
+import { choice, isMilestone, MOST_OFFERED, type Remark } from './remark.ts'
 
 /** A time that a remark gives, and what the choices for it have in common. */
 interface Time {

@@ -21,12 +21,12 @@ import { shareAsRatio } from '../../slo/phases.ts'
 import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
 import { optionsToFindOutage } from '../record/find.ts'
-import { utcText } from '../record/instants.ts'
+import { MILESTONES, utcText } from '../record/instants.ts'
 import { distanceTo, type Review } from '../record/review.ts'
 import { fromToText, minutesText, zoneLabel } from '../record/time-text.ts'
 import { timeChoices } from './offer-time.ts'
 import { inPlaceOfReal } from './offer-what-ifs.ts'
-import { choice, type Hint, isMilestone, MILESTONES, MOST_OFFERED, type Remark } from './remark.ts'
+import { choice, type Hint, isMilestone, MOST_OFFERED, type Remark } from './remark.ts'
 
 /** Anything longer is a due day or a window. */
 const LONGEST_SECONDS = 7 * 86_400

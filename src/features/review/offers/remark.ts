@@ -3,11 +3,10 @@
 import type { Call, Choice } from '../../../declarations/call.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { LineKind } from '../../../values/review/kinds.ts'
+import { MILESTONES, type Milestone } from '../record/instants.ts'
 import type { Review } from '../record/review.ts'
 
 export const MOST_OFFERED = 4
-export const MILESTONES = ['start', 'end', 'detected'] as const
-export type Milestone = (typeof MILESTONES)[number]
 
 /** What the code or model that read the remark thinks it's about. */
 export type Hint = LineKind | Milestone | 'what-if' | 'question'

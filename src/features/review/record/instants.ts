@@ -41,3 +41,7 @@ export const instantText = (at: Ms, old: Ms): string => utcText(at).slice(Math.a
 /** Formats a time such as "14:02", and adds its day if that differs from the day of `beside`. */
 export const timeBeside = (at: Ms, beside: Ms, zone: string): string =>
   `${dateText(at, zone) === dateText(beside, zone) ? '' : `${dateText(at, zone)} `}${clockText(at, zone)}`
+
+/** The times of an incident that people can pick or correct. */
+export const MILESTONES = ['start', 'end', 'detected'] as const
+export type Milestone = (typeof MILESTONES)[number]
