@@ -3,7 +3,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Entry, shown } from '../src/content/entry.ts'
+import { type Entry, unmarkedText } from '../src/content/entry.ts'
 
 export interface Grown {
   /** Titles and aliases that were written. */
@@ -35,7 +35,7 @@ export function writeGrown(directory: string, count: number, like: readonly Entr
   const prose = like
     .flatMap((entry) =>
       entry.type === 'concept'
-        ? [...entry.asked, shown(entry.definition), shown(entry.trap), ...entry.how.map(shown)]
+        ? [...entry.asked, unmarkedText(entry.definition), unmarkedText(entry.trap), ...entry.how.map(unmarkedText)]
         : [],
     )
     .flatMap((text) => text.toLowerCase().match(/[a-z]{2,}/g) ?? [])

@@ -1,7 +1,7 @@
 // How the report's time grows with the incidents of its quarter. Each has a severity, a share, a detection and a cause of its own.
 
 import { openParts } from '../src/cli/open.ts'
-import { shown } from '../src/content/entry.ts'
+import { unmarkedText } from '../src/content/entry.ts'
 import { IN_MEMORY } from '../src/store/lazy-store.ts'
 import { asker, openBot, openLibrary } from './bot.ts'
 import { seeded } from './grown.ts'
@@ -13,7 +13,9 @@ const QUARTER = { from: Date.UTC(2026, 0), to: Date.UTC(2026, 3) }
 
 export async function benchReport(): Promise<readonly Row[]> {
   const library = await openLibrary()
-  const causes = library.concepts.filter(({ kind }) => kind === 'failure').map(({ definition }) => shown(definition))
+  const causes = library.concepts
+    .filter(({ kind }) => kind === 'failure')
+    .map(({ definition }) => unmarkedText(definition))
   const random = seeded(1)
   const who = { ...asker, now: Temporal.Instant.from('2026-04-10T09:00:00Z'), zone: async () => 'UTC' }
   const rows: Row[] = []

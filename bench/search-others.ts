@@ -5,7 +5,7 @@ import { create, insertMultiple, search as searchOrama } from '@orama/orama'
 import { Charset, Document as FlexDocument } from 'flexsearch'
 import Fuse from 'fuse.js'
 import MiniSearch from 'minisearch'
-import { type Content, type Entry, shown } from '../src/content/entry.ts'
+import { type Content, type Entry, unmarkedText } from '../src/content/entry.ts'
 import { makeSnapshot, openLibrary } from '../src/features/concepts/library.ts'
 import type { Found } from '../src/features/concepts/lookup.ts'
 import { time } from './lookup.ts'
@@ -91,8 +91,8 @@ const OTHERS: readonly Other[] = [
 ]
 
 function flatten(entry: Entry): Flat {
-  const lines = (...texts: readonly (readonly Parameters<typeof shown>[0][])[]): string =>
-    texts.flat().map(shown).join('\n')
+  const lines = (...texts: readonly (readonly Parameters<typeof unmarkedText>[0][])[]): string =>
+    texts.flat().map(unmarkedText).join('\n')
   const shared = {
     key: `${entry.type}:${entry.id}`,
     title: entry.title,
@@ -104,7 +104,7 @@ function flatten(entry: Entry): Flat {
     ? {
         ...shared,
         looks: '',
-        core: `${entry.line}\n${shown(entry.covers)}`,
+        core: `${entry.line}\n${unmarkedText(entry.covers)}`,
         body: lines([entry.start], entry.mistakes),
       }
     : {

@@ -1,7 +1,7 @@
 // How long "has this happened before?" takes in a channel with 10,000 incidents, each with a note, a cause and a timeline.
 
 import { openParts } from '../src/cli/open.ts'
-import { shown } from '../src/content/entry.ts'
+import { unmarkedText } from '../src/content/entry.ts'
 import { IN_MEMORY } from '../src/store/lazy-store.ts'
 import type { Store } from '../src/store/store.ts'
 import { asker, openBot, openLibrary } from './bot.ts'
@@ -48,7 +48,7 @@ export async function benchSimilar(): Promise<readonly Row[]> {
   const parts = openParts({ library: () => library, content: [], store: IN_MEMORY })
   const bot = await openBot({ store: parts.store })
   const failures = library.concepts.filter(({ kind }) => kind === 'failure')
-  const texts = failures.flatMap(({ title, definition }) => [title, shown(definition)])
+  const texts = failures.flatMap(({ title, definition }) => [title, unmarkedText(definition)])
   const random = seeded(1)
   await bot.answer({ command: '/slo set checkout 99.9 30d' }, asker)
   await fill(await parts.store(), () => texts[Math.floor(random() * texts.length)] ?? '')

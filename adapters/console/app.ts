@@ -9,8 +9,8 @@ import {
   type Block,
   type BlockOf,
   type Button,
+  compact,
   formOf,
-  present,
   type Reply,
   text as textBlock,
 } from '../../src/declarations/reply.ts'
@@ -38,7 +38,7 @@ const KEYS = 'Paste a timeline and press Enter, or type a number to press a butt
 
 /** @param isResumed the thread has numbers or a review from an earlier run */
 export const usualGreeting = (bot: Bot, isResumed = false): readonly Block[] =>
-  present([
+  compact([
     textBlock(`Hi! Try "we were down 47 minutes, SLO 99.9 over 30 days" or ${bot.typed('/concept cap')}.`),
     isResumed &&
       textBlock('We\'re going on with your last thread, so its numbers still count. Type "start over" to drop them.'),

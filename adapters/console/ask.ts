@@ -53,7 +53,7 @@ async function open(path: string): Promise<SentFile> {
   )
 }
 
-async function saved(reply: Reply, folder: string): Promise<Reply> {
+async function saveFiles(reply: Reply, folder: string): Promise<Reply> {
   const save = async (block: Block): Promise<Block> => {
     if (block.kind !== 'file') return block
     const path = join(folder, basename(block.name))
@@ -84,7 +84,7 @@ export async function answerOnce(
     asker,
   )
   for (;;) {
-    const shown = render(folder === undefined ? reply : await saved(reply, folder), terminalOf(out))
+    const shown = render(folder === undefined ? reply : await saveFiles(reply, folder), terminalOf(out))
     out.write(`${shown.text}\n`)
     const button = shown.buttons.find(({ label }) => left.delete(label.toLowerCase()))
     if (!button) {

@@ -11,9 +11,9 @@ import { mention } from '../../src/format/mentions.ts'
 import { zoneNamed } from '../../src/values/time-zones.ts'
 
 /** `<@mia>` mentions the person whose id is mia. */
-const mentioning = (text: string): string => text.replace(/<@([^\s<>]+)>/g, (_, id) => mention(id))
+const parseMentions = (text: string): string => text.replace(/<@([^\s<>]+)>/g, (_, id) => mention(id))
 const mentioningAll = (values: Raw = {}): Raw =>
-  Object.fromEntries(Object.entries(values).map(([name, value]) => [name, mentioning(value)]))
+  Object.fromEntries(Object.entries(values).map(([name, value]) => [name, parseMentions(value)]))
 
 const raw = z.record(z.string(), z.string())
 const instant = z.string().transform((text, context) => {
@@ -146,10 +146,10 @@ function readRequest(line: Line, asker: Asker, commands: Commands): JsonLine {
   const { say, call, args, press, explain, fill, overhear, files } = line
   const sent = files && { files: files.map((file) => decodeFile(file.name, Buffer.from(file.text))) }
   if (overhear !== undefined) {
-    const overheard = { author: mention(asker.person), text: mentioning(overhear), at: asker.now.epochMilliseconds }
+    const overheard = { author: mention(asker.person), text: parseMentions(overhear), at: asker.now.epochMilliseconds }
     return { overheard, asker, echo: { overhear } }
   }
-  if (say !== undefined) return { input: { say: mentioning(say), ...sent }, asker, echo: { say } }
+  if (say !== undefined) return { input: { say: parseMentions(say), ...sent }, asker, echo: { say } }
   if (call !== undefined) {
     const [command = '', form = findCommand(commands, command)?.usual ?? ''] = call.split(' ')
     const found = findSubcommand(commands, { command, form })

@@ -25,7 +25,7 @@ export interface Conversations {
 const RECENT_MS = 10 * 60 * 1000
 
 /** The message that one of ours answers: the one whose button was pressed, or the one it replies to. */
-const answeredBy = ({ interactionMetadata: by, reference }: Message): string | undefined =>
+const answeredMessageId = ({ interactionMetadata: by, reference }: Message): string | undefined =>
   (by?.triggeringInteractionMetadata ?? by)?.interactedMessageId ?? reference?.messageId
 
 const isInChannel = ({ direct, channel }: Asker): boolean => !direct && channel === undefined
@@ -47,7 +47,7 @@ export function createConversations(links: ThreadLinks): Conversations {
 
   async function behind(asker: Asker, answer: Message): Promise<string | undefined> {
     const linked = await links.resolve(asker, answer.id)
-    const question = answeredBy(answer)
+    const question = answeredMessageId(answer)
     return linked !== answer.id ? linked : question && links.resolve(asker, question)
   }
 
@@ -81,7 +81,7 @@ export function createConversations(links: ThreadLinks): Conversations {
 
     async posted(asker, answer) {
       if (!isInChannel(asker)) return
-      const question = answeredBy(answer)
+      const question = answeredMessageId(answer)
       const id = asker.conversation?.id ?? (question && (await links.resolve(asker, question)))
       if (id !== undefined) await links.link(asker, answer.id, id)
     },

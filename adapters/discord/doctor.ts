@@ -6,9 +6,9 @@ import {
   type CheckResult,
   type Finding,
   fine,
+  noAnswerFinding,
   type ProbeResponse,
   probe,
-  unanswered,
   wrong,
 } from '../../src/ops/findings.ts'
 import { shellLine } from '../../src/runtime/shell-line.ts'
@@ -44,7 +44,7 @@ export async function checkDiscord(
   const me = await get('/users/@me')
   const date = me.headers.get('date')
   const user = User.safeParse(me.body)
-  if (me.status !== 200 || !user.success) return { findings: [refused(TOKEN, me, config.apiUrl)], date }
+  if (me.status !== 200 || !user.success) return { findings: [refusalFinding(TOKEN, me, config.apiUrl)], date }
   const [application, gateway, uploaded] = await Promise.all([
     get('/applications/@me'),
     get('/gateway/bot'),
@@ -71,10 +71,10 @@ function findingFrom<T>(
   finding: (body: T) => Finding,
 ): Finding {
   const read = shape.safeParse(asked.body)
-  return asked.status === 200 && read.success ? finding(read.data) : refused(about, asked, apiUrl)
+  return asked.status === 200 && read.success ? finding(read.data) : refusalFinding(about, asked, apiUrl)
 }
 
-function refused(about: string, asked: ProbeResponse, apiUrl: string): Finding {
+function refusalFinding(about: string, asked: ProbeResponse, apiUrl: string): Finding {
   const { status } = asked
   if (status === 401)
     return wrong(
@@ -88,7 +88,7 @@ function refused(about: string, asked: ProbeResponse, apiUrl: string): Finding {
       `Discord doesn't let this token do that (${status})`,
       `Copy ${ID} again from the "General Information" page`,
     )
-  return unanswered(DISCORD, about, apiUrl, asked)
+  return noAnswerFinding(DISCORD, about, apiUrl, asked)
 }
 
 function applicationFinding({ id, name }: z.infer<typeof Application>, { applicationId }: DiscordConfig): Finding {

@@ -60,7 +60,7 @@ export function commandList(commands: Commands, prefix: string): RESTPutAPIAppli
         ? [
             ...subcommandEntries(command),
             ...others.flatMap(overflowSubcommands).map(subcommandEntry).map(terse),
-            ...others.map(nested),
+            ...others.map(nestedCommandEntry),
           ]
         : hasSubcommands(command)
           ? subcommandEntries(command)
@@ -91,7 +91,7 @@ const subcommandEntry = ([name, subcommand]: readonly [string, Subcommand]): Ent
 const subcommandEntries = (command: Command): Entry[] => shownSubcommands(command).map(subcommandEntry)
 
 /** A command inside the home command. */
-const nested = (command: Command): Entry =>
+const nestedCommandEntry = (command: Command): Entry =>
   hasSubcommands(command)
     ? { type: GROUP, name: command.name, description: command.about, options: subcommandEntries(command).map(terse) }
     : { type: SUBCOMMAND, name: command.name, description: command.about, options: optionsOf(command) }

@@ -1,6 +1,6 @@
 // Discord's Markdown and mentions: undone in what people write, escaped in what they are sent.
 
-import { unformatted } from '../../src/bot/pipeline/read/formatting.ts'
+import { stripFormatting } from '../../src/bot/pipeline/read/formatting.ts'
 import { mention } from '../../src/format/mentions.ts'
 
 const STRUCK = /~~[\s\S]+?~~ ?/g
@@ -17,7 +17,7 @@ export function decode(text: string): string {
     .replace(/<a?:(\w+):\d+>/g, ':$1:')
     .replace(MENTIONS, ' ')
     .replace(/<\/([\w -]+):\d+>/g, '/$1')
-  return unformatted(named, STRUCK).trim()
+  return stripFormatting(named, STRUCK).trim()
 }
 
 /** Escapes everything that Discord could read as Markdown, a mention or a timestamp. It never shows a backslash before punctuation. */

@@ -1,6 +1,6 @@
 // Reads what discord.js receives: what was asked, by whom, and where. Pure: each function takes only the fields that it needs.
 
-import { addressed } from '../../src/bot/pipeline/read/formatting.ts'
+import { stripAddressing } from '../../src/bot/pipeline/read/formatting.ts'
 import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import { type Call, HOME, type Raw } from '../../src/declarations/call.ts'
 import { type Commands, findCommand, overflowSubcommands, VALUES } from '../../src/declarations/command.ts'
@@ -145,7 +145,7 @@ export function readMessage(
   if (message.guildId !== null && !isReplyToBot && !ofBot.test(message.content)) return undefined
   const text = message.content.replace(ofBot, ' ')
   const forwarded = [...(message.messageSnapshots?.values() ?? [])].map(readTarget)
-  const say = [addressed(decode(withMentions(text))), ...forwarded].join('\n').trim()
+  const say = [stripAddressing(decode(withMentions(text))), ...forwarded].join('\n').trim()
   return { say, ...(forwarded.length > 0 && { isPasted: true }) }
 }
 

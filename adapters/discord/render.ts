@@ -34,7 +34,7 @@ import { withLinks } from '../../src/replies/links.ts'
 import {
   alignedTable,
   cellText,
-  grouped,
+  groupBySize,
   groupedWithin,
   splitSpans,
   splitText,
@@ -132,8 +132,9 @@ function menuOf(label: string, buttons: readonly Button[], id: string): Part {
 const createRenderer = (nextChart: () => number, nextMenu: () => number): Renderer<readonly Part[]> => ({
   heading: ({ text }) => displays(pieces([plain(text)], '### ')),
   text: ({ text }) => displays(pieces(text)),
-  list: ({ items, ordered }) => joined(items.flatMap((item, at) => pieces(item, ordered ? `${at + 1}. ` : '- '))),
-  facts: ({ facts }) => joined(facts.flatMap(({ label, value }) => pieces([bold(`${label}:`), plain(' '), ...value]))),
+  list: ({ items, ordered }) => joinLines(items.flatMap((item, at) => pieces(item, ordered ? `${at + 1}. ` : '- '))),
+  facts: ({ facts }) =>
+    joinLines(facts.flatMap(({ label, value }) => pieces([bold(`${label}:`), plain(' '), ...value]))),
   table: (block) => (tableWidth(block) <= LIMITS.codeColumns ? codeBlocks(alignedTable(block)) : rowsAsList(block)),
   formula: ({ text }) => codeBlocks(text),
   code: ({ text }) => codeBlocks(text),
@@ -149,8 +150,8 @@ const createRenderer = (nextChart: () => number, nextMenu: () => number): Render
   },
   buttons: ({ buttons, menu }) =>
     menu === undefined
-      ? grouped(buttons, LIMITS.buttonsInRow).map(rowOf)
-      : grouped(buttons, LIMITS.options).map((options, at) =>
+      ? groupBySize(buttons, LIMITS.buttonsInRow).map(rowOf)
+      : groupBySize(buttons, LIMITS.options).map((options, at) =>
           menuOf(at === 0 ? menu : `${menu} (more)`, options, `menu-${nextMenu()}`),
         ),
   form: ({ title, about, open }) => [...displays(pieces([plain(about)])), rowOf([{ label: title, token: open }])],
@@ -163,12 +164,12 @@ const optionOf = ({ label, value, about }: NonNullable<Field['options']>[number]
 })
 
 /** Joins lines into as few text displays as possible. */
-const joined = (lines: readonly string[]): Part[] =>
-  displays(grouped(lines, MAX_TEXT + 1, (line) => line.length + 1).map((group) => group.join('\n')))
+const joinLines = (lines: readonly string[]): Part[] =>
+  displays(groupBySize(lines, MAX_TEXT + 1, (line) => line.length + 1).map((group) => group.join('\n')))
 
 /** A table too wide for a code block: each row is an item that begins with its first cell and names its other columns. */
 function rowsAsList({ head: [corner, ...names], rows }: BlockOf<'table'>): Part[] {
-  return joined(
+  return joinLines(
     rows.flatMap(([first = [], ...cells]) => {
       const named = cells.flatMap((cell, at) => [
         plain(` · ${names[at] ?? ''}: `),
@@ -207,7 +208,7 @@ interface Amended {
 }
 
 /** A message without the buttons that are spent, and with a reply's blocks under its text. Undefined if that can't be sent. */
-export function amended(
+export function applyMessageEdit(
   components: readonly APIMessageTopLevelComponent[],
   { isSpent, blocks }: MessageEdit,
 ): Amended | undefined {

@@ -12,7 +12,7 @@ import {
   RESTJSONErrorCodes,
   type RepliableInteraction,
 } from 'discord.js'
-import { forChat, type MessageEdit, placed } from '../../src/bot/delivery/calm.ts'
+import { forChat, type MessageEdit, planDelivery } from '../../src/bot/delivery/calm.ts'
 import type { Outcome } from '../../src/bot/delivery/delivery.ts'
 import { acknowledgingIfSlow, notice, share } from '../../src/bot/delivery/respond.ts'
 import type { Input } from '../../src/bot/pipeline/read/input.ts'
@@ -21,14 +21,14 @@ import { formOf, type Reply } from '../../src/declarations/reply.ts'
 import { failureOf, isRefused } from './errors.ts'
 import { openerOf, rememberForm, rememberOpener } from './forms.ts'
 import { permissionToPost } from './profiles.ts'
-import { amended, lookOf, render, renderForm } from './render.ts'
+import { applyMessageEdit, lookOf, render, renderForm } from './render.ts'
 import { retried, send, sendReply } from './send.ts'
 
 /** An interaction has to be answered within 3 seconds. */
 const FIRST_ANSWER_SECONDS = 2
 
 /** Waits for the first response to an interaction. Discord refuses a second try if the first got through and only its confirmation was lost. */
-async function acknowledged(interaction: RepliableInteraction, response: Promise<unknown>): Promise<void> {
+async function awaitAcknowledgement(interaction: RepliableInteraction, response: Promise<unknown>): Promise<void> {
   try {
     await response
   } catch (error) {
@@ -52,7 +52,7 @@ async function defer(interaction: RepliableInteraction, { direct }: Asker): Prom
     isOnMessage(interaction)
       ? interaction.deferUpdate()
       : interaction.deferReply(direct ? {} : { flags: MessageFlags.Ephemeral })
-  await acknowledged(interaction, retried(request, FIRST_ANSWER_SECONDS))
+  await awaitAcknowledgement(interaction, retried(request, FIRST_ANSWER_SECONDS))
 }
 
 const FOR_ALL = MessageFlags.IsComponentsV2
@@ -85,7 +85,10 @@ async function respondInPlace(
   const token = 'press' in input ? input.press : on && openerOf(asker, input.fill)
   const form = formOf(outcome.reply)
   if (form && token) rememberOpener(asker, form, token)
-  const { sent, messageEdit } = placed(outcome, { on: isPrivate ? 'private' : on && lookOf(componentsOf(on)), token })
+  const { sent, messageEdit } = planDelivery(outcome, {
+    on: isPrivate ? 'private' : on && lookOf(componentsOf(on)),
+    token,
+  })
   if (sent && !messageEdit) return respondWith(interaction, asker, { ...outcome, ...sent })
   await defer(interaction, asker)
   const isAmended = on && messageEdit && (await amend(on, messageEdit))
@@ -95,7 +98,7 @@ async function respondInPlace(
 
 /** Changes the message that a button stands on. Resolves to whether Discord took that. */
 async function amend(interaction: OnMessage, messageEdit: MessageEdit): Promise<boolean> {
-  const message = amended(componentsOf(interaction), messageEdit)
+  const message = applyMessageEdit(componentsOf(interaction), messageEdit)
   if (!message) return false
   return retried(() => interaction.editReply({ ...message, flags: FOR_ALL, files: [] })).then(
     () => true,
@@ -111,7 +114,7 @@ async function respondWith(
   const form = formOf(reply)
   if (form && !isLate && !interaction.isModalSubmit()) {
     rememberForm(asker, form)
-    await acknowledged(
+    await awaitAcknowledgement(
       interaction,
       retried(() => interaction.showModal(renderForm(form)), FIRST_ANSWER_SECONDS),
     )
@@ -142,7 +145,10 @@ async function respondWith(
   }
 
   await sendReply(reply, async (messages) => {
-    await acknowledged(interaction, send(messages.slice(0, 1), sendFirst, isLate ? undefined : FIRST_ANSWER_SECONDS))
+    await awaitAcknowledgement(
+      interaction,
+      send(messages.slice(0, 1), sendFirst, isLate ? undefined : FIRST_ANSWER_SECONDS),
+    )
     if (messages.length > 1) await send(messages.slice(1), (message) => interaction.followUp({ ...message, flags }))
   })
   return undefined

@@ -147,7 +147,7 @@ export function createPosts(
         const failure = failureOf(error)
         return failure.outcome === 'unknown' ? TRY_LATER : failure
       }
-      return posted(channel, async (ids) => {
+      return tryPost(channel, async (ids) => {
         for (const [part, message] of render(reply).entries())
           ids.push(...(await create(channel, message, nonceOf(`${place}/${key}`, part))))
       })
@@ -156,7 +156,7 @@ export function createPosts(
     async edit(reference, reply) {
       rest.setToken(token)
       const [channel = '', ...oldIds] = reference.split('/')
-      return posted(channel, async (ids) => {
+      return tryPost(channel, async (ids) => {
         const messages = render(reply)
         for (const [part, message] of messages.entries()) {
           const id = oldIds[part]
@@ -183,7 +183,7 @@ async function toRequest(message: DiscordMessage): Promise<MessageRequest> {
 }
 
 /** `run` adds the id of each message that stands. If a later message of several fails, the outcome is unknown. */
-async function posted(channel: string, run: (ids: string[]) => Promise<void>): Promise<Posted> {
+async function tryPost(channel: string, run: (ids: string[]) => Promise<void>): Promise<Posted> {
   const ids: string[] = []
   try {
     await run(ids)

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import type { AllMiddlewareArgs, App, SlackCommandMiddlewareArgs, webApi } from '@slack/bolt'
 import { LRUCache } from 'lru-cache'
 import type { Bot } from '../../src/bot/bot.ts'
-import { forChat, type Placed, placed } from '../../src/bot/delivery/calm.ts'
+import { forChat, type Placed, planDelivery } from '../../src/bot/delivery/calm.ts'
 import type { Claims } from '../../src/bot/delivery/deduplicate.ts'
 import type { Outcome } from '../../src/bot/delivery/delivery.ts'
 import { acknowledgingIfSlow, createMessageHandler, formError, notice } from '../../src/bot/delivery/respond.ts'
@@ -163,8 +163,8 @@ export function addListeners(app: App, { answer, forgetMessages, locate, respond
     token: string | undefined,
   ): Placed {
     const key = `${place}/${source?.ts}`
-    if (source?.look === 'question' && replaced.has(key)) return placed(outcome, {})
-    const result = placed(outcome, { on: source?.look, token })
+    if (source?.look === 'question' && replaced.has(key)) return planDelivery(outcome, {})
+    const result = planDelivery(outcome, { on: source?.look, token })
     const { sent } = result
     if (source && sent?.to === 'place' && sent.act === 'replace' && !sent.isQuestion) replaced.set(key, true)
     return result
@@ -218,7 +218,7 @@ export function addListeners(app: App, { answer, forgetMessages, locate, respond
     const form = formOf(outcome.reply)
     const placement =
       input.on === 'private' || on !== 'message'
-        ? placed(outcome, { on: 'private', token: input.press })
+        ? planDelivery(outcome, { on: 'private', token: input.press })
         : placedOn(outcome, asker, source, input.press)
     if (on !== 'message') await answerInModal(origin, press, outcome, placement)
     else if (!form) await answerOnMessage(origin, press, outcome, placement)

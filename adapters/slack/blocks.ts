@@ -21,7 +21,7 @@ import { withLinks } from '../../src/replies/links.ts'
 import {
   alignedTable,
   chartTable,
-  grouped,
+  groupBySize,
   plainBlock,
   plainTime,
   splitSpans,
@@ -103,7 +103,7 @@ export function createBlockRenderer({
     text: ({ text }) => paragraphs(text),
     list({ items, ordered }) {
       const parts = items.flatMap((item, index) => orEmpty(pieces(item)).map((piece) => ({ piece, index })))
-      return grouped(parts, LIMITS.sectionText, ({ piece }) => cellSize(piece)).map((group) =>
+      return groupBySize(parts, LIMITS.sectionText, ({ piece }) => cellSize(piece)).map((group) =>
         rich({
           type: 'rich_text_list',
           style: ordered ? 'ordered' : 'bullet',
@@ -113,7 +113,7 @@ export function createBlockRenderer({
       )
     },
     facts: ({ facts }) =>
-      grouped(
+      groupBySize(
         facts.flatMap(({ label, value }) => pieces([{ kind: 'bold', text: `${label}: ` }, ...value])),
         LIMITS.sectionText,
         cellSize,
@@ -142,7 +142,7 @@ export function createBlockRenderer({
     },
     buttons: ({ buttons, menu }) => {
       if (menu !== undefined) return [{ type: 'actions', elements: [select(menu, buttons)] }]
-      return grouped(buttons, LIMITS.buttonsInBlock).map((row) => ({
+      return groupBySize(buttons, LIMITS.buttonsInBlock).map((row) => ({
         type: 'actions',
         elements: row.map(
           ({ label, token }): types.Button => ({

@@ -1,6 +1,6 @@
 // Slack's own markup in text: undone in what people write, escaped in what they are sent.
 
-import { unformatted } from '../../src/bot/pipeline/read/formatting.ts'
+import { stripFormatting } from '../../src/bot/pipeline/read/formatting.ts'
 import { mention } from '../../src/format/mentions.ts'
 
 /** Escapes everything that Slack could read as markup. There's no other way to escape in it, no backslash. */
@@ -14,7 +14,7 @@ const isoTime = (seconds: unknown): string => new Date(Number(seconds) * 1000).t
 
 /** The text of a message as people see it. */
 export const decodeFormatted = (text: string, isWhole = false): string =>
-  unformatted(decode(text, isWhole), STRUCK).trim()
+  stripFormatting(decode(text, isWhole), STRUCK).trim()
 
 /** Slack makes a link of "example.com" by itself, and that address adds nothing. */
 const withAddress = (link: string, url: string, label: string): string =>

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import type { ChatMessage } from '../../src/bot/delivery/respond.ts'
-import { addressed } from '../../src/bot/pipeline/read/formatting.ts'
+import { stripAddressing } from '../../src/bot/pipeline/read/formatting.ts'
 import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import { decode, decodeByAuthor, decodeEnclosed, decodeFormatted, hasPicture } from './markup.ts'
@@ -178,7 +178,7 @@ export function readMessage(
   // In direct messages an answer doesn't start a thread.
   const replyThread = direct ? it.thread_ts : (it.thread_ts ?? it.ts)
   return {
-    input: { say: `${addressed(decodeFormatted(text, true))}\n${decodeEnclosed(it)}`.trim() },
+    input: { say: `${stripAddressing(decodeFormatted(text, true))}\n${decodeEnclosed(it)}`.trim() },
     asker: senderOf(teamId.data, it.user, it.channel, now, {
       direct,
       conversation: { id: replyThread ?? DIRECT },

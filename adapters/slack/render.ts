@@ -99,7 +99,7 @@ function withText(renderer: Renderer<readonly SlackBlock[]>, block: Block): Bloc
 }
 
 /** A message as Slack sent it back, without the buttons that are spent and with a reply's blocks under its text. */
-export function amended(message: SlackMessage, { isSpent, blocks: added }: MessageEdit): SlackMessage {
+export function applyMessageEdit(message: SlackMessage, { isSpent, blocks: added }: MessageEdit): SlackMessage {
   const rows = message.blocks.flatMap((block) => {
     if (block.type !== 'actions') return []
     const elements = block.elements.filter((element) => {

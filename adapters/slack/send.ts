@@ -11,7 +11,7 @@ import { cut } from '../../src/format/text.ts'
 import { failureOf, isRefused, ResponseError, retryAfterIn } from './errors.ts'
 import { LIMITS } from './limits.ts'
 import { type Sender, threadOf } from './receive.ts'
-import { amended, render, type SlackMessage, withFallbacks } from './render.ts'
+import { applyMessageEdit, render, type SlackMessage, withFallbacks } from './render.ts'
 
 /** A message as every method of the SDK takes it. */
 interface MessageArguments {
@@ -189,7 +189,7 @@ export async function amend(
   message: SlackMessage,
   messageEdit: MessageEdit,
 ): Promise<boolean> {
-  const changed = { ...toArguments(amended(message, messageEdit)), ...NO_UNFURL, replace_original: true }
+  const changed = { ...toArguments(applyMessageEdit(message, messageEdit)), ...NO_UNFURL, replace_original: true }
   return retried(() => respond(url, changed)).then(
     () => true,
     () => false,

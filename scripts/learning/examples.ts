@@ -9,10 +9,10 @@ import { MORE, ROLES, type Role, UNMARKED } from '../../src/english/models/label
 import { threadFeatures } from '../../src/english/models/thread-features.ts'
 import { tokensOf } from '../../src/english/models/tokens.ts'
 import type { Sentence } from '../../src/english/numbers/follow-up.ts'
-import { judged } from '../../src/english/numbers/reading-features.ts'
+import { featuresOfReadings } from '../../src/english/numbers/reading-features.ts'
 import { keyOf, type ParsedQuestion, readingOf, readingsOf } from '../../src/english/numbers/readings.ts'
 import { knownIn } from '../../src/english/numbers/thread.ts'
-import { awaiting } from '../../src/english/numbers/untold.ts'
+import { markMissingLength } from '../../src/english/numbers/untold.ts'
 import { scan } from '../../src/values/scan/scan.ts'
 import type { Labelled } from './labelled.ts'
 import type { Dataset, Example, Judged, Training } from './train.ts'
@@ -78,7 +78,7 @@ export function taughtThread(lines: readonly Labelled[]): Taught[] {
       const { wanted, facts, aside = {} } = one.right
       const known = before && knownIn(before)
       const previous = isDeepStrictEqual(known, knownIn(one.right)) ? before?.previous : known
-      before = awaiting({ wanted, facts, aside, ...(previous && { previous }) }, line.text, before)
+      before = markMissingLength({ wanted, facts, aside, ...(previous && { previous }) }, line.text, before)
     } else if (line.wanted !== 'other' && (!before || line.marks.length > 0 || MORE.has(line.wanted))) isAdrift = true
     return one
   })
@@ -105,7 +105,7 @@ export function wantedAndRoles(given: readonly Taught[]): Dataset[] {
 /** What the judge learns from a line. The models must not have seen it. */
 export function toJudge(models: Models, { message, before, right }: Taught): Judged {
   const readings = readingsOf(models, message, before)
-  const features = judged(readings, message, models, before)
+  const features = featuresOfReadings(readings, message, models, before)
   const key = right && keyOf(right)
   return { readings: features, right: readings.slice(0, features.length).findIndex((each) => keyOf(each) === key) }
 }

@@ -1,6 +1,6 @@
 // Turns learned weights into the bytes of their file.
 
-import { type Head, padded } from '../../src/runtime/weights.ts'
+import { alignedLength, type Head } from '../../src/runtime/weights.ts'
 import type { Trained } from './train.ts'
 
 export function packWeights(models: readonly Trained[], about: Omit<Head, 'models'>): Uint8Array {
@@ -23,22 +23,22 @@ export function packWeights(models: readonly Trained[], about: Omit<Head, 'model
   }
   const text = new TextEncoder().encode(`${JSON.stringify(head)}\n`)
   const size = parts.reduce(
-    (sum, { classes, kept }) => sum + padded(4 * kept.length) + padded(kept.length * classes),
-    padded(text.length),
+    (sum, { classes, kept }) => sum + alignedLength(4 * kept.length) + alignedLength(kept.length * classes),
+    alignedLength(text.length),
   )
   const file = new Uint8Array(size)
   file.set(text)
-  let at = padded(text.length)
+  let at = alignedLength(text.length)
   for (const { classes, kept, scale } of parts) {
     new Uint32Array(file.buffer, at, kept.length).set(kept.map(({ feature }) => feature))
-    at += padded(4 * kept.length)
+    at += alignedLength(4 * kept.length)
     const rows = new Int8Array(file.buffer, at, kept.length * classes)
     for (const [row, { featureWeights }] of kept.entries())
       rows.set(
         featureWeights.map((each) => Math.round(each / scale)),
         row * classes,
       )
-    at += padded(kept.length * classes)
+    at += alignedLength(kept.length * classes)
   }
   return file
 }

@@ -2,7 +2,7 @@
 
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { shown } from '../../src/content/entry.ts'
+import { unmarkedText } from '../../src/content/entry.ts'
 import { readLibrary } from '../../src/features/concepts/read-library.ts'
 import { causeFeatures } from '../../src/features/review/search/failures.ts'
 import { EDGES, lineFeatures } from '../../src/features/review/timeline/edge-lines.ts'
@@ -62,7 +62,7 @@ async function describedFailures(ids: ReadonlySet<string>): Promise<string[]> {
   return [...ids].flatMap((id) => {
     const entry = library.concept(id)
     if (!entry) throw new Error(`no entry is called ${id}`)
-    const texts = [entry.definition, ...entry.prevent, ...entry.examples, ...entry.looksLike].map(shown)
+    const texts = [entry.definition, ...entry.prevent, ...entry.examples, ...entry.looksLike].map(unmarkedText)
     return [entry.title, ...entry.aliases, entry.words.join(' '), ...texts, ...entry.asked.slice(0, 30)].map(
       (text) => `${id} | ${text}`,
     )

@@ -9,7 +9,7 @@ import { heldMessageKey } from '../declarations/failed-message.ts'
 import type { Recent } from '../declarations/history.ts'
 import type { Model, WithModel } from '../declarations/model.ts'
 import { withNames } from '../declarations/names.ts'
-import { namesOf, naming } from '../declarations/people.ts'
+import { loadMentionReplacer, namesOf } from '../declarations/people.ts'
 import { Refusal, storeIsDown } from '../declarations/refusal.ts'
 import type { Reply } from '../declarations/reply.ts'
 import { isReview, type Thread } from '../declarations/thread.ts'
@@ -31,12 +31,12 @@ import { createLookups, type Lookups } from './pipeline/read/lookups.ts'
 import { buttonsAfter, typedPress } from './pipeline/read/typed-buttons.ts'
 import { withFewButtons } from './pipeline/reply/brief.ts'
 import { offeringModel } from './pipeline/reply/file-offer.ts'
-import { joined, together } from './pipeline/reply/join-replies.ts'
+import { joinPasteReplies, joinReplies } from './pipeline/reply/join-replies.ts'
 import { createNotation } from './pipeline/reply/notation.ts'
 import { bug, errorReference } from './pipeline/reply/refuse.ts'
 import { createButtonMaker } from './pipeline/reply/stored-calls.ts'
 import { createWorked } from './pipeline/reply/worked-examples.ts'
-import { dispatch, logged } from './pipeline/run/dispatch.ts'
+import { callLogFields, dispatch } from './pipeline/run/dispatch.ts'
 import { withDocuments } from './pipeline/run/documents.ts'
 import { exchange } from './pipeline/run/exchange.ts'
 import { beforeFailure, messageToRetry, withModelFailure } from './pipeline/run/model-failure.ts'
@@ -48,9 +48,9 @@ import {
   keptByThread,
   type Tell,
   type Turn,
-  unsaved,
   withHint,
   withoutThread,
+  withUnsavedWarning,
 } from './pipeline/run/turn.ts'
 import { withWayBack } from './pipeline/run/unlogged-review.ts'
 import { withoutQuestions } from './thread/answered-question.ts'
@@ -198,7 +198,7 @@ export function createBot(options: BotOptions): Bot {
     const made = await withOtherCalls(first, context, (request, after) =>
       exchange(createTurn(input, context.asker, after, lookups, turn), parts, isAfterPaste, request),
     )
-    const answered = withReadings(await joined(made, buttons, context), made.shown)
+    const answered = withReadings(await joinReplies(made, buttons, context), made.shown)
     const asked = made.shown.flatMap(({ awaits }) => awaits ?? [])
     const changes = { ...answered.changes, ...lastCalls(made.all, context) }
     return { ...answered, asked, answered: made.answered, changes }
@@ -213,7 +213,7 @@ export function createBot(options: BotOptions): Bot {
       createTurn({ say: words, isPasted: true }, context.asker, after, lookups, turn),
       true,
     )
-    return { ...together(paste, next), answered: [...answered, ...(next.answered ?? [])] }
+    return { ...joinPasteReplies(paste, next), answered: [...answered, ...(next.answered ?? [])] }
   }
 
   /** Answers an input from the cache, or else loads its thread, makes its calls and saves what they changed. */
@@ -248,7 +248,7 @@ export function createBot(options: BotOptions): Bot {
       ...buttonsAfter(answered, context),
     }
     const isSaved = !lookups.failure && (await progress.finish(kept, answered.outcome))
-    if (!isSaved) answered = unsaved(answered, thread, kept)
+    if (!isSaved) answered = withUnsavedWarning(answered, thread, kept)
     const meaning = progress.meaning && meaningAfter(progress.meaning, answered.outcome.reply)
     const outcome = await withPlacing(answered, input, asker, kept)
     answered = { ...answered, outcome: meaning ? { ...outcome, meaning } : outcome }
@@ -333,7 +333,7 @@ export function createBot(options: BotOptions): Bot {
 
     async recentReviews(asker) {
       const reviews = (await cards?.readableBy(asker)) ?? []
-      const named = await naming(
+      const named = await loadMentionReplacer(
         asker,
         reviews.map(({ title }) => title),
       )
@@ -353,7 +353,7 @@ export function createBot(options: BotOptions): Bot {
     tick: async (now) => cards?.tick(now),
 
     ...createAutocomplete({ commands, store, termCache }, libraryFor, (error, call) =>
-      onEvent(bug(error, { command: '' }, logged(commands, call)).event),
+      onEvent(bug(error, { command: '' }, callLogFields(commands, call)).event),
     ),
   }
 }

@@ -6,7 +6,7 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { createBot } from '../bot/bot.ts'
 import { commands } from '../commands.ts'
-import { shown } from '../content/entry.ts'
+import { unmarkedText } from '../content/entry.ts'
 import type { Library } from '../features/concepts/library.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
 import { openParts } from './open.ts'
@@ -37,7 +37,9 @@ export function laterMessages({ concepts }: Library): string[] {
     ...examples,
     ...Object.values(asked).flatMap(([first]) => first ?? []),
   ])
-  const symptoms = concepts.flatMap(({ looksLike: [first] }) => (first ? shown(first) : [])).slice(0, MOST_SYMPTOMS)
+  const symptoms = concepts
+    .flatMap(({ looksLike: [first] }) => (first ? unmarkedText(first) : []))
+    .slice(0, MOST_SYMPTOMS)
   return [...examples, ...symptoms]
 }
 

@@ -133,18 +133,18 @@ export interface Entries {
 export type Entry = Concept | Topic
 
 /** A text of an entry without its marks. */
-export const shown = (text: Text): string =>
+export const unmarkedText = (text: Text): string =>
   text
     .map((span) => ('text' in span ? span.text : span.kind === 'person' ? span.name : new Date(span.at).toISOString()))
     .join('')
 
-export const wordCount = (text: Text): number => shown(text).split(/\s+/).filter(Boolean).length
+export const wordCount = (text: Text): number => unmarkedText(text).split(/\s+/).filter(Boolean).length
 
 /** Splits "**Question?** Answer". Undefined if the item has another form. */
 export function splitQuestion([first, next, ...rest]: Text): WrittenAnswer | undefined {
   if (first?.kind !== 'bold' || !next) return undefined
   const answer = [next.kind === 'plain' ? plain(next.text.trimStart()) : next, ...rest]
-  return { question: first.text, answer: answer.filter((span) => shown([span]) !== '') }
+  return { question: first.text, answer: answer.filter((span) => unmarkedText([span]) !== '') }
 }
 
 export const isShort = (entry: Entry): boolean => entry.type === 'concept' && entry.isShort === true

@@ -82,7 +82,7 @@ function readFolder(directory: string, folder: string, kind: FileType): ContentF
   )
   const paths = folders.flatMap((each) => [...filesIn(each)]).sort()
   // Nothing of a folder that is over the limit is read: it's probably the wrong folder, and would hold up the start for minutes.
-  const tooMuch = (problem: string) => [leftOut(folder, folders[0] ?? directory, problem)]
+  const tooMuch = (problem: string) => [skippedFile(folder, folders[0] ?? directory, problem)]
   if (paths.length > MOST_FILES) return tooMuch(`has ${paths.length} files, and the limit is ${MOST_FILES}`)
   if (isTeams && bytesToRead(paths, kind) > FOLDER_MB * MB) return tooMuch(`has more than ${FOLDER_MB} MB of text`)
   const files = paths.map((path) => ({ folder, ...readFile(path, kind, isTeams) }))
@@ -126,7 +126,7 @@ function displayPath(path: string): string {
   return short.startsWith('..') ? path : short
 }
 
-const leftOut = (folder: string, path: string, problem: string): ContentFile => ({
+const skippedFile = (folder: string, path: string, problem: string): ContentFile => ({
   folder,
   id: '',
   path: displayPath(path),
@@ -168,16 +168,16 @@ const slug = (name: string): string =>
 /** A folder that holds nothing of ours, and terms that somebody put beside the folders, where nothing is looked for. */
 function strayFiles(directory: string): ContentFile[] {
   const names = listFolder(directory)?.map(({ name }) => name)
-  if (!names) return [leftOut('', directory, "can't be read. Does the folder exist?")]
+  if (!names) return [skippedFile('', directory, "can't be read. Does the folder exist?")]
   if (!names.some((name) => KNOWN.includes(name.toLowerCase())))
-    return [leftOut('', directory, `has none of the folders ${KNOWN.join('/, ')}/`)]
+    return [skippedFile('', directory, `has none of the folders ${KNOWN.join('/, ')}/`)]
   const isContent = (path: string): boolean => MARKDOWN.ending.test(path) || QUESTIONS.ending.test(path)
   return names
     .filter((name) => !KNOWN.includes(name.toLowerCase()) && !NO_CONTENT.test(name) && !FOR_PEOPLE.test(name))
     .map((name) => join(directory, name))
     .filter((path) => filesIn(path).take(MOST_FILES).some(isContent))
     .sort()
-    .map((path) => leftOut('', path, 'belongs in concepts/, topics/, comparisons/ or quiz/'))
+    .map((path) => skippedFile('', path, 'belongs in concepts/, topics/, comparisons/ or quiz/'))
 }
 
 /** Windows-1252 from 0x80 to 0x9F; five places mean nothing. Some releases of Node 24 decode these as control characters. */
@@ -191,12 +191,12 @@ const NOT_WINDOWS = /[\xC2\xC3][\x80-\xBF]|\xE2\x80[\x80-\xBF]|[\x80-\xFF]{6}|[\
  * Lines end in \n, and characters that control a terminal are gone.
  */
 function decode(bytes: Uint8Array): string | undefined {
-  const text = decoded(bytes)
+  const text = decodeBytes(bytes)
   if (text === undefined || text.includes('\0')) return undefined
   return text.replace(/\r\n?/g, '\n').replace(/\x1B\[[\d;]*m|[\x01-\x08\x0B\x0C\x0E-\x1F\x7F-\x9F]/g, '')
 }
 
-function decoded(bytes: Uint8Array): string | undefined {
+function decodeBytes(bytes: Uint8Array): string | undefined {
   const [first, second] = bytes
   if (first === 0xff && second === 0xfe) return new TextDecoder('utf-16le').decode(bytes)
   if (first === 0xfe && second === 0xff) return new TextDecoder('utf-16be').decode(bytes)

@@ -10,7 +10,7 @@ import { gfmTableFromMarkdown } from 'mdast-util-gfm-table'
 import { frontmatter } from 'micromark-extension-frontmatter'
 import { gfmTable } from 'micromark-extension-gfm-table'
 import { bold, code, link, plain, type Span, type Text } from '../declarations/reply.ts'
-import { shown } from './entry.ts'
+import { unmarkedText } from './entry.ts'
 import type { Report } from './faults.ts'
 import { parseYaml, type Yaml } from './yaml.ts'
 
@@ -142,4 +142,4 @@ function merge(spans: readonly Span[]): Span[] {
 }
 
 /** Length as shown, without markup. */
-export const shownLength = (text: Text): number => [...shown(text)].length
+export const shownLength = (text: Text): number => [...unmarkedText(text)].length

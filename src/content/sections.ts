@@ -2,7 +2,7 @@
 
 import type { Paragraph, RootContent, Table as TableNode } from 'mdast'
 import type { Text } from '../declarations/reply.ts'
-import { shown, splitQuestion, type Table, wordCount } from './entry.ts'
+import { splitQuestion, type Table, unmarkedText, wordCount } from './entry.ts'
 import type { Report } from './faults.ts'
 import { ANSWER_WORDS, BANNED, LONGEST_PHRASE, LONGEST_QUESTION, type SectionRule, type Shape } from './front-matter.ts'
 import { flat, lineOf, type Section, shownLength, toSpans } from './parse-markdown.ts'
@@ -52,7 +52,7 @@ export function readSections(sections: readonly Section[], rules: readonly Secti
     if (section.nodes.length === 0) report(section.line, `section "${section.name}" is empty`)
     const links: Link[] = []
     const parts = SHAPES[rule.rule.shape](rule.rule as never, { ...section, links, report })
-    for (const text of parts.items ?? []) banned(text, section.name, section.line, report)
+    for (const text of parts.items ?? []) reportBannedPhrases(text, section.name, section.line, report)
     read.set(section.name, { line: section.line, items: [], links, ...parts })
   }
   for (const { name, optional } of rules) if (!optional && !read.has(name)) report(1, `section "${name}" is missing`)
@@ -76,7 +76,7 @@ const wrong = ({ name, report }: Work, node: RootContent, expected: string): voi
   report(lineOf(node), `section "${name}" holds ${expected}`)
 
 /** The section's one node, if it's of this type. */
-function only<T extends RootContent['type']>(work: Work, type: T, what: string, detail = '') {
+function onlyNode<T extends RootContent['type']>(work: Work, type: T, what: string, detail = '') {
   const [node, extra] = work.nodes
   if (node?.type === type && !(node.type === 'list' && node.ordered)) {
     if (extra) wrong(work, extra, `one ${what}, and nothing after it`)
@@ -95,7 +95,7 @@ function paragraph(node: Paragraph | undefined, most: number, { name, links, rep
 
 function listItems(work: Work): { readonly text: Text; readonly line: number }[] {
   const { name, links, report } = work
-  return (only(work, 'list', 'list', ' of items that begin with a hyphen')?.children ?? []).flatMap((item) => {
+  return (onlyNode(work, 'list', 'list', ' of items that begin with a hyphen')?.children ?? []).flatMap((item) => {
     const [content, more] = item.children
     if (content?.type === 'paragraph' && !more) return { text: readText(content, links, report), line: lineOf(item) }
     report(lineOf(item), `an item of "${name}" is one line of text`)
@@ -104,7 +104,7 @@ function listItems(work: Work): { readonly text: Text; readonly line: number }[]
 }
 
 const SHAPES: { readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: S }>, work: Work) => Partial<Read> } = {
-  paragraph: ({ most }, work) => ({ items: paragraph(only(work, 'paragraph', 'paragraph'), most, work) }),
+  paragraph: ({ most }, work) => ({ items: paragraph(onlyNode(work, 'paragraph', 'paragraph'), most, work) }),
 
   list(shape, work) {
     const { name, links, report } = work
@@ -114,7 +114,7 @@ const SHAPES: { readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: 
     for (const { text, line } of items) {
       if (shape.form === 'question') checkQuestion(text, shape.most, line, report)
       else tooLong(text, shape.most, line, name, report)
-      if (shape.form === 'pair' && shown(text).split(' / ').length !== 2)
+      if (shape.form === 'pair' && unmarkedText(text).split(' / ').length !== 2)
         report(line, `an item of "${name}" is "gain / what it costs", with one " / "`)
     }
     if (shape.form === 'linked' && links.filter(({ lead }) => lead).length !== items.length)
@@ -127,7 +127,7 @@ const SHAPES: { readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: 
     const items =
       nodes[0]?.type === 'list'
         ? listItems(work).map(({ text }) => text)
-        : paragraph(only(work, 'paragraph', 'paragraph'), Number.POSITIVE_INFINITY, work)
+        : paragraph(onlyNode(work, 'paragraph', 'paragraph'), Number.POSITIVE_INFINITY, work)
     if (items.length === 2 || items.length > 5) report(line, `a list under "${name}" has 3 to 5 items`)
     const count = items.reduce((sum, text) => sum + wordCount(text), 0)
     if (count > words) report(line, `"${name}" has at most ${words} words, here ${count}`)
@@ -136,7 +136,7 @@ const SHAPES: { readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: 
 
   table(shape, work) {
     const { name, report } = work
-    const node = only(work, 'table', 'table')
+    const node = onlyNode(work, 'table', 'table')
     if (!node) return {}
     const table = readTable(node, report)
     if (table.head.length !== shape.columns)
@@ -145,7 +145,7 @@ const SHAPES: { readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: 
       report(lineOf(node), `the table has ${shape.least} to ${shape.items} rows, here ${table.rows.length}`)
     table.rows.forEach((row, index) => {
       for (const cell of row) tooLong(cell, shape.most, lineOf(node) + 2 + index, 'a cell', report)
-      for (const cell of row) banned(cell, name, lineOf(node) + 2 + index, report)
+      for (const cell of row) reportBannedPhrases(cell, name, lineOf(node) + 2 + index, report)
     })
     return { table }
   },
@@ -170,7 +170,7 @@ const SHAPES: { readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: 
   },
 
   phrases(_, work) {
-    only(work, 'code', 'fence', ' with a phrase on each line')
+    onlyNode(work, 'code', 'fence', ' with a phrase on each line')
     return {}
   },
 }
@@ -233,10 +233,10 @@ const BANNED_WORDS = BANNED.map((phrase) => ({
   pattern: new RegExp(`(?<![\\p{L}\\p{N}])${RegExp.escape(phrase)}(?![\\p{L}\\p{N}])`, 'iu'),
 }))
 
-function banned(text: Text, section: string, line: number, report: Report): void {
+function reportBannedPhrases(text: Text, section: string, line: number, report: Report): void {
   if (section === 'Trap') return
   // A question may quote the misconception that its answer corrects.
-  const said = shown(section === 'Questions' ? text.slice(1) : text)
+  const said = unmarkedText(section === 'Questions' ? text.slice(1) : text)
   for (const { phrase, pattern } of BANNED_WORDS) {
     if (pattern.test(said)) report(line, `"${phrase}" may stand only in a trap, which denies it`)
   }

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { plain, type Text } from '../declarations/reply.ts'
 import { toComparison, toConcept, toElsewhere, toTopic } from './assemble.ts'
 import type { Draft } from './cross-check.ts'
-import { shown, splitQuestion, type Table } from './entry.ts'
+import { splitQuestion, type Table, unmarkedText } from './entry.ts'
 import { checkEquation } from './equations.ts'
 import type { Report } from './faults.ts'
 import type { ContentFile } from './files.ts'
@@ -89,7 +89,7 @@ const reader =
     if (!front) return undefined
     const { section, links } = readSections(page, rules, report)
     const entry = toEntry(id, front, section, report)
-    const asked = section('Asked as').items.map(shown)
+    const asked = section('Asked as').items.map(unmarkedText)
     return entry && { entry: { ...entry, asked, isTeams: true }, links, lineOf: page.front.lineOf, report, path }
   }
 
@@ -186,7 +186,7 @@ function readNodes(nodes: readonly RootContent[], { name, rule: { shape } }: Sec
   nodes.forEach(take)
   const isOne = shape === 'paragraph' && items.length > 1
   const whole = isOne ? [items.flatMap((each, at) => (at > 0 ? [plain(' '), ...each] : each))] : items
-  const fitting = whole.filter((each) => shown(each).length <= LONGEST_TEXT)
+  const fitting = whole.filter((each) => unmarkedText(each).length <= LONGEST_TEXT)
   const line = nodes[0] ? lineOf(nodes[0]) : 1
   if (fitting.length < whole.length) report(line, `"${name}" is longer than ${LONGEST_TEXT} characters`)
   if (fitting.length > MOST_PHRASES)

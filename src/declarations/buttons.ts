@@ -34,9 +34,9 @@ const DIGEST = new RegExp(`&([\\w-]{${DIGEST_LENGTH}})$`)
 
 const suffix = ({ digest }: CallPress): string => (digest ? `&${digest}` : '')
 
-const encoded = (text: string): string =>
+const percentEncode = (text: string): string =>
   text.replace(/[%&=?+\n]/g, (one) => `%${one.charCodeAt(0).toString(16).padStart(2, '0')}`).replaceAll(' ', '+')
-const decoded = (text: string): string =>
+const percentDecode = (text: string): string =>
   text
     .replaceAll('+', ' ')
     .replace(/%([0-9a-f]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
@@ -44,14 +44,14 @@ const decoded = (text: string): string =>
 /** Encodes a press as a token. Returns undefined if the token would be too long. */
 export function encodePress(press: Press): string | undefined {
   const token =
-    press.act === 'take-back' ? `1-${encoded(press.person)}` : packCall(press.act, press.call) + suffix(press)
+    press.act === 'take-back' ? `1-${percentEncode(press.person)}` : packCall(press.act, press.call) + suffix(press)
   return token.length <= LONGEST_TOKEN ? token : undefined
 }
 
 function packCall(act: Act, call: Call): string {
   const raw = Object.entries(call.raw)
     .filter(([, value]) => value !== '')
-    .map(([name, value]) => `${name}=${encoded(value)}`)
+    .map(([name, value]) => `${name}=${percentEncode(value)}`)
   const query = raw.length > 0 ? `?${raw.join('&')}` : ''
   return `1${MARKS[act]}${call.command}.${call.form}${query}`
 }
@@ -83,7 +83,7 @@ export function decodePress(token: string): Press | StoredPress {
   const [, version, mark, body = ''] = parts
   if (version !== '1')
     throw new Refusal('other-version', 'This button is from another version of me. Ask again to get a new one.')
-  if (mark === '-') return { act: 'take-back', person: decoded(body) }
+  if (mark === '-') return { act: 'take-back', person: percentDecode(body) }
   const as = mark === ':' ? 'call' : mark === '+' ? 'share' : mark === '*' ? 'edit' : 'answer'
   if (/^~[\w-]{22}$/.test(body)) return { act: 'kept', as, hash: body.slice(1), ...(digest && { digest }) }
   const call = /^([a-z][a-z0-9-]*)\.([a-z][a-z0-9-]*)(?:\?([\s\S]*))?$/.exec(body)
@@ -91,7 +91,7 @@ export function decodePress(token: string): Press | StoredPress {
   const raw: Record<string, string> = {}
   for (const pair of (call[3] ?? '').split('&').filter(Boolean)) {
     const at = pair.indexOf('=')
-    if (at > 0) raw[pair.slice(0, at)] = decoded(pair.slice(at + 1))
+    if (at > 0) raw[pair.slice(0, at)] = percentDecode(pair.slice(at + 1))
   }
   return { act: as, call: { command: call[1] ?? '', form: call[2] ?? '', raw }, ...(digest && { digest }) }
 }

@@ -93,7 +93,7 @@ export const printJson = (value: unknown): string =>
   JSON.stringify(value).replaceAll('“', '\\u201c').replaceAll('”', '\\u201d')
 
 /** Parses an option's value as JSON. Returns undefined if it doesn't match the schema. */
-export function parsedAs<T>(schema: z.ZodType<T>, json: string): T | undefined {
+export function parseJsonAs<T>(schema: z.ZodType<T>, json: string): T | undefined {
   try {
     return schema.parse(JSON.parse(json))
   } catch {
@@ -102,7 +102,7 @@ export function parsedAs<T>(schema: z.ZodType<T>, json: string): T | undefined {
 }
 
 /** The calls of a button that makes several. Empty if they can't be read. */
-export const callsIn = (json: string): readonly Call[] => parsedAs(z.array(callSchema), json) ?? []
+export const callsIn = (json: string): readonly Call[] => parseJsonAs(z.array(callSchema), json) ?? []
 
 /** The calls that a call stands for, which is mostly just itself. */
 export const partsOf = (call: Call): readonly Call[] => (isSeveral(call) ? callsIn(call.raw.calls ?? '') : [call])

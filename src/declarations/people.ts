@@ -34,7 +34,7 @@ export const nameOf = async (asker: Asker): Promise<string> =>
  * Looks up who these texts mention, and gives a function that puts "@Mia" in place of each mention. The bot does that to every reply, so
  * only a text that has to be escaped or measured afterwards needs it.
  */
-export async function naming(asker: Asker, texts: readonly string[]): Promise<(text: string) => string> {
+export async function loadMentionReplacer(asker: Asker, texts: readonly string[]): Promise<(text: string) => string> {
   const names = await namesOf(asker, mentionsIn(texts.join(' ')))
   return (text) => replaceMentions(text, (id) => mentionText(id, names))
 }

@@ -80,7 +80,7 @@ export interface Waiting {
 }
 
 /** An entry without its question. Nothing is left of one that no review lists. */
-export const closed = ({ question, ...entry }: Waiting): Waiting[] => (entry.calls.length > 0 ? [entry] : [])
+export const closeQuestion = ({ question, ...entry }: Waiting): Waiting[] => (entry.calls.length > 0 ? [entry] : [])
 
 /** The calls that answer a question, the likeliest first. */
 export const answersTo = (question: QuestionBack): readonly Call[] =>

@@ -117,7 +117,7 @@ export const WANTED = [
 export type Wanted = (typeof WANTED)[number]
 
 /** Leaves out what is undefined, so that facts are the same when they come back from JSON. */
-export function drop<T extends object>(value: T): { [K in keyof T]: Exclude<T[K], undefined> } {
+export function omitUndefined<T extends object>(value: T): { [K in keyof T]: Exclude<T[K], undefined> } {
   return Object.fromEntries(Object.entries(value).filter(([, each]) => each !== undefined)) as {
     [K in keyof T]: Exclude<T[K], undefined>
   }

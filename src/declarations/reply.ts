@@ -217,7 +217,7 @@ export const hasFile = ({ blocks }: Pick<Reply, 'blocks'>): boolean => blocks.so
 /** A part that may be left out, as in `isLate && 'It is late.'` */
 export type Maybe<T> = T | '' | false | null | undefined
 
-export const present = <T>(all: readonly Maybe<T>[]): T[] => all.filter((each): each is T => Boolean(each))
+export const compact = <T>(all: readonly Maybe<T>[]): T[] => all.filter((each): each is T => Boolean(each))
 
 /** A text block from strings and spans. */
 export function text(...parts: readonly Maybe<string | Span>[]): Block {
@@ -225,12 +225,12 @@ export function text(...parts: readonly Maybe<string | Span>[]): Block {
 }
 
 export function spans(...parts: readonly Maybe<string | Span>[]): Text {
-  return present(parts).map((part) => (typeof part === 'string' ? plain(part) : part))
+  return compact(parts).map((part) => (typeof part === 'string' ? plain(part) : part))
 }
 
 /** A row of buttons, without those that can't be made; no block if there are none. */
 export function buttons(row: readonly Maybe<Button>[]): Block[] {
-  const made = present(row)
+  const made = compact(row)
   return made.length === 0 ? [] : [{ kind: 'buttons', buttons: made }]
 }
 

@@ -30,7 +30,8 @@ export function readArgs<O extends Options>(options: O, raw: Raw, context: Conte
   const entries = Object.entries(options).map(([name, option]) => {
     const given = (option.kind.mentions ? (raw[name] ?? '') : withoutMentions(raw[name] ?? '')).trim()
     const text = (given.toLowerCase() === option.none ? '' : given) || (option.fallback ?? '')
-    if (text !== '' && !isAsked(text)) return [name, blaming(name, example, () => option.kind.read(text, context))]
+    if (text !== '' && !isAsked(text))
+      return [name, withOptionInErrors(name, example, () => option.kind.read(text, context))]
     if (text === '' && !option.needed) return [name, undefined]
     const { expects, likely = [], question = option.question } = option.kind
     const readings = text
@@ -52,7 +53,7 @@ export function readArgs<O extends Options>(options: O, raw: Raw, context: Conte
 }
 
 /** Runs `read`, and adds the option's name and the subcommand's example to any refusal that it throws. */
-function blaming<T>(option: string, example: string | undefined, read: () => T): T {
+function withOptionInErrors<T>(option: string, example: string | undefined, read: () => T): T {
   try {
     return read()
   } catch (error) {

@@ -3,24 +3,27 @@
 import { type Call, sloCall } from '../declarations/call.ts'
 import type { Intent } from './intent.ts'
 
-const whole = (words: string): RegExp =>
+const wholeMessagePattern = (words: string): RegExp =>
   new RegExp(String.raw`^(?:(?:please|can you|could you) )?(?:${words})(?:,? please)?\W*$`, 'i')
 
 /** "Catch me up" asks for the summary. */
-export const CATCH_UP = whole(
+export const CATCH_UP = wholeMessagePattern(
   '(?:/\\S*slo catch-up|catch[ -]up)(?: on (?:this|the)(?: thread| transcript| chat)?)?|read th(?:is|e) (?:thread|transcript)',
 )
 
 const PHRASES: readonly (readonly [RegExp, (found: string) => Call])[] = [
   [CATCH_UP, () => sloCall('catch-up')],
-  [whole('who owns what|who owns which actions?'), () => sloCall('actions')],
-  [whole('(?:what are |show |show me |list )?my (?:open )?action(?: item)?s'), () => sloCall('my-actions')],
+  [wholeMessagePattern('who owns what|who owns which actions?'), () => sloCall('actions')],
   [
-    whole('export (?:the )?action(?: item)?s(?: as (?:a )?(csv|checklist))?'),
+    wholeMessagePattern('(?:what are |show |show me |list )?my (?:open )?action(?: item)?s'),
+    () => sloCall('my-actions'),
+  ],
+  [
+    wholeMessagePattern('export (?:the )?action(?: item)?s(?: as (?:a )?(csv|checklist))?'),
     (as) => sloCall('actions', { as: as || 'csv' }),
   ],
   [
-    whole('turn (?:the )?reminders (on|off)|turn (on|off) (?:the )?reminders'),
+    wholeMessagePattern('turn (?:the )?reminders (on|off)|turn (on|off) (?:the )?reminders'),
     (turn) => sloCall('reminders', { turn }),
   ],
 ]

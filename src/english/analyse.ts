@@ -8,7 +8,7 @@ import { readReport } from '../values/outage/report.ts'
 import { isCommonWord, strangerIn } from '../values/outage/vocabulary.ts'
 import { periodIn } from '../values/period.ts'
 import { findName, mentionsIn, nameKey, type SloName } from '../values/slo-names.ts'
-import { blanked, targetsIn, valuesIn, withoutDenied } from '../values/values.ts'
+import { blankOut, targetsIn, valuesIn, withoutDenied } from '../values/values.ts'
 import { speechOf } from './models/speech.ts'
 
 /** Without the punctuation after it. */
@@ -19,7 +19,7 @@ const NOT_THEIRS = [/```[\s\S]*?```/g, /`[^`\n]*`/g, /^[^\S\n]*>.*$/gm, /<?https
 const VALUE_IN_CODE = /(?<![`\w])`(\d[\d.,:]* ?[%a-z]{0,7})`(?!`)/g
 
 /** With what is quoted as if its author said it. */
-export const unquoted = (text: string): string => text.replace(/[`>]/g, ' ').trim()
+export const stripQuoteMarks = (text: string): string => text.replace(/[`>]/g, ' ').trim()
 
 /** The part of a message that its author says to us. */
 function withoutQuotations(text: string): string {
@@ -27,7 +27,7 @@ function withoutQuotations(text: string): string {
     (left, pattern) => left.replace(pattern, ' '),
     text.replace(VALUE_IN_CODE, '$1'),
   ).trim()
-  return unquotedText === '' ? unquoted(text) : unquotedText
+  return unquotedText === '' ? stripQuoteMarks(text) : unquotedText
 }
 
 const YES =
@@ -108,7 +108,7 @@ export function analyse(
   // What stands in a name, or in the reason for an outage, is no target and no period.
   const stated = once(() =>
     withoutDenied(
-      blanked(asks ? text : head, [
+      blankOut(asks ? text : head, [
         ...mentions,
         ...parts.flatMap(({ range, clause }) => (CAUSE.test(clause.text) ? range : [])),
       ]),

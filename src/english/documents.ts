@@ -4,7 +4,7 @@ import { type Call, homeCall, isDeclined, sloCall } from '../declarations/call.t
 import { findSubcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
-import { buttons, isRow, present, type Reply, spans, type Text, text } from '../declarations/reply.ts'
+import { buttons, compact, isRow, type Reply, spans, type Text, text } from '../declarations/reply.ts'
 import { isReview } from '../declarations/thread.ts'
 import { documentToJson, sourceText } from '../features/documents/document.ts'
 import { literalMatch } from '../features/documents/literal.ts'
@@ -109,7 +109,7 @@ function isAnsweringIncident(match: Match | undefined, query: Query): boolean {
 }
 
 /** Adds buttons for documents to a reply. One that only says "I don't know" gets `closest` in place of its words. */
-function offering(
+function withDocumentButtons(
   reply: Reply,
   hits: readonly DocumentHit[],
   closest: Text,
@@ -138,7 +138,7 @@ function offering(
   const line = strength !== 'general' && text('I also searched your documents. ', ...closest)
   // A question back keeps all of its answers.
   const kept = strength === 'guess' ? first : first.slice(0, 2)
-  return { ...reply, answer, blocks: present([...words, line, ...buttons([...kept, ...opening]), ...otherRows]) }
+  return { ...reply, answer, blocks: compact([...words, line, ...buttons([...kept, ...opening]), ...otherRows]) }
 }
 
 /** Returns the call to make instead, or the reply with a document offered. Undefined if the reply stands. Throws if the store fails. */
@@ -168,5 +168,5 @@ export async function consultDocuments(first: FirstAnswer, context: Context): Pr
   const hits = documents.filter((hit) => hit.literal || isWorthOffering(hit))
   if (!hits[0] || reply.blocks.length === 0) return undefined
   const closest = spans(closestText(corpus, query), ...sourceText(hits[0].item), '.')
-  return offering(reply, hits, closest, strength, context)
+  return withDocumentButtons(reply, hits, closest, strength, context)
 }

@@ -19,7 +19,7 @@ import { findName, nameKey } from '../values/slo-names.ts'
 import { spanIn, splitSpan } from '../values/span.ts'
 import { namesDay } from '../values/values.ts'
 import { LONGEST_SENTENCE } from './analyse.ts'
-import { asking, isUnanswered, UNSURE } from './readers/ask-back.ts'
+import { isUnanswered, questionCandidate, UNSURE } from './readers/ask-back.ts'
 import { LEAVES_OUT } from './rules/deciding-words.ts'
 import { threadSlo } from './slo/subject.ts'
 
@@ -41,7 +41,7 @@ function partsOf({ unquotedText }: Message, { slos }: ReaderContext): Part[] {
 }
 
 /** "SEV1" is in "sev 1,sev 2", and "the last month" in "last month". */
-const squeezed = (text: string): string => nameKey(text).replace(/['’]s\b|[^\p{L}\d]/gu, '')
+const comparisonKey = (text: string): string => nameKey(text).replace(/['’]s\b|[^\p{L}\d]/gu, '')
 
 function isUsed({ kind, text }: Part, { raw }: Call, { period }: Message, { slos }: ReaderContext): boolean {
   if (kind === 'name')
@@ -50,11 +50,12 @@ function isUsed({ kind, text }: Part, { raw }: Call, { period }: Message, { slos
   if (
     kind === 'period' &&
     (raw.compare ||
-      (raw.period !== undefined && squeezed(text).includes(squeezed(period ?? '?!').replace('since', '') || '?')))
+      (raw.period !== undefined &&
+        comparisonKey(text).includes(comparisonKey(period ?? '?!').replace('since', '') || '?')))
   )
     return true
   if (kind === 'date' && NOW.includes(text.toLowerCase())) return true
-  return Object.values(raw).some((value) => squeezed(value).includes(squeezed(text)))
+  return Object.values(raw).some((value) => comparisonKey(value).includes(comparisonKey(text)))
 }
 
 /** The options that can hold a part of each kind. */
@@ -174,7 +175,7 @@ function checkQuestion(read: Candidate, message: Message, readerContext: ReaderC
   const readings = left.flatMap((part) => readingsOf(part, call, message)).slice(0, MOST_READINGS)
   const named = listText(left.slice(0, 3).map(({ text }) => quoted(text)))
   const question = `I can't tell how ${named} ${second ? 'fit' : 'fits'} in. Which do you mean?`
-  return asking(
+  return questionCandidate(
     new Refusal('which', question, '/slo').offering([...readings, { label: `Ignore ${named}`, call }], { call }),
   )
 }
@@ -190,7 +191,7 @@ function withSeverity(read: Candidate, { unquotedText }: Message, { context }: R
 }
 
 /** The words of a part that this call has no option for. */
-function ignoredBy(
+function ignoredWords(
   { command, form, raw }: Call,
   { kind, text }: Part,
   { targets, report }: Message,
@@ -212,7 +213,7 @@ function withIgnored(read: Candidate, message: Message, readerContext: ReaderCon
   // It helps more to hear what a reading leaves out than only that it's unsure.
   const hasOneReading = !ask || ask.message === UNSURE
   const mayIgnore = hasOneReading && (call.raw.window !== undefined || ['export', 'table'].includes(call.form))
-  const ignored = mayIgnore ? partsOf(message, readerContext).flatMap((part) => ignoredBy(call, part, message)) : []
+  const ignored = mayIgnore ? partsOf(message, readerContext).flatMap((part) => ignoredWords(call, part, message)) : []
   if (ignored.length === 0) return read
   if (!isCalculation(readerContext.context.commands, call))
     return { ...read, unread: [...new Set([...unread, ...ignored])] }
@@ -221,7 +222,9 @@ function withIgnored(read: Candidate, message: Message, readerContext: ReaderCon
     { label: `Ignore ${listText(ignored.slice(0, 3).map((text) => quoted(text, 20)))}`, call },
     ...periods.map((window) => ({ label: `For ${window}`, call: withArguments(call, { window }) })),
   ]
-  return asking(new Refusal('which', `${doubtText(ignored)} Which do you mean?`, ITS_LINE).offering(choices, { call }))
+  return questionCandidate(
+    new Refusal('which', `${doubtText(ignored)} Which do you mean?`, ITS_LINE).offering(choices, { call }),
+  )
 }
 
 /** "Budget for Q3 and Q4" and "availability without 14 Oct" only start like a command, whose options have no place for these days. */
@@ -243,7 +246,7 @@ function isUsedByOther(part: Part, { raw }: Call): boolean {
   const hasItsOption = [...(HOLDERS[part.kind] ?? []), ...(part.kind === 'date' ? ['due', 'incident'] : [])]
   return (
     hasItsOption.some((option) => raw[option] !== undefined) ||
-    Object.values(raw).some((value) => squeezed(value).includes(squeezed(part.text)) || hasSuchValue(value))
+    Object.values(raw).some((value) => comparisonKey(value).includes(comparisonKey(part.text)) || hasSuchValue(value))
   )
 }
 

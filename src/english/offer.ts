@@ -25,7 +25,7 @@ import { findName, placeOf } from '../values/slo-names.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { valuesIn, withoutDenied } from '../values/values.ts'
 import { LINK } from './analyse.ts'
-import { asking } from './readers/ask-back.ts'
+import { questionCandidate } from './readers/ask-back.ts'
 
 /** The clauses that say something and aren't used, as a sentence. */
 export function leftOutText({ text }: Message, isUsed: (clause: TextRange) => boolean): string {
@@ -136,7 +136,7 @@ export async function offerWrite(read: Candidate, message: Message, given: Reade
       ? ` That leaves out ${listText(unread.map((words) => quoted(words)))}.`
       : leftOutText(message, (clause) => isInOffer(offer, clause, message, call))
     const [first = { label: '', call }] = choices
-    return asking(
+    return questionCandidate(
       new Refusal(code, question + leftOut, `/${call.command}`, [], code === 'confirm' ? undefined : 'name').offering(
         choices,
         { call: first.call },

@@ -105,12 +105,12 @@ function inUnits(seconds: Ratio, last: 'minute' | 'second' = 'second'): Amount[]
   return parts.length > 0 ? parts : [{ count: '0', unit: `${last}s` }]
 }
 
-const spelledOut = (seconds: Ratio, last?: 'minute' | 'second'): string => amountsText(inUnits(seconds, last))
+const unitsText = (seconds: Ratio, last?: 'minute' | 'second'): string => amountsText(inUnits(seconds, last))
 
 /** A duration that somebody gave, in words and not rounded: "30 days", "1,000 hours", "47 minutes 30 seconds". */
 export function spanText(seconds: Ratio): string {
   const isHours = seconds.d === 1n && seconds.n % 3600n === 0n && seconds.n % 86_400n !== 0n
-  return isHours ? plural(seconds.n / 3600n, 'hour') : spelledOut(seconds)
+  return isHours ? plural(seconds.n / 3600n, 'hour') : unitsText(seconds)
 }
 
 /** Below so many seconds, round to this step. */
@@ -129,7 +129,7 @@ const FINE: Steps = [
 ]
 const YEAR = 365 * 86_400
 
-function rounded(size: Ratio, steps: Steps, rounding: typeof round): Amount[] {
+function roundDuration(size: Ratio, steps: Steps, rounding: typeof round): Amount[] {
   if (isBelow(size, 1)) return inUnits(size)
   if (!isBelow(size, 3 * YEAR))
     return [{ count: numberText(toStep(div(size, ratio(YEAR)), ratio(1, 10), rounding)), unit: 'years' }]
@@ -138,13 +138,14 @@ function rounded(size: Ratio, steps: Steps, rounding: typeof round): Amount[] {
 }
 
 /** The parts of `aboutText`, for a sentence that joins two durations. */
-export const aboutAmounts = (seconds: Ratio): Amount[] => rounded(abs(seconds), COARSE, round)
+export const aboutAmounts = (seconds: Ratio): Amount[] => roundDuration(abs(seconds), COARSE, round)
 
 /** A duration as people say it, rounded and without its sign: "43 minutes", "3 hours 12 minutes", "26 seconds". */
 export const aboutText = (seconds: Ratio): string => amountsText(aboutAmounts(seconds))
 
 /** A limit, rounded so that keeping to it is safe: down, or with `ceil` up. "43 minutes 12 seconds", "8 hours 45 minutes". */
-export const limitText = (seconds: Ratio, rounding = floor): string => amountsText(rounded(seconds, FINE, rounding))
+export const limitText = (seconds: Ratio, rounding = floor): string =>
+  amountsText(roundDuration(seconds, FINE, rounding))
 
 /**
  * What was spent, what is allowed and the gap between them, rounded together so that they add up as printed. It takes the coarsest step
@@ -173,7 +174,7 @@ function roundedBalance(spent: Ratio, allowed: Ratio) {
 /** Words a rounded balance. The gap is said first: if all three are in minutes, only the gap has the unit. */
 export function aboutBalance(spent: Ratio, allowed: Ratio): { spent: string; allowed: string; gap: string } {
   const { down, most, gap, last, inMinutes } = roundedBalance(spent, allowed)
-  const text = (each: Ratio): string => (inMinutes ? countText(div(each, ratio(60))) : spelledOut(each, last))
+  const text = (each: Ratio): string => (inMinutes ? countText(div(each, ratio(60))) : unitsText(each, last))
   return {
     spent: text(down),
     allowed: text(most),
@@ -202,12 +203,12 @@ export function aboutShare(share: Ratio): string {
 export const thousands = (digits: string): string => digits.replace(/\B(?=(?:\d{3})+$)/g, ',')
 
 /** A decimal as it's printed: "-1234.5" is "−1,234.5". */
-const printed = (digits: string): string => digits.replace(/\d+/, thousands).replace('-', '−')
+const formatDecimal = (digits: string): string => digits.replace(/\d+/, thousands).replace('-', '−')
 
 /** Thousands are set apart. A count that is not whole keeps up to two decimals. */
 export function countText(count: bigint | number | Ratio): string {
   const value = typeof count === 'object' ? count : typeof count === 'bigint' ? ratio(count) : fromNumber(count)
-  return printed(toFixed(value, 2))
+  return formatDecimal(toFixed(value, 2))
 }
 
 /** "1 request", "3 requests". */
@@ -229,7 +230,7 @@ export function numberText(value: Ratio | number, digits = 3): string {
     return `${mantissa.replace(/\.?0+$/, '').replace('-', '−')} × 10^${power + Number(carry)}`
   }
   const whole = exact.d === 1n && power < 7
-  return printed(whole ? exact.n.toString() : toPrecision(exact, Math.max(digits, Math.min(power + 1, 7))))
+  return formatDecimal(whole ? exact.n.toString() : toPrecision(exact, Math.max(digits, Math.min(power + 1, 7))))
 }
 
 /** A share of a whole as a percentage: "34.7%", "108.8%", "−8.8%". */
@@ -238,7 +239,7 @@ export function shareText(share: Ratio): string {
   const power = magnitude(percent)
   if (power === undefined) return '0%'
   if (power > 11 || power < -4) return `${numberText(percent)}%`
-  return `${printed(power >= 1 ? toFixed(percent, 1) : toPrecision(percent, 3))}%`
+  return `${formatDecimal(power >= 1 ? toFixed(percent, 1) : toPrecision(percent, 3))}%`
 }
 
 /** Longest run of digits an availability is written with; past it, the unavailability says more. */

@@ -124,7 +124,7 @@ export interface Paged {
  * Which alerts an outage sets off: `errorRatio` of the traffic fails for `lasts` seconds, evenly, out of a clean past, and is
  * then fixed. Alerts are taken to be evaluated all the time; a rule that runs every minute adds up to a minute.
  */
-export function paged(given: {
+export function evaluateAlerts(given: {
   readonly target: Ratio
   readonly window: Ratio
   readonly errorRatio: Ratio

@@ -130,13 +130,13 @@ export function replicasFor(wanted: {
   const need = wanted.need ?? 1
   const allowed = complement(wanted.target)
   const enough = (count: number): boolean =>
-    compare(given({ part: wanted.part, count, need }).unavailability, allowed) <= 0
+    compare(toReplicas({ part: wanted.part, count, need }).unavailability, allowed) <= 0
   const count = firstThat(need, MOST_REPLICAS, enough)
-  return count === null ? null : given({ part: wanted.part, count, need })
+  return count === null ? null : toReplicas({ part: wanted.part, count, need })
 }
 
 /** The unavailability of `count` copies of a part (its availability) of which `need`, 1 unless given, must be up. */
-export function given(group: { readonly part: Ratio; readonly count: number; readonly need?: number }): Replicas {
+export function toReplicas(group: { readonly part: Ratio; readonly count: number; readonly need?: number }): Replicas {
   const down = shortfallOfCopies(group.need ?? 1, group.count, complement(group.part))
   return { count: group.count, unavailability: ratio(down.n, down.d) }
 }
@@ -217,24 +217,26 @@ export function commonCause(part: SystemPart, shared: Ratio): Ratio {
   const down = fold<Ratio>(part, {
     leaf: ({ availability }) => complement(availability),
     group: (need, downs) =>
-      rounded(need > 0 && need < downs.length ? together(need, downs, shared) : shortfall(need, downs)),
+      limitPrecision(
+        need > 0 && need < downs.length ? groupUnavailability(need, downs, shared) : shortfall(need, downs),
+      ),
     repeat(need, count, down) {
-      if (need <= 0 || need >= count) return rounded(shortfallOfCopies(need, count, down))
-      return rounded(capped(mul(shared, down), shortfallOfCopies(need, count, mul(complement(shared), down))))
+      if (need <= 0 || need >= count) return limitPrecision(shortfallOfCopies(need, count, down))
+      return limitPrecision(cappedSum(mul(shared, down), shortfallOfCopies(need, count, mul(complement(shared), down))))
     },
   })
   return ratio(down.n, down.d)
 }
 
-function together(need: number, downs: readonly Ratio[], shared: Ratio): Ratio {
+function groupUnavailability(need: number, downs: readonly Ratio[], shared: Ratio): Ratio {
   const common = mul(shared, downs.reduce(least, ONE))
   const independent = downs.map((down) => sub(down, common))
-  return capped(common, shortfall(need, independent))
+  return cappedSum(common, shortfall(need, independent))
 }
 
-const capped = (common: Ratio, independent: Ratio): Ratio => least(ONE, plus(common, independent))
+const cappedSum = (common: Ratio, independent: Ratio): Ratio => least(ONE, plus(common, independent))
 
-function rounded(down: Ratio): Ratio {
+function limitPrecision(down: Ratio): Ratio {
   if (down.n === 0n || bits(down.d) <= 256) return down
   const shift = BigInt(128 + bits(down.d) - bits(down.n))
   return { n: (down.n << shift) / down.d, d: 1n << shift }

@@ -87,13 +87,13 @@ interface Above {
  */
 export function contributions(part: SystemPart): readonly Contribution[] {
   const list: Contribution[] = []
-  walk(evaluated(part), [], { slope: ONE, gain: (fall) => fall }, list)
+  walk(evaluateTree(part), [], { slope: ONE, gain: (fall) => fall }, list)
   return list
 }
 
 const downsOf = (nodes: readonly Node[]): Ratio[] => nodes.map(({ down }) => down)
 
-const evaluated = (part: SystemPart): Node =>
+const evaluateTree = (part: SystemPart): Node =>
   fold<Node>(part, {
     leaf: (leaf) => ({ kind: 'leaf', leaf, down: complement(leaf.availability) }),
     group: (need, children) => ({ kind: 'group', need, children, down: shortfall(need, downsOf(children)) }),

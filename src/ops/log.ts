@@ -35,7 +35,7 @@ export function createLog(level: string, { secrets = [], destination }: LogOptio
   const redact = (text: string): string =>
     known.reduce((left, secret) => left.replaceAll(secret, HIDDEN), text.replace(SECRET, HIDDEN))
   const errorFields = (given: unknown): object => {
-    const error = unwrapped(given)
+    const error = unwrapError(given)
     if (!(error instanceof Error)) return {}
     // A platform's further lines go through what was sent, value by value.
     const message = isSafeToLog(error) ? redact(error.message.split('\n', 1)[0] ?? '') : undefined
@@ -68,7 +68,7 @@ export function createLog(level: string, { secrets = [], destination }: LogOptio
 const OURS = new Set(['StoreError', 'Unreachable', 'TimeoutError', 'ConfigError', 'ContentError'])
 
 /** A library may put an error of ours into one of its own, and the store does that with the database's. */
-function unwrapped(error: unknown): unknown {
+function unwrapError(error: unknown): unknown {
   const { name, cause, original } = (error ?? {}) as Error & { original?: unknown }
   const inner = name === 'StoreUnavailable' ? cause : original
   return inner instanceof Error ? inner : error

@@ -2,7 +2,7 @@
 
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { plural } from '../format/numbers.ts'
-import { callOf, type Node, nodesOf, parse, unwrapped, variableIn, withoutBrackets } from './promql.ts'
+import { callOf, type Node, nodesOf, parse, stripCodeMarks, variableIn, withoutBrackets } from './promql.ts'
 
 export interface AlertQuery {
   /** The query over a range such as "1h". */
@@ -77,7 +77,7 @@ function doubtOf(query: string, root: Node): Doubt | undefined {
 /** Throws a Refusal, with `example` as the line to try. */
 export async function readAlertQuery(given: string, example: string): Promise<AlertQuery> {
   const refusal = (code: string, message: string): Refusal => new Refusal(code, message, example, [], 'query')
-  const query = unwrapped(given.replace(/^query[:=]/i, ''))
+  const query = stripCodeMarks(given.replace(/^query[:=]/i, ''))
     .replace(RANGE_VARIABLE, '[5m')
     .replace(STRING_OR_COMMENT, '$1')
     .trim()

@@ -62,7 +62,7 @@ export async function parse(query: string): Promise<Node | undefined> {
 }
 
 /** Without the backticks, code block or quotes that it was pasted in. */
-export const unwrapped = (text: string): string =>
+export const stripCodeMarks = (text: string): string =>
   text
     .trim()
     .replace(/^```(?:promql\b)?([\s\S]*)```$/i, '$1')
@@ -93,7 +93,7 @@ const LONGEST_SELECTOR = 500
 
 /** Throws a Refusal for anything but one selector with a metric's name. */
 export async function readSelector(given: string, option: string): Promise<string> {
-  const text = unwrapped(given)
+  const text = stripCodeMarks(given)
   if (text.length > LONGEST_SELECTOR)
     throw badSelector(option, `A selector can have ${LONGEST_SELECTOR} characters at most.`)
   const variable = variableIn(text)

@@ -1,10 +1,10 @@
 // Builds paragraphs, lists, tables and charts from plain strings.
 
-import { type Block, type ChartData, list, type Maybe, present, spans, type Text, text } from '../declarations/reply.ts'
+import { type Block, type ChartData, compact, list, type Maybe, spans, type Text, text } from '../declarations/reply.ts'
 
 /** A paragraph of the sentences that apply, if any does. */
 export function sentences(...all: readonly Maybe<string>[]): Block | undefined {
-  const shown = present(all)
+  const shown = compact(all)
   return shown.length === 0 ? undefined : text(shown.join(' '))
 }
 
@@ -26,7 +26,7 @@ export const chart = ({ alt, ...data }: ChartData & { readonly alt: string }): B
 })
 
 /** Renders items as a list, or as a file if they're long, so that nothing is cut off. */
-export const listed = (name: string, items: readonly string[]): Block =>
+export const listOrFile = (name: string, items: readonly string[]): Block =>
   items.join('').length > 2500
     ? { kind: 'file', name: `${name}.txt`, text: items.join('\n') }
     : list(items.map((item) => spans(item)))

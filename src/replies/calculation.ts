@@ -6,10 +6,10 @@ import type { Subcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 import type { Args, Options } from '../declarations/option.ts'
 import { Refusal } from '../declarations/refusal.ts'
-import { type Answer, type Block, type Button, buttons, type Maybe, present } from '../declarations/reply.ts'
+import { type Answer, type Block, type Button, buttons, compact, type Maybe } from '../declarations/reply.ts'
 import { subcommand } from '../declarations/subcommand.ts'
 import { type Ratio, toNumber } from '../math/rational.ts'
-import { type Working, working } from './working.ts'
+import { type Working, workingBlocks } from './working.ts'
 
 /** An answer before it's JSON: a number may still be exact, and undefined stands for null. */
 export type Exact<T> = T extends number
@@ -59,7 +59,7 @@ export function calculation<const O extends Options, S extends z.ZodType<Answer>
       try {
         const result = await run(args, context, raw)
         return {
-          blocks: [...present(result.blocks), ...working(result), ...buttons(result.buttons ?? [])],
+          blocks: [...compact(result.blocks), ...workingBlocks(result), ...buttons(result.buttons ?? [])],
           answer: toJson(result.answer) as Answer,
           ...(result.again && { again: result.again }),
         }

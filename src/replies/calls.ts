@@ -7,12 +7,13 @@ import type { Button } from '../declarations/reply.ts'
 
 export type EntryPart = 'card' | 'more' | 'sources' | 'copy'
 
-export const showCall = (entry: Pick<Entry, 'id' | 'type'>, part: EntryPart): Call => shown(termOf(entry), part)
+export const showCall = (entry: Pick<Entry, 'id' | 'type'>, part: EntryPart): Call => showEntryCall(termOf(entry), part)
 
-const shown = (term: string, part: EntryPart): Call => conceptCall('show', part === 'card' ? { term } : { term, part })
+const showEntryCall = (term: string, part: EntryPart): Call =>
+  conceptCall('show', part === 'card' ? { term } : { term, part })
 
 export const pairCall = (a: Entry, b: Entry, part: EntryPart = 'card'): Call =>
-  shown(`${termOf(a)} vs ${termOf(b)}`, part)
+  showEntryCall(`${termOf(a)} vs ${termOf(b)}`, part)
 
 /** Asks the library. What is left out comes from the query's words, or else from the thread. */
 export const answerCall = (raw: { term?: string; aspect?: string; query?: string }): Call => conceptCall('answer', raw)

@@ -1,7 +1,7 @@
 // Names what a write would change without quoting anybody, for the card and for replies about what's waiting.
 
 import type { Call } from '../declarations/call.ts'
-import { drop } from '../declarations/question.ts'
+import { omitUndefined } from '../declarations/question.ts'
 import type { CallOutline } from '../declarations/question-back.ts'
 import { KINDS, LINE_KINDS } from '../values/review/kinds.ts'
 
@@ -17,7 +17,8 @@ const CHANGES: Readonly<Record<string, string>> = {
   daily: "the quiz's schedule",
 }
 
-export const outline = ({ form, raw }: Call): CallOutline => drop({ form, kind: raw.kind, options: Object.keys(raw) })
+export const outline = ({ form, raw }: Call): CallOutline =>
+  omitUndefined({ form, kind: raw.kind, options: Object.keys(raw) })
 
 /** What a write would change, without anybody's words: "the cause", "a new share". */
 export function changeText({ form, kind, options }: CallOutline): string {

@@ -36,7 +36,7 @@ function verdictOf({ field, value, rounding }: ClaimedFigure, actual: number): V
 }
 
 /** The claim that the answer settles, with a sentence on it. Of several, only one that is right can be told from a number said in passing. */
-export function checked(
+export function checkClaims(
   claims: readonly ClaimedFigure[],
   answer: Answer,
 ): { claim: ClaimedFigure; sentence: string } | undefined {
@@ -96,7 +96,7 @@ export function checkable<F extends Subcommand>(calculation: F, fields: Readonly
       const reply = await calculation.call(raw, context)
       const [first, ...rest] = reply.blocks
       if (!claim || first?.kind !== 'text') return reply
-      const sentence = checked([claim], reply.answer)?.sentence ?? `That's nowhere near ${claim.text}.`
+      const sentence = checkClaims([claim], reply.answer)?.sentence ?? `That's nowhere near ${claim.text}.`
       const lead = claim.field in reply.answer ? sentence : `I can't check ${claim.text} against this answer.`
       return { ...reply, blocks: [text(`${lead} `, ...first.text), ...rest] }
     },

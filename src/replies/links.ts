@@ -9,7 +9,7 @@ const LONGEST = 900
 const OPENERS: Readonly<Record<string, string>> = { ')': '(', ']': '[', '}': '{' }
 
 /** Without the punctuation of the sentence around it. A closing bracket stays if the address opens it. */
-function trimmed(found: string): string {
+function trimUrl(found: string): string {
   let address = found
   const count = (sign: string): number => address.split(sign).length
   for (;;) {
@@ -34,7 +34,7 @@ export const withLinks = (text: Text): Text =>
     let from = 0
     for (const { 0: found, index } of span.text.matchAll(ADDRESS)) {
       if (found.length > LONGEST) continue
-      const address = trimmed(found)
+      const address = trimUrl(found)
       parts.push({ ...span, text: span.text.slice(from, index) }, spanOf(address))
       from = index + address.length
     }

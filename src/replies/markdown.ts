@@ -23,7 +23,7 @@ export const literal = (text: string): string =>
 const fenceFor = (text: string, least: number): string =>
   '`'.repeat(Math.max(least, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length + 1)))
 
-function fenced(text: string): string {
+function fencedCode(text: string): string {
   const fence = fenceFor(text, 3)
   return `${fence}\n${text}\n${fence}`
 }
@@ -60,9 +60,9 @@ const block: Renderer<string> = {
   facts: ({ facts }) => facts.map(({ label, value }) => `- **${literal(label)}:** ${inline(value)}`).join('\n'),
   table: ({ head, rows }) =>
     [row(head.map(literal)), row(head.map(() => '---')), ...rows.map((cells) => row(cells.map(inline)))].join('\n'),
-  formula: ({ text }) => fenced(text),
-  code: ({ text }) => fenced(text),
-  file: ({ text }) => fenced(text),
+  formula: ({ text }) => fencedCode(text),
+  code: ({ text }) => fencedCode(text),
+  file: ({ text }) => fencedCode(text),
   chart: ({ alt }) => literal(alt),
   buttons: () => '',
   form: ({ about }) => literal(about),

@@ -57,7 +57,7 @@ function withSpacesOutside(span: Words): Words[] {
 }
 
 /** Neighbours of one kind become one span, so that an address that was split by emphasis is seen whole. */
-function merged(all: readonly Words[]): Words[] {
+function mergeSpans(all: readonly Words[]): Words[] {
   const runs: Words[] = []
   for (const each of all) {
     const last = runs.at(-1)
@@ -89,11 +89,11 @@ export function blocksOfModel(markdown: string, material = '', isChecked = false
   }
 
   function spansOf(nodes: readonly PhrasingContent[], isBold = false): Text {
-    const spans = merged(nodes.flatMap((node) => wordsOf(node, isBold))).flatMap(guardedSpan)
+    const spans = mergeSpans(nodes.flatMap((node) => wordsOf(node, isBold))).flatMap(guardedSpan)
     // An address may begin in one span and go on in the next, and a heading or a notification joins them.
     const whole = spans.map((span) => span.text).join('')
     const safe = guarded(whole) === whole ? spans : guardedSpan(plain(whole))
-    return withLinks(merged(safe.flatMap(withSpacesOutside).filter((span) => span.text !== '')))
+    return withLinks(mergeSpans(safe.flatMap(withSpacesOutside).filter((span) => span.text !== '')))
   }
   const lineOf = (nodes: readonly PhrasingContent[]): string =>
     spansOf(nodes)

@@ -4,7 +4,7 @@
 
 import { z } from 'zod'
 import { badButton } from '../declarations/buttons.ts'
-import { type Call, homeCall, parsedAs, printJson } from '../declarations/call.ts'
+import { type Call, homeCall, parseJsonAs, printJson } from '../declarations/call.ts'
 import type { Context } from '../declarations/context.ts'
 import type { Model, Written } from '../declarations/model.ts'
 import { needed, type ValueKind } from '../declarations/option.ts'
@@ -90,7 +90,7 @@ const words: ValueKind<ModelWords> = {
   expects: 'what a language model wrote',
   example: '/nines help',
   read(json) {
-    const read = parsedAs(schema, json)
+    const read = parseJsonAs(schema, json)
     if (!read) throw badButton()
     return read
   },

@@ -178,5 +178,5 @@ export function groupedWithin<T>(items: readonly T[], ...limits: readonly Limit<
   return groups
 }
 
-export const grouped = <T>(items: readonly T[], most: number, measure: (item: T) => number = () => 1): T[][] =>
+export const groupBySize = <T>(items: readonly T[], most: number, measure: (item: T) => number = () => 1): T[][] =>
   groupedWithin(items, [most, measure])

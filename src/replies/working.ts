@@ -1,6 +1,6 @@
 // The working of a calculation: its formula with the numbers put in, the assumptions and the sources.
 
-import { type Block, bold, list, type Maybe, present, spans, text } from '../declarations/reply.ts'
+import { type Block, bold, compact, list, type Maybe, spans, text } from '../declarations/reply.ts'
 import { capitalized } from '../format/text.ts'
 import { type SourceKey, sourceText } from './sources.ts'
 
@@ -12,12 +12,12 @@ export interface Working {
   readonly sources: readonly Maybe<SourceKey>[]
 }
 
-export function working({ formula, assumes, sources }: Working): Block[] {
-  const [lines, cited] = [present(formula), present(sources)]
-  return present<Block>([
+export function workingBlocks({ formula, assumes, sources }: Working): Block[] {
+  const [lines, cited] = [compact(formula), compact(sources)]
+  return compact<Block>([
     lines.length > 0 && { kind: 'formula', text: lines.join('\n') },
     text(bold('Assumptions')),
-    list(present(assumes).map((each) => spans(`${capitalized(each)}.`))),
+    list(compact(assumes).map((each) => spans(`${capitalized(each)}.`))),
     text(bold(cited.length > 1 ? 'Sources' : 'Source'), ': ', ...sourceText(cited), '.'),
   ])
 }

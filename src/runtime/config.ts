@@ -181,11 +181,11 @@ export function misspelt(
         !names.includes(`${name.replace(/_PORT$/, '')}_SERVICE_HOST`),
     )
     .filter((name) => prefixes.some((prefix) => name.startsWith(prefix)) || known.some(isNear(name)))
-    .map((name) => `I don't know the variable ${name}. Did you mean ${nearest(name.toUpperCase(), known)}?`)
+    .map((name) => `I don't know the variable ${name}. Did you mean ${nearestName(name.toUpperCase(), known)}?`)
 }
 
 /** First a name that differs by a typo, then one that ends in the same word, as TOKEN_KEY does for NINES_SECRET_KEY. */
-function nearest(name: string, known: readonly string[]): string | undefined {
+function nearestName(name: string, known: readonly string[]): string | undefined {
   const last = name.split('_').at(-1)
   const far = (other: string): number => {
     const away = distance(name, other, Math.max(name.length, other.length))

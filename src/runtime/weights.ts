@@ -12,7 +12,7 @@ export interface Head {
   readonly models: readonly { readonly classes: number; readonly features: number; readonly scale: number }[]
 }
 
-export const padded = (length: number): number => Math.ceil(length / 8) * 8
+export const alignedLength = (length: number): number => Math.ceil(length / 8) * 8
 
 interface Weights {
   readonly head: Head
@@ -36,12 +36,12 @@ export function unpackModels(file: Uint8Array): Weights {
   const bytes = new Uint8Array(file).buffer
   const end = file.indexOf(10)
   const head = JSON.parse(new TextDecoder().decode(file.subarray(0, end))) as Head
-  let at = padded(end + 1)
+  let at = alignedLength(end + 1)
   const models = head.models.map(({ classes, features, scale }) => {
     const sorted = new Uint32Array(bytes, at, features)
-    at += padded(4 * features)
+    at += alignedLength(4 * features)
     const weights = new Int8Array(bytes, at, features * classes)
-    at += padded(features * classes)
+    at += alignedLength(features * classes)
     return { classes, weights, scale, row: (feature: number) => findRow(sorted, feature >>> 0) }
   })
   return { head, models }

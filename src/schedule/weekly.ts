@@ -72,7 +72,7 @@ export function weeklySubcommand(post: WeeklyPost): Subcommand<{ when: Option<st
       if (typeof change !== 'object')
         return goAhead(`That ${change ? VERBS[change] : 'shows'} the weekly post on ${post.subject}.`)
       const next: Occurrence[] = []
-      while (next.length < 3) next.push(nextOccurrence(weekly(change), next.at(-1)?.at ?? context.asker.now))
+      while (next.length < 3) next.push(nextOccurrence(weeklyRecurrence(change), next.at(-1)?.at ?? context.asker.now))
       return goAhead(
         `That posts ${post.subject} here every week at ${change.time} in ${change.zone}.${nextDatesText(next)}`,
       )
@@ -94,10 +94,10 @@ export function weeklySubcommand(post: WeeklyPost): Subcommand<{ when: Option<st
         if (change === 'off') await weeklyPosts.remove(key)
         else if (change === 'pause' || change === 'resume') {
           const row = await weeklyPosts.get(key)
-          const nextAt = row && change === 'resume' ? nextAfter(weekly(row), now.epochMilliseconds).at : null
+          const nextAt = row && change === 'resume' ? nextAfter(weeklyRecurrence(row), now.epochMilliseconds).at : null
           if (row) await weeklyPosts.put({ ...row, failures: 0, nextAt })
         } else if (change) {
-          const { at } = nextAfter(weekly(change), now.epochMilliseconds)
+          const { at } = nextAfter(weeklyRecurrence(change), now.epochMilliseconds)
           await weeklyPosts.put({ ...key, ...change, nextAt: at, setBy: person, reason: null, failures: 0 })
         }
         return weeklyPosts.get(key)
@@ -181,7 +181,7 @@ function readScheduleWord(word: string): { part: keyof WeeklyTime; value: string
   return time ? { part: 'time', value: time } : { part: 'zone', value: zoneNamed(word) }
 }
 
-const weekly = ({ day, time, zone }: WeeklyTime): Recurrence => ({ time, zone, days: readDays(day) ?? [] })
+const weeklyRecurrence = ({ day, time, zone }: WeeklyTime): Recurrence => ({ time, zone, days: readDays(day) ?? [] })
 
 const HOUR = 3_600_000
 /** A post that is later than this is skipped. */
@@ -208,8 +208,8 @@ export async function sendWeeklyPosts(
   const { due, updateIf } = store.weeklyPosts
 
   async function send(row: WeeklyRow, post: WeeklyPost): Promise<unknown> {
-    const nextAt = nextAfter(weekly(row), now).at
-    const { at, date } = nextAfter(weekly(row), now - MAX_LATE)
+    const nextAt = nextAfter(weeklyRecurrence(row), now).at
+    const { at, date } = nextAfter(weeklyRecurrence(row), now - MAX_LATE)
     if (Number(row.nextAt) > now)
       return updateIf(row, { nextAt, reason: null, coveredUntil: Math.min(row.coveredUntil, now) })
     if (at === row.sentAt) return updateIf(row, { nextAt })

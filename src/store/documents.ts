@@ -33,7 +33,7 @@ export const digestOf = ({ title, text }: Pick<DocumentRow, 'title' | 'text'>): 
   createHash('sha256').update(`${title}\n${text}`).digest('base64url').slice(0, 16)
 
 /** A review may be logged after its document was stored, and then its lines say as which incident. */
-const linked = <Column extends 'incidentPlace' | 'incident'>(column: Column) =>
+const linkedIncidentColumn = <Column extends 'incidentPlace' | 'incident'>(column: Column) =>
   sql<DocumentRow[Column]>`coalesce(${sql.ref(column)}, (
     select ${sql.ref(`l.${column}`)} from review_lines l
     where l.workspace = documents.workspace and l.place = documents.place and l.review = documents.review
@@ -56,7 +56,7 @@ export function storedDocuments(db: Db, engine: Engine) {
       readable(audience)
         .clearSelect()
         .select(LISTED_COLUMNS)
-        .select([linked('incidentPlace'), linked('incident')])
+        .select([linkedIncidentColumn('incidentPlace'), linkedIncidentColumn('incident')])
         .orderBy('id')
         .execute(),
     /** The texts of those that may be read there. Each has its digest, because it may have changed since it was listed. */

@@ -71,7 +71,7 @@ function isProgramError(error: unknown): boolean {
 type Methods = Readonly<Record<string, (...given: never[]) => Promise<unknown>>>
 
 /** Throws a StoreUnavailable if the database fails. A call that has stored a part doesn't stop half-way, but waits for it to come back. */
-async function persistently(use: () => Promise<unknown>): Promise<unknown> {
+async function withStoreRetries(use: () => Promise<unknown>): Promise<unknown> {
   const attempt = currentAttempt()
   for (;;) {
     const commits = attempt?.commits
@@ -91,7 +91,7 @@ async function persistently(use: () => Promise<unknown>): Promise<unknown> {
 export function withStoreErrors<M extends object>(methods: M): M {
   const wrapped = Object.entries(methods as Methods).map(([name, method]) => [
     name,
-    (...given: never[]) => persistently(() => method.apply(methods, given)),
+    (...given: never[]) => withStoreRetries(() => method.apply(methods, given)),
   ])
   return Object.fromEntries(wrapped) as M
 }

@@ -8,17 +8,17 @@ export type CardOwner = InPlace | { readonly workspace: string; readonly person:
 
 type StoredCard = Pick<CardRow, 'key' | 'due' | 'state'>
 
-const ownedBy = ({ workspace, ...of }: CardOwner): Omit<CardRow, keyof StoredCard> =>
+const ownerColumns = ({ workspace, ...of }: CardOwner): Omit<CardRow, keyof StoredCard> =>
   'person' in of ? { workspace, kind: 'person', owner: of.person } : { workspace, kind: 'place', owner: of.place }
 
 export function storedCards(db: Db) {
   const cards = table(db, 'cards', 'kind', 'owner', 'key')
-  const of = (owner: CardOwner) => cards.select(ownedBy(owner)).clearSelect().select(['key', 'due', 'state'])
+  const of = (owner: CardOwner) => cards.select(ownerColumns(owner)).clearSelect().select(['key', 'due', 'state'])
   return {
     get: (owner: CardOwner, key: string): Promise<StoredCard | undefined> =>
       of(owner).where('key', '=', key).executeTakeFirst(),
     /** Creates or replaces the card; of two writes at once the later one wins. */
-    put: (owner: CardOwner, card: StoredCard): Promise<unknown> => cards.put({ ...card, ...ownedBy(owner) }),
+    put: (owner: CardOwner, card: StoredCard): Promise<unknown> => cards.put({ ...card, ...ownerColumns(owner) }),
     /** All cards of an owner, ordered by key. */
     all: (owner: CardOwner): Promise<StoredCard[]> => of(owner).orderBy('key').execute(),
   }

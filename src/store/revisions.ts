@@ -8,13 +8,16 @@ export const FIRST_REVISION = { removed: 0, revision: 1, history: '[]' } as cons
 const KEPT = 50
 
 /** The history of a row, with what it is now added. */
-const remembered = (history: string, state: object): string =>
+const appendToHistory = (history: string, state: object): string =>
   JSON.stringify([...(JSON.parse(history) as object[]), state].slice(-KEPT))
 
 /** A row's next revision and history. The fields are those that Undo brings back, and `until` is the revision that replaced them. */
-export function revised<T extends Revised>(row: T, fields: readonly (keyof T)[]): Pick<T, 'revision' | 'history'> {
+export function revisionColumns<T extends Revised>(
+  row: T,
+  fields: readonly (keyof T)[],
+): Pick<T, 'revision' | 'history'> {
   const state = Object.fromEntries(fields.map((field) => [field, row[field] ?? null]))
-  return { revision: row.revision + 1, history: remembered(row.history, { ...state, until: row.revision + 1 }) }
+  return { revision: row.revision + 1, history: appendToHistory(row.history, { ...state, until: row.revision + 1 }) }
 }
 
 /** Whether a row is as this revision left it, also if later changes were undone. */

@@ -18,7 +18,7 @@ type AnyTables = Record<string, Record<string, unknown>>
 const eb = expressionBuilder<AnyTables, string>()
 
 // Not `eb.and(filter)`, which drops a condition whose value is undefined.
-const matching = (filter: object) =>
+const filterCondition = (filter: object) =>
   eb.and(Object.entries(filter).map(([column, value]) => eb(column, value === null ? 'is' : '=', value)))
 
 /** @param rest the columns of its primary key behind the workspace. Only `put` and `revise` need them. */
@@ -26,12 +26,14 @@ export function table<T extends TableName>(typed: Db, name: T, ...rest: readonly
   const db = typed as unknown as Kysely<AnyTables>
   const key = ['workspace', ...rest]
   const select = (filter: Filter<T>): SelectQueryBuilder<Tables, T, Tables[T]> =>
-    db.selectFrom<string>(name).selectAll().where(matching(filter)) as never
+    db.selectFrom<string>(name).selectAll().where(filterCondition(filter)) as never
   const updating = (filter: Filter<T>): UpdateQueryBuilder<Tables, T, T, UpdateResult> =>
-    db.updateTable<string>(name).where(matching(filter)) as never
+    db.updateTable<string>(name).where(filterCondition(filter)) as never
   /** Resolves to how many rows it changed. */
   const update = async (filter: Filter<T>, to: Partial<Tables[T]>): Promise<number> =>
-    Number((await db.updateTable<string>(name).set(to).where(matching(filter)).executeTakeFirst()).numUpdatedRows)
+    Number(
+      (await db.updateTable<string>(name).set(to).where(filterCondition(filter)).executeTakeFirst()).numUpdatedRows,
+    )
   return {
     select,
     updating,
@@ -39,7 +41,7 @@ export function table<T extends TableName>(typed: Db, name: T, ...rest: readonly
     find: (filter: Filter<T>): Promise<Tables[T] | undefined> => select(filter).executeTakeFirst() as never,
     /** True if there was a row. */
     remove: async (filter: Filter<T>): Promise<boolean> =>
-      (await db.deleteFrom<string>(name).where(matching(filter)).executeTakeFirst()).numDeletedRows > 0n,
+      (await db.deleteFrom<string>(name).where(filterCondition(filter)).executeTakeFirst()).numDeletedRows > 0n,
     /** Inserts those whose key is free. Resolves to how many that were, so of two who try the same row, one gets 0. */
     async add(...rows: readonly Tables[T][]): Promise<number> {
       const insert = db.insertInto<string>(name).values(rows as never)

@@ -12,7 +12,7 @@ import { dueDayIn } from '../values/due-day.ts'
 import { placeValues } from '../values/outage/place.ts'
 import { stemsIn } from '../values/review/quoting.ts'
 import { scanFully } from '../values/scan/respell.ts'
-import { blanked, isShare, isTimed, valuesIn, withoutDenied } from '../values/values.ts'
+import { blankOut, isShare, isTimed, valuesIn, withoutDenied } from '../values/values.ts'
 import { checkText } from './kept-text.ts'
 import { type Figure, findFigures, findZoneNames, matchesMessageFigure } from './numbers.ts'
 import { resolveOffsets, resolveRests, withOffsetsApart } from './offsets.ts'
@@ -49,7 +49,7 @@ function optionVocabulary({ about, kind }: Option<unknown>, { changes, stakes }:
 export function findFreeWords(value: string, option: Option<unknown>, subcommand: Subcommand): string[] {
   const vocabulary = new Set(stemsIn(optionVocabulary(option, subcommand)))
   // A rate such as "5 orders/s" may have any noun in it, so its words are checked too.
-  const rest = blanked(value, [
+  const rest = blankOut(value, [
     ...scanFully(value).filter(({ kind }) => kind !== 'rate'),
     ...findZoneNames(value),
   ]).replace(/\b\d[\d.,]*[kM]?/g, ' ')

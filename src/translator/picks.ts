@@ -15,7 +15,7 @@ import { printPicks } from '../values/timeline/picked.ts'
 import type { Stamp } from '../values/timeline/stamps.ts'
 import { forAllReaders } from './conversation.ts'
 import { cachedCatalogue } from './prompt.ts'
-import { estimateLinesTokens, fitting, MOST_TOKENS } from './size.ts'
+import { estimateLinesTokens, linesThatFit, MOST_TOKENS } from './size.ts'
 
 const LONGEST_LINE = 240
 const MOST_QUERIES = 3
@@ -93,7 +93,7 @@ export async function pickPassages(
         'the passage that best answers the message, and a second only if it adds something that was asked. None if no passage answers it',
     },
     about,
-    items: fitting(items, Math.max(room, estimateLinesTokens(items.slice(0, FEWEST_PASSAGES)))),
+    items: linesThatFit(items, Math.max(room, estimateLinesTokens(items.slice(0, FEWEST_PASSAGES)))),
   })
   const keys = picked?.answer.flatMap((at) => passages[at]?.key ?? [])
   if (keys) model.explain(`picked of ${passages.length} passages: ${keys.join(', ') || 'none'}`)

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import type { Commands, Subcommand } from '../declarations/command.ts'
 import { terms } from '../values/scan/words.ts'
 import { EXAMPLES, HINTS, RULES } from './instructions.ts'
-import { fitting } from './size.ts'
+import { linesThatFit } from './size.ts'
 
 /**
  * A request has room to describe only the common subcommands. Any other subcommand is only named, unless a message seems to be
@@ -52,7 +52,7 @@ export type Calls = z.infer<typeof CALLS>
  * Describes a subcommand and its options in one line for the model.
  * @param seen the option descriptions that were printed earlier, which are left out. New ones are added to the set.
  */
-export function described(name: string, { about, options }: Subcommand, seen = new Set<string>()): string {
+export function describeSubcommand(name: string, { about, options }: Subcommand, seen = new Set<string>()): string {
   const once = (key: string, text: string): string[] => (seen.has(key) || !seen.add(key) || !text ? [] : [text])
   const listed = Object.entries(options).map(([option, { about: hint, kind, needed }]) => {
     const all = kind.choices ?? []
@@ -85,7 +85,7 @@ function createCatalogue(commands: Commands): Catalogue {
   const seen = new Set<string>()
   const instructions = [
     RULES,
-    ...full.map(({ id, subcommand }) => described(id, subcommand, seen)),
+    ...full.map(({ id, subcommand }) => describeSubcommand(id, subcommand, seen)),
     'More calls, such as "calc drain". A request describes those that may fit.',
     ...Map.groupBy(brief, ({ command }) => command)
       .entries()
@@ -107,8 +107,10 @@ function createCatalogue(commands: Commands): Catalogue {
       const hits = index
         .search(text, { filter: isAbout })
         .filter(({ score }, _, [best]) => score >= (best?.score ?? 0) / 2)
-      return fitting(
-        hits.slice(0, MOST_FOUND.subcommands).map(({ id }) => described(id, subcommands.get(id) as Subcommand)),
+      return linesThatFit(
+        hits
+          .slice(0, MOST_FOUND.subcommands)
+          .map(({ id }) => describeSubcommand(id, subcommands.get(id) as Subcommand)),
         MOST_FOUND.tokens,
       )
     },

@@ -10,7 +10,7 @@ import { dueText } from '../values/due-day.ts'
 import { findExactly } from '../values/review/quoting.ts'
 import { scanFully } from '../values/scan/respell.ts'
 import { DAY_MS } from '../values/time.ts'
-import { blanked } from '../values/values.ts'
+import { blankOut } from '../values/values.ts'
 import { type Figure, findFigures, matchesMessageFigure } from './numbers.ts'
 
 const anyOf = (words: string): RegExp => new RegExp(String.raw`\d|\b(?:${words.trim().split(/\s+/).join('|')})\b`, 'i')
@@ -65,10 +65,10 @@ export function mayMean(quote: string, figure: Figure, whole: readonly Figure[],
   if (rivals.some(isRounded)) return true
   const read = scanFully(quote).filter(isBeyondDoubt)
   if (!['day', 'month', 'year'].includes(figure.kind))
-    return QUANTITY_WORD.test(blanked(quote, read)) && !rivals.some(({ of }) => isBeyondDoubt(of))
+    return QUANTITY_WORD.test(blankOut(quote, read)) && !rivals.some(({ of }) => isBeyondDoubt(of))
   // Our parsers read "three weeks after the release" as a length, but it names a day, so lengths of days don't count as read.
   const others = read.filter(({ kind, value }) => kind !== 'length' || value * 1000 < DAY_MS)
-  return DAY_WORD.test(blanked(quote, others)) && rivals.every((rival) => mayBeSameDay(rival, figure))
+  return DAY_WORD.test(blankOut(quote, others)) && rivals.every((rival) => mayBeSameDay(rival, figure))
 }
 
 const LANGUAGES = 'cs da de es fi fr hi id it ja ko nb nl pl pt ru sv tr uk vi zh'.split(' ')

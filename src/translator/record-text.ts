@@ -12,7 +12,7 @@ import { LINE_KINDS } from '../values/review/kinds.ts'
 import { dateTimeText, lengthText } from '../values/time.ts'
 import { estimateLinesTokens } from './size.ts'
 
-const joined = (parts: readonly unknown[]): string => parts.filter(Boolean).join(', ')
+const joinWithCommas = (parts: readonly unknown[]): string => parts.filter(Boolean).join(', ')
 
 /** Prints a time with its day, unless `after` falls on the same day. */
 function timeText(at: Ms, { zone }: Clock, after?: Ms): string {
@@ -36,7 +36,7 @@ export function incidentText(incident: Incident, clock: Clock): string {
   const { startsAt, endsAt, clocked, planned } = incident
   const phases = splitIntoPhases(incident).map((phase) => phaseText(phase, clock))
   const hasLength = phases.length === 1 && clocked && endsAt !== null
-  return joined([
+  return joinWithCommas([
     phases.length > 1 ? phases.map((text, at) => `phase ${at + 1} (${text})`).join(', ') : phases[0],
     hasLength && `lasted ${lengthText(Math.round((endsAt - startsAt) / 1000))}`,
     endsAt === null && 'still running',
@@ -48,7 +48,7 @@ export function incidentText(incident: Incident, clock: Clock): string {
 /** The review's fields and its incidents. */
 export function reviewHeader(review: Review): string[] {
   const { slo, subject, incidents, lines, clock } = review
-  const fields = joined([
+  const fields = joinWithCommas([
     ...fieldEntries(REVIEW_FIELDS).map(([name]) => review[name] && `${name} ${JSON.stringify(review[name])}`),
     !slo && subject.window && `window ${subject.window}`,
     ...(hasSeveralServices(review)
@@ -69,7 +69,7 @@ export function reviewHeader(review: Review): string[] {
       service?.target && `target ${service.target}`,
       incident.number > 0 ? `#${incident.number}` : 'not logged',
     ]
-    return `Outage (${joined(name)}): ${joined([
+    return `Outage (${joinWithCommas(name)}): ${joinWithCommas([
       incidentText(incident, clock),
       detected && `detected ${timeText(detected, clock, incident.startsAt)}`,
       incident.note && `note ${JSON.stringify(incident.note)}`,
@@ -83,7 +83,7 @@ export const lineName = ({ kind, number }: ReviewLine): string => `${kind} ${num
 
 export function lineText(line: ReviewLine, { incidents, clock }: Review): string {
   const { text, happenedAt, owner, due, ticket, done } = line
-  const details = joined([
+  const details = joinWithCommas([
     happenedAt !== null && timeText(happenedAt, clock, incidents[0]?.startsAt),
     owner && `owner ${owner}`,
     due && `due ${due}`,

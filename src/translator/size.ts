@@ -21,7 +21,7 @@ export const estimateLinesTokens = (lines: readonly string[]): number =>
   lines.reduce((sum, line) => sum + estimateTokens(line), 0)
 
 /** Returns as many lines from the start as fit into `room` tokens. */
-export function fitting(lines: readonly string[], room: number): string[] {
+export function linesThatFit(lines: readonly string[], room: number): string[] {
   let used = 0
   return lines.filter((line) => {
     used += estimateLinesTokens([line])

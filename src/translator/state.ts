@@ -20,12 +20,12 @@ import { within } from '../runtime/timeout.ts'
 import { findExactly } from '../values/review/quoting.ts'
 import { placeOf, readableBy } from '../values/slo-names.ts'
 import { DAY_MS, dateTimeText, localOf } from '../values/time.ts'
-import { unpinned } from '../values/unpinned.ts'
+import { toLocalTimesText } from '../values/unpinned.ts'
 import { forAllReaders, keptMessages } from './conversation.ts'
 import { findFreeWords } from './guards.ts'
 import { loadOtherActions } from './other-actions.ts'
 import { incidentText, lineName, linesWithin, reviewHeader } from './record-text.ts'
-import { estimateLinesTokens, fitting } from './size.ts'
+import { estimateLinesTokens, linesThatFit } from './size.ts'
 import type { State } from './sources.ts'
 
 /** The longest note and call in characters, and the most SLOs and incidents that are listed. */
@@ -39,7 +39,8 @@ const ACTIONS_ROOM = { share: 0.15, most: 600 }
 const OTHER_ACTIONS = 'Open actions of other incidents. To change one, give "slo line" its name and incident too:'
 const EARLIER = 'Earlier messages to Nines:'
 
-export const titled = (title: string, lines: readonly string[]): string[] => (lines.length > 0 ? [title, ...lines] : [])
+export const withTitle = (title: string, lines: readonly string[]): string[] =>
+  lines.length > 0 ? [title, ...lines] : []
 
 export function clockLines([review, writer]: State['clocks']): string[] {
   const localTimeText = ({ now, zone }: Clock): string => {
@@ -76,7 +77,10 @@ function questionLines(question: OpenQuestion | undefined, clock: Clock): string
   const shown = (call: Call): string =>
     partsOf(call)
       .map(({ raw, ...rest }) => {
-        const readable = Object.entries(withoutWording(raw)).map(([name, value]) => [name, unpinned(value, clock)])
+        const readable = Object.entries(withoutWording(raw)).map(([name, value]) => [
+          name,
+          toLocalTimesText(value, clock),
+        ])
         return callText({ ...rest, raw: Object.fromEntries(readable) })
       })
       .join('; ')
@@ -144,7 +148,7 @@ async function loadChannel(message: string, review: Review, readerContext: Reade
     )
   const lines = [
     `Saved SLOs: ${shown.map((slo) => `${slo.name} ${promiseText(slo)}${slo.traffic ? `, traffic ${slo.traffic}` : ''}`).join('; ') || 'none'}`,
-    ...titled('Incidents outside this thread:', fitting(others, ROOM.others)),
+    ...withTitle('Incidents outside this thread:', linesThatFit(others, ROOM.others)),
   ]
   return { lines, actions: await loadOtherActions(message, review, shown, readers) }
 }
@@ -170,38 +174,44 @@ export async function loadState(
   let room = most - estimateLinesTokens([asked, ...clockLines(clocks)])
   /** Keeps the lines that fit, and deducts them from the room. The parts that matter most are taken first. */
   const take = (lines: readonly string[], limit = room): string[] => {
-    const kept = fitting(lines, Math.min(limit, room))
+    const kept = linesThatFit(lines, Math.min(limit, room))
     room -= estimateLinesTokens(kept)
     return kept
   }
   const head = take(reviewHeader(review), ROOM.head)
   const exchange = [
     ...take(term.length > 0 ? [`Last term: ${term.join(' vs ')}`] : []),
-    ...take(titled('Last calls:', thread.calls ?? [])),
+    ...take(withTitle('Last calls:', thread.calls ?? [])),
     ...take([...questionLines(question, review.clock), ...heldUpLines(question)], ROOM.question),
   ]
   const { lines: channelLines, actions } = await loadChannel(message, review, readerContext)
   const actionsRoom = Math.min(ACTIONS_ROOM.most, most * ACTIONS_ROOM.share)
-  const actionLines = fitting(
+  const actionLines = linesThatFit(
     actions.map(({ printed }) => printed),
     actionsRoom,
   )
-  const channel = take([...channelLines, ...titled(OTHER_ACTIONS, actionLines)])
+  const channel = take([...channelLines, ...withTitle(OTHER_ACTIONS, actionLines)])
   const people = take(await peopleLines([message, ...head, ...linesWithin(review, room)].join('\n'), context))
   const calls = take([...hints, ...limitLines(context), ...(await documentsLines(context))])
   const record = [...channel, ...head, ...take(linesWithin(review, room))]
   const trusted = (await keptMessages(context)).filter(({ isTrusted, text }) => isTrusted && /^[^/]/.test(text))
   const printed = trusted.map(({ person, text }) => `${mention(person)}: ${text.replace(/\s+/g, ' ')}`)
-  const latest = fitting(
+  const latest = linesThatFit(
     printed.toReversed(),
     Math.min(ROOM.messages, room - estimateLinesTokens([EARLIER])),
   ).toReversed()
   const isProse = (call: Call, name: string): boolean =>
     findSubcommand(context.commands, call)?.options[name]?.kind.prose === true
   return {
-    text: [...calls, ...clockLines(clocks), ...record, ...titled(EARLIER, latest), ...people, ...exchange, asked].join(
-      '\n',
-    ),
+    text: [
+      ...calls,
+      ...clockLines(clocks),
+      ...record,
+      ...withTitle(EARLIER, latest),
+      ...people,
+      ...exchange,
+      asked,
+    ].join('\n'),
     review,
     state: {
       record,
@@ -242,7 +252,7 @@ export function remember(call: Call, context: Context): string | undefined {
     const isName = (): boolean =>
       option.kind.stored || (calculates && unlessRefused(() => option.kind.read(value, context)) !== undefined)
     const isValue = findFreeWords(value, option, subcommand).length === 0 || (!context.asker.readOnly && isName())
-    return [[name, isValue ? unpinned(value, { now: context.asker.now, zone: 'UTC' }) : '…']]
+    return [[name, isValue ? toLocalTimesText(value, { now: context.asker.now, zone: 'UTC' }) : '…']]
   })
   return shortened(callText({ ...call, raw: Object.fromEntries(raw) }), MOST.call)
 }

@@ -15,12 +15,12 @@ import type { Layout } from '../values/timeline/layout.ts'
 import { findTimeline } from '../values/timeline/timeline.ts'
 import { carriedOverValues, check, needsPress, opensWithYes, unusedValues } from './guards.ts'
 import { pickLines, pickPassages } from './picks.ts'
-import { CALLS, type Calls, type Catalogue, cachedCatalogue, described } from './prompt.ts'
+import { CALLS, type Calls, type Catalogue, cachedCatalogue, describeSubcommand } from './prompt.ts'
 import { callName, isAboutLine, parseProposals } from './proposals.ts'
 import { fillsIn, withServicesJoined } from './same-message.ts'
 import { estimateLinesTokens, REPLY_TOKENS } from './size.ts'
 import { collectSources, type Proposal, type Sources } from './sources.ts'
-import { callText, loadState, titled } from './state.ts'
+import { callText, loadState, withTitle } from './state.ts'
 import { isKeptByPaste, TIMELINE_HINT, takesTimesOf, withTimelineKept } from './timeline.ts'
 
 /** The most calls in one reply that do anything but add or change a line of a review. */
@@ -86,7 +86,7 @@ async function askFirst(
 }
 
 /** Returns the open question's call if the proposal repeats that call and the message says yes. */
-async function agreedTo(
+async function findConfirmedCall(
   proposal: Proposal,
   subcommand: Subcommand | undefined,
   translationContext: TranslationContext,
@@ -118,7 +118,7 @@ async function checkCall(
   earlier: readonly Call[],
   translationContext: TranslationContext,
 ): Promise<Checked> {
-  const agreed = await agreedTo(proposal, subcommand, translationContext)
+  const agreed = await findConfirmedCall(proposal, subcommand, translationContext)
   if (agreed) return { candidate: { call: agreed, isCommand: true } }
   if (!subcommand) return { fault: "there's no such call" }
   const { call, faults, readings, doubts } = check(proposal, subcommand, translationContext.sources)
@@ -215,7 +215,7 @@ function repairTurns(
   const [name, subcommand] = [callName(call), subcommands.get(callName(call))]
   const refusal = `Nines refused ${name}: ${fault}`
   const before = [...turns, JSON.stringify(reply)]
-  const withDescription = [refusal, subcommand ? described(name, subcommand) : [], instruction].flat()
+  const withDescription = [refusal, subcommand ? describeSubcommand(name, subcommand) : [], instruction].flat()
   const request = [withDescription, [refusal, instruction]].find(
     (lines) => tokens + estimateLinesTokens([...before, ...lines]) <= model.contextTokens - REPLY_TOKENS,
   )
@@ -361,7 +361,7 @@ export async function translate(
   }
   const hints = layout
     ? [TIMELINE_HINT]
-    : titled('Calls that may fit:', cachedCatalogue(readerContext.context.commands).describe(message))
+    : withTitle('Calls that may fit:', cachedCatalogue(readerContext.context.commands).describe(message))
   const { text, state, review } = await loadState(message, readerContext, hints, room)
   const sources = collectSources(message, state, readerContext.context)
   const origin = { isPasted: isPasted || hasForeignText(message), isQuoted: isPasted || hasBlockQuote(message) }

@@ -31,7 +31,7 @@ import {
   withFirstNamed,
 } from './subcommand-names.ts'
 import { type Label, labelsIn, tokenize } from './tokenize.ts'
-import { type Mistyped, mistyped, refuseMistyped, unreadWords } from './typos.ts'
+import { findMistypedValue, type Mistyped, refuseMistyped, unreadWords } from './typos.ts'
 
 /** The name under which a command stands in menus: `COMMAND_PREFIX` and its own. */
 export const menuName = (name: string, prefix: string): string => `${prefix}${name}`
@@ -83,7 +83,7 @@ function parseLine(text: string, commands: Commands, prefix: string): Line | und
   if (!command) return { call, unread: [] }
   const { words, isSentence } = unreadWords(command, call.form, left, Object.keys(call.raw).length)
   const read = (line: string): Call | undefined => readCall(line, commands, prefix)?.call
-  const wrong = mistyped(text, left, slash && !isSentence)
+  const wrong = findMistypedValue(text, left, slash && !isSentence)
   if (wrong) throw refuseMistyped(wrong, lineMended(text, wrong, call, commands, read))
   if (slash && JOINS_NOTHING.test(left)) throw danglingSign(left, findSubcommand(commands, call))
   return { call, unread: slash ? words : [] }
@@ -167,7 +167,7 @@ function unknownCommand(word: string, commands: Commands, prefix: string): Refus
 /** `/nines` alone, one of its subcommands, another command, or (undefined) a sentence. */
 function readHome(home: Command, rest: string, commands: Commands, slash: boolean): Made | undefined {
   const [, word = '', after = ''] = /^\s*\/?(\S*)\s*([\s\S]*)$/.exec(rest) ?? []
-  if (word === '') return slash ? made(home.name, home.usual) : undefined
+  if (word === '') return slash ? toParsedLine(home.name, home.usual) : undefined
   const form = word.toLowerCase()
   // "Help me with quorum" and "help, down 47m" are sentences, and so is whatever follows a subcommand that takes nothing.
   if (form === 'help' && /^(?:me|us)\b|^[^=:]*\b\d/i.test(after)) return undefined
@@ -176,21 +176,23 @@ function readHome(home: Command, rest: string, commands: Commands, slash: boolea
   // Whoever could type the calls of a button could have the bot post one that does other things than it says.
   if (home.subcommands[form]?.hidden === 'plumbing' && home.subcommands[form].changes) return undefined
   if (Object.hasOwn(home.subcommands, form))
-    return made(home.name, form, takeOptions(home.subcommands[form] as Subcommand, after))
+    return toParsedLine(home.name, form, takeOptions(home.subcommands[form] as Subcommand, after))
   const other = commands.find(({ name }) => name === form && name !== home.name)
   return other ? readSubcommand(other, after, commands) : undefined
 }
 
-const made = (command: string, form: string, { raw, left }: ParsedOptions = { raw: {}, left: '' }): Made => ({
+const toParsedLine = (command: string, form: string, { raw, left }: ParsedOptions = { raw: {}, left: '' }): Made => ({
   call: { command, form, raw },
   left,
 })
 
 function readSubcommand(command: Command, given: string, commands: Commands): Made {
-  if (command.reads && given.trim() !== '') return made(command.name, UNREAD, { raw: { text: given.trim() }, left: '' })
+  if (command.reads && given.trim() !== '')
+    return toParsedLine(command.name, UNREAD, { raw: { text: given.trim() }, left: '' })
   const rest = command.picks === undefined ? given : withoutNames(command.picks, given)
   // "/concept topics" means the list, not an entry of that name.
-  if (command.asked[command.usual]?.includes(rest.trim().toLowerCase())) return made(command.name, command.usual)
+  if (command.asked[command.usual]?.includes(rest.trim().toLowerCase()))
+    return toParsedLine(command.name, command.usual)
   const [, word = '', after = ''] = /^\s*(\S*)\s*([\s\S]*)$/.exec(rest) ?? []
   const named = subcommandNamed(command, word)
   const form = named ?? meantSubcommand(command, rest, commands)
@@ -208,7 +210,11 @@ function readSubcommand(command: Command, given: string, commands: Commands): Ma
   // Nobody types the name of a command's only subcommand: "/concept slow query" has no typo of "show".
   const values = named === undefined && !(isSlip(word, form) && shownSubcommands(command).length > 1) ? rest : after
   try {
-    return made(command.name, form, found && takeOptions(found, named ? withFirstNamed(named, found, values) : values))
+    return toParsedLine(
+      command.name,
+      form,
+      found && takeOptions(found, named ? withFirstNamed(named, found, values) : values),
+    )
   } catch (error) {
     const isWord = error instanceof Refusal && error.code === 'left-over' && /^\s*\p{L}[\p{L}\s.!?-]*$/u.test(rest)
     throw isWord && named === undefined && command.picks === undefined ? unknownSubcommand(command, rest) : error

@@ -233,7 +233,7 @@ function callOf(line: Line, grammar: Grammar): Call {
       given = { ...given, ...unnamedValues }
     } else words.push(placeable({ text: tail, given, isTail: true }, grammar))
   }
-  const complete = (call: Call): Call => merged(call, values, grammar)
+  const complete = (call: Call): Call => mergeArguments(call, values, grammar)
   const unnamed = { text: words.join(' ').trim(), given: Object.fromEntries(values), isTail: !line.lead && !!tails[0] }
   let read: Call
   try {
@@ -261,7 +261,7 @@ function placeable(tail: Unnamed, grammar: Grammar): string {
 }
 
 /** The call with these values too. Throws a Conflict that offers each if an option has two. */
-function merged(call: Call, values: readonly (readonly [string, string])[], { subcommand }: Grammar): Call {
+function mergeArguments(call: Call, values: readonly (readonly [string, string])[], { subcommand }: Grammar): Call {
   const all = [...Object.entries(call.raw), ...values]
   const raw = Object.fromEntries(all)
   const [disputed, other] = Object.keys(raw)

@@ -4,7 +4,7 @@ import { type Command, type Commands, type Subcommand, shownSubcommands } from '
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { distance } from '../format/distance.ts'
 import { compile } from '../values/scan/patterns.ts'
-import { replaced } from '../values/spots.ts'
+import { replaceRange } from '../values/spots.ts'
 import { rankSubcommands } from './rank-subcommands.ts'
 import { type Label, labelsIn } from './tokenize.ts'
 
@@ -27,7 +27,7 @@ export function subcommandNamed(command: Command, word: string): string | undefi
 }
 
 /** What people type first instead of our names, and the start of the line they mean. `$&` keeps their word, as the label of a value. */
-const OTHER_NAMES: Readonly<Record<string, readonly (readonly [RegExp, string])[]>> = {
+const ALIASES: Readonly<Record<string, readonly (readonly [RegExp, string])[]>> = {
   calc: [
     [/^(?:availability|uptime|downtime)\b(?=.*\bbill\b)/i, 'calc sla-credit $&'],
     [/^(?:did|do|have|are|we|how|what)\b(?=.*\b(?:the|our|error|much) budget)/i, 'budget $&'],
@@ -72,8 +72,8 @@ const OTHER_NAMES: Readonly<Record<string, readonly (readonly [RegExp, string])[
 const CALCULATORS_OWN = /\b(?:r[tp]o|p99|credits?|bill|tiers|under|below)\b|\d ?(?:ms|km)\b|[$€£]|9\d(?:\.\d+)?:\d/i
 
 /** The command that a line is meant for, and the rest of the line in its words: "/calc error budget 99.9" is "/budget 99.9". */
-export function withOwnNames(command: Command, rest: string, commands: Commands): { command: Command; rest: string } {
-  const found = OTHER_NAMES[command.name]?.find(([pattern]) => pattern.test(rest))
+export function expandAliases(command: Command, rest: string, commands: Commands): { command: Command; rest: string } {
+  const found = ALIASES[command.name]?.find(([pattern]) => pattern.test(rest))
   if (!found) return { command, rest }
   const meant = commands.find(({ name }) => found[1].startsWith(name)) ?? command
   if (meant !== command && CALCULATORS_OWN.test(rest)) return { command, rest }
@@ -81,7 +81,7 @@ export function withOwnNames(command: Command, rest: string, commands: Commands)
     .replace(...found)
     .slice(meant.name.length)
     .trim()
-  return meant === command ? { command, rest: respelled } : withOwnNames(meant, respelled, commands)
+  return meant === command ? { command, rest: respelled } : expandAliases(meant, respelled, commands)
 }
 
 /** Names, each before its value, to the end of the line. */
@@ -142,7 +142,7 @@ const labelledIn = (text: string): string[] => valueLabels(text).map(({ name }) 
 
 /** Named options speak for their value: `window=30d` is read as "30d". */
 const withoutNames = (text: string): string =>
-  valueLabels(text).reduceRight((rest, label) => replaced(rest, label, ''), text)
+  valueLabels(text).reduceRight((rest, label) => replaceRange(rest, label, ''), text)
 
 /** Whether a word is the name with a slip in it: "pratice". Short names are a slip away from words that people mean. */
 export const isSlip = (word: string, name: string): boolean =>

@@ -53,7 +53,7 @@ const ALIKE = /(?<=\d)[oOlI](?=[\doOlI]|(?:\s?\p{L}+)?$)/gu
 const isQuantity = (text: string): boolean => onlyQuantity(text)?.text === text
 
 /** The quantity that was probably meant; undefined where none is near. */
-function meant(token: string): string | undefined {
+function guessQuantity(token: string): string | undefined {
   const digits = token.replace(ALIKE, (letter) => (letter.toLowerCase() === 'o' ? '0' : '1'))
   if (digits !== token && isQuantity(digits)) return digits
   const [, count = '', word = ''] = /^(.*\d)[-_']?(\p{L}+)$/u.exec(digits) ?? []
@@ -67,7 +67,7 @@ function meant(token: string): string | undefined {
  * @param left what is left of the text without its values
  * @param all whether any word that begins with a digit is meant as a value, as on a typed line; in plain words only what looks like one
  */
-export function mistyped(given: string, left: string, all: boolean): Mistyped | undefined {
+export function findMistypedValue(given: string, left: string, all: boolean): Mistyped | undefined {
   if (!/\p{N}/u.test(left)) return undefined
   const typed = given.match(TOKEN)?.map((each) => each.replace(EDGES, '')) ?? []
   const alone = new Set(typed)
@@ -105,7 +105,7 @@ function faultOf(text: string, isRest: boolean, all: boolean): TypoReason | unde
     return isRest || (all && !/^\d+$/.test(text))
       ? { why: 'could be one number or several', expects: 'spaces between numbers, and a point for decimals' }
       : undefined
-  const near = meant(text)
+  const near = guessQuantity(text)
   return near !== undefined || (all && ONE_NUMBER.test(text) && !JOINED.test(text))
     ? { why: UNREAD, expects: NUMBER, ...(near !== undefined && { near }) }
     : undefined

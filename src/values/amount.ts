@@ -7,7 +7,7 @@ import { countText } from '../format/numbers.ts'
 import { compare, decimal, ONE, type Ratio, ratio, toNumber } from '../math/rational.ts'
 import { claimsOf } from './labelled-values.ts'
 import { refuseLeftOver } from './left-over.ts'
-import { type Label, labelled, patternOf } from './nearby-words.ts'
+import { type Label, labelMatcher, patternOf } from './nearby-words.ts'
 import { colonReadings, partOf, quantitiesIn, quantityAmid } from './quantity.ts'
 import { compile } from './scan/patterns.ts'
 
@@ -46,7 +46,7 @@ interface Taking<T> {
 /** A kind for one quantity. */
 export function amount<T>(spec: AmountSpec, given: Taking<T>): ValueKind<T> {
   const taking = { ...given, expects: spec.expects ?? given.expects }
-  const isOther = spec.not && labelled(spec.not)
+  const isOther = spec.not && labelMatcher(spec.not)
   const takes = (each: Quantity, passage: Passage): boolean =>
     taking.take(each) !== undefined && (taking.fits?.(each, passage) ?? true) && !isOther?.(passage, each)
   const words = patternOf(spec)
@@ -152,7 +152,7 @@ const countOf = (quantity: Quantity): Ratio | undefined =>
   quantity.kind === 'number' ? quantity.value : quantity.kind === 'times' ? quantity.count : undefined
 
 /** A whole number. */
-export function whole(spec: AmountSpec & { readonly least?: number; readonly most?: number }): ValueKind<number> {
+export function wholeNumber(spec: AmountSpec & { readonly least?: number; readonly most?: number }): ValueKind<number> {
   const { least = 1, most = 1000 } = spec
   return amount(spec, {
     expects: `a whole number from ${countText(least)} to ${countText(most)}`,

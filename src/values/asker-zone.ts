@@ -9,7 +9,7 @@ import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Clock } from '../declarations/values.ts'
 import { bareAnswer } from './answer.ts'
 import { matchesOf } from './scan/patterns.ts'
-import { matched } from './spots.ts'
+import { spotOfMatch } from './spots.ts'
 import {
   ABBREVIATION,
   isCity,
@@ -63,7 +63,7 @@ const DISOWNED =
 const fullNames = (text: string): Spot[] =>
   matchesOf(text, /(?<![\p{L}/_])(?:UTC|GMT|[A-Z]\p{L}+(?:\/[A-Z][\p{L}\p{N}_+-]+){1,2})(?![\p{L}/]|\s?[+−-]\d)/gu)
     .filter(({ 0: name, index }) => zoneNamed(name) !== undefined && !DISOWNED.test(text.slice(0, index)))
-    .flatMap((each) => matched(each))
+    .flatMap((each) => spotOfMatch(each))
 
 /** Whatever follows "set my zone to": a city, an offset, or something to refuse. */
 const OWN_ZONE =
@@ -85,7 +85,7 @@ const named: ValueKind<string> = {
         `/nines zone ${short.likely[0] ?? 'Europe/Berlin'}`,
         short.likely,
       )
-    const near = matching(text)[0]
+    const near = matchingZones(text)[0]
     throw new Refusal(
       'unknown-zone',
       `I don't know the time zone ${quoted(text)}. I need a continent and a city.`,
@@ -93,7 +93,7 @@ const named: ValueKind<string> = {
     )
   },
   suggest: (typed) =>
-    matching(typed)
+    matchingZones(typed)
       .slice(0, 25)
       .map((name) => ({ label: name, value: name })),
 }
@@ -110,7 +110,7 @@ export const zone: ValueKind<string> = {
     const { 0: name, 1: verb, index } = zoneMatch
     // "My zone is wrong" names none.
     const isMeant = verb === 'to' || /^\p{Lu}/u.test(name) || zoneNamed(name) || shortZone(name)
-    return isMeant && !DISOWNED.test(text.slice(0, index)) ? matched(zoneMatch) : []
+    return isMeant && !DISOWNED.test(text.slice(0, index)) ? spotOfMatch(zoneMatch) : []
   },
 }
 
@@ -126,7 +126,7 @@ export const zoneBeside: ValueKind<string> = {
     const [full] = fullNames(text)
     if (full) return [full]
     const short = SHORT_ZONE.exec(text)
-    if (short && /\d/.test(short[0])) return matched(short)
+    if (short && /\d/.test(short[0])) return spotOfMatch(short)
     // Christmas and Easter are islands too.
     const words = matchesOf(text, origin === 'line' ? WORD : NAME).filter(
       ([word]) => !/^(?:christmas|easter)$/i.test(word),
@@ -136,15 +136,15 @@ export const zoneBeside: ValueKind<string> = {
       const two = next ? text.slice(index, next.index + next[0].length) : ''
       if (/^\S+[ _]\S+$/.test(two) && isCity(two)) return [{ from: index, to: index + two.length, text: two }]
       // What looks like a zone and is none is said to be none.
-      if (isCity(word) || (word.includes('/') && (/^[A-Z]/.test(word) || zoneNamed(word)))) return matched(match)
+      if (isCity(word) || (word.includes('/') && (/^[A-Z]/.test(word) || zoneNamed(word)))) return spotOfMatch(match)
     }
     // In plain words small letters may be any word.
-    return origin === 'line' || short?.[0] === short?.[0].toUpperCase() ? matched(short) : []
+    return origin === 'line' || short?.[0] === short?.[0].toUpperCase() ? spotOfMatch(short) : []
   },
 }
 
 /** Zones that have the typed text in them, those with a city that begins so first. */
-function matching(typed: string): string[] {
+function matchingZones(typed: string): string[] {
   const low = typed.trim().replaceAll(' ', '_').toLowerCase()
   const holds = zoneNames().filter((name) => name.toLowerCase().includes(low))
   const begins = (name: string): number => (`/${name.toLowerCase()}`.includes(`/${low}`) ? 0 : 1)

@@ -4,9 +4,9 @@ import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { compare, complement, mul, ONE, type Ratio, ratio } from '../math/rational.ts'
 import { refuseLeftOver } from './left-over.ts'
-import { around } from './nearby-words.ts'
+import { wordsAround } from './nearby-words.ts'
 import { onlyQuantity, quantitiesIn, shareOf } from './quantity.ts'
-import { matched } from './spots.ts'
+import { spotOfMatch } from './spots.ts'
 import { type Window, windowOfRate } from './window.ts'
 
 export type Prior =
@@ -37,7 +37,7 @@ export const prior: ValueKind<Prior> = {
   likely: ['50% used', '50% left'],
   spot(passage): Spot[] {
     for (const quantity of passage.quantities) {
-      const { before, after } = around(passage, quantity)
+      const { before, after } = wordsAround(passage, quantity)
       const [words, word = ''] = PRIOR_AFTER.exec(after) ?? []
       const isShare = shareOf(quantity) !== undefined
       const isLeft = LEFT.split('|').includes(word)
@@ -86,7 +86,7 @@ export const budgetPart: ValueKind<Ratio> = {
   likely: ['2%', '5%', '10%'],
   spot(passage: Passage): Spot[] {
     const found = passage.quantities.find((each) => {
-      const { before, after } = around(passage, each)
+      const { before, after } = wordsAround(passage, each)
       return shareOf(each) && (PART_BEFORE.test(before) || PART_AFTER.test(after))
     })
     return found ? [found] : []
@@ -135,9 +135,9 @@ export const gone: ValueKind<Gone> = {
   likely: ['7d', '15d', 'half'],
   spot(passage: Passage): Spot[] {
     const halfway = HALFWAY.exec(passage.text)
-    if (halfway) return matched(halfway, 'half')
+    if (halfway) return spotOfMatch(halfway, 'half')
     const found = passage.quantities.find((each) => {
-      const { before, after } = around(passage, each)
+      const { before, after } = wordsAround(passage, each)
       return each.kind === 'duration' && (ELAPSED_AFTER.test(after) || ELAPSED_BEFORE.test(before))
     })
     return found ? [found] : []

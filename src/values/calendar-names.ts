@@ -17,7 +17,7 @@ export function calendarName(unit: string, day: Temporal.PlainDate, back = 0): s
 }
 
 /** "This month" by its name. Any other window stays as it is. */
-export function namedOn(window: string, clock: Clock): string {
+export function absoluteWindowName(window: string, clock: Clock): string {
   const [, which, unit] = /^(this|last) (\w+)$/.exec(window) ?? []
   return unit === undefined ? window : calendarName(unit, todayOf(clock), which === 'last' ? 1 : 0)
 }
@@ -98,7 +98,7 @@ export function windowSeconds(text: string): number {
 /** Whether a day ("2026-11-22") lies in a window. */
 export function isInWindow(day: string, window: string, clock: Clock): boolean {
   const date = Temporal.PlainDate.from(day)
-  const name = namedOn(window, clock).replace(/@.*/, '')
+  const name = absoluteWindowName(window, clock).replace(/@.*/, '')
   if (!/^\d{4}(?:-|$)/.test(name)) return date.until(todayOf(clock)).days * 86_400 <= windowSeconds(window)
   return name === day || Object.values(UNITS).some((unit) => calendarName(unit, date) === name)
 }

@@ -3,7 +3,7 @@
 
 import type { Context } from '../declarations/context.ts'
 import { type Ratio, ratio } from '../math/rational.ts'
-import { daysOf, namedOn, periodOf } from './calendar-names.ts'
+import { absoluteWindowName, daysOf, periodOf } from './calendar-names.ts'
 import { refuseLeftOver } from './left-over.ts'
 import { compile } from './scan/patterns.ts'
 import { MONTH } from './scan/times.ts'
@@ -56,7 +56,7 @@ export async function pinCalendar(text: string, context: Context): Promise<strin
     year: found.qy ?? found.qy2 ?? found.my ?? found.my2,
   }
   const period = periodOf(parts, clock)
-  return period === undefined ? text : `${namedOn(period, clock)}@${found.zone ?? zone}`
+  return period === undefined ? text : `${absoluteWindowName(period, clock)}@${found.zone ?? zone}`
 }
 
 const PINNED = /^(\d{4}(?:-(?:Q[1-4]|W\d\d|\d\d(?:-\d\d)?))?)@([\w+:/-]+)(\?)?$/

@@ -2,7 +2,7 @@
 
 import type { Spot, ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
-import { matched } from './spots.ts'
+import { spotOfMatch } from './spots.ts'
 
 function refuse(name: string, text: string, expects: string, example: string): never {
   throw new Refusal('not-a-choice', `I don't know the ${name} ${quoted(text)}. I need ${expects}.`, example)
@@ -29,7 +29,7 @@ export function choice<const W extends string>(
     spot({ text, origin }): Spot[] {
       const last = origin === 'line' ? /(?<=\S\s+)\S+(?=\s*$)/.exec(text) : null
       const word = last?.[0].toLowerCase()
-      return list.includes(word as W) ? matched(last, word) : []
+      return list.includes(word as W) ? spotOfMatch(last, word) : []
     },
     suggest: (typed) => choices.filter(({ value }) => value.startsWith(typed.trim().toLowerCase())),
   }
@@ -42,7 +42,7 @@ interface SpelledChoice {
 }
 
 /** A kind for one of a list, known by how it is written anywhere in a text; the earlier ones go first. */
-export function named<T extends SpelledChoice>(what: string, list: readonly T[], example: string): ValueKind<T> {
+export function namedChoice<T extends SpelledChoice>(what: string, list: readonly T[], example: string): ValueKind<T> {
   const expects = `one of ${list.map(({ name }) => name).join(', ')}`
   const patterns = list.map((each) => ({
     each,
@@ -57,7 +57,7 @@ export function named<T extends SpelledChoice>(what: string, list: readonly T[],
       const found = patterns.find(({ each, alone }) => alone.test(text) || each.name === text.trim())
       return found?.each ?? refuse(what, text, expects, example)
     },
-    spot: ({ text }): Spot[] => matched(patterns.find(({ inside }) => inside.test(text))?.inside.exec(text)),
+    spot: ({ text }): Spot[] => spotOfMatch(patterns.find(({ inside }) => inside.test(text))?.inside.exec(text)),
     suggest: (typed) =>
       list
         .filter(({ name }) => name.toLowerCase().includes(typed.trim().toLowerCase()))

@@ -7,7 +7,7 @@ import { quoted, Refusal } from '../declarations/refusal.ts'
 import { daysMeant, whichDay } from './day.ts'
 import { DAY, MONTH, WEEKDAY } from './scan/times.ts'
 import { readDays } from './schedule.ts'
-import { matched } from './spots.ts'
+import { spotOfMatch } from './spots.ts'
 
 const DATE_EXAMPLE = '/quiz pause until 2027-01-07'
 const ISO = /(?<!\d)\d{4}-\d{2}-\d{2}(?!\d)/
@@ -54,7 +54,7 @@ export const date: ValueKind<Temporal.PlainDate> = {
       /\b(?:until|till) (?:[^,.;?!]|(?<=\d)\.(?=\d)|(?<=\.\d+)\.|, (?=\d))+?(?= please|[;?!]|,(?! \d)|(?<!\.\d+)\.(?!\d)|$)|\bthrough [^,.;?!]+|\bfor (?:\w+ ){1,3}(?:day|week|month)s?\b/i.exec(
         text,
       )
-    return matched(found, found?.[0].replace(/^(?:until|till) /i, ''))
+    return spotOfMatch(found, found?.[0].replace(/^(?:until|till) /i, ''))
   },
 }
 
@@ -133,7 +133,7 @@ export const period: ValueKind<Period> = {
   spot({ text, origin }): Spot[] {
     const found = PERIOD_SPOT.exec(text)
     // "/quiz mon-fri 9:00" names the days of a schedule.
-    return origin === 'line' && readDays(found?.[0] ?? '') ? [] : matched(found)
+    return origin === 'line' && readDays(found?.[0] ?? '') ? [] : spotOfMatch(found)
   },
 }
 

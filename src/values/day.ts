@@ -62,7 +62,7 @@ interface When {
 }
 
 /** Without a year, it's the latest such day or the next one. */
-function dated({ today, tense }: When, day: number, month: number, year?: string): Day | undefined {
+function resolveDate({ today, tense }: When, day: number, month: number, year?: string): Day | undefined {
   if (year) return calendarDay(Number(year.padStart(4, '20')), month, day)
   const inYears = (...years: number[]): Day[] => years.flatMap((by) => calendarDay(today.year + by, month, day) ?? [])
   return tense === 'past'
@@ -74,7 +74,7 @@ function dated({ today, tense }: When, day: number, month: number, year?: string
 const inComingMonth = ({ today }: When, day: number, month: number): Day =>
   new Temporal.PlainDate(today.year + Number(month < today.month), month, day)
 
-function counted(count = '', unit = ''): Temporal.Duration | undefined {
+function toDuration(count = '', unit = ''): Temporal.Duration | undefined {
   const many = /^an?$/.test(count) ? 1 : numberOf(count)
   return Number.isInteger(many) && many < 10_000 ? Temporal.Duration.from({ [`${unit}s`]: many }) : undefined
 }
@@ -88,22 +88,22 @@ const IN_ANY_TENSE: readonly Spelling[] = [
   spelling('tomorrow|tmrw?', ({ today }) => today.add({ days: 1 })),
   spelling('day after tomorrow', ({ today }) => today.add({ days: 2 })),
   spelling(String.raw`(\d{4})[-/.](\d\d?)[-/.](\d\d?)`, (when, year, month, day) =>
-    dated(when, Number(day), Number(month), year),
+    resolveDate(when, Number(day), Number(month), year),
   ),
   // Jira writes "18/Mar/26".
   spelling(String.raw`${NTH}[ /-](?:of )?${NAMED_MONTH}(?:[ /-](\d{4}|(?<! )\d\d))?`, (when, day, month, year) =>
-    dated(when, Number(day), monthOf(month), year),
+    resolveDate(when, Number(day), monthOf(month), year),
   ),
   spelling(String.raw`${NAMED_MONTH}\.? (?:the )?${NTH}${YEAR}`, (when, month, day, year) =>
-    dated(when, Number(day), monthOf(month), year),
+    resolveDate(when, Number(day), monthOf(month), year),
   ),
   // With dots the day comes first. Without the last dot, "3.11" is more likely a version.
   spelling(String.raw`(\d\d?)\.(\d\d?)(?:\.(\d{4})?|(?<=^(?:1[3-9]|[23]\d)\.\d+))${YEAR}`, (when, day, month, a, b) =>
-    dated(when, Number(day), Number(month), a ?? b),
+    resolveDate(when, Number(day), Number(month), a ?? b),
   ),
   spelling(String.raw`(\d\d?)(?:/|-(?=\d\d?-)|(?<=\d\d)-(?=\d\d))(\d\d?)(?:[ /-](\d{4}|\d\d))?`, (when, a, b, year) => [
-    dated(when, Number(a), Number(b), year),
-    dated(when, Number(b), Number(a), year),
+    resolveDate(when, Number(a), Number(b), year),
+    resolveDate(when, Number(b), Number(a), year),
   ]),
   spelling(String.raw`(\d\d?)(?:st|nd|rd|th)`, ({ today, tense }, nth) => {
     const months = [today, today.add({ months: tense === 'past' ? -1 : 1 })]
@@ -116,7 +116,7 @@ const IN_THE_PAST: readonly Spelling[] = [
   spelling("yesterday|y['’]?day|yest|last night", ({ today }) => today.subtract({ days: 1 })),
   spelling('day before yesterday', ({ today }) => today.subtract({ days: 2 })),
   spelling(String.raw`(\w+) (day|week)s? ago`, ({ today }, count, unit) => {
-    const length = counted(count, unit)
+    const length = toDuration(count, unit)
     return length && today.subtract(length)
   }),
   spelling(`(?:this )?${WEEKDAY}s?`, ({ today }, name) => onOrBefore(today, weekdayNumber(name))),
@@ -136,7 +136,7 @@ const AHEAD: readonly Spelling[] = [
     inWeek(today, weekdayNumber(a ?? b), 1),
   ),
   spelling(String.raw`(?:in |within |for )?(\w+) (day|week|month)s?`, ({ today }, count, unit) => {
-    const length = counted(count, unit)
+    const length = toDuration(count, unit)
     return length && today.add(length)
   }),
   spelling('(end of )?next week', ({ today, tense }, end) =>
@@ -162,7 +162,7 @@ const AHEAD: readonly Spelling[] = [
 
 const SPELLINGS = { past: [...IN_ANY_TENSE, ...IN_THE_PAST], ahead: [...IN_ANY_TENSE, ...AHEAD] }
 
-const normalized = (text: string): string =>
+const normalizeDayText = (text: string): string =>
   text
     .toLowerCase()
     .replace(/,|(?<=[a-z])\./g, ' ')
@@ -182,7 +182,7 @@ const WEEKDAY_AND_DATE = new RegExp(String.raw`^${WEEKDAY} (?:the )?(.*\d.*)$`)
 
 /** Every day that the whole text may mean. There are several for "3/11", and for "Mon 17 Nov" if the 17th isn't a Monday. */
 export function daysMeant(text: string, today: Day, tense: Tense = 'past'): readonly Day[] {
-  const words = normalized(text)
+  const words = normalizeDayText(text)
   const [, name, date] = WEEKDAY_AND_DATE.exec(words) ?? []
   const days = spelledDays(date ?? words, { today, tense })
   const fitting = days.filter(({ dayOfWeek }) => name === undefined || dayOfWeek === weekdayNumber(name))
@@ -235,7 +235,7 @@ const BARE_WEEKDAY = new RegExp(`^${WEEKDAY}s?$`)
  * @param back how many days before that day it may be
  */
 export function weekdayNear(text: string, day: Day, back: number, clock: Clock): Day | undefined {
-  const [, name] = BARE_WEEKDAY.exec(normalized(text)) ?? []
+  const [, name] = BARE_WEEKDAY.exec(normalizeDayText(text)) ?? []
   if (name === undefined) return undefined
   const near = onOrAfter(day.subtract({ days: back }), weekdayNumber(name))
   return isAfter(near, todayOf(clock)) ? dayOf(text, clock) : near

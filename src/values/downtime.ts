@@ -5,12 +5,12 @@ import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Quantity } from '../declarations/values.ts'
 import type { Ratio } from '../math/rational.ts'
 import { clockOf } from './asker-zone.ts'
-import { around } from './nearby-words.ts'
+import { wordsAround } from './nearby-words.ts'
 import { listIn } from './outage/list.ts'
 import { outageQuantitiesIn } from './outage/quantities.ts'
 import { type Outages, outages, type ParsedOutage } from './outages.ts'
 import { quantitiesIn } from './quantity.ts'
-import { replaced } from './spots.ts'
+import { replaceRange } from './spots.ts'
 
 /** A day by date or by name. Without one a range is worth its length only: "February, 9:37-13:54" is on some day of it. */
 const DATE =
@@ -46,7 +46,7 @@ export const downtimes: ValueKind<readonly ParsedOutage[]> = {
     const undated = outageQuantitiesIn(text).filter((each) => each.kind === 'clock' && !DATE.test(each.text))
     const asLengths = undated.reduceRight((out, range) => {
       const [only] = listIn(range.text, clock)
-      return only && !only.length ? replaced(out, range, `${only.outage.seconds}s`) : out
+      return only && !only.length ? replaceRange(out, range, `${only.outage.seconds}s`) : out
     }, text)
     return outages.pin?.(asLengths, context) ?? asLengths
   },
@@ -61,7 +61,7 @@ const LEFT_OUT =
   /(?<!\p{L})(?:planned|scheduled|announced|exclud\p{L}*|without|not count\p{L}*|n['’]t count|not count)/iu
 
 const isPlanned = (passage: Passage, quantity: Quantity): boolean => {
-  const { before, after } = around(passage, quantity)
+  const { before, after } = wordsAround(passage, quantity)
   return isTime(quantity) && (BEFORE.test(before) || AFTER.test(after))
 }
 

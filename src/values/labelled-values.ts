@@ -5,7 +5,7 @@
 
 import type { Claim, Options, Passage, ValueKind, Wants } from '../declarations/option.ts'
 import type { Quantity } from '../declarations/values.ts'
-import { around, BETWEEN, type Label, lazy } from './nearby-words.ts'
+import { BETWEEN, type Label, lazy, wordsAround } from './nearby-words.ts'
 import { matchesOf } from './scan/patterns.ts'
 
 /** Labels that are everyday grammar too. Any other label beats them. */
@@ -41,7 +41,7 @@ export function claimsOf(label: Label): Wants['claims'] {
     lazy(`(?<!\\p{L})(?:${words ?? '(?!)'})(?![\\p{L}\\p{N}])`, 'giu'),
   ) as [() => RegExp, () => RegExp]
   return (quantity, passage) => {
-    const { before, after } = around(passage, quantity)
+    const { before, after } = wordsAround(passage, quantity)
     const setting = { quantity, before, after, reach: isOne(quantity) ? 0 : 3 }
     return [
       ...labelsBefore(setting, leading()),

@@ -2,7 +2,7 @@
 
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { TextRange } from '../declarations/values.ts'
-import { blanked } from './values.ts'
+import { blankOut } from './values.ts'
 
 /** These say nothing in any value. */
 const FILLERS = 'a an the our of and about around roughly approx approximately just only is was were'
@@ -10,7 +10,7 @@ const FILLERS = 'a an the our of and about around roughly approx approximately j
 /** The first word or number outside the spans that isn't a filler or one of `words`, which stand apart by spaces. */
 export function leftOver(text: string, used: readonly TextRange[], words = ''): string | undefined {
   const known = `${FILLERS} ${words}`.split(/\s+/)
-  const rest = blanked(text, used)
+  const rest = blankOut(text, used)
   return text.matchAll(/[\p{L}\p{N}]+(?:[-:.'’][\p{L}\p{N}]+)*/gu).find(({ 0: word, index }) => {
     const unused = rest.slice(index, index + word.length)
     // A value may have an ending ("November's"), but no second number ("10m-20m").

@@ -20,7 +20,7 @@ const REACH = 48
 const BREAK = new RegExp(String.raw`[,;\n()|>${TAKEN}]|[.?!](?=\s)|\s(?:and|then|but|plus)\s`, 'gi')
 
 /** The words before a quantity, back to what ends them; and those after. */
-export function around({ text, quantities }: Passage, quantity: Quantity): Words {
+export function wordsAround({ text, quantities }: Passage, quantity: Quantity): Words {
   // Quantities stand in order and do not overlap, so only its two neighbours matter.
   const at = quantityIndexAt(quantities, quantity.from)
   const isListed = quantities[at]?.from === quantity.from
@@ -31,7 +31,10 @@ export function around({ text, quantities }: Passage, quantity: Quantity): Words
   const breaks = matchesOf(head, BREAK).at(-1)
   const start = breaks ? breaks.index + breaks[0].length : 0
   const end = tail.search(BREAK)
-  return { before: plain(head.slice(start)), after: plain(end < 0 ? tail : tail.slice(0, end)) }
+  return {
+    before: normalizeLabelText(head.slice(start)),
+    after: normalizeLabelText(end < 0 ? tail : tail.slice(0, end)),
+  }
 }
 
 export interface Words {
@@ -40,7 +43,7 @@ export interface Words {
 }
 
 /** "window=7d" names its value as "window 7d" does. */
-const plain = (text: string): string => text.toLowerCase().replaceAll('=', ' ')
+const normalizeLabelText = (text: string): string => text.toLowerCase().replaceAll('=', ' ')
 
 /** Where the first quantity stands that begins at `from` or after it. */
 function quantityIndexAt(quantities: readonly Quantity[], from: number): number {
@@ -60,12 +63,12 @@ function quantityIndexAt(quantities: readonly Quantity[], from: number): number 
 export const BETWEEN =
   'of|is|are|was|were|be|being|must be|should be|takes?|taking|took|in|at|after|within|for|to|with|by|about|around|only|just|up to|time|a|an|the|every|each|our|its|from|than|most|less|under|below|quorum|size|set|needs?|means?|it|them|this|that|all|those'
 /** A few words may stand between: "mtbf is about 1000h", "50 parallel calls". */
-const last = (words: string): Lazy =>
+const labelBeforePattern = (words: string): Lazy =>
   lazy(
     `(?<![\\p{L}])(?:${words})(?![\\p{L}])(?:[^\\p{L}\\p{N}]+(?:${BETWEEN}))*(?:[^\\p{L}\\p{N}]+[\\p{L}'-]+){0,3}[^\\p{L}\\p{N}]*$`,
     'iu',
   )
-const first = (words: string): Lazy =>
+const labelAfterPattern = (words: string): Lazy =>
   lazy(
     `^[^\\p{L}\\p{N}]*(?:(?:${BETWEEN})[^\\p{L}\\p{N}]+)*(?:[\\p{L}'-]+[^\\p{L}\\p{N}]+){0,2}?(?:${words})(?![\\p{L}])`,
     'iu',
@@ -85,10 +88,13 @@ export const patternOf = ({ before, after }: Label): string =>
   [before, after].filter((each) => each !== undefined).join('|')
 
 /** A test of whether a quantity is labelled so. */
-export function labelled({ before, after }: Label): (passage: Passage, quantity: Quantity) => boolean {
-  const [head, tail] = [before === undefined ? undefined : last(before), after === undefined ? undefined : first(after)]
+export function labelMatcher({ before, after }: Label): (passage: Passage, quantity: Quantity) => boolean {
+  const [head, tail] = [
+    before === undefined ? undefined : labelBeforePattern(before),
+    after === undefined ? undefined : labelAfterPattern(after),
+  ]
   return (passage, quantity) => {
-    const near = around(passage, quantity)
+    const near = wordsAround(passage, quantity)
     return (head?.().test(near.before) || tail?.().test(near.after)) ?? false
   }
 }

@@ -5,8 +5,8 @@ import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Clock, Quantity } from '../declarations/values.ts'
 import { equal, ONE, type Ratio, sum } from '../math/rational.ts'
 import { clockOf } from './asker-zone.ts'
-import { around } from './nearby-words.ts'
-import { between, buildOutages } from './outage/build.ts'
+import { wordsAround } from './nearby-words.ts'
+import { buildOutages, textBetween } from './outage/build.ts'
 import { type Counted, inRequests, readCounted } from './outage/counts.ts'
 import {
   areRivals,
@@ -26,7 +26,7 @@ import { hasOwnSpelling, outageQuantitiesIn } from './outage/quantities.ts'
 import { MOST_OUTAGES, tooMany } from './outage/report.ts'
 import { gaugeAround } from './outage/unclear-number.ts'
 import { onlyQuantity, quantitiesIn } from './quantity.ts'
-import { overlap, together } from './spots.ts'
+import { overlap, spotsOfOneValue } from './spots.ts'
 import { ANY_TIME, pinRange } from './time.ts'
 import { valuesIn } from './values.ts'
 
@@ -56,7 +56,7 @@ const NOT_IMPACT_BEFORE =
 /** Whether two neighbours may not simply add up. They're then taken as one, to be asked about. */
 function areUnclear({ text, origin }: Passage, one: Listed, next: Listed): boolean {
   if (areRivals(text, one, next)) return true
-  const isOneList = origin === 'line' && ![TAKEN, ';'].some((sign) => between(text, one, next).includes(sign))
+  const isOneList = origin === 'line' && ![TAKEN, ';'].some((sign) => textBetween(text, one, next).includes(sign))
   return isOneList && wordBetween(text, one, next) !== undefined
 }
 
@@ -71,7 +71,7 @@ function spotRun(text: string, run: readonly Listed[]): Spot[] {
   }
   const [ahead, behind] = [shareBeside(first), first === last ? undefined : shareBeside(last)]
   const written = `${withShare(ahead, text.slice(times.from, times.to))} ${behind?.text ?? ''}`
-  return together([times, ahead ?? [], behind ?? []].flat(), written.trim())
+  return spotsOfOneValue([times, ahead ?? [], behind ?? []].flat(), written.trim())
 }
 
 /** Each outage with its share. A length that only repeats a range is taken without a text. */
@@ -82,7 +82,7 @@ function spotTimes(passage: Passage): Spot[] {
     return range ? { ...range, from: each.from, to: each.to } : asLength(each)
   })
   const ofOutages = quantities.filter((each) => {
-    const { before, after } = around(passage, each)
+    const { before, after } = wordsAround(passage, each)
     return !NOT_IMPACT.test(after) && !NOT_IMPACT_BEFORE.test(before)
   })
   const shares = sharesIn(text, ofOutages, times)
@@ -96,7 +96,7 @@ function spotTimes(passage: Passage): Spot[] {
   const spots = runs.flatMap((run) => spotRun(text, run))
   // A count of requests beside outages is taken too, so that the refusal can say why they don't go together.
   const counts = ofOutages.filter(({ kind, from }) => kind === 'of' && !spots.some((spot) => spot.from === from))
-  return [...spots, ...counts, ...together(times, '')]
+  return [...spots, ...counts, ...spotsOfOneValue(times, '')]
 }
 
 /** A number that nothing else has claimed is asked for its unit. */
@@ -108,7 +108,7 @@ const spotBare = (passage: Passage): Spot[] =>
         (passage.origin === 'line' ||
           // What looks like a target is one that has no place here.
           (!/^9\d[.,]\d/.test(each.digits) &&
-            /(?:down|outage|lasted|for|after|of|by)\s*$/.test(around(passage, each).before))),
+            /(?:down|outage|lasted|for|after|of|by)\s*$/.test(wordsAround(passage, each).before))),
     )
     .slice(0, 1)
 
@@ -116,7 +116,7 @@ const spotBare = (passage: Passage): Spot[] =>
 const MOST_NUMBERS = 8 * MOST_OUTAGES
 
 /** Undefined if the text has no times. What is asked back of one outage is offered with all the others. */
-export function listed(text: string, clock: Clock): readonly Listed[] | undefined {
+export function parseListedOutages(text: string, clock: Clock): readonly Listed[] | undefined {
   const quantities = quantitiesIn(text)
   const count = quantities.filter(isTime).length
   if (count > MOST_OUTAGES) throw tooMany(count)
@@ -148,14 +148,14 @@ function refuseSum(parts: readonly string[], lists: readonly (readonly Listed[])
   throw new Refusal('mixed', `Is ${quoted(part)} the total of the others, or one more outage?`, EXAMPLE, likely)
 }
 
-function parsed(each: Listed): ParsedOutage {
+function toParsedOutage(each: Listed): ParsedOutage {
   const { from, seconds, day } = each.outage
   const when = from === undefined ? day && { day } : { from, to: from + Math.round(seconds * 1000) }
   return { seconds: exactSeconds(each), impact: each.share?.impact ?? ONE, ...when }
 }
 
-export function pinned(each: Listed): string {
-  const { from, to, day } = parsed(each)
+export function absoluteOutageText(each: Listed): string {
+  const { from, to, day } = toParsedOutage(each)
   const length = `${each.length?.text}${day ? ` on ${day}` : ''}`
   return withShare(each.share, from === undefined || to === undefined ? length : pinRange({ from, to }))
 }
@@ -165,8 +165,8 @@ export function pinned(each: Listed): string {
  * about them.
  */
 export function inPlainSpelling(text: string, clock: Clock): string {
-  const list = listed(text, clock)
-  return list && hasOwnSpelling(text) ? list.map(pinned).join(';') : text
+  const list = parseListedOutages(text, clock)
+  return list && hasOwnSpelling(text) ? list.map(absoluteOutageText).join(';') : text
 }
 
 export const outages: ValueKind<Outages> = {
@@ -183,19 +183,19 @@ export const outages: ValueKind<Outages> = {
   async pin(text, context) {
     if (!valuesIn(text).some(({ kind }) => kind === 'day' || kind === 'time' || kind === 'range')) return text
     return (
-      listed(text, await clockOf(context))
-        ?.map(pinned)
+      parseListedOutages(text, await clockOf(context))
+        ?.map(absoluteOutageText)
         .join(';') ?? text
     )
   },
   read(given, { asker }) {
     // In a sentence "95 of 20000" may be a target and a total. As the value of this option it can't.
     const text = given.replace(/^9\d of \S+$/, '$& failed')
-    const list = listed(text, { ...ANY_TIME, now: asker.now })
+    const list = parseListedOutages(text, { ...ANY_TIME, now: asker.now })
     if (!list) return readCounted(text, quantitiesIn(text)) ?? readNone(text)
     const unpinned = list.find(({ outage }) => outage.written)?.outage.written
     if (unpinned) throw new Refusal('bad-range', `I can't read ${quoted(unpinned)}.`, EXAMPLE)
-    return { basis: 'time', list: list.map(parsed) }
+    return { basis: 'time', list: list.map(toParsedOutage) }
   },
 }
 

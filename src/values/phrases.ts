@@ -5,10 +5,10 @@ import { UNSAID } from '../declarations/subcommand.ts'
 import type { Ratio } from '../math/rational.ts'
 import { unlabelledIf } from './labelled-values.ts'
 import { compile } from './scan/patterns.ts'
-import { matched } from './spots.ts'
+import { spotOfMatch } from './spots.ts'
 
 /** The same kind, whose value may be followed by words that say nothing more: they are taken with it. */
-export const followed = <T>(kind: ValueKind<T>, tail: RegExp): ValueKind<T> => ({
+export const withTrailingWords = <T>(kind: ValueKind<T>, tail: RegExp): ValueKind<T> => ({
   ...kind,
   spot: (passage): readonly Spot[] =>
     (kind.spot?.(passage) ?? []).map((spot) => {
@@ -50,7 +50,7 @@ export const inTrillions = <T>(kind: ValueKind<T>): ValueKind<T> => ({
     const match = LARGE_NUMBER.exec(passage.text)
     if (!match) return kind.spot?.(passage) ?? []
     const [, count = '', scale = ''] = match
-    return matched(match, `${/\d/.test(count) ? count : '1'}e${LARGE[scale.toLowerCase()]}`)
+    return spotOfMatch(match, `${/\d/.test(count) ? count : '1'}e${LARGE[scale.toLowerCase()]}`)
   },
 })
 
@@ -58,16 +58,17 @@ export const inTrillions = <T>(kind: ValueKind<T>): ValueKind<T> => ({
 export const withSynonyms = <T>(kind: ValueKind<T>, words: readonly (readonly [RegExp, string])[]): ValueKind<T> => ({
   ...kind,
   ...unlabelledIf(kind, (text) => words.some(([pattern]) => pattern.test(text))),
-  read: (text, context) => kind.read(words.find(([pattern]) => whole(pattern).test(text))?.[1] ?? text, context),
+  read: (text, context) =>
+    kind.read(words.find(([pattern]) => anchorPattern(pattern).test(text))?.[1] ?? text, context),
   spot(passage): readonly Spot[] {
     const [first] = words
-      .flatMap(([pattern, text]) => matched(pattern.exec(passage.text), text))
+      .flatMap(([pattern, text]) => spotOfMatch(pattern.exec(passage.text), text))
       .sort((a, b) => a.from - b.from)
     return first ? [first] : (kind.spot?.(passage) ?? [])
   },
 })
 
-const whole = (pattern: RegExp): RegExp => compile(`^\\s*(?:${pattern.source})\\s*$`, pattern.flags)
+const anchorPattern = (pattern: RegExp): RegExp => compile(`^\\s*(?:${pattern.source})\\s*$`, pattern.flags)
 
 const SAID =
   /(?<![\p{L}\d])(?:(?:rpo|recovery point(?: objective)?)\s*(?:=|:|of|is|must be)?\s*(?:0|zero|none)(?![\p{L}\d]|[.,]\d)|(?:no|zero|without(?: any)?) (?:(?:data ?)?loss|lost (?:data|writes|orders))|lossless|never lose (?:any )?(?:data|writes?|orders?)|0(?= data loss))/iu
@@ -80,7 +81,7 @@ export const orNothing = (kind: ValueKind<Ratio>): ValueKind<Ratio> =>
   ])
 
 /** The same kind, found in a sentence only if it has one of these words. "A second" and "an hour" are passed over there. */
-export const mentioned = <T>(kind: ValueKind<T>, words: RegExp): ValueKind<T> => ({
+export const onlyIfMentioned = <T>(kind: ValueKind<T>, words: RegExp): ValueKind<T> => ({
   ...kind,
   spot(passage) {
     if (passage.origin === 'line') return kind.spot?.(passage) ?? []
@@ -90,7 +91,7 @@ export const mentioned = <T>(kind: ValueKind<T>, words: RegExp): ValueKind<T> =>
 })
 
 /** The same kind, asked for if a sentence speaks of it without a value: "every service retries" isn't the default of one layer. */
-export const implied = <T>(kind: ValueKind<T>, words: RegExp, question: string): ValueKind<T> => ({
+export const askIfImplied = <T>(kind: ValueKind<T>, words: RegExp, question: string): ValueKind<T> => ({
   ...kind,
   spot(passage) {
     const found = kind.spot?.(passage) ?? []

@@ -55,8 +55,8 @@ function parseQuantities(text: string): readonly Quantity[] {
 
 /** How far the words beside a value are looked at, in characters. */
 const REACH = 80
-const before = (text: string, from: number): string => text.slice(Math.max(0, from - REACH), from)
-const after = (text: string, to: number): string => text.slice(to, to + REACH)
+const textBefore = (text: string, from: number): string => text.slice(Math.max(0, from - REACH), from)
+const textAfter = (text: string, to: number): string => text.slice(to, to + REACH)
 const lengthOf = (pattern: RegExp, text: string): number => pattern.exec(text)?.[0].length ?? 0
 
 /** Not a part of a name, a version or a path. A window may follow its target after a slash: "99.9/30d". */
@@ -66,7 +66,7 @@ function standsFree({ kind, from, to }: Placed, text: string): boolean {
   // "40m@25%" is an outage and its share.
   if ((kind === 'percent' || kind === 'duration') && ahead.endsWith('@')) return true
   if (/(?:[\p{L}\p{N}_/@#$]|[\p{L}\p{N}][.:'-]|\p{N},)$/u.test(ahead)) return false
-  return (kind !== 'number' && kind !== 'times') || !/^(?:[\p{L}\p{N}_]|['’]s(?!\p{L}))/u.test(after(text, to))
+  return (kind !== 'number' && kind !== 'times') || !/^(?:[\p{L}\p{N}_]|['’]s(?!\p{L}))/u.test(textAfter(text, to))
 }
 
 const FIRST_NUMBER = new RegExp(`^(?:${NUMBER}|twice|thrice)`, 'iu')
@@ -114,16 +114,16 @@ function withSign(amount: Ratio, from: number, text: string): { amount: Ratio; f
 
 const parseRange = ({ from, to }: Scanned, text: string): Placed => ({
   kind: 'clock',
-  from: from - lengthOf(/\b(?:from|between|started|began)(?: at)? $/i, before(text, from)),
+  from: from - lengthOf(/\b(?:from|between|started|began)(?: at)? $/i, textBefore(text, from)),
   // A zone that doesn't exist belongs to the range too, so that it's refused.
-  to: to + lengthOf(/^ [A-Z][a-z]+\/[A-Z]\w+/, after(text, to)),
+  to: to + lengthOf(/^ [A-Z][a-z]+\/[A-Z]\w+/, textAfter(text, to)),
 })
 
 /** Without "at", am, pm or a zone, "1:30" may be a length as well as a time. */
 function parseTime(token: Scanned, text: string): Placed | undefined {
   const { time = '', zone = '' } = token.parts ?? {}
   const start = token.from + token.text.indexOf(time)
-  const at = lengthOf(/(?:\bat |@ ?)$/i, before(text, start))
+  const at = lengthOf(/(?:\bat |@ ?)$/i, textBefore(text, start))
   if (at === 0 && /^[\d:]+$/.test(time + zone))
     return time.length > 5 ? undefined : { kind: 'colon', from: start, to: start + time.length }
   return /\d/.test(time) ? { kind: 'time', from: start - at, to: start + time.length + zone.length } : undefined
@@ -137,7 +137,7 @@ function parseNines({ from, to, parts = {} }: Scanned, share: Ratio): Placed {
 
 function parseFraction({ from, text: written }: Scanned, share: Ratio, text: string): Placed | undefined {
   const to = from + lengthOf(FRACTION, written)
-  const isShare = share.n > 1n || AFTER_FRACTION.test(after(text, to))
+  const isShare = share.n > 1n || AFTER_FRACTION.test(textAfter(text, to))
   return to > from && isShare ? { kind: 'fraction', share, from, to } : undefined
 }
 
@@ -173,12 +173,12 @@ const PER = pattern(
 /** "250 requests a second", "14.4x 30d" */
 function withUnit(count: Placed, text: string, end: number): Placed | undefined {
   if (count.kind !== 'number') return undefined
-  const times = lengthOf(/^\s?[x×](?= )/i, after(text, count.to))
+  const times = lengthOf(/^\s?[x×](?= )/i, textAfter(text, count.to))
   if (times > 0 && (times === 1 || count.value.d === 1n))
     return { kind: 'times', count: count.value, from: count.from, to: count.to + times }
-  if (/(?:^|\s)[x×] $/i.test(before(text, count.from)) && count.value.d === 1n && count.from - 2 >= end)
+  if (/(?:^|\s)[x×] $/i.test(textBefore(text, count.from)) && count.value.d === 1n && count.from - 2 >= end)
     return { kind: 'times', count: count.value, from: count.from - 2, to: count.to }
-  const [words, unit = ''] = PER.exec(after(text, count.to)) ?? []
+  const [words, unit = ''] = PER.exec(textAfter(text, count.to)) ?? []
   const seconds = unitOf(unit)
   // "99.97 allow per month" is a target and its window, and "99.9 an hour and a half" one and its outage.
   if (!words || !seconds) return undefined
@@ -199,8 +199,8 @@ interface Pair {
 function joinPair(a: Placed, b: Placed, text: string, end: number): Placed | undefined {
   if (b.from - a.to > REACH) return undefined
   const ahead = text.slice(Math.max(end, a.from - REACH), a.from)
-  const pair = { a, b, ahead, gap: text.slice(a.to, b.from), behind: after(text, b.to) }
-  return partOfWhole(pair) ?? creditTier(pair) ?? repeated(pair)
+  const pair = { a, b, ahead, gap: text.slice(a.to, b.from), behind: textAfter(text, b.to) }
+  return partOfWhole(pair) ?? creditTier(pair) ?? multiplyLength(pair)
 }
 
 const OF = pattern(
@@ -271,7 +271,7 @@ function listsMore(behind: string): boolean {
 }
 
 /** "3 x 14m", "two outages of 14 minutes", "two 14 minute outages": all of them together. */
-function repeated({ a, b, gap, behind }: Pair): Placed | undefined {
+function multiplyLength({ a, b, gap, behind }: Pair): Placed | undefined {
   if (a.kind !== 'number' || b.kind !== 'duration' || a.value.d !== 1n || a.value.n < 0n || a.value.n > 999n)
     return undefined
   const isRepeated =

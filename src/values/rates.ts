@@ -4,10 +4,10 @@ import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
 import { abs, compare, mul, ONE, type Ratio, ratio, sign, sub } from '../math/rational.ts'
 import { type AmountSpec, amount, bandwidth, rate, real } from './amount.ts'
 import { isOne } from './labelled-values.ts'
-import { around } from './nearby-words.ts'
+import { wordsAround } from './nearby-words.ts'
 import { unitOf } from './scan/lengths.ts'
 import { readNumber } from './scan/numbers.ts'
-import { matched } from './spots.ts'
+import { spotOfMatch } from './spots.ts'
 import type { Window } from './window.ts'
 
 /** How many a second; on a typed line "1000" is 1000/s. In a sentence a number needs its unit, since it may count anything. */
@@ -52,7 +52,7 @@ export function line(spec: AmountSpec): ValueKind<Ratio> {
     spot(passage): readonly Spot[] {
       const found = strict.spot?.(passage) ?? []
       const match = LINE.exec(passage.text)
-      return found.length > 0 ? found : matched(match, inFull(match?.[0] ?? ''))
+      return found.length > 0 ? found : spotOfMatch(match, inFull(match?.[0] ?? ''))
     },
   }
 }
@@ -121,7 +121,7 @@ export const traffic: ValueKind<Traffic> = {
   },
   spot: (passage: Passage): Spot[] =>
     passage.quantities
-      .filter((each) => each.kind === 'rate' && !FAILURES.test(each.text + around(passage, each).after))
+      .filter((each) => each.kind === 'rate' && !FAILURES.test(each.text + wordsAround(passage, each).after))
       .slice(0, 1),
 }
 

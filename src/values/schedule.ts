@@ -6,7 +6,7 @@ import { bareAnswer } from './answer.ts'
 import { DAY_MINUTES, minutesOf, TIME, timeOfDayText, WITHOUT_COLON } from './clock-time.ts'
 import { DAYS } from './day.ts'
 import { matchesOf } from './scan/patterns.ts'
-import { matched } from './spots.ts'
+import { spotOfMatch } from './spots.ts'
 
 export type Day = (typeof DAYS)[number]
 
@@ -29,15 +29,15 @@ const DAY =
  */
 export function readDays(text: string): readonly Day[] | undefined {
   const low = text.trim().toLowerCase().replace(/\s+/g, ' ')
-  const whole = named(low)
+  const whole = daysNamed(low)
   if (whole) return whole
   const joined = low.replace(/\s*(?:[-–—]|\bto\b|\bthrough\b|\buntil\b)\s*/g, '-')
   const parts = joined.split(/\s*[,;&+]\s*|\s+/).filter((each) => each !== '' && each !== 'and')
-  const lists = parts.map((part) => named(part) ?? range(part) ?? [])
-  return parts.length > 0 && lists.every(({ length }) => length > 0) ? ordered(lists.flat()) : undefined
+  const lists = parts.map((part) => daysNamed(part) ?? range(part) ?? [])
+  return parts.length > 0 && lists.every(({ length }) => length > 0) ? inWeekOrder(lists.flat()) : undefined
 }
 
-function named(text: string): readonly Day[] | undefined {
+function daysNamed(text: string): readonly Day[] | undefined {
   const group = NAMES.find(([pattern]) => pattern.test(text))
   if (group) return group[1]
   const day = DAY.exec(text)?.[1]
@@ -45,7 +45,7 @@ function named(text: string): readonly Day[] | undefined {
 }
 
 function range(text: string): readonly Day[] | undefined {
-  const [from, to, more] = text.split('-').map(named)
+  const [from, to, more] = text.split('-').map(daysNamed)
   if (more !== undefined || from?.length !== 1 || to?.length !== 1) return undefined
   const round = [...DAYS, ...DAYS].slice(DAYS.indexOf(from[0] as Day))
   return round.slice(0, round.indexOf(to[0] as Day) + 1)
@@ -53,7 +53,7 @@ function range(text: string): readonly Day[] | undefined {
 
 /** The shortest usual name of these days, which `readDays` reads: "daily", "weekdays", "mon-thu", "mon,wed". */
 export function writeDays(days: Iterable<Day>): string {
-  const list = ordered([...days])
+  const list = inWeekOrder([...days])
   const text = list.join(',')
   if (list.length === DAYS.length) return 'daily'
   if (text === WEEKDAYS.join(',')) return 'weekdays'
@@ -67,7 +67,7 @@ export function writeDays(days: Iterable<Day>): string {
 /** The day of the week of a date. */
 export const dayOf = (date: Temporal.PlainDate): Day => DAYS[date.dayOfWeek - 1] ?? 'mon'
 
-const ordered = (days: readonly Day[]): readonly Day[] => DAYS.filter((day) => days.includes(day))
+const inWeekOrder = (days: readonly Day[]): readonly Day[] => DAYS.filter((day) => days.includes(day))
 
 const DAYS_EXAMPLE = '/quiz daily 09:00 Europe/Berlin mon,wed,fri'
 const DAY_WORD = '(?:mon|tue|tues|wed|wednes|thu|thur|thurs|fri|sat|satur|sun)(?:days?)?s?'
@@ -129,7 +129,7 @@ function readDayChange(text: string): DayChange | undefined {
   const isSwap = rest.includes('instead of')
   return (current) => {
     const kept = (base.length === 0 || isSwap ? current : base).filter((day) => !dropped.includes(day))
-    return ordered([...kept, ...added, ...(isSwap ? base : [])])
+    return inWeekOrder([...kept, ...added, ...(isSwap ? base : [])])
   }
 }
 
@@ -149,7 +149,7 @@ export const days: ValueKind<DayChange> = {
   },
   spot({ text, origin }): Spot[] {
     const rhythm = OTHER_RHYTHM.exec(text)
-    if (rhythm) return matched(rhythm)
+    if (rhythm) return spotOfMatch(rhythm)
     const lists = [...text.matchAll(DAYS_SPOT)].filter(({ 0: said, 1: list = '', index }) => {
       const before = text.slice(0, index)
       return !(BEFORE_DATE.test(before) || (/\bfrom $/i.test(before) && said === list && readDays(list)?.length === 1))
@@ -158,7 +158,7 @@ export const days: ValueKind<DayChange> = {
     if (daily) lists.unshift(daily)
     const weekly = WEEKLY.exec(text)
     const isEveryDay = lists.every(({ 0: said }) => /^(?:every|each) ?day$/i.test(said))
-    return weekly && isEveryDay ? matched(weekly) : lists.flatMap((each) => matched(each))
+    return weekly && isEveryDay ? spotOfMatch(weekly) : lists.flatMap((each) => spotOfMatch(each))
   },
   suggest: (typed) =>
     ['weekdays', 'daily', 'mon-thu', 'mon,wed,fri', 'tue,thu', 'mon']
@@ -197,7 +197,7 @@ export const timeOfDay: ValueKind<string> = {
     const found = matchesOf(text, TIME_SPOT).filter(({ index }) => !/(?:UTC|GMT) ?[+−-] ?$/i.test(text.slice(0, index)))
     const first = found.find(([time]) => readTimeOfDay(time)) ?? (origin === 'line' ? found[0] : undefined)
     const moved = origin === 'sentence' ? MOVED.exec(text) : null
-    return moved ? matched(moved, moved[1]) : matched(first ?? (sure ? null : HOUR.exec(text)))
+    return moved ? spotOfMatch(moved, moved[1]) : spotOfMatch(first ?? (sure ? null : HOUR.exec(text)))
   },
   suggest: (typed) =>
     Array.from({ length: 24 }, (_, hour) => `${String(hour).padStart(2, '0')}:00`)

@@ -19,7 +19,7 @@ interface Span {
 }
 
 /** In "1 to 10 Dec" and "October and November 2025", one end lends the other its month or its year. */
-function completed(parts: readonly string[]): string[] {
+function completeRangeEnds(parts: readonly string[]): string[] {
   const [first = '', last = ''] = [parts[0], parts.at(-1)]
   const year = / (20\d\d)$/.exec(last)?.[1]
   return parts.map((part) => {
@@ -49,7 +49,9 @@ export function splitSpan(text: string): Span | undefined {
   }
   const texts = parts.filter((part) => part.length > 0).map((part) => part.join(' '))
   // "Month to date" is one period.
-  return texts.length > 1 && texts.at(-1)?.toLowerCase() !== 'date' ? { parts: completed(texts), isRange } : undefined
+  return texts.length > 1 && texts.at(-1)?.toLowerCase() !== 'date'
+    ? { parts: completeRangeEnds(texts), isRange }
+    : undefined
 }
 
 interface Part {

@@ -13,7 +13,7 @@ import { countText, targetText } from '../format/numbers.ts'
 import { cut } from '../format/text.ts'
 import type { SystemPart } from '../math/availability.ts'
 import type { Ratio } from '../math/rational.ts'
-import { together } from './spots.ts'
+import { spotsOfOneValue } from './spots.ts'
 import { EXPRESSION, MOST_PARTS, refuse, type SystemToken, tokens } from './system-tokens.ts'
 import { readTarget } from './target.ts'
 
@@ -254,10 +254,10 @@ export const system: ValueKind<SystemPart> = {
     try {
       const part = readExpression(text)
       // A system needs at least two parts, or several copies of one.
-      return size(part) > 1 ? together(passage.quantities, writeExpression(part)) : []
+      return size(part) > 1 ? spotsOfOneValue(passage.quantities, writeExpression(part)) : []
     } catch {
       // A line with the signs of a system is meant as one, so it's taken, and reading it will say what's wrong.
-      return passage.origin === 'line' && SIGNS.test(text) ? together(passage.quantities, text) : []
+      return passage.origin === 'line' && SIGNS.test(text) ? spotsOfOneValue(passage.quantities, text) : []
     }
   },
 }

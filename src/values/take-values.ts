@@ -6,7 +6,7 @@ import { type Options, type Passage, TAKEN, type ValueKind } from '../declaratio
 import type { Quantity } from '../declarations/values.ts'
 import { matchLabels, onlyFit } from './labelled-values.ts'
 import { quantitiesIn } from './quantity.ts'
-import { blanked } from './values.ts'
+import { blankOut } from './values.ts'
 
 interface Taken {
   readonly raw: Raw
@@ -54,7 +54,7 @@ export function takeSpots(
     if (raw[name] !== undefined || !kind.spot || (kind.rest && !all)) continue
     // Some kinds search the text itself, and would find a window in "quarter past 2pm".
     const hidden = split && !kind.quantities ? quantities.filter((each) => each.kind === 'clock') : []
-    const passage = { text: blanked(left, hidden, TAKEN), whole: text, origin, sure, quantities }
+    const passage = { text: blankOut(left, hidden, TAKEN), whole: text, origin, sure, quantities }
     const mayGuess = !sure && origin === 'sentence'
     const assignedQuantity = labelled.get(name) ?? (mayGuess ? onlyFit(name, open(), passage) : undefined)
     const spots = kind.spot({ ...passage, assignedQuantity })
@@ -62,7 +62,7 @@ export function takeSpots(
     raw[name] = spots.flatMap((spot) => spot.text.trim() || []).join(';')
     if (!sure && !kind.rest) guessed.push(name)
     if (sure && kind.known) named.push(name)
-    left = blanked(left, spots, TAKEN)
+    left = blankOut(left, spots, TAKEN)
     quantities = quantities.filter(({ from, to }) => !left.slice(from, to).includes(TAKEN))
   }
   return { raw, left: left.replaceAll(/\u0001+/g, ' '), quantities, guessed, named }

@@ -7,7 +7,7 @@ import type { Quantity } from '../declarations/values.ts'
 import { targetOfNines } from '../math/availability.ts'
 import { compare, complement, equal, mul, ONE, type Ratio, ratio, sign, toFixed, toNumber } from '../math/rational.ts'
 import { refuseLeftOver } from './left-over.ts'
-import { around, type Label, labelled, patternOf } from './nearby-words.ts'
+import { type Label, labelMatcher, patternOf, wordsAround } from './nearby-words.ts'
 import { sparedIn } from './outage/list.ts'
 import { onlyQuantity, quantitiesIn, quantityAmid } from './quantity.ts'
 import { overlap } from './spots.ts'
@@ -52,7 +52,7 @@ const NOT_AFTER =
 const PER = /^\s*(?:%|percent)?\s*per\b/
 const NOT_BEFORE =
   /\b(?:error rate|errors?|burned|burnt|used|spent|impact|affect\w*|degraded(?: for)?|fail(?:ed|ing|s)?|headroom|serial|at most|p|below|under)\W*(?:is|of|at|was)?\W*$/
-const NAMED = labelled({
+const NAMED = labelMatcher({
   before: 'slo|sla|target|objective|goal|promise|aim(?:ing)?(?: for| at)?|nines',
   after: 'slo|sla|target|objective|goal|uptime|availability|nines',
 })
@@ -61,18 +61,18 @@ function candidates(passage: Passage): Quantity[] {
   return passage.quantities.filter((quantity) => {
     const value = ratioOf(quantity)
     if (value === undefined || !sensible(value)) return false
-    const { before, after } = around(passage, quantity)
+    const { before, after } = wordsAround(passage, quantity)
     return !NOT_AFTER.test(after) && (hasNine(quantity) || !(NOT_BEFORE.test(before) || PER.test(after)))
   })
 }
 
 /** Written as only a target is: with a percent sign, as nines, or 9x with decimals. */
-const telling = (quantity: Quantity): boolean =>
+const looksLikeTarget = (quantity: Quantity): boolean =>
   hasNine(quantity) && (quantity.kind !== 'number' || /[.,]/.test(quantity.digits) || quantity.digits === '99')
 
 /** A target that is known by its words (`label`) where there are several in one text. */
 export function targetKind(name: string, label?: Label): ValueKind<Target> {
-  const ours = label && labelled(label)
+  const ours = label && labelMatcher(label)
   return {
     name,
     expects: EXPECTS,
@@ -85,21 +85,22 @@ export function targetKind(name: string, label?: Label): ValueKind<Target> {
       const all = candidates(passage)
       const isLine = passage.origin === 'line'
       const named = all.find((each) => (ours ?? NAMED)(passage, each))
-      const sure = ours ? named : (exactly(all, named) ?? (isLine ? all[0] : all.find(telling)))
-      const found = sure || passage.sure ? sure : (all.find((each) => isLine || hasNine(each)) ?? misplaced(passage))
+      const sure = ours ? named : (clarifyingFigure(all, named) ?? (isLine ? all[0] : all.find(looksLikeTarget)))
+      const found =
+        sure || passage.sure ? sure : (all.find((each) => isLine || hasNine(each)) ?? invalidLeadingTarget(passage))
       return found ? [found] : []
     },
   }
 }
 
 /** "two and a half nines, i.e. 99.5": the figure that follows says which of the two is meant. */
-const exactly = (all: readonly Quantity[], named: Quantity | undefined): Quantity | undefined =>
+const clarifyingFigure = (all: readonly Quantity[], named: Quantity | undefined): Quantity | undefined =>
   named?.kind === 'nines' && named.nines.d !== 1n
-    ? (all.find((each) => each.from > named.to && each.kind !== 'nines' && telling(each)) ?? named)
+    ? (all.find((each) => each.from > named.to && each.kind !== 'nines' && looksLikeTarget(each)) ?? named)
     : named
 
 /** A number at the beginning of a line is meant as the target, and is told why it is none. */
-function misplaced({ quantities, origin, text }: Passage): Quantity | undefined {
+function invalidLeadingTarget({ quantities, origin, text }: Passage): Quantity | undefined {
   const [first] = quantities
   const leads = first && text.slice(0, first.from).trim() === ''
   return origin === 'line' && leads && (first.kind === 'number' || first.kind === 'percent') ? first : undefined
@@ -153,7 +154,10 @@ const AFTER =
   /^\s*(?:of (?:the |all |our )?(?:requests|calls|checks) )?(?:attained|achieved|reached|measured|actual|good|ok|succeeded|successful|success(?: rate)?|so far)(?!\p{L})/iu
 /** These are said of targets too, and count only where another percentage is called the target. */
 const WEAK = /(?<!\p{L})(?:availability|uptime)(?:\s+(?:is|was|of|at|only|about|currently))*\W*$/iu
-const isTarget = labelled({ before: 'slo|sla|target|objective|goal|promised?', after: 'slo|sla|target|objective|goal' })
+const isTarget = labelMatcher({
+  before: 'slo|sla|target|objective|goal|promised?',
+  after: 'slo|sla|target|objective|goal',
+})
 /** Nobody reaches more percentages at once; a pasted list must not be searched pair by pair. */
 const MOST_LOOKED_AT = 8
 
@@ -172,7 +176,7 @@ const isHigh = (quantity: Quantity): boolean => {
 }
 
 const isNamed = (passage: Passage, quantity: Quantity): boolean => {
-  const { before, after } = around(passage, quantity)
+  const { before, after } = wordsAround(passage, quantity)
   return BEFORE.test(before) || AFTER.test(after)
 }
 
@@ -180,12 +184,12 @@ const isNamed = (passage: Passage, quantity: Quantity): boolean => {
 function attainedIn(passage: Passage): Quantity | undefined {
   const high = passage.quantities.filter(isHigh).slice(0, MOST_LOOKED_AT)
   const weak = (each: Quantity): boolean =>
-    WEAK.test(around(passage, each).before) &&
+    WEAK.test(wordsAround(passage, each).before) &&
     !isTarget(passage, each) &&
     high.some((other) => other !== each && isTarget(passage, other))
   // In "target 99.9 actual 99.94" the word stands beside both, and names the second.
   const [one, two] = high.filter((each) => isNamed(passage, each))
-  const isSecond = two && !/^\s*(?:slo|sla|target|objective|goal)/.test(around(passage, two).after)
+  const isSecond = two && !/^\s*(?:slo|sla|target|objective|goal)/.test(wordsAround(passage, two).after)
   const named = (isSecond ? two : one) ?? high.find(weak)
   if (named && (high.length > 1 || !passage.sure)) return named
   // "99.9% 99.9%" says one thing twice, and not that the target was just reached.

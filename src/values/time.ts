@@ -75,7 +75,7 @@ function onDay(day: Temporal.PlainDate, time: string): Temporal.PlainDateTime {
 }
 
 /** Near enough to tell which day is meant, even if the clocks changed. */
-const roughly = ({ time, zone }: Local): number => time.toZonedDateTime(zone).epochMilliseconds
+const approximateTime = ({ time, zone }: Local): number => time.toZonedDateTime(zone).epochMilliseconds
 
 function localTime(written: string, where: Zone, clock: Clock, hints: Hints): Local {
   if (hints.day === undefined) return nearestTime(written, where, clock, hints)
@@ -112,7 +112,7 @@ function nearestTime(written: string, where: Zone, clock: Clock, { near, isForLe
   const around = near ?? now
   const time = onDay(localOf(around, zone).toPlainDate(), written)
   const [best] = [0, -24, 24, ...(mayBePm(written) && time.hour < 10 ? [12] : [])]
-    .map((hours) => ({ hours, at: roughly({ time: time.add({ hours }), zone }) }))
+    .map((hours) => ({ hours, at: approximateTime({ time: time.add({ hours }), zone }) }))
     // A few minutes ahead is a slip, and not yesterday.
     .filter(
       ({ hours, at }) =>
@@ -123,7 +123,8 @@ function nearestTime(written: string, where: Zone, clock: Clock, { near, isForLe
   return { ...where, time: time.add({ hours: best?.hours ?? 0 }) }
 }
 
-const shown = (time: Temporal.PlainDateTime): string => timeOfDayText(time.hour * 60 + time.minute + time.second / 60)
+const localTimeText = (time: Temporal.PlainDateTime): string =>
+  timeOfDayText(time.hour * 60 + time.minute + time.second / 60)
 
 /** Two instants if the clocks went back over the time, and no abbreviation says which. Throws a Refusal if they skipped it. */
 function instantsOf({ time, zone, season }: Local): readonly number[] {
@@ -131,7 +132,7 @@ function instantsOf({ time, zone, season }: Local): readonly number[] {
   if (!earlier.toPlainDateTime().equals(time))
     throw new Refusal(
       'no-such-time',
-      `I can't use that time, because the clocks in ${zone} skipped ${shown(time)} that day.`,
+      `I can't use that time, because the clocks in ${zone} skipped ${localTimeText(time)} that day.`,
       EXAMPLE,
     )
   const later = time.toZonedDateTime(zone, { disambiguation: 'later' })
@@ -140,12 +141,12 @@ function instantsOf({ time, zone, season }: Local): readonly number[] {
 }
 
 function withOffset(at: number, { time, zone }: Local): string {
-  return `${time.toPlainDate()} ${shown(time)} ${localOf(at, zone).offset.slice(0, 6)}`
+  return `${time.toPlainDate()} ${localTimeText(time)} ${localOf(at, zone).offset.slice(0, 6)}`
 }
 
 function happenedTwice(all: readonly Local[], likely: readonly string[]): Refusal {
   const twice = all.filter((each) => instantsOf(each).length > 1)
-  const times = [...new Set(twice.map(({ time }) => shown(time)))].join(' and ')
+  const times = [...new Set(twice.map(({ time }) => localTimeText(time)))].join(' and ')
   const { time, zone } = twice[0] as Local
   return new Refusal(
     'ambiguous-time',
@@ -187,13 +188,13 @@ const isRepeated = ({ time, zone }: Local): boolean => instantsOf({ time, zone }
 
 /** The first time after the start that the clock shows this. */
 function endAfter(start: Local, written: string, where: Zone): Local {
-  const from = roughly(start)
+  const from = approximateTime(start)
   const same = { ...where, time: onDay(localOf(from, where.zone).toPlainDate(), written) }
   // Before and after the clocks go back, 02:50 to 02:10 is 20 minutes.
-  if (roughly(same) > from || [start, same].every(isRepeated)) return same
+  if (approximateTime(same) > from || [start, same].every(isRepeated)) return same
   const later = (hours: number, most: number): Local | undefined => {
     const end = { ...where, time: same.time.add({ hours }) }
-    return roughly(end) > from && roughly(end) - from <= most * HOUR_MS ? end : undefined
+    return approximateTime(end) > from && approximateTime(end) - from <= most * HOUR_MS ? end : undefined
   }
   return (mayBePm(written) ? later(12, LONGEST_AFTERNOON) : undefined) ?? later(24, LONGEST_NIGHT) ?? same
 }
@@ -214,7 +215,7 @@ export function readRange(parts: Parts, clock: Clock, hints: Hints = {}): Range 
   const isOvernight =
     first === undefined && day?.toLowerCase() === 'today' && told.time.hour >= 12 && minutesOf(toTime) < 360
   const start =
-    isOvernight && roughly(told) > clock.now.epochMilliseconds
+    isOvernight && approximateTime(told) > clock.now.epochMilliseconds
       ? { ...told, time: told.time.subtract({ days: 1 }) }
       : told
   const zone = zoneBy(toZone ?? fromZone, clock)
@@ -222,7 +223,7 @@ export function readRange(parts: Parts, clock: Clock, hints: Hints = {}): Range 
   const end =
     endDay === undefined
       ? endAfter(start, toTime, zone)
-      : localTime(toTime, zone, clock, { day: endDay, near: roughly(start), isAfter: true })
+      : localTime(toTime, zone, clock, { day: endDay, near: approximateTime(start), isAfter: true })
   const ranges = instantsOf(start).flatMap((from) => instantsOf(end).flatMap((to) => (from < to ? { from, to } : [])))
   if (ranges.length > 1)
     throw happenedTwice(
@@ -268,7 +269,7 @@ export function refuseBareHour(start: string, end: string, { from, to }: Range):
 export function readTimeAfter(from: number, { time = '', zone }: Parts, clock: Clock): number {
   const start = { zone: 'UTC', time: localOf(from, 'UTC').toPlainDateTime() }
   const end = endAfter(start, time, zoneBy(zone, clock))
-  return readTime({ day: end.time.toPlainDate().toString(), time: shown(end.time), zone }, clock)
+  return readTime({ day: end.time.toPlainDate().toString(), time: localTimeText(end.time), zone }, clock)
 }
 
 /** Whether a value means the same instant in every zone. */
@@ -296,7 +297,7 @@ function readPinned({ stamp = '', length = '' }: Parts): Range {
 /** "2026-11-22 14:02", without its zone. */
 export function dateTimeText(at: number, zone: string): string {
   const time = localOf(at, zone).toPlainDateTime()
-  return `${time.toPlainDate()} ${shown(time)}`
+  return `${time.toPlainDate()} ${localTimeText(time)}`
 }
 
 /** "2026-11-22 14:02-14:49 UTC", as `readRange` reads it. */

@@ -4,7 +4,7 @@ import type { ValueKind } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { thousands } from '../format/numbers.ts'
 import { compare, decimal, div, mul, type Ratio, ratio, sign, toFixed } from '../math/rational.ts'
-import { whole } from './amount.ts'
+import { wholeNumber } from './amount.ts'
 import { bareAnswer } from './answer.ts'
 import { NONE } from './due-day.ts'
 import { leadingWords } from './leading.ts'
@@ -61,7 +61,7 @@ export function eventsPerSecond(stored: string, calendarSeconds?: number): Ratio
   return div(decimal(count), ratio(isItsOwn ? calendarSeconds : unit))
 }
 
-const count = whole({
+const count = wholeNumber({
   name: 'count',
   sample: '171400',
   least: 0,

@@ -2,11 +2,11 @@
 
 import { unlessRefused } from '../declarations/refusal.ts'
 import type { Clock } from '../declarations/values.ts'
-import { replaced } from './spots.ts'
+import { replaceRange } from './spots.ts'
 import { dateTimeText, isAbsolute, rangeText, readRange, readTime } from './time.ts'
 import { valuesIn } from './values.ts'
 
-export function unpinned(text: string, clock: Clock): string {
+export function toLocalTimesText(text: string, clock: Clock): string {
   const { zone } = clock
   return valuesIn(text)
     .reduceRight((rest, value) => {
@@ -19,7 +19,7 @@ export function unpinned(text: string, clock: Clock): string {
             ? rangeText(readRange(parts, clock), zone)
             : `${dateTimeText(readTime(parts, clock), zone)} ${zone}`,
         )
-      return shown ? replaced(rest, value, shown) : rest
+      return shown ? replaceRange(rest, value, shown) : rest
     }, text)
     .replace(/@(?:\d{8}T\d{6}Z)$/, '')
     .replace(/(?<=^\d{4}-\w+)@(.+?)\??$/, (whole, pinned) => (pinned === zone ? '' : whole))

@@ -9,7 +9,7 @@ import { severitiesIn } from './review/severity.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { scanFully, scanRespelled } from './scan/respell.ts'
 import { scan } from './scan/scan.ts'
-import { replaced } from './spots.ts'
+import { replaceRange } from './spots.ts'
 
 export type Rewrite = readonly [pattern: RegExp, spell: (...match: string[]) => string]
 export const rule = (source: string, spell: Rewrite[1]): Rewrite => [new RegExp(source, 'gi'), spell]
@@ -75,7 +75,7 @@ function scanSpelled(text: string): readonly Scanned[] {
 }
 
 /** Two values that say one thing. */
-function joined(first: Scanned, second: Scanned, text: string): Scanned | undefined {
+function mergeValues(first: Scanned, second: Scanned, text: string): Scanned | undefined {
   const gap = text.slice(first.to, second.from)
   const both = { from: first.from, to: second.to, text: text.slice(first.from, second.to) }
   // "On 11/17" is a date, and no share. It keeps its "on", because its text is scanned again as the value of an option.
@@ -137,7 +137,7 @@ function findValues(text: string): readonly Scanned[] {
   const found: Scanned[] = []
   for (const each of scanSpelled(text)) {
     const last = found.at(-1)
-    const both = last && joined(last, each, text)
+    const both = last && mergeValues(last, each, text)
     if (both) found.splice(-1, 1, both)
     else if (each.kind !== 'length' || !/^ ago\b/i.test(text.slice(each.to))) found.push(asRepeats(each, last, text))
     else if (each.value % 86_400 === 0)
@@ -160,8 +160,8 @@ export const isShare = ({ kind }: Scanned): boolean => kind === 'percent' || kin
 export const hasTime = (text: string): boolean => valuesIn(text).some(isTimed)
 
 /** The text with spaces in these places, so that everything else stays where it is. */
-export const blanked = (text: string, ranges: readonly TextRange[], blank = ' '): string =>
-  ranges.reduce((rest, range) => replaced(rest, range, blank.repeat(range.to - range.from)), text)
+export const blankOut = (text: string, ranges: readonly TextRange[], blank = ' '): string =>
+  ranges.reduce((rest, range) => replaceRange(rest, range, blank.repeat(range.to - range.from)), text)
 
 /** "The doc says 47 minutes but it was really 58", "it used to be 99.5, now it's 99.9" */
 const RETRACTED =

@@ -6,13 +6,13 @@ import type { Quantity } from '../declarations/values.ts'
 import { compare, type Ratio, toNumber } from '../math/rational.ts'
 import { HUNDRED_YEARS } from './amount.ts'
 import { CALENDAR, type CalendarWindow, pinCalendar, readCalendar } from './calendar.ts'
-import { around, type Words } from './nearby-words.ts'
+import { type Words, wordsAround } from './nearby-words.ts'
 import { quantitiesIn, quantityAmid } from './quantity.ts'
 import { nearestUnit } from './scan/lengths.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { scan } from './scan/scan.ts'
 import { isStop } from './scan/words.ts'
-import { matched } from './spots.ts'
+import { spotOfMatch } from './spots.ts'
 import { stampOf } from './time.ts'
 
 export type Window =
@@ -41,15 +41,18 @@ const DOWN_AFTER =
   /^\s*(?:of )?(?:down|outage|downtime|incident|unavailab|of errors|degraded|full outage|partial|dead|long)/u
 
 /** "inside 99.9 for 30 days": a week and more is what a target is held for, unless it was down for it. */
-const held = (before: string, quantity: Quantity): boolean =>
+const isTargetWindow = (before: string, quantity: Quantity): boolean =>
   /(?:^|\s)for\s*$/.test(before) && !/down|out|unavailable|broken|dead/.test(before) && seconds(quantity) >= 7 * DAY
 
 function rollingAt(passage: Passage): Quantity | undefined {
   const lengths = passage.quantities.filter(({ kind }) => kind === 'duration')
-  const near = lengths.map((quantity) => ({ quantity, ...around(passage, quantity) }))
+  const near = lengths.map((quantity) => ({ quantity, ...wordsAround(passage, quantity) }))
   const down = near.filter(
     ({ before, after, quantity }) =>
-      (before.trim() !== '' && DOWN.test(before) && !held(before, quantity) && !/(?:last|past|over) *$/.test(before)) ||
+      (before.trim() !== '' &&
+        DOWN.test(before) &&
+        !isTargetWindow(before, quantity) &&
+        !/(?:last|past|over) *$/.test(before)) ||
       DOWN_AFTER.test(after),
   )
   const marked = near.filter(
@@ -73,7 +76,8 @@ function rollingAt(passage: Passage): Quantity | undefined {
 /** "rolling 30": days. "last 3 mnths" is taken with its word, to be asked for the unit; "the last 30 requests" is no window. */
 function bareDays(passage: Passage): Spot | undefined {
   for (const each of passage.quantities) {
-    if (each.kind !== 'number' || !/(?:rolling|last|past|trailing)\s*$/.test(around(passage, each).before)) continue
+    if (each.kind !== 'number' || !/(?:rolling|last|past|trailing)\s*$/.test(wordsAround(passage, each).before))
+      continue
     const [gap = '', word] = /^\s*(\p{L}+)?/u.exec(passage.text.slice(each.to)) ?? []
     if (word === undefined || isStop(word.toLowerCase()) || WINDOW.test(gap)) return { ...each, text: `${each.text}d` }
     const to = each.to + gap.length
@@ -90,11 +94,13 @@ const isHeldOver = (quantity: Quantity): boolean => HELD_OVER.has(seconds(quanti
 function eitherAt(passage: Passage, longest: Quantity): Spot[] | undefined {
   const isBare = ({ before, after }: Words): boolean => (before + after).trim() === ''
   const all = passage.quantities.filter(isHeldOver)
-  return all.length > 1 && all.includes(longest) && all.every((each) => isBare(around(passage, each))) ? all : undefined
+  return all.length > 1 && all.includes(longest) && all.every((each) => isBare(wordsAround(passage, each)))
+    ? all
+    : undefined
 }
 
 /** "30days47m" is no length that a target is held over: a window and an outage, more likely. Its parts are set apart, to be asked about. */
-const apart = (text: string): string =>
+const separateParts = (text: string): string =>
   text.replace(
     /^([\d.,]+\s?(?:days?|d|weeks?|wks?|w|months?|mos?|years?|y)(?:\s?[\d.,]+\s?(?:h|hrs?|hours?))?)\s?((?:[\d.,]+\s?(?:m|mins?|minutes?|s|secs?|seconds?))+)$/iu,
     '$1, $2',
@@ -112,18 +118,18 @@ export const window: ValueKind<Window> = {
     const { text, quantities, sure, origin } = passage
     // "three outages this week, 99.9 over 30d": what is called the window is it.
     const called = rollingAt(passage)
-    if (called && /(?:over|rolling|window(?: of)?)\s*$/u.test(around(passage, called).before)) return [called]
+    if (called && /(?:over|rolling|window(?: of)?)\s*$/u.test(wordsAround(passage, called).before)) return [called]
     const isInside = (wanted: Quantity['kind'], at: number): boolean =>
       quantities.some(({ kind, from, to }) => kind === wanted && from <= at && at < to)
     const named = matchesOf(text, CALENDAR).find(({ index }) => !isInside('clock', index))
-    if (named) return matched(named, named[0].replace(/['’]s$/, ''))
-    if (called) return eitherAt(passage, called) ?? [{ ...called, text: apart(called.text) }]
+    if (named) return spotOfMatch(named, named[0].replace(/['’]s$/, ''))
+    if (called) return eitherAt(passage, called) ?? [{ ...called, text: separateParts(called.text) }]
     for (const pattern of IN_A_WORD.slice(0, origin === 'line' ? 3 : 2)) {
       const match = pattern.exec(text)
       // The quarter of "an hour and a quarter" is a part of that length.
       if (match && isInside('duration', match.index) && isInside('duration', match.index - 3)) continue
       // "2 million requests a month" may be a count, whose month is left for the window.
-      if (match && !(sure && isInside('rate', match.index))) return matched(match, match[1]?.toLowerCase())
+      if (match && !(sure && isInside('rate', match.index))) return spotOfMatch(match, match[1]?.toLowerCase())
     }
     const days = bareDays(passage)
     if (days) return [days]
@@ -145,7 +151,7 @@ export const windowOfRate: ValueKind<Window> = {
   ...window,
   spot(passage) {
     const isLasting = (each: Quantity): boolean => {
-      const { before, after } = around(passage, each)
+      const { before, after } = wordsAround(passage, each)
       const isCalled = /window|rolling|period/.test(before) || WINDOW.test(after)
       return each.kind === 'duration' && seconds(each) < DAY && before.trim() !== '' && !isCalled
     }

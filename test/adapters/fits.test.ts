@@ -20,7 +20,7 @@ import type { Input } from '../../src/bot/pipeline/read/input.ts'
 import { LONGEST_TOKEN } from '../../src/declarations/buttons.ts'
 import { type Block, type BlockOf, plain, type Reply } from '../../src/declarations/reply.ts'
 import { questionMessage, revealMessage } from '../../src/features/quiz/messages.ts'
-import { shuffled } from '../../src/features/quiz/questions.ts'
+import { shuffleOptions } from '../../src/features/quiz/questions.ts'
 import { weekBlock } from '../../src/features/quiz/recap-blocks.ts'
 import { markdownReply } from '../../src/replies/markdown.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
@@ -335,7 +335,7 @@ describe('every question', () => {
     const { bank } = await remembering().quiz()
 
     for (const question of sampleOf(bank.questions, 15)) {
-      const shown = shuffled(question, 'x')
+      const shown = shuffleOptions(question, 'x')
       const post = { id: 'x'.repeat(22), key: '2026-11-30' }
       const open = questionMessage({ post, question: shown, answered: 12_345 })
       expect(open.blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))).toHaveLength(5)

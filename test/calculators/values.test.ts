@@ -3,14 +3,14 @@
 import { expect, test } from 'vitest'
 import type { Subcommand } from '../../src/declarations/command.ts'
 import type { Context } from '../../src/declarations/context.ts'
-import { unplaced } from '../../src/english/readers/unplaced.ts'
+import { checkUnplacedValues } from '../../src/english/readers/unplaced.ts'
 import { calc } from '../../src/features/calculators/command.ts'
 import { takeSpots } from '../../src/values/take-values.ts'
 
 async function read(name: string, text: string) {
   const { options, call } = calc.subcommands[name as keyof typeof calc.subcommands] as Subcommand
   const { raw, quantities } = takeSpots(options, text, 'sentence')
-  unplaced(quantities, raw, '', text, options)
+  checkUnplacedValues(quantities, raw, '', text, options)
   return {
     raw,
     reply: await call(raw, {

@@ -1,7 +1,7 @@
 // A question about a term gets the sentences that answer it, follow-ups go on from there, and gaps are admitted.
 
 import { describe, expect, test } from 'vitest'
-import { shown } from '../../src/content/entry.ts'
+import { unmarkedText } from '../../src/content/entry.ts'
 import { loadContent } from '../../src/content/load.ts'
 import { findAnswer } from '../../src/features/concepts/answer.ts'
 import { makeSnapshot, openLibrary } from '../../src/features/concepts/library.ts'
@@ -121,7 +121,9 @@ describe('a question', () => {
     )
     const missed = written.filter(({ entry, question, answer }) => {
       const found = findAnswer({ question: parseQuestion(question), told: { entries: [entry], shown: [] } }, library)
-      return ![found.best?.passage, found.second].some((passage) => passage && shown(passage.text) === shown(answer))
+      return ![found.best?.passage, found.second].some(
+        (passage) => passage && unmarkedText(passage.text) === unmarkedText(answer),
+      )
     })
 
     expect(missed.length, missed.map(({ question }) => question).join('\n')).toBeLessThan(written.length / 10)

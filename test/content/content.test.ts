@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { BLIND, FIELD, QUERIES } from '../../bench/queries.ts'
-import { shown } from '../../src/content/entry.ts'
+import { unmarkedText } from '../../src/content/entry.ts'
 import { checkEquation, evaluate } from '../../src/content/equations.ts'
 import { ContentError, describeFault } from '../../src/content/faults.ts'
 import { type ContentFile, readContentFiles } from '../../src/content/files.ts'
@@ -268,7 +268,7 @@ describe('every entry', () => {
 })
 
 test('a trap names what people get wrong in a whole sentence', () => {
-  const clipped = library.concepts.filter(({ trap }) => /^(?:not|nor|no|never)\b/i.test(shown(trap)))
+  const clipped = library.concepts.filter(({ trap }) => /^(?:not|nor|no|never)\b/i.test(unmarkedText(trap)))
 
   expect(clipped.map(({ id }) => id)).toEqual([])
 })
@@ -303,7 +303,7 @@ describe('the arithmetic in the content', () => {
 
   test('stands in every Number', () => {
     for (const { id, number } of library.concepts)
-      if (number.length > 0) expect([id, / = /.test(shown(number))]).toEqual([id, true])
+      if (number.length > 0) expect([id, / = /.test(unmarkedText(number))]).toEqual([id, true])
   })
 })
 

@@ -1,7 +1,7 @@
 // Short entries and written questions: how they load, and which mistakes are refused.
 
 import { expect, test } from 'vitest'
-import { shown } from '../../src/content/entry.ts'
+import { unmarkedText } from '../../src/content/entry.ts'
 import { type ContentFile, readContentFiles } from '../../src/content/files.ts'
 import { loadContent } from '../../src/content/load.ts'
 import { makeSnapshot, openLibrary } from '../../src/features/concepts/library.ts'
@@ -61,7 +61,7 @@ test.each([
 test("a team's entry may have questions, and one in the wrong form is named", () => {
   const { concepts, faults } = loadContent([{ ...FILE, isTeams: true, source: `${source}- Is it safe? Yes.\n` }])
 
-  expect(concepts[0]?.questions.map(({ question, answer }) => [question, shown(answer)])).toEqual([
+  expect(concepts[0]?.questions.map(({ question, answer }) => [question, unmarkedText(answer)])).toEqual([
     ['Is it fast?', 'It takes one trip.'],
   ])
   expect(faults.map(({ problem }) => problem).join()).toMatch(/a question in bold/)

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createBot } from '../../src/bot/bot.ts'
 import { commands } from '../../src/commands.ts'
-import { shown } from '../../src/content/entry.ts'
+import { unmarkedText } from '../../src/content/entry.ts'
 import { describeFault, describeFaults } from '../../src/content/faults.ts'
 import { readContentFiles, readQuizFiles } from '../../src/content/files.ts'
 import { loadContent } from '../../src/content/load.ts'
@@ -40,7 +40,7 @@ function read(files: Readonly<Record<string, string | Uint8Array>>) {
   const folder = folderOf(files)
   const { concepts, faults } = loadContent(readContentFiles([folder]))
   return {
-    terms: Object.fromEntries(concepts.map(({ title, definition }) => [title, shown(definition)])),
+    terms: Object.fromEntries(concepts.map(({ title, definition }) => [title, unmarkedText(definition)])),
     told: faults.map(describeFault).map((line) => line.replace(`${folder}/`, '')),
   }
 }

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import type { Question } from '../../src/declarations/question.ts'
 import { rivalsOf } from '../../src/english/numbers/doubts.ts'
 import { matchCall } from '../../src/english/numbers/match-call.ts'
-import { changedBy } from '../../src/english/numbers/relative.ts'
+import { factsAfterChange } from '../../src/english/numbers/relative.ts'
 import { merge } from '../../src/english/numbers/thread.ts'
 import { scan } from '../../src/values/scan/scan.ts'
 
@@ -73,7 +73,7 @@ describe('a question becomes a call', () => {
 })
 
 test('"if it had been everybody" is a share without a number', () => {
-  const [facts] = changedBy('and if it had been everybody?', before, {
+  const [facts] = factsAfterChange('and if it had been everybody?', before, {
     now: Temporal.Instant.from('2026-11-22T09:00:00Z'),
     zone: 'UTC',
   })

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { alertPolicy, paged, workbookPairs } from '../../src/math/alerts.ts'
+import { alertPolicy, evaluateAlerts, workbookPairs } from '../../src/math/alerts.ts'
 import { shareSpent } from '../../src/math/error-budget.ts'
 import { add, compare, decimal, equal, ONE, ratio, sub, toNumber, ZERO } from '../../src/math/rational.ts'
 import { seconds, someShare, target, window } from './arbitraries.ts'
@@ -97,7 +97,7 @@ describe('the policy', () => {
 })
 
 describe('15 % errors for ten minutes', () => {
-  const rows = paged({ target: THREE_NINES, window: DAYS_30, errorRatio: decimal('0.15'), lasts: ratio(600) })
+  const rows = evaluateAlerts({ target: THREE_NINES, window: DAYS_30, errorRatio: decimal('0.15'), lasts: ratio(600) })
 
   test('page after 5m46s', () => {
     expect(rows[0]).toMatchObject({ fires: true, firesAfter: decimal('345.6'), never: null })
@@ -110,7 +110,7 @@ describe('15 % errors for ten minutes', () => {
   test('are too short for the rest, and for a page if they last a second less than it takes', () => {
     expect(rows.map(({ never }) => never)).toEqual([null, 'too short', 'too short', 'too short'])
     const outcome = (lasts: string) =>
-      paged({ target: THREE_NINES, window: DAYS_30, errorRatio: decimal('0.15'), lasts: decimal(lasts) })[0]
+      evaluateAlerts({ target: THREE_NINES, window: DAYS_30, errorRatio: decimal('0.15'), lasts: decimal(lasts) })[0]
     expect(outcome('345.6')?.fires).toBe(true)
     expect(outcome('345.599')).toMatchObject({ fires: false, never: 'too short', firesAfter: null, resetsAfter: null })
   })
@@ -119,18 +119,18 @@ describe('15 % errors for ten minutes', () => {
 describe('an outage', () => {
   test('at exactly the burn rate fires, and a hair below it is too slow', () => {
     const outcome = (errors: string) =>
-      paged({ target: THREE_NINES, window: DAYS_30, errorRatio: decimal(errors), lasts: ratio(7200) })[0]
+      evaluateAlerts({ target: THREE_NINES, window: DAYS_30, errorRatio: decimal(errors), lasts: ratio(7200) })[0]
     expect(outcome('0.0144')).toMatchObject({ fires: true, firesAfter: ratio(3600), resetsAfter: ZERO })
     expect(outcome('0.0143999999')).toMatchObject({ fires: false, never: 'too slow', needs: null })
   })
 
   test('that no rule can see is infeasible, not too slow', () => {
-    const [first] = paged({ target: decimal('0.9'), window: DAYS_30, errorRatio: ONE, lasts: ratio(86_400) })
+    const [first] = evaluateAlerts({ target: decimal('0.9'), window: DAYS_30, errorRatio: ONE, lasts: ratio(86_400) })
     expect(first?.never).toBe('infeasible')
   })
 
   test('of no errors is too slow for everything', () => {
-    const rows = paged({ target: THREE_NINES, window: DAYS_30, errorRatio: ZERO, lasts: DAYS_30 })
+    const rows = evaluateAlerts({ target: THREE_NINES, window: DAYS_30, errorRatio: ZERO, lasts: DAYS_30 })
     expect(rows.map(({ never }) => never)).toEqual(Array(4).fill('too slow'))
   })
 
@@ -141,7 +141,7 @@ describe('an outage', () => {
       (Math.max(0, Math.min(now, lasts) - Math.max(0, now - length)) * errors) / length
     fc.assert(
       fc.property(target, window, scaling, someShare, seconds, (wanted, length, way, errorRatio, lasts) => {
-        for (const row of paged({ target: wanted, window: length, scaling: way, errorRatio, lasts })) {
+        for (const row of evaluateAlerts({ target: wanted, window: length, scaling: way, errorRatio, lasts })) {
           const [errors, end] = [toNumber(errorRatio), toNumber(lasts)]
           const threshold = toNumber(row.row.burn) * (1 - toNumber(wanted))
           const on = (now: number): boolean =>

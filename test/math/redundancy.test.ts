@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { given, replicasFor } from '../../src/math/availability.ts'
+import { replicasFor, toReplicas } from '../../src/math/availability.ts'
 import { compare, complement, decimal, ONE, ratio, ZERO } from '../../src/math/rational.ts'
 import { share, target } from './arbitraries.ts'
 
@@ -43,7 +43,7 @@ describe('copies', () => {
       fc.property(target, share, fc.integer({ min: 1, max: 4 }), (wanted, part, need) => {
         const found = replicasFor({ target: wanted, part, need })
         const allowed = complement(wanted)
-        const down = (count: number) => given({ part, count, need }).unavailability
+        const down = (count: number) => toReplicas({ part, count, need }).unavailability
         if (found === null) {
           expect(compare(down(1000), allowed)).toBeGreaterThan(0)
           return
@@ -58,10 +58,10 @@ describe('copies', () => {
   test('never hurt', () => {
     fc.assert(
       fc.property(share, fc.integer({ min: 1, max: 6 }), fc.integer({ min: 1, max: 30 }), (part, need, count) => {
-        const [fewer, more] = [given({ part, count, need }), given({ part, count: count + 1, need })]
+        const [fewer, more] = [toReplicas({ part, count, need }), toReplicas({ part, count: count + 1, need })]
         expect(compare(more.unavailability, fewer.unavailability)).toBeLessThanOrEqual(0)
       }),
     )
-    expect(given({ part: decimal('0.99'), count: 2 }).unavailability).toEqual(ratio(1, 10_000))
+    expect(toReplicas({ part: decimal('0.99'), count: 2 }).unavailability).toEqual(ratio(1, 10_000))
   })
 })

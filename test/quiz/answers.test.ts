@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkAnswer } from '../../src/features/quiz/answer.ts'
-import { lettered, shuffled } from '../../src/features/quiz/questions.ts'
+import { letteredOptions, shuffleOptions } from '../../src/features/quiz/questions.ts'
 import { countStreak, rankPlayers } from '../../src/features/quiz/scores.ts'
 import {
   gradeOfAnswer,
@@ -24,8 +24,8 @@ describe('the order of the options', () => {
   test('is the same for one seed, and all four are there', () => {
     fc.assert(
       fc.property(fc.string(), (seed) => {
-        const shown = shuffled(QUESTION, seed)
-        expect(shuffled(QUESTION, seed)).toEqual(shown)
+        const shown = shuffleOptions(QUESTION, seed)
+        expect(shuffleOptions(QUESTION, seed)).toEqual(shown)
         expect([...shown.options].map(({ text }) => text).sort()).toEqual(
           QUESTION.options.map(({ text }) => text).sort(),
         )
@@ -37,7 +37,7 @@ describe('the order of the options', () => {
   test('puts the right one in each place equally often', () => {
     const places = [0, 0, 0, 0]
     for (let seed = 0; seed < 4000; seed++) {
-      const at = shuffled(QUESTION, `C${seed}`).options.findIndex(({ right }) => right)
+      const at = shuffleOptions(QUESTION, `C${seed}`).options.findIndex(({ right }) => right)
       places[at] = (places[at] ?? 0) + 1
     }
     // Within five standard deviations of 1,000.
@@ -46,7 +46,9 @@ describe('the order of the options', () => {
 
   test('is the one that a post had before', () => {
     const places = (seed: string): number[] =>
-      shuffled(QUESTION, seed).options.map((option) => QUESTION.options.findIndex(({ text }) => text === option.text))
+      shuffleOptions(QUESTION, seed).options.map((option) =>
+        QUESTION.options.findIndex(({ text }) => text === option.text),
+      )
     expect(['C1', 'C2', 'C3'].map(places)).toEqual([
       [3, 2, 0, 1],
       [1, 0, 2, 3],
@@ -56,14 +58,14 @@ describe('the order of the options', () => {
 
   test('differs between questions of one place', () => {
     const at = Array.from({ length: 40 }, (_, n) =>
-      shuffled(question(`a/q${n}`, 'a'), 'C1').options.findIndex(({ right }) => right),
+      shuffleOptions(question(`a/q${n}`, 'a'), 'C1').options.findIndex(({ right }) => right),
     )
     expect(new Set(at).size).toBe(4)
   })
 
   test('does not change when a text is corrected', () => {
     const corrected = { ...QUESTION, ask: 'A clearer one?' }
-    expect(shuffled(corrected, 's').options).toEqual(shuffled(QUESTION, 's').options)
+    expect(shuffleOptions(corrected, 's').options).toEqual(shuffleOptions(QUESTION, 's').options)
   })
 })
 
@@ -92,7 +94,7 @@ describe('chance from a seed', () => {
 })
 
 describe('an answer', () => {
-  const shown = shuffled(QUESTION, 'C1')
+  const shown = shuffleOptions(QUESTION, 'C1')
   const right = shown.options.findIndex((option) => option.right)
 
   test('that is right is said to be, with why', () => {
@@ -118,7 +120,7 @@ describe('an answer', () => {
   })
 
   test('is named by the letter that was shown', () => {
-    expect(lettered(shown).map(({ letter, text }) => [letter, text])).toEqual(
+    expect(letteredOptions(shown).map(({ letter, text }) => [letter, text])).toEqual(
       shown.options.map(({ text }, at) => ['ABCD'[at], text]),
     )
   })

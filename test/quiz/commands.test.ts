@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Asker } from '../../src/declarations/context.ts'
 import type { Reply } from '../../src/declarations/reply.ts'
-import { lettered, shuffled } from '../../src/features/quiz/questions.ts'
+import { letteredOptions, shuffleOptions } from '../../src/features/quiz/questions.ts'
 import { at, buttonsOf, labelsOf, openQuizWorld, type QuizWorld } from './world.ts'
 
 const NINE = '2026-11-23T09:00:05Z'
@@ -27,7 +27,7 @@ async function lettersOf(world: QuizWorld, { answer }: Reply): Promise<{ right: 
   const found = (await world.parts.quiz()).bank.byId(question)
   if (!found) throw new Error(`no question ${question}`)
   const place = options.findIndex((text) => found.options.some((option) => option.right && option.text === text))
-  if (post !== null) expect(lettered(shuffled(found, post)).map(({ text }) => text)).toEqual(options)
+  if (post !== null) expect(letteredOptions(shuffleOptions(found, post)).map(({ text }) => text)).toEqual(options)
   return { right: 'ABCD'[place] ?? '', wrong: 'ABCD'[(place + 1) % 4] ?? '' }
 }
 

@@ -3,7 +3,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import type { BlockOf } from '../../src/declarations/reply.ts'
-import { shuffled } from '../../src/features/quiz/questions.ts'
+import { shuffleOptions } from '../../src/features/quiz/questions.ts'
 import type { Scheduler } from '../../src/features/quiz/scheduler.ts'
 import type { Post } from '../../src/store/schema.ts'
 import { openStore, type Store } from '../../src/store/store.ts'
@@ -44,7 +44,7 @@ describe.each(sampleOf(ENGINES, 2))('on $name', ({ fresh }) => {
   const answer = async (id: string, person: string, correct: boolean, at: number) => {
     const post = await store.posts.find(WORKSPACE, id)
     const question = BANK.byId(post?.question ?? '')
-    const right = question ? shuffled(question, post?.seed ?? id).options.findIndex((option) => option.right) : 0
+    const right = question ? shuffleOptions(question, post?.seed ?? id).options.findIndex((option) => option.right) : 0
     const option = correct ? right : (right + 1) % 4
     return store.answers.add({ workspace: WORKSPACE, post: id, person, option, correct, at, editAt: at })
   }

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { answerPost } from '../../src/features/quiz/answer.ts'
-import { shuffled } from '../../src/features/quiz/questions.ts'
+import { shuffleOptions } from '../../src/features/quiz/questions.ts'
 import { getTopicScores } from '../../src/features/quiz/scores.ts'
 import { postId } from '../../src/store/quiz-posts.ts'
 import { BANK, DAY, daily, HOUR, openPlatform, PLACE, plus, replica, WORKSPACE } from './fake-platform.ts'
@@ -24,7 +24,7 @@ async function play(days: readonly string[], hidden: readonly string[] = []) {
     await tick(start)
     const id = postId(WORKSPACE, PLACE, platform.messages.at(-1)?.key ?? '')
     const question = BANK.byId((await store.posts.find(WORKSPACE, id))?.question ?? '')
-    const right = question ? shuffled(question, id).options.findIndex((option) => option.right) : 0
+    const right = question ? shuffleOptions(question, id).options.findIndex((option) => option.right) : 0
     for (const letter of players) {
       const person = letter.toLowerCase()
       const place = letter === person ? (right + 1) % 4 : right

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { median, quantile, type Row, table } from '../../bench/rows.ts'
 import { byMinute, growthOf, MOST_GROWTH, type Sample, slopeOf } from '../../bench/soak-report.ts'
 import { wrongWith } from '../../bench/soak-shown.ts'
-import { failed } from '../../src/bot/pipeline/reply/refuse.ts'
+import { errorReply } from '../../src/bot/pipeline/reply/refuse.ts'
 import { LIMITS, withRateLimits } from '../../src/bot/pipeline/run/rate-limits.ts'
 import { asker, openBot } from '../support/world.ts'
 
@@ -109,7 +109,7 @@ describe('an answer', () => {
 
   test('is none where the card is empty or an apology', () => {
     expect(wrongWith(shown({}, 0))).toBe('an empty card')
-    expect(wrongWith(shown(failed(new Error('of ours'))))).toBe('"Something broke on my side"')
+    expect(wrongWith(shown(errorReply(new Error('of ours'))))).toBe('"Something broke on my side"')
   })
 
   test('is none where a limit turned the call away', async () => {

@@ -3,7 +3,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { openModels, padded } from '../../src/runtime/weights.ts'
+import { alignedLength, openModels } from '../../src/runtime/weights.ts'
 
 const FILES = globSync(join(import.meta.dirname, '../../training/**/weights.bin'))
 
@@ -18,7 +18,7 @@ test('no file is read again, however many are in use', () => {
 test.each(FILES)('each feature has its own row, and no other number has one: %s', (file) => {
   const bytes = new Uint8Array(readFileSync(file))
   const { head, models } = openModels(file)
-  const features = [...new Uint32Array(bytes.buffer, padded(bytes.indexOf(10) + 1), head.models[0]?.features)]
+  const features = [...new Uint32Array(bytes.buffer, alignedLength(bytes.indexOf(10) + 1), head.models[0]?.features)]
   const known = new Set(features)
   const others = [0, 2 ** 32 - 1, ...features.map((feature) => feature + 1)].filter((each) => !known.has(each))
 

@@ -9,7 +9,7 @@ import { parse, parseAllDocuments } from 'yaml'
 import type { Posted } from '../../src/declarations/adapter.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import type { Reply } from '../../src/declarations/reply.ts'
-import { unguarded, writeCsv } from '../../src/features/slo/csv.ts'
+import { stripFormulaGuard, writeCsv } from '../../src/features/slo/csv.ts'
 import { readTable } from '../../src/values/table/table.ts'
 import { asker, openBot, remembering } from '../support/world.ts'
 
@@ -28,7 +28,7 @@ describe('CSV', () => {
   test('gives back every note as it was, and no formula', () => {
     const rows = NOTES.map((note) => ({ slo: 'api', from: 'x', to: '', seconds: '1', share: '1', planned: 'no', note }))
     const file = writeCsv(rows)
-    expect(readTable(file).rows.map(({ cells }) => unguarded(cells[6] ?? ''))).toEqual(NOTES)
+    expect(readTable(file).rows.map(({ cells }) => stripFormulaGuard(cells[6] ?? ''))).toEqual(NOTES)
     expect(file.split('\n').filter((line) => /(?:^|,)"?[=+\-@]/.test(line))).toEqual([])
   })
 

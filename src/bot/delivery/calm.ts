@@ -89,7 +89,7 @@ export interface Used {
 }
 
 /** Where the outcome of a button or a form goes. */
-export function placed(outcome: Outcome, { on, token }: Used): Placed {
+export function planDelivery(outcome: Outcome, { on, token }: Used): Placed {
   const { to, act, writes, isMinor, isDropped, isQuestion, isUndo, keepsButton, answers } = outcome
   const reply = forChat(outcome)
   if (on === 'question' && isDropped) return { sent: { to: 'place', act: 'replace', reply } }

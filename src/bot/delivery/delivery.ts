@@ -17,7 +17,7 @@ import {
   withLine,
 } from '../../declarations/reply.ts'
 import { listText } from '../../format/text.ts'
-import { checked } from '../../replies/claims.ts'
+import { checkClaims } from '../../replies/claims.ts'
 import type { Input, Meaning } from '../pipeline/read/input.ts'
 
 /** A reply and where it goes. */
@@ -93,7 +93,7 @@ export function deliver(
   const isSeenAnyway = asker.direct || asker.canWhisper === false
   const isShareable = !reply.private && reply.answer.type !== 'unknown' && !formOf(visible)
   const share = isShareable && !isSeenAnyway ? toButton('Share', { act: 'share', call: again }) : undefined
-  return privately(input, share ? { ...visible, blocks: withButton(visible.blocks, share) } : visible)
+  return privateOutcome(input, share ? { ...visible, blocks: withButton(visible.blocks, share) } : visible)
 }
 
 /** Private replies of these types hold nothing personal, so they can be shown in public. */
@@ -138,8 +138,8 @@ function withButton(blocks: readonly Block[], button: Button): readonly Block[] 
  * Starts a reply with the verdict on a figure that the asker wanted checked. Also adds a line on which values came from
  * earlier messages, and which were ignored.
  */
-export function noted(reply: Reply, { carried = [], unread = [], claims = [] }: Candidate): Reply {
-  const verdict = checked(claims, reply.answer)
+export function withCandidateNotes(reply: Reply, { carried = [], unread = [], claims = [] }: Candidate): Reply {
+  const verdict = checkClaims(claims, reply.answer)
   const ignored = unread.filter((word) => word !== verdict?.claim.text)
   const note = [
     ...(carried.length > 0 ? [`From earlier: ${carried.join(', ')}.`] : []),
@@ -168,7 +168,7 @@ export function withAlso(reply: Reply, { also }: Candidate, toButton: MakeButton
 }
 
 /** Sends a reply only to the asker. */
-export const privately = (input: Input, reply: Reply): Outcome => ({
+export const privateOutcome = (input: Input, reply: Reply): Outcome => ({
   to: 'asker',
   act: 'press' in input && input.on === 'private' ? 'replace' : 'post',
   reply,

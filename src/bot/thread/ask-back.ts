@@ -22,7 +22,7 @@ export function unreadableOptions(call: Call, context: Context): string[] {
  * Works out which value, choice or confirmation a refusal waits for. A value that can't be read could be anybody's
  * words, so it's never stored.
  */
-export function awaitedBy(
+export function toQuestionBack(
   { option, code, likely, choices, understood }: Refusal,
   call: Call | undefined,
   context: Context,

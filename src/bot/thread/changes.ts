@@ -10,7 +10,7 @@ import { answersTo, openQuestions } from '../../declarations/question-back.ts'
 import { isOnLedger, type Scenario, type Thread } from '../../declarations/thread.ts'
 import { questionOf } from '../../english/numbers/recall.ts'
 import { knownIn } from '../../english/numbers/thread.ts'
-import { awaiting } from '../../english/numbers/untold.ts'
+import { markMissingLength } from '../../english/numbers/untold.ts'
 import { withoutText } from '../../english/readers/recalculate.ts'
 import { triesTarget } from '../../english/thread/question.ts'
 
@@ -85,7 +85,7 @@ export function threadChanges(candidate: Candidate, context: Context, message?: 
   // Only the call has the names of a system's parts.
   const question = fromWords
     ? { ...fromWords, facts: { ...fromWords.facts, ...fromCall?.facts } }
-    : fromCall && awaiting(fromCall, '', thread.question)
+    : fromCall && markMissingLength(fromCall, '', thread.question)
   // Times that can't be placed are asked about, and replace nothing until they're answered.
   if (thread.question && question?.facts.outages?.some(({ written, from }) => written && from === undefined)) return {}
   if (question)

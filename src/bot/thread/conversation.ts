@@ -2,9 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Asker } from '../../declarations/context.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import type { Waiting } from '../../declarations/question-back.ts'
-import { closed } from '../../declarations/question-back.ts'
+import { closeQuestion } from '../../declarations/question-back.ts'
 import type { Subject, Thread } from '../../declarations/thread.ts'
 import { within } from '../../runtime/timeout.ts'
 import { STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
@@ -25,7 +25,7 @@ export const threadKey = (
 })
 
 /** Parses a thread's row. Returns undefined for a missing or damaged row, so that the next message writes over it. */
-function parsed(row: string | undefined, asker: Asker): Thread | undefined {
+function tryParseThread(row: string | undefined, asker: Asker): Thread | undefined {
   try {
     return row === undefined ? undefined : parseThread(row, asker)
   } catch {
@@ -41,7 +41,7 @@ export async function loadThread({ read }: Lookups, asker: Asker): Promise<Threa
   if (!conversation) return {}
   const key = threadKey(asker, conversation.before ?? conversation.id)
   const found = await read(async (store) => {
-    const thread = parsed(await store.threads.find(key, now.epochMilliseconds), asker)
+    const thread = tryParseThread(await store.threads.find(key, now.epochMilliseconds), asker)
     const subject = thread?.subject
     if (subject?.review === undefined) return thread
     const rows = await readUnlogged(store, { ...key, review: subject.review }, subject, now)
@@ -59,7 +59,7 @@ const NEW_REVIEW_MS = 12_000
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /** A three-way merge: the fields that this turn changed, over what is stored by now. */
-function merged<T extends object>(before: T, changedTo: T, stored: T): T {
+function mergeThreeWay<T extends object>(before: T, changedTo: T, stored: T): T {
   const names = Object.keys({ ...before, ...changedTo }) as (keyof T)[]
   const changed = names.filter((name) => !isDeepStrictEqual(before[name], changedTo[name]))
   return { ...stored, ...Object.fromEntries(changed.map((name) => [name, changedTo[name]])) }
@@ -75,7 +75,7 @@ function mergedSubject(before?: Subject, changedTo?: Subject, stored?: Subject):
     changedTo?.review &&
     stored?.review === changedTo.review &&
     (before?.review ?? changedTo.review) === changedTo.review
-  const subject = isSameReview && before ? merged(before, changedTo, stored) : changedTo
+  const subject = isSameReview && before ? mergeThreeWay(before, changedTo, stored) : changedTo
   // A review's outages are stored as rows, so the thread only keeps those of a plain calculation.
   return subject?.review === undefined ? subject : { ...subject, told: [], saved: undefined, toldOfOthers: undefined }
 }
@@ -89,7 +89,7 @@ function withoutRivalQuestions(before: Thread, changes: Thread, latest: Thread, 
   if (![changes, latest].every(({ waiting }) => waiting?.some(isNew))) return {}
   // The calls that a question holds up still go on after its press.
   const waiting = all.flatMap((entry) =>
-    entry.question?.heldUp ? { ...entry, question: { ...entry.question, waitsUntil: 0 } } : closed(entry),
+    entry.question?.heldUp ? { ...entry, question: { ...entry.question, waitsUntil: 0 } } : closeQuestion(entry),
   )
   return { waiting, buttons: undefined, privateButtons: undefined }
 }
@@ -108,7 +108,7 @@ export async function saveThread(
   const { conversation, now } = asker
   if (!conversation) return
   const changed = Object.entries(changes).filter(([part, value]) => !isSame(value, before[part as keyof Thread]))
-  const { answered, ...known } = drop({ ...before, ...changes })
+  const { answered, ...known } = omitUndefined({ ...before, ...changes })
   if (Object.keys(before).length + Object.keys(known).length === 0) return
   // Each link of a reply chain passes the thread on, even one that changes nothing.
   if (changed.length === 0 && !conversation.before) return
@@ -121,7 +121,7 @@ export async function saveThread(
       await saveUnloggedOutages(opened, { ...key, review: ownSubject.review }, ownSubject, now)
     for (;;) {
       const row = await threads.find(key, now.epochMilliseconds)
-      const latest = parsed(row, asker) ?? before
+      const latest = tryParseThread(row, asker) ?? before
       const toWrite = changed.filter(
         ([part]) => !isLate || isSame(latest[part as keyof Thread], before[part as keyof Thread]),
       )
@@ -143,7 +143,7 @@ export function subjectWrite(asker: Asker, before: Thread, subject: Subject): Th
     key: threadKey(asker, conversationToJoin(asker, before, { subject }) ?? asker.conversation.id),
     at: asker.now.epochMilliseconds,
     change(row) {
-      const latest = parsed(row, asker) ?? before
+      const latest = tryParseThread(row, asker) ?? before
       return printThread({ ...latest, subject: mergedSubject(before.subject, subject, latest.subject) })
     },
   }

@@ -1,7 +1,7 @@
 // Merges two turns' changes to a thread's list of what's waiting.
 
 import { isDeepStrictEqual } from 'node:util'
-import { closed, type Waiting } from '../../declarations/question-back.ts'
+import { closeQuestion, type Waiting } from '../../declarations/question-back.ts'
 import type { Thread } from '../../declarations/thread.ts'
 
 /**
@@ -11,7 +11,8 @@ import type { Thread } from '../../declarations/thread.ts'
 export function mergedWaiting(before: Thread, after: Thread, stored: Thread): Thread['waiting'] {
   const has = ({ waiting = [] }: Thread, entry: Waiting): boolean =>
     waiting.some((each) => isDeepStrictEqual(each, entry))
-  const lists = ({ waiting = [] }: Thread, entry: Waiting): boolean => has({ waiting: waiting.flatMap(closed) }, entry)
+  const lists = ({ waiting = [] }: Thread, entry: Waiting): boolean =>
+    has({ waiting: waiting.flatMap(closeQuestion) }, entry)
   const kept = (stored.waiting ?? []).filter((entry) => has(after, entry) || !has(before, entry))
   // An entry that this turn has only closed mustn't come back if the other turn has settled it.
   const isSettledMeanwhile = (entry: Waiting): boolean => lists(before, entry) && !lists(stored, entry)

@@ -2,7 +2,7 @@
 
 import { type Call, partsOf, sloCall } from '../../declarations/call.ts'
 import type { Asker } from '../../declarations/context.ts'
-import { drop, type Question } from '../../declarations/question.ts'
+import { omitUndefined, type Question } from '../../declarations/question.ts'
 import { answersTo, type OpenQuestion } from '../../declarations/question-back.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import type { Calculation, Scenario, Thread } from '../../declarations/thread.ts'
@@ -56,9 +56,9 @@ function fromSecondFormat({ pending, offered, proposedZone: zone, ...thread }: S
     // The list already had an entry for an open offer to change a review.
     const keys = answersTo(pending).flatMap(partsOf).flatMap(writeKeys)
     const entry = keys[0] && keys.every((key) => waiting.at(-1)?.keys.includes(key)) ? waiting.pop() : undefined
-    waiting.push({ calls: [], keys, ...entry, question: drop({ ...pending, zone, value }) as OpenQuestion })
+    waiting.push({ calls: [], keys, ...entry, question: omitUndefined({ ...pending, zone, value }) as OpenQuestion })
   }
-  return drop({
+  return omitUndefined({
     ...thread,
     calculation: thread.calculation && (calculation as Calculation),
     waiting: waiting.length > 0 ? waiting : undefined,
@@ -97,7 +97,7 @@ function fromFirstFormat(row: string, clock: Clock): SecondRow {
   const isSaved = about !== undefined && about.form !== 'offer'
   const { name, incident, outages } = ((about?.raw.incident ?? about?.raw.outages) ? about : subject)?.raw ?? {}
   const unlogged = isSaved ? outages && unlessRefused(() => readOutages(outages, clock)) : question.facts.outages
-  return drop({
+  return omitUndefined({
     about,
     calculation,
     question: question.wanted === 'other' ? undefined : { ...question, ...(isSaved && { isSaved }) },

@@ -6,10 +6,10 @@
 import { type Call, partsOf } from '../../declarations/call.ts'
 import { findSubcommand, isCalculation } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import {
   answersTo,
-  closed,
+  closeQuestion,
   isExpired,
   type OpenQuestion,
   openQuestion,
@@ -51,7 +51,7 @@ function entryFor(asked: QuestionBack, { asker, thread, commands }: Context): Wa
   // A question for a value has nothing to press, so the card doesn't list it.
   const listed = thread.subject?.review && asked.kind !== 'value' ? offeredWrites(asked, commands) : []
   const value = listed.length > 0 ? asked.value : undefined
-  return drop({ question, calls: listed.map(outline), keys: questionKeys(asked, commands), value })
+  return omitUndefined({ question, calls: listed.map(outline), keys: questionKeys(asked, commands), value })
 }
 
 /** Whether a write or a newer question has made an entry needless. */
@@ -110,7 +110,7 @@ function turnEffects(answered: Answered, turn: Turn): Effects {
   return {
     context,
     answered: answered.answered ?? [],
-    asked: isHidden ? entries.flatMap(closed) : entries,
+    asked: isHidden ? entries.flatMap(closeQuestion) : entries,
     written,
     changes: answered.changes ?? {},
     isIdle: answered.outcome.reply.answer.type === 'quiet' || isInterrupted(answered),
@@ -130,7 +130,7 @@ export function withWaiting(answered: Answered, turn: Turn): { answered: Answere
   const declinesLast = isNo(answered.request?.call) && effects.answered.length === 0 && !before.at(-1)?.question
   const unsettled = (declinesLast ? before.slice(0, -1) : before).filter((entry) => !isSettled(entry, effects))
   const earlier = unsettled.flatMap((entry) =>
-    !entry.question || leavesOpen || staysOpen(entry.question, entry, effects) ? entry : closed(entry),
+    !entry.question || leavesOpen || staysOpen(entry.question, entry, effects) ? entry : closeQuestion(entry),
   )
   const waiting = [...earlier, ...effects.asked].slice(-MOST_WAITING)
 

@@ -81,7 +81,7 @@ export function quantityFeatures(text: string, quantities: readonly Scanned[], t
 }
 
 /** What touches a quantity: nothing (0), a letter or digit (1), a character beyond ASCII (128), or else that very sign. */
-function touching(code: number): number {
+function adjacentCharClass(code: number): number {
   if (code === 32 || code === 0) return 0
   if (code > 127) return 128
   return /\w/.test(String.fromCharCode(code)) ? 1 : code
@@ -98,8 +98,8 @@ function neighbourFeatures(
   return [
     mix(1, kind),
     mix(2, kind, size),
-    mix(3, kind, touching(text.charCodeAt(quantity.from - 1) || 0)),
-    mix(4, kind, touching(text.charCodeAt(quantity.to) || 0)),
+    mix(3, kind, adjacentCharClass(text.charCodeAt(quantity.from - 1) || 0)),
+    mix(4, kind, adjacentCharClass(text.charCodeAt(quantity.to) || 0)),
     mix(5, word(-1), kind),
     mix(6, word(1), kind),
     mix(7, word(-1), word(-2)),

@@ -1,6 +1,6 @@
 // The other facts of a question: counts of requests, what was spent before, and the tiers of an agreement.
 
-import { drop, type Facts } from '../../declarations/question.ts'
+import { type Facts, omitUndefined } from '../../declarations/question.ts'
 import type { Scanned } from '../../declarations/values.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import type { Role } from '../models/labels.ts'
@@ -30,7 +30,7 @@ export function countsOf(message: LabelledMessage): Pick<Facts, 'failed' | 'tota
   const isShort = count && per && per.value <= 3600 && /^(?:burn|page)$/.test(message.wanted)
   if (isShort && total === undefined && failed !== undefined && failed <= count.value)
     return { failed, total: count.value }
-  return drop({ failed, total, rate })
+  return omitUndefined({ failed, total, rate })
 }
 
 /** If one of the two is missing, it's worked out from the count of good requests. */
@@ -126,7 +126,7 @@ export function beforeOf(message: LabelledMessage): Pick<Facts, 'used' | 'unspen
   const [share] = distinct
   // If they said what's left, the answer repeats it that way.
   if (share !== undefined && used.length === 0) return { unspent: Number((100 - share).toFixed(9)) }
-  return drop({ used: share, left: lengths[0]?.value })
+  return omitUndefined({ used: share, left: lengths[0]?.value })
 }
 
 const isStep = (message: LabelledMessage, tier: Scanned): boolean =>

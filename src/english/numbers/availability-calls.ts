@@ -5,7 +5,7 @@ import type { Facts } from '../../declarations/question.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
 import { lengthText } from '../../values/time.ts'
 import type { Row } from './option-texts.ts'
-import { count, goal, left, percent, weighed } from './option-texts.ts'
+import { count, goal, percent, remainingBudgetCall, weightedSeconds } from './option-texts.ts'
 import { systemText } from './system.ts'
 
 const repair = (raw: Arguments<'availability', 'repair'>): Call => availabilityCall('repair', raw)
@@ -89,7 +89,7 @@ export const AVAILABILITY_CALLS: readonly Row[] = [
     call: (f) =>
       f.target === undefined
         ? availabilityCall('observed', { outages: lengthText(f.mttr * f.repeats), window: f.window })
-        : left(f, { outages: lengthText(f.mttr * f.repeats) }),
+        : remainingBudgetCall(f, { outages: lengthText(f.mttr * f.repeats) }),
   },
   {
     for: ['mend'],
@@ -105,7 +105,7 @@ export const AVAILABILITY_CALLS: readonly Row[] = [
     for: ['credit'],
     needs: ['outages'],
     takes: ['tiers', 'bill', 'window', 'excluded', 'target'],
-    call: (f) => credit(f, { downtime: f.outages[0] && lengthText(weighed(f.outages)) }),
+    call: (f) => credit(f, { downtime: f.outages[0] && lengthText(weightedSeconds(f.outages)) }),
   },
   {
     for: ['credit'],

@@ -5,20 +5,31 @@ import type { Facts } from '../../declarations/question.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
 import { outagesText } from '../../values/outage/print.ts'
 import type { Row } from './option-texts.ts'
-import { before, count, goal, left, length, only, percent, spent, traffic, weighed } from './option-texts.ts'
+import {
+  count,
+  goal,
+  length,
+  onlyOutageText,
+  percent,
+  remainingBudgetCall,
+  spentBeforeText,
+  spentText,
+  traffic,
+  weightedSeconds,
+} from './option-texts.ts'
 
 const BUDGET = ['window', 'used', 'left', 'excluded'] as const
 
 const spentIn = (f: Required<Facts>) => ({
   outages: outagesText(f.outages),
-  used: before(f),
+  used: spentBeforeText(f),
   excluded: length(f.excluded),
 })
 
-const spending = ({ window }: Facts, spends: string, lasts: string | undefined) =>
+const spendRateCall = ({ window }: Facts, spends: string, lasts: string | undefined) =>
   lasts === undefined ? undefined : budgetCall('rate', { spends, lasts, window })
 
-const observed = ({ window }: Facts, outages: string, excluded?: string) =>
+const observedCall = ({ window }: Facts, outages: string, excluded?: string) =>
   availabilityCall('observed', { outages, window, excluded })
 
 export const BUDGET_CALLS: readonly Row[] = [
@@ -27,39 +38,40 @@ export const BUDGET_CALLS: readonly Row[] = [
     for: ['budget', 'allowed', 'had', 'page'],
     needs: ['target', 'unitless'],
     takes: ['window'],
-    call: (f) => left(f, { outages: String(f.unitless) }),
+    call: (f) => remainingBudgetCall(f, { outages: String(f.unitless) }),
   },
   {
     for: ['budget', 'allowed', 'burn', 'runout', 'had'],
     needs: ['target', 'outages'],
     takes: BUDGET,
     spares: ['rate'],
-    call: (f) => left(f, spentIn(f)),
+    call: (f) => remainingBudgetCall(f, spentIn(f)),
   },
   {
     for: ['budget', 'allowed', 'had'],
     needs: ['target', 'failed', 'total'],
     takes: ['window', 'used'],
-    call: (f) => left(f, { outages: `${count(f.failed)} of ${count(f.total)}`, used: before(f) }),
+    call: (f) =>
+      remainingBudgetCall(f, { outages: `${count(f.failed)} of ${count(f.total)}`, used: spentBeforeText(f) }),
   },
   {
     for: ['budget', 'allowed', 'had'],
     needs: ['target', 'failed', 'rate'],
     takes: ['window'],
-    call: (f) => left(f, { outages: `${count(f.failed)} failed`, traffic: traffic(f) }),
+    call: (f) => remainingBudgetCall(f, { outages: `${count(f.failed)} failed`, traffic: traffic(f) }),
   },
   {
     // The command asks of how many.
     for: ['budget'],
     needs: ['target', 'failed'],
     takes: ['window'],
-    call: (f) => left(f, { outages: `${count(f.failed)} failed` }),
+    call: (f) => remainingBudgetCall(f, { outages: `${count(f.failed)} failed` }),
   },
   {
     for: ['budget', 'allowed'],
     needs: ['target', 'errors', 'total'],
     takes: ['window'],
-    call: (f) => left(f, { outages: `${count((f.errors * f.total) / 100)} of ${count(f.total)}` }),
+    call: (f) => remainingBudgetCall(f, { outages: `${count((f.errors * f.total) / 100)} of ${count(f.total)}` }),
   },
   {
     for: ['budget', 'allowed', 'had'],
@@ -67,13 +79,20 @@ export const BUDGET_CALLS: readonly Row[] = [
     takes: ['window'],
     spares: ['used', 'total'],
     call: (f) =>
-      left(f, f.attained >= 50 ? { attained: percent(f.attained) } : { used: spent(100 - f.attained, f.target) }),
+      remainingBudgetCall(
+        f,
+        f.attained >= 50 ? { attained: percent(f.attained) } : { used: spentText(100 - f.attained, f.target) },
+      ),
   },
   {
     for: ['budget'],
     needs: ['target', 'errors'],
     takes: ['window'],
-    call: (f) => left(f, f.errors <= 50 ? { attained: percent(100 - f.errors) } : { used: spent(f.errors, f.target) }),
+    call: (f) =>
+      remainingBudgetCall(
+        f,
+        f.errors <= 50 ? { attained: percent(100 - f.errors) } : { used: spentText(f.errors, f.target) },
+      ),
   },
   {
     for: ['afford'],
@@ -82,18 +101,18 @@ export const BUDGET_CALLS: readonly Row[] = [
     call: (f) => {
       // "An outage like this" is the last one.
       const last = f.outages.at(-1)
-      const each = length(f.mttr ?? (last && weighed([last]) / (last.times ?? 1)))
+      const each = length(f.mttr ?? (last && weightedSeconds([last]) / (last.times ?? 1)))
       if ((f.failed === undefined) !== (f.total === undefined)) return undefined
       const bad = f.attained === undefined ? (100 * f.failed) / f.total : 100 - f.attained
-      const gone = Number.isNaN(bad) ? spentIn(f) : { used: spent(bad, f.target) }
-      return each ? left(f, { ...gone, each }) : undefined
+      const gone = Number.isNaN(bad) ? spentIn(f) : { used: spentText(bad, f.target) }
+      return each ? remainingBudgetCall(f, { ...gone, each }) : undefined
     },
   },
   {
     for: ['recover'],
     needs: ['target', 'outages'],
     takes: BUDGET,
-    call: (f) => left(f, { ...spentIn(f), show: 'recovery' }),
+    call: (f) => remainingBudgetCall(f, { ...spentIn(f), show: 'recovery' }),
   },
   // How much goes at a burn rate, and which one it was.
   {
@@ -101,21 +120,26 @@ export const BUDGET_CALLS: readonly Row[] = [
     needs: ['burn', 'outages'],
     takes: ['window', 'target', 'used'],
     call: (f) =>
-      only(f.outages)
-        ? budgetCall('rate', { rate: `${f.burn}x`, window: f.window, lasts: only(f.outages), left: before(f) })
+      onlyOutageText(f.outages)
+        ? budgetCall('rate', {
+            rate: `${f.burn}x`,
+            window: f.window,
+            lasts: onlyOutageText(f.outages),
+            left: spentBeforeText(f),
+          })
         : undefined,
   },
   {
     for: ['burn', 'runout'],
     needs: ['used', 'outages'],
     takes: ['window', 'target', 'burn'],
-    call: (f) => spending(f, percent(f.used), only(f.outages)),
+    call: (f) => spendRateCall(f, percent(f.used), onlyOutageText(f.outages)),
   },
   {
     for: ['runout', 'burn'],
     needs: ['used', 'gone'],
     takes: ['window', 'target'],
-    call: (f) => spending(f, percent(f.used), length(f.gone) ?? ''),
+    call: (f) => spendRateCall(f, percent(f.used), length(f.gone) ?? ''),
   },
   // What a target allows.
   {
@@ -128,19 +152,19 @@ export const BUDGET_CALLS: readonly Row[] = [
     for: ['allowed', 'budget'],
     needs: ['target', 'total'],
     takes: ['window'],
-    call: (f) => left(f, { outages: `0 of ${count(f.total)}` }),
+    call: (f) => remainingBudgetCall(f, { outages: `0 of ${count(f.total)}` }),
   },
   {
     for: ['allowed', 'budget'],
     needs: ['target', 'rate'],
     takes: ['window'],
-    call: (f) => left(f, { traffic: traffic(f) }),
+    call: (f) => remainingBudgetCall(f, { traffic: traffic(f) }),
   },
   {
     for: ['budget', 'allowed'],
     needs: ['target'],
     takes: BUDGET,
-    call: (f) => left(f, { used: before(f), excluded: length(f.excluded) }),
+    call: (f) => remainingBudgetCall(f, { used: spentBeforeText(f), excluded: length(f.excluded) }),
   },
   // What was had.
   {
@@ -153,17 +177,17 @@ export const BUDGET_CALLS: readonly Row[] = [
     for: ['had'],
     needs: ['outages'],
     takes: ['window', 'excluded'],
-    call: (f) => observed(f, outagesText(f.outages), length(f.excluded)),
+    call: (f) => observedCall(f, outagesText(f.outages), length(f.excluded)),
   },
   {
     for: ['had'],
     needs: ['failed', 'total'],
     takes: ['window'],
-    call: (f) => observed(f, `${count(f.failed)} of ${count(f.total)}`),
+    call: (f) => observedCall(f, `${count(f.failed)} of ${count(f.total)}`),
   },
   {
     for: ['had'],
     needs: ['failed', 'rate', 'window'],
-    call: (f) => observed(f, `${count(f.failed)} of ${count(f.rate * windowSeconds(f.window))}`),
+    call: (f) => observedCall(f, `${count(f.failed)} of ${count(f.rate * windowSeconds(f.window))}`),
   },
 ]

@@ -5,10 +5,19 @@ import type { Fact, Facts } from '../../declarations/question.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
 import { printShare } from '../../values/outage/print.ts'
 import type { Row } from './option-texts.ts'
-import { before, count, goal, length, only, percent, spent, weighed } from './option-texts.ts'
+import {
+  count,
+  goal,
+  length,
+  onlyOutageText,
+  percent,
+  spentBeforeText,
+  spentText,
+  weightedSeconds,
+} from './option-texts.ts'
 
 /** A burn rate is compared over a window of days; what it was measured over has no part in it. */
-const held = (window: string | undefined): string | undefined =>
+const burnRateWindow = (window: string | undefined): string | undefined =>
   window !== undefined && windowSeconds(window) >= 2 * 86_400 ? window : undefined
 
 /** The burn rates of the usual alerts, all of which /budget paged looks at. */
@@ -25,13 +34,13 @@ const ERROR_RATES: readonly (readonly [needs: readonly Fact[], text: (facts: Req
 const errorsAt = ({ burn, target }: Required<Facts>): string => percent(Number((burn * (100 - target)).toPrecision(8)))
 
 /** Undefined if its outages don't say how long those errors lasted. */
-function paged(f: Required<Facts>, errors: string, lasts = only(f.outages)) {
-  const raw = { target: goal(f.target), errors, lasts, window: held(f.window) }
+function alertCall(f: Required<Facts>, errors: string, lasts = onlyOutageText(f.outages)) {
+  const raw = { target: goal(f.target), errors, lasts, window: burnRateWindow(f.window) }
   return f.outages[0] && !lasts ? undefined : budgetCall('paged', raw)
 }
 
-const burning = (f: Required<Facts>, errors: string, more: Arguments<'budget', 'burn'> = {}): Call =>
-  budgetCall('burn', { target: goal(f.target), errors, window: held(f.window), ...more })
+const burnRateCall = (f: Required<Facts>, errors: string, more: Arguments<'budget', 'burn'> = {}): Call =>
+  budgetCall('burn', { target: goal(f.target), errors, window: burnRateWindow(f.window), ...more })
 
 export const BURN_CALLS: readonly Row[] = [
   // How fast a budget goes. Outages beside it are what was spent before.
@@ -42,9 +51,12 @@ export const BURN_CALLS: readonly Row[] = [
       takes: ['window', 'used', 'left', 'gone', ...(needs.includes('errors') ? (['outages'] as const) : [])],
       spares: ['burn', 'rate', 'outages'],
       call: (f) => {
-        if (f.outages.length > 0 && (before(f) || f.errors === undefined)) return undefined
-        const bad = (100 * weighed(f.outages)) / windowSeconds(f.window ?? '30d')
-        return burning(f, errors(f), { left: f.outages[0] ? spent(bad, f.target) : before(f), gone: length(f.gone) })
+        if (f.outages.length > 0 && (spentBeforeText(f) || f.errors === undefined)) return undefined
+        const bad = (100 * weightedSeconds(f.outages)) / windowSeconds(f.window ?? '30d')
+        return burnRateCall(f, errors(f), {
+          left: f.outages[0] ? spentText(bad, f.target) : spentBeforeText(f),
+          gone: length(f.gone),
+        })
       },
     }),
   ),
@@ -53,20 +65,21 @@ export const BURN_CALLS: readonly Row[] = [
     for: ['burn'],
     needs: ['target', 'outages'],
     takes: ['window'],
-    call: (f) => (f.outages[0]?.percent && !f.outages[1] ? burning(f, printShare(f.outages[0].percent)) : undefined),
+    call: (f) =>
+      f.outages[0]?.percent && !f.outages[1] ? burnRateCall(f, printShare(f.outages[0].percent)) : undefined,
   },
   {
     // Which error rate that is.
     for: ['burn'],
     needs: ['target', 'burn'],
     takes: ['window', 'used'],
-    call: (f) => burning(f, errorsAt(f), { left: before(f) }),
+    call: (f) => burnRateCall(f, errorsAt(f), { left: spentBeforeText(f) }),
   },
   {
     for: ['runout', 'burn'],
     needs: ['burn'],
     takes: ['window', 'used', 'target'],
-    call: (f) => budgetCall('rate', { rate: `${f.burn}x`, window: held(f.window), left: before(f) }),
+    call: (f) => budgetCall('rate', { rate: `${f.burn}x`, window: burnRateWindow(f.window), left: spentBeforeText(f) }),
   },
   // Whether somebody is paged.
   {
@@ -76,7 +89,7 @@ export const BURN_CALLS: readonly Row[] = [
     call: (f) => {
       const [one, other] = f.outages
       return one && !other && ALERTS.has(f.burn)
-        ? paged(f, percent(one.percent ?? 100), length(one.seconds))
+        ? alertCall(f, percent(one.percent ?? 100), length(one.seconds))
         : undefined
     },
   },
@@ -86,13 +99,15 @@ export const BURN_CALLS: readonly Row[] = [
       needs: ['target', ...needs],
       takes: ['window', 'burn', ...(needs.includes('errors') ? [] : (['outages'] as const))],
       call: (f) =>
-        ALERTS.has(f.burn) ? paged(f, errors(f), f.outages[0] || held(f.window) ? undefined : f.window) : undefined,
+        ALERTS.has(f.burn)
+          ? alertCall(f, errors(f), f.outages[0] || burnRateWindow(f.window) ? undefined : f.window)
+          : undefined,
     }),
   ),
   {
     for: ['alerts'],
     needs: ['target'],
     takes: ['window', 'burn'],
-    call: (f) => budgetCall('alerts', { target: goal(f.target), window: held(f.window) }),
+    call: (f) => budgetCall('alerts', { target: goal(f.target), window: burnRateWindow(f.window) }),
   },
 ]

@@ -3,12 +3,12 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Outage } from '../../declarations/outage.ts'
-import { drop, type Facts, type Question } from '../../declarations/question.ts'
+import { type Facts, omitUndefined, type Question } from '../../declarations/question.ts'
 import type { Scanned } from '../../declarations/values.ts'
 import { ANEW, IN_TOTAL, oneByOne, pointedAt, type Sentence } from './follow-up.ts'
 import { matchCall } from './match-call.ts'
 import type { WeighedReading } from './question.ts'
-import { knownIn, resized } from './thread.ts'
+import { knownIn, resizeOutage } from './thread.ts'
 
 /** Says that a value takes the place of another. */
 const REPLACES =
@@ -134,7 +134,7 @@ function outageRivals(followUp: FollowUp): Rivals {
 function plannedMayBeInside({ text, known, next, growth }: OutageChange): Rivals {
   const planned = known.excluded ? 0 : (next.excluded ?? 0)
   if (!(planned > 0) || growth !== 0 || SEPARATE.test(text)) return undefined
-  return [resized(known, -1, (seconds) => seconds - planned) ?? []].flat()
+  return [resizeOutage(known, -1, (seconds) => seconds - planned) ?? []].flat()
 }
 
 /** The words speak of a difference, an exception, a repeat or a sum, and the reading does something else. */
@@ -189,7 +189,7 @@ function mayBeAdded(change: OutageChange, lost: Outage, fresh: Outage): Rivals {
   const replaces = change.lost.length === 1 && (isBare || reading.probability >= CERTAIN || REPLACES.test(text))
   if (!isInMessage || replaces || reading.wanted === 'page') return undefined
   const percent = fresh.percent === lost.percent ? undefined : fresh.percent
-  return [{ ...next, outages: [...old, drop({ ...fresh, percent })] }]
+  return [{ ...next, outages: [...old, omitUndefined({ ...fresh, percent })] }]
 }
 
 /** Names aren't kept, so "the Redis one was 7 minutes" can be any of the outages. */
@@ -202,6 +202,6 @@ function anotherMayBeReplaced({ masked, next, old }: OutageChange, lost: Outage,
   const change =
     fresh.seconds === lost.seconds ? { percent: fresh.percent } : { seconds: fresh.seconds, from: fresh.from }
   return old.flatMap((each, at) =>
-    each === lost ? [] : { ...next, outages: old.with(at, drop({ ...each, ...change }) as Outage) },
+    each === lost ? [] : { ...next, outages: old.with(at, omitUndefined({ ...each, ...change }) as Outage) },
   )
 }

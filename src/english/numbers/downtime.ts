@@ -36,7 +36,7 @@ export function outagesOf(message: LabelledMessage): {
     times.every(({ to }) => /(?:[,.;]|\band|\bbut) .*\b(?:now|currently)\b/i.test(message.text.slice(to, rate.from)))
   const lone = times.filter(({ kind }) => kind === 'time').length % 2 === 1
   if (lone && times.length > 1) impossible('half a range')
-  const corrected = lone && first && moved(message, first)
+  const corrected = lone && first && moveOutageEdge(message, first)
   if (corrected) return { outages: [rate ? { ...corrected, percent: rate.percent } : corrected], loose: undefined }
   if (lone && first && !isRunning(message, first)) impossible('half a range')
   const days = message.of('when').filter(({ kind, text }) => kind === 'day' && dayOf(text, message.clock) !== undefined)
@@ -83,7 +83,7 @@ const ENDS = new RegExp(
 )
 
 /** "No, until 00:25", "it began at 14:05": the outage before, with one end moved. */
-function moved(message: LabelledMessage, time: Scanned): Outage | undefined {
+function moveOutageEdge(message: LabelledMessage, time: Scanned): Outage | undefined {
   const last = message.known.outages?.at(-1)
   const around = `${message.before(time)} ${message.after(time)}`
   const words = STARTS.test(around) || ENDS.test(around) ? around : message.text

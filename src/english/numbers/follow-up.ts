@@ -5,11 +5,11 @@ import { type Facts, factsIn, type Question, type Wanted, without } from '../../
 import type { Clock, Scanned } from '../../declarations/values.ts'
 import { isInWindow } from '../../values/calendar-names.ts'
 import { dayOf } from '../../values/day.ts'
-import { repeated } from '../../values/outage/change.ts'
+import { repeatOutage } from '../../values/outage/change.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { MORE, type Role } from '../models/labels.ts'
 import { type MatchedCall, matchCall } from './match-call.ts'
-import { weighed } from './option-texts.ts'
+import { weightedSeconds } from './option-texts.ts'
 import { wantsPace } from './parts.ts'
 import { EACH } from './read.ts'
 import { knownIn, merge, tellsCase, undone } from './thread.ts'
@@ -82,7 +82,7 @@ interface Turn {
 }
 
 /** The question that a thread comes to with this reading. Undefined if the two don't go together. */
-export function continued(
+export function applyFollowUp(
   before: Question,
   reading: Question,
   message: Sentence,
@@ -99,8 +99,8 @@ export function continued(
   const leftOver = message.quantities.filter((_, at) => roles[at] === 'none')
   const turn = { before, known, message, text, wanted, facts, leftOver }
   if (MISREADINGS.some((applies) => applies(turn))) return undefined
-  const meant = restated(turn)
-  if (meant) return continued(meant.before, { ...reading, facts: meant.facts }, message, roles)
+  const meant = restateQuestion(turn)
+  if (meant) return applyFollowUp(meant.before, { ...reading, facts: meant.facts }, message, roles)
   const which = pointedAt(known.outages ?? [], message, roles)
   const merged = mergedFacts(turn, which)
   return merged && nextQuestion(turn, merged, which)
@@ -138,12 +138,12 @@ const MISREADINGS: readonly ((turn: Turn) => unknown)[] = [
 ]
 
 /** The question and the new facts in other terms, if the thread gives the message's length a meaning of its own. */
-function restated({ before, known, wanted, facts, text }: Turn): { before: Question; facts: Facts } | undefined {
+function restateQuestion({ before, known, wanted, facts, text }: Turn): { before: Question; facts: Facts } | undefined {
   const [first, second] = facts.outages ?? []
   const only = second ? undefined : first
   // "It crashed 4 times", then "6 minutes each".
   if (before.awaits && known.repeats && only && !only.times && !IN_TOTAL.test(text)) {
-    const all = EACH.test(text) ? repeated(only, known.repeats) : only
+    const all = EACH.test(text) ? repeatOutage(only, known.repeats) : only
     return {
       before: { ...before, aside: without(before.aside ?? {}, ['repeats']) },
       facts: { ...facts, outages: [all] },
@@ -152,7 +152,7 @@ function restated({ before, known, wanted, facts, text }: Turn): { before: Quest
   // After "how many 5 minute outages fit?", another length is that of each.
   const isEach = before.facts.mttr && before.wanted === 'afford' && wanted === 'follow'
   if (isEach && only && !/\bdown\b|already|so far/i.test(text))
-    return { before, facts: { ...without(facts, ['outages']), mttr: weighed([only]) } }
+    return { before, facts: { ...without(facts, ['outages']), mttr: weightedSeconds([only]) } }
   // After a success rate, "does two hours of that page?" is about the share that failed.
   const asksPage = (MORE.has(wanted) ? before.wanted : wanted) === 'page'
   if (known.attained === undefined || !facts.outages || !asksPage) return undefined

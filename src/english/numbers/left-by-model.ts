@@ -4,7 +4,7 @@ import type { Call } from '../../declarations/call.ts'
 import { type Candidate, isCalculation } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import { drop, type Question } from '../../declarations/question.ts'
+import { omitUndefined, type Question } from '../../declarations/question.ts'
 import { ITS_LINE, quoted, Refusal } from '../../declarations/refusal.ts'
 import { listText } from '../../format/text.ts'
 import { doubtText } from '../../values/outage/report.ts'
@@ -26,7 +26,7 @@ function isExplained(text: string, { unquotedText, report }: Message): boolean {
 function withoutStart({ wanted, facts }: Question): Question {
   const [only, other] = facts.outages ?? []
   if (!only || other || (facts.window ?? '30d') !== '30d') return { wanted, facts }
-  return { wanted, facts: { ...facts, outages: [drop({ seconds: only.seconds, percent: only.percent })] } }
+  return { wanted, facts: { ...facts, outages: [omitUndefined({ seconds: only.seconds, percent: only.percent })] } }
 }
 
 const isWhatIf = ({ command, form }: Call): boolean => command === 'slo' && ['what-if', 'would'].includes(form)

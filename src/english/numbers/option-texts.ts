@@ -23,24 +23,24 @@ export const goal = (value: number | undefined): string => (value === undefined 
 /** Empty for what is missing: its option is left out, and asked for. */
 export const percent = (value: number | undefined): string => (value === undefined ? '' : `${exact(value)}%`)
 export const count = (value: number): string => String(Math.round(value))
-export const weighed = (outages: readonly Outage[]): number =>
+export const weightedSeconds = (outages: readonly Outage[]): number =>
   outages.reduce((sum, { seconds, percent: share = 100 }) => sum + (seconds * share) / 100, 0)
 
 /** What was spent before, as the option reads it. */
-export function before({ used, unspent, left }: Facts): string | undefined {
+export function spentBeforeText({ used, unspent, left }: Facts): string | undefined {
   if (unspent !== undefined) return `${percent(unspent)} left`
   if (used !== undefined) return `${percent(used)} used`
   return left === undefined ? undefined : `${lengthText(left)} left`
 }
 /** Spent, if so much of the time or the requests were bad. */
-export const spent = (bad: number, target: number): string =>
+export const spentText = (bad: number, target: number): string =>
   `${Number(((100 * bad) / (100 - target)).toPrecision(10))}% used`
 export const length = (seconds: number | undefined): string | undefined =>
   seconds === undefined ? undefined : lengthText(seconds)
 /** How long the only outage was, if it hit everybody. */
-export const only = (outages: readonly Outage[]): string | undefined =>
+export const onlyOutageText = (outages: readonly Outage[]): string | undefined =>
   outages.length === 1 && outages[0]?.percent === undefined ? length(outages[0]?.seconds) : undefined
-export const left = (f: Partial<Facts>, more: Arguments<'budget', 'left'>): Call | undefined =>
+export const remainingBudgetCall = (f: Partial<Facts>, more: Arguments<'budget', 'left'>): Call | undefined =>
   f.target === 100 && more.used?.includes('Infinity')
     ? undefined
     : budgetCall('left', { target: goal(f.target), window: f.window, ...more })

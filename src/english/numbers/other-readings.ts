@@ -1,7 +1,7 @@
 // The reading to offer beside one with an unclear number: the same question, with that number in its likeliest place.
 
 import type { Outage } from '../../declarations/outage.ts'
-import { drop, type Facts, without } from '../../declarations/question.ts'
+import { type Facts, omitUndefined, without } from '../../declarations/question.ts'
 import type { Scanned } from '../../declarations/values.ts'
 import { buildOutages } from '../../values/outage/build.ts'
 import { placeValues } from '../../values/outage/place.ts'
@@ -33,7 +33,10 @@ function withCount(value: Scanned, facts: Facts, message: LabelledMessage): Fact
   if (facts.burn === count && isPartOfWindow)
     return { ...without(facts, ['burn']), gone: (count * window.value) / Number.parseFloat(window.text) }
   if (only && !other && repeatsOutage(value, message))
-    return { ...facts, outages: [drop({ percent: only.percent, seconds: only.seconds * count, times: count })] }
+    return {
+      ...facts,
+      outages: [omitUndefined({ percent: only.percent, seconds: only.seconds * count, times: count })],
+    }
   if (failed === undefined) return undefined
   if (takesOff(message.before(value))) return count < failed ? { ...facts, failed: failed - count } : undefined
   const isNearerToTotal = total !== undefined && count ** 2 > failed * total
@@ -53,7 +56,9 @@ function withLength(value: Scanned, facts: Facts, message: LabelledMessage): Fac
   if (!last) return undefined
   if (!takesOff(message.before(value))) return { ...facts, outages: [...outages, { seconds: value.value }] }
   const seconds = last.seconds - value.value
-  return seconds > 0 ? { ...facts, outages: outages.with(-1, drop({ percent: last.percent, seconds })) } : undefined
+  return seconds > 0
+    ? { ...facts, outages: outages.with(-1, omitUndefined({ percent: last.percent, seconds })) }
+    : undefined
 }
 
 function withValue(value: Scanned, facts: Facts, message: LabelledMessage): Facts | undefined {
@@ -62,7 +67,7 @@ function withValue(value: Scanned, facts: Facts, message: LabelledMessage): Fact
   const [only, other] = facts.outages ?? []
   if (!only || other) return undefined
   if (value.kind === 'day' && only.day) return { ...facts, window: `${only.day.slice(0, 7)}@${message.clock.zone}` }
-  if (message.of('bad').includes(value)) return { ...facts, outages: [drop({ ...only, percent: undefined })] }
+  if (message.of('bad').includes(value)) return { ...facts, outages: [omitUndefined({ ...only, percent: undefined })] }
   const isShare = isPercent(value) && value.value > 0 && value.value < 1
   return isShare ? { ...facts, outages: [{ ...only, percent: percentOf(value) }] } : undefined
 }

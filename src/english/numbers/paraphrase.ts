@@ -9,12 +9,12 @@ import { periodName } from '../../format/period-name.ts'
 import { capitalized } from '../../format/text.ts'
 import { fromNumber } from '../../math/rational.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { weighed } from './option-texts.ts'
+import { weightedSeconds } from './option-texts.ts'
 import { knownIn } from './thread.ts'
 
 const spoken = (seconds: number): string => spanText(fromNumber(seconds))
 const short = (value: number): string => `${Number(value.toPrecision(12))}%`
-const counted = (value: number): string => value.toLocaleString('en')
+const formatCount = (value: number): string => value.toLocaleString('en')
 
 function window(text: string): string {
   const [, count, unit] = /^(\d+)([dh])$/.exec(text) ?? []
@@ -46,20 +46,20 @@ const ASKS: Readonly<Partial<Record<Wanted, string>>> = {
 }
 
 /** Each fact in words, in the order in which they are said. */
-function said(facts: Facts): string[] {
+function factsInWords(facts: Facts): string[] {
   const { outages = [], failed, total, parts = [] } = facts
   const of = (value: number | undefined, say: (value: number) => string): string =>
     value === undefined ? '' : say(value)
   const system = parts.map(part).join(', ')
   return [
     outages.length > 3
-      ? `${outages.length} outages (${spoken(Math.round(weighed(outages)))})`
+      ? `${outages.length} outages (${spoken(Math.round(weightedSeconds(outages)))})`
       : outages.map((each) => (facts.burn && !each.percent ? spoken(each.seconds) : outage(each))).join(', '),
     of(facts.unitless, (unitless) => `down for ${unitless}`),
     of(facts.excluded, (excluded) => `${spoken(excluded)} planned`),
-    of(failed, (bad) => `${counted(bad)}${of(total, (all) => ` of ${counted(all)}`)} failed`),
-    failed === undefined && total !== undefined ? `${counted(total)} requests` : '',
-    of(facts.rate, (rate) => `${counted(rate * 86_400)} requests a day`),
+    of(failed, (bad) => `${formatCount(bad)}${of(total, (all) => ` of ${formatCount(all)}`)} failed`),
+    failed === undefined && total !== undefined ? `${formatCount(total)} requests` : '',
+    of(facts.rate, (rate) => `${formatCount(rate * 86_400)} requests a day`),
     of(facts.attained, (attained) => `${short(attained)} reached`),
     of(facts.errors, (errors) => `${short(Number(errors.toPrecision(4)))} errors`),
     of(facts.unspent, (unspent) => `${short(unspent)} of the budget left`),
@@ -72,7 +72,7 @@ function said(facts: Facts): string[] {
     of(facts.gone, (gone) => `${spoken(gone)} in`),
     of(facts.copies, (copies) => `${copies} copies`),
     of(facts.need, (need) => `${need} needed`),
-    of(facts.bill, (bill) => `a bill of ${counted(bill)}`),
+    of(facts.bill, (bill) => `a bill of ${formatCount(bill)}`),
     facts.tiers?.map(([below, credit]) => `${short(credit)} below ${short(below)}`).join(', ') ?? '',
     of(facts.target, (target) => `SLO ${short(target)}`),
   ].filter((each) => each !== '')
@@ -93,11 +93,11 @@ export function carriedOver(before: Question | undefined, question: Question | u
     const kept = all.filter((each) => known[name]?.some((old) => isDeepStrictEqual(old, each)))
     return kept.length > 1
       ? `${kept.length} ${name}`
-      : said({ [name]: kept }).map((each) => (/^[\d.]+%$/.test(each) ? `a part at ${each}` : each))
+      : factsInWords({ [name]: kept }).map((each) => (/^[\d.]+%$/.test(each) ? `a part at ${each}` : each))
   })
   return [
     ...lists,
-    ...said(without(same, ['outages', 'parts', 'tiers'])),
+    ...factsInWords(without(same, ['outages', 'parts', 'tiers'])),
     ...(same.window === undefined ? [] : [window(same.window).replace(/^(?:over|in) /, '')]),
   ].filter((phrase) => !numbers(phrase).every((each) => given.includes(each)))
 }
@@ -107,8 +107,8 @@ const MOST = 75
 
 /** @param offered all readings to choose from. What they share is left out if the button is too short. */
 export function inWords({ wanted, facts }: Question, offered: readonly Question[] = []): string {
-  const all = said(facts)
-  const distinctive = all.filter((phrase) => offered.some((other) => !said(other.facts).includes(phrase)))
+  const all = factsInWords(facts)
+  const distinctive = all.filter((phrase) => offered.some((other) => !factsInWords(other.facts).includes(phrase)))
   const parts =
     offered.length > 1 && all.join(', ').length > MOST - 25
       ? distinctive.length > 0

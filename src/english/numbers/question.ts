@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../declarations/call.ts'
 import type { ClaimedFigure } from '../../declarations/command.ts'
-import { drop, type Question, type Wanted } from '../../declarations/question.ts'
+import { omitUndefined, type Question, type Wanted } from '../../declarations/question.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { weigh } from '../../math/regression.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
@@ -16,10 +16,10 @@ import { claimsIn } from './claims.ts'
 import type { Sentence } from './follow-up.ts'
 import { isTelling, mayMatter, speaksAgainst } from './left-out.ts'
 import { matchCall } from './match-call.ts'
-import { weighed } from './option-texts.ts'
+import { weightedSeconds } from './option-texts.ts'
 import { readingWith } from './other-readings.ts'
 import { LabelledMessage, type Part } from './parts.ts'
-import { judged } from './reading-features.ts'
+import { featuresOfReadings } from './reading-features.ts'
 import { type ParsedQuestion, readingsOf } from './readings.ts'
 import { knownIn } from './thread.ts'
 import { unusualRole } from './unusual-roles.ts'
@@ -60,9 +60,9 @@ export function readQuestion(text: string, asked: Asked, learned: Learned = open
   const { before, ...clock } = asked
   const message = { ...clock, text, quantities }
   const readings = readingsOf(learned, message, before)
-  const weights = weigh(learned.judge, judged(readings, message, learned, before))
+  const weights = weigh(learned.judge, featuresOfReadings(readings, message, learned, before))
   return (before ? withinLabels(weights, readings, text) : weights)
-    .map((probability, at) => meant(readings[at] as ParsedQuestion, probability, message, before))
+    .map((probability, at) => toWeighedReading(readings[at] as ParsedQuestion, probability, message, before))
     .sort((a, b) => b.probability - a.probability)
 }
 
@@ -79,7 +79,7 @@ function withinLabels(weights: readonly number[], readings: readonly ParsedQuest
 }
 
 /** A reading with the numbers that it leaves out. */
-function meant(
+function toWeighedReading(
   reading: ParsedQuestion,
   probability: number,
   { text, quantities, ...clock }: Sentence,
@@ -101,7 +101,8 @@ function meant(
   const unclear = probability >= LEAST ? doubt?.value : undefined
   const other = unclear && readingWith(unclear, facts, message)
   const matched = other && matchCall({ wanted, facts: other.facts })
-  const instead = other && matched && { ...matched, ...other, ...drop({ aside }), wanted, probability, unused: [] }
+  const instead = other &&
+    matched && { ...matched, ...other, ...omitUndefined({ aside }), wanted, probability, unused: [] }
   return {
     probability: speaksAgainst(doubt?.name) ? Math.min(probability, MOST_OPEN) : probability,
     change: labelling.wanted,
@@ -109,7 +110,7 @@ function meant(
     facts,
     missing,
     unused: unused.map((each) => each.text),
-    ...drop({
+    ...omitUndefined({
       aside,
       call,
       doubt: doubt?.name,
@@ -168,7 +169,11 @@ export function sameNumbers({ wanted, facts }: Question): string {
   const counted = failed !== undefined && total !== undefined
   const counts = counted && wanted !== 'budget' ? { errors: exact((100 * failed) / total) } : { failed, total }
   const each = outages?.map(({ seconds, percent = 100 }) => [seconds, percent])
-  const others = drop({ ...rest, ...counts, outages: ALIKE.has(wanted) && outages ? exact(weighed(outages)) : each })
+  const others = omitUndefined({
+    ...rest,
+    ...counts,
+    outages: ALIKE.has(wanted) && outages ? exact(weightedSeconds(outages)) : each,
+  })
   const over = counted && wanted === 'budget' ? '' : outages?.some(({ from }) => from) ? window : windowSeconds(window)
   return JSON.stringify([ALIKE.has(wanted) ? 'budget' : wanted, over, Object.entries(others).sort()])
 }

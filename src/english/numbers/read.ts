@@ -2,7 +2,7 @@
 // and a clock range with its own length beside it is one outage. A number that doesn't fit in makes the whole reading impossible.
 
 import type { Outage } from '../../declarations/outage.ts'
-import { drop, type Facts, type Wanted } from '../../declarations/question.ts'
+import { type Facts, omitUndefined, type Wanted } from '../../declarations/question.ts'
 import type { Clock, Scanned } from '../../declarations/values.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
@@ -11,7 +11,7 @@ import { lengthText } from '../../values/time.ts'
 import { beforeOf, countsOf, goneOf, tiersOf } from './amounts.ts'
 import { CHECKS } from './claims.ts'
 import { excludedOf, isBesideOutage, outagesOf } from './downtime.ts'
-import { weighed } from './option-texts.ts'
+import { weightedSeconds } from './option-texts.ts'
 import { IMPOSSIBLE, impossible, LabelledMessage, type Part, percentOf, secondsOf, targetOf } from './parts.ts'
 import { systemOf } from './system.ts'
 import { repeatsOf, windowOf } from './windows.ts'
@@ -93,7 +93,7 @@ function withUptime(
   // Good and total minutes are counted like requests.
   if (!up || other || message.of('failed')[0] || !isTime) return undefined
   const seconds = up.kind === 'length' ? up.value : 3600 * up.value
-  const down = weighed(outages)
+  const down = weightedSeconds(outages)
   const all =
     window ??
     (whole && lengthText(whole.value)) ??
@@ -108,7 +108,7 @@ function withUptime(
 const ALLOWS = /\b(?:allow\w*|budget|tolerat\w+|permit\w*|unavailab\w+|downtime|max\w*|at most|no more than)\b/i
 
 /** "We're allowed 1% downtime" is a target of 99%. */
-function promisedBy(message: LabelledMessage, target: Scanned): number {
+function impliedTarget(message: LabelledMessage, target: Scanned): number {
   const isResult = /\bI (?:get|got|make (?:it|that)|calculated) $/i.test(message.before(target))
   if (isResult && CHECKS.test(message.text) && message.has('outage')) impossible('a result as the target')
   const isBudget = target.kind === 'percent' && target.value > 0 && target.value <= 0.1
@@ -162,17 +162,17 @@ function withoutPlanned(
 ): readonly Outage[] {
   const [first] = outages
   return inside && first
-    ? [drop({ ...first, from: undefined, written: undefined, seconds: first.seconds - seconds })]
+    ? [omitUndefined({ ...first, from: undefined, written: undefined, seconds: first.seconds - seconds })]
     : outages
 }
 
 /** "Twice, 15 minutes each" is one outage of half an hour, and "six hours in 4 outages" is one of six hours. */
-function multiplied({ text, wanted }: LabelledMessage, outages: readonly Outage[], times = 1): Facts['outages'] {
+function multiplyOutages({ text, wanted }: LabelledMessage, outages: readonly Outage[], times = 1): Facts['outages'] {
   const [first, second] = outages
   if (!first) return undefined
   const isTotal = TOTAL.test(text) || (wanted === 'mend' && !EACH.test(text))
   if (second || isTotal || times === 1) return outages
-  return [drop({ percent: first.percent, seconds: exact(first.seconds * times), times })]
+  return [omitUndefined({ percent: first.percent, seconds: exact(first.seconds * times), times })]
 }
 
 /** Whether how often it happened is a fact of its own, and isn't in the outages already. */
@@ -202,11 +202,11 @@ function assemble(message: LabelledMessage): Facts {
   checkOutages(message, outages, repeats)
   const weighted = weightedBySuccessRate(message, outages, attained)
   const allFail = !first && attained === undefined && counts.failed === undefined && asksRateOfFullOutage(message)
-  return drop({
-    target: message.one('target', (each) => promisedBy(message, each)),
+  return omitUndefined({
+    target: message.one('target', (each) => impliedTarget(message, each)),
     attained: weighted ? undefined : attained,
     errors: loose ?? (allFail ? 100 : undefined),
-    outages: multiplied(message, weighted ? [weighted] : withoutPlanned(outages, excluded), repeats),
+    outages: multiplyOutages(message, weighted ? [weighted] : withoutPlanned(outages, excluded), repeats),
     excluded: excluded.seconds > 0 && !excluded.inside ? excluded.seconds : undefined,
     deducted: excluded.inside && !first ? excluded.seconds : undefined,
     unitless,

@@ -20,7 +20,7 @@ const COMMON: readonly Wanted[] = ['other', 'budget', 'allowed', 'had', 'togethe
 const flag = (holds: boolean): number => (holds ? 1 : 0)
 
 /** The features of the first few readings. */
-export function judged(
+export function featuresOfReadings(
   readings: readonly ParsedQuestion[],
   message: Sentence,
   models: Models,

@@ -5,7 +5,7 @@ import type { Facts, Question } from '../../declarations/question.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { type Labelling, label, type Models } from '../models/label.ts'
 import { mayPlay, mayWant } from './cues.ts'
-import { continued, outagesInWindow, type Sentence } from './follow-up.ts'
+import { applyFollowUp, outagesInWindow, type Sentence } from './follow-up.ts'
 import { type MatchedCall, matchCall } from './match-call.ts'
 import { readFacts } from './read.ts'
 import { knownIn } from './thread.ts'
@@ -36,8 +36,8 @@ export function readingOf(labelling: Labelling, message: Sentence, before?: Ques
   const parts = quantities.map((quantity, at) => ({ quantity, role: roles[at] ?? ('none' as const) }))
   const facts = readFacts(text, wanted, parts, clock, known)
   if (!facts) return undefined
-  const alone = { wanted: named({ wanted, facts }, text), facts }
-  const matched = before ? continued(before, alone, message, roles) : standing(alone, clock)
+  const alone = { wanted: wantedAsWorded({ wanted, facts }, text), facts }
+  const matched = before ? applyFollowUp(before, alone, message, roles) : matchCallInWindow(alone, clock)
   return matched && { ...empty, ...alone, told: facts, ...matched }
 }
 
@@ -54,7 +54,7 @@ export function readingsOf(models: Models, message: Sentence, before?: Question)
 }
 
 /** An outage on a day outside the window doesn't count, but is kept for a follow-up about another window. */
-function standing({ wanted, facts }: Question, clock: Clock): (MatchedCall & Partial<Question>) | undefined {
+function matchCallInWindow({ wanted, facts }: Question, clock: Clock): (MatchedCall & Partial<Question>) | undefined {
   const { outages = [] } = facts
   // "Monthly" doesn't say which month, so only a window on the calendar leaves an outage out.
   const counted = (/[-@ ]/.test(facts.window ?? '') && outagesInWindow(facts, clock)) || []
@@ -69,7 +69,7 @@ function standing({ wanted, facts }: Question, clock: Clock): (MatchedCall & Par
 const NOW = /\b(?:is|are|keeps?) failing\b|\bhow (?:fast|quick(?:ly)?)\b/i
 
 /** What a target allows is its error budget too; the answer calls it what the question does. */
-function named({ wanted, facts }: Question, text: string): Question['wanted'] {
+function wantedAsWorded({ wanted, facts }: Question, text: string): Question['wanted'] {
   const isWhole = (other: Question['wanted']): boolean => matchCall({ wanted: other, facts })?.missing.length === 0
   if (wanted === 'allowed' && /\bbudget\b/i.test(text) && isWhole('budget')) return 'budget'
   return wanted === 'budget' && facts.errors !== undefined && NOW.test(text) && isWhole('burn') ? 'burn' : wanted

@@ -1,6 +1,6 @@
 // Follow-ups that the labels can't say: "it hit everybody", a missing unit, "one is enough".
 
-import { drop, type Facts, type Question } from '../../declarations/question.ts'
+import { type Facts, omitUndefined, type Question } from '../../declarations/question.ts'
 import type { Clock, Scanned } from '../../declarations/values.ts'
 import { secondsOf, UNIT } from '../../values/scan/lengths.ts'
 import { scanFully } from '../../values/scan/respell.ts'
@@ -53,7 +53,7 @@ const CHANGES: readonly Change[] = [
       const given = by?.kind === 'length' ? by.value : 0
       const seconds = by ? given : (unitless ?? 0) * secondsOf(ONLY_UNIT.exec(text)?.[0] ?? '')
       return unitless && seconds > 0 && (!by || Number.parseFloat(by.text) === unitless) && !/^\W*not\b/i.test(text)
-        ? { ...facts, outages: [drop({ seconds, percent: errors })] }
+        ? { ...facts, outages: [omitUndefined({ seconds, percent: errors })] }
         : undefined
     },
   },
@@ -86,7 +86,7 @@ const RELATIVE = [
 export const isRelative = (text: string): boolean => text.length <= LONGEST && RELATIVE.some((each) => each.test(text))
 
 /** All that the thread may know after such a message. Empty for any other. */
-export function changedBy(text: string, before: Question, clock: Clock): Facts[] {
+export function factsAfterChange(text: string, before: Question, clock: Clock): Facts[] {
   if (text.length > LONGEST) return []
   const known = knownIn(before)
   const message = { text, quantities: scanFully(text), ...clock }

@@ -1,7 +1,7 @@
 // Puts the parts of a system together: which of them are copies, and which stand in for another. The numbers say how available each
 // part is; that it is a standby is said in words.
 
-import { drop, type Facts, type Group } from '../../declarations/question.ts'
+import { type Facts, type Group, omitUndefined } from '../../declarations/question.ts'
 import type { Scanned } from '../../declarations/values.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { words as wordsIn } from '../../values/scan/words.ts'
@@ -79,7 +79,7 @@ function onePart(message: LabelledMessage, part: Scanned | undefined): System {
     impossible('one that fails, as one that is enough')
   // "3 replicas, all required"
   const joined = any !== all ? (any ? 'any' : 'all') : all && isStated ? 'all' : any ? undefined : usualJoin(text)
-  return drop({ parts: part && [{ percent: availabilityOf(message, part) }], copies, need, joined })
+  return omitUndefined({ parts: part && [{ percent: availabilityOf(message, part) }], copies, need, joined })
 }
 
 /** Whether a count only says how many parts are listed after it: "two services in a row, 99.9 and 99.5, then a database". */
@@ -179,9 +179,9 @@ function severalParts(message: LabelledMessage, named: readonly Scanned[]): Syst
     if (other !== undefined || (need !== 1 && need !== named.length)) impossible('some of parts that differ')
     return { parts, joined: need === 1 ? 'any' : 'all' }
   }
-  if (standsIn.slice(1).every(Boolean)) return drop({ parts, joined: all && isStated ? undefined : 'any' })
+  if (standsIn.slice(1).every(Boolean)) return omitUndefined({ parts, joined: all && isStated ? undefined : 'any' })
   if (standsIn.includes(true)) return { parts: chainWithSpares(parts, standsIn), joined: 'all' }
-  return drop({ parts, joined: joinOfList(message, named, joins) })
+  return omitUndefined({ parts, joined: joinOfList(message, named, joins) })
 }
 
 /**
@@ -265,7 +265,7 @@ export function systemIn(text: string): System | undefined {
   for (const each of text.split(joined === 'any' ? '||' : '>')) {
     const [, name, percent, copies, need] = GROUP.exec(each.trim()) ?? []
     if (percent === undefined || /\b(?:of|or|and|at)\b/i.test(name ?? '')) return undefined
-    const counts = drop({ copies: Number(copies) || undefined, need: Number(need) || undefined })
+    const counts = omitUndefined({ copies: Number(copies) || undefined, need: Number(need) || undefined })
     parts.push({ percent: Number(percent), ...(name && { name }), ...counts })
   }
   const { copies, need, ...only } = parts[0] as Group

@@ -2,16 +2,16 @@
 
 import type { Outage } from '../../declarations/outage.ts'
 import {
-  drop,
   type Fact,
   type Facts,
   factsIn,
+  omitUndefined,
   type Question,
   type Wanted,
   without,
 } from '../../declarations/question.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
-import { lasting, repeated } from '../../values/outage/change.ts'
+import { repeatOutage, withDuration } from '../../values/outage/change.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { MORE } from '../models/labels.ts'
 
@@ -35,20 +35,20 @@ export const knownIn = ({ facts, aside }: Question): Facts => ({ ...facts, ...as
  * @param which the outage that the message points at, counted from 0; the last one by default
  */
 export function merge(known: Facts, wanted: Wanted, now: Facts, which?: number): Facts | undefined {
-  if (MORE.has(wanted) || !tellsCase(now)) return (CHANGES[wanted] ?? replaced)(known, now, which)
+  if (MORE.has(wanted) || !tellsCase(now)) return (CHANGES[wanted] ?? replaceFacts)(known, now, which)
   const { target, window, tiers, bill, outages, used, unspent, left } = known
   // What fails now burns what the outages before have left.
   const burns = (wanted === 'burn' || wanted === 'runout') && now.target === undefined
   const spent = burns && !EITHER[1]?.some((name) => name in now) ? { outages, used, unspent, left } : {}
-  return { ...drop({ target, window, tiers, bill, ...spent }), ...now }
+  return { ...omitUndefined({ target, window, tiers, bill, ...spent }), ...now }
 }
 
-const CHANGES: Partial<Record<Wanted, typeof replaced>> = {
-  add: added,
-  remove: removed,
-  longer: (before, now, which) => shifted(before, now, 1, which),
-  shorter: (before, now, which) => shifted(before, now, -1, which),
-  again: (before, now) => (before.outages && !tellsCase(now) ? added(before, { repeats: 1, ...now }) : undefined),
+const CHANGES: Partial<Record<Wanted, typeof replaceFacts>> = {
+  add: addFacts,
+  remove: removeFacts,
+  longer: (before, now, which) => shiftOutageLength(before, now, 1, which),
+  shorter: (before, now, which) => shiftOutageLength(before, now, -1, which),
+  again: (before, now) => (before.outages && !tellsCase(now) ? addFacts(before, { repeats: 1, ...now }) : undefined),
 }
 
 /** What the thread knew before its last change. */
@@ -56,17 +56,17 @@ export const undone = ({ previous }: Question, now: Facts): Facts | undefined =>
   factsIn(now).length === 0 ? previous : undefined
 
 /** An outage with another length. */
-export function resized(facts: Facts, at: number, to: (seconds: number) => number): Facts | undefined {
+export function resizeOutage(facts: Facts, at: number, to: (seconds: number) => number): Facts | undefined {
   const { outages = [] } = facts
   const last = outages.at(at)
   const seconds = last && !last.times ? exact(to(last.seconds)) : 0
-  return seconds > 0 ? { ...facts, outages: outages.with(at, lasting(last as Outage, seconds)) } : undefined
+  return seconds > 0 ? { ...facts, outages: outages.with(at, withDuration(last as Outage, seconds)) } : undefined
 }
 
-function shifted(before: Facts, now: Facts, sign: 1 | -1, which = -1): Facts | undefined {
+function shiftOutageLength(before: Facts, now: Facts, sign: 1 | -1, which = -1): Facts | undefined {
   const [by, other] = now.outages ?? []
   return by && !other && !by.percent && !by.from && !by.times && factsIn(now).length === 1
-    ? resized(before, which, (seconds) => seconds + sign * by.seconds)
+    ? resizeOutage(before, which, (seconds) => seconds + sign * by.seconds)
     : undefined
 }
 
@@ -76,19 +76,19 @@ const withTiers = ({ tiers: old = [] }: Facts, { tiers }: Facts): Facts['tiers']
     (a, b) => b[0] - a[0],
   )
 
-function added(before: Facts, now: Facts): Facts | undefined {
+function addFacts(before: Facts, now: Facts): Facts | undefined {
   const sum = (name: 'failed' | 'total' | 'excluded' | 'copies'): number | undefined =>
     now[name] === undefined ? undefined : (before[name] ?? 0) + now[name]
   // "It happened again" is the last outage once more.
   const last = before.outages?.at(-1)
-  const again = now.repeats !== undefined && last ? [repeated(last, now.repeats)] : undefined
+  const again = now.repeats !== undefined && last ? [repeatOutage(last, now.repeats)] : undefined
   const outages = now.outages ?? again
   if (now.parts) {
     const { parts, copies, joined = 'all' } = before
     const isAlike = (now.joined ?? 'all') === joined && (copies ?? now.copies) === undefined
     return parts && isAlike ? { ...without(before, ['need']), parts: [...parts, ...now.parts], joined } : undefined
   }
-  const more = drop({
+  const more = omitUndefined({
     outages: outages && [...(before.outages ?? []), ...outages],
     tiers: withTiers(before, now),
     failed: sum('failed'),
@@ -97,7 +97,7 @@ function added(before: Facts, now: Facts): Facts | undefined {
     copies: sum('copies'),
   })
   // A share without a length can't be added, and must not take the place of the one before.
-  if (factsIn(more).length === 0) return tellsCase(now) ? undefined : replaced(before, now)
+  if (factsIn(more).length === 0) return tellsCase(now) ? undefined : replaceFacts(before, now)
   const whole = { ...before, ...without(now, ['repeats', 'joined']), ...more }
   const { attained, window = '30d' } = before
   if (!outages || attained === undefined || !/^\d+d$/.test(window)) return whole
@@ -106,7 +106,7 @@ function added(before: Facts, now: Facts): Facts | undefined {
   return { ...without(whole, ['attained']), outages: seconds > 0 ? [{ seconds }, ...outages] : outages }
 }
 
-function removed(before: Facts, now: Facts, which?: number): Facts | undefined {
+function removeFacts(before: Facts, now: Facts, which?: number): Facts | undefined {
   const { outages = [], failed = 0 } = before
   if (now.failed !== undefined) return now.failed < failed ? { ...before, failed: failed - now.failed } : undefined
   if (factsIn(now).some((name) => !/outages|deducted|excluded/.test(name))) return undefined
@@ -119,27 +119,31 @@ function removed(before: Facts, now: Facts, which?: number): Facts | undefined {
   const shortened = which ?? (outages.length === 1 ? 0 : -1)
   const outage = outages[shortened]
   if (seconds === undefined || !outage || outage.seconds < seconds) return undefined
-  return { ...before, outages: outages.with(shortened, lasting(outage, outage.seconds - seconds)) }
+  return { ...before, outages: outages.with(shortened, withDuration(outage, outage.seconds - seconds)) }
 }
 
 /** Puts the new facts in the place of the old ones. A length, a count or a share corrects the outage that is pointed at. */
-function replaced(before: Facts, now: Facts, which?: number): Facts | undefined {
+function replaceFacts(before: Facts, now: Facts, which?: number): Facts | undefined {
   const { outages = [] } = before
   const [first, second] = now.outages ?? []
   const isPlannedWork =
     now.deducted !== undefined || (!first && outages.some(({ seconds }) => seconds === now.excluded))
-  if (isPlannedWork) return removed(before, now, which)
+  if (isPlannedWork) return removeFacts(before, now, which)
   const at = which ?? outages.length - 1
   const old = outages[at]
   const correction = old && correctedOutage(old, before, now)
   if (correction)
-    return replaced({ ...before, outages: outages.with(at, correction.outage) }, without(now, [correction.uses]), which)
+    return replaceFacts(
+      { ...before, outages: outages.with(at, correction.outage) },
+      without(now, [correction.uses]),
+      which,
+    )
   // The thread has an error rate beside its outage, so a new share replaces that.
   if (old && !first && now.errors !== undefined) return { ...before, ...now }
   // "5% failed", then "for half an hour".
   if (first && !second && first.percent === undefined) {
     if (before.errors !== undefined)
-      return replaced(before, { ...now, outages: [{ ...first, percent: before.errors }] })
+      return replaceFacts(before, { ...now, outages: [{ ...first, percent: before.errors }] })
     if (before.burn !== undefined || before.failed !== undefined) return { ...before, ...now }
   }
   return overwritten(before, now)
@@ -151,11 +155,14 @@ function correctedOutage(old: Outage, before: Facts, now: Facts): { outage: Outa
   if (second) return undefined
   if (first) {
     // "No, 57 minutes" says nothing new of how many were hit, how often, or on which day.
-    const kept = drop({ percent: old.percent, day: now.window === undefined ? old.day : undefined })
-    return { outage: { ...kept, ...(old.times && !first.times ? repeated(first, old.times) : first) }, uses: 'outages' }
+    const kept = omitUndefined({ percent: old.percent, day: now.window === undefined ? old.day : undefined })
+    return {
+      outage: { ...kept, ...(old.times && !first.times ? repeatOutage(first, old.times) : first) },
+      uses: 'outages',
+    }
   }
   if (now.repeats !== undefined && before.repeats === undefined)
-    return { outage: repeated(old, now.repeats), uses: 'repeats' }
+    return { outage: repeatOutage(old, now.repeats), uses: 'repeats' }
   if (now.errors !== undefined && before.errors === undefined)
     return { outage: { ...old, percent: now.errors }, uses: 'errors' }
   return undefined
@@ -169,6 +176,6 @@ function overwritten(before: Facts, now: Facts): Facts | undefined {
   if (now.parts && now.parts.length < (before.parts?.length ?? 0)) return undefined
   const gone = EITHER.flatMap((group) => (group.some((name) => now[name] !== undefined) ? group : []))
   // "And with three nodes?" doesn't change how they are joined.
-  const joined = now.need === undefined && !now.parts?.[1] ? drop({ joined: before.joined }) : {}
+  const joined = now.need === undefined && !now.parts?.[1] ? omitUndefined({ joined: before.joined }) : {}
   return { ...without(before, now.outages ? [...gone, 'repeats'] : gone), ...now, ...joined }
 }

@@ -114,7 +114,7 @@ const HOW_ARE_WE =
 const WHAT_IF = /\b(?:how long|afford|can|could|may|allow\w*|no (?:outages?|incidents?|downtime))\b/i
 
 /** The question, marked if it speaks of an outage that nobody has given a length: a full budget would be the wrong answer. */
-export function awaiting(question: Question, text: string, before?: Question): Question {
+export function markMissingLength(question: Question, text: string, before?: Question): Question {
   const { wanted, facts } = question
   const happened =
     before?.awaits === 'outages' ||

@@ -28,7 +28,7 @@ const hasAction = async (line: string, { context }: ReaderContext): Promise<bool
   findLines(line, await threadReview(context)).lines.length > 0
 
 /** The call that gives a line new words. "Change the impact to 30%" and "change the timeline to UTC" aren't about its words. */
-export function rewording(filled: Filled, message: Message, { thread }: ReaderContext): Call | undefined {
+export function rewordCall(filled: Filled, message: Message, { thread }: ReaderContext): Call | undefined {
   const { label, text = '' } = filled
   const isValue = foreignWords(text).length === 0 || zoneNamed(text) !== undefined
   const line = label ? `the ${label}` : actionNamed(filled, message)
@@ -97,7 +97,7 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
     ],
     examples: ['change the cause to a bad regex'],
     after: WITH_ACTION,
-    read: rewording,
+    read: rewordCall,
   },
   {
     does: 'Replaces words in a line',

@@ -24,7 +24,7 @@ import { untoldIn } from '../numbers/untold.ts'
 export const LENGTHS = ['5m', '30m', '1h']
 
 /** A refusal as a candidate. The thread goes on from what it has understood. */
-export function asking(ask: Refusal): Candidate {
+export function questionCandidate(ask: Refusal): Candidate {
   const { call = ask.choices[0]?.call ?? homeCall('unsure'), question } = ask.understood ?? {}
   return { call, ask, ...(question && { next: { question } }) }
 }
@@ -38,7 +38,7 @@ export async function orQuestionBack(read: () => ReturnType<Intent['propose']>):
   try {
     return await read()
   } catch (error) {
-    if (error instanceof Refusal) return asking(error)
+    if (error instanceof Refusal) return questionCandidate(error)
     throw error
   }
 }
@@ -56,7 +56,7 @@ export const offerLine = (call: Call, commands: Commands): Refusal =>
   offer([{ label: writeLine(call, commands), call }])
 
 /** Offers readings to press. The thread goes on from the first, and knows if another had other numbers. */
-export function which(readings: readonly Answerable[], more: Partial<Question> = {}): Refusal {
+export function askWhichReading(readings: readonly Answerable[], more: Partial<Question> = {}): Refusal {
   const [first] = readings as [Answerable]
   const { wanted, facts, aside = {} } = first
   const differ = first.probability < 0.5 || readings.some((each) => sameNumbers(each) !== sameNumbers(first))

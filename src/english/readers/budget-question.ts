@@ -15,11 +15,11 @@ import { scan } from '../../values/scan/scan.ts'
 import { missingOf } from '../../values/take-values.ts'
 import { speechOf } from '../models/speech.ts'
 import { CHECKS } from '../numbers/claims.ts'
-import { weighed } from '../numbers/option-texts.ts'
+import { weightedSeconds } from '../numbers/option-texts.ts'
 import { type Answerable, readQuestion, verdictOn, type WeighedReading } from '../numbers/question.ts'
-import { awaiting } from '../numbers/untold.ts'
-import { askUntold, askWindow, offerLine, which } from './ask-back.ts'
-import { ASKS_WHY, routed } from './subcommands.ts'
+import { markMissingLength } from '../numbers/untold.ts'
+import { askUntold, askWhichReading, askWindow, offerLine } from './ask-back.ts'
+import { ASKS_WHY, routeSentence } from './subcommands.ts'
 import { isSaidAgain } from './unplaced.ts'
 
 /** Whether such questions are read here and nowhere else. */
@@ -41,11 +41,11 @@ const EXPRESSION = /^[\d.% ]+(?:>[\d.% ]+)+$|\w;\d|\|\||>\s*\(|\)\s*>|x\d+ need 
  * The call of a question with numbers in it. Throws a Refusal that offers the likeliest readings where none is sure.
  */
 export function readAsked(text: string, readerContext: ReaderContext): Candidate {
-  const understood = likeliest(text, readerContext)
+  const understood = likeliestCandidate(text, readerContext)
   const { call, next: { question } = {} } = understood
   if (!question) return understood
   askUntold(text, call, question)
-  return { ...understood, next: { question: awaiting(question, text) } }
+  return { ...understood, next: { question: markMissingLength(question, text) } }
 }
 
 /** "Did we break the SLO?": the call that asks for the first missing value; undefined if it isn't clear what is wanted. */
@@ -53,20 +53,21 @@ export function readWithoutNumbers(text: string, readerContext: ReaderContext): 
   const best = readQuestion(text, readerContext.clock).find(({ missing }) => missing.length > 0)
   if (!best?.call || best.probability < LEAST_ASKED || best.unused.length > 0) return undefined
   const { wanted, facts, call } = best
-  return { call, next: { question: awaiting({ wanted, facts }, text) } }
+  return { call, next: { question: markMissingLength({ wanted, facts }, text) } }
 }
 const LEAST_ASKED = 0.1
 
 /** The router's best call among the commands that aren't about budgets or availability. */
-const routedElsewhere = (text: string, readerContext: ReaderContext): Candidate => routed(text, readerContext, isOurs)
+const routedElsewhere = (text: string, readerContext: ReaderContext): Candidate =>
+  routeSentence(text, readerContext, isOurs)
 
 const hasManyWords = (text: string): boolean => text.split(' ').length >= 10
 const hasClockTime = (text: string): boolean => /\d:\d/.test(text)
 
 /** Decides between the readings of the learned weights and the call of the router, which goes by the subcommands' own sentences. */
-function likeliest(text: string, readerContext: ReaderContext): Candidate {
+function likeliestCandidate(text: string, readerContext: ReaderContext): Candidate {
   if (ASKS_NAME.test(text) && !CHECKS.test(text)) return routedElsewhere(text, readerContext)
-  if (EXPRESSION.test(text) || LENGTH_OF_LENGTH.test(text) || hasSlip(text)) return routed(text, readerContext)
+  if (EXPRESSION.test(text) || LENGTH_OF_LENGTH.test(text) || hasTypo(text)) return routeSentence(text, readerContext)
   const readings = readQuestion(text, readerContext.clock).filter(
     ({ facts, wanted }) => wanted === 'other' || factsIn(facts)[0],
   )
@@ -77,7 +78,7 @@ function likeliest(text: string, readerContext: ReaderContext): Candidate {
   if (readings[0] && !isComplete && !isBeyondDoubt && !DEPENDS.test(text) && isForLibrary(text))
     return routedElsewhere(text, readerContext)
   if (sure) return fromSureReading(sure, text, readerContext)
-  if (readings[0] && isConfirmedByRules(readings[0], text, readerContext)) return understood(readings[0])
+  if (readings[0] && isConfirmedByRules(readings[0], text, readerContext)) return toCandidate(readings[0])
   const offTopicChance = readings.find(({ wanted }) => wanted === 'other')?.probability ?? 0
   return offered[0]
     ? fromUnsureReadings(offered, offTopicChance, text, readerContext)
@@ -91,20 +92,21 @@ function isConfirmedByRules(reading: WeighedReading, text: string, { clock }: Re
   const { outages, doubts, aside, problem } = readReport(text, clock)
   if (problem || doubts.length > 0 || aside.length > 0) return false
   // A length without a share may be that of anything.
-  return outages.some(({ percent }) => percent) && weighed(outages) === weighed(facts.outages ?? [])
+  return outages.some(({ percent }) => percent) && weightedSeconds(outages) === weightedSeconds(facts.outages ?? [])
 }
 
 function fromSureReading(sure: Answerable, text: string, readerContext: ReaderContext): Candidate {
-  const other = isBare(sure.facts) || DEPENDS.test(text) ? unlessRefused(() => routed(text, readerContext)) : undefined
+  const other =
+    isBare(sure.facts) || DEPENDS.test(text) ? unlessRefused(() => routeSentence(text, readerContext)) : undefined
   // "Will we make 99.9 this month?" has a target and a window, and no arithmetic answers it.
   if (other && (other.call.command === 'nines' || other.call.form === 'dependencies')) return other
-  const read = withNames(understood(sure), text, readerContext)
+  const read = withNames(toCandidate(sure), text, readerContext)
   return !readerContext.thread.question && /\d/.test(text) ? { ...read, isCertain: true } : read
 }
 
 /** For a message without a reading to offer. */
 function fromRouter(offTopicChance: number, text: string, readerContext: ReaderContext): Candidate {
-  const other = routed(text, readerContext)
+  const other = routeSentence(text, readerContext)
   if (!isOurs(other.call) || asksBack(other.call, text, readerContext)) return other
   if (offTopicChance >= LEAST_OFF_TOPIC || (isProse(text) && !hasClockTime(text)))
     return routedElsewhere(text, readerContext)
@@ -125,20 +127,20 @@ function fromUnsureReadings(
   if (isStory) return routedElsewhere(text, readerContext)
   askWindow(first)
   // Readings to press help more than the router's "I don't know what 70 means".
-  const other = unlessRefused(() => routed(text, readerContext))
-  if (!other) throw which(offered)
+  const other = unlessRefused(() => routeSentence(text, readerContext))
+  if (!other) throw askWhichReading(offered)
   if (routerWins(other.call, offered, text, readerContext)) return other
   // Whichever was meant, the target comes first.
   const isClear = !second || isDeepStrictEqual(first.facts, second.facts) || first.probability > 2 * second.probability
-  if (isClear && first.missing.includes('target') && unreadOf(first).length === 0) return understood(first)
-  if (first.facts.unitless !== undefined || awaiting(first, text).awaits) return understood(first)
+  if (isClear && first.missing.includes('target') && unreadOf(first).length === 0) return toCandidate(first)
+  if (first.facts.unitless !== undefined || markMissingLength(first, text).awaits) return toCandidate(first)
   // Many words around nothing but a target are a question about targets.
   const isOffTopic = isProse(text)
     ? offered.every(({ facts, unclear }) => isBare(facts) && !unclear) || offTopicChance > 0.05
     : offTopicChance > 0.15
   if (hasManyWords(text) && isBare(first.facts) && isOffTopic && !hasClockTime(text))
     return routedElsewhere(text, readerContext)
-  throw which(offered)
+  throw askWhichReading(offered)
 }
 
 /** Whether the router's call goes before the readings that could be offered. */
@@ -155,7 +157,7 @@ function withNames(read: Candidate, text: string, readerContext: ReaderContext):
   if (read.call.form !== 'compose') return read
   const shape = ({ raw }: Call): string | undefined =>
     raw.system?.match(/(?<!\w)x?\d[\d.]*|\bneed\b|>|\|\||[()]/g)?.join(' ')
-  const call = unlessRefused(() => routed(text, readerContext))?.call
+  const call = unlessRefused(() => routeSentence(text, readerContext))?.call
   return call && shape(call) === shape(read.call) ? { ...read, call } : read
 }
 
@@ -169,7 +171,7 @@ const asksBack = (call: Call, text: string, readerContext: ReaderContext): boole
   (call.raw.traffic === undefined && UNFINISHED.test(call.raw.outages ?? ''))
 
 /** "The last 3 mnths" is asked about. */
-const hasSlip = (text: string): boolean =>
+const hasTypo = (text: string): boolean =>
   matchesOf(text, /(?<![\p{L}\d.,])\d[\d.,]*\s?(\p{L}{3,})/gu).some(([, word = '']) => nearestUnit(word) !== undefined)
 
 /** What a target asks of dependencies, and what they make of it, differ by a word. */
@@ -179,7 +181,7 @@ const DEPENDS = /\b(?:depend\w*|deps|upstreams?)\b/i
 const unreadOf = ({ unused, call }: Answerable): readonly string[] =>
   unused.filter((text) => !isSaidAgain(text, Object.values(call.raw)))
 
-export const understood = (reading: Answerable): Candidate & { readonly next: { readonly question: Question } } => {
+export const toCandidate = (reading: Answerable): Candidate & { readonly next: { readonly question: Question } } => {
   const { call, wanted, facts, aside, claims = [] } = reading
   return { call, unread: unreadOf(reading), claims, next: { question: { wanted, facts, ...(aside && { aside }) } } }
 }

@@ -9,25 +9,25 @@ import { Refusal } from '../../declarations/refusal.ts'
 import { isKnownSymptom, likelyEntries } from '../../features/concepts/answer.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { SENTENCE_RULES, spellOut } from '../../typed/shorthand.ts'
-import { mistyped } from '../../typed/typos.ts'
+import { findMistypedValue } from '../../typed/typos.ts'
 import { NAMED_HOURS } from '../../values/business-hours.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { withoutQuantities } from '../../values/take-values.ts'
 import { withoutRetracted } from '../../values/values.ts'
-import { unquoted } from '../analyse.ts'
+import { stripQuoteMarks } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 import { saysNothingSpent } from '../numbers/parts.ts'
 import { readQuestion, verdictCall } from '../numbers/question.ts'
-import { changedBy, isRelative } from '../numbers/relative.ts'
+import { factsAfterChange, isRelative } from '../numbers/relative.ts'
 import { OF_BUDGET } from '../slo/subject.ts'
 import { questionBefore } from '../thread/question.ts'
 import { notUnderstood } from './ask-back.ts'
 import { isOurs, readAsked, readWithoutNumbers } from './budget-question.ts'
 import { readFollowUp } from './in-thread.ts'
 import { budgetOfSentence } from './outage-budget.ts'
-import { ASKS_WHY, lookUp, ownSentence, routed, routesIn, withAllNumbers } from './subcommands.ts'
+import { ASKS_WHY, lookUp, ownSentence, routeSentence, routesIn, withAllNumbers } from './subcommands.ts'
 
 const HELP = /^[\s\p{P}]*help(?:\s+me)?[\s\p{P}]*$/iu
 const GREETING =
@@ -77,7 +77,7 @@ export const asksForTerm = (message: Message, { library }: Context): boolean =>
 function isCalculation(message: Message): boolean {
   const text = sentenceOf(message)
   if (!hasNumbers(message) || isQuiz(message)) return false
-  return !mistyped(text, withoutQuantities(text.replace(/\d\d?:\d\d:\d\d/g, ' ')), false)
+  return !findMistypedValue(text, withoutQuantities(text.replace(/\d\d?:\d\d:\d\d/g, ' ')), false)
 }
 
 /** "Did we break the SLO?" has to remember that an outage is still to be told. */
@@ -95,7 +95,11 @@ function followUp(message: Message, readerContext: ReaderContext): Candidate | u
   // "Is that a split brain?" doesn't go on with the numbers.
   const least = unquotedText.split(' ').length > 8 && !/\d/.test(unquotedText) ? 0.15 : 0.02
   const isUnlikely = speech.numbers + speech.talk + speech.live < least
-  if (isUnlikely && !isRelative(unquotedText) && changedBy(unquotedText, before, readerContext.clock).length === 0)
+  if (
+    isUnlikely &&
+    !isRelative(unquotedText) &&
+    factsAfterChange(unquotedText, before, readerContext.clock).length === 0
+  )
     return undefined
   try {
     return readFollowUp(text, readerContext.clock, before)
@@ -116,7 +120,7 @@ function isOnTopicOf(call: Call, text: string, { commands, library }: Context): 
 }
 
 function numbersQuestion(message: Message, readerContext: ReaderContext): Candidate | undefined {
-  const [text, opened] = [sentenceOf(message), unquoted(message.text)]
+  const [text, opened] = [sentenceOf(message), stripQuoteMarks(message.text)]
   if (!isCalculation(message)) return undefined
   const candidate = readAsked(text, readerContext)
   // "> API down 13:04, back 13:33", and under it "what's left of 99.95?"
@@ -228,7 +232,7 @@ const INTENTS: readonly Omit<Intent, 'stage'>[] = [
     catches: 'both nodes think they are the primary',
     leaves: 'split brain',
     propose: (message, readerContext) =>
-      awaitingValues(routed(sentenceOf(message), readerContext), message, readerContext),
+      awaitingValues(routeSentence(sentenceOf(message), readerContext), message, readerContext),
   },
 ]
 

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Candidate } from '../../declarations/command.ts'
-import { drop, type Facts, factsIn, type Question, without } from '../../declarations/question.ts'
+import { type Facts, factsIn, omitUndefined, type Question, without } from '../../declarations/question.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { readReport } from '../../values/outage/report.ts'
 import { scan } from '../../values/scan/scan.ts'
@@ -12,12 +12,12 @@ import { carriedOver } from '../numbers/paraphrase.ts'
 import { saysNothingSpent } from '../numbers/parts.ts'
 import { type Answerable, readQuestion, sumOf, verdictOn, type WeighedReading } from '../numbers/question.ts'
 import { questionOf } from '../numbers/recall.ts'
-import { changedBy, isRelative } from '../numbers/relative.ts'
+import { factsAfterChange, isRelative } from '../numbers/relative.ts'
 import { knownIn, tellsCase } from '../numbers/thread.ts'
-import { awaiting } from '../numbers/untold.ts'
+import { markMissingLength } from '../numbers/untold.ts'
 import { OF_BUDGET } from '../slo/subject.ts'
-import { askHowLong, notUnderstood, which } from './ask-back.ts'
-import { ASKS_NAME, understood } from './budget-question.ts'
+import { askHowLong, askWhichReading, notUnderstood } from './ask-back.ts'
+import { ASKS_NAME, toCandidate } from './budget-question.ts'
 import { ASKS_WHY } from './subcommands.ts'
 
 const ONE_MORE = /\b(?:there was|we had|forgot) (?:also )?(?:a second|a third|another) (?:outage|incident)\b[^?]*$/i
@@ -44,7 +44,7 @@ const hasSameFacts = (one: Question, other: Question): boolean => isDeepStrictEq
 
 /** Marks the thread's facts as a guess until somebody picks a reading, and keeps the last sure ones for "undo that". */
 const asGuess = (before: Question): Partial<Question> =>
-  drop({
+  omitUndefined({
     unsure: true,
     previous: (before.unsure && before.previous) || knownIn(before),
     isSaved: before.isSaved,
@@ -53,15 +53,15 @@ const asGuess = (before: Question): Partial<Question> =>
 /** Answers a reading, and keeps the facts from before the last change for "undo that". */
 function answer(reading: Answerable, question: Question, before: Question): Candidate {
   const previous = (hasSameFacts(reading, before) && before.previous) || knownIn(before)
-  return { ...understood(reading), next: { question: { ...question, previous } }, isCertain: true }
+  return { ...toCandidate(reading), next: { question: { ...question, previous } }, isCertain: true }
 }
 
 /** A change that is given relative to what the thread knows, such as "twice as long". Throws a Refusal if it's unclear. */
 function readRelativeChange(text: string, clock: Clock, before: Question): Candidate | undefined {
-  const changes = changedBy(text, before, clock).flatMap((facts) => askedWith(before, facts))
+  const changes = factsAfterChange(text, before, clock).flatMap((facts) => askedWith(before, facts))
   const [change, other] = changes
-  if (change && (before.unsure || other)) throw which(changes, asGuess(before))
-  if (change) return answer(change, understood(change).next.question, before)
+  if (change && (before.unsure || other)) throw askWhichReading(changes, asGuess(before))
+  if (change) return answer(change, toCandidate(change).next.question, before)
   if (isRelative(text)) throw notUnderstood(text, before)
   return undefined
 }
@@ -97,7 +97,7 @@ function readByWeights(text: string, clock: Clock, before: Question): Candidate 
   if (readings[0]?.wanted === 'adjust' && !before.isSaved) throw notUnderstood(text, before)
   const { sure, offered } = verdictOn(readings, before)
   const changesNothing = (reading: Question): boolean => hasSameFacts(reading, before)
-  if (offered[0]) throw which(offered, before.unsure || !offered.every(changesNothing) ? asGuess(before) : {})
+  if (offered[0]) throw askWhichReading(offered, before.unsure || !offered.every(changesNothing) ? asGuess(before) : {})
   if (!sure) return undefined
   // A what-if that changes nothing wasn't understood.
   if (SUPPOSES.test(text) && !/\d/.test(text) && /budget|credit/.test(sure.wanted) && changesNothing(sure))
@@ -105,10 +105,10 @@ function readByWeights(text: string, clock: Clock, before: Question): Candidate 
   const rivals = before.isSaved ? undefined : rivalsOf(before, sure, { text, quantities: scan(text), ...clock })
   const restsOnGuess = before.unsure && (sure.change === 'remove' || carriedOver(before, sure, text).length > 0)
   if (rivals || restsOnGuess)
-    throw which([sure, ...(rivals ?? []).flatMap((facts) => askedWith(sure, facts))], asGuess(before))
-  const { question } = understood(sure).next
+    throw askWhichReading([sure, ...(rivals ?? []).flatMap((facts) => askedWith(sure, facts))], asGuess(before))
+  const { question } = toCandidate(sure).next
   askHowLong(text, sure.call, question)
-  return answer(sure, awaiting(question, text, before), before)
+  return answer(sure, markMissingLength(question, text, before), before)
 }
 
 /** The same question with other facts, if a subcommand answers it. */
@@ -133,8 +133,8 @@ export function withThread(alone: Candidate, text: string, before: Question, clo
     throw notUnderstood(text, before)
   }
   const [reading] = askedWith({ ...question, aside: facts }, facts)
-  if (reading && before.unsure) throw which([reading], { unsure: true })
+  if (reading && before.unsure) throw askWhichReading([reading], { unsure: true })
   return reading
-    ? { ...alone, ...understood(reading) }
+    ? { ...alone, ...toCandidate(reading) }
     : { ...alone, next: { question: { ...question, aside: facts } } }
 }

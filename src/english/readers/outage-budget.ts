@@ -7,7 +7,7 @@ import type { Message, Report } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Clock, Scanned } from '../../declarations/values.ts'
-import { mistyped } from '../../typed/typos.ts'
+import { findMistypedValue } from '../../typed/typos.ts'
 import { CAUSE, phrasesIn } from '../../values/outage/clauses.ts'
 import { outagesText } from '../../values/outage/print.ts'
 import { doubtText, readReport } from '../../values/outage/report.ts'
@@ -18,11 +18,11 @@ import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { periodIn } from '../../values/period.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { lengthText } from '../../values/time.ts'
-import { blanked, isShare, isTimed, typedTarget, valuesIn } from '../../values/values.ts'
+import { blankOut, isShare, isTimed, typedTarget, valuesIn } from '../../values/values.ts'
 import { inWords } from '../numbers/paraphrase.ts'
 import { questionOf } from '../numbers/recall.ts'
 import { untoldIn } from '../numbers/untold.ts'
-import { asking } from './ask-back.ts'
+import { questionCandidate } from './ask-back.ts'
 
 /** With these, a message with an outage asks for more than what it leaves of the budget. */
 const OTHER_QUESTION =
@@ -34,7 +34,7 @@ export function asksForMore(text: string, { roles }: Pick<Report, 'roles'>): boo
   const told = phrasesIn(text).filter(
     ({ from, to }) => asides.some((at) => from <= at && at < to) && !text.slice(from, to).includes('?'),
   )
-  return OTHER_QUESTION.test(blanked(text, told))
+  return OTHER_QUESTION.test(blankOut(text, told))
 }
 
 function budgetOf({ outages, doubts, problem, aside }: Report, target: string, window?: string): Candidate | undefined {
@@ -98,11 +98,11 @@ export function budgetOfLine(values: string, clock: Clock): Candidate | undefine
   }
   const unplaced = report.roles.flatMap(({ value }) => (isUnplaced(value) ? value.text : []))
   const raw = defined({ target, window, outages: outagesText(report.outages) })
-  if (unplaced[0]) return asking(unplacedIn(unplaced, report.outages, budgetCall('left', raw)))
+  if (unplaced[0]) return questionCandidate(unplacedIn(unplaced, report.outages, budgetCall('left', raw)))
   if (periodIn(rest)) return undefined
   // A slip in a number, or a word that is only left over, is for the options to point out.
   const isClean =
-    !mistyped(rest, blanked(rest, valuesIn(rest)), false) &&
+    !findMistypedValue(rest, blankOut(rest, valuesIn(rest)), false) &&
     (report.note === '' || report.aside.length > 0 || TROUBLE.test(rest) || CAUSE.test(report.note))
   return isClean && !unclearNumberIn(rest) ? budgetOf(report, target, window) : undefined
 }

@@ -21,7 +21,7 @@ import type { Intent } from '../intent.ts'
 import { speechOf } from '../models/speech.ts'
 import { wordsAround } from '../numbers/parts.ts'
 import { verdictCall } from '../numbers/question.ts'
-import { asking, offer } from './ask-back.ts'
+import { offer, questionCandidate } from './ask-back.ts'
 import { route } from './route.ts'
 
 const LONGEST = 160
@@ -51,7 +51,7 @@ const COUNTED_THINGS =
   /^(\S+(?: (?:thousand|million|billion))?)(?: (?!thousand|million|billion)\p{L}+){1,2}?(?: ?\/ ?| (?:per|an?|each|every) )/iu
 
 const numbersIn = (text: string): string[] => quantitiesIn(text).map((each) => each.text)
-const parsed = (kind: ValueKind<unknown> | undefined, text: string, context: Context): unknown =>
+const tryParseValue = (kind: ValueKind<unknown> | undefined, text: string, context: Context): unknown =>
   unlessRefused(() => kind?.read(text, context))
 const sizeOf = (text = ''): number => scan(text)[0]?.value ?? Number.NaN
 /** "m" of "55m". Undefined for "1h30m". */
@@ -62,12 +62,12 @@ export function withoutText(call: Call, context: Context): Call | undefined {
   const raw: Record<string, string> = {}
   for (const [name, text] of Object.entries(call.raw)) {
     const kind = findSubcommand(context.commands, call)?.options[name]?.kind
-    const value = parsed(kind, text, context)
+    const value = tryParseValue(kind, text, context)
     // A rate has words inside it: "250 checkout orders per second".
     const numbers = quantitiesIn(text)
       .map(({ kind, text: valueText }) => (kind === 'rate' ? valueText.replace(COUNTED_THINGS, '$1/') : valueText))
       .join('; ')
-    if (kind && isDeepStrictEqual(parsed(kind, numbers, context), value)) raw[name] = numbers
+    if (kind && isDeepStrictEqual(tryParseValue(kind, numbers, context), value)) raw[name] = numbers
     else if (value !== undefined && numbers === '' && !kind?.rest) raw[name] = text
     else return undefined
   }
@@ -118,7 +118,7 @@ async function recalculate(message: Message, readerContext: ReaderContext): Prom
   if (only && !other && unknownWords.length <= (isNamed ? 2 : 0))
     return { call: only.call, unread: [], carried: only.carried }
   return {
-    ...asking(offer(choices, example)),
+    ...questionCandidate(offer(choices, example)),
     next: { calculation: { call } },
     ...(sign === 0 && { askedAbout: { value: numbersIn(text).join(', ') } }),
   }
@@ -186,7 +186,9 @@ function meansSomethingElse(
 /** Each change with its new values, a difference being added to the old one. Empty if they can't be worked out. */
 function newValues({ changes, isQualified, sign }: Edit, call: Call, subcommand: Subcommand): readonly Raw[] {
   if (isQualified) return []
-  return sign === 0 ? changes : changes.flatMap<Raw>((change) => shifted(call.raw, change, sign, subcommand) ?? [])
+  return sign === 0
+    ? changes
+    : changes.flatMap<Raw>((change) => shiftArguments(call.raw, change, sign, subcommand) ?? [])
 }
 
 /** Whether the text has a word for this kind of value. Words such as "for" and "with" name nothing. */
@@ -196,7 +198,7 @@ function isCalled({ words: pattern }: ValueKind<unknown>, text: string): boolean
 }
 
 /** Keeps those that pass each test in turn, and skips a test that none passes. */
-const narrowed = (names: readonly string[], tests: readonly ((name: string) => boolean)[]): readonly string[] =>
+const narrowByTests = (names: readonly string[], tests: readonly ((name: string) => boolean)[]): readonly string[] =>
   tests.reduce((all, test) => (all.some(test) ? all.filter(test) : all), names)
 
 /** Each way to give every value of the text to an option, and the words that remain. */
@@ -208,7 +210,7 @@ function changesIn(
   old?: string,
 ): { changes: Raw[]; left: string; isNamed: boolean } {
   const kindOf = (name: string): ValueKind<unknown> => options[name]?.kind as ValueKind<unknown>
-  const reads = (name: string, value: string): boolean => parsed(kindOf(name), value, context) !== undefined
+  const reads = (name: string, value: string): boolean => tryParseValue(kindOf(name), value, context) !== undefined
   // The answer to a question back may be a unit, or a whole list.
   const whole = raw[awaited] ? `${raw[awaited]} ${text.trim()}` : text.trim()
   if (awaited && !reads(awaited, raw[awaited] ?? '') && reads(awaited, whole))
@@ -250,7 +252,7 @@ function changesIn(
         (reads(name, withUnit(name)) || (/^-?[\d.]+$/.test(value) && (isMeant(name) || isAsked(name)))),
     )
     const apart = (name: string): number => Math.abs(Math.log10(sizeOf(withUnit(name)) / sizeOf(raw[name])))
-    const names = narrowed(fitting, [
+    const names = narrowByTests(fitting, [
       hadOldValue,
       hasName,
       (name) => isMeant(name) && found[name] === value && !guessed.includes(name),
@@ -272,7 +274,7 @@ function changesIn(
 }
 
 /** "Two more nodes": the sum, if the old value has the same unit. An option that had no value simply gets this one. */
-function shifted(raw: Raw, change: Raw, sign: number, { options }: Subcommand): Raw | undefined {
+function shiftArguments(raw: Raw, change: Raw, sign: number, { options }: Subcommand): Raw | undefined {
   const [[name, text] = ['', ''], other] = Object.entries(change)
   const old = raw[name] ?? options[name]?.fallback
   const [[a, more], [b]] = [scan(old ?? ''), scan(text)]

@@ -6,14 +6,14 @@ import type { Context, ReaderContext } from '../../declarations/context.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { listText } from '../../format/text.ts'
 import { lineMended, writeLine } from '../../typed/command-line.ts'
-import { mistyped, refuseMistyped } from '../../typed/typos.ts'
+import { findMistypedValue, refuseMistyped } from '../../typed/typos.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
 import { terms, words } from '../../values/scan/words.ts'
 import { missingOf, takeSpots } from '../../values/take-values.ts'
 import { verdictCall } from '../numbers/question.ts'
 import { type Refined, refineQuiz } from '../quiz.ts'
 import { type RoutedSubcommand, route } from './route.ts'
-import { unplaced } from './unplaced.ts'
+import { checkUnplacedValues } from './unplaced.ts'
 
 /** No figure is a reason, so it isn't worth asking for more numbers. */
 export const ASKS_WHY = /\b(?:why|how come)\b(?!.*\b(?:page|alert|fire))/i
@@ -31,7 +31,7 @@ const NAMES_QUIZ = /quiz|(?<!\b(?:no|any|my|your|that) (?:more |other )?)questio
 const SURE = { whole: 0.55, partial: 0.8 }
 
 /** What a sentence says: its words that carry meaning, or all of them where none does ("who are you"). */
-const saying = (text: string): string => terms(text).join(' ') || wordForWord(text)
+const meaningKey = (text: string): string => terms(text).join(' ') || wordForWord(text)
 
 const wordForWord = (text: string): string => words(text).join(' ')
 
@@ -44,7 +44,7 @@ function indexOf(commands: Commands): ReadonlyMap<string, Call> {
   )
   const plain = all
     .filter(({ text }) => quantitiesIn(text).length === 0)
-    .map(({ text, call }) => [saying(text), call] as const)
+    .map(({ text, call }) => [meaningKey(text), call] as const)
   return new Map([...plain, ...all.map(({ text, call }) => [wordForWord(text), call] as const)])
 }
 const indexes = new WeakMap<Commands, ReadonlyMap<string, Call>>()
@@ -53,13 +53,13 @@ const indexes = new WeakMap<Commands, ReadonlyMap<string, Call>>()
 function callOfExampleSentence(text: string, commands: Commands): Call | undefined {
   const known = indexes.get(commands) ?? indexOf(commands)
   indexes.set(commands, known)
-  return known.get(wordForWord(text)) ?? known.get(saying(text))
+  return known.get(wordForWord(text)) ?? known.get(meaningKey(text))
 }
 
 /** The "not" of "but not Friday" belongs to a value, so it isn't in what's `left`. */
 const mayWrite = (text: string, left = text): boolean => !QUESTION.test(text) && !FORBIDDING.test(left)
 
-const refined = (call: Call, left: string, { library }: Context): Refined =>
+const refineCall = (call: Call, left: string, { library }: Context): Refined =>
   call.command === 'quiz' ? refineQuiz(call, left, library) : { call, left }
 
 /** A subcommand's own sentence needs no model. */
@@ -69,7 +69,7 @@ export function ownSentence(text: string, { context }: ReaderContext): Candidate
   if (!subcommand || (subcommand.changes && !(mayWrite(text) && NAMES_QUIZ.test(text)))) return undefined
   const options = quantitiesIn(text).length === 0 && !subcommand.changes ? {} : subcommand.options
   const { raw, left } = takeSpots(options, text, 'sentence')
-  const { call, limit } = subcommand.changes ? refined({ ...same, raw }, left, context) : { call: { ...same, raw } }
+  const { call, limit } = subcommand.changes ? refineCall({ ...same, raw }, left, context) : { call: { ...same, raw } }
   return limit ? undefined : { call }
 }
 
@@ -83,7 +83,7 @@ export function routesIn(text: string, readerContext: ReaderContext): Routes {
   if (known?.text === text) return known.routes
   const routes = route(text, readerContext.context.commands).map((each) => ({
     ...each,
-    ...refined(each.call, each.left, readerContext.context),
+    ...refineCall(each.call, each.left, readerContext.context),
   }))
   recent.set(readerContext, { text, routes })
   return routes
@@ -96,14 +96,14 @@ export function withAllNumbers(
   readerContext: ReaderContext,
 ): Candidate {
   const { commands } = readerContext.context
-  const wrong = mistyped(text, left, false)
+  const wrong = findMistypedValue(text, left, false)
   const read = (mended: string): Call | undefined =>
-    verdictCall(mended, readerContext.clock) ?? routed(mended, readerContext).call
+    verdictCall(mended, readerContext.clock) ?? routeSentence(mended, readerContext).call
   try {
     if (wrong) throw refuseMistyped(wrong, lineMended(text, wrong, call, commands, read))
     if (over.length === 0) return { call, unread: [] }
     const options = call.command === 'calc' ? findSubcommand(commands, call)?.options : {}
-    return { call, unread: unplaced(over, call.raw, writeLine(call, commands), text, options) }
+    return { call, unread: checkUnplacedValues(over, call.raw, writeLine(call, commands), text, options) }
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     const subcommand = findSubcommand(commands, call)
@@ -118,7 +118,7 @@ export function withAllNumbers(
 }
 
 /** The likeliest subcommand. The library looks up what asks for none. */
-export function routed(
+export function routeSentence(
   text: string,
   readerContext: ReaderContext,
   except: (call: Call) => boolean = () => false,

@@ -13,7 +13,7 @@ import { cacheRecent } from '../../runtime/recent.ts'
 import { readLine } from '../../typed/command-line.ts'
 import { doubtsOf } from '../../typed/doubtful-order.ts'
 import { OUTAGE_RULES, spellOut } from '../../typed/shorthand.ts'
-import { misnames, subcommandNamed, withOwnNames } from '../../typed/subcommand-names.ts'
+import { expandAliases, misnames, subcommandNamed } from '../../typed/subcommand-names.ts'
 import { plannedIn } from '../../values/outage/planned.ts'
 import { hasOwnSpelling } from '../../values/outage/quantities.ts'
 import { doubtText } from '../../values/outage/report.ts'
@@ -22,11 +22,11 @@ import { compile } from '../../values/scan/patterns.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { isStop, terms, words } from '../../values/scan/words.ts'
 import { missingOf, withoutQuantities } from '../../values/take-values.ts'
-import { blanked, CLOCK_SPELLINGS } from '../../values/values.ts'
+import { blankOut, CLOCK_SPELLINGS } from '../../values/values.ts'
 import { type Answerable, readQuestion, verdictOn } from '../numbers/question.ts'
 import { askAboutMaintenance } from '../rules/maintenance.ts'
-import { comparisonIn, offer, offerLine, which } from './ask-back.ts'
-import { isBare, understood } from './budget-question.ts'
+import { askWhichReading, comparisonIn, offer, offerLine } from './ask-back.ts'
+import { isBare, toCandidate } from './budget-question.ts'
 import { asksForMore, budgetOfLine } from './outage-budget.ts'
 
 interface Grammar {
@@ -70,7 +70,7 @@ export function readTyped(text: string, clock: Clock, grammar: Grammar): Candida
   const afterCommand = text.slice(start.length).trim()
   const budget = slash && first.name === 'budget' && budgetOfLine(afterCommand, clock)
   if (budget) return budget
-  const { command, rest } = withOwnNames(first, spellOut(afterCommand), commands)
+  const { command, rest } = expandAliases(first, spellOut(afterCommand), commands)
   const isCalculator = command.picks !== undefined
   const values = isCalculator ? rest : spellOut(rest, OUTAGE_RULES)
   const named = subcommandNamed(command, values.split(/\s/, 1)[0] ?? '')
@@ -97,7 +97,7 @@ function withMaintenanceChecked(read: Candidate, { values, clock }: Line): Candi
 /** "99.9 vs 99.95" compares two targets, but "99.85 vs an SLO of 99.9" says what was reached. */
 const onlyCompares = (values: string): boolean =>
   words(values).some((word) => COMPARING_WORDS.includes(word)) &&
-  words(blanked(values, scan(values))).every((word) => COMPARING_WORDS.includes(word) || isStop(word))
+  words(blankOut(values, scan(values))).every((word) => COMPARING_WORDS.includes(word) || isStop(word))
 
 /** Throws a Refusal for a line whose numbers would fit a subcommand, though it asks something else. */
 function refuseUnanswerable({ command, values, named, hasSlash }: Line): void {
@@ -137,10 +137,10 @@ function readRefusedLine(line: Line, refusal: Refusal): Candidate {
   if (isNarrow && likely[0] && !likely.some(({ call }) => call.form === named)) {
     // The subcommand that was typed gets a button, however unlikely the weights find it.
     const namedReading = readings.find(({ call }) => call.form === named)
-    throw which(namedReading ? [likely[0], namedReading] : likely)
+    throw askWhichReading(namedReading ? [likely[0], namedReading] : likely)
   }
-  if (sure) return withOrderChecked(understood(sure), line)
-  throw offered[0] && (named === undefined || isNarrow) ? which(offered) : refusal
+  if (sure) return withOrderChecked(toCandidate(sure), line)
+  throw offered[0] && (named === undefined || isNarrow) ? askWhichReading(offered) : refusal
 }
 
 /** The call that the order of the values gave, unless the words beside them say something else. */
@@ -196,7 +196,7 @@ function betterReading(typed: Candidate, line: Line, asksBack: boolean): Candida
   const { form, raw } = typed.call
   if (named === undefined && form === 'dependencies' && EACH_AT.test(values)) {
     const [system] = sentenceReadings(line)
-    if (system?.call.form === 'compose') return understood(system)
+    if (system?.call.form === 'compose') return toCandidate(system)
   }
   // The name of its subcommand and of its window don't make a line a sentence.
   const isOnlyValues =
@@ -206,7 +206,7 @@ function betterReading(typed: Candidate, line: Line, asksBack: boolean): Candida
   const fitsNamedSubcommand = named === undefined || named === sure?.call.form || (asksBack && named === 'burn')
   if (!sure || !fitsNamedSubcommand) return undefined
   const isSurer = sure.probability >= SURER && corrects(sure.call, typed, values)
-  return isSurer || (asksBack && !isBare(sure.call.raw)) ? withOrderChecked(understood(sure), line) : undefined
+  return isSurer || (asksBack && !isBare(sure.call.raw)) ? withOrderChecked(toCandidate(sure), line) : undefined
 }
 
 /** Anything longer is a pasted list. */

@@ -27,7 +27,7 @@ const PAIR = /\b(?:two|twice)\b.*\b(?:same|collid\w*|clash|overlap|share|match|e
  * Throws a Refusal if one of them may change the answer, and otherwise names them.
  * @param options a calculator's, where a small count matters too
  */
-export function unplaced(
+export function checkUnplacedValues(
   over: readonly Quantity[],
   raw: Raw,
   line: string,

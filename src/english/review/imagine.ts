@@ -4,7 +4,7 @@ import { defined, type Raw, sloCall } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Change } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import { isReview, type Scenario, type Thread } from '../../declarations/thread.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { readReport } from '../../values/outage/report.ts'
@@ -31,7 +31,7 @@ const AT_ONCE = /\b(?:right away|straight ?away|immediately|instantly|at once|fr
 const REFERS_BACK = /\b(?:it|that|thing|outage)(?:'d| had| was| were| is| only| lasted| took)|\binstead\b/i
 
 /** What a what-if changes. A time counts only if its words say that it's the start or the end. */
-function imagined(message: Message, { clock, thread }: ReaderContext): Change | undefined {
+function imaginedChange(message: Message, { clock, thread }: ReaderContext): Change | undefined {
   const { rest, ordinal, incident } = pointerIn(message.masked.replace(BY_DAYTIME, 'it'))
   if ((ordinal ?? incident) !== undefined && /\b(?:without|w\/o) it\b/i.test(rest)) return { factor: 0 }
   const text = inMinutes(withoutDenied(rest), thread)
@@ -77,7 +77,7 @@ export const IMAGINE: Intent = {
     const detected = imaginedDetection(masked)
     if (detected) return { call: sloCall('what-if', { ...objective, detected }) }
     if (asksForMore(masked, message.report)) return undefined
-    const change = imagined(message, readerContext)
+    const change = imaginedChange(message, readerContext)
     // If the last what-if added an outage, the change may be for that one or for the real one.
     const hasImaginedOutage = !isPointed && kept.outages?.[thread.subject?.told.length ?? 0] !== undefined
     if ((goesOn && isUnclearNumber(message, change)) || (change && hasImaginedOutage))
@@ -125,7 +125,7 @@ async function whatIfOptions(
   const which = isSameIncident ? lastIncident : await whichIncident(message, change, readerContext)
   // A new time keeps the share that was imagined before, and a new share keeps the time.
   const { percent, of, ...time } = (isSameIncident && kept.change) || {}
-  const { factor, ...whole } = { ...(change.percent === undefined ? drop({ percent, of }) : time), ...change }
-  const values = factor === 0 ? { times: '0' } : changeOptions(drop({ ...whole, factor }), 'length')
+  const { factor, ...whole } = { ...(change.percent === undefined ? omitUndefined({ percent, of }) : time), ...change }
+  const values = factor === 0 ? { times: '0' } : changeOptions(omitUndefined({ ...whole, factor }), 'length')
   return which && { which, values }
 }

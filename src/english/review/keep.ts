@@ -13,7 +13,7 @@ import { findTimeline } from '../../values/timeline/find.ts'
 import type { Layout } from '../../values/timeline/layout.ts'
 import { hasTime, isShare, isTimed, valuesIn } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
-import { rewording } from '../plain-forms/review.ts'
+import { rewordCall } from '../plain-forms/review.ts'
 import { matchWhole } from '../plain-forms/template.ts'
 import { knowsOutage } from './asked.ts'
 import { hasCue } from './cues.ts'
@@ -43,7 +43,7 @@ export const PASTE: Intent = {
 }
 
 /** The call that keeps the lines of a message, unless they rather ask something or give a value. */
-function keeping(message: Message, { thread }: ReaderContext): Candidate | undefined {
+function keepLinesCandidate(message: Message, { thread }: ReaderContext): Candidate | undefined {
   const [first] = linesToKeep(message.text)
   if (!first) return undefined
   const { kind, text, isLoose } = first
@@ -81,7 +81,7 @@ export const LABELLED: Intent = {
   catches: 'root cause: the disk filled up',
   leaves: 'down 47m, slo 99.9 || follow-up: what about 99.95?',
   propose: (message, readerContext) =>
-    MARK.test(message.text) && isLabelled(message) ? keeping(message, readerContext) : undefined,
+    MARK.test(message.text) && isLabelled(message) ? keepLinesCandidate(message, readerContext) : undefined,
 }
 
 /** It's no plain form, because the words before the instruction may take it back or make it a condition. */
@@ -93,7 +93,7 @@ export const LATE_REWORDING: Intent = {
   propose(message, readerContext) {
     const filled =
       message.text.includes(':') && matchWhole('{term} [{term}] [,|.|!] <reword> : {text}', message, readerContext)
-    const call = filled && rewording(filled, message, readerContext)
+    const call = filled && rewordCall(filled, message, readerContext)
     return call ? { call } : undefined
   },
 }
@@ -109,7 +109,9 @@ export const TO_KEEP: Intent = {
     const isMeant = isReview(readerContext.thread) || /:|\b(?:add|note|keep|record|todo|action)\b/i.test(text)
     const movesLine = REWORDS.test(text) && hasTime(text)
     const kept =
-      isMeant && !movesLine && !hasCue(unquotedText, 'elsewhere') ? keeping(message, readerContext) : undefined
+      isMeant && !movesLine && !hasCue(unquotedText, 'elsewhere')
+        ? keepLinesCandidate(message, readerContext)
+        : undefined
     const [line, second] = linesToKeep(text)
     // A remark would lose its time or its owner.
     if (!kept || line?.kind === 'timeline' || line?.owner) return kept

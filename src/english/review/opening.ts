@@ -13,7 +13,7 @@ const IS_DOWN =
   "((we (are|'re))|[the|our] {name} (is|are|'s)) down [again|[right] now] [[,|.] (since|[it] (started|began)) [about|at] {time}]"
 
 /** In the asker's zone and not in UTC, because the review takes the zone that its outage is told in. */
-function pinned(since: string, clock: Clock): string {
+function absoluteStartText(since: string, clock: Clock): string {
   const from = readOutages(since, clock)[0]?.from ?? clock.now.epochMilliseconds
   const start = Temporal.Instant.fromEpochMilliseconds(from).toZonedDateTimeISO(clock.zone)
   return `since ${start.toPlainDate()} ${start.toPlainTime().toString({ smallestUnit: 'minute' })} ${clock.zone}`
@@ -33,7 +33,7 @@ export const FIRST_OUTAGE: Intent = {
     const since = `since ${filled.time ?? 'now'}`
     // "Now" and "20 minutes ago" have to mean the same when the yes comes later.
     const isRelative = !filled.time || message.values.some((each) => each.kind === 'time' && each.parts?.ago)
-    const when = isRelative ? pinned(since, await clockOf(context)) : since
+    const when = isRelative ? absoluteStartText(since, await clockOf(context)) : since
     return { call: sloCall('tell', { when, service: filled.name }) }
   },
 }

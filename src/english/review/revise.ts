@@ -4,13 +4,18 @@ import { type Call, defined, type Raw, sloCall, withArguments } from '../../decl
 import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Change, Outage } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import { openQuestion } from '../../declarations/question-back.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { isOnLedger, isReview, type Thread } from '../../declarations/thread.ts'
 import { timedLine } from '../../features/review/editing/timed-line.ts'
 import { optionsToFindOutage } from '../../features/review/record/find.ts'
-import { loggedIncidents, nearest, type Review, unloggedIncidents } from '../../features/review/record/review.ts'
+import {
+  loggedIncidents,
+  nearestIncident,
+  type Review,
+  unloggedIncidents,
+} from '../../features/review/record/review.ts'
 import { editValues } from '../../features/slo/calls.ts'
 import type { Incident } from '../../store/slos.ts'
 import { applyChange } from '../../values/outage/change.ts'
@@ -31,9 +36,9 @@ import { BY_DAYTIME, pointedAt, reviewFor } from './asked.ts'
 /** The options of /slo edit or what-if. */
 export function changeOptions({ start, end, percent, of, planned, ...rest }: Change, option: 'when' | 'length'): Raw {
   const isWhole = rest.day !== undefined || valuesIn(start ?? '')[0]?.kind === 'range'
-  const { share, planned: isPlanned } = editValues(drop({ percent, of, planned }))
+  const { share, planned: isPlanned } = editValues(omitUndefined({ percent, of, planned }))
   const time = isWhole
-    ? { [option]: printChange(drop({ start, end, ...rest })) }
+    ? { [option]: printChange(omitUndefined({ start, end, ...rest })) }
     : { start, end, [option]: printChange(rest) }
   return defined({ ...time, share, planned: option === 'when' ? isPlanned : undefined })
 }
@@ -72,7 +77,7 @@ function likeliestIncident(review: Review, change: Change, { thread, clock }: Re
   const time = change.end ?? change.start
   const line = time && incidents.every(({ clocked }) => clocked) && timedLine(time, review, clock.zone)
   if (incidents.length <= 1) return incidents[0]
-  if (line) return nearest(incidents, line.at)
+  if (line) return nearestIncident(incidents, line.at)
   if (lines.length > 0) return undefined
   return unloggedIncidents(review).at(-1) ?? incidents.find(({ number }) => number === threadIncident(thread))
 }

@@ -15,7 +15,7 @@ import { lacksZero } from '../../values/timeline/relative.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
-import { asking } from '../readers/ask-back.ts'
+import { questionCandidate } from '../readers/ask-back.ts'
 
 const WHICH_LINES =
   /^\W*(?:(?:please|can (?:i|we|you)) )?(?:change|pick|edit|adjust) (?:the )?times\W*$|\b(?:which|what) (?:lines?|times) did you (?:use|take|pick|count)\b/i
@@ -62,7 +62,7 @@ export async function pickTimes(
   const edges = isPlain ? edgesIn(message, asked) : {}
   if (Object.keys(edges).length > 0) return picking(edges)
   if (asked === 'end' && GOES_ON.test(unquotedText))
-    return asking(
+    return questionCandidate(
       new Refusal('no-incident', 'Then tell me when it ends, like “it ended at 14:49”.', '/slo review timeline'),
     )
   const hasOutage =

@@ -3,7 +3,7 @@
 
 import type { Message } from '../../declarations/message.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
-import { withoutSlips } from '../../values/scan/slips.ts'
+import { withoutTypos } from '../../values/scan/slips.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import { type Cue, hasCue } from './cues.ts'
 
@@ -103,7 +103,7 @@ const wantIn = cacheRecent((text): { readonly want: Want | undefined } => {
 export function wantOf({ masked, asks }: Pick<Message, 'masked' | 'asks'>): Want | undefined {
   if (masked.length > LONGEST_SENTENCE) return undefined
   // "For the postmortem" says why something else is wanted.
-  const text = withoutSlips(masked).replace(
+  const text = withoutTypos(masked).replace(
     /\b(?:for|in|before|from) the (?:post[ -]?mortem|write-?up|timeline|report|doc)\b/i,
     '',
   )

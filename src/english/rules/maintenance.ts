@@ -8,7 +8,7 @@ import { phrasesIn } from '../../values/outage/clauses.ts'
 import { PLANNED, plannedIn } from '../../values/outage/planned.ts'
 import { outagesText } from '../../values/outage/print.ts'
 import { overlapInTime, readReport } from '../../values/outage/report.ts'
-import { listed } from '../../values/outages.ts'
+import { parseListedOutages } from '../../values/outages.ts'
 import { valuesIn } from '../../values/values.ts'
 import type { Rule } from '../intent.ts'
 
@@ -35,7 +35,7 @@ export function askAboutMaintenance(call: Call, text: string, clock: Clock): und
   // With the window's times, the calculator leaves the overlap out and says so.
   if (call.raw.excluded?.includes(':')) return undefined
   const windows = windowsIn(text, clock)
-  const counted = unlessRefused(() => listed(call.raw.outages ?? '', clock)) ?? []
+  const counted = unlessRefused(() => parseListedOutages(call.raw.outages ?? '', clock)) ?? []
   const outages = counted.flatMap(({ outage }) => (windows.some((each) => hasSameTimes(each, outage)) ? [] : outage))
   if (!outages.some((outage) => windows.some((window) => overlapInTime(outage, window)))) return undefined
   const { excluded, ...others } = call.raw

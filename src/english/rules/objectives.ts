@@ -7,7 +7,7 @@ import { UNSAID } from '../../declarations/subcommand.ts'
 import { words } from '../../values/scan/words.ts'
 import { takeSpots } from '../../values/take-values.ts'
 import type { Rule } from '../intent.ts'
-import { asking } from '../readers/ask-back.ts'
+import { questionCandidate } from '../readers/ask-back.ts'
 import { isOurs } from '../readers/budget-question.ts'
 import { CERTAIN } from '../readers/guesses.ts'
 import { withoutText } from '../readers/recalculate.ts'
@@ -41,7 +41,7 @@ export const OTHER_OBJECTIVE: Rule = {
     const message = `I can check that against your ${objective.toUpperCase()}. Which numbers should I use?`
     const kept = withoutText(call, readerContext.context)
     return {
-      ...asking(new Refusal('missing', message, example).offering([], { call })),
+      ...questionCandidate(new Refusal('missing', message, example).offering([], { call })),
       next: { calculation: kept && { call: kept } },
     }
   },

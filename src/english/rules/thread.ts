@@ -4,10 +4,10 @@ import { HOME } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import { outagesText } from '../../values/outage/print.ts'
 import type { Rule } from '../intent.ts'
-import { weighed } from '../numbers/option-texts.ts'
+import { weightedSeconds } from '../numbers/option-texts.ts'
 import { carriedOver, inWords } from '../numbers/paraphrase.ts'
 import { chanceOfChange } from '../numbers/question.ts'
-import { asking, inDoubt, notUnderstood, offer } from '../readers/ask-back.ts'
+import { inDoubt, notUnderstood, offer, questionCandidate } from '../readers/ask-back.ts'
 import { isOurs } from '../readers/budget-question.ts'
 import { asksForTerm } from '../readers/guesses.ts'
 import { withThread } from '../readers/in-thread.ts'
@@ -40,16 +40,18 @@ export const THREAD_RULES: readonly Rule[] = [
         return undefined
       const [span] =
         /(?<![\d:.-])\b\d\d?(?: ?[-–] ?| to | or )\d+ ?(?:m|mins?|minutes|h|hours)\b/i.exec(message.text) ?? []
-      if (span && outages[1]) return asking(unplacedIn([span], [], { ...call, raw: { ...call.raw, outages: '' } }))
+      if (span && outages[1])
+        return questionCandidate(unplacedIn([span], [], { ...call, raw: { ...call.raw, outages: '' } }))
       // Which clock times are the start and the end is what the weights know least.
       if (message.values.filter(({ kind }) => kind === 'time' || kind === 'range').length < 2) return undefined
       const { outages: ruled, doubts, problem } = message.report
-      if (doubts[0] || problem || !ruled[0] || Math.abs(weighed(ruled) - weighed(outages)) < 60) return undefined
+      if (doubts[0] || problem || !ruled[0] || Math.abs(weightedSeconds(ruled) - weightedSeconds(outages)) < 60)
+        return undefined
       const choices = [ruled, outages].map((each) => ({
         label: inWords({ wanted: 'budget', facts: { outages: each } }),
         call: { ...call, raw: { ...call.raw, outages: outagesText(each) } },
       }))
-      return asking(offer(choices, '/budget 99.9 30d 14:02-14:49'))
+      return questionCandidate(offer(choices, '/budget 99.9 30d 14:02-14:49'))
     },
   },
   {
@@ -91,6 +93,6 @@ export const MISSED_CHANGE: Rule = {
     if (chance < CHANCE_OF_CHANGE.possible) return undefined
     return chance < CHANCE_OF_CHANGE.likely
       ? { ...candidate, next: { question: inDoubt(before) } }
-      : asking(notUnderstood(message.text, before))
+      : questionCandidate(notUnderstood(message.text, before))
   },
 }

@@ -13,7 +13,7 @@ import type { Ranked } from '../../features/concepts/ranking/rank-passages.ts'
 import { isLimit } from '../../features/help/answers.ts'
 import { words } from '../../values/scan/words.ts'
 import { type Answerable, readQuestion } from '../numbers/question.ts'
-import { asking, notUnderstood, which } from '../readers/ask-back.ts'
+import { askWhichReading, notUnderstood, questionCandidate } from '../readers/ask-back.ts'
 import { EXPLAIN } from '../readers/guesses.ts'
 
 /** How likely a message must be talk to get no reply: more if it reads as numbers than if it would only be asked about. */
@@ -67,9 +67,9 @@ function isProductsTerm(text: string, library: Library): boolean {
 
 /** Whether words that are one slip from a name were meant as that name. */
 function isMistypedName(text: string, speech: Likely, before: Question | undefined): boolean {
-  const mayBeSlip = before ? speech.talk < 0.5 : speech.talk < TALK.overNumbers || /^[^,]{5,}$/.test(text)
+  const mayBeTypo = before ? speech.talk < 0.5 : speech.talk < TALK.overNumbers || /^[^,]{5,}$/.test(text)
   // "It's back up" is one slip from "backups", but no name begins with its subject.
-  return mayBeSlip && !DOING.test(text) && !SUBJECTS.includes(words(text)[0] ?? '')
+  return mayBeTypo && !DOING.test(text) && !SUBJECTS.includes(words(text)[0] ?? '')
 }
 
 /** In a channel or a thread about numbers, "rate limits are in place now" tells the team something, and doesn't ask what they are. */
@@ -136,7 +136,7 @@ export function withoutCard(
     const [reading] = before
       ? []
       : readQuestion(unquotedText, readerContext.clock).filter((each): each is Answerable => each.call !== undefined)
-    return asking(reading ? which([reading]) : notUnderstood(unquotedText, before))
+    return questionCandidate(reading ? askWhichReading([reading]) : notUnderstood(unquotedText, before))
   }
   if (isLimit(kind) && speech[kind] >= (before && !ASKS.test(unquotedText) ? 0.9 : LEAST_LIMIT))
     return { call: homeCall(`no-${kind}`) }

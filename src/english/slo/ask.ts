@@ -11,7 +11,7 @@ import type { Intent, Rule } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
 import { ONLY_GOES_ON, parseQuery, type Query, TOPICS, type Topic } from './query.ts'
 import { CALL_BY_TOPIC, recoveryCall } from './query-call.ts'
-import { hasOwnTarget, OF_BUDGET, proposing } from './subject.ts'
+import { hasOwnTarget, OF_BUDGET, proposerOf } from './subject.ts'
 
 /** A topic is only guessed if the message has one of its words. */
 const NEEDS: Partial<Record<Topic, RegExp>> = {
@@ -164,7 +164,7 @@ export const QUERY: Intent = {
   stage: 'ledger',
   catches: '/slo set api 99.9 || can we deploy?',
   leaves: '/slo set api 99.9 || should we roll back?',
-  propose: proposing(readQuery),
+  propose: proposerOf(readQuery),
 }
 
 const FREEZES_OR_SHIPS =

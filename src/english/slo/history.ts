@@ -13,7 +13,7 @@ import { calendarUnit } from '../../values/calendar-unit.ts'
 import { isCommonWord, withoutValues } from '../../values/outage/vocabulary.ts'
 import { periodIn, readPeriod } from '../../values/period.ts'
 import { spanIn } from '../../values/span.ts'
-import { blanked, valuesIn } from '../../values/values.ts'
+import { blankOut, valuesIn } from '../../values/values.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 
@@ -72,10 +72,10 @@ export function splitPeriods(text: string) {
   // "Compare October and November" names two periods, and not one that is made of both.
   const span = COMPARES.test(text) ? undefined : spanIn(text)
   if (span) periods.push({ period: span.period, isOther: false })
-  let rest = span ? blanked(text, [span]) : text
+  let rest = span ? blankOut(text, [span]) : text
   for (let found = periodIn(rest); found; found = periodIn(rest)) {
     if (found.period) periods.push({ period: found.period, isOther: BEFORE_OTHER.test(rest.slice(0, found.from)) })
-    rest = blanked(rest, [found])
+    rest = blankOut(rest, [found])
   }
   const [day, otherDay] = valuesIn(rest).filter(({ kind }) => kind === 'day')
   if (day && !otherDay && periods.length === 0) {
@@ -83,7 +83,7 @@ export function splitPeriods(text: string) {
       period: `${/\bsince (?:the )?$/i.test(rest.slice(0, day.from)) ? 'since ' : ''}${day.text}`,
       isOther: BEFORE_OTHER.test(rest.slice(0, day.from)),
     })
-    rest = blanked(rest, [day])
+    rest = blankOut(rest, [day])
   }
   return { periods, rest: rest.replace(/(?: (?:in|over|for|during|since|of|the|from|between))* {2,}/g, ' ') }
 }

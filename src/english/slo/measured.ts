@@ -4,7 +4,7 @@ import { sloCall } from '../../declarations/call.ts'
 import type { Message } from '../../declarations/message.ts'
 import { periodIn } from '../../values/period.ts'
 import { findName } from '../../values/slo-names.ts'
-import { blanked, valuesIn } from '../../values/values.ts'
+import { blankOut, valuesIn } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 
 /** These ask what spent the budget, with or without a time. */
@@ -22,13 +22,13 @@ const FILLERS =
 /** The words that say when, as /slo burns reads them, and the rest. */
 function timesIn({ masked }: Message): { readonly period: string | undefined; readonly rest: string } {
   const found = periodIn(masked)
-  if (found) return { period: found.period, rest: blanked(masked, [found]) }
+  if (found) return { period: found.period, rest: blankOut(masked, [found]) }
   const times = valuesIn(masked).filter(({ kind }) => ['day', 'time', 'range'].includes(kind))
   const [recent, length] = /\b(?:last|past) (hour|\d+ ?m(?:in\w*)?)\b/i.exec(masked) ?? []
   if (recent) return { period: length?.replace(/^hour/i, '1h'), rest: masked.replace(recent, ' ') }
   const since = /\bsince\b/i.test(masked) ? 'since ' : ''
   const now = /\bnow\b/i.test(masked) || ASKS_STATE.test(masked) ? '1h' : undefined
-  return { period: times[0] ? since + times.map(({ text }) => text).join(' ') : now, rest: blanked(masked, times) }
+  return { period: times[0] ? since + times.map(({ text }) => text).join(' ') : now, rest: blankOut(masked, times) }
 }
 
 export const BURNS: Intent = {

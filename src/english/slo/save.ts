@@ -13,7 +13,7 @@ import { findName } from '../../values/slo-names.ts'
 import { targetsIn, typedTarget, withoutDenied } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
-import { CORRECTS, proposing } from './subject.ts'
+import { CORRECTS, proposerOf } from './subject.ts'
 
 const SAVES =
   /\b(?:rem[ea]m?ber|save|share|store|note|track|set|make|change|update|lower|raise|bump|tighten|relax|define|create|add)\b/i
@@ -50,7 +50,7 @@ export const SAVE: Intent = {
   stage: 'write',
   catches: 'our SLO for api is 99.9 over 30 days',
   leaves: 'should we set api to 99.95?',
-  propose: proposing(readSlo),
+  propose: proposerOf(readSlo),
 }
 
 /** What the words of a message ask for. */

@@ -5,7 +5,7 @@ import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import { isOnLedger, isReview } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
@@ -15,7 +15,7 @@ import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { outagesText, printOutages } from '../../values/outage/print.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
-import { listed } from '../../values/outages.ts'
+import { parseListedOutages } from '../../values/outages.ts'
 import { readPeriod } from '../../values/period.ts'
 import { findName } from '../../values/slo-names.ts'
 import { lengthText, localOf } from '../../values/time.ts'
@@ -33,7 +33,7 @@ function onLedger(call: Call, clock: Clock): Call | undefined {
   const { window: period, outages } = call.raw
   if (outages === undefined) return sloCall('would', { period })
   function counting(text: string): Call | undefined {
-    const told = listed(text, clock)?.map(({ outage }) => outage)
+    const told = parseListedOutages(text, clock)?.map(({ outage }) => outage)
     return told && sloCall('would', { period, outages: printOutages(told) })
   }
   try {
@@ -73,7 +73,7 @@ interface SavedSlo {
 }
 
 /** The saved SLO that a question is about, unless its thread has a target of its own. */
-function savedFor(message: Message, { thread, slos }: ReaderContext): SavedSlo | undefined {
+function savedSloOf(message: Message, { thread, slos }: ReaderContext): SavedSlo | undefined {
   const isLong = message.text.length > LONGEST_SENTENCE
   if (slos.length === 0 || isLong || hasOwnTarget(message, thread)) return undefined
   const name =
@@ -81,7 +81,7 @@ function savedFor(message: Message, { thread, slos }: ReaderContext): SavedSlo |
     (isOnLedger(thread.subject) ? undefined : message.name) ??
     threadSlo(thread) ??
     (slos[1] ? undefined : slos[0]?.name)
-  return drop({ name, slo: name === undefined ? undefined : findName(name, slos) })
+  return omitUndefined({ name, slo: name === undefined ? undefined : findName(name, slos) })
 }
 
 /** For a budget or an availability that has no part in the ledger. */
@@ -125,7 +125,7 @@ const FROM_LEDGER: Rule = {
   leaves: '/slo set api 99.9 || what does 99.99 allow per month?',
   async apply(candidate, message, readerContext) {
     const { call, next, ask, unread = [] } = candidate
-    const saved = isOurs(call) && savedFor(message, readerContext)
+    const saved = isOurs(call) && savedSloOf(message, readerContext)
     const { unquotedText, names, targets, asks } = message
     const { outages, target, window, ...others } = next?.question?.facts ?? {}
     if (!saved || (!saved.slo && (targets[0] || standsAlone(message)))) return undefined
@@ -202,7 +202,7 @@ const SAVED_TARGET: Rule = {
   async apply(candidate, message, readerContext) {
     const { call, next, ask } = candidate
     const { thread, context } = readerContext
-    const saved = (isOurs(call) || next?.question) && !message.targets[0] && savedFor(message, readerContext)
+    const saved = (isOurs(call) || next?.question) && !message.targets[0] && savedSloOf(message, readerContext)
     if (!saved) return undefined
     const { slo } = saved
     const question = next?.question

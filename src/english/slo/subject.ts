@@ -10,7 +10,7 @@ import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 
 /** Proposes the call that `read` finds in a sentence. A longer message is a story. */
-export const proposing =
+export const proposerOf =
   (read: (message: Message, readerContext: ReaderContext) => Call | Promise<Call> | undefined): Intent['propose'] =>
   async (message, readerContext) => {
     const call = message.text.length <= LONGEST_SENTENCE && (await read(message, readerContext))

@@ -7,7 +7,7 @@ import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import { isOnLedger, isReview, type Scenario } from '../../declarations/thread.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { printChange, printImpact, printOutages } from '../../values/outage/print.ts'
@@ -16,7 +16,7 @@ import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { isTimed, namesDay, typedTarget } from '../../values/values.ts'
 import { IMAGINED, LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
-import { asking } from '../readers/ask-back.ts'
+import { questionCandidate } from '../readers/ask-back.ts'
 import { asksForMore, unplacedIn } from '../readers/outage-budget.ts'
 import { SUPPOSES_ANEW, standsAlone } from '../thread/question.ts'
 import {
@@ -116,7 +116,9 @@ export const TELL_OUTAGE: Intent = {
     if (!givesOutage(message, readerContext)) return undefined
     const isPlan = PLANS.test(message.masked)
     // What is planned for a day is charged to today's budget.
-    const outages = isPlan ? report.outages.map(({ seconds, percent }) => drop({ seconds, percent })) : report.outages
+    const outages = isPlan
+      ? report.outages.map(({ seconds, percent }) => omitUndefined({ seconds, percent }))
+      : report.outages
     const call = wouldCall(start.name, scenarioWith(outages, start, message, readerContext), readerContext, {
       ...(isPlan ? { deploy: 'yes' } : deployOf(message)),
       imagined: isImagined(message) ? 'yes' : '',
@@ -124,7 +126,7 @@ export const TELL_OUTAGE: Intent = {
     })
     if (report.problem) return { call, ask: report.problem.offering([], { call }) }
     if (report.doubts.length === 0 || isPlan) return { call, unread: report.aside }
-    return asking(unplacedIn(report.doubts, outages, call))
+    return questionCandidate(unplacedIn(report.doubts, outages, call))
   },
 }
 

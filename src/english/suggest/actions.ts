@@ -38,7 +38,7 @@ function withWholeClause(part: Part, next: Part | undefined, text: string): Part
 }
 
 /** Gives each owner and due day to the nearest action or task that has none. Without either, they're about an action that isn't named. */
-export function assigned(parts: readonly Part[], text: string): readonly Assigned[] {
+export function assignOwnersAndDays(parts: readonly Part[], text: string): readonly Assigned[] {
   const whole = parts.map((part, at) => withWholeClause(part, parts[at + 1], text))
   const { details = [], tasks = [] } = Object.groupBy(whole, (part) => (isDetail(part) ? 'details' : 'tasks'))
   // In "add a canary, I'll own that one", the task is the new action.

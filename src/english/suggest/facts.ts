@@ -20,7 +20,7 @@ import { lastOf } from './coverage.ts'
 import type { Part, PartKind } from './parts.ts'
 import { type Assigned, type Setting, type Step, stepOf } from './setting.ts'
 
-export function offered(text: string, hint: Hint, { review, clock }: Setting): readonly Choice[] {
+export function choicesForRemark(text: string, hint: Hint, { review, clock }: Setting): readonly Choice[] {
   const said = { text: withColons(text, review), typed: text, hint, review, clocks: [review.clock, clock] as const }
   return unlessRefused(() => valueChoices(said).choices) ?? []
 }
@@ -100,7 +100,7 @@ export function ofOpening(part: Part, setting: Setting): Step | undefined {
   const facts = [day ?? [], edges, share ?? []].flat()
   const hint = edges.every(({ kind }) => kind === 'start') ? 'start' : 'note'
   const when = placed ? `${placed}, ${share?.text ?? ''}` : facts.map(({ text }) => text).join(', ')
-  const timed = offered(when, hint, setting).filter(({ call }) => call.form === 'tell')
+  const timed = choicesForRemark(when, hint, setting).filter(({ call }) => call.form === 'tell')
   if (part.kind === 'detected') return timed[0] && ofDetection(part)
   if (part !== edges[0]) return undefined
   const length = lengthIn(part.text)

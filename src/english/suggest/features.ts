@@ -51,7 +51,7 @@ export const wordFeature = ({ word }: Token): number => mix(1, word)
 
 /** So many words on either side count. */
 const REACH = 12
-const roughly = (count: number): number => Math.ceil(Math.log2(count + 1) * 1.5)
+const logBucket = (count: number): number => Math.ceil(Math.log2(count + 1) * 1.5)
 
 /** For each token, what tells whether a part begins or goes on there. */
 export function edgeFeatures(tokens: readonly Token[], isKnown: (token: Token) => boolean): number[][] {
@@ -80,13 +80,13 @@ export function edgeFeatures(tokens: readonly Token[], isKnown: (token: Token) =
         mix(16, word(0), shape(1)),
         mix(17, word(0), ending(1)),
         mix(18, word(-1), word(1)),
-        mix(19, roughly(at - opens), roughly(closes - at)),
-        mix(20, roughly(at - first), roughly(last - at), Number(token.sentence === 0)),
-        mix(21, Number(token.clause === 0), Number(closes === tokens.length - 1), roughly(clause.length)),
+        mix(19, logBucket(at - opens), logBucket(closes - at)),
+        mix(20, logBucket(at - first), logBucket(last - at), Number(token.sentence === 0)),
+        mix(21, Number(token.clause === 0), Number(closes === tokens.length - 1), logBucket(clause.length)),
         mix(22, words[first] ?? 0, Number(tokens[last]?.word === QUESTION_MARK)),
         mix(23, words[opens] ?? 0, words[opens + 1] ?? 0),
-        mix(24, words[closes] ?? 0, roughly(clause.length), isFirst),
-        mix(25, word(0), roughly(at - opens)),
+        mix(24, words[closes] ?? 0, logBucket(clause.length), isFirst),
+        mix(25, word(0), logBucket(at - opens)),
         mix(26, words[closes + 1] ?? 0, words[closes + 2] ?? 0),
         ...clause.slice(0, REACH).map((each) => mix(27, tokens[each]?.shape ?? 0, Math.sign(each - at))),
         ...stems(opens, at, 28),
@@ -112,7 +112,7 @@ export function kindFeatures(tokens: readonly Token[], [before, from, to, after]
   const closing = tokens.findLast(({ sentence }) => sentence === partTokens.at(-1)?.sentence)
   return [
     ...new Set([
-      mix(50, roughly(partTokens.length), Number(closing?.word === QUESTION_MARK)),
+      mix(50, logBucket(partTokens.length), Number(closing?.word === QUESTION_MARK)),
       mix(51, word(from)),
       mix(52, word(from), word(from + 1)),
       mix(53, partTokens[0]?.ending ?? 0, partTokens[0]?.shape ?? 0),

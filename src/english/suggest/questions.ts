@@ -19,7 +19,7 @@ const labelOf = (label: string): string => shortened(withoutMentions(label), 70)
 const lineKindOf = ({ form, raw }: Call): LineKind | undefined =>
   form === 'note' ? LINE_KINDS.find((each) => each === raw.kind) : undefined
 
-function asking(question: string, steps: string[], likely: readonly Choice[], others: readonly Choice[]): Call {
+function suggestionCall(question: string, steps: string[], likely: readonly Choice[], others: readonly Choice[]): Call {
   const all = [...likely, ...others]
     .map(({ label, call }) => ({ label: labelOf(label), call }))
     .filter(({ label }, at, each) => each.findIndex((one) => one.label === label) === at)
@@ -44,7 +44,7 @@ export function askOne(
   const kind = lineKindOf(call)
   const edit = { label: 'Edit the review', call: sloCall('record', pointerTo(review)) }
   if (!kind)
-    return asking(
+    return suggestionCall(
       `Do you mean this?\n${leftOut ? withStop(said) + leftOut : said}`,
       [],
       [step, ...instead, ...others],
@@ -63,7 +63,7 @@ export function askOne(
     ...(isMuch ? all : []),
     ...others.slice(0, 2),
   ]
-  return asking(
+  return suggestionCall(
     `${isDoubtful ? 'What should I keep that as' : `Keep that as ${KINDS[kind].phrase}`}?${shown}${leftOut}`,
     [],
     likely,
@@ -75,7 +75,7 @@ export function askOne(
 export function askAll(steps: readonly Step[], instead: readonly Choice[], leftOut: string): Call {
   const calls = steps.map(({ call }) => call)
   const without = calls.map((_, at) => ({ label: `Yes, but without ${at + 1}`, call: allOf(calls.toSpliced(at, 1)) }))
-  return asking(
+  return suggestionCall(
     `Is that right? I haven't done any of it yet.${leftOut}`,
     steps.map(({ said }) => said),
     [{ label: 'Yes', call: allOf(calls) }, ...instead],

@@ -4,8 +4,8 @@ import { type Call, type Choice, HOME, sloCall } from '../../declarations/call.t
 import { findSubcommand } from '../../declarations/command.ts'
 import { quoted } from '../../declarations/refusal.ts'
 import { REQUESTS } from '../../features/review/offers/cannot.ts'
-import { keptAs } from '../../features/review/offers/offer-lines.ts'
-import { carried } from '../../features/review/record/find.ts'
+import { keepAsChoice } from '../../features/review/offers/offer-lines.ts'
+import { reviewArguments } from '../../features/review/record/find.ts'
 import { linesOfKind } from '../../features/review/record/review.ts'
 import { shortened } from '../../format/text.ts'
 import { answerCall } from '../../replies/calls.ts'
@@ -17,7 +17,7 @@ import { lengthAsked } from '../review/numbers.ts'
 import { decide } from '../understand.ts'
 import { changedAction, newAction } from './actions.ts'
 import { answers, isDescribed, isOfDay } from './coverage.ts'
-import { ofDay, offered, ofOpening, ofTarget } from './facts.ts'
+import { choicesForRemark, ofDay, ofOpening, ofTarget } from './facts.ts'
 import type { Part, PartKind } from './parts.ts'
 import { type Assigned, type Setting, type Step, stepOf } from './setting.ts'
 
@@ -32,7 +32,7 @@ const USUAL_KINDS: readonly PartKind[] = ['cause', 'factor', 'fix', 'impact', 'a
 const keeps = ({ ranked, text }: Part): Choice[] =>
   [...new Set([...ranked.slice(0, 2), ...ranked.filter((each) => USUAL_KINDS.includes(each))])].flatMap((each) => {
     const kind = lineKindOf(each, text)
-    return kind ? [keptAs(kind, text), ...(kind === 'factor' ? [keptAs('trigger', text)] : [])] : []
+    return kind ? [keepAsChoice(kind, text), ...(kind === 'factor' ? [keepAsChoice('trigger', text)] : [])] : []
   })
 
 /** What the built-in reader makes of a part by itself, if that is the kind of thing that it asks for. */
@@ -58,7 +58,7 @@ const FROM_WORDS: Partial<Record<Part['kind'], (text: string) => Call | undefine
 
 function ofLog({ review, message }: Setting): Step | undefined {
   if (review.subject.told.length === 0) return undefined
-  const raw = { ...carried(review), ...(message.names[0] && { name: message.names[0] }) }
+  const raw = { ...reviewArguments(review), ...(message.names[0] && { name: message.names[0] }) }
   return stepOf([{ label: 'Log it', call: sloCall('log-review', raw) }])
 }
 
@@ -100,7 +100,7 @@ function inPlaceOfOld(kind: LineKind, text: string, { review }: Setting): Choice
 function ofLine(line: LineKind, part: Part, setting: Setting): Step {
   const { text } = part
   const others = [...inPlaceOfOld(line, text, setting), ...keeps(part).filter(({ call }) => call.raw.kind !== line)]
-  const keepChoice = keptAs(line, text)
+  const keepChoice = keepAsChoice(line, text)
   const said = `${line === 'timeline' ? 'Timeline' : keepChoice.label}: ${shortened(text, LONGEST_SAID)}`
   const step = line === 'action' ? newAction(part, setting) : { ...keepChoice, said, others: [] }
   const [anew] = setting.parts.some(({ kind }) => kind === 'change') ? inPlaceOfOld(line, text, setting) : []
@@ -136,7 +136,9 @@ export async function stepFor(part: Assigned, setting: Setting): Promise<Step | 
           (kind === 'detected' ? stampsIn(text)[0] && ofLine('timeline', part, setting) : undefined)
         )
       if (isOfDay(part)) return ofDay(part, setting)
-      return stepOf(offered(text, kind === 'start' || kind === 'end' || kind === 'detected' ? kind : 'note', setting))
+      return stepOf(
+        choicesForRemark(text, kind === 'start' || kind === 'end' || kind === 'detected' ? kind : 'note', setting),
+      )
     default:
       return ofRequest(part, setting)
   }

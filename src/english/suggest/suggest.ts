@@ -23,9 +23,9 @@ import { isWrite } from '../is-write.ts'
 import { PASTE } from '../review/keep.ts'
 import { ANSWER } from '../thread/pending.ts'
 import type { Decision } from '../understand.ts'
-import { assigned } from './actions.ts'
+import { assignOwnersAndDays } from './actions.ts'
 import { answers, gaveUp, isDescribed, isFact, isKnown, isOfDay } from './coverage.ts'
-import { offered, offerFieldsForValue } from './facts.ts'
+import { choicesForRemark, offerFieldsForValue } from './facts.ts'
 import { likelyOf, offer, stepsFor } from './offer.ts'
 import { isOf, LIKELY, type PartKind, partsOf, SURE } from './parts.ts'
 import { askAlso } from './questions.ts'
@@ -86,7 +86,8 @@ async function offerForUnreadMessage({ call }: Candidate, setting: Setting): Pro
     return offerFieldsForValue(call, only, setting)
   // A value that no part has taken may be the incident's after all.
   const isExplained = likely.some(({ kind, chance }) => chance >= SURE && EXPLAINING.includes(kind))
-  const [field] = isOffer && !isExplained && !likely.some(isFact) ? offered(message.unquotedText, 'note', setting) : []
+  const [field] =
+    isOffer && !isExplained && !likely.some(isFact) ? choicesForRemark(message.unquotedText, 'note', setting) : []
   const isOfValue = ['note', 'title', ...(message.values.some(isShare) ? ['impact'] : [])]
   if (field && only && !other && (only.chance < LIKELY || isOfValue.includes(only.kind))) return call
   return offer(likely, field && field.call.form !== 'note' ? [field] : [], setting)
@@ -139,7 +140,7 @@ async function offerPartsForWrite({ call, ask }: Candidate, setting: Setting): P
   return !ask && hasMore ? offer(likely, [], setting) : undefined
 }
 
-async function suggested(read: Candidate, story: Layout | undefined, setting: Setting): Promise<Candidate> {
+async function suggestCandidate(read: Candidate, story: Layout | undefined, setting: Setting): Promise<Candidate> {
   if (story || isToldAsNumbers(read, setting.message, setting)) return ofStory(read, story, setting)
   const isOffer = isWrite(read.call, setting.context)
   if (!isOffer && !gaveUp(read)) return withUndoneParts(read, setting)
@@ -174,10 +175,10 @@ export async function withSuggestion(
       call.form === 'remark' ||
       isToldAsNumbers(read, message, readerContext) ||
       opensReview(read, message, readerContext)
-  const parts = isOurs ? assigned(partsOf(message.text), message.text) : []
+  const parts = isOurs ? assignOwnersAndDays(partsOf(message.text), message.text) : []
   if (parts.length === 0) return read
   const setting = { ...readerContext, message, parts, review: await threadReview(readerContext.context) }
-  const candidate = await suggested(read, paste, setting)
+  const candidate = await suggestCandidate(read, paste, setting)
   const isSame = candidate.call === call && !candidate.also
   return isSame
     ? read

@@ -15,12 +15,12 @@ import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
 import { matchCall } from '../numbers/match-call.ts'
 import { matchWhole } from '../plain-forms/template.ts'
-import { asking } from '../readers/ask-back.ts'
+import { questionCandidate } from '../readers/ask-back.ts'
 import { windowText } from '../slo/save.ts'
 import { withoutGuess } from './question.ts'
 
 /** A button's label, "the second one", or only words of one button: "no, a different one". */
-function chosen({ text, asks, agrees, values }: Message, choices: readonly Choice[]): Choice | undefined {
+function findChosenOption({ text, asks, agrees, values }: Message, choices: readonly Choice[]): Choice | undefined {
   const named = choices.find(({ label }) => label !== '' && label.toLowerCase() === text.trim().toLowerCase())
   if (named) return named
   if (/^(?:the )?(?:second|other|latter)(?: one)?\W*$/i.test(text)) return choices[1]
@@ -49,12 +49,12 @@ function targetWithWindow(message: Message, readerContext: ReaderContext): Raw |
 const UNITS = ['week', 'month', 'quarter', 'year'].flatMap((unit) => [unit, `${unit}ly`])
 const OBJECTIVE_TEMPLATE = `[it's|it is] {target} [,] [over|per|in|for|each|every] [a] [rolling] ({window}|[calendar] (${UNITS.join('|')})) [rolling]`
 
-function answered(asked: OpenQuestion, message: Message, readerContext: ReaderContext): Call | undefined {
+function callFromAnswer(asked: OpenQuestion, message: Message, readerContext: ReaderContext): Call | undefined {
   if (asked.kind === 'confirm')
     return message.agrees || (asked.call.form === 'once' && /^(?:just )?log it\W*$/i.test(message.text))
       ? asked.call
       : undefined
-  if (asked.kind === 'choose') return chosen(message, asked.choices)?.call
+  if (asked.kind === 'choose') return findChosenOption(message, asked.choices)?.call
   const { call, option } = asked
   const { options = {} } = findSubcommand(readerContext.context.commands, call) ?? {}
   const objective =
@@ -65,14 +65,14 @@ function answered(asked: OpenQuestion, message: Message, readerContext: ReaderCo
 }
 
 /** A no to a reading takes the thread back to what it knew, and says what that is. */
-function declined({ question }: Thread): Candidate {
+function declineReading({ question }: Thread): Candidate {
   const known = question && withoutGuess(question)
   const again = known && known !== question && !known.isSaved ? matchCall(known)?.call : undefined
   return { call: again ?? homeCall('dropped'), ...(known !== question && { next: { question: known } }) }
 }
 
 /** A yes to a reading makes it what the thread knows. */
-function accepted(call: Call, { agrees }: Message, { question }: Thread): Candidate {
+function acceptReading(call: Call, { agrees }: Message, { question }: Thread): Candidate {
   const { unsure, open, ...settled } = question ?? { wanted: 'other', facts: {} }
   const isSettled = open === 'which' && agrees && !settled.isSaved
   return { call, isAnswer: true, ...(isSettled && { next: { question: settled } }) }
@@ -116,12 +116,12 @@ export const ANSWER: Intent = {
     const asked = openQuestion(readerContext.context)
     if (!asked) return undefined
     const isTheirs = asked.waitsFor === asker.person
-    const call = answered(asked, message, readerContext)
-    if (!call) return message.agrees === false && isTheirs ? declined(readerContext.thread) : undefined
+    const call = callFromAnswer(asked, message, readerContext)
+    if (!call) return message.agrees === false && isTheirs ? declineReading(readerContext.thread) : undefined
     const mayWrite = isTheirs && !isExpired(asked, asker.now)
     return findSubcommand(commands, call)?.changes && !mayWrite
       ? notAllowed(asked, call, message, readerContext.context)
-      : accepted(call, message, readerContext.thread)
+      : acceptReading(call, message, readerContext.thread)
   },
 }
 
@@ -136,7 +136,7 @@ export const UNDO: Intent = {
       !message.values[0] &&
       /\b(?:undo|scra(?:tch|p)|revert|restore|back)\b/i.test(message.unquotedText) &&
       ((answered === 'review-lines' && /last one/i.test(message.unquotedText)) || chanceOf(message, 'undo') > 0.5)
-      ? asking(confirmation('Should I undo my last change?', undo))
+      ? questionCandidate(confirmation('Should I undo my last change?', undo))
       : undefined
   },
 }

@@ -1,6 +1,6 @@
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import { drop, type Question } from '../../declarations/question.ts'
+import { omitUndefined, type Question } from '../../declarations/question.ts'
 import { FELL_BY } from '../../values/outage/share.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 
@@ -9,7 +9,7 @@ export function withoutGuess(question: Question): Question | undefined {
   const { open, unsure, previous, isSaved } = question
   if (open !== 'which' || !unsure) return question
   const wanted = previous?.outages && previous.target ? 'budget' : question.wanted
-  return previous && drop({ wanted, facts: previous, isSaved })
+  return previous && omitUndefined({ wanted, facts: previous, isSaved })
 }
 
 /** "Down 3 hours in August, what's the uptime?" brings all that it needs, and the ledger has no part in it. */
@@ -44,7 +44,10 @@ export function questionBefore(message: Message, { thread, slos }: ReaderContext
   if (scenario && subject?.told[0] && !question.isSaved && question.facts.outages && leavesScenario(message))
     return {
       ...question,
-      facts: { ...question.facts, ...drop({ outages: subject.told, target: subject.target, window: subject.window }) },
+      facts: {
+        ...question.facts,
+        ...omitUndefined({ outages: subject.told, target: subject.target, window: subject.window }),
+      },
     }
   return (message.asks && message.values.length === 0 && withoutGuess(question)) || question
 }

@@ -70,10 +70,10 @@ export const compose = calculation({
     ),
   },
   answers: [composition],
-  run: ({ system: whole, shared }, context, raw) => composed(whole, shared, context, raw),
+  run: ({ system: whole, shared }, context, raw) => composeSystem(whole, shared, context, raw),
 })
 
-export function composed(
+export function composeSystem(
   whole: SystemPart,
   shared: Ratio | undefined,
   context: Context,

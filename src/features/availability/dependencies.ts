@@ -16,7 +16,7 @@ import { extraNine } from '../../math/availability.ts'
 import { budgetOf } from '../../math/error-budget.ts'
 import { complement, div, equal, mul, ONE, sign } from '../../math/rational.ts'
 import { calculation, outOfRange } from '../../replies/calculation.ts'
-import { whole } from '../../values/amount.ts'
+import { wholeNumber } from '../../values/amount.ts'
 import { targetKind } from '../../values/target.ts'
 import { YEAR } from './downtime-table.ts'
 
@@ -50,7 +50,7 @@ export const dependencies = calculation({
   options: {
     target: needed(ofWhole, 'The SLO of your service: 99.95', "What's your SLO?"),
     count: needed(
-      whole({
+      wholeNumber({
         name: 'dependencies',
         sample: '6',
         likely: ['3', '5', '10'],

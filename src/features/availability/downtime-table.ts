@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { availabilityCall, budgetCall, type Call, type Raw } from '../../declarations/call.ts'
 import { needed, optional } from '../../declarations/option.ts'
-import { bold, present, text } from '../../declarations/reply.ts'
+import { bold, compact, text } from '../../declarations/reply.ts'
 import {
   availabilityText,
   durationText,
@@ -92,7 +92,7 @@ export const allowance = calculation({
     const shown = fractional ? `about ${availabilityText(goal)}` : targetText(goal)
     const asked = over && { window: over.text }
     const percent = percentOf(given)
-    const others = present([
+    const others = compact([
       fractional?.usual,
       USUAL_TARGETS.findLast((each) => Number(each) < Number(percent)),
       USUAL_TARGETS.find((each) => Number(each) > Number(percent)),

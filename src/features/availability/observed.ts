@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { availabilityCall, budgetCall, type Raw } from '../../declarations/call.ts'
 import { optional, otherwise } from '../../declarations/option.ts'
-import { bold, present, text } from '../../declarations/reply.ts'
+import { bold, compact, text } from '../../declarations/reply.ts'
 import {
   aboutText,
   availabilityText,
@@ -26,10 +26,10 @@ import { endingAt, type Window, window } from '../../values/window.ts'
 import { ninesOrNull, ninesText } from './downtime-table.ts'
 
 /** "That meets 99.5% but misses 99.9%." */
-function standing(availability: Ratio): string {
+function targetsMetText(availability: Ratio): string {
   const isMet = (percent: string): boolean => compare(availability, decimal(`${percent}e-2`)) >= 0
   const [meets, misses] = [USUAL_TARGETS.findLast(isMet), USUAL_TARGETS.find((each) => !isMet(each))]
-  return `\nThat ${present([meets && `meets ${meets}%`, misses && `misses ${misses}%`]).join(' but ')}.`
+  return `\nThat ${compact([meets && `meets ${meets}%`, misses && `misses ${misses}%`]).join(' but ')}.`
 }
 
 function downtimeOf(told: Outages | undefined, up: Ratio | undefined, { seconds }: Window, raw: Raw): Outages {
@@ -99,7 +99,7 @@ export const observed = calculation({
           sli
             ? text(
                 bold(`${availabilityText(sli)} succeeded`),
-                `: ${countText(bad)} of ${countText(total)} failed (${ninesText(complement(sli))}).${standing(sli)}${planned ? NOT_IN_COUNTS : ''}`,
+                `: ${countText(bad)} of ${countText(total)} failed (${ninesText(complement(sli))}).${targetsMetText(sli)}${planned ? NOT_IN_COUNTS : ''}`,
               )
             : text(bold('There were no requests'), ", so there's no success rate."),
         ],
@@ -134,7 +134,7 @@ export const observed = calculation({
       blocks: [
         text(
           bold(`${availabilityText(availability)} available`),
-          `: ${down.d === 1n ? spanText(down) : aboutText(down)} down${raw.window === undefined ? ',' : ''} ${overText(over, raw)} (${ninesText(missing)}).${standing(availability)}${countedText(had.list, counting, zone)}${plannedText(planned)}`,
+          `: ${down.d === 1n ? spanText(down) : aboutText(down)} down${raw.window === undefined ? ',' : ''} ${overText(over, raw)} (${ninesText(missing)}).${targetsMetText(availability)}${countedText(had.list, counting, zone)}${plannedText(planned)}`,
         ),
       ],
       formula: [

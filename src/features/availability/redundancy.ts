@@ -4,12 +4,12 @@ import { z } from 'zod'
 import { needed, optional } from '../../declarations/option.ts'
 import { bold, text } from '../../declarations/reply.ts'
 import { achievedText, availabilityText, numberText, plural, targetText } from '../../format/numbers.ts'
-import { given as group, replicasFor } from '../../math/availability.ts'
+import { toReplicas as group, replicasFor } from '../../math/availability.ts'
 import { compare, complement } from '../../math/rational.ts'
 import { askFor, calculation, refusal } from '../../replies/calculation.ts'
-import { whole } from '../../values/amount.ts'
+import { wholeNumber } from '../../values/amount.ts'
 import { targetKind } from '../../values/target.ts'
-import { composed, composition, ifShared } from './compose.ts'
+import { composeSystem, composition, ifShared } from './compose.ts'
 import { percentOf } from './downtime-table.ts'
 
 const COPIES = 'replicas?|copies|nodes?|instances?|servers?|machines?|vms?|boxes|pods?|regions?|zones?|of|x|×'
@@ -47,11 +47,11 @@ export const redundancy = calculation({
       'The SLO you want: 99.999',
     ),
     count: optional(
-      whole({ name: 'count', sample: '3', after: COPIES, labelledOnly: true }),
+      wholeNumber({ name: 'count', sample: '3', after: COPIES, labelledOnly: true }),
       'How many copies you have',
     ),
     need: optional(
-      whole({
+      wholeNumber({
         name: 'need',
         sample: '2',
         before: 'needs?|needed|at least|require[sd]?',
@@ -72,7 +72,7 @@ export const redundancy = calculation({
         throw askFor('target', 'What availability do you want to reach?', ['99.9', '99.95', '99.99', '99.999'])
       // Without a target it is a system of one group.
       const one = { kind: 'part', availability: part.ratio } as const
-      return composed({ kind: 'repeat', need, times: count, part: one }, undefined, context, {})
+      return composeSystem({ kind: 'repeat', need, times: count, part: one }, undefined, context, {})
     }
     const least = replicasFor({ target: target.ratio, part: part.ratio, need })
     const asked = count === undefined ? least : group({ part: part.ratio, count, need })

@@ -16,7 +16,7 @@ import {
 import { availabilityOf, mtbfFor, mttrFor } from '../../math/availability.ts'
 import { ceil, compare, complement, div, type Ratio, ratio, sub } from '../../math/rational.ts'
 import { askFor, calculation, outOfRange, type ResultOf } from '../../replies/calculation.ts'
-import { duration, whole } from '../../values/amount.ts'
+import { duration, wholeNumber } from '../../values/amount.ts'
 import { pinCalendar, readCalendar } from '../../values/calendar.ts'
 import { targetKind } from '../../values/target.ts'
 import { ninesOrNull, ninesText } from './downtime-table.ts'
@@ -76,7 +76,7 @@ export const repair = calculation({
       'Downtime in a period: 2h down',
     ),
     failures: optional(
-      whole({
+      wholeNumber({
         name: 'failures',
         sample: '2',
         most: 1_000_000,
@@ -104,8 +104,8 @@ export const repair = calculation({
   answers: [answer, mttrAnswer],
   run({ mtbf, mttr, target, down, failures, period }) {
     if (mtbf && mttr) return both(mtbf, mttr, target?.ratio)
-    if (target && mtbf) return wanted('MTTR', target.ratio, mtbf, mttrFor({ mtbf, target: target.ratio }))
-    if (target && mttr) return wanted('MTBF', target.ratio, mttr, mtbfFor({ mttr, target: target.ratio }))
+    if (target && mtbf) return resultForTarget('MTTR', target.ratio, mtbf, mttrFor({ mtbf, target: target.ratio }))
+    if (target && mttr) return resultForTarget('MTBF', target.ratio, mttr, mtbfFor({ mttr, target: target.ratio }))
     if (down && failures) return period ? fromPeriod(period, down, failures, target?.ratio) : meanRepair(down, failures)
     const two = 'I need two of MTBF, MTTR and SLO.'
     throw mtbf
@@ -119,7 +119,7 @@ type Repair = ResultOf<typeof answer>
 const ASSUMES = ['MTBF is the mean uptime between failures (strictly, that is MTTF)', 'these are long-run averages']
 const SOURCES = ['calculus', 'aws-beyond'] as const
 
-const shared = (mtbf: Ratio, mttr: Ratio, availability: Ratio): Omit<Repair, 'blocks' | 'formula'> => ({
+const commonResult = (mtbf: Ratio, mttr: Ratio, availability: Ratio): Omit<Repair, 'blocks' | 'formula'> => ({
   assumes: ASSUMES,
   sources: SOURCES,
   answer: { type: 'repair', mtbfSeconds: mtbf, mttrSeconds: mttr, availability, nines: ninesOrNull(availability) },
@@ -133,7 +133,7 @@ function both(mtbf: Ratio, mttr: Ratio, target: Ratio | undefined): Repair {
   const { availability, strict } = availabilityOf({ mtbf, mttr })
   const [up, down, shown] = [spanText(mtbf), spanText(mttr), availabilityText(availability)]
   return {
-    ...shared(mtbf, mttr, availability),
+    ...commonResult(mtbf, mttr, availability),
     blocks: [
       text(
         bold(`${shown} available`),
@@ -148,13 +148,13 @@ function both(mtbf: Ratio, mttr: Ratio, target: Ratio | undefined): Repair {
   }
 }
 
-function wanted(what: 'MTTR' | 'MTBF', target: Ratio, other: Ratio, found: Ratio | null): Repair {
+function resultForTarget(what: 'MTTR' | 'MTBF', target: Ratio, other: Ratio, found: Ratio | null): Repair {
   const [slo, given] = [targetText(target), spanText(other)]
   if (found === null) throw outOfRange(`No MTBF reaches ${slo} with repairs of ${given}.`)
   const result = `with A = ${slo}: ${durationText(found)}`
   if (what === 'MTTR')
     return {
-      ...shared(other, found, target),
+      ...commonResult(other, found, target),
       blocks: [
         text(
           bold(`You need an MTTR of at most ${limitText(found)}`),
@@ -164,7 +164,7 @@ function wanted(what: 'MTTR' | 'MTBF', target: Ratio, other: Ratio, found: Ratio
       formula: [`MTTR = MTBF × (1 − A) / A = ${given} × (1 − A) / A ${result}`],
     }
   return {
-    ...shared(found, other, target),
+    ...commonResult(found, other, target),
     blocks: [
       text(
         bold(`You need an MTBF of at least ${limitText(found, ceil)}`),
@@ -200,7 +200,7 @@ function fromPeriod(period: Ratio, down: Ratio, failures: number, target: Ratio 
   const up = sub(period, down)
   const [mtbf, mttr, availability] = [div(up, ratio(failures)), div(down, ratio(failures)), div(up, period)]
   return {
-    ...shared(mtbf, mttr, availability),
+    ...commonResult(mtbf, mttr, availability),
     blocks: [
       text(
         bold(`MTBF ${aboutText(mtbf)}, MTTR ${aboutText(mttr)}`),

@@ -13,7 +13,7 @@ import {
   shareText,
   spanText,
 } from '../../format/numbers.ts'
-import { type Paged, paged as pagedBy } from '../../math/alerts.ts'
+import { type Paged, evaluateAlerts as pagedBy } from '../../math/alerts.ts'
 import { burnRate, shareSpent } from '../../math/error-budget.ts'
 import { ceil, compare, complement, equal, ONE, ZERO } from '../../math/rational.ts'
 import { table } from '../../replies/blocks.ts'

@@ -2,7 +2,7 @@
 
 import { budgetCall } from '../../declarations/call.ts'
 import { Refusal } from '../../declarations/refusal.ts'
-import { bold, present, text } from '../../declarations/reply.ts'
+import { bold, compact, text } from '../../declarations/reply.ts'
 import { aboutShare, achievedText, countText, plural, shareText, targetText } from '../../format/numbers.ts'
 import { costOfOneFailure, eventBudget, requestsToShow } from '../../math/error-budget.ts'
 import { floor, ZERO } from '../../math/rational.ts'
@@ -50,7 +50,7 @@ export function inEvents(asked: Asked, { noun, said, ...counts }: Counts, used: 
   const balance = { gap, spent: `${countText(bad)} of ${countText(total)} failed`, allowed: countText(allowed) }
   const earlier = used ? ` That includes ${shareText(used.used)} used earlier.` : ''
   const isUntouched = spentRatio?.n === 0n
-  const next = present([
+  const next = compact([
     !isUntouched && `Your success rate is ${achievedText(sli, goal.ratio)}. ${policy(budget, ZERO, met)}`,
     one &&
       allowed < 10n &&

@@ -137,7 +137,7 @@ function balanceBlocks(asked: Asked, tally: Tally, extras: BudgetExtras): Block[
 
 /** How many outages of some length still fit, or when the time comes back, if either was asked. */
 function wantedFirst(over: Window, { total, found }: Tally, { each, show }: BudgetExtras): Maybe<(Span | string)[]> {
-  if (each) return [bold(fitting(found.remaining, each, isUntouched(found))), '.']
+  if (each) return [bold(affordableOutagesText(found.remaining, each, isUntouched(found))), '.']
   return show && !isUntouched(found) && returns(over, total.pieces)
 }
 
@@ -209,7 +209,7 @@ function priorShare(used: Prior, whole: Ratio): Ratio {
   return complement(div(used.left, whole))
 }
 
-function fitting(remaining: Ratio, each: Ratio, isFirst: boolean): string {
+function affordableOutagesText(remaining: Ratio, each: Ratio, isFirst: boolean): string {
   const count = floor(div(remaining, each))
   return count > 0n
     ? `You can afford ${plural(count, isFirst ? 'outage' : 'more outage')} of ${spanText(each)}`

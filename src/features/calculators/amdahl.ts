@@ -21,8 +21,8 @@ import {
 } from '../../math/rational.ts'
 import { chart, sentences } from '../../replies/blocks.ts'
 import { askFor, refusal } from '../../replies/calculation.ts'
-import { share, whole } from '../../values/amount.ts'
-import { implied, withSynonyms } from '../../values/phrases.ts'
+import { share, wholeNumber } from '../../values/amount.ts'
+import { askIfImplied, withSynonyms } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
 import { sensible } from './checks.ts'
 import { speedUpKind } from './options/scaling.ts'
@@ -75,8 +75,8 @@ export const amdahl = calculator({
       'How many times as fast it should get: 10x',
     ),
     workers: optional(
-      implied(
-        whole({
+      askIfImplied(
+        wholeNumber({
           name: 'number of workers',
           sample: '8',
           most: MOST_WORKERS,

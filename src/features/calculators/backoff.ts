@@ -9,8 +9,8 @@ import { ceil, div, equal, least, mul, type Ratio, ratio, sum, toNumber } from '
 import { chart, table } from '../../replies/blocks.ts'
 import { askFor, outOfRange, refusal } from '../../replies/calculation.ts'
 import { asCapAndBase } from '../../typed/doubtful-order.ts'
-import { duration, real, whole } from '../../values/amount.ts'
-import { implied, withSynonyms } from '../../values/phrases.ts'
+import { duration, real, wholeNumber } from '../../values/amount.ts'
+import { askIfImplied, withSynonyms } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
 import { aboveZero } from './checks.ts'
 
@@ -22,7 +22,7 @@ export function backoffWaits(base: Ratio, factor: Ratio, cap: Ratio, retries: nu
   return waits
 }
 
-const jittered = (ceiling: Ratio): Ratio => div(ceiling, ratio(2))
+const meanJitteredWait = (ceiling: Ratio): Ratio => div(ceiling, ratio(2))
 
 const MOST_RETRIES = 100
 const ROWS = 8
@@ -51,7 +51,7 @@ export const backoff = calculator({
       'How long is the first wait?',
     ),
     cap: optional(
-      implied(
+      askIfImplied(
         duration({ name: 'cap', sample: '10s', before: CAP, after: 'cap|max(?:imum)?|at most|limit|ceiling' }),
         /\.\.\d/,
         "What's the longest wait?",
@@ -79,7 +79,7 @@ export const backoff = calculator({
       'By how much each wait grows: factor 2',
     ),
     attempts: optional(
-      whole({
+      wholeNumber({
         name: 'number of attempts',
         sample: '5',
         least: 1,
@@ -91,8 +91,8 @@ export const backoff = calculator({
       'Total tries, including the first: 5 attempts',
     ),
     retries: optional(
-      implied(
-        whole({
+      askIfImplied(
+        wholeNumber({
           name: 'number of retries',
           sample: '6',
           most: MOST_RETRIES,
@@ -154,7 +154,7 @@ export const backoff = calculator({
       blocks: [
         text(
           bold(`You wait up to ${limitText(total, ceil)} in total`),
-          `, or ${aboutText(jittered(total))} on average with full jitter.\n`,
+          `, or ${aboutText(meanJitteredWait(total))} on average with full jitter.\n`,
           `That's ${plural(count, 'retry', 'retries')}, starting at ${spanText(base)} and growing ${f}× each time, ${cap ? `capped at ${spanText(cap)}` : 'with no cap'}.`,
         ),
         count > 0 &&
@@ -163,7 +163,7 @@ export const backoff = calculator({
             head: ['Before retry', 'On average', 'At most'],
             rows: waits
               .slice(0, ROWS)
-              .map((wait, at) => [`${at + 1}`, durationText(jittered(wait)), durationText(wait)]),
+              .map((wait, at) => [`${at + 1}`, durationText(meanJitteredWait(wait)), durationText(wait)]),
           }),
         count > 2 &&
           chart({
@@ -173,7 +173,7 @@ export const backoff = calculator({
             labels: bars.map((_, at) => `${at + 1}`),
             series: [
               { name: 'at most', values: bars.map(toNumber) },
-              { name: 'on average', values: bars.map(jittered).map(toNumber) },
+              { name: 'on average', values: bars.map(meanJitteredWait).map(toNumber) },
             ],
             alt: `The waits grow by ${f} from ${durationText(base)} to ${durationText(last)} at most.`,
           }),
@@ -194,9 +194,13 @@ export const backoff = calculator({
         capSeconds: cap,
         factor,
         retries: count,
-        waits: waits.map((wait, at) => ({ retry: at + 1, longestSeconds: wait, expectedSeconds: jittered(wait) })),
+        waits: waits.map((wait, at) => ({
+          retry: at + 1,
+          longestSeconds: wait,
+          expectedSeconds: meanJitteredWait(wait),
+        })),
         longestSeconds: total,
-        expectedSeconds: jittered(total),
+        expectedSeconds: meanJitteredWait(total),
       },
     }
   },

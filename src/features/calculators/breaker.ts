@@ -7,7 +7,7 @@ import { bold, text } from '../../declarations/reply.ts'
 import { aboutText, countText, durationText, numberText, plural, shareText, spanText } from '../../format/numbers.ts'
 import { ceil, compare, div, mul, ratio, round } from '../../math/rational.ts'
 import { refusal } from '../../replies/calculation.ts'
-import { duration, share, whole } from '../../values/amount.ts'
+import { duration, share, wholeNumber } from '../../values/amount.ts'
 import { perSecond } from '../../values/rates.ts'
 import { calculator } from './calculator.ts'
 import { aboveZero, sensible } from './checks.ts'
@@ -49,7 +49,7 @@ export const breaker = calculator({
       'Share of failures at which it opens: 50% threshold',
     ),
     minimum: optional(
-      whole({
+      wholeNumber({
         name: 'minimum number of calls',
         sample: '10',
         most: LARGEST_WINDOW,
@@ -59,7 +59,7 @@ export const breaker = calculator({
       'Calls it needs before it can open: minimum 10',
     ),
     window: optional(
-      whole({
+      wholeNumber({
         name: 'window of calls',
         sample: '100',
         most: LARGEST_WINDOW,

@@ -8,12 +8,12 @@ import { aboutShare, countText, numberText, plural, shareText } from '../../form
 import { ceil, compare, complement, div, equal, mul, ONE, type Ratio, ratio, sub } from '../../math/rational.ts'
 import { sentences } from '../../replies/blocks.ts'
 import { outOfRange, refusal } from '../../replies/calculation.ts'
-import { share, whole } from '../../values/amount.ts'
+import { share, wholeNumber } from '../../values/amount.ts'
 import { withSynonyms } from '../../values/phrases.ts'
 import { perSecond } from '../../values/rates.ts'
 import { calculator } from './calculator.ts'
 import { aboveZero, sensible } from './checks.ts'
-import { written } from './options/cluster.ts'
+import { withDigitPatterns } from './options/cluster.ts'
 import { inUse, keptFree } from './options/scaling.ts'
 
 const THING =
@@ -61,7 +61,7 @@ export const capacity = calculator({
     ),
     spares: otherwise(
       withSynonyms(
-        whole({
+        wholeNumber({
           name: 'number of spares',
           sample: '1',
           least: 0,
@@ -79,9 +79,9 @@ export const capacity = calculator({
       'Or the share of each that may be in use: 70%',
     ),
     running: optional(
-      written(
+      withDigitPatterns(
         [`\\b(?:have|run|running|got|are|will|can|do|our) #(?= ${THING}e?s\\b(?! (?:down|fail|spare|extra)))`],
-        whole({
+        wholeNumber({
           name: 'number of replicas you run',
           sample: '10',
           most: 1_000_000,

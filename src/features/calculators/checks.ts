@@ -29,7 +29,7 @@ export const isWithin = (value: Ratio, least: string, most: string): boolean =>
   compare(value, decimal(least)) >= 0 && compare(value, decimal(most)) <= 0
 
 /** The kind, within bounds. `says` is what's wrong outside of them. */
-export const bounded = (
+export const withBounds = (
   kind: ValueKind<Ratio>,
   range: { least: string; most: string; says: string },
 ): ValueKind<Ratio> => ({

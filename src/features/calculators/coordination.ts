@@ -9,7 +9,7 @@ import { listText } from '../../format/text.ts'
 import { compare, div, mul, ONE, type Ratio, ratio, toNumber, ZERO } from '../../math/rational.ts'
 import { chart } from '../../replies/blocks.ts'
 import { askFor, outOfRange, refusal } from '../../replies/calculation.ts'
-import { amounts, durations, whole } from '../../values/amount.ts'
+import { amounts, durations, wholeNumber } from '../../values/amount.ts'
 import { inDigits } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
 import { isWithin } from './checks.ts'
@@ -47,7 +47,7 @@ export const coordination = calculator({
     ),
     km: optional(distances, 'Distances from the leader to each other copy: 6000 km'),
     copies: optional(
-      whole({
+      wholeNumber({
         name: 'number of copies',
         sample: '3',
         least: 2,

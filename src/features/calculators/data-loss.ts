@@ -3,7 +3,7 @@
 
 import { z } from 'zod'
 import { optional } from '../../declarations/option.ts'
-import { bold, present, text } from '../../declarations/reply.ts'
+import { bold, compact, text } from '../../declarations/reply.ts'
 import { durationText, spanText } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { add, equal, most, neg, type Ratio, sign, sub, sum, ZERO } from '../../math/rational.ts'
@@ -111,12 +111,12 @@ export const dataLoss = calculator({
   run({ interval, rpo, taking, lag }) {
     if (!interval && !rpo)
       throw askFor('interval', 'How often do you back up? Or tell me your RPO.', ['24h', '6h', '1h'])
-    const delays = present([taking, lag])
+    const delays = compact([taking, lag])
     const worst = interval && add(interval, sum(delays))
     const spare = rpo && worst && sub(rpo, worst)
     const room = rpo && sub(rpo, sum(delays))
     const longest = room && sign(room) >= 0 ? room : undefined
-    const top = present([interval, taking, lag]).reduce(most, ZERO)
+    const top = compact([interval, taking, lag]).reduce(most, ZERO)
     const largest = PART_NAMES[[interval, taking, lag].findIndex((each) => each && equal(each, top))]
     const parts = { interval, taking, lag }
     const objective = `RPO of ${spanText(rpo ?? ZERO)}`
@@ -155,7 +155,7 @@ type Parts = Readonly<Record<'interval' | 'taking' | 'lag', Ratio | undefined>>
 
 /** Ends the first sentence with the times that were counted. */
 function partsText({ interval, taking, lag }: Parts): string {
-  const counted = present([
+  const counted = compact([
     interval && `${spanText(interval)} between backups`,
     taking && `${spanText(taking)} for the backup itself`,
     lag && `${spanText(lag)} to copy it`,
@@ -171,8 +171,8 @@ const verdict = (objective: string, spare: Ratio, longest: Ratio | undefined): s
 /** Adds the delays to the interval. Without an interval, it takes them off the RPO. */
 function formula({ interval, taking, lag }: Parts, rpo: Ratio | undefined, result: Ratio | undefined): string {
   const [start, operator] = interval ? ['worst = interval', ' + '] : ['interval = RPO', ' − ']
-  const names = present([start, taking && 'taking', lag && 'lag'])
-  const terms = present([interval ?? rpo, taking, lag]).map(durationText)
+  const names = compact([start, taking && 'taking', lag && 'lag'])
+  const terms = compact([interval ?? rpo, taking, lag]).map(durationText)
   const equals = result && terms.length > 1 ? ` = ${durationText(result)}` : ''
   return `${names.join(operator)} = ${terms.join(operator)}${equals}`
 }

@@ -6,10 +6,10 @@ import { bold, text } from '../../declarations/reply.ts'
 import { durationText, numberText, plural, shareText, spanText } from '../../format/numbers.ts'
 import { type Ratio, toNumber } from '../../math/rational.ts'
 import { chart } from '../../replies/blocks.ts'
-import { duration, share, whole } from '../../values/amount.ts'
-import { followed, withSynonyms } from '../../values/phrases.ts'
+import { duration, share, wholeNumber } from '../../values/amount.ts'
+import { withSynonyms, withTrailingWords } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
-import { bounded } from './checks.ts'
+import { withBounds } from './checks.ts'
 import { rough } from './format.ts'
 
 // The chance to lose data that is kept in r copies: all of them must be down at once, before any is rebuilt. Copies are taken
@@ -67,7 +67,7 @@ export const durability = calculator({
   options: {
     replicas: needed(
       withSynonyms(
-        whole({
+        wholeNumber({
           name: 'number of replicas',
           sample: '3',
           least: 1,
@@ -87,8 +87,8 @@ export const durability = calculator({
       'How many replicas do you have?',
     ),
     afr: needed(
-      followed(
-        bounded(
+      withTrailingWords(
+        withBounds(
           share({
             name: 'annual failure rate',
             sample: '2%',
@@ -104,7 +104,7 @@ export const durability = calculator({
       'What share of the copies fail in a year?',
     ),
     repair: needed(
-      bounded(
+      withBounds(
         duration({
           name: 'repair time',
           sample: '6h',

@@ -8,10 +8,10 @@ import { aboutText, numberText, plural } from '../../format/numbers.ts'
 import { fromNumber, toNumber } from '../../math/rational.ts'
 import { table } from '../../replies/blocks.ts'
 import { askFor, refusal } from '../../replies/calculation.ts'
-import { rate, real, whole } from '../../values/amount.ts'
-import { named } from '../../values/choice.ts'
+import { rate, real, wholeNumber } from '../../values/amount.ts'
+import { namedChoice } from '../../values/choice.ts'
 import { calculator } from './calculator.ts'
-import { bounded } from './checks.ts'
+import { withBounds } from './checks.ts'
 import { rough, roughRate } from './format.ts'
 
 /** Guesses per second of four attackers. Source: Wheeler, "zxcvbn", USENIX Security 2016, and its documentation. */
@@ -73,7 +73,7 @@ export const entropy = calculator({
   explains: 'authentication',
   options: {
     rate: optional(
-      bounded(rate({ name: 'rate of guesses', sample: '1e10 guesses/s', likely: ['10/s', '1e4/s', '1e10/s'] }), {
+      withBounds(rate({ name: 'rate of guesses', sample: '1e10 guesses/s', likely: ['10/s', '1e4/s', '1e10/s'] }), {
         least: '1e-9',
         most: '1e30',
         says: 'The rate of guesses must be above 0 and at most 10^30 a second.',
@@ -92,7 +92,7 @@ export const entropy = calculator({
       'Bits of entropy, if you know them: 128 bits',
     ),
     size: optional(
-      whole({
+      wholeNumber({
         name: 'size of the alphabet',
         sample: '62',
         least: 2,
@@ -104,7 +104,7 @@ export const entropy = calculator({
       'How many characters or words there are to draw from, for any other alphabet: 5000',
     ),
     length: optional(
-      whole({
+      wholeNumber({
         name: 'length',
         sample: '12',
         least: 1,
@@ -116,7 +116,7 @@ export const entropy = calculator({
       'How many characters or words it has: 12',
     ),
     alphabet: otherwise(
-      named('alphabet', WRITTEN, EXAMPLE),
+      namedChoice('alphabet', WRITTEN, EXAMPLE),
       'alphanumeric',
       'digits, hex, lower-case letters, alphanumeric, base64, printable, diceware',
     ),

@@ -9,7 +9,7 @@ import { capitalized } from '../../format/text.ts'
 import { compare, complement, pow, type Ratio, ratio, toNumber } from '../../math/rational.ts'
 import { firstThat } from '../../math/search.ts'
 import { chart, sentences } from '../../replies/blocks.ts'
-import { whole } from '../../values/amount.ts'
+import { wholeNumber } from '../../values/amount.ts'
 import { calculator } from './calculator.ts'
 import { slowShare } from './options/latency.ts'
 
@@ -40,7 +40,7 @@ export const fanOut = calculator({
       'What share of single calls is slow?',
     ),
     calls: needed(
-      whole({
+      wholeNumber({
         name: 'number of calls',
         sample: '50',
         likely: ['10', '50', '100'],

@@ -4,12 +4,12 @@
 import { z } from 'zod'
 import { optional, type ValueKind } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
-import { bold, present, text } from '../../declarations/reply.ts'
+import { bold, compact, text } from '../../declarations/reply.ts'
 import { aboutShare, aboutText, durationText, numberText } from '../../format/numbers.ts'
 import { floor, fromNumber, mul, type Ratio, ratio, toNumber } from '../../math/rational.ts'
 import { askFor, outOfRange, refusal } from '../../replies/calculation.ts'
-import { duration, rate, real, whole } from '../../values/amount.ts'
-import { named } from '../../values/choice.ts'
+import { duration, rate, real, wholeNumber } from '../../values/amount.ts'
+import { namedChoice } from '../../values/choice.ts'
 import { inDigits, inTrillions, ofWhole } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
 import { isWithin } from './checks.ts'
@@ -77,9 +77,12 @@ export const ids = calculator({
   about: 'Chance that two random ids or idempotency keys are the same, from their count and bits',
   explains: 'idempotency',
   options: {
-    format: optional(insideRates(named('format of identifiers', FORMATS, EXAMPLE)), 'uuid, uuidv7, ulid or nanoid'),
+    format: optional(
+      insideRates(namedChoice('format of identifiers', FORMATS, EXAMPLE)),
+      'uuid, uuidv7, ulid or nanoid',
+    ),
     bits: optional(
-      whole({
+      wholeNumber({
         name: 'number of random bits',
         sample: '64',
         least: 1,
@@ -146,7 +149,7 @@ export const ids = calculator({
     const [oneInAMillion, half] = [idsFor(1e-6, space), idsFor(0.5, space)]
     const what = format?.name ?? `${bits} random bits`
     const counted = n && numberText(ratio(floor(n)))
-    const details = present([
+    const details = compact([
       what,
       perSecond && time && `${numberText(perSecond)}/s for ${aboutText(time)}`,
       format?.clock && 'if all are from the same millisecond',

@@ -7,7 +7,7 @@ import { bold, text } from '../../declarations/reply.ts'
 import { achievedText, countText, plural, shareText, spanText, targetText } from '../../format/numbers.ts'
 import { compare, complement, floor, mul, ratio } from '../../math/rational.ts'
 import { outOfRange } from '../../replies/calculation.ts'
-import { implied } from '../../values/phrases.ts'
+import { askIfImplied } from '../../values/phrases.ts'
 import type { Target } from '../../values/target.ts'
 import { calculator } from './calculator.ts'
 import { samples, threshold, writtenTarget } from './options/latency.ts'
@@ -36,7 +36,7 @@ export const latencySlo = calculator({
       'What response times did you measure?',
     ),
     target: otherwise(
-      implied(
+      askIfImplied(
         percentFast,
         /\b(?:\d+|nine) (?:in|out of) (?:\d+|ten)\b|\bp\d\d|\bmedian\b/i,
         'What share has to be fast enough?',

@@ -9,7 +9,7 @@ import { fromNumber, toNumber } from '../../math/rational.ts'
 import { chart } from '../../replies/blocks.ts'
 import { duration, rate } from '../../values/amount.ts'
 import { calculator } from './calculator.ts'
-import { bounded } from './checks.ts'
+import { withBounds } from './checks.ts'
 import { rough, roughRate } from './format.ts'
 
 /**
@@ -27,7 +27,7 @@ export const collisions = calculator({
   explains: 'optimistic-locking',
   options: {
     rate: needed(
-      bounded(
+      withBounds(
         rate({ name: 'rate of writes on the record', sample: '20 writes/s', likely: ['1/s', '20/s', '10/min'] }),
         { least: '0', most: '1e9', says: 'The rate must be from 0 to a billion writes a second.' },
       ),
@@ -35,7 +35,7 @@ export const collisions = calculator({
       'How often do others write to the same record?',
     ),
     time: needed(
-      bounded(duration({ name: 'time from read to write', sample: '50ms', likely: ['10ms', '50ms', '2m'] }), {
+      withBounds(duration({ name: 'time from read to write', sample: '50ms', likely: ['10ms', '50ms', '2m'] }), {
         least: '0',
         most: '31536000',
         says: 'The time from read to write must be at most a year.',

@@ -6,10 +6,10 @@ import { needed, optional } from '../../declarations/option.ts'
 import { bold, text } from '../../declarations/reply.ts'
 import { numberText, plural } from '../../format/numbers.ts'
 import { outOfRange } from '../../replies/calculation.ts'
-import { whole } from '../../values/amount.ts'
-import { implied } from '../../values/phrases.ts'
+import { wholeNumber } from '../../values/amount.ts'
+import { askIfImplied } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
-import { clusterSize, surviving, written } from './options/cluster.ts'
+import { clusterSize, withDigitPatterns, withSurvivorCount } from './options/cluster.ts'
 
 /** The smallest number of n members of which there can't be two separate groups. */
 export const majorityOf = (n: number): number => Math.floor(n / 2) + 1
@@ -24,15 +24,15 @@ export const quorum = calculator({
   explains: 'quorum',
   options: {
     n: needed(
-      surviving(
-        written(
+      withSurvivorCount(
+        withDigitPatterns(
           [
             `${FREE}(?:rf|replication factor)(?: of)?\\s*[=:]?\\s*#`,
             `${FREE}n\\s*[=:]?\\s*#`,
             `${FREE}(?<!\\b[rw]\\s*[=:]?\\s*)#(?=\\s*[rw]\\s*[=:]?\\s*\\d)`,
             `${FREE}(?<!(?:read|write|[rw]) quorum )(?:out )?of(?: the| our| all)?\\s*#`,
           ],
-          whole({
+          wholeNumber({
             ...size,
             name: 'number of copies',
             sample: '5',
@@ -46,10 +46,10 @@ export const quorum = calculator({
       'How many copies are there?',
     ),
     r: optional(
-      written(
+      withDigitPatterns(
         [`${FREE}(?:r\\s*[=:]?|reads?(?: from| of| quorum(?: of)?)*)\\s*#`],
-        implied(
-          whole({
+        askIfImplied(
+          wholeNumber({
             ...size,
             name: 'read quorum',
             sample: '3',
@@ -63,10 +63,10 @@ export const quorum = calculator({
       'R, how many must answer a read: 3 (a majority by default)',
     ),
     w: optional(
-      written(
+      withDigitPatterns(
         [`${FREE}(?:w\\s*[=:]?|writes?(?: still| go| need| to| of| quorum(?: of)?)*)\\s*#`],
-        implied(
-          whole({
+        askIfImplied(
+          wholeNumber({
             ...size,
             name: 'write quorum',
             sample: '3',

@@ -2,17 +2,17 @@
 
 import { z } from 'zod'
 import { optional, type ValueKind } from '../../declarations/option.ts'
-import { bold, list, present, spans, text } from '../../declarations/reply.ts'
+import { bold, compact, list, spans, text } from '../../declarations/reply.ts'
 import type { Quantity } from '../../declarations/values.ts'
 import { numberText, plural, spanText, targetText } from '../../format/numbers.ts'
 import { askFor } from '../../replies/calculation.ts'
 import { windowName } from '../../replies/window.ts'
-import { distance, duration, rate, whole } from '../../values/amount.ts'
+import { distance, duration, rate, wholeNumber } from '../../values/amount.ts'
 import { orNothing } from '../../values/phrases.ts'
 import { targetKind } from '../../values/target.ts'
 import { window } from '../../values/window.ts'
 import { calculator } from './calculator.ts'
-import { bounded } from './checks.ts'
+import { withBounds } from './checks.ts'
 import { conflicts } from './requirement-conflicts.ts'
 
 const time = (name: string, sample: string, before: string, after?: string) =>
@@ -20,7 +20,7 @@ const time = (name: string, sample: string, before: string, after?: string) =>
 
 /** A pasted list of thousands must not be searched pair by pair. */
 const MOST_VALUES = 40
-const among = <T>(
+const onlyQuantities = <T>(
   kind: ValueKind<T>,
   fits: (quantity: Quantity, text: string) => boolean = () => true,
 ): ValueKind<T> => ({
@@ -84,7 +84,7 @@ export const nfrs = calculator({
       'Mean time between failures, as uptime: MTBF 1000h',
     ),
     km: optional(
-      bounded(distance({ name: 'distance', sample: '6000 km' }), {
+      withBounds(distance({ name: 'distance', sample: '6000 km' }), {
         least: '0',
         most: '1e6',
         says: 'The distance must be at most a million kilometres.',
@@ -96,7 +96,7 @@ export const nfrs = calculator({
       'Writes a second on the busiest single key: 500 writes/s',
     ),
     replicas: optional(
-      whole({
+      wholeNumber({
         name: 'number of replicas',
         sample: '2',
         before: 'replicas|copies',
@@ -105,8 +105,11 @@ export const nfrs = calculator({
       }),
       'Copies that vote on a write: 2 replicas',
     ),
-    availability: optional(among(targetKind('availability')), 'Share of time or requests that is good: 99.99%'),
-    window: optional(among(late, mayBeWindow), 'The window of the availability: year (30 days by default)'),
+    availability: optional(
+      onlyQuantities(targetKind('availability')),
+      'Share of time or requests that is good: 99.99%',
+    ),
+    window: optional(onlyQuantities(late, mayBeWindow), 'The window of the availability: year (30 days by default)'),
   },
   asked: [
     'do these requirements contradict: 99.99 % availability, rto 4h, rpo 0, p99 200ms, regions 6000 km apart',
@@ -152,7 +155,7 @@ export const nfrs = calculator({
     const soft = found.length - hard
     const [worst, ...rest] = found.toSorted((a, b) => a.severity.localeCompare(b.severity))
     const times = { RTO: rto, RPO: rpo, p99, MTTR: mttr, MTBF: mttf }
-    const values = present([
+    const values = compact([
       slo && `${targetText(slo.ratio)} over ${over ? windowName(over) : '30 days'}`,
       ...Object.entries(times).map(([name, value]) => value && `${name} ${spanText(value)}`),
       regionsKm && `${numberText(regionsKm)} km`,

@@ -8,8 +8,8 @@ import { aboutShare, countText, numberText, plural, shareText } from '../../form
 import { add, mul, ONE, pow, type Ratio, ratio, ZERO } from '../../math/rational.ts'
 import { chart, sentences } from '../../replies/blocks.ts'
 import { askFor, refusal } from '../../replies/calculation.ts'
-import { rate, share, whole } from '../../values/amount.ts'
-import { implied } from '../../values/phrases.ts'
+import { rate, share, wholeNumber } from '../../values/amount.ts'
+import { askIfImplied } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
 import { sensible } from './checks.ts'
 
@@ -36,7 +36,7 @@ const LAYERS = 'layers?|hops?|tiers?|levels?|(?:micro)?services?|proxies|deep'
 const SEVERAL =
   /\b(?:every(?:body|one|where|thing)|(?:each|every|per) (?:layer|hop|tier|level|service)|(?:each|all|both) (?:re)?tr\w+|and (?:the )?\w+ (?:each|all|both)|chain|stack\w*|nested|layers|hops|tiers|levels|services)\b/i
 
-const layerCount = whole({
+const layerCount = wholeNumber({
   name: 'number of layers',
   sample: '3',
   likely: ['2', '3', '4'],
@@ -51,7 +51,7 @@ export const retries = calculator({
   explains: 'retry',
   options: {
     attempts: optional(
-      whole({
+      wholeNumber({
         name: 'number of attempts',
         sample: '4',
         least: 1,
@@ -62,7 +62,7 @@ export const retries = calculator({
       'Total tries, including the first: 4 attempts',
     ),
     retries: optional(
-      whole({
+      wholeNumber({
         name: 'number of retries',
         sample: '3',
         least: 0,
@@ -72,12 +72,12 @@ export const retries = calculator({
       'Retries of each layer after the first try: 3 retries',
     ),
     layers: otherwise(
-      implied(layerCount, SEVERAL, 'How many layers retry?'),
+      askIfImplied(layerCount, SEVERAL, 'How many layers retry?'),
       '1',
       'How many layers above the bottom retry: 3 layers',
     ),
     inner: optional(
-      whole({
+      wholeNumber({
         name: 'attempts of the inner layer',
         sample: '3',
         least: 1,

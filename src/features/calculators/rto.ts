@@ -10,7 +10,7 @@ import { div, equal, most, neg, sign, sub, sum } from '../../math/rational.ts'
 import { table } from '../../replies/blocks.ts'
 import { askFor } from '../../replies/calculation.ts'
 import { duration } from '../../values/amount.ts'
-import { implied } from '../../values/phrases.ts'
+import { askIfImplied } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
 
 const PARTS = ['detect', 'decide', 'switch', 'restore', 'verify'] as const
@@ -76,7 +76,7 @@ export const rto = calculator({
       'Until you know it works: 10m',
     ),
     rto: optional(
-      implied(
+      askIfImplied(
         part(
           'RTO',
           '15m',

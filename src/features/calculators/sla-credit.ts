@@ -20,7 +20,7 @@ import { countedText, monthOf, totalDowntime } from '../../replies/outage-total.
 import { windowName } from '../../replies/window.ts'
 import { downtimes } from '../../values/downtime.ts'
 import type { ParsedOutage } from '../../values/outages.ts'
-import { mentioned } from '../../values/phrases.ts'
+import { onlyIfMentioned } from '../../values/phrases.ts'
 import { targetKind } from '../../values/target.ts'
 import type { Window } from '../../values/window.ts'
 import { calculator } from './calculator.ts'
@@ -35,7 +35,7 @@ const CLAIMED = 'the credit is claimed, and none of the downtime was planned mai
 const LONGEST_MONTH = ratio(32 * 86_400)
 
 /** A month that is only given as a length ends with the last outage, whenever that was. */
-const billed = (month: Window, downtime: readonly ParsedOutage[]): Window =>
+const billingWindow = (month: Window, downtime: readonly ParsedOutage[]): Window =>
   month.kind === 'calendar' ? month : { ...month, ends: Math.max(0, ...downtime.map(({ to }) => to ?? 0)) }
 
 export const slaCredit = calculator({
@@ -44,19 +44,25 @@ export const slaCredit = calculator({
   explains: 'sla',
   options: {
     tiers: otherwise(
-      mentioned(tiers, SUBJECT),
+      onlyIfMentioned(tiers, SUBJECT),
       'three-nines',
       'Tiers as 99.9:10 99:25, "10% below 99.9", or three-nines, four-nines, one-instance',
     ),
-    per: optional(mentioned(creditSteps, SUBJECT), 'Instead of tiers, a credit that grows: 5% per 30m, max 30%'),
+    per: optional(onlyIfMentioned(creditSteps, SUBJECT), 'Instead of tiers, a credit that grows: 5% per 30m, max 30%'),
     month: otherwise(
-      mentioned(billingPeriod, SUBJECT),
+      onlyIfMentioned(billingPeriod, SUBJECT),
       '30d',
       'The billing month or quarter: November, "last month", 31d, Q3 (30 days by default)',
     ),
-    bill: optional(mentioned(money, SUBJECT), 'The monthly bill, to see the credit in money: bill 4000'),
-    downtime: optional(mentioned(downtimes, SUBJECT), 'How long it was down in the month: 50m, 9:37-13:54, or several'),
-    availability: optional(mentioned(targetKind('availability'), SUBJECT), 'Or the availability of the month: 99.5%'),
+    bill: optional(onlyIfMentioned(money, SUBJECT), 'The monthly bill, to see the credit in money: bill 4000'),
+    downtime: optional(
+      onlyIfMentioned(downtimes, SUBJECT),
+      'How long it was down in the month: 50m, 9:37-13:54, or several',
+    ),
+    availability: optional(
+      onlyIfMentioned(targetKind('availability'), SUBJECT),
+      'Or the availability of the month: 99.5%',
+    ),
   },
   asked: [
     'sla credit',
@@ -115,7 +121,7 @@ export const slaCredit = calculator({
 
 /** The downtime in the billing period, and a sentence on what was left out. Refuses outages that are all outside it. */
 function countDowntime(outages: readonly ParsedOutage[], month: Window, now: Temporal.Instant) {
-  const { down } = totalDowntime(outages, billed(month, outages), now)
+  const { down } = totalDowntime(outages, billingWindow(month, outages), now)
   const outside = sub(sum(outages.map(({ seconds, impact }) => mul(seconds, impact))), down)
   if (outside.n <= 0n) return { down, leftOut: '' }
   if (down.n !== 0n) return { down, leftOut: ` I left out ${spanText(outside)} outside that period or overlapping.` }

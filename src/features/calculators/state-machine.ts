@@ -57,10 +57,10 @@ export function review(moves: readonly Transition[], { initial = moves[0]?.from,
     unreachable: states.filter((one) => !reached.has(one)),
     trapped: states.filter((one) => !ending.has(one)),
     withoutTimeout: states.filter((one) => !ends.has(one) && !timed.has(one)),
-    duplicates: grouped(moves, ({ from, event, to }) => [from, event ?? null, to]).flatMap((same) =>
+    duplicates: groupByKey(moves, ({ from, event, to }) => [from, event ?? null, to]).flatMap((same) =>
       same[0] && same.length > 1 ? [same[0]] : [],
     ),
-    ambiguous: grouped(moves, ({ from, event }) => [from, event ?? null]).flatMap((same) => {
+    ambiguous: groupByKey(moves, ({ from, event }) => [from, event ?? null]).flatMap((same) => {
       const [first, to] = [same[0], [...new Set(same.map((one) => one.to))]]
       return first?.event !== undefined && to.length > 1 ? [{ from: first.from, event: first.event, to }] : []
     }),
@@ -76,7 +76,7 @@ function closure(starts: Iterable<string>, moves: readonly Transition[], tail: E
   return found
 }
 
-const grouped = <T>(list: readonly T[], key: (one: T) => unknown): readonly (readonly T[])[] => [
+const groupByKey = <T>(list: readonly T[], key: (one: T) => unknown): readonly (readonly T[])[] => [
   ...Map.groupBy(list, (one) => JSON.stringify(key(one))).values(),
 ]
 
@@ -174,7 +174,7 @@ export const states = calculator({
   },
 })
 
-const named = (list: readonly string[]): string =>
+const shortListText = (list: readonly string[]): string =>
   `${list.slice(0, MOST_NAMED).join(', ')}${list.length > MOST_NAMED ? ` and ${list.length - MOST_NAMED} more` : ''}`
 
 function findings(found: Review): string[] {
@@ -187,7 +187,7 @@ function findings(found: Review): string[] {
     ['You repeated', found.duplicates.map(({ from, to }) => `${from} > ${to}`)],
     ["There's no timeout on", found.withoutTimeout],
   ]
-  return all.flatMap(([says, list]) => (list.length > 0 ? ` ${says} ${named(list)}.` : []))
+  return all.flatMap(([says, list]) => (list.length > 0 ? ` ${says} ${shortListText(list)}.` : []))
 }
 
 /** Each state with the moves that leave it, one to a line. */

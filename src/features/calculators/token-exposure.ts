@@ -3,12 +3,12 @@
 
 import { z } from 'zod'
 import { needed, optional } from '../../declarations/option.ts'
-import { bold, present, text } from '../../declarations/reply.ts'
+import { bold, compact, text } from '../../declarations/reply.ts'
 import { aboutText, durationText, spanText } from '../../format/numbers.ts'
 import { add, compare, div, least, mul, ratio, sub, ZERO } from '../../math/rational.ts'
 import { duration } from '../../values/amount.ts'
 import { calculator } from './calculator.ts'
-import { bounded } from './checks.ts'
+import { withBounds } from './checks.ts'
 
 export const token = calculator({
   name: 'token',
@@ -16,7 +16,7 @@ export const token = calculator({
   explains: 'token-revocation',
   options: {
     lifetime: needed(
-      bounded(
+      withBounds(
         duration({
           name: 'lifetime',
           sample: '1h',
@@ -97,7 +97,7 @@ export const token = calculator({
       ],
       formula: [
         detect
-          ? `worst = min(lifetime, detect + revoke) = min(${life}, ${present([detect, revoke]).map(durationText).join(' + ')}) = ${durationText(worst)}`
+          ? `worst = min(lifetime, detect + revoke) = min(${life}, ${compact([detect, revoke]).map(durationText).join(' + ')}) = ${durationText(worst)}`
           : `worst = lifetime = ${life}; average = lifetime / 2 = ${durationText(expected)}`,
       ],
       assumes: [

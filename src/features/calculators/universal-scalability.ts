@@ -8,7 +8,7 @@ import { aboutShare, countText, numberText, plural } from '../../format/numbers.
 import { fromNumber, toNumber } from '../../math/rational.ts'
 import { chart, sentences } from '../../replies/blocks.ts'
 import { outOfRange } from '../../replies/calculation.ts'
-import { whole } from '../../values/amount.ts'
+import { wholeNumber } from '../../values/amount.ts'
 import { calculator } from './calculator.ts'
 import { aboveZero, sensible } from './checks.ts'
 import { coefficient } from './options/scaling.ts'
@@ -72,7 +72,7 @@ export const usl = calculator({
       'Throughput of one node: 1000 (1 by default, which gives speed-ups)',
     ),
     nodes: optional(
-      whole({
+      wholeNumber({
         name: 'number of nodes',
         sample: '32',
         most: WIDEST_CHART,

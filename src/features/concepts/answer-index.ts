@@ -1,7 +1,7 @@
 // Indexes the written questions and the signs of all entries, and knows how rare a word is and which words name a product.
 
 import MiniSearch from 'minisearch'
-import { type Concept, type Entry, isShort, shown } from '../../content/entry.ts'
+import { type Concept, type Entry, isShort, unmarkedText } from '../../content/entry.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { createSpeller } from '../../values/scan/words.ts'
 import { cueIn } from './aspects.ts'
@@ -46,16 +46,23 @@ export function createAnswerIndex(concepts: readonly Concept[]): AnswerIndex {
   // A short entry isn't in the learned search, so only this finds it by a symptom.
   const signs = concepts.map((entry) => ({
     entry,
-    question: [...[entry.definition, ...entry.looksLike].map(shown), ...(entry.isShort ? entry.asked : [])].join(' '),
+    question: [...[entry.definition, ...entry.looksLike].map(unmarkedText), ...(entry.isShort ? entry.asked : [])].join(
+      ' ',
+    ),
     answer: joinTexts([entry.why, ...entry.check, ...entry.doNow]),
   }))
   const indexed = [...written, ...signs]
   index.addAll(
-    indexed.map(({ entry, question, answer }, id) => ({ id, title: entry.title, question, answer: shown(answer) })),
+    indexed.map(({ entry, question, answer }, id) => ({
+      id,
+      title: entry.title,
+      question,
+      answer: unmarkedText(answer),
+    })),
   )
 
   const texts = concepts.map(({ definition, why, trap, how, examples, questions }) =>
-    [definition, why, trap, ...how, ...examples, ...questions.map(({ answer }) => answer)].map(shown).join('\n'),
+    [definition, why, trap, ...how, ...examples, ...questions.map(({ answer }) => answer)].map(unmarkedText).join('\n'),
   )
   const entriesWith = new Map<string, number>()
   for (const stem of texts.flatMap(stemsOf)) entriesWith.set(stem, (entriesWith.get(stem) ?? 0) + 1)

@@ -2,7 +2,7 @@
 
 import type { Topic } from '../../content/entry.ts'
 import type { Context } from '../../declarations/context.ts'
-import { bold, buttons, present, spans, type Text, text } from '../../declarations/reply.ts'
+import { bold, buttons, compact, spans, type Text, text } from '../../declarations/reply.ts'
 import { defineCall, opens, pairCall, showCall, topicsCall } from '../../replies/calls.ts'
 import { words } from '../../values/scan/words.ts'
 import type { ConceptReply } from './answer-types.ts'
@@ -28,7 +28,7 @@ export function noAnswer(
   const name = context.library.newName(asked)
   const define = name === undefined ? undefined : context.button('Define it', defineCall(name))
   const askModel = askModelButton(asked, context)
-  const offered = nearest.slice(0, MOST_OFFERED - present([askModel, define]).length)
+  const offered = nearest.slice(0, MOST_OFFERED - compact([askModel, define]).length)
   const sorry = offered.length > 0 && !name ? "Sorry, I don't have an answer to that." : "Sorry, I don't know that one."
   return {
     blocks: [

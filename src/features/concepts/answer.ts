@@ -1,6 +1,6 @@
 // Finds the few sentences of the library that answer a query, given what the thread has already been told.
 
-import { type Entry, shown, type Topic, wordCount } from '../../content/entry.ts'
+import { type Entry, type Topic, unmarkedText, wordCount } from '../../content/entry.ts'
 import type { Context } from '../../declarations/context.ts'
 import { words } from '../../values/scan/words.ts'
 import { type Inquiry, nameStems, type Told } from './candidates.ts'
@@ -63,7 +63,7 @@ function isSure(ranked: Ranked): boolean {
 }
 
 /** With the words that the library doesn't know put right, if they're one slip away from a word that it does. */
-function respelled({ question }: Inquiry, { search, answers }: Library): Inquiry['question'] {
+function correctSpelling({ question }: Inquiry, { search, answers }: Library): Inquiry['question'] {
   const isKnown = (word: string): boolean => stemsOf(word).every(answers().knows) || search.knows(word)
   const text = question.text.replace(/\b[a-z]{6,}\b/g, (word) => (!isKnown(word) && answers().respell(word)) || word)
   return text === question.text ? question : { ...parseQuestion(text), aspect: question.aspect }
@@ -77,7 +77,7 @@ function isEveryday(text: string, { search, answers, namesIn }: Library): boolea
 }
 
 export function findAnswer(inquiry: Inquiry, library: Library): TermAnswer {
-  const question = respelled(inquiry, library)
+  const question = correctSpelling(inquiry, library)
   const { shown: told = [] } = inquiry.told ?? {}
   const isNew = ({ passage, by }: Ranked): boolean => {
     if (by !== 'thread' && question.aspect !== 'more') return true
@@ -120,7 +120,7 @@ function missingProduct(
   const products = library.answers().productsIn(text)
   if (products.length === 0) return undefined
   const covered = passages.flatMap(({ question = '', text: answer, entries }) => [
-    ...stemsOf(`${question} ${shown(answer)}`),
+    ...stemsOf(`${question} ${unmarkedText(answer)}`),
     ...nameStems(entries, stems),
   ])
   return products.find((name) => stemsOf(name).some((stem) => !covered.includes(stem)))

@@ -1,6 +1,6 @@
 // Browsing the library: the list of topics, a topic's page, and all of a topic's entries in pages.
 
-import { type Concept, shown, type Topic } from '../../content/entry.ts'
+import { type Concept, type Topic, unmarkedText } from '../../content/entry.ts'
 import { type Call, conceptCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { type Block, type Button, bold, buttons, list, menu, spans, text } from '../../declarations/reply.ts'
@@ -28,7 +28,7 @@ const entriesOf = (topic: Topic, library: Library): Concept[] => [
 const proseOf = cachePerObject((concepts: readonly Concept[]) =>
   concepts.map(({ definition, why, how, trap, examples, questions }) =>
     [definition, why, ...how, trap, ...examples, ...questions.map(({ answer }) => answer)]
-      .map(shown)
+      .map(unmarkedText)
       .join(' ')
       .toLowerCase(),
   ),
@@ -81,7 +81,7 @@ export function entriesPage(topic: Topic, page: number, context: Context): { blo
   const entries = all.slice((at - 1) * ENTRIES_A_PAGE, at * ENTRIES_A_PAGE)
   const choices = entries.map((entry) => {
     const button = context.button(entry.title, showCall(entry, 'card'))
-    return button && { ...button, about: shown(entry.definition) }
+    return button && { ...button, about: unmarkedText(entry.definition) }
   })
   return {
     blocks: [

@@ -1,6 +1,6 @@
 // Builds the library's pages: a concept's card, More, Sources and Copy, and comparisons.
 
-import { type Concept, type Entry, nameKey, shown } from '../../content/entry.ts'
+import { type Concept, type Entry, nameKey, unmarkedText } from '../../content/entry.ts'
 import type { Context } from '../../declarations/context.ts'
 import {
   type Block,
@@ -26,7 +26,7 @@ const lead = (entry: Concept): Block => text(...nameOf(entry), ...entry.definiti
 
 /** The entry's calculator, or else its nearest entry. */
 const nextButton = (entry: Concept, context: Context): Button | undefined =>
-  calculators(entry, context)[0] ?? opens(related(entry, context), context)[0]
+  calculators(entry, context)[0] ?? opens(relatedConcepts(entry, context), context)[0]
 
 /** What stands under an answer. A short entry has said nearly all by then, so it offers its nearest entry. */
 export const answerButtons = (entry: Concept, context: Context): Block[] =>
@@ -49,7 +49,7 @@ export function card(entry: Concept, context: Context): Block[] {
 
 /** Spells out other entries' acronyms that the card uses without doing so itself. */
 function acronyms(entry: Concept, { library }: Context): Block[] {
-  const said = [nameOf(entry), entry.definition, entry.why, entry.number, entry.trap].map(shown).join(' ')
+  const said = [nameOf(entry), entry.definition, entry.why, entry.number, entry.trap].map(unmarkedText).join(' ')
   const lines = [...new Set(said.match(/\b[A-Z]{3,}\b/g))].flatMap((acronym) => {
     const other = library.concept(acronym.toLowerCase())
     const isSaid = nameKey(said).includes(nameKey(other?.expansion ?? ''))
@@ -75,7 +75,7 @@ export function more(entry: Concept, context: Context): Block[] {
     ...detail(entry),
     ...actions(entry, 'more', context),
     ...buttons(calculators(entry, context)),
-    ...buttons(opens([...new Set([...related(entry, context), ...neighbours(entry, context)])], context)),
+    ...buttons(opens([...new Set([...relatedConcepts(entry, context), ...neighbours(entry, context)])], context)),
   ]
 }
 
@@ -150,7 +150,7 @@ function actions(entry: Concept, shown: EntryPart, context: Context): Block[] {
   ])
 }
 
-const related = (entry: Concept, { library }: Context): Concept[] =>
+const relatedConcepts = (entry: Concept, { library }: Context): Concept[] =>
   entry.related.flatMap((id) => library.concept(id) ?? []).slice(0, RELATED_SHOWN)
 
 const neighbours = (entry: Concept, { library }: Context): Entry[] =>

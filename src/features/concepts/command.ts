@@ -23,7 +23,7 @@ import { entriesPage, topicPage, topicsPage } from './browse.ts'
 import { asMarkdown, card, comparisonPage, copy, halfPage, more, sources } from './cards.ts'
 import { isDiagnosis } from './diagnosis.ts'
 import type { Found } from './lookup.ts'
-import { otherTerm, spelling } from './other-term.ts'
+import { originalSpelling, otherTerm } from './other-term.ts'
 import { differenceOf } from './pairs.ts'
 import { parseQuestion } from './question.ts'
 import { sentenceKeys } from './sentences.ts'
@@ -208,7 +208,7 @@ async function show(
   const entry = teamEntry(teamTerm)
   if (entry.id === found.entry.id) return { ...shown, blocks: await termCard(teamTerm, context) }
   // The team uses a name of the library for something else: both are shown, the team's first.
-  const both = prefixed(shown.blocks, 'In your team, ', bold(teamTerm.title), ` means: ${teamTerm.text}\n`)
+  const both = prefixFirstBlock(shown.blocks, 'In your team, ', bold(teamTerm.title), ` means: ${teamTerm.text}\n`)
   return {
     ...shown,
     blocks: [...both, ...buttons([context.button(`Your ${teamTerm.title}`, showCall(entry, 'card'))])],
@@ -234,12 +234,17 @@ function withWarning(page: ConceptReply, typed: string, found: Found, { library 
   const related = found.type === 'entry' ? "Here's a related term, not the same thing.\n" : ''
   return {
     ...page,
-    blocks: prefixed(page.blocks, 'I have no entry for ', bold(spelling(other, typed, [])), `. ${related}`),
+    blocks: prefixFirstBlock(
+      page.blocks,
+      'I have no entry for ',
+      bold(originalSpelling(other, typed, [])),
+      `. ${related}`,
+    ),
   }
 }
 
 /** Adds to the first block, since a thread shows only that one. */
-const prefixed = (blocks: readonly Block[], ...lead: readonly (string | Span)[]): Block[] =>
+const prefixFirstBlock = (blocks: readonly Block[], ...lead: readonly (string | Span)[]): Block[] =>
   blocks.map((block, at) => (at === 0 && block.kind === 'text' ? text(...lead, ...block.text) : block))
 
 const SHOW: {
@@ -248,7 +253,7 @@ const SHOW: {
   entry({ entry, matched, others }, part, context) {
     if (entry.type === 'topic')
       return {
-        blocks: whole(topicPage(entry, context), entry.title, part),
+        blocks: pageBlocks(topicPage(entry, context), entry.title, part),
         answer: { type: 'topic', id: entry.id },
         again: showCall(entry, part),
       }
@@ -261,7 +266,7 @@ const SHOW: {
   },
 
   pair: ({ pair }, part, context) => ({
-    blocks: whole(comparisonPage(pair, context), pair.map(({ title }) => title).join(' and '), part),
+    blocks: pageBlocks(comparisonPage(pair, context), pair.map(({ title }) => title).join(' and '), part),
     answer: { type: 'comparison', ids: [pair[0].id, pair[1].id] },
     again: pairCall(...pair, part),
   }),
@@ -283,5 +288,5 @@ const SHOW: {
 }
 
 /** A page as it stands, or as Markdown to paste. */
-const whole = (page: Block[], title: string, part: EntryPart): Block[] =>
+const pageBlocks = (page: Block[], title: string, part: EntryPart): Block[] =>
   part === 'copy' ? asMarkdown(title, page) : page

@@ -1,6 +1,6 @@
 // Keeps a definition from passing for the answer to a longer term: "Kinesis partition" isn't a network partition.
 
-import { type Concept, type Entry, shown } from '../../content/entry.ts'
+import { type Concept, type Entry, unmarkedText } from '../../content/entry.ts'
 import { bold, spans } from '../../declarations/reply.ts'
 import { words } from '../../values/scan/words.ts'
 import { isFraming } from './asked-name.ts'
@@ -23,7 +23,7 @@ function ignoredWords(
   library: Library,
 ): string[] {
   const stemsIn = (all: readonly Passage[], more: readonly string[] = []): ReadonlySet<string> => {
-    const texts = all.map((each) => `${each.question ?? ''} ${shown(each.text)}`)
+    const texts = all.map((each) => `${each.question ?? ''} ${unmarkedText(each.text)}`)
     return new Set([...namesOf(entry), entry.expansion ?? '', ...more, ...texts].flatMap(stemsOf))
   }
   const inReply = stemsIn(passages)
@@ -59,8 +59,8 @@ function meanings({ stems }: TermQuestion, entry: Concept, ignored: readonly str
     name.toLowerCase().includes(word.slice(0, -1)) && stemsOf(name).at(-1) === word
   const others = library.concepts.filter((each) => each !== entry && namesOf(each).some(endsInWord))
   const score = (each: Concept): number => {
-    const answers = each.questions.map(({ question, answer }) => `${question} ${shown(answer)}`)
-    const prose = [...namesOf(each), ...each.words, shown(each.definition), ...answers].join(' ').toLowerCase()
+    const answers = each.questions.map(({ question, answer }) => `${question} ${unmarkedText(answer)}`)
+    const prose = [...namesOf(each), ...each.words, unmarkedText(each.definition), ...answers].join(' ').toLowerCase()
     const speaksOfIgnored = ignored.some((other) => prose.includes(other.toLowerCase()))
     const goesByWord = namesOf(each).some((name) => stemsOf(name).join() === word)
     return Number(speaksOfIgnored) + 2 * Number(goesByWord)

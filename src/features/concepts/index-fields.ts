@@ -1,6 +1,6 @@
 // The fields of an entry that search indexes and learns from: its names, example questions and text.
 
-import { type Comparison, type Elsewhere, type Entry, shown } from '../../content/entry.ts'
+import { type Comparison, type Elsewhere, type Entry, unmarkedText } from '../../content/entry.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import type { Lesson } from './learned-weights.ts'
 
@@ -25,7 +25,7 @@ export function describe(entry: Searched): Described {
   const [names, phrases]: [string[], readonly string[]] =
     entry.type === 'comparison' ? [[], []] : [[entry.title, entry.id, ...entry.aliases], entry.words]
   if (entry.type === 'concept') names.push(...entry.neighbours)
-  const { looks = [], core = [], body = [], lessons = body } = toldBy(entry)
+  const { looks = [], core = [], body = [], lessons = body } = entryFields(entry)
   return {
     fields: { name: names, asked: entry.asked, words: phrases, looks, core, body },
     lessons: [
@@ -36,20 +36,21 @@ export function describe(entry: Searched): Described {
 }
 
 /** What an entry tells, by how much each part says of it. `lessons` are the sentences of the body to learn from. */
-function toldBy(entry: Searched): Partial<Record<'looks' | 'core' | 'body' | 'lessons', readonly string[]>> {
+function entryFields(entry: Searched): Partial<Record<'looks' | 'core' | 'body' | 'lessons', readonly string[]>> {
   if (entry.type === 'elsewhere') return {}
-  if (entry.type === 'comparison') return { core: [shown(entry.difference)], body: entry.choose.map(shown) }
+  if (entry.type === 'comparison')
+    return { core: [unmarkedText(entry.difference)], body: entry.choose.map(unmarkedText) }
   if (entry.type === 'topic')
-    return { core: [entry.line, shown(entry.covers)], body: [entry.start, ...entry.mistakes].map(shown) }
+    return { core: [entry.line, unmarkedText(entry.covers)], body: [entry.start, ...entry.mistakes].map(unmarkedText) }
   const { number, trap, how, tradeoffs, useWhen, examples, questions } = entry
   return {
-    looks: entry.looksLike.map(shown),
-    core: [entry.definition, entry.why].map(shown),
-    body: [number, trap, ...how, ...tradeoffs, ...useWhen, ...entry.avoidWhen, ...examples].map(shown),
+    looks: entry.looksLike.map(unmarkedText),
+    core: [entry.definition, entry.why].map(unmarkedText),
+    body: [number, trap, ...how, ...tradeoffs, ...useWhen, ...entry.avoidWhen, ...examples].map(unmarkedText),
     lessons: [
-      ...[number, trap, entry.plainWords, ...how, ...tradeoffs, ...useWhen, ...examples].map(shown),
+      ...[number, trap, entry.plainWords, ...how, ...tradeoffs, ...useWhen, ...examples].map(unmarkedText),
       ...questions.map(({ question }) => question),
-      ...questions.map(({ answer }) => shown(answer)),
+      ...questions.map(({ answer }) => unmarkedText(answer)),
     ],
   }
 }

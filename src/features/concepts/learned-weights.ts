@@ -83,7 +83,7 @@ export function learn(lessons: readonly Lesson[], count: number, tokenize = toke
   const lines = featuresByLine.map((list) => row(list, table.rarity, find))
   const weights = new Float64Array(table.keys.length)
   const correct = createCorrector(table.starts, table.keys, weights, count)
-  const balance = balanced(lessons, count)
+  const balance = classBalanceWeights(lessons, count)
   const random = createRandom('lessons')
   const order = lessons.map((_, at) => at)
   const rounds = Math.max(1, Math.min(ROUNDS, Math.floor(MOST_STEPS / lessons.length)))
@@ -134,7 +134,7 @@ function tabulate(lessons: readonly Lesson[], featuresByLine: readonly (readonly
 }
 
 /** The weight of a line for each entry, so that entries with many lines don't drown out those with few. */
-function balanced(lessons: readonly Lesson[], count: number): Float64Array {
+function classBalanceWeights(lessons: readonly Lesson[], count: number): Float64Array {
   const totals = new Float64Array(count)
   for (const { key, weight } of lessons) totals[key] = (totals[key] ?? 0) + weight
   const mean = totals.reduce((sum, each) => sum + each, 0) / count

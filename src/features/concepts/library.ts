@@ -9,11 +9,11 @@ import type { TermRow } from '../../store/schema.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { type AnswerIndex, createAnswerIndex } from './answer-index.ts'
 import { askedName } from './asked-name.ts'
-import { type Found, isName, isNearName, look, pairOfHit, type Tools, unframed } from './lookup.ts'
-import { mentioned, type NameInText, namesIn } from './mentions.ts'
+import { type Found, isName, isNearName, look, pairOfHit, stripQuestionWords, type Tools } from './lookup.ts'
+import { mentionedIds, type NameInText, namesIn } from './mentions.ts'
 import { createNames, type Names } from './names.ts'
 import { buildSearch, type Hit, openSearch, type SavedSearch, type Search } from './search.ts'
-import { describedBy, isTermName, joinNames, teamEntry, teamId } from './team-entries.ts'
+import { isTermName, joinNames, matchingTeamTerms, teamEntry, teamId } from './team-entries.ts'
 
 declare module '../../declarations/context.ts' {
   interface Services {
@@ -130,7 +130,7 @@ function createLibrary(
   const find = cacheRecent((text): Found => {
     const found = look(text, tools)
     if (team.length === 0 || found.type === 'pair' || isName(text, names)) return found
-    const [first, ...others] = describedBy(text, teamTerms).slice(0, 3).map(teamEntry)
+    const [first, ...others] = matchingTeamTerms(text, teamTerms).slice(0, 3).map(teamEntry)
     return first ? { type: 'entry', entry: first, matched: 'search', others } : found
   })
   const withTerms = cachePerObject((rows: readonly TermRow[]) =>
@@ -151,7 +151,10 @@ function createLibrary(
     isNearName: cacheRecent((text) => isNearName(text, tools)),
     // A team's word counts in any message, also in one that the search takes for another field's.
     mentioned: (text) => [
-      ...new Set([...mentioned(text, concepts, names, search), ...teamNames.mentions(words(text)).map(({ id }) => id)]),
+      ...new Set([
+        ...mentionedIds(text, concepts, names, search),
+        ...teamNames.mentions(words(text)).map(({ id }) => id),
+      ]),
     ],
     complete: (typed, count) => complete(typed, count, all, tools),
     search,
@@ -162,11 +165,11 @@ function createLibrary(
     withTerms: (rows) => (rows.length + teamTerms.length === 0 ? library : withTerms(rows)),
     teamTerm(text) {
       if (team.length === 0) return undefined
-      const keys = [text, askedName(oneLine(text), names) ?? text, unframed(oneLine(text))].map(nameKey)
+      const keys = [text, askedName(oneLine(text), names) ?? text, stripQuestionWords(oneLine(text))].map(nameKey)
       return teamTerms.find((row) => keys.includes(row.key) || teamId(row) === text)
     },
     newName(text) {
-      const name = unframed(oneLine(text))
+      const name = stripQuestionWords(oneLine(text))
       return isTermName(name) && !isStop(words(name)[0] ?? '') ? name : undefined
     },
   }

@@ -43,7 +43,7 @@ const FRAME =
   /^(?:(?:so|ok|and|please|pls|hey|hi)[\s,]+)*(?:what(?:'s| is| are| does| do)|whats|who is|define|describe|explain|tell me (?:more )?about|meaning of|definition of|how does|how do|show me|look ?up|more about|is there an entry (?:on|for))\s+(?:an?\s+|the\s+)?|\s+(?:mean|means|work|(?:stand |used )?for|definition|meaning)\s*[?.!]*$|[?.!]+$/gi
 
 /** "What is a quorum?" as "quorum". */
-export const unframed = (text: string): string =>
+export const stripQuestionWords = (text: string): string =>
   text
     .replace(FRAME, '')
     .replace(/^\s*(?:an?|the)\s+/i, '')
@@ -52,7 +52,7 @@ export const unframed = (text: string): string =>
 
 /** The text without the words that only ask. */
 function withoutAsking(text: string, names: Names): string {
-  const bare = unframed(text)
+  const bare = stripQuestionWords(text)
   return names.exact(bare) ? bare : (askedName(text, names) ?? bare)
 }
 
@@ -68,7 +68,7 @@ export function isName(text: string, names: Names): boolean {
 
 /** Whether a short text is the name of an entry with a slip in it. */
 export const isNearName = (text: string, tools: Pick<Tools, 'names' | 'search'>): boolean =>
-  nearNames(unframed(oneLine(text)), tools).length > 0
+  nearNames(stripQuestionWords(oneLine(text)), tools).length > 0
 
 /** The keys of an entry's search words, such as products and error messages. */
 const searchWordsOf = cachePerObject((entry: Entry) => new Set(entry.words.map(nameKey)))
@@ -78,23 +78,23 @@ export function look(asked: string, tools: Tools): Found {
   const text = oneLine(asked)
   const bare = withoutAsking(text, names)
   const exact = names.exact(text) ?? names.exact(bare) ?? names.shortened(bare)
-  if (exact) return { type: 'entry', ...exact, others: related(exact.entry, tools) }
-  return byNeighbour(bare, tools) ?? compared(text, bare, tools) ?? searched(text, bare, tools)
+  if (exact) return { type: 'entry', ...exact, others: relatedEntries(exact.entry, tools) }
+  return byNeighbour(bare, tools) ?? lookUpComparison(text, bare, tools) ?? searchEntries(text, bare, tools)
 }
 
 function byNeighbour(bare: string, tools: Tools, mistyped = false): Found | undefined {
   const found = tools.names.neighbour(bare, mistyped)
   if (!found) return undefined
   const { entry, term } = found
-  return { type: 'entry', entry, matched: 'search', others: related(entry, tools), neighbour: term }
+  return { type: 'entry', entry, matched: 'search', others: relatedEntries(entry, tools), neighbour: term }
 }
 
 /** What else the asker of a name may want: what the entry itself points at. */
-const related = (entry: Entry, { entry: byId }: Tools): Entry[] =>
+const relatedEntries = (entry: Entry, { entry: byId }: Tools): Entry[] =>
   (entry.type === 'concept' ? entry.related : entry.terms).slice(0, 5).flatMap((id) => byId(id) ?? [])
 
 /** A question about two entries, or about one and something the library does not hold. */
-function compared(text: string, bare: string, tools: Tools): Found | undefined {
+function lookUpComparison(text: string, bare: string, tools: Tools): Found | undefined {
   const { names, entry } = tools
   const body = bare
     .replace(/^(?:the\s+)?(?:diffs?|differences?|comparison)\s+(?:between|of)\s+/i, '')
@@ -103,7 +103,7 @@ function compared(text: string, bare: string, tools: Tools): Found | undefined {
       /(?<![\s,.:;(-])[\s,.:;(-]+(?:what(?:'s| is| are)|how (?:are|do|does)|which|describe|explain|when|where)\b[^,]*$/i,
       '',
     )
-  const parts = body.split(BETWEEN).map(unframed)
+  const parts = body.split(BETWEEN).map(stripQuestionWords)
   // "optimistic vs pessimistic locking": what is said once at the end belongs to both.
   const last = words(parts.at(-1) ?? '').at(-1) ?? ''
   const exact = parts.map(
@@ -122,7 +122,7 @@ function compared(text: string, bare: string, tools: Tools): Found | undefined {
   if (ids.length === 2 && one && two && !isChanceName([one, two], text, tools))
     return { type: 'pair', pair: [one, two] }
   if (parts.length !== 2) return undefined
-  const [a, b] = parts.map((part, at) => exact[at]?.entry ?? nearest(part, tools))
+  const [a, b] = parts.map((part, at) => exact[at]?.entry ?? nearestEntry(part, tools))
   if (a && b && a !== b) return { type: 'pair', pair: [a, b] }
   const known = a ?? b
   if (!known || a === b || words(body).length > 8) return undefined
@@ -136,7 +136,7 @@ const isChanceName = (entries: readonly Entry[], text: string, { search }: Tools
   entries.some((each) => each.type === 'concept' && each.isShort && each.everyday.length > 0) &&
   (words(text).length > MOST_IN_COMPARISON || search.hits(text).elsewhere > SURELY_FOREIGN)
 
-const nearest = (text: string, tools: Tools): Entry | undefined =>
+const nearestEntry = (text: string, tools: Tools): Entry | undefined =>
   words(text).join('').length > 3 ? nearNames(text, tools)[0]?.entry : undefined
 
 /**
@@ -164,7 +164,7 @@ function nearNames(bare: string, { names, search }: Pick<Tools, 'names' | 'searc
   return length > MOST_IN_NAME || meant ? [] : names.near(bare)
 }
 
-function searched(text: string, bare: string, tools: Tools): Found {
+function searchEntries(text: string, bare: string, tools: Tools): Found {
   const { names, search, byKey } = tools
   const near = nearNames(bare, { names, search })
   const [nearest] = near
@@ -188,7 +188,7 @@ function searched(text: string, bare: string, tools: Tools): Found {
     .filter((each, at, all) => all.findIndex(({ id }) => id === each.id) === at)
     .slice(0, 6)
   // A search word that just one of them lists, such as "pgpool", gets that entry as the closest.
-  const key = nameKey(unframed(text))
+  const key = nameKey(stripQuestionWords(text))
   const [closest, rival] = entries.filter((each) => searchWordsOf(each).has(key))
   if (closest && !rival)
     return { type: 'entry', entry: closest, matched: 'search', others: entries.filter((each) => each !== closest) }
@@ -197,7 +197,7 @@ function searched(text: string, bare: string, tools: Tools): Found {
   const little = (terms(bare).length < 2 && !best?.named) || !/\p{L}/u.test(bare)
   const foreign = isForeign(found)
   if (!best || !entry || little || foreign)
-    return { type: 'unknown', asked: text, suggestions: suggested(found, entries, tools) }
+    return { type: 'unknown', asked: text, suggestions: suggestEntries(found, entries, tools) }
   const pair = pairOfHit(best, tools)
   if (pair) return { type: 'pair', pair }
   const likely = new Set(hits.filter((hit) => hit.share >= best.share * TOO_CLOSE).flatMap(byKey))
@@ -210,7 +210,7 @@ function searched(text: string, bare: string, tools: Tools): Found {
 const SURELY_FOREIGN = 0.9
 const LEAST_SAID = 0.5
 
-function suggested({ entries: hits, elsewhere }: Hits, entries: readonly Entry[], { byKey }: Tools): Entry[] {
+function suggestEntries({ entries: hits, elsewhere }: Hits, entries: readonly Entry[], { byKey }: Tools): Entry[] {
   const near = new Set(hits.filter(({ coverage }) => coverage >= LEAST_SAID).flatMap(byKey))
   return entries.filter((entry) => elsewhere < SURELY_FOREIGN || near.has(entry)).slice(0, 5)
 }

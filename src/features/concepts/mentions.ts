@@ -33,7 +33,7 @@ export const namesIn = (list: readonly string[], concepts: ReadonlyMap<string, C
  * A name counts unless the message is of another field as far as can be told. An ordinary word counts where another entry is named that
  * is none, or where the message is about its entry in other words and these say nothing of another field.
  */
-export function mentioned(
+export function mentionedIds(
   text: string,
   concepts: ReadonlyMap<string, Concept>,
   names: Names,

@@ -38,13 +38,13 @@ interface TrieNode {
 }
 
 /** "Vector clocks", "vector-clock" and "vectorclock" are one term. */
-const squeezed = (text: string): string =>
+const spellingKey = (text: string): string =>
   words(text)
     .join('')
     .replace(/(?<=.{5})s$/, '')
 /** The forms of a name share a key, but a lone noun that only shares its root is another term: "observer" isn't "observability". */
 const stemKey = (list: readonly string[]): string =>
-  list.length === 1 && /(?:[eo]r|ority|ism)s?$/.test(list.join()) ? squeezed(list.join()) : list.map(stem).join(' ')
+  list.length === 1 && /(?:[eo]r|ority|ism)s?$/.test(list.join()) ? spellingKey(list.join()) : list.map(stem).join(' ')
 /** "The retry pattern" is Retry. */
 const LABEL = / (?:design |anti-?)?pattern$/i
 /** Shorter terms are a slip away from ordinary words. */
@@ -110,7 +110,7 @@ export function createNames(concepts: readonly Concept[], topics: readonly Entry
   for (const entry of topics)
     for (const name of [entry.id, entry.title]) exact.set(nameKey(`topic ${name}`), { entry, matched: 'title' })
   const neighbours = new Map<string, Neighbour>()
-  for (const entry of concepts) for (const term of entry.neighbours) neighbours.set(squeezed(term), { term, entry })
+  for (const entry of concepts) for (const term of entry.neighbours) neighbours.set(spellingKey(term), { term, entry })
   const mostWords = [...exact.keys()].reduce((most, key) => Math.max(most, key.split(' ').length), 0)
   function byName(text: string): ReturnType<Names['exact']> {
     const asTyped = exact.get(nameKey(text))
@@ -135,7 +135,7 @@ export function createNames(concepts: readonly Concept[], topics: readonly Entry
       return entry && !rival ? { entry, matched: 'alias' } : undefined
     },
     neighbour(text, mistyped = false) {
-      const key = squeezed(text)
+      const key = spellingKey(text)
       if (!mistyped || key.length < SHORTEST_MISTYPED) return neighbours.get(key)
       return neighbours.entries().find(([known]) => distance(key, known, 1) <= 1)?.[1]
     },

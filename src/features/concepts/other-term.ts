@@ -1,11 +1,11 @@
 // Notices that somebody asks for a term without an entry, so that another entry never passes for its definition.
 
-import { type Entry, shown } from '../../content/entry.ts'
+import { type Entry, unmarkedText } from '../../content/entry.ts'
 import { distance } from '../../format/distance.ts'
 import { oneLine } from '../../format/text.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import type { Library } from './library.ts'
-import { type Found, unframed } from './lookup.ts'
+import { type Found, stripQuestionWords } from './lookup.ts'
 import { parseQuestion } from './question.ts'
 
 const MOST_WORDS = 4
@@ -19,7 +19,7 @@ const SETTING =
 export function otherTerm(asked: string, found: Found, library: Library): string | undefined {
   if (found.type === 'entry' && (found.neighbour || found.matched !== 'search')) return found.neighbour
   const text = oneLine(asked).replace(/^.{0,30}?(?=\bwhat(?:'?s| is| are)\b)/i, '')
-  const bare = unframed(text)
+  const bare = stripQuestionWords(text)
   const { aspect } = parseQuestion(text)
   const isFramed = aspect === 'definition' && !/^(?:an? |the )?$/i.test(text.slice(0, text.indexOf(bare)))
   const term = isFramed ? bare.replace(SETTING, '') : bare
@@ -35,10 +35,12 @@ export function otherTerm(asked: string, found: Found, library: Library): string
 }
 
 /** Neighbouring terms are listed in lower case. This is how the asker or the entry writes one: "PKCE". */
-export function spelling(term: string, asked: string, entries: readonly Entry[]): string {
+export function originalSpelling(term: string, asked: string, entries: readonly Entry[]): string {
   const written = entries.flatMap((entry) => (entry.type === 'concept' ? entry.questions : []))
   const pattern = new RegExp(String.raw`(?<![\p{L}\d])${RegExp.escape(term)}(?![\p{L}\d])`, 'giu')
-  const spellings = [asked, ...written.map(({ answer }) => shown(answer))].flatMap((text) => text.match(pattern) ?? [])
+  const spellings = [asked, ...written.map(({ answer }) => unmarkedText(answer))].flatMap(
+    (text) => text.match(pattern) ?? [],
+  )
   // One capital at the start may only begin a sentence.
   return spellings.find((each) => /.\p{Lu}/u.test(each)) ?? term
 }

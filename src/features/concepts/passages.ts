@@ -1,6 +1,6 @@
 // Cuts an entry into passages: a few sentences that make sense alone, each with the words that introduce it.
 
-import { type Concept, type Entry, shown, wordCount } from '../../content/entry.ts'
+import { type Concept, type Entry, unmarkedText, wordCount } from '../../content/entry.ts'
 import { bold, link, spans, type Text } from '../../declarations/reply.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
 import { asSentence, joinTexts, sentencesOf, withBut } from './sentences.ts'
@@ -38,7 +38,7 @@ export function firstOf(items: readonly Text[], most = 3): Text {
 /** What follows a colon goes into brackets. */
 function conditions(lead: string, items: readonly Text[], between: string): Text {
   const clauses = items.map((item) =>
-    shown(item)
+    unmarkedText(item)
       .replace(/\.$/, '')
       .replace(/: (.*)/, ' ($1)'),
   )
@@ -56,7 +56,7 @@ function howItWorks({ how }: Concept): Piece[] {
   if (how.length > 1 && wordCount(joinTexts(how)) <= MOST_WORDS) return [['', firstOf(how, how.length)]]
   const items = how.length > 1 ? how : how.flatMap(sentencesOf)
   return items.flatMap((item, at): Piece[] =>
-    at > 0 && LEANS.test(shown(item)) ? [] : [['', firstOf(items.slice(at))]],
+    at > 0 && LEANS.test(unmarkedText(item)) ? [] : [['', firstOf(items.slice(at))]],
   )
 }
 

@@ -1,6 +1,6 @@
 // Splits an entry's text into sentences, and turns its list items into sentences.
 
-import { shown } from '../../content/entry.ts'
+import { unmarkedText } from '../../content/entry.ts'
 import { plain, type Span, type Text } from '../../declarations/reply.ts'
 import { hash } from '../../math/random.ts'
 
@@ -13,7 +13,7 @@ export function sentencesOf(text: Text): Text[] {
     const parts = span.kind === 'plain' ? span.text.split(/(?<=[.?!]) (?=\p{Lu}|$)/u).map(plain) : [span]
     parts.forEach((part, at) => {
       if (at > 0) sentences.push([])
-      if (shown([part]) !== '') sentences.at(-1)?.push(part)
+      if (unmarkedText([part]) !== '') sentences.at(-1)?.push(part)
     })
   }
   return sentences.filter((sentence) => sentence.length > 0)
@@ -25,7 +25,7 @@ export function asSentence([first, ...rest]: Text): Text {
   const capital = (words: string): string =>
     words.replace(/^(?!etcd|nginx)[a-z](?=[a-z'-]*(?:[ ,:]|$))/, (letter) => letter.toUpperCase())
   const text = [first.kind === 'plain' ? plain(capital(first.text)) : first, ...rest]
-  return /[.?!]"?$/.test(shown(text)) ? text : [...text, plain('.')]
+  return /[.?!]"?$/.test(unmarkedText(text)) ? text : [...text, plain('.')]
 }
 
 /** A trade-off is written as "gain / cost". */
@@ -45,6 +45,6 @@ export function withoutVerdict(text: Text): Text {
 
 /** A short key for each sentence, so that a thread can remember what was said without keeping the text. */
 export const sentenceKeys = (text: Text): string[] =>
-  shown(text)
+  unmarkedText(text)
     .split(/(?<=[.?!])\s/)
     .map((sentence) => (hash(sentence) >>> 0).toString(36))

@@ -1,6 +1,6 @@
 // Lists the passages that may answer a search query, for a language model to choose from, and finds a passage again by its key.
 
-import { type Entry, shown } from '../../content/entry.ts'
+import { type Entry, unmarkedText } from '../../content/entry.ts'
 import { hash } from '../../math/random.ts'
 import type { Library } from './library.ts'
 import { passagesAbout } from './pairs.ts'
@@ -30,7 +30,7 @@ export function passageByKey(key: string, library: Library): Passage | undefined
 }
 
 /** The definition and the cure of the likeliest entries are always among them. */
-function rankedFor(query: string, last: readonly Entry[], library: Library): Passage[] {
+function shortlistPassages(query: string, last: readonly Entry[], library: Library): Passage[] {
   const ranked = rankPassages({ question: parseQuestion(query), told: { entries: last, shown: [] } }, library)
   const byEntry = Map.groupBy(ranked, ({ passage }) => passage.entries.map(({ id }) => id).join())
   const kept = new Set(byEntry.values().flatMap((group) => group.slice(0, MOST_OF_ENTRY)))
@@ -46,13 +46,13 @@ function rankedFor(query: string, last: readonly Entry[], library: Library): Pas
 export function shortlist(queries: readonly string[], lastIds: readonly string[], library: Library): ListedPassage[] {
   const last = lastIds.flatMap((id) => library.entry(id) ?? [])
   const inTurns = queries
-    .flatMap((query) => rankedFor(query, last, library).map((passage, rank) => ({ passage, rank })))
+    .flatMap((query) => shortlistPassages(query, last, library).map((passage, rank) => ({ passage, rank })))
     .sort((a, b) => a.rank - b.rank)
   return [...new Map(inTurns.map(({ passage }) => [passageKey(passage), passage]))]
     .slice(0, MOST_LISTED)
     .map(([key, { entries, question, lead, section, text }]) => ({
       key,
       heading: `${entries.map(({ title }) => title).join(' vs ')}: ${question ?? (lead || section)}`,
-      text: shown(text),
+      text: unmarkedText(text),
     }))
 }

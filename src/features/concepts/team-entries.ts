@@ -33,7 +33,7 @@ export const joinNames = (library: Names, team: Names): Names => ({
 })
 
 /** The terms that hold every word of a question. One word is enough only if it is the name. */
-export function describedBy(text: string, rows: readonly TermRow[]): readonly TermRow[] {
+export function matchingTeamTerms(text: string, rows: readonly TermRow[]): readonly TermRow[] {
   const asked = terms(text)
   // "Is FOO down?" doesn't ask what FOO is.
   if (/^\W*(?:is|are|was|were|did|does|has|can|will|why|when|how)\b/i.test(text)) return []

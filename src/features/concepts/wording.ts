@@ -1,6 +1,6 @@
 // Chooses what to say to a query about a term: its answer, a definition, or that the library has none.
 
-import { type Entry, shown, type Topic } from '../../content/entry.ts'
+import { type Entry, type Topic, unmarkedText } from '../../content/entry.ts'
 import { bold, spans, type Text } from '../../declarations/reply.ts'
 import { words } from '../../values/scan/words.ts'
 import { findAnswer, type TermAnswer } from './answer.ts'
@@ -9,7 +9,7 @@ import { type Guess, wordDiagnosis } from './diagnosis.ts'
 import { admitIgnored } from './ignored-words.ts'
 import type { Library } from './library.ts'
 import type { Found } from './lookup.ts'
-import { otherTerm, spelling } from './other-term.ts'
+import { originalSpelling, otherTerm } from './other-term.ts'
 import { sectionOf } from './pairs.ts'
 import type { Passage } from './passages.ts'
 import { parseQuestion, stemsOf, type TermQuestion } from './question.ts'
@@ -95,7 +95,7 @@ const termWithoutEntry: Case = ({ question: { text, aspect }, found, answer: { b
     .flat()
     .filter((each) => each.section !== 'definition' && speaksOf(each, term))
   const explanation = mentions.find((each) => saysWhatItIs(each, term))
-  const none = spans('I have no entry for ', bold(spelling(term, text, related)))
+  const none = spans('I have no entry for ', bold(originalSpelling(term, text, related)))
   if (isMadeOfNames)
     return { note: spans(...none, ', but I know its parts.'), passages: gistsOf(named, library), missing: term }
   if (explanation && related.length > 0) return { passages: [explanation], missing: term }
@@ -176,7 +176,7 @@ export const asksMoreThanName = ({ aspect }: TermQuestion): boolean =>
 function ofName(entry: Entry, { stems, aspect }: TermQuestion, library: Library): Wording {
   const [gist, definition] = [sectionOf(entry, 'gist', library), sectionOf(entry, 'definition', library)]
   const expansion = entry.type === 'concept' ? entry.expansion : undefined
-  const plain = stemsOf([entry.title, expansion, ...gist.map(({ text }) => shown(text))].join(' '))
+  const plain = stemsOf([entry.title, expansion, ...gist.map(({ text }) => unmarkedText(text))].join(' '))
   const extra = nameStems([entry], stems).filter((stem) => !plain.includes(stem))
   const compares = aspect === 'difference'
   const written = sectionOf(entry, 'written', library).find(
@@ -201,7 +201,7 @@ function ofAnswer(answer: TermAnswer, library: Library): Wording {
   if (evidence.symptom && passage.entries.length === 1) return wordDiagnosis({ ...answer, best }, library)
   const passages = second ? [passage, second] : [passage]
   if (missing !== undefined) {
-    const isOnOther = library.answers().productsIn(`so ${passage.question ?? shown(passage.text)}`).length > 0
+    const isOnOther = library.answers().productsIn(`so ${passage.question ?? unmarkedText(passage.text)}`).length > 0
     const note = spans('I have nothing on ', bold(missing), ' for that.')
     // An answer about another product would mislead.
     return isOnOther ? { note, passages: [], nearest } : { note: spans(...note, ' In general:'), passages, missing }
@@ -213,5 +213,8 @@ function ofAnswer(answer: TermAnswer, library: Library): Wording {
 /** Whether a passage has these words, in this order. */
 function speaksOf(passage: Passage | undefined, term: string): boolean {
   const singular = (of: string): string => ` ${words(of).join(' ')} `.replaceAll('s ', ' ')
-  return passage !== undefined && singular(`${passage.question ?? ''} ${shown(passage.text)}`).includes(singular(term))
+  return (
+    passage !== undefined &&
+    singular(`${passage.question ?? ''} ${unmarkedText(passage.text)}`).includes(singular(term))
+  )
 }

@@ -15,7 +15,7 @@ const UNDERLINE = /^([-=~^*#])\1{2,200}\s*$/
 const INDENTED = /^(?: {4}|\t)/
 const LIST_ITEM = /^\s*(?:[-*+]|\d{1,3}[.)])\s/
 
-function dedented(lines: readonly string[]): string {
+function dedent(lines: readonly string[]): string {
   const indents = lines.map((line) => line.search(/\S/)).filter((indent) => indent >= 0)
   const shared = indents.reduce((least, indent) => Math.min(least, indent), Infinity)
   return lines
@@ -37,7 +37,7 @@ type Parsed = Paragraph & { readonly next: number }
 function fencedCode(lines: readonly string[], at: number, [, prefix = '', fence = '']: RegExpExecArray): Parsed {
   const unquoted = (line: string): string => (prefix.includes('>') ? line.replace(/^\s*> ?/, '') : line)
   const end = nextLine(lines, at, (line) => line.includes(fence) && /^[`~]+$/.test(unquoted(line).trim()))
-  return { kind: 'code', text: dedented(lines.slice(at + 1, end).map(unquoted)), next: end + 1 }
+  return { kind: 'code', text: dedent(lines.slice(at + 1, end).map(unquoted)), next: end + 1 }
 }
 
 function paragraphAt(lines: readonly string[], at: number, previous: string): Parsed {
@@ -52,7 +52,7 @@ function paragraphAt(lines: readonly string[], at: number, previous: string): Pa
   const indent = previous.endsWith('::') || previous.startsWith('.. code') ? /^\s/ : INDENTED
   if (indent.test(line) && !LIST_ITEM.test(line)) {
     const next = nextLine(lines, at, (each) => FENCE.test(each) || (each.trim() !== '' && !indent.test(each)))
-    return { kind: 'code', text: dedented(lines.slice(at, next)), next }
+    return { kind: 'code', text: dedent(lines.slice(at, next)), next }
   }
   const next = nextLine(lines, at, (each) => each.trim() === '' || FENCE.test(each) || HEADING.test(each))
   return { kind: 'prose', text: lines.slice(at, next).join('\n').trimEnd(), next }

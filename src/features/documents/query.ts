@@ -87,7 +87,7 @@ function wordsByTerm(text: string): Map<string, string> {
 }
 
 /** Of a log, the rarest words that some text has. Its numbers are mostly times and ids, and only match by chance. */
-function rarest(terms: readonly QueryTerm[]): QueryTerm[] {
+function rarestTerms(terms: readonly QueryTerm[]): QueryTerm[] {
   const known = terms.filter(({ term, frequency }) => frequency > 0 && !/^\d/.test(term))
   return known.toSorted((a, b) => b.weight - a.weight).slice(0, MOST_TERMS)
 }
@@ -120,7 +120,7 @@ export function parseQuery(given: string, indexes: readonly Frequencies[]): Quer
   // Somebody who only types "runbook" or "history" means that word.
   const meant = subject.length > 0 ? subject : all
   const isLong = meant.length > MOST_TERMS
-  const terms = isLong ? rarest(meant) : meant
+  const terms = isLong ? rarestTerms(meant) : meant
   const searched = new Set(terms.map(({ term }) => term))
   const pairs = termsOf(text).flatMap((term, at, sequence) => {
     const next = sequence[at + 1]

@@ -1,7 +1,7 @@
 // Decides which documents may be read where a question is asked: the folder's, the published ones, and those stored right there.
 
 import type { Asker, Context } from '../../declarations/context.ts'
-import { present } from '../../declarations/reply.ts'
+import { compact } from '../../declarations/reply.ts'
 import { isListed } from '../../runtime/config.ts'
 import { TimeoutError } from '../../runtime/timeout.ts'
 import { audienceOf, type DocumentAudience, privateTo } from '../../store/audience.ts'
@@ -81,7 +81,7 @@ async function storedCorpus(context: Context): Promise<Corpus> {
     isInternal ? indexOfRows(JSON.stringify([workspace]), published, audience, store) : undefined,
     indexOfRows(JSON.stringify([workspace, place, privateTo(audience), isInternal]), local, audience, store),
   ])
-  return { indexes: present(parts.map((part) => part?.index)), gap: parts.find((part) => part?.gap)?.gap }
+  return { indexes: compact(parts.map((part) => part?.index)), gap: parts.find((part) => part?.gap)?.gap }
 }
 
 export const STORE_IS_DOWN = "My database didn't answer, so I only searched the folder."
@@ -94,7 +94,7 @@ export async function loadCorpus(context: Context): Promise<Corpus> {
     return { indexes: [], gap: STORE_IS_DOWN }
   })
   const folder = await loadingFolder
-  return { indexes: present([folder?.index, ...stored.indexes]), gap: stored.gap ?? folder?.gap() }
+  return { indexes: compact([folder?.index, ...stored.indexes]), gap: stored.gap ?? folder?.gap() }
 }
 
 export const documentsIn = ({ indexes }: Corpus): Document[] => indexes.flatMap(({ items }) => [...items.values()])

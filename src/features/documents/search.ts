@@ -31,7 +31,7 @@ function withAskedSectionFirst({ item, passages }: Hit<Document>, query: Query):
   return [section, ...passages.filter((passage) => passage !== section)]
 }
 
-function judged(hit: Hit<Document>, query: Query): DocumentHit {
+function toDocumentHit(hit: Hit<Document>, query: Query): DocumentHit {
   const [best] = hit.passages
   const literal = literalMatch(best.text, query)
   const passages = withAskedSectionFirst(hit, query)
@@ -51,7 +51,7 @@ export async function searchDocuments(
   const ranked = await Promise.all(indexes.map((index) => rank(index, query, { isWanted })))
   const hits = ranked
     .flat()
-    .map((hit) => judged(hit, query))
+    .map((hit) => toDocumentHit(hit, query))
     .sort(byScore)
   const isFirst = ({ item }: DocumentHit, at: number): boolean =>
     hits.findIndex((hit) => hit.item.text === item.text) === at

@@ -6,7 +6,7 @@ import type { Overwrite } from '../../declarations/command.ts'
 import type { Context, TextFile } from '../../declarations/context.ts'
 import { type Args, optional } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
-import { present, type Reply } from '../../declarations/reply.ts'
+import { compact, type Reply } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { clean, cut } from '../../format/text.ts'
@@ -62,7 +62,7 @@ async function parseUploads(context: Context): Promise<DocumentRow[]> {
   return uploads
 }
 
-function replacing(old: DocumentRow, { text, date, digest, setBy, at }: DocumentRow): DocumentRow {
+function replaceDocumentText(old: DocumentRow, { text, date, digest, setBy, at }: DocumentRow): DocumentRow {
   const replaced = JSON.stringify({ text: old.text, date: old.date })
   return { ...old, text, date, digest, setBy, at, replaced, revision: old.revision + 1 }
 }
@@ -72,7 +72,7 @@ type Uploads = Record<'added' | 'replaced' | 'known', DocumentRow[]>
 function uploadsText({ added, replaced, known }: Uploads, { asker }: Context): string {
   const published = replaced.filter(({ isPublished }) => isPublished)
   const room = asker.isPrivateThread ? 'thread' : 'channel'
-  return present([
+  return compact([
     added.length > 0 && `I kept ${titlesText(added)} to answer questions in this ${asker.direct ? 'chat' : room}.`,
     replaced.length > 0 && `I replaced ${titlesText(replaced)}.`,
     published.length > 0 && `The whole workspace can still read ${titlesText(published)}.`,
@@ -92,7 +92,7 @@ export async function keepUploads(context: Context): Promise<Change & Uploads> {
     const old = match && (await withStore(context, ({ documents }) => documents.find(here, match.id)))
     if (!old) uploads.added.push(upload)
     else if (old.digest === upload.digest) uploads.known.push(old)
-    else uploads.replaced.push(replacing(old, upload))
+    else uploads.replaced.push(replaceDocumentText(old, upload))
   }
   const changed = [...uploads.added, ...uploads.replaced]
   const change = { ...uploads, rows: [...changed, ...uploads.known], message: uploadsText(uploads, context) }
@@ -125,7 +125,7 @@ async function loadUndone(versions: Args<typeof UNDO_OPTIONS>, context: Context)
 const hasPublished = (rows: readonly DocumentRow[]): boolean => rows.some(({ isPublished }) => isPublished)
 
 const lossText = ({ added, replaced }: Undone): string =>
-  present([
+  compact([
     added.length > 0 &&
       `I'd delete ${titlesText(added)} for good${hasPublished(added) ? ', for the whole workspace' : ''}.`,
     replaced.length > 0 && `I'd delete the newer text of ${titlesText(replaced)} for good.`,
@@ -149,7 +149,7 @@ export const undoUpload = subcommand({
     if (hasPublished(rows)) await refuseGuest(context)
     const late = await lateText(Math.min(...rows.map(({ at }) => at)), context)
     if (args.sure !== 'yes' && (late || hasPublished(rows)))
-      throw confirmUndo(present([late, lossText(undone)]).join(' '), homeCall('undo-upload', raw))
+      throw confirmUndo(compact([late, lossText(undone)]).join(' '), homeCall('undo-upload', raw))
     const restored = replaced.map(
       (row): DocumentRow => ({
         ...row,
@@ -160,7 +160,7 @@ export const undoUpload = subcommand({
     )
     await saveDocuments(restored, context)
     for (const { workspace, id } of added) await withStore(context, ({ documents }) => documents.remove(workspace, id))
-    const message = present([
+    const message = compact([
       added.length > 0 && `I removed ${titlesText(added)}.`,
       replaced.length > 0 && `I brought back the earlier text of ${titlesText(replaced)}.`,
     ]).join(' ')

@@ -7,7 +7,7 @@ import { type Call, homeCall } from '../../declarations/call.ts'
 import type { Subcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { needed, optional } from '../../declarations/option.ts'
-import { type Button, bold, buttons, code, present, type Reply, type Span, text } from '../../declarations/reply.ts'
+import { type Button, bold, buttons, code, compact, type Reply, type Span, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import { opens } from '../../replies/calls.ts'
 import { HELP_BUTTONS } from '../../replies/help-buttons.ts'
@@ -53,7 +53,7 @@ export const isLimit = (name: string): name is Limit => LIMITS.some((each) => ea
 /** Whether this workspace has a language model, and what that gets. */
 function modelText({ model, overhears }: Context): string {
   if (!model) return 'Here I run without a language model, and keep no copy of your chat.'
-  return present([
+  return compact([
     `Messages to me go to a language model (${model.name}), which works out what you want.`,
     model.keepsMessages && 'I keep them for 30 days with my replies, so that it can follow the thread.',
     model.mayWrite
@@ -86,7 +86,7 @@ function guessButtons(
   context: Context,
   room = MOST_BUTTONS,
 ): (Button | undefined)[] {
-  const ofTerm = opens(present([context.library.entry(term ?? '')]), context)
+  const ofTerm = opens(compact([context.library.entry(term ?? '')]), context)
   const ofHelp = entries.map(({ id, title }) => context.button(title, homeCall('help-entry', { ids: id })))
   return [...ofHelp.slice(0, room - ofTerm.length), ...ofTerm]
 }
@@ -95,7 +95,7 @@ function guessButtons(
 function showEntry([entry, ...others]: readonly HelpEntry[], context: Context, term?: string): Reply {
   if (!entry) return offer([], context)
   const [action, ...actions] = actionButtons(entry, context)
-  const row = present([action, ...guessButtons(others, term, context, MOST_BUTTONS - (action ? 1 : 0)), ...actions])
+  const row = compact([action, ...guessButtons(others, term, context, MOST_BUTTONS - (action ? 1 : 0)), ...actions])
   return {
     private: true,
     blocks: [

@@ -7,7 +7,7 @@ import { command, findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
-import { type Block, bold, buttons, code, list, present, type Reply, spans, text } from '../../declarations/reply.ts'
+import { type Block, bold, buttons, code, compact, list, type Reply, spans, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { opens } from '../../replies/calls.ts'
@@ -214,7 +214,7 @@ async function setZone(given: string | undefined, context: Context): Promise<Hel
   const field = { name: 'zone', label: 'Time zone', placeholder: 'Europe/Berlin', ...(now && { value: now }) }
   return {
     private: true,
-    blocks: present([
+    blocks: compact([
       now
         ? text(`Your time zone is ${given ? 'now ' : ''}`, bold(now), `. It's ${there} there.`)
         : text("I don't know your time zone yet."),

@@ -12,7 +12,7 @@ import { passage } from '../../values/literals.ts'
 
 export const quietAnswer = z.strictObject({ type: z.literal('quiet') })
 
-const declined = (
+const privateRefusalReply = (
   reason: string,
   message: string,
   context: Context,
@@ -54,7 +54,7 @@ export const quietSubcommands = {
     options: {},
     hidden: 'fixed',
     timeless: true,
-    run: (_, context) => declined('dropped', "OK, I've changed nothing.", context),
+    run: (_, context) => privateRefusalReply('dropped', "OK, I've changed nothing.", context),
   }),
   unable: subcommand({
     about: "Says that it can't follow an instruction",
@@ -62,7 +62,7 @@ export const quietSubcommands = {
     hidden: 'fixed',
     timeless: true,
     run: (_, context) =>
-      withWayOn(declined('not-known', "Sorry, I can't do that, so I've changed nothing.", context), context),
+      withWayOn(privateRefusalReply('not-known', "Sorry, I can't do that, so I've changed nothing.", context), context),
   }),
   unsure: subcommand({
     about: 'Says that this is none of what it knows',
@@ -75,14 +75,14 @@ export const quietSubcommands = {
     run({ name, terms = '' }, context) {
       const named = terms.split(' ').flatMap((id) => context.library.entry(id) ?? [])
       if (named[0])
-        return declined(
+        return privateRefusalReply(
           'not-known',
           `Sorry, I don't have an answer to that. ${named.length > 1 ? 'These' : 'This'} may help:`,
           context,
           opens(named, context),
         )
       const define = name === undefined ? undefined : context.button('Define it', defineCall(name))
-      return withWayOn(declined('not-known', "Sorry, I don't know that one.", context, [define]), context)
+      return withWayOn(privateRefusalReply('not-known', "Sorry, I don't know that one.", context, [define]), context)
     },
   }),
 } as const

@@ -49,7 +49,7 @@ function withoutOutdatedFigures(done: readonly Reply[]): Reply[] {
   })
 }
 
-const confirmed = (call: Call, sure: string | undefined, { commands }: Context): Call =>
+const withSureArgument = (call: Call, sure: string | undefined, { commands }: Context): Call =>
   sure && findSubcommand(commands, call)?.options.sure ? { ...call, raw: { ...call.raw, sure } } : call
 
 export const undoAll = subcommand({
@@ -62,7 +62,7 @@ export const undoAll = subcommand({
   },
   overwrites: ({ calls, sure }, context): Promise<Overwrite | undefined> =>
     overwriteBy(
-      callsIn(calls).map((call) => confirmed(call, sure, context)),
+      callsIn(calls).map((call) => withSureArgument(call, sure, context)),
       context,
     ),
   async run({ calls, sure }, context): Promise<Reply> {
@@ -73,7 +73,7 @@ export const undoAll = subcommand({
       const last = done.at(-1)
       const thread = Object.assign({}, context.thread, ...done.map((reply) => reply.thread))
       const undoSubcommand = findSubcommand(context.commands, call)
-      const { raw } = confirmed(call, sure, context)
+      const { raw } = withSureArgument(call, sure, context)
       const reply = await undoSubcommand?.call(raw, { ...context, thread }).catch((error: unknown) => {
         if (!(error instanceof Refusal)) throw error
         // One Yes stands for this change and all before it.

@@ -2,7 +2,7 @@
 
 import { type QuizData, questionOf } from './bank.ts'
 import type { PersonKey } from './practice.ts'
-import { type LetteredOption, lettered, type QuizQuestion, shuffled } from './questions.ts'
+import { type LetteredOption, letteredOptions, type QuizQuestion, shuffleOptions } from './questions.ts'
 import { gradeOfAnswer, updateCard } from './spaced-repetition.ts'
 
 export interface CheckedAnswer {
@@ -17,7 +17,7 @@ export interface CheckedAnswer {
  * with the button.
  */
 export function checkAnswer(question: QuizQuestion, optionIndex: number): CheckedAnswer | undefined {
-  const options = lettered(question)
+  const options = letteredOptions(question)
   const chosen = options[optionIndex]
   const answer = options.find((option) => option.right)
   return chosen && answer && { right: chosen.right, chosen, answer }
@@ -75,7 +75,7 @@ export async function answerPractice(
   now: Temporal.Instant,
 ): Promise<AnswerResult | undefined> {
   const found = bank.byId(practice.question)
-  const question = found && shuffled(found, practice.seed)
+  const question = found && shuffleOptions(found, practice.seed)
   const given = question && checkAnswer(question, optionIndex)
   if (!given) return undefined
   const at = now.epochMilliseconds

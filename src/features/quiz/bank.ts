@@ -5,7 +5,7 @@ import type { LogProblem, Poster } from '../../declarations/adapter.ts'
 import type { Services } from '../../declarations/context.ts'
 import type { Post } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
-import { type QuizQuestion, shuffled } from './questions.ts'
+import { type QuizQuestion, shuffleOptions } from './questions.ts'
 
 /** The questions, by file and then as they stand there. */
 export interface LoadedQuestions {
@@ -57,5 +57,5 @@ export function openBank({ questions: written, faults }: LoadedQuestions, librar
 /** The question of a post, with its options in the order shown. Undefined if it has none, or that has been removed. */
 export function questionOf({ id, question, seed }: Post, bank: Bank): QuizQuestion | undefined {
   const found = bank.byId(question ?? '')
-  return found && shuffled(found, seed ?? id)
+  return found && shuffleOptions(found, seed ?? id)
 }

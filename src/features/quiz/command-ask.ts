@@ -15,9 +15,9 @@ import { TimeoutError, within } from '../../runtime/timeout.ts'
 import { plainText } from '../../values/literals.ts'
 import type { AnswerResult, CheckedAnswer } from './answer.ts'
 import { postingProblem, withQuiz } from './command-context.ts'
-import { practising } from './command-why.ts'
+import { practiceThread } from './command-why.ts'
 import { questionAnswer, questionBlocks, sourceBlock, workingBlocks } from './messages.ts'
-import { lettered } from './questions.ts'
+import { letteredOptions } from './questions.ts'
 import { topic, topics } from './topics.ts'
 
 export const postedAnswer = z.strictObject({
@@ -96,12 +96,12 @@ export const practice = subcommand({
         ...questionBlocks(question),
         text(BECAUSE[because]),
         ...buttons([
-          ...lettered(question).map(({ letter }) => context.button(letter, call(letter))),
+          ...letteredOptions(question).map(({ letter }) => context.button(letter, call(letter))),
           context.button('Report', reportCall(question.id)),
         ]),
       ],
       answer: questionAnswer(question, null, 0),
-      thread: practising({ question: question.id, seed, topics: raw.topics, isAnswered: false }, context),
+      thread: practiceThread({ question: question.id, seed, topics: raw.topics, isAnswered: false }, context),
     }
   },
 })
@@ -112,7 +112,7 @@ const BECAUSE = {
   early: "You're up to date, so this one is a refresher.",
 } as const
 
-const retired = (): Refusal =>
+const retiredQuestionRefusal = (): Refusal =>
   new Refusal(
     'unknown-question',
     "Sorry, I don't have that question any more. If you answered it earlier, your score stands.",
@@ -140,11 +140,11 @@ export const answer = subcommand({
       if (question === undefined) return undefined
       return answerPractice(quiz, asker, { question, seed: seed ?? '' }, optionIndex, asker.now)
     })
-    if (!result) throw retired()
+    if (!result) throw retiredQuestionRefusal()
     const reply = answerReply(result, post ?? null, context, raw.topics)
     if (post !== undefined) return { ...reply, thread: { practice: undefined } }
     const shown = { question: result.question.id, seed: seed ?? '', topics: raw.topics, isAnswered: true }
-    return { ...reply, thread: practising(shown, context) }
+    return { ...reply, thread: practiceThread(shown, context) }
   },
 })
 

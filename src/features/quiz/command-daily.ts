@@ -11,10 +11,10 @@ import { goAhead, subcommand } from '../../declarations/subcommand.ts'
 import { dateText, nextDatesText } from '../../schedule/recurrence.ts'
 import { bareAnswer } from '../../values/answer.ts'
 import { zoneBeside } from '../../values/asker-zone.ts'
-import { named } from '../../values/choice.ts'
+import { namedChoice } from '../../values/choice.ts'
 import { date, period, readDate } from '../../values/dates.ts'
 import { DAYS } from '../../values/day.ts'
-import { mentioned } from '../../values/phrases.ts'
+import { onlyIfMentioned } from '../../values/phrases.ts'
 import { days, timeOfDay } from '../../values/schedule.ts'
 import { postingProblem, withOwnSchedule, withQuiz } from './command-context.ts'
 import {
@@ -56,7 +56,7 @@ function replacedSettings(old: DailySchedule | undefined, wanted?: ScheduleInput
 }
 
 /** A subcommand that changes the schedule. The question before the change and the change itself come from the same plan, so they agree. */
-function changing<const O extends Options>(
+function scheduleSubcommand<const O extends Options>(
   declared: { about: string; options: O; example: string; hidden?: 'askable' | 'plumbing' },
   act: ScheduleAction,
   plan: Plan<O>,
@@ -101,7 +101,10 @@ function changing<const O extends Options>(
 }
 
 const OPTIONS = {
-  time: needed(mentioned(timeOfDay, /\b(?:quiz|questions?|trivia|ask(?:ing)? us)\b/i), 'A time of day, such as 09:00'),
+  time: needed(
+    onlyIfMentioned(timeOfDay, /\b(?:quiz|questions?|trivia|ask(?:ing)? us)\b/i),
+    'A time of day, such as 09:00',
+  ),
   zone: optional(zoneBeside, 'A time zone such as Europe/Berlin (yours by default)'),
   days: optional(days, 'Such as weekdays, mon,wed,fri or weekdays except fri (every day by default)'),
   topics: optional(topics, 'Topics, separated by commas (all by default)'),
@@ -135,7 +138,7 @@ async function withValues(
   return { time, zone, days: on, topics: about, level, pause, setBy: setBy || asker.person }
 }
 
-export const daily = changing(
+export const daily = scheduleSubcommand(
   { about: 'Posts one question a day in this channel, at the time you choose', options: OPTIONS, example: EXAMPLE },
   'set',
   // It ends a pause, but not one that's still ahead.
@@ -152,11 +155,11 @@ const changeNamed: Plan<typeof CHANGES> = (args, old, context, raw) => {
   return withValues(args, old?.pause?.reason ? { ...old, pause: undefined } : old, context)
 }
 const CHANGE = { about: 'Changes the daily question here, and keeps what you leave out', example: EXAMPLE }
-export const change = changing({ ...CHANGE, hidden: 'askable', options: CHANGES }, 'set', changeNamed)
+export const change = scheduleSubcommand({ ...CHANGE, hidden: 'askable', options: CHANGES }, 'set', changeNamed)
 /** "Change the quiz time" names no value, so the time is asked for. */
-export const move = changing({ ...CHANGE, hidden: 'plumbing', options: OPTIONS }, 'set', changeNamed)
+export const move = scheduleSubcommand({ ...CHANGE, hidden: 'plumbing', options: OPTIONS }, 'set', changeNamed)
 
-export const leaveOut = changing(
+export const leaveOut = scheduleSubcommand(
   {
     about: 'Leaves topics out of the daily question, and keeps the others',
     hidden: 'askable',
@@ -180,12 +183,16 @@ const LEVELS = [
   { name: 'mixed', written: 'mixed|normal|medium|default' },
 ] as const
 
-export const level = changing(
+export const level = scheduleSubcommand(
   {
     about: 'Makes the questions in this channel easier or harder',
     options: {
       level: needed(
-        { ...named('level', LEVELS, '/quiz level harder'), answer: bareAnswer, likely: LEVELS.map(({ name }) => name) },
+        {
+          ...namedChoice('level', LEVELS, '/quiz level harder'),
+          answer: bareAnswer,
+          likely: LEVELS.map(({ name }) => name),
+        },
         'easier, harder or mixed',
         'Do you want easier, harder or mixed questions?',
       ),
@@ -212,7 +219,7 @@ export const show = subcommand({
   },
 })
 
-export const pause = changing(
+export const pause = scheduleSubcommand(
   {
     about: 'Pauses the daily question until you resume it, until a date, or between two dates',
     options: {
@@ -241,7 +248,7 @@ export const pause = changing(
   },
 )
 
-export const resume = changing(
+export const resume = scheduleSubcommand(
   { about: 'Resumes the daily question after a pause', options: {}, example: '/quiz resume' },
   'resume',
   (_, old) => old && { ...old, pause: undefined },

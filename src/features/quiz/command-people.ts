@@ -11,7 +11,7 @@ import { type Block, bold, buttons, person, type Reply, spans, type Text, text }
 import { subcommand } from '../../declarations/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { table } from '../../replies/blocks.ts'
-import { named } from '../../values/choice.ts'
+import { namedChoice } from '../../values/choice.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { withQuiz } from './command-context.ts'
 import { MIN_PLAYERS } from './questions.ts'
@@ -41,7 +41,7 @@ const SPANS = [
   { name: 'month', written: '(?:this |last |the )?month|monthly|30 ?d(?:ays)?', days: 30, says: 'the last 30 days' },
   { name: 'all', written: 'all(?: time)?|ever', days: undefined, says: 'all time' },
 ] as const
-const span = named('span', SPANS, '/quiz board month')
+const span = namedChoice('span', SPANS, '/quiz board month')
 /** How many ranks are shown; the asker is always shown. */
 const SHOWN = 10
 
@@ -66,7 +66,7 @@ export const board = subcommand({
     const shown = ranks
       ? [
           text(bold(`Right answers over ${over.says}`), ` (${plural(players, 'player')})`),
-          ranking(top, names, asker.person),
+          leaderboardBlock(top, names, asker.person),
         ]
       : [text(`A board needs at least ${MIN_PLAYERS} players, and ${who} played ${when}.`)]
     const others = SPANS.filter(({ name }) => name !== over.name).map(({ name, says }) =>
@@ -84,7 +84,7 @@ export const board = subcommand({
   },
 })
 
-function ranking(top: readonly RankedScore[], names: ReadonlyMap<string, string>, askerId: string): Block {
+function leaderboardBlock(top: readonly RankedScore[], names: ReadonlyMap<string, string>, askerId: string): Block {
   const name = (who: string): Text => [person(names.get(who) ?? (who === askerId ? 'you' : who))]
   const rows = top.map((each) => [`${each.rank}`, name(each.person), `${each.right}`, `${each.answered}`])
   return table({ caption: 'Board', head: ['Rank', 'Who', 'Right', 'Answered'], rows })

@@ -9,7 +9,7 @@ import { subcommand } from '../../declarations/subcommand.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
-import { named } from '../../values/choice.ts'
+import { namedChoice } from '../../values/choice.ts'
 import { withQuiz } from './command-context.ts'
 
 export const privacyAnswer = z.strictObject({
@@ -24,7 +24,7 @@ const ACTS = [
   { name: 'delete', written: 'delete|erase|forget' },
 ] as const
 
-const acts = named('choice', ACTS, '/quiz privacy')
+const acts = namedChoice('choice', ACTS, '/quiz privacy')
 /** Words that may accompany a choice. */
 const FILLER = /\b(?:please|me|my|all|of|it|from|the|boards?|answers?|data|everything)\b|[\s.,!]/giu
 

@@ -16,7 +16,7 @@ import { questionOf } from './bank.ts'
 import { withQuiz } from './command-context.ts'
 import { isDaily } from './due.ts'
 import { codeBlocks, optionWithReason, sourceBlock, workingBlocks } from './messages.ts'
-import { lettered, type QuizQuestion, shuffled } from './questions.ts'
+import { letteredOptions, type QuizQuestion, shuffleOptions } from './questions.ts'
 import type { Quiz } from './quiz.ts'
 
 export const whyAnswer = z.strictObject({
@@ -44,7 +44,7 @@ declare module '../../declarations/thread.ts' {
   }
 }
 
-export const practising = (shown: Omit<Practice, 'at' | 'waitsFor'>, { asker }: Context): Thread => ({
+export const practiceThread = (shown: Omit<Practice, 'at' | 'waitsFor'>, { asker }: Context): Thread => ({
   practice: { ...shown, at: asker.now.epochMilliseconds, waitsFor: asker.person },
 })
 
@@ -74,7 +74,7 @@ export const why = subcommand({
       const post = id === undefined ? chosen : await quiz.store.posts.find(workspace, id)
       const practice = id === undefined && which === 'latest' ? ownPractice(context) : undefined
       if (practice && practice.at >= (post?.postedAt ?? 0)) return explainPractice(practice, letter, quiz, context)
-      if (!post) return unexplained(text("I haven't posted a quiz question here yet."))
+      if (!post) return noExplanationReply(text("I haven't posted a quiz question here yet."))
       if (post.state === 'revealed' && !open.has(post.question))
         return explain(questionOf(post, quiz.bank), [letter], context)
 
@@ -82,7 +82,7 @@ export const why = subcommand({
       const hasAnswered = answers.some((each) => each.post === post.id)
       if (hasAnswered && canWhisper !== false)
         return { ...explain(questionOf(post, quiz.bank), [letter], context), private: true }
-      return unexplained(
+      return noExplanationReply(
         text(
           "That question is still open, so I won't give it away.",
           hasAnswered ? '' : " Pick a letter under it, and I'll explain in private.",
@@ -105,8 +105,10 @@ export const complain = subcommand({
       const { chosen } = await recentPosts(which, quiz, context)
       const question = chosen && questionOf(chosen, quiz.bank)
       if (!question)
-        return unexplained(text('Sorry about that. Press Report under the question to tell me what is wrong with it.'))
-      return unexplained(
+        return noExplanationReply(
+          text('Sorry about that. Press Report under the question to tell me what is wrong with it.'),
+        )
+      return noExplanationReply(
         text(`Sorry about that. If you mean this one, tell me what's wrong with it:\n${question.ask}`),
         ...buttons([context.button('Report', reportCall(question.id))]),
       )
@@ -129,7 +131,7 @@ async function recentPosts(which: keyof typeof WHICH, quiz: Quiz, context: Conte
   return { chosen, open, closed }
 }
 
-const unexplained = (...blocks: Block[]): WhyReply => ({ blocks, answer: { type: 'quiz-why', question: null } })
+const noExplanationReply = (...blocks: Block[]): WhyReply => ({ blocks, answer: { type: 'quiz-why', question: null } })
 
 /** The verdict has already given the reason for the right option, so a bare "why?" gets those of all the others too. */
 function explainPractice(practice: Practice, letter: string | undefined, { bank }: Quiz, context: Context): WhyReply {
@@ -137,7 +139,7 @@ function explainPractice(practice: Practice, letter: string | undefined, { bank 
   const question = bank.byId(practice.question)
   const next = context.button('Next question', quizCall('practice', { topics: practice.topics }))
   const letters = letter ? [letter] : Object.keys(LETTERS)
-  return { ...explain(question && shuffled(question, practice.seed), letters, context, next), private: true }
+  return { ...explain(question && shuffleOptions(question, practice.seed), letters, context, next), private: true }
 }
 
 /** @param letters the wrong options to explain too, in lower case */
@@ -147,8 +149,8 @@ function explain(
   context: Context,
   next?: Button,
 ): WhyReply {
-  if (!question) return unexplained(text("Sorry, I don't have that question any more."))
-  const options = lettered(question)
+  if (!question) return noExplanationReply(text("Sorry, I don't have that question any more."))
+  const options = letteredOptions(question)
   const wrong = options.filter((option) => !option.right && letters.includes(option.letter.toLowerCase()))
   const entry = context.library.entry(question.concept)
   return {

@@ -119,7 +119,7 @@ function readFile(file: ContentFile, library: EntryLookup, report: Report): { qu
     return []
   }
   const yaml = parseYaml(file.source, report)
-  const head = checked(quizFile, yaml.data, [], yaml, report)
+  const head = validate(quizFile, yaml.data, [], yaml, report)
   if (!head) return []
   const { topic, questions } = head
   if (topic !== file.id && !file.isTeams)
@@ -129,7 +129,7 @@ function readFile(file: ContentFile, library: EntryLookup, report: Report): { qu
     return []
   }
   return questions.flatMap((data, at) => {
-    const written = checked(writtenQuestion, data, ['questions', at], yaml, report)
+    const written = validate(writtenQuestion, data, ['questions', at], yaml, report)
     if (!written) return []
     const line = (...path: PropertyKey[]): number => yaml.lineOf(['questions', at, ...path])
     const isKnown = library.entry(written.concept) !== undefined
@@ -140,7 +140,7 @@ function readFile(file: ContentFile, library: EntryLookup, report: Report): { qu
   })
 }
 
-function checked<S extends z.ZodType>(
+function validate<S extends z.ZodType>(
   schema: S,
   data: unknown,
   at: readonly PropertyKey[],

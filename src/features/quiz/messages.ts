@@ -17,7 +17,7 @@ import {
 import { plural } from '../../format/numbers.ts'
 import { chart } from '../../replies/blocks.ts'
 import { reportCall } from '../../replies/calls.ts'
-import { type LetteredOption, lettered, MIN_PLAYERS, type QuizQuestion } from './questions.ts'
+import { type LetteredOption, letteredOptions, MIN_PLAYERS, type QuizQuestion } from './questions.ts'
 import type { Recap } from './recap.ts'
 import { recapBlocks, rightShare, toButton } from './recap-blocks.ts'
 
@@ -61,7 +61,7 @@ export function questionMessage(given: {
         ' Pick a letter. Your first answer counts, and only you see the result.',
       ),
       ...buttons([
-        ...lettered(question).map(({ letter }) =>
+        ...letteredOptions(question).map(({ letter }) =>
           toButton(letter, quizCall('answer', { post: post.id, choice: letter })),
         ),
         toButton('Report', reportCall(question.id)),
@@ -94,7 +94,7 @@ export function revealMessage(given: {
   readonly after?: Block | undefined
 }): Reply<RevealAnswer> {
   const { question, answered } = given
-  const options = lettered(question)
+  const options = letteredOptions(question)
   const counts = options.map((_, optionIndex) => given.counts[optionIndex] ?? 0)
   const right = options.find((option) => option.right)
   return {
@@ -124,7 +124,7 @@ export const questionBlocks = (question: QuizQuestion): Block[] => [
   ...askBlocks(question),
   {
     kind: 'facts',
-    facts: lettered(question).map(({ letter, text: option }) => ({ label: letter, value: spans(option) })),
+    facts: letteredOptions(question).map(({ letter, text: option }) => ({ label: letter, value: spans(option) })),
   },
 ]
 

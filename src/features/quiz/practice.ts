@@ -5,7 +5,7 @@
 import { createRandom, hash } from '../../math/random.ts'
 import type { Bank, QuizData } from './bank.ts'
 import { type Candidate, ofWeakestTopic, UNKNOWN_WEAKNESS } from './choose-question.ts'
-import { type QuizQuestion, shuffled } from './questions.ts'
+import { type QuizQuestion, shuffleOptions } from './questions.ts'
 import { getCards, hardness, isDue, type ReviewCard, recall } from './spaced-repetition.ts'
 
 export interface PersonKey {
@@ -110,5 +110,5 @@ export async function nextPractice(
   const question = chosen && bank.byId(chosen.id)
   if (!chosen || !question) return undefined
   const seed = hash(`${who.person}\n${at}`).toString(36)
-  return { question: shuffled(question, seed), seed, because: chosen.because }
+  return { question: shuffleOptions(question, seed), seed, because: chosen.because }
 }

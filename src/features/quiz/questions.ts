@@ -36,7 +36,7 @@ export interface QuizQuestion {
   readonly ask: string
   /** A log, config or query to diagnose, shown under the question. */
   readonly code?: string | undefined
-  /** Four, of which exactly one is right. Their order means nothing before `shuffled`. */
+  /** Four, of which exactly one is right. Their order means nothing before `shuffleOptions`. */
   readonly options: readonly QuizOption[]
   readonly source: QuestionSource
   /** The calculation behind the right answer: `expression = result`, with the numbers filled in. */
@@ -47,7 +47,7 @@ export interface QuizQuestion {
  * The same question with its options in the order that this seed gives. The order depends on the seed and the id only, so two
  * questions of one seed are ordered differently, and a correction of a text leaves a posted question as it was.
  */
-export const shuffled = (question: QuizQuestion, seed: string): QuizQuestion => ({
+export const shuffleOptions = (question: QuizQuestion, seed: string): QuizQuestion => ({
   ...question,
   options: createRandom(`${seed}\n${question.id}`).order(question.options),
 })
@@ -58,5 +58,5 @@ export interface LetteredOption extends QuizOption {
 }
 
 /** The options with their letters, in the order of the question. */
-export const lettered = (question: QuizQuestion): readonly LetteredOption[] =>
+export const letteredOptions = (question: QuizQuestion): readonly LetteredOption[] =>
   question.options.map((option, optionIndex) => ({ ...option, letter: 'ABCD'.charAt(optionIndex) }))

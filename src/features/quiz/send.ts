@@ -13,7 +13,7 @@ import type { Posting } from './bank.ts'
 import { chooseForPost, type QuestionRequest } from './choose-question.ts'
 import { findSameDayPost, isDaily, isLate, reasonToSkip, revealTime } from './due.ts'
 import { pausedMessage, questionMessage } from './messages.ts'
-import { shuffled } from './questions.ts'
+import { shuffleOptions } from './questions.ts'
 import { findRecap, HISTORY } from './recap.ts'
 
 type SkipReason = 'late' | 'paused' | 'schedule-gone' | 'no-question' | 'same-day' | 'abandoned' | 'busy'
@@ -81,7 +81,12 @@ export function createSender(given: Posting) {
       : await update(post, { question: question.id, seed: post.id, sendingAt: at, claimedAt: at })
     if (!marked || (!resent && request.schedule && (await yieldsToSameDayPost(marked, request.schedule, now))))
       return undefined
-    const reply = questionMessage({ post, question: shuffled(question, marked.seed ?? post.id), answered: 0, recap })
+    const reply = questionMessage({
+      post,
+      question: shuffleOptions(question, marked.seed ?? post.id),
+      answered: 0,
+      recap,
+    })
     const posted = await deliver(marked, reply)
     await untilDone(now, (at) => record({ post: marked, posted, resent, request, history }, at))
     return posted

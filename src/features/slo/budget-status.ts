@@ -14,13 +14,13 @@ import { DAY_MS } from '../../values/time.ts'
 import { withStore } from './command-context.ts'
 import {
   type BudgetStatus,
+  computeSpending,
   exclusiveEnd,
   objectiveUntil,
   periodAt,
   periodTraffic,
   type SloPeriod,
   type SloStatus,
-  spending,
   type Unmeasured,
 } from './ledger.ts'
 import { elapsedSpan, measuredStatus, parseIndicator } from './measured.ts'
@@ -74,7 +74,7 @@ export async function loadBudgetStatusForPeriod(
   const { target } = objectiveUntil(slo, period.to, now)
   const of = { slo, target, period, traffic: periodTraffic(slo, period, now), incidents, clock }
   const indicator = parseIndicator(slo)
-  if (!indicator) return { ...of, ...spending(of) }
+  if (!indicator) return { ...of, ...computeSpending(of) }
   return measure(of, indicator, context, waitMs).catch((error: unknown) => {
     if (error instanceof NoData) return { ...of, problem: error.message }
     throw error
@@ -82,7 +82,7 @@ export async function loadBudgetStatusForPeriod(
 }
 
 /** Returns the budget status if it has numbers, and throws NoData otherwise. */
-export function known<T extends SloPeriod>(budgetStatus: T | Unmeasured): Exclude<T, Unmeasured> {
+export function requireData<T extends SloPeriod>(budgetStatus: T | Unmeasured): Exclude<T, Unmeasured> {
   if ('problem' in budgetStatus)
     throw new NoData(`I can't tell where ${budgetStatus.slo.name} stands. ${budgetStatus.problem}`)
   return budgetStatus as Exclude<T, Unmeasured>
@@ -94,4 +94,4 @@ export const loadStatus = (
   context: Pick<Context, 'store' | 'prometheus'>,
   clock: Clock,
   period?: Period,
-): Promise<SloStatus> => loadBudgetStatusForPeriod(slo, context, clock, period).then(known)
+): Promise<SloStatus> => loadBudgetStatusForPeriod(slo, context, clock, period).then(requireData)

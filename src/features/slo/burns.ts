@@ -24,7 +24,7 @@ import { type Period, readPeriod } from '../../values/period.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { valuesIn } from '../../values/values.ts'
 import { loadStatus } from './budget-status.ts'
-import { buttonsOrMenu, slipText, slosMeant } from './command-context.ts'
+import { buttonsOrMenu, correctedNameText, slosMeant } from './command-context.ts'
 import { incidentLine, threadAboutSlo, tookText } from './incident.ts'
 import { isoText, readIncidentTime, timeText } from './incident-time.ts'
 import { periodAt } from './ledger.ts'
@@ -260,7 +260,7 @@ export const burns = subcommand({
       blocks: [
         text(
           bold(found.length === 0 ? 'No burn of 1% of the budget or more' : plural(found.length, 'burn')),
-          ` on ${listText(periods.map(({ slo }) => slo.name))}${when ? ` ${when.text}` : ''}.${slipText(name, first)}`,
+          ` on ${listText(periods.map(({ slo }) => slo.name))}${when ? ` ${when.text}` : ''}.${correctedNameText(name, first)}`,
           all.length === 1 ? totalsText(sparsest) : '',
           ` That's from Prometheus, with ${coverageText(sparsest)}.`,
           unknown.length > 0 ? ` I have no data on ${listText(unknown)}.` : '',

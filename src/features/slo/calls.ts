@@ -3,7 +3,7 @@
 import { type Call, defined, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Report } from '../../declarations/message.ts'
 import type { Change, Outage } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import { confirmation } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { printChange, printImpact, printOutages, printWhen } from '../../values/outage/print.ts'
@@ -46,4 +46,4 @@ export function logCall(name: string | undefined, report: Omit<Report, 'roles' |
 
 /** Converts a change to the options of /slo edit. */
 export const editValues = ({ percent, of, planned, ...time }: Change): Raw =>
-  defined({ when: printChange(time), share: printImpact(drop({ percent, of })), planned: yesOrNo(planned) })
+  defined({ when: printChange(time), share: printImpact(omitUndefined({ percent, of })), planned: yesOrNo(planned) })

@@ -19,7 +19,7 @@ const POINTS = 20
 /** With more incidents than this, neighbouring ones share a step. */
 const MOST_STEPS = 40
 
-const rounded = (minutes: number): number => Number(minutes.toFixed(Math.abs(minutes) < 10 ? 1 : 0))
+const roundMinutes = (minutes: number): number => Number(minutes.toFixed(Math.abs(minutes) < 10 ? 1 : 0))
 
 type Steps = NonNullable<ChartData['stepped']>['steps']
 
@@ -52,7 +52,7 @@ function loggedSteps(status: SloStatus, span: number): Steps {
       steps.push({
         at: Math.min(1, (start - period.from) / span),
         value,
-        label: `${dateText(start, zone)} −${traffic ? countText(rounded(drop)) : `${rounded(drop)} min`}`,
+        label: `${dateText(start, zone)} −${traffic ? countText(roundMinutes(drop)) : `${roundMinutes(drop)} min`}`,
       })
   }
   return steps
@@ -104,8 +104,8 @@ export function budgetChart(status: SloStatus): Block[] {
     const before = steps.findLast((step) => step.at < (stepsHere[0]?.at ?? 0))?.value ?? full
     const date = `${dateText(time, zone)}${span < POINTS * DAY_MS ? ` ${clockText(time, zone)}` : ''}`
     return {
-      value: rounded(value),
-      label: stepsHere.length > 1 ? `${date} −${rounded(before - value)}` : (stepsHere[0]?.label ?? date),
+      value: roundMinutes(value),
+      label: stepsHere.length > 1 ? `${date} −${roundMinutes(before - value)}` : (stepsHere[0]?.label ?? date),
     }
   })
   // A target that isn't saved has no name.

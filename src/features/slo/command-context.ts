@@ -59,7 +59,7 @@ export const sloMeant = async (name: string | undefined, context: Context): Prom
   chooseSlo(undefined, await slosMeant(name, context))
 
 /** Says which SLO a mistyped name was taken for. */
-export const slipText = (name: string | undefined, slo: SloRow): string =>
+export const correctedNameText = (name: string | undefined, slo: SloRow): string =>
   name === undefined || nameKey(name) === slo.key ? '' : ` I read ${quoted(name)} as ${slo.name}.`
 
 /** The SLO that a name means; the only one if no name is given. Throws a Refusal that asks which one otherwise. */

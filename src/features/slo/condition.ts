@@ -1,6 +1,6 @@
 // Answers with the budget as it's known, and then with "If you mean ..." for an outage that was only guessed from a sentence.
 
-import { type Call, callSchema, parsedAs, type Raw, sloCall } from '../../declarations/call.ts'
+import { type Call, callSchema, parseJsonAs, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { buttons, type Reply, text } from '../../declarations/reply.ts'
 import type { Subject } from '../../declarations/thread.ts'
@@ -77,7 +77,7 @@ export function conditionalReply(condition: Condition, raw: Raw, context: Contex
   const { spentSeconds, remainingSeconds } = balanceInSeconds(known)
   const isInReviewOfSlo = subject?.review && subject.slo === name
   const count = isInReviewOfSlo && log ? editCall(condition, raw, subject) : sloCall('would', { ...sure, name })
-  const aloneCall = parsedAs(callSchema, alone ?? '')
+  const aloneCall = parseJsonAs(callSchema, alone ?? '')
   const choices = [
     ...(isImagined ? [] : [{ label: 'Count it', call: count }]),
     ...(aloneCall

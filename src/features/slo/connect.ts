@@ -15,13 +15,13 @@ import { labelsOnlyOfTotal } from '../../prometheus/check.ts'
 import { LIMITS } from '../../prometheus/client.ts'
 import type { Indicator, Origin } from '../../prometheus/indicator.ts'
 import { prometheusOf, tooSlow } from '../../prometheus/prometheus.ts'
-import { CONNECT_EXAMPLE, readSelector, unwrapped } from '../../prometheus/promql.ts'
+import { CONNECT_EXAMPLE, readSelector, stripCodeMarks } from '../../prometheus/promql.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { LONGEST_NAME, nameKey } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { loadBudgetStatusForPeriod } from './budget-status.ts'
-import { buttonsOrMenu, requireChannelSlo, SET_EXAMPLE, slipText, sloMeant } from './command-context.ts'
+import { buttonsOrMenu, correctedNameText, requireChannelSlo, SET_EXAMPLE, sloMeant } from './command-context.ts'
 import { targetAsRatio, windowDays } from './ledger.ts'
 import { percentText } from './measured-text.ts'
 import { sloName } from './options.ts'
@@ -38,7 +38,7 @@ const toolsName: ValueKind<string> = {
   ...selector,
   name: 'name',
   expects: 'a name from /slo discover',
-  read: unwrapped,
+  read: stripCodeMarks,
 }
 
 /** Cleans and shortens a name from Prometheus, where a label's value can hold anything. */
@@ -144,7 +144,7 @@ export const connect = subcommand({
       bold(row.name),
       ' to ',
       origin ? `${origin.tool}'s ${shownName(origin.name)}` : code(indicator.selector),
-      `.${slipText(name, row)}`,
+      `.${correctedNameText(name, row)}`,
       isNewPromise ? ` It's now ${promiseText(row)} instead of ${promiseText(before)}.` : '',
       label
         ? ` Only total: has the label ${quoted(label)}, so ${indicator.kind}: may count requests that aren't in the total.`
@@ -174,7 +174,11 @@ export const disconnect = subcommand({
     const slo = requireChannelSlo(await sloMeant(name, context), context.asker)
     if (!slo.indicator)
       throw new Refusal('not-connected', `${slo.name} isn't connected, so it already goes by logged incidents.`, '/slo')
-    const headline = text('Disconnected ', bold(slo.name), `. It goes by logged incidents again.${slipText(name, slo)}`)
+    const headline = text(
+      'Disconnected ',
+      bold(slo.name),
+      `. It goes by logged incidents again.${correctedNameText(name, slo)}`,
+    )
     return savedReply(
       await saveSlo(slo.name, { indicator: null }, context),
       headline,

@@ -11,6 +11,7 @@ import type { Incident } from '../../store/slos.ts'
 import type { Period } from '../../values/period.ts'
 import { loadBudgetStatusForPeriod, loadIncidents } from './budget-status.ts'
 import {
+  computeSpending,
   exclusiveEnd,
   isCalendar,
   objectiveUntil,
@@ -18,7 +19,6 @@ import {
   periodTraffic,
   type SloPeriod,
   type SloStatus,
-  spending,
   type Unmeasured,
 } from './ledger.ts'
 import { isMeasured, measuredAt, withIncidents } from './measured.ts'
@@ -109,7 +109,11 @@ export const inOrder = (incidents: readonly Incident[]): Incident[] =>
   )
 
 /** Where an SLO stands once these incidents count too, whether they're logged or not. They replace logged ones with the same number. */
-export function including(status: SloStatus, incidents: readonly Incident[], target = status.target): SloStatus {
+export function statusWithIncidents(
+  status: SloStatus,
+  incidents: readonly Incident[],
+  target = status.target,
+): SloStatus {
   const others = status.incidents.filter(({ number }) => !incidents.some((each) => each.number === number))
   return withIncidents(status, inOrder([...others, ...incidents]), target)
 }
@@ -119,7 +123,7 @@ async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unm
   const now = clock.now.epochMilliseconds
   const stored = await loadBudgetStatusForPeriod(slo, sources, clock, period)
   if ('problem' in stored) return { ...of, problem: stored.problem }
-  const window = including(stored, incidents, target)
+  const window = statusWithIncidents(stored, incidents, target)
   const inside = sortedPhases(incidents).filter(
     (phase) => phase.startsAt < exclusiveEnd(period) && overAt([phase], now) >= period.from,
   )
@@ -141,7 +145,7 @@ async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unm
     ...window,
     period: over,
     incidents: counted,
-    ...spending({ ...window, period: over, incidents: counted }, until),
+    ...computeSpending({ ...window, period: over, incidents: counted }, until),
   })
   const throughLast = all.slice(0, all.findLastIndex(isAskedAbout) + 1)
   const earlier = throughLast.filter((each) => !isAskedAbout(each))

@@ -30,7 +30,7 @@ const cell = (text: string): string => {
 }
 
 /** The text of a cell without the apostrophe that kept it from being a formula. */
-export const unguarded = (text: string): string =>
+export const stripFormulaGuard = (text: string): string =>
   text.startsWith("'") && FORMULA.test(text.slice(1)) ? text.slice(1) : text
 
 export const rowsToCsv = (rows: readonly (readonly string[])[]): string =>

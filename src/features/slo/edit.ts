@@ -5,7 +5,7 @@ import { type Call, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { optional } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
-import { bold, buttons, present, type Reply, spans, type Text, text } from '../../declarations/reply.ts'
+import { bold, buttons, compact, type Reply, spans, type Text, text } from '../../declarations/reply.ts'
 import type { Subject, Thread } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { listText } from '../../format/text.ts'
@@ -16,7 +16,7 @@ import { readPeriod } from '../../values/period.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
 import { loadBudgetStatusForPeriod } from './budget-status.ts'
-import { loadSlos, slipText, slosMeant, withStore } from './command-context.ts'
+import { correctedNameText, loadSlos, slosMeant, withStore } from './command-context.ts'
 import { incidentFields, incidentText, incidentToJson, threadAboutSlo } from './incident.ts'
 import { type BudgetStatus, exclusiveEnd } from './ledger.ts'
 import { impactText } from './measured-text.ts'
@@ -104,7 +104,7 @@ export const outsideText = ({ endsAt }: Incident, { period }: BudgetStatus): str
 function ledgerRemarks(incident: Incident, earlier: readonly number[], status: BudgetStatus): string[] {
   const { number, failed, planned, endsAt } = incident
   const isEstimate = status.traffic && !failed && !planned && endsAt !== null
-  return present([
+  return compact([
     overlapText(number, 'It', status) || earlier.map((each) => overlapText(each, `#${each}`, status)).findLast(Boolean),
     outsideText(incident, status),
     isEstimate && `I estimated it from the traffic. If you have its count, say /slo edit ${number} failed=…`,
@@ -163,7 +163,7 @@ export async function ledgerChange(
       undo: more.undo ?? (ofLedger && sloCall('undo', { ...ofLedger.raw, name: slo.name })),
     },
   }
-  const balance = balanceText(status, promiseText(slo), [...remarks, slipText(more.name, slo), measured])
+  const balance = balanceText(status, promiseText(slo), [...remarks, correctedNameText(more.name, slo), measured])
   return { reply, headline, balance }
 }
 

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { optional } from '../../declarations/option.ts'
-import { naming } from '../../declarations/people.ts'
+import { loadMentionReplacer } from '../../declarations/people.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { type Block, buttons, type Reply, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
@@ -192,7 +192,7 @@ async function incidentCells(slos: readonly SloRow[], context: Context): Promise
       ),
     ),
   )
-  const named = await naming(
+  const named = await loadMentionReplacer(
     context.asker,
     all.flat().flatMap(({ row }) => Object.values(detailsOf(row))),
   )

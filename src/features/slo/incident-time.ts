@@ -14,7 +14,7 @@ import { badWhen } from '../../values/outage/report.ts'
 import { fractionOf } from '../../values/outage/share.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { DAY_MS, lengthText, localOf } from '../../values/time.ts'
-import { phasesBetween, retimed, splitIntoPhases, withPhases } from './phases.ts'
+import { phasesBetween, retimePhases, splitIntoPhases, withPhases } from './phases.ts'
 
 type IncidentTime = Pick<IncidentRow, 'startsAt' | 'endsAt' | 'clocked'>
 
@@ -81,7 +81,7 @@ export function incidentToOutages(incident: Incident, clock: Clock): readonly Ou
 }
 
 /** The incident after a change. Throws a Refusal for a time that can't be read. The caller has to check that it still ends after it starts. */
-export function changed<T extends Incident>(before: T, change: Change, clock: Clock): T {
+export function applyIncidentChange<T extends Incident>(before: T, change: Change, clock: Clock): T {
   if (before.phases) return withChangedPhases(before, change, clock)
   const { number, slo, note, ...values } = outageToIncident(
     applyChange(incidentToOutage(before, clock), change, clock),
@@ -96,7 +96,7 @@ export function changed<T extends Incident>(before: T, change: Change, clock: Cl
  */
 function withChangedPhases<T extends Incident>(before: T, change: Change, clock: Clock): T {
   if (change.seconds !== undefined) throw badWhen('It has several phases. Tell me when it started or ended instead.')
-  const { startsAt, endsAt, planned, share, shareOf } = changed({ ...before, phases: null }, change, clock)
+  const { startsAt, endsAt, planned, share, shareOf } = applyIncidentChange({ ...before, phases: null }, change, clock)
   const { factor = 1 } = change
   const phases = splitIntoPhases(before).map((phase) =>
     change.percent === undefined ? phase : { ...phase, share, shareOf },
@@ -106,7 +106,7 @@ function withChangedPhases<T extends Incident>(before: T, change: Change, clock:
   if (movesWhole || factor !== 1)
     return withPhases(
       { ...before, planned },
-      retimed(phases, (at) => startsAt + Math.round((at - before.startsAt) * factor)),
+      retimePhases(phases, (at) => startsAt + Math.round((at - before.startsAt) * factor)),
     )
   const stretched = phases.map((phase, at) => ({
     ...phase,

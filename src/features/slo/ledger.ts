@@ -260,7 +260,7 @@ export function budgetBalance(target: string, whole: Ratio, spent: Ratio): Spend
 /**
  * Works out the balance from the incidents alone, without Prometheus. Anything they spent after `until` is left out.
  */
-export function spending({ target, period, traffic, incidents, clock }: SloPeriod, until?: Ms): Spending {
+export function computeSpending({ target, period, traffic, incidents, clock }: SloPeriod, until?: Ms): Spending {
   const counted: Period = until === undefined ? period : { ...period, to: until, kind: 'rolling' }
   const whole = ratio(Math.max(1, period.to - period.from), 1000)
   return budgetBalance(target, whole, secondsSpent(incidents, counted, clock.now.epochMilliseconds, traffic))

@@ -2,7 +2,7 @@
 
 import type { Raw } from '../../declarations/call.ts'
 import type { Outage } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import { quoted, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import type { Details } from '../../store/schema.ts'
@@ -60,7 +60,7 @@ export function readIncidents(
   const outages = (isOne ? readParts(text, clock) : readOutages(text, clock)).map((outage): Outage => {
     const shared = isOne ? { ...impact, ...outage } : { ...outage, ...impact }
     const work = planned === undefined ? outage.planned : planned === 'yes' || undefined
-    return drop({ ...shared, ...(!outage.continues && detailsOf(details)), planned: work })
+    return omitUndefined({ ...shared, ...(!outage.continues && detailsOf(details)), planned: work })
   })
   const phases = outages.map((outage) => outageToIncident(outage, clock))
   for (const phase of phases) checkTime(phase, clock.now.epochMilliseconds)

@@ -15,7 +15,7 @@ import { isFastBurn } from '../../prometheus/burns.ts'
 import type { Span } from '../../prometheus/chunks.ts'
 import { isBucket, queriesOf, STEP_MS } from '../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
-import { working } from '../../replies/working.ts'
+import { workingBlocks } from '../../replies/working.ts'
 import type { Incident } from '../../store/slos.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { amountText } from './amounts.ts'
@@ -189,7 +189,7 @@ export function measuredWorking(status: MeasuredStatus): Block[] {
           `budget = (1 − ${target}%) of the time that is known = ${durationText(budget)}`,
           `left = ${durationText(budget)} − ${durationText(spent)} = ${durationText(left)}`,
         ]
-  return working({
+  return workingBlocks({
     formula: [...formula, `availability = ${achievedText(availability, targetAsRatio(target))}`],
     assumes: [
       countsRequests(status)

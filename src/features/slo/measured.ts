@@ -26,12 +26,12 @@ import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
 import {
   budgetBalance,
+  computeSpending,
   type Measured,
   type PrometheusSeries,
   type SloPeriod,
   type SloStatus,
   secondsSpent,
-  spending,
   targetAsRatio,
 } from './ledger.ts'
 import { shareAsRatio, sortedPhases, splitIntoPhases } from './phases.ts'
@@ -191,7 +191,7 @@ export function measuredImpact(status: SloPeriod, incident: Incident): Impact | 
 }
 
 /** The seconds of budget that went during an incident, measured and estimated. */
-export function spentBy(status: MeasuredStatus, incident: Incident): number {
+export function secondsSpentBy(status: MeasuredStatus, incident: Incident): number {
   const { counted, secondsEach, blind } = status.measured
   const spans = splitIntoPhases(incident).map((phase) => incidentSpan(phase, status.clock.now.epochMilliseconds))
   const { bad } = sumOf(counted.filter((step) => spans.some((span) => touches(step, span))))
@@ -237,7 +237,7 @@ export function withIncidents(
 ): SloStatus {
   const changed = { ...status, target, incidents }
   const now = status.clock.now.epochMilliseconds
-  if (!isMeasured(status)) return { ...changed, ...spending(changed) }
+  if (!isMeasured(status)) return { ...changed, ...computeSpending(changed) }
   const [before, after] = [sortedPhases(status.incidents), sortedPhases(incidents)]
   const [gone, added] = [without(before, after), without(after, before)]
   const isUntimed = ({ clocked }: Incident): boolean => !clocked

@@ -84,7 +84,7 @@ export const overlaid = (phases: readonly Phase[], phase: Phase): Phase[] => [
 ]
 
 /** These phases with each start and end at another time. One that has no time left is dropped. */
-export const retimed = (phases: readonly Phase[], moved: (at: Ms) => Ms): Phase[] =>
+export const retimePhases = (phases: readonly Phase[], moved: (at: Ms) => Ms): Phase[] =>
   phases
     .map((phase) => ({ ...phase, startsAt: moved(phase.startsAt), endsAt: phase.endsAt && moved(phase.endsAt) }))
     .filter((phase) => phase.startsAt < endOrNever(phase))

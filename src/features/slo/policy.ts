@@ -41,7 +41,7 @@ export const policy = subcommand({
     return { values: [stored], question: `Should I replace ${quoted(stored)} with ${quoted(given)}?` }
   },
   async run({ text: given }, context) {
-    return given === undefined ? shown(await policyText(context)) : save(given, context)
+    return given === undefined ? policyReply(await policyText(context)) : save(given, context)
   },
 })
 
@@ -61,7 +61,7 @@ export const restore = subcommand({
   },
 })
 
-const shown = (rule: string): Reply<z.infer<typeof policyAnswer>> => ({
+const policyReply = (rule: string): Reply<z.infer<typeof policyAnswer>> => ({
   blocks: [text(rule)],
   answer: { type: 'slo-policy', text: rule },
 })
@@ -75,5 +75,5 @@ async function save(given: string, context: Context): Promise<Reply> {
   await withStore(context, ({ slos }) => slos.setPolicy({ ...placeKey(asker), text: custom, setBy: asker.person }))
   const rule = await policyText(context)
   const undo = context.button('Undo', sloCall('restore', { text: before, since: custom ?? DEFAULT }))
-  return { ...shown(rule), public: true, blocks: [text('Saved. ', rule), ...buttons([undo])] }
+  return { ...policyReply(rule), public: true, blocks: [text('Saved. ', rule), ...buttons([undo])] }
 }

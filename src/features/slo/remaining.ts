@@ -14,8 +14,8 @@ import type { SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { readPeriod } from '../../values/period.ts'
 import { balanceWords } from './amounts.ts'
-import { known, loadBudgetStatusForPeriod } from './budget-status.ts'
-import { loadSlos, slipText, sloMeant, slosMeant } from './command-context.ts'
+import { loadBudgetStatusForPeriod, requireData } from './budget-status.ts'
+import { correctedNameText, loadSlos, sloMeant, slosMeant } from './command-context.ts'
 import { threadAboutSlo } from './incident.ts'
 import { type BudgetStatus, isCalendar, type SloStatus, targetAsRatio } from './ledger.ts'
 import { countsRequests, isMeasured } from './measured.ts'
@@ -61,7 +61,7 @@ async function loadBudgetStatus(slo: SloRow, over: string | undefined, context: 
 }
 
 export const loadStatusOver = (slo: SloRow, over: string | undefined, context: Context): Promise<SloStatus> =>
-  loadBudgetStatus(slo, over, context).then(known)
+  loadBudgetStatus(slo, over, context).then(requireData)
 
 /** Sorts by the share of budget that is left. An SLO without numbers comes after the missed ones and before those that are met. */
 export function worstFirst<T extends BudgetStatus>(all: readonly T[]): readonly T[] {
@@ -148,11 +148,11 @@ export const show = subcommand({
     const readable = name === undefined ? await loadSlos(context) : []
     const slos = readable.length > 0 ? readable : await slosMeant(name, context)
     const all = worstFirst(await Promise.all(slos.map((slo) => loadBudgetStatus(slo, period, context))))
-    const one = name === undefined ? undefined : all.map(known)[0]
+    const one = name === undefined ? undefined : all.map(requireData)[0]
     const reply = one
       ? statusReply(one, context, [
           ...statusLine(one),
-          slipText(name, one.slo),
+          correctedNameText(name, one.slo),
           await hiddenSloText(one.slo, context),
           reviewedText(one, context),
           outlook(one),
@@ -209,10 +209,10 @@ const verdictSubcommand = (isFreeze: boolean): Subcommand<typeof VERDICT_OPTIONS
       const all = worstFirst(
         await Promise.all((await slosMeant(name, context)).map((slo) => loadBudgetStatus(slo, undefined, context))),
       )
-      const one = all.length === 1 ? all.map(known)[0] : undefined
+      const one = all.length === 1 ? all.map(requireData)[0] : undefined
       const lead = await withVerdict(
         all,
-        one ? [...statusLine(one), slipText(name, one.slo)] : [bold(overviewLead(all))],
+        one ? [...statusLine(one), correctedNameText(name, one.slo)] : [bold(overviewLead(all))],
         context,
         isFreeze,
       )

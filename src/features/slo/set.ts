@@ -20,16 +20,16 @@ import { LONGEST_NAME, nameKey, placeOf } from '../../values/slo-names.ts'
 import { type Target, target } from '../../values/target.ts'
 import { eventsPerSecond, trafficText, usualTraffic } from '../../values/traffic.ts'
 import {
+  correctedNameText,
   loadChannelSlos,
   loadSlos,
   OPEN,
   requireChannelSlo,
   SET_EXAMPLE,
-  slipText,
   sloMeant,
   withStore,
 } from './command-context.ts'
-import { FIRST_REVISION, revised, untilWritten } from './history.ts'
+import { FIRST_REVISION, revisionColumns, untilWritten } from './history.ts'
 import { threadAboutSlo } from './incident.ts'
 import { isCalendar, periodAt, targetAsRatio, windowDays } from './ledger.ts'
 import { window as overKind, sharing, sloName } from './options.ts'
@@ -151,7 +151,7 @@ export function nextRevision(
     zone: before && isCalendar(before.window) ? before.zone : zone,
     setBy: person,
     since: now.epochMilliseconds,
-    ...(stored && revised(stored, UNDONE)),
+    ...(stored && revisionColumns(stored, UNDONE)),
   }
 }
 
@@ -381,7 +381,11 @@ export const forget = subcommand({
     const { workspace, place, key } = slo
     await withStore(context, ({ reviews }) => asUpkeep(() => reviews.handOver({ workspace, place, slo: key })))
     const along = (await loggedWork(slo, context)).length > 0 ? WITH_INCIDENTS : ''
-    const headline = text('Forgotten: ', bold(slo.name), ` (${promiseText(slo)}).${along}${slipText(name, slo)}`)
+    const headline = text(
+      'Forgotten: ',
+      bold(slo.name),
+      ` (${promiseText(slo)}).${along}${correctedNameText(name, slo)}`,
+    )
     return savedReply(await saveSlo(slo.name, { removed: 1 }, context), headline, context)
   },
 })

@@ -8,9 +8,9 @@ import {
   type Button,
   bold,
   buttons,
+  compact,
   list,
   plain,
-  present,
   type Reply,
   type Span,
   spans,
@@ -18,7 +18,7 @@ import {
 } from '../../declarations/reply.ts'
 import { achievedText, countText, durationText } from '../../format/numbers.ts'
 import { add, div, mul, type Ratio, ratio, sign, sub, toNumber } from '../../math/rational.ts'
-import { working } from '../../replies/working.ts'
+import { workingBlocks } from '../../replies/working.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { amountText, balanceWords, eventFields, eventsAnswer, isEstimated, leftText } from './amounts.ts'
@@ -36,7 +36,7 @@ import {
   secondsSpent,
   targetAsRatio,
 } from './ledger.ts'
-import { countsRequests, isMeasured, spentBefore, spentBy } from './measured.ts'
+import { countsRequests, isMeasured, secondsSpentBy, spentBefore } from './measured.ts'
 import {
   countsText,
   gapsText,
@@ -200,13 +200,13 @@ function loggedWorking(status: SloStatus): Block[] {
   const { target, period, traffic, budget, spent, left, availability } = status
   const exact = (seconds: Ratio): string => (traffic ? countText(mul(seconds, traffic)) : durationText(seconds))
   const unit = traffic ? ' events' : ''
-  return working({
+  return workingBlocks({
     formula: [
       `budget = (1 − ${target}%) × ${exact(ratio(period.to - period.from, 1000))}${unit} = ${exact(budget)}${unit}`,
       `left = ${exact(budget)} − ${exact(spent)} = ${exact(left)}${unit}`,
       `availability = ${achievedText(availability, targetAsRatio(target))}`,
     ],
-    assumes: present([
+    assumes: compact([
       traffic && 'traffic is even, and counts of failed events add up',
       isEstimated(status) && 'an incident without a count failed its length × its share × the traffic',
       `overlapping incidents ${traffic ? 'without a count ' : ''}count once, at the larger share`,
@@ -280,7 +280,7 @@ export function statusReply(
     met: status.met,
     incidents: logged.slice(-MOST_LISTED).map((each) => ({
       ...incidentWithCostToJson(each, slo, period, period, clock.now.epochMilliseconds),
-      ...(isMeasured(status) && { spentSeconds: spentBy(status, each) }),
+      ...(isMeasured(status) && { spentSeconds: secondsSpentBy(status, each) }),
     })),
   }
   const [gap] = isMeasured(status) ? unloggedGaps(status) : []

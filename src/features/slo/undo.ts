@@ -5,7 +5,7 @@ import type { Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { needed, optional } from '../../declarations/option.ts'
 import { Refusal } from '../../declarations/refusal.ts'
-import { bold, present, type Reply, text } from '../../declarations/reply.ts'
+import { bold, compact, type Reply, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
@@ -16,7 +16,7 @@ import { MOST_OUTAGES } from '../../values/outage/report.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { loadChannelSlos, placeKey, sloMeant, withStore, writableSlo } from './command-context.ts'
 import { ledgerChange, ledgerReply, noIncident } from './edit.ts'
-import { changedBy, earlier, isAsLeftBy, untilWritten } from './history.ts'
+import { auditColumns, earlier, isAsLeftBy, untilWritten } from './history.ts'
 import { incidentText, threadAboutSlo } from './incident.ts'
 import { incidentToOutages } from './incident-time.ts'
 import { confirmUndo, lateText, SURE, undoQuestion } from './late-undo.ts'
@@ -88,7 +88,7 @@ async function undone(
   const row = await withStore(context, ({ slos }) =>
     slos.incident(asker.workspace, channelSlos[0]?.place ?? placeOf(asker), number),
   )
-  const next = row && { ...earlier(row), ...changedBy(asker) }
+  const next = row && { ...earlier(row), ...auditColumns(asker) }
   const slo = channelSlos.find(({ key }) => key === next?.slo)
   if (!row || !next || !slo) throw noIncident(`#${number}`)
   if (slo.removed) throw changedSince(slo.name, 'forgotten')
@@ -195,8 +195,8 @@ export async function undoneReply(all: readonly Undone[], note: string, context:
   })
   const { length } = await linesGoing(all, context)
   const erased = length > 0 && `Its review's ${plural(length, 'line')} will be erased in 30 days.`
-  const reply = ledgerReply(changes, present([note, erased]).join(' '), context)
-  return { ...reply, withoutFigures: present([...sentences, erased]).join(' ') }
+  const reply = ledgerReply(changes, compact([note, erased]).join(' '), context)
+  return { ...reply, withoutFigures: compact([...sentences, erased]).join(' ') }
 }
 
 /**

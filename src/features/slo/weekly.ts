@@ -2,7 +2,7 @@
 
 import { encodePress } from '../../declarations/buttons.ts'
 import { sloCall } from '../../declarations/call.ts'
-import { bold, buttons, list, present, spans, text } from '../../declarations/reply.ts'
+import { bold, buttons, compact, list, spans, text } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut, listText } from '../../format/text.ts'
@@ -78,7 +78,7 @@ export const weeklySlos: WeeklyPost = {
     const token = encodePress({ act: 'call', call: sloCall('actions', { incident: 'all' }) })
     const late = overdue.slice(0, MOST_OVERDUE).map((action) => spans(actionText(action, { now, zone })))
     const count = `${plural(open.length, 'action')} from reviews ${open.length > 1 ? 'are' : 'is'} still open`
-    const actions = present([
+    const actions = compact([
       text(`${count}${overdue[0] ? `, and ${plural(overdue.length, 'is', 'are')} overdue:` : '.'}`),
       overdue[0] && list(late),
       ...buttons([token && { label: 'Open actions', token }]),

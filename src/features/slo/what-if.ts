@@ -4,7 +4,7 @@ import { type Call, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { type Args, optional, type ValueKind } from '../../declarations/option.ts'
 import type { Change, Outage } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
@@ -20,10 +20,10 @@ import { outageAnswer } from '../../values/slo-answers.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { target as targetKind } from '../../values/target.ts'
 import { clockForTimes } from './ask-zone.ts'
-import { slipText, sloMeant } from './command-context.ts'
+import { correctedNameText, sloMeant } from './command-context.ts'
 import { type Condition, conditionalReply } from './condition.ts'
 import { incidentText, threadAboutSlo } from './incident.ts'
-import { changed, incidentsOfOutages, outageToIncident, type ReportedIncident } from './incident-time.ts'
+import { applyIncidentChange, incidentsOfOutages, outageToIncident, type ReportedIncident } from './incident-time.ts'
 import { incidentLength, type SloStatus, targetAsRatio } from './ledger.ts'
 import { isAlike } from './log-incident.ts'
 import { withIncidents } from './measured.ts'
@@ -133,7 +133,7 @@ function imagineIncident({ args, raw, real, clock }: WhatIf, change: Change): Su
   const original = real.incidents.find(({ number }) => String(number) === args.incident)
   if (!original) return undefined
   if (change.factor === 0) return { number: original.number, instead: undefined }
-  const imagined = phases ? withPhases(original, phases) : changed(original, change, clock)
+  const imagined = phases ? withPhases(original, phases) : applyIncidentChange(original, change, clock)
   if (imagined.endsAt !== null && imagined.endsAt < imagined.startsAt) throw badWhen('That would end before it starts.')
   return { number: original.number, instead: withScaledCount(original, imagined, clock.now.epochMilliseconds) }
 }
@@ -202,7 +202,7 @@ async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloSt
     recovery === 'yes' ? `${recoveryText(status, deploy === 'yes')}\n` : '',
     raw.uptime ? `${achievedText(status.availability, targetAsRatio(status.target))} ${status.period.text}. ` : '',
     ...statusLine(status),
-    slipText(name, slo),
+    correctedNameText(name, slo),
     assumed && `\n${assumed}`,
   ]
   return deploy === 'yes' && !recovery ? withVerdict([status], numbers, context, raw.freeze === 'yes') : numbers
@@ -219,7 +219,7 @@ function threadChanges(whatIf: WhatIf, change: Change, unlogged: readonly Outage
   const mayWrite = !context.asker.readOnly || subject?.review === undefined
   // An outage of another SLO than the one under review doesn't join the review.
   const isFact = mayWrite && !raw.imagined && (!isOnLedger(subject) || subject?.slo === slo.name)
-  const scenario = drop({
+  const scenario = omitUndefined({
     target: raw.target,
     period,
     outages: !isFact && (raw.imagined ?? (outages || again)) ? unlogged : undefined,
@@ -264,7 +264,7 @@ export const would = subcommand({
     const condition = findCondition(whatIf, status, log)
     if (condition) {
       const isGuess = !raw.imagined || undefined
-      const scenario = drop({ target: raw.target, period: args.period, outages: unlogged, isGuess })
+      const scenario = omitUndefined({ target: raw.target, period: args.period, outages: unlogged, isGuess })
       return { ...conditionalReply(condition, raw, context), thread: { ...topic, scenario } }
     }
     const logButton = log && context.button(extra.length > 1 ? 'Log them' : 'Log it', log)

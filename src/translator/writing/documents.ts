@@ -1,7 +1,7 @@
 // The team's documents for the model: the best passages up front, calls to search, list and read, and the documents that it may cite.
 
 import type { Call } from '../../declarations/call.ts'
-import { present } from '../../declarations/reply.ts'
+import { compact } from '../../declarations/reply.ts'
 import { type Citation, versionOf } from '../../features/documents/citations.ts'
 import type { Document } from '../../features/documents/document.ts'
 import { type Passage, passagesOf } from '../../features/documents/passages.ts'
@@ -10,7 +10,7 @@ import { MOST_HITS, rankPassages } from '../../features/documents/rank.ts'
 import { type Corpus, documentsIn } from '../../features/documents/readable.ts'
 import { type DocumentHit, unmatchedWords } from '../../features/documents/search.ts'
 import type { Found } from '../../features/review/search/similar.ts'
-import { estimateLinesTokens, fitting } from '../size.ts'
+import { estimateLinesTokens, linesThatFit } from '../size.ts'
 import type { Printed } from './results.ts'
 
 export const DOCUMENTS_TITLE = `
@@ -34,7 +34,7 @@ export interface Archive {
 }
 
 /** Takes the hits of each search in turn, so that each search's best is near the top. */
-function interleaved(searches: readonly (readonly DocumentHit[])[]): DocumentHit[] {
+function interleaveHits(searches: readonly (readonly DocumentHit[])[]): DocumentHit[] {
   const ranked = searches.flatMap((hits) => hits.map((hit, rank) => ({ hit, rank })))
   return ranked.sort((a, b) => a.rank - b.rank).map(({ hit }) => hit)
 }
@@ -43,7 +43,7 @@ function interleaved(searches: readonly (readonly DocumentHit[])[]): DocumentHit
 function passagesByWorth(hits: readonly DocumentHit[], documents: readonly Document[]): Passage[] {
   const ofFirst = (count: number) => hits.filter(({ item }) => documents.indexOf(item) < count)
   const first = ofFirst(MOST.first)
-  return present([
+  return compact([
     ...first.map(({ passages }) => passages[0]),
     ...first.map(({ passages }) => passages.find(({ number }) => number === 1)),
     ...ofFirst(MOST.quoted).map(({ passages }) => passages[0]),
@@ -68,16 +68,16 @@ export function openArchive(corpus: Corpus, search: (words: string) => Promise<F
 
   function titleLine(document: Document): string {
     const key = keyed.findIndex(({ id }) => id === document.id) + 1 || keyed.push(document)
-    return `[D${key}] ${present([JSON.stringify(document.title), document.date, JSON.stringify(document.path)]).join(', ')}`
+    return `[D${key}] ${compact([JSON.stringify(document.title), document.date, JSON.stringify(document.path)]).join(', ')}`
   }
 
   function print(searches: readonly (readonly DocumentHit[])[], room: number): string[] {
-    const hits = interleaved(searches)
+    const hits = interleaveHits(searches)
     const documents = [...new Set(hits.map(({ item }) => item))]
     const listed = documents
       .slice(0, MOST_HITS)
       .map((document) => hits.find(({ item }) => item === document) as DocumentHit)
-    const titles = fitting(
+    const titles = linesThatFit(
       listed.map(({ item, passages }) => `${titleLine(item)}, parts 1-${passages.length}`),
       room / 3,
     )
@@ -102,7 +102,7 @@ export function openArchive(corpus: Corpus, search: (words: string) => Promise<F
     const passages = passagesOf(document.text)
     const title = `${titleLine(document)}, parts 1-${passages.length}`
     const texts = passages.slice(Math.max(0, (Number.parseInt(part ?? '', 10) || 1) - 1)).map(passageText)
-    const page = fitting(texts, room - estimateLinesTokens([title]))
+    const page = linesThatFit(texts, room - estimateLinesTokens([title]))
     return [title, ...(page.length > 0 ? page : texts.slice(0, 1))]
   }
 
@@ -115,7 +115,7 @@ export function openArchive(corpus: Corpus, search: (words: string) => Promise<F
       .sort((a, b) => (b.date ?? '').localeCompare(a.date ?? ''))
     const start = Math.max(0, (Number(from) || 1) - 1)
     // No line takes fewer than ten tokens.
-    const lines = fitting(all.slice(start, start + room / 10).map(titleLine), room - 20)
+    const lines = linesThatFit(all.slice(start, start + room / 10).map(titleLine), room - 20)
     return [`${lines.length} of ${all.length}, from ${start + 1}:`, ...lines]
   }
 
@@ -133,7 +133,7 @@ export function openArchive(corpus: Corpus, search: (words: string) => Promise<F
     },
     cited(entries, text, given) {
       const keys = new Set([...entries, ...(text.match(KEYS_IN_BRACKETS) ?? [])].join(' ').match(KEY))
-      const documents = present([...keys].filter((key) => given.includes(`\n[${key}] `)).map(byKey))
+      const documents = compact([...keys].filter((key) => given.includes(`\n[${key}] `)).map(byKey))
       const query = parseQuery(text, corpus.indexes)
       return documents.slice(0, MOST.citations).flatMap((document) => {
         const [passage] = rankPassages(document.text, query)

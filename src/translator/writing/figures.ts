@@ -7,7 +7,7 @@ import { minutesOf, startBefore } from '../../values/clock-time.ts'
 import { isoDay, MONTHS } from '../../values/day.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { DAY } from '../../values/scan/times.ts'
-import { blanked } from '../../values/values.ts'
+import { blankOut } from '../../values/values.ts'
 
 /** An address, or a name with a digit in it, such as "us-east-1", "SEV1" or "24/7". */
 const NAME = /\b[a-z][\w+.-]{0,20}:\/\/\S+|(?<![\p{L}\d-])\p{L}[\p{L}_-]{0,60}\d(?:[\w-]|\.(?=\w))*|\b24\/7\b/giu
@@ -160,7 +160,7 @@ export function knownFigures(material: string): Known {
     return [
       ...(text.match(NAME) ?? []).filter((name) => !isKnownName(name.toLowerCase())),
       ...found.filter((amount) => isFigure(amount) && !isBacked(amount)).map((amount) => amount.text),
-      ...(blanked(words, found).match(NUMERAL) ?? []).filter((each) => !numerals.has(each.replaceAll(',', ''))),
+      ...(blankOut(words, found).match(NUMERAL) ?? []).filter((each) => !numerals.has(each.replaceAll(',', ''))),
     ]
   }
   /**

@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { present } from '../../declarations/reply.ts'
+import { compact } from '../../declarations/reply.ts'
 import { detectedAt } from '../../features/review/record/detection.ts'
 import { findReview } from '../../features/review/record/find.ts'
 import { loadUnplannedIncidents } from '../../features/review/record/load.ts'
@@ -58,7 +58,7 @@ async function pastText({ slo, incident }: Past, { clock }: Review, context: Con
     return `  ${shortened(lineText(line, { ...review, clock }), LONGEST_LINE)}${state}`
   })
   const detected = detectedAt(review, review.incidents.find(({ number }) => number === incident.number) ?? incident)
-  const facts = present([
+  const facts = compact([
     review.title && `title ${JSON.stringify(review.title)}`,
     incidentText(incident, clock),
     detected !== undefined && `detected ${dateTimeText(detected, clock.zone)}`,

@@ -110,7 +110,7 @@ async function research(dialogue: Dialogue, model: Model): Promise<Round | undef
   return reply
 }
 
-async function checked(reply: Round, { task, material, context, fitted, results }: Dialogue) {
+async function checkModelReply(reply: Round, { task, material, context, fitted, results }: Dialogue) {
   const { incidents, clock } = material.review
   const day = dateTimeText(incidents[0]?.startsAt ?? clock.now.epochMilliseconds, clock.zone).slice(0, 10)
   const facts = [fitted.facts, ...results.map((result) => result.facts)].join('\n')
@@ -157,13 +157,13 @@ export async function write(
   const dialogue = await openDialogue(task, context, model, timeoutMs)
   const reply = await research(dialogue, model)
   if (!reply) return undefined
-  const first = await checked(reply, dialogue)
+  const first = await checkModelReply(reply, dialogue)
   if (first.faults.length === 0) return first.written
   for (const fault of first.faults) model.explain(`one more try: ${fault}`)
   const wish =
     'Give the whole reply again. A figure that is your own suggestion may stay, and will be named as unchecked.'
   const again = await dialogue.ask({ reply, message: [...first.faults.slice(0, 20), wish].join('\n') })
-  const second = again && (await checked(again, dialogue))
+  const second = again && (await checkModelReply(again, dialogue))
   return second && second.written.blocks.length >= Math.min(1, first.written.blocks.length)
     ? second.written
     : first.written

@@ -26,8 +26,8 @@ import { dateTimeText, localOf } from '../../values/time.ts'
 import { type Conversation, type ConversationMessage, loadConversation } from '../conversation.ts'
 import { cachedCatalogue } from '../prompt.ts'
 import { linesWithin, reviewHeader } from '../record-text.ts'
-import { estimateLinesTokens, fitting } from '../size.ts'
-import { clockLines, peopleLines, titled } from '../state.ts'
+import { estimateLinesTokens, linesThatFit } from '../size.ts'
+import { clockLines, peopleLines, withTitle } from '../state.ts'
 import { type Archive, DOCUMENTS_TITLE, openArchive, unmatchedLines } from './documents.ts'
 import { loadHistory } from './history.ts'
 import { fieldsText, lookUp, type Printed, printedText, printResult } from './results.ts'
@@ -71,7 +71,7 @@ export interface Fitted {
 }
 
 /** Indents a message's later lines, so that none looks like the start of somebody else's message. */
-const indented = (text: string): string => text.trim().replace(/\n\s*/g, '\n  ')
+const indentLaterLines = (text: string): string => text.trim().replace(/\n\s*/g, '\n  ')
 
 function messageText(message: ConversationMessage, zone: string, isLate: boolean): string {
   const { author, text, forwarded, reply = '' } = message
@@ -84,8 +84,8 @@ function messageText(message: ConversationMessage, zone: string, isLate: boolean
     message.isRepliedTo && '(the new message replies to this one)',
   ]
   const parts = [text, forwarded && `(forwarded:) ${forwarded}`, message.hasPicture && "(a picture that you can't see)"]
-  const line = `${who.filter(Boolean).join(' ')}: ${indented(parts.filter(Boolean).join('\n')) || '(pressed a button)'}`
-  return reply ? `${line}\nNines: ${indented(isLate ? reply : shortened(reply, LONGEST.oldReply))}` : line
+  const line = `${who.filter(Boolean).join(' ')}: ${indentLaterLines(parts.filter(Boolean).join('\n')) || '(pressed a button)'}`
+  return reply ? `${line}\nNines: ${indentLaterLines(isLate ? reply : shortened(reply, LONGEST.oldReply))}` : line
 }
 
 /** Returns as much of a text's start as fits into `room` tokens. */
@@ -127,7 +127,7 @@ function conversationWithin({ messages, others, isCut }: Conversation, zone: str
   const [first, ...rest] = seen.map((message) => texts.get(message))
   const isThreadCut = isCut || texts.size < messages.length
   const lines = [first, isThreadCut && LEFT_OUT, ...rest, UNSEEN[others]].flatMap((line) => line || [])
-  return { lines: titled(CONVERSATION, lines), seen, isThreadCut }
+  return { lines: withTitle(CONVERSATION, lines), seen, isThreadCut }
 }
 const CONVERSATION = '\nTHE THREAD SO FAR. Later messages correct earlier ones, and earlier replies may be out of date.'
 const LEFT_OUT = '(Older messages are left out here.)'
@@ -150,7 +150,7 @@ async function costLines(review: Review, context: Context): Promise<string[]> {
   const costs = costAnswers(await costsOfReview(review, context))
   const lines = costs.map((cost) => fieldsText(cost, review.clock.zone))
   const isTargetOnly = !review.slo && lines.length > 0
-  return titled('What it cost, for each SLO and window. Budgets of different SLOs are never added up.', [
+  return withTitle('What it cost, for each SLO and window. Budgets of different SLOs are never added up.', [
     ...lines,
     ...(isTargetOnly ? ["That SLO isn't saved, so other incidents may have spent more of it."] : []),
   ])
@@ -237,7 +237,7 @@ export async function loadMaterial(
   const waiting = review.waiting.map((what) => `Offered, but not confirmed and not in the record: ${what}`)
   const head = [...reviewHeader(review), ...waiting, ...costs]
   const message = [
-    exchange?.message && `Message from ${mention(asker.person)}: ${indented(exchange.message)}`,
+    exchange?.message && `Message from ${mention(asker.person)}: ${indentLaterLines(exchange.message)}`,
     asker.hasPicture && "(It has a picture that you can't see.)",
     !exchange?.message?.includes(task.request) && task.request,
   ].flatMap((line) => line || [])
@@ -248,18 +248,18 @@ export async function loadMaterial(
     namedDaysLine(talk, clock),
     ...(await peopleLines(everything.join('\n'), context)),
   ]
-  const fittingCalls = titled('\nCalls that may fit:', cachedCatalogue(commands).describe(task.request))
+  const fittingCalls = withTitle('\nCalls that may fit:', cachedCatalogue(commands).describe(task.request))
 
   function within(most: number): Fitted {
     const asked = ['\nTHE NEW MESSAGE', textWithin(message.join('\n'), most / 2)]
     let room = most - estimateLinesTokens([...start, ...asked, ...fittingCalls, ...unmatched])
     /** Prints one part within its share of the remaining room. The parts that matter most are taken first. */
     function take(title: string, lines: (limit: number) => readonly string[], share: number): string[] {
-      const taken = titled(title, lines(room * share - estimateLinesTokens([title])))
+      const taken = withTitle(title, lines(room * share - estimateLinesTokens([title])))
       room -= estimateLinesTokens(taken)
       return taken
     }
-    const all = (lines: readonly string[]) => (limit: number) => fitting(lines, limit)
+    const all = (lines: readonly string[]) => (limit: number) => linesThatFit(lines, limit)
     const record = take('\nTHE RECORD', all(head), SHARE.head)
     const each = (limit: number) => results.map((one) => textWithin(printedText(one), limit / results.length))
     const made = take(
@@ -292,6 +292,6 @@ function historyWithin({ texts, count }: Awaited<ReturnType<typeof loadHistory>>
     `(${plural(left, 'more incident')} left out. "slo similar" and "slo incidents" find them.)`
   if (room <= 0) return []
   if (count === 0) return ['None is logged that may be read here.']
-  const kept = fitting(texts, room - estimateLinesTokens([more(count)]))
+  const kept = linesThatFit(texts, room - estimateLinesTokens([more(count)]))
   return kept.length < count ? [...kept, more(count - kept.length)] : kept
 }

@@ -4,7 +4,7 @@
 
 import { z } from 'zod'
 import type { Commands, Subcommand } from '../../declarations/command.ts'
-import { CALLS, cachedCatalogue, described } from '../prompt.ts'
+import { CALLS, cachedCatalogue, describeSubcommand } from '../prompt.ts'
 
 const INSTRUCTIONS = `You are Nines, a bot in a software team's chat, and you write as a senior, kind SRE would. Do the TASK from the material in the INPUT.
 
@@ -61,10 +61,10 @@ export function systemPrompt(commands: Commands): string {
   const prompt = [
     INSTRUCTIONS,
     `${SEARCH}: Passages on a term or a symptom, from a library with sources. query*`,
-    ...reading.flatMap(([id, subcommand]) => (COMMON.includes(id) ? described(id, subcommand, seen) : [])),
+    ...reading.flatMap(([id, subcommand]) => (COMMON.includes(id) ? describeSubcommand(id, subcommand, seen) : [])),
     `More: ${reading.flatMap(([id]) => (COMMON.includes(id) ? [] : id)).join(', ')}`,
     PROPOSING,
-    ...subcommands.flatMap(([id, subcommand]) => (mayBeProposed(id) ? described(id, subcommand, seen) : [])),
+    ...subcommands.flatMap(([id, subcommand]) => (mayBeProposed(id) ? describeSubcommand(id, subcommand, seen) : [])),
   ].join('\n')
   prompts.set(commands, prompt)
   return prompt

@@ -27,7 +27,7 @@ const MOST_MESSAGES = 200
  * Checks a proposal and pins its values, so that it means the same whoever presses its button. Returns the call, or a
  * text on what's wrong.
  */
-async function checked(proposal: Proposal, sources: Sources, context: Context): Promise<Call | string> {
+async function validateProposal(proposal: Proposal, sources: Sources, context: Context): Promise<Call | string> {
   const subcommand = cachedCatalogue(context.commands).subcommands.get(callName(proposal))
   if (!subcommand) return "there's no such call"
   const { call, faults } = check(proposal, subcommand, sources)
@@ -86,7 +86,7 @@ export async function checkProposals(
   const values: string[] = []
   const faults = proposals.length > MOST_PROPOSED ? [`Propose at most ${MOST_PROPOSED} changes.`] : []
   for (const proposal of proposals.slice(0, MOST_PROPOSED)) {
-    const call = await checked(proposal, sources, context)
+    const call = await validateProposal(proposal, sources, context)
     const fault = typeof call === 'string' ? call : lacksSlo(call, calls, slos)
     if (typeof call === 'string' || fault) faults.push(`Nines refused ${callText(proposal)}: ${fault}.`)
     else {

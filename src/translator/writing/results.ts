@@ -10,7 +10,7 @@ import { cut, shortened } from '../../format/text.ts'
 import { unnamedReply } from '../../replies/plain-text.ts'
 import { TimeoutError, within } from '../../runtime/timeout.ts'
 import { dateTimeText } from '../../values/time.ts'
-import { cachedCatalogue, described } from '../prompt.ts'
+import { cachedCatalogue, describeSubcommand } from '../prompt.ts'
 import { callName } from '../proposals.ts'
 import { callText } from '../state.ts'
 import { isReading, SEARCH } from './prompt.ts'
@@ -35,7 +35,7 @@ export interface Printed {
 
 export const printedText = ({ call, text }: Printed): string => `> ${shortened(callText(call), LONGEST.call)}\n${text}`
 
-const failed = (call: Call, text: string): Printed => ({ call, text, facts: '' })
+const failedResult = (call: Call, text: string): Printed => ({ call, text, facts: '' })
 
 const digits = (value: number): string =>
   value.toLocaleString('en', { maximumFractionDigits: Math.abs(value) < 1 ? 5 : 3, useGrouping: false })
@@ -89,8 +89,8 @@ export function printResult({ call, reply }: Result, zone: string): Printed {
   const working = reply.blocks.findIndex(({ kind }) => kind === 'formula' || kind === 'chart')
   const blocks = working > 0 ? reply.blocks.slice(0, Math.min(working, 2)) : reply.blocks
   const replyText = cut(unnamedReply({ blocks }).replace(/\n+/g, '\n'), LONGEST.reply)
-  if (reply.answer.type === 'refusal') return failed(call, `Not done. Nines asked back: ${replyText}`)
-  if (reply.private) return failed(call, 'Only the asker may see that.')
+  if (reply.answer.type === 'refusal') return failedResult(call, `Not done. Nines asked back: ${replyText}`)
+  if (reply.private) return failedResult(call, 'Only the asker may see that.')
   const figures = cut(fieldsText(reply.answer, zone), LONGEST.figures)
   const text = /\d/.test(figures) ? `${replyText}\nExactly: ${figures}` : replyText
   // The call's own words back no figure. A reply may repeat only some of them, so each word is removed by itself.
@@ -119,7 +119,7 @@ export async function lookUp(call: Call, context: Context, zone: string): Promis
   const id = callName(call)
   if (id === SEARCH || call.command === 'concept') return search(call, context)
   const subcommand = cachedCatalogue(context.commands).subcommands.get(id)
-  if (!subcommand || !isReading(id, subcommand)) return failed(call, "You can't make that call.")
+  if (!subcommand || !isReading(id, subcommand)) return failedResult(call, "You can't make that call.")
   // Each call starts from the record, and not from the last what-if.
   const isolated: Context = {
     ...context,
@@ -136,8 +136,8 @@ export async function lookUp(call: Call, context: Context, zone: string): Promis
     )
     return printResult({ call, reply }, zone)
   } catch (error) {
-    if (error instanceof TimeoutError) return failed(call, 'That took too long.')
+    if (error instanceof TimeoutError) return failedResult(call, 'That took too long.')
     if (!(error instanceof Refusal)) throw error
-    return failed(call, `${error.message}\n${described(id, subcommand)}`)
+    return failedResult(call, `${error.message}\n${describeSubcommand(id, subcommand)}`)
   }
 }

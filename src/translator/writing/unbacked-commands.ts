@@ -7,21 +7,21 @@ import { clean, listText, oneLine } from '../../format/text.ts'
 const MOST_NAMED = 3
 
 /** A command is the same if it's broken into lines differently. */
-const joined = (code: string): string => clean(code).replace(/\\\n/g, ' ')
+const joinContinuedLines = (code: string): string => clean(code).replace(/\\\n/g, ' ')
 
 /** Each line of a code block, and inline code of several words. */
 function commandsIn(markdown: string): string[] {
   const commands = parseParagraphs(markdown).flatMap(({ kind, text }) => {
-    if (kind === 'code') return joined(text).split('\n')
+    if (kind === 'code') return joinContinuedLines(text).split('\n')
     const inline = splitAtCode(text).filter((part, at) => at % 2 === 1 && part.includes(' '))
-    return inline.map((part) => joined(part).replace(/^`+|`+$/g, ''))
+    return inline.map((part) => joinContinuedLines(part).replace(/^`+|`+$/g, ''))
   })
   return commands.map(oneLine).filter((command) => command !== '' && !command.startsWith('# '))
 }
 
 /** Returns a warning, or an empty text if the material has all commands. */
 export function unbackedCommandsText(markdown: string, material: string): string {
-  const known = oneLine(joined(material))
+  const known = oneLine(joinContinuedLines(material))
   // "rm -r /var" isn't backed by "rm -r /var/cache".
   const isBacked = (command: string): boolean =>
     known

@@ -1,7 +1,7 @@
 // Builds outages from values whose roles are known. The learned reader gives the roles in a free question, and `roles.ts` everywhere else.
 
 import type { Outage } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock, Scanned, TextRange } from '../../declarations/values.ts'
 import { dayOf, readDay } from '../day.ts'
@@ -55,12 +55,12 @@ const ENDS =
   /(?<!\b(?:fell|falls?|fallen|keeled|tipped|blew|piled|backed|showed) )\b(?:until|till?|end(?:ed|ing|s)?|finished|back|over|recover(?:ed|y)|resolved|restored|fixed|mitigated|up|clear|normal|(?:working|serving|healthy|fine) again|stopped)(?:\s+(?:again|at|on|\w+day|morning|afternoon|evening|night|since|by|around|about|as of|was|is|it|time|to|only|already|should|be))*:?\s+$/i
 export const isEnd = (text: string, { from }: TextRange): boolean => ENDS.test(text.slice(Math.max(0, from - 60), from))
 
-export const between = (text: string, a: TextRange, b: TextRange): string =>
+export const textBetween = (text: string, a: TextRange, b: TextRange): string =>
   text.slice(Math.min(a.to, b.to), Math.max(a.from, b.from))
 
 /** How far apart two values stand. Another clause is far. */
 function distance(text: string, share: TextRange, time: TextRange): number {
-  const gap = between(text, share, time)
+  const gap = textBetween(text, share, time)
   if (time.from < share.to && /^ ?(?:at|[@(]) ?$/.test(gap)) return 0
   return gap.length + 30 * (gap.match(/[;.?!](?!\d)|;|\band\b|,(?!\d)|\bthen\b|\bplus\b|[\n+|•]/gi)?.length ?? 0)
 }
@@ -89,7 +89,7 @@ function pairUp<T extends TextRange, V extends TextRange>(
 }
 
 /** The values of each outage: a range, a length with or without a time of day, a start and an end, or only a start. */
-function grouped({ text, times }: OutageValues): Scanned[][] {
+function groupValuesByOutage({ text, times }: OutageValues): Scanned[][] {
   const moments = times.filter(({ kind }) => kind === 'time')
   const lengths = times.filter(({ kind }) => kind === 'length')
   const anchors = pairUp(text, lengths, moments.length <= lengths.length ? moments : [])
@@ -131,7 +131,7 @@ function timeOf(
   return ranging(rangeBetween(start.parts ?? {}, end.parts ?? {}))
 }
 
-function writtenAs([first, second]: readonly [Scanned, Scanned?], text: string, day: string | undefined): string {
+function outageAsWritten([first, second]: readonly [Scanned, Scanned?], text: string, day: string | undefined): string {
   const lead = first.kind !== 'time' ? '' : isEnd(text, first) ? 'until ' : second ? '' : 'since '
   const rest = second ? ` ${second.kind === 'length' ? 'for' : lead ? 'from' : 'to'} ${second.text}` : ''
   return `${lead}${day === undefined || ownDay(first) ? '' : `${day} `}${first.text}${rest}`
@@ -191,8 +191,8 @@ const standIn = ({ kind, value }: Scanned, written: string): Outage =>
 /** The nearest day in the same clause. */
 const dayBeside = (range: TextRange, days: readonly Scanned[], text: string): string | undefined =>
   days
-    .filter((each) => !/[,;.?\n]|\b(?:and|plus)\b/i.test(between(text, each, range)))
-    .sort((a, b) => between(text, a, range).length - between(text, b, range).length)[0]?.text
+    .filter((each) => !/[,;.?\n]|\b(?:and|plus)\b/i.test(textBetween(text, each, range)))
+    .sort((a, b) => textBetween(text, a, range).length - textBetween(text, b, range).length)[0]?.text
 
 /**
  * Adds an outage's date, and its zone if it has a clock time.
@@ -218,7 +218,7 @@ export function buildOutages<S extends Share>(
   const { text, shares, isLastWeek } = values
   const times = values.times.map((each) => withPartOfDay(isLastWeek ? ofLastWeek(each) : each, text))
   const days = isLastWeek ? values.days.map(ofLastWeek) : values.days
-  const groups = grouped({ ...values, times }) as [Scanned, Scanned?][]
+  const groups = groupValuesByOutage({ ...values, times }) as [Scanned, Scanned?][]
   // A zone that is named once holds for the other times too.
   const named = times.every(isAbsolute)
     ? undefined
@@ -236,7 +236,7 @@ export function buildOutages<S extends Share>(
     const isShared = first.kind !== 'length' || groups.length === 1 || startsWithDay
     const day = dayBeside(range, days, text) ?? (isShared ? shared : undefined)
     shared = ownDay(first) ?? shared
-    const written = writtenAs(group, text, day)
+    const written = outageAsWritten(group, text, day)
     const question = timeOrLengthQuestion(group, text, {
       day,
       isStrict,
@@ -272,12 +272,14 @@ export function buildOutages<S extends Share>(
     kept.every(
       (each, at) =>
         !each.length &&
-        (at === 0 || /^,? and (?:again )?(?:from )?$/i.test(between(text, kept[at - 1] as TextRange, each))),
+        (at === 0 || /^,? and (?:again )?(?:from )?$/i.test(textBetween(text, kept[at - 1] as TextRange, each))),
     )
   return {
     placed: kept.map((each) => {
       const share = paired.get(each) ?? (isOfAll ? shares[0] : undefined)
-      return share ? { ...each, share, outage: drop({ ...each.outage, percent: share.percent, of: share.of }) } : each
+      return share
+        ? { ...each, share, outage: omitUndefined({ ...each.outage, percent: share.percent, of: share.of }) }
+        : each
     }),
     // "One of four shards, so 25%" says it twice.
     loose: shares.filter((each) => !used.includes(each) && (kept.length !== 1 || each.percent !== used[0]?.percent)),
@@ -319,7 +321,7 @@ function isRestatement(
     const isTwin = (other?: PlacedOutage): other is PlacedOutage =>
       other?.outage.from !== undefined &&
       other.outage.seconds === seconds &&
-      /^ ?[(/] ?$/.test(between(text, one, other))
+      /^ ?[(/] ?$/.test(textBetween(text, one, other))
     const [before, next] = [all[at - 1], all[at + 1]]
     return (isTwin(before) && hasZone(before) && hasZone(one)) || (isTwin(next) && hasZone(next) && !hasZone(one))
   }
@@ -329,13 +331,17 @@ function isRestatement(
   const addsUp = (list: readonly PlacedOutage[]): boolean =>
     list.length > 1 && Math.abs(list.reduce((sum, each) => sum + each.outage.seconds, 0) - seconds) < 1
   const [margin, joins] = isList ? [0, JOINS] : [60, /\+|^ and $|\b(?:plus|another|again)\b/i]
-  if (ranges.some((each) => Math.abs(each.outage.seconds - seconds) <= margin && !joins.test(between(text, one, each))))
+  if (
+    ranges.some(
+      (each) => Math.abs(each.outage.seconds - seconds) <= margin && !joins.test(textBetween(text, one, each)),
+    )
+  )
     return true
   const last = all[at - 1]
-  if (isList) return addsUp(ranges) && !(last && JOINS.test(between(text, last, one)))
+  if (isList) return addsUp(ranges) && !(last && JOINS.test(textBetween(text, last, one)))
   // "Plus 6, sorry, 6 minutes"
   const next = all[at + 1]
-  if (next?.outage.seconds === seconds && /\b(?:sorry|i mean)\W*$/i.test(between(text, one, next))) return true
+  if (next?.outage.seconds === seconds && /\b(?:sorry|i mean)\W*$/i.test(textBetween(text, one, next))) return true
   // "5, 7 and 12 minutes" are three outages.
   const around = `${text.slice(Math.max(0, one.from - 16), one.from)}#${text.slice(one.to, one.to + 24)}`
   const isSum = /total|together|in all|overall|combined|\bsum|(?:=|\bso|makes|that['’]?s) ?#|#[^\d,]*[:(]/i.test(around)

@@ -1,7 +1,7 @@
 // Changes an outage. Follow-ups, what-ifs and corrections of the ledger all go through `applyChange`.
 
 import type { Change, Outage } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { readDay } from '../day.ts'
 import { exact } from '../scan/numbers.ts'
@@ -9,8 +9,8 @@ import { DAY_MS, dateTimeText, isAbsolute, lengthText, localOf, readRange, readT
 import { valuesIn } from '../values.ts'
 
 /** The same outage so many times over. */
-export const repeated = ({ seconds, percent, times = 1 }: Outage, count: number): Outage =>
-  drop({ seconds: (seconds / times) * count, percent, times: count === 1 ? undefined : count })
+export const repeatOutage = ({ seconds, percent, times = 1 }: Outage, count: number): Outage =>
+  omitUndefined({ seconds: (seconds / times) * count, percent, times: count === 1 ? undefined : count })
 
 /** If its zone was only assumed, its new times have none either. */
 export const rewritten = (outage: Outage, isAssumed: boolean): Outage =>
@@ -19,7 +19,7 @@ export const rewritten = (outage: Outage, isAssumed: boolean): Outage =>
     : outage
 
 /** The outage with another length. It keeps its start, unless no calendar has its end. */
-export const lasting = ({ running, written, from, ...outage }: Outage, seconds: number): Outage =>
+export const withDuration = ({ running, written, from, ...outage }: Outage, seconds: number): Outage =>
   rewritten(
     { ...outage, seconds: exact(seconds), ...(from !== undefined && seconds < 1e9 && { from }) },
     written !== undefined,
@@ -40,8 +40,8 @@ export function applyChange(outage: Outage, change: Change, clock: Clock): Outag
   const keepsEnd = change.seconds === undefined && endBy === 0 && factor === 1
   // "20 minutes, until 15:00" counts back from the end.
   const shift = change.end && !change.start ? moved.seconds - seconds : startBy
-  const next = drop({
-    ...(keepsEnd ? { ...moved, seconds } : lasting(moved, seconds)),
+  const next = omitUndefined({
+    ...(keepsEnd ? { ...moved, seconds } : withDuration(moved, seconds)),
     from: moved.from === undefined ? undefined : moved.from + Math.round(shift * 1000),
     percent,
     of,
@@ -57,7 +57,7 @@ export function applyChange(outage: Outage, change: Change, clock: Clock): Outag
 function withTimes(outage: Outage, { start, end, at, day }: Change, clock: Clock): Outage {
   const { from, seconds } = outage
   const placed = (begins: number, to?: number): Outage => ({
-    ...lasting(outage, to === undefined ? seconds : (to - begins) / 1000),
+    ...withDuration(outage, to === undefined ? seconds : (to - begins) / 1000),
     from: begins,
     day: localOf(begins, clock.zone).toPlainDate().toString(),
   })

@@ -5,10 +5,10 @@ import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Quantity } from '../../declarations/values.ts'
 import { compare, equal, type Ratio, ratio, sub, sum } from '../../math/rational.ts'
 import { refuseLeftOver } from '../left-over.ts'
-import { around } from '../nearby-words.ts'
+import { wordsAround } from '../nearby-words.ts'
 import { NUMBER } from '../scan/numbers.ts'
-import { together } from '../spots.ts'
-import { between } from './build.ts'
+import { spotsOfOneValue } from '../spots.ts'
+import { textBetween } from './build.ts'
 
 /** Requests that failed, of all in the window. */
 export interface Counted {
@@ -55,7 +55,7 @@ export function inRequests(passage: Passage): Spot[] {
     if (said !== undefined) return [{ from, to: from + said.length, text: `0 of ${total}` }]
   }
   const numbers = passage.quantities.filter(({ kind }) => kind === 'number')
-  const near = numbers.map((each) => ({ each, ...around(passage, each) }))
+  const near = numbers.map((each) => ({ each, ...wordsAround(passage, each) }))
   const isTotal = ({ before, after }: { before: string; after: string }): boolean =>
     THINGS.test(after) || TOTAL_BEFORE.test(before)
   const bad = (
@@ -66,19 +66,19 @@ export function inRequests(passage: Passage): Spot[] {
     near.find(({ each, after }) => each !== bad && THINGS.test(after)) ??
     near.find(({ each, before }) => each !== bad && TOTAL_BEFORE.test(before) && (bad || SUBJECT.test(passage.text)))
   )?.each
-  if (total) return together(bad ? [total, bad] : [total], `${bad?.text ?? '0'} of ${total.text}`)
+  if (total) return spotsOfOneValue(bad ? [total, bad] : [total], `${bad?.text ?? '0'} of ${total.text}`)
   return bad && !passage.sure ? [{ ...bad, text: `${bad.text} failed` }] : []
 }
 
 const COUNT_WORDS = 'failed failures failing errors errored bad 5xx timeouts requests calls events checks'
 
 /** "300 + 500 of 1M" and "300 of 1M; 500 of 1M" are two counts against one total. */
-function summed(text: string, quantities: readonly Quantity[]): { part: Ratio; whole: Ratio } | undefined {
+function sumCounts(text: string, quantities: readonly Quantity[]): { part: Ratio; whole: Ratio } | undefined {
   const last = quantities.at(-1)
   if (last?.kind !== 'of') return undefined
   const parts = quantities.flatMap((each, at) => {
     const next = quantities[at + 1]
-    if (next && !/[+;]|\b(?:and|plus)\b/.test(between(text, each, next))) return []
+    if (next && !/[+;]|\b(?:and|plus)\b/.test(textBetween(text, each, next))) return []
     return each.kind === 'number' ? each.value : each.kind === 'of' && equal(each.whole, last.whole) ? each.part : []
   })
   return parts.length === quantities.length ? { part: sum(parts), whole: last.whole } : undefined
@@ -90,7 +90,7 @@ function summed(text: string, quantities: readonly Quantity[]): { part: Ratio; w
  */
 export function readCounted(text: string, quantities: readonly Quantity[]): Counted | undefined {
   const [first] = quantities
-  const counted = summed(text, quantities)
+  const counted = sumCounts(text, quantities)
   if (counted) {
     const isGood = quantities.length === 1 && / good$/i.test(text)
     refuseLeftOver(text, quantities, `${COUNT_WORDS} plus then total${isGood ? ' good' : ''}`)

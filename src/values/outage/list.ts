@@ -8,11 +8,11 @@ import { compare, complement, fromNumber, mul, ONE, type Ratio, ratio, toNumber 
 import { cacheRecent } from '../../runtime/recent.ts'
 import { leftOver, refuseLeftOver } from '../left-over.ts'
 import { colonReadings, onlyQuantity, partOf, quantitiesIn } from '../quantity.ts'
-import { overlap, replaced } from '../spots.ts'
+import { overlap, replaceRange } from '../spots.ts'
 import { lengthText } from '../time.ts'
 import { readZone } from '../time-zones.ts'
 import { isTimed, valuesIn } from '../values.ts'
-import { between, isDayOfAny, JOINS, type PlacedOutage, type Share } from './build.ts'
+import { isDayOfAny, JOINS, type PlacedOutage, type Share, textBetween } from './build.ts'
 import { type Placement, placeValues } from './place.ts'
 import { announcedList } from './quantities.ts'
 import { takesOff } from './roles.ts'
@@ -46,7 +46,7 @@ export const sharesIn = (text: string, quantities: readonly Quantity[], times: r
   quantities.flatMap((each) => {
     const share = partOf(each)
     const isCount = each.kind === 'of' && compare(each.whole, MANY) >= 0
-    if (!share || (isCount && times.every((time) => SEPARATOR.test(between(text, time, each))))) return []
+    if (!share || (isCount && times.every((time) => SEPARATOR.test(textBetween(text, time, each))))) return []
     const isGood = sparedIn(text).some((range) => overlap(range, each))
     const impact = isGood ? complement(share) : share
     const { n, d } = each.kind === 'of' ? { n: each.part.n, d: each.whole.n } : share
@@ -69,7 +69,7 @@ const IN_BRACKETS = /^\s*(?:\p{L}+\s*)?\(\s*(?:~|about |for )?$/iu
 
 /** Whether they're two lengths for one outage: "1h of 2h", "10m to 20m", "14:02-14:49 (57 min)". */
 export function areRivals(text: string, one: PlacedOutage, next: PlacedOutage): boolean {
-  const gap = between(text, one, next)
+  const gap = textBetween(text, one, next)
   return ONE_OR_OTHER.test(gap) || (!one.length && next.length !== undefined && IN_BRACKETS.test(gap))
 }
 
@@ -89,7 +89,7 @@ function whichLength(text: string, one: PlacedOutage, next: PlacedOutage): Refus
       ? `${quoted(text.slice(both.from, both.to))} has two durations. How long was the outage?`
       : `From start to end it's ${first}, but you also say ${second}. Which one is right?`,
     EXAMPLE,
-    [first, second].map((each) => replaced(text, both, each)),
+    [first, second].map((each) => replaceRange(text, both, each)),
   )
 }
 
@@ -113,7 +113,7 @@ const GOOD_WORDS = 'good fine healthy success succeeded successful available ava
 
 /** The first word between two outages that may do something else than add them up: "1h minus 10m". */
 export function wordBetween(text: string, one: TextRange, next: TextRange): string | undefined {
-  const gap = between(text, one, next)
+  const gap = textBetween(text, one, next)
   const isJoined = SEPARATOR.test(gap) || JOINS.test(gap)
   if (isJoined) return foreignWords(gap).find((word) => leftOver(word, [], `${WORDS} ${GOOD_WORDS}`))
   return leftOver(gap, valuesIn(gap), `${WORDS} ${GOOD_WORDS}`)
@@ -151,7 +151,7 @@ function rolesIn(text: string): Pick<Placement, 'role' | 'value'>[] {
       return /^[\d.]+$/.test(value.text)
         ? { ...value, amount: fromNumber(value.value), text: lengthText(value.value) }
         : []
-    return multiplied(asLength(duration), placements[at + 1])
+    return applyMultiplier(asLength(duration), placements[at + 1])
   })
   // Here "503s" is no status code.
   const others = durations.filter((each) => !values.some((value) => overlap(each, value))).map(asLength)
@@ -161,7 +161,7 @@ function rolesIn(text: string): Pick<Placement, 'role' | 'value'>[] {
 }
 
 /** "10m x3", "10m twice" */
-function multiplied(length: Scanned, next: Placement | undefined): Scanned {
+function applyMultiplier(length: Scanned, next: Placement | undefined): Scanned {
   const isFactor =
     next?.value.kind === 'times' &&
     ['', 'each'].includes(next.before.trim()) &&
@@ -186,7 +186,7 @@ function refuseShare(share: ListedShare, text: string): void {
     throw new Refusal('bad-share', `The share in ${quoted(text)} has to be above 0% and at most 100%.`, EXAMPLE)
   const gauge = gaugeAround(text, share)
   if (!gauge) return
-  const likely = ['', share.text].map((each) => replaced(text, gauge, each).trim())
+  const likely = ['', share.text].map((each) => replaceRange(text, gauge, each).trim())
   const question = `Is ${quoted(text.slice(gauge.from, gauge.to))} the share that was hit? Tell me what to count.`
   throw new Refusal('bad-share', question, EXAMPLE, likely)
 }
@@ -198,7 +198,7 @@ function inList({ code, message, likely }: Refusal, { from, to, length }: Listed
   // The day of a plain length stands outside its place, so a reading would say it twice.
   const isOnlyLength = length?.from === from && length.to === to && lead === ''
   if (isOnlyLength) return new Refusal('bad-when', message, EXAMPLE)
-  const readings = likely.map((time) => replaced(text, { from: from - lead.length, to }, time))
+  const readings = likely.map((time) => replaceRange(text, { from: from - lead.length, to }, time))
   return new Refusal(code, message, EXAMPLE, readings)
 }
 
@@ -235,7 +235,7 @@ export function listIn(text: string, clock: Clock): readonly Listed[] {
   const open = placed.find(isOpen)
   const colon = open && quantitiesIn(text).find((each) => each.kind === 'colon' && overlap(each, open))
   if (colon) {
-    const likely = colonReadings(colon.text).map((each) => replaced(text, colon, each))
+    const likely = colonReadings(colon.text).map((each) => replaceRange(text, colon, each))
     throw new Refusal('no-unit', `Is ${quoted(colon.text)} in hours or in minutes?`, EXAMPLE, likely)
   }
   if (placed.every(isOpen)) return []

@@ -2,7 +2,7 @@
 
 import type { Report } from '../../declarations/message.ts'
 import type { Change, Outage } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { lengthText } from '../time.ts'
@@ -120,5 +120,5 @@ export function readImpact(text: string, clock: Clock): Pick<Change, 'percent' |
   const { change, problem, doubts, when } = readReport(withDifference(words), clock)
   if (problem || doubts.length > 0 || when !== '' || change.percent === undefined)
     throw unclearShare(text) ?? badShare()
-  return drop({ percent: change.percent, of: change.of })
+  return omitUndefined({ percent: change.percent, of: change.of })
 }

@@ -1,7 +1,7 @@
 // Reads and prints the phases of one incident: "19:02-23:20; 23:20-00:16 50%; since 01:00 10%".
 
 import type { Outage } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import { quoted, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { DAY_MS, dateTimeText, localOf, type Range, rangeText, readRange, readTime } from '../time.ts'
@@ -32,7 +32,7 @@ function readPhase(part: string, clock: Clock, near: number | undefined, after: 
   if (change.planned !== undefined) throw badWhen("Planned work can't be a phase. Log it as an incident of its own.")
   const { from, to } = range()
   const day = localOf(from, clock.zone).toPlainDate().toString()
-  return drop({ seconds: (to - from) / 1000, from, day, running, percent: change.percent, of: change.of })
+  return omitUndefined({ seconds: (to - from) / 1000, from, day, running, percent: change.percent, of: change.of })
 }
 
 /** In "14:00-14:30; 14:30-15:00 yesterday" the day is that of both. Gives a time near which the first phase is before the dated one. */
@@ -82,7 +82,7 @@ export function printPhase(
   const time = running
     ? `since ${dateTimeText(from, zone)}${suffix}`
     : rangeText({ from, to: from + seconds * 1000 }, zone, suffix)
-  return [time, printImpact(drop({ percent, of }))].filter(Boolean).join(' ')
+  return [time, printImpact(omitUndefined({ percent, of }))].filter(Boolean).join(' ')
 }
 
 /** A list of outages in groups, each of which is one incident. */

@@ -4,7 +4,7 @@ import type { Scanned, TextRange } from '../../declarations/values.ts'
 import { minutesOf } from '../clock-time.ts'
 import { keywords } from '../review/keywords.ts'
 import { isTimed, valuesIn } from '../values.ts'
-import { between } from './build.ts'
+import { textBetween } from './build.ts'
 import { phrasesIn } from './clauses.ts'
 import { type Beside, type OutageRole, ROLE_RULES } from './roles.ts'
 import { isPlainReport } from './vocabulary.ts'
@@ -20,7 +20,7 @@ function withUnit(value: Scanned, lengths: readonly Scanned[], text: string): Sc
   if (value.kind !== 'number' || lengths.length === 0) return value
   const next = lengths.find(({ from }) => from > value.from)
   const around = `${text.slice(0, value.from)}#${text.slice(value.to)}`
-  const isListed = next && /^(?:, \d+)*,? (?:and|\+) $/.test(between(text, value, next))
+  const isListed = next && /^(?:, \d+)*,? (?:and|\+) $/.test(textBetween(text, value, next))
   const goesOn = /# of (?:them|those|which)\b|\b(?:of which|another|plus) #(?:\W*$|,| (?:were|on|at|planned)\b)/i.test(
     around,
   )

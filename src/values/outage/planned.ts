@@ -1,7 +1,7 @@
 // Tells whether a phrase calls an outage planned work, which spends no budget.
 
 import type { TextRange } from '../../declarations/values.ts'
-import { blanked } from '../values.ts'
+import { blankOut } from '../values.ts'
 import { CAUSE, phrasesIn } from './clauses.ts'
 import { foreignWords, isCommonWord, withoutValues } from './vocabulary.ts'
 
@@ -28,7 +28,7 @@ const ANSWERED_NO = new RegExp(
  */
 export const withAnsweredPlanned = (text: string, taken: readonly TextRange[]): string =>
   text.replace(ANSWERED_NO, (words, at: number) => {
-    const before = blanked(text, taken).slice(phrasesIn(text).find(({ to }) => at < to)?.from, at)
+    const before = blankOut(text, taken).slice(phrasesIn(text).find(({ to }) => at < to)?.from, at)
     return OF_OUTAGE.test(withoutValues(before)) ? 'unplanned'.padStart(words.length) : words
   })
 

@@ -7,7 +7,7 @@ import { cacheRecent } from '../../runtime/recent.ts'
 import { quantitiesIn } from '../quantity.ts'
 import { overlap } from '../spots.ts'
 import { isTimed, valuesIn } from '../values.ts'
-import { between } from './build.ts'
+import { textBetween } from './build.ts'
 import { placeValues } from './place.ts'
 import { TROUBLE } from './roles.ts'
 import { WORD_BEFORE_TIME } from './time-or-length.ts'
@@ -43,7 +43,7 @@ function mayJoin(value: Scanned, text: string): boolean {
 
 function continues(group: readonly Scanned[], next: Scanned, text: string): boolean {
   const last = group.at(-1) as Scanned
-  const gap = between(text, last, next).toLowerCase().replace(/^\)/, '')
+  const gap = textBetween(text, last, next).toLowerCase().replace(/^\)/, '')
   // "14:02-14:49 (47m)"
   if (last.kind === 'range' && next.kind === 'length')
     return gap === ' (' && text[next.to] === ')' && mayJoin(next, text)

@@ -3,16 +3,16 @@
 
 import type { Report } from '../../declarations/message.ts'
 import type { Change, Outage } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Clock, Scanned, TextRange } from '../../declarations/values.ts'
 import { listText } from '../../format/text.ts'
 import { exact } from '../scan/numbers.ts'
 import { matchesOf } from '../scan/patterns.ts'
 import { DAY_MS } from '../time.ts'
-import { blanked, hasTime, valuesIn, withoutDenied } from '../values.ts'
-import { between, isDayOfAny, isEnd, JOINS, type PlacedOutage, type Share } from './build.ts'
-import { lasting } from './change.ts'
+import { blankOut, hasTime, valuesIn, withoutDenied } from '../values.ts'
+import { isDayOfAny, isEnd, JOINS, type PlacedOutage, type Share, textBetween } from './build.ts'
+import { withDuration } from './change.ts'
 import { noteStart, phrasesIn } from './clauses.ts'
 import { noteOf, valuesInNote } from './note.ts'
 import { type Placement, placeValues } from './place.ts'
@@ -54,7 +54,8 @@ function shareOf({ value, role, before, after }: Placement): Share {
 function changeBy(each: Placement, text: string, { start }: Change): Change {
   const { value, role, before, after } = each
   if (role === 'day') return { day: value.text }
-  if (role === 'hit' || role === 'spared') return drop({ percent: shareOf(each).percent, of: shareOf(each).of })
+  if (role === 'hit' || role === 'spared')
+    return omitUndefined({ percent: shareOf(each).percent, of: shareOf(each).of })
   if (role === 'difference') {
     const by = /^ (?:shorter|sooner|faster|quicker|less|earlier)/i.test(after) ? -value.value : value.value
     return BEGAN.test(before) && /^ (?:earlier|sooner|later)/i.test(after) ? { startBy: by } : { endBy: by }
@@ -110,7 +111,7 @@ export function readReport(written: string, clock: Clock, taken: readonly TextRa
     return { ...NOTHING, problem: badWhen(`I can only read ${MOST_OUTAGES} outages at once.`) }
   const spelled = withAnsweredPlanned(written, taken)
   const colon = noteStart(spelled)
-  const head = blanked(spelled, taken).slice(0, colon)
+  const head = blankOut(spelled, taken).slice(0, colon)
   const text = isTyped ? head : withoutDenied(head)
   const all = placeValues(text, isTyped)
   const playing = (...roles: readonly OutageRole[]): Placement[] => all.filter(({ role }) => roles.includes(role))
@@ -128,7 +129,7 @@ export function readReport(written: string, clock: Clock, taken: readonly TextRa
     ...unclear(placed, all, text, clock),
     // A typed line asks about a place in its own way.
     ...(isTyped ? [] : [unclearPlace(text, times, clock) ?? []].flat()),
-    ...(isTyped ? [] : [...overlapping(placed), ...(placed[0] && !shares[0] ? vagueShares(text) : [])]),
+    ...(isTyped ? [] : [...overlappingOutages(placed), ...(placed[0] && !shares[0] ? vagueShares(text) : [])]),
     ...unreadWords(text, all),
     ...minutesBesideHour(text, all),
     ...(isTyped ? plannedDuringOutage(placed, phrases.outages) : []),
@@ -144,7 +145,7 @@ export function readReport(written: string, clock: Clock, taken: readonly TextRa
     )
     .join(' ')
   const problem = problemOf(placed, all, when, isTyped)
-  const inWords = drop({
+  const inWords = omitUndefined({
     planned: phrases.planned,
     factor: factorIn(text),
     percent: !isTyped && EVERYBODY.test(text) ? 100 : undefined,
@@ -207,7 +208,7 @@ function applyAdjustments(given: readonly Outage[], adjustments: readonly Placem
 function deduct([only, other]: readonly Outage[], seconds: number): readonly Outage[] | undefined {
   if (!only || other || seconds >= only.seconds) return undefined
   const { from, ...unclocked } = only
-  return [lasting(unclocked, only.seconds - seconds)]
+  return [withDuration(unclocked, only.seconds - seconds)]
 }
 
 /** Undefined unless the count agrees with the outages, or clearly multiplies a single length. */
@@ -234,7 +235,7 @@ export function overlapInTime(a: Outage, b: Outage): boolean {
 }
 
 /** Two ranges at once are mostly those of two services, unless their shares differ. */
-const overlapping = (placed: readonly PlacedOutage[]): PlacedOutage[] =>
+const overlappingOutages = (placed: readonly PlacedOutage[]): PlacedOutage[] =>
   placed.filter(({ outage: b }, at) => {
     const a = placed[at - 1]?.outage
     return a !== undefined && a.percent === b.percent && overlapInTime(a, b)
@@ -257,7 +258,7 @@ function unclear(placed: readonly PlacedOutage[], all: readonly Placement[], tex
   const unjoined = placed.filter((each, at) => {
     const last = placed[at - 1]
     if (!last) return false
-    const gap = between(text, last, each)
+    const gap = textBetween(text, last, each)
     const isAlike = (last.outage.from === undefined) === (each.outage.from === undefined)
     const isListed =
       isAlike &&

@@ -3,7 +3,7 @@
 
 import type { Scanned, TextRange } from '../../declarations/values.ts'
 import { isStop, words } from '../scan/words.ts'
-import { replaced } from '../spots.ts'
+import { replaceRange } from '../spots.ts'
 import { lengthText, withReading } from '../time.ts'
 import { isTimed } from '../values.ts'
 import { isEnd, JOINS } from './build.ts'
@@ -35,7 +35,7 @@ const TIES: ReadonlySet<string> = new Set(
 
 /** The line with the outage's time in other words, and without the number. */
 const rewritten = (text: string, time: Scanned, number: TextRange, by: string): string =>
-  replaced(replaced(text, number, ''), time, by)
+  replaceRange(replaceRange(text, number, ''), time, by)
 
 function asFactor(text: string, time: Scanned, { value, before, after }: Placement): NumberMeaning[] {
   const [sign = ''] = /(?<!\p{L})[x×*] ?$/iu.exec(before) ?? []
@@ -96,7 +96,7 @@ function unclearAside(text: string, time: Scanned, placement: Placement): Unclea
   if (readings.length === 0) return undefined
   const question = `${doubtText([value.text])} Should I count it, or is it part of the note?`
   const start = value.from - before.length
-  const asNote = role === 'aside' ? text : replaced(text, { from: start, to: start }, ':')
+  const asNote = role === 'aside' ? text : replaceRange(text, { from: start, to: start }, ':')
   return { from: value.from, to: value.to, question, readings: [...readings, { label: IN_NOTE, text: asNote }] }
 }
 

@@ -10,7 +10,7 @@ import { foreignDate, foreignDayName } from '../foreign-days.ts'
 import { matchesOf } from '../scan/patterns.ts'
 import { WEEKDAY } from '../scan/times.ts'
 import { isStop } from '../scan/words.ts'
-import { replaced } from '../spots.ts'
+import { replaceRange } from '../spots.ts'
 import { isAbsolute, lengthText, readRange, readTime } from '../time.ts'
 import { leadingPlace } from '../time-zones.ts'
 import { isShare, isTimed, namesDay, valuesIn } from '../values.ts'
@@ -36,8 +36,8 @@ export function inNoteOr(text: string, range: TextRange, what: string, label: st
     ...range,
     question: `Is ${quoted(word)} ${what}, or part of the note?`,
     readings: [
-      { label, text: replaced(text, range, plain) },
-      { label: IN_NOTE, text: replaced(text, range, ''), note: word },
+      { label, text: replaceRange(text, range, plain) },
+      { label: IN_NOTE, text: replaceRange(text, range, ''), note: word },
     ],
   }
 }
@@ -139,7 +139,7 @@ const unclearFraction: Finder = (text, values, clock) => {
   const today = todayOf(clock)
   const days = daysMeant(value.text, today).map((day) => ({
     label: weekdayText(day, today),
-    text: replaced(text, value, day.toString()),
+    text: replaceRange(text, value, day.toString()),
   }))
   const readings = [...days, { label: 'The share', text }]
   const { from, to } = value
@@ -268,7 +268,7 @@ const unclearLength = (text: string): UnclearWord | undefined =>
       const range = { from, to: from + words.length }
       const readings = read(first, second).map(([label, plain = label]) => ({
         label,
-        text: replaced(text, range, plain),
+        text: replaceRange(text, range, plain),
       }))
       return { ...range, question: `What do you mean by ${quoted(words)}?`, readings }
     })
@@ -285,8 +285,8 @@ const unclearNo: Finder = (text, values) =>
     const range = { from, to: from + whole.length }
     const readings = [
       // A typed "yes" takes the first.
-      { label: 'Planned', text: replaced(text, range, ' planned: no ') },
-      { label: 'Not planned', text: replaced(text, range, ' unplanned: ') },
+      { label: 'Planned', text: replaceRange(text, range, ' planned: no ') },
+      { label: 'Not planned', text: replaceRange(text, range, ' unplanned: ') },
     ]
     return { from, to: from + word.length, question: 'Was that planned work, which spends no budget?', readings }
   })[0]

@@ -1,7 +1,7 @@
 // Reads an alert: first whether it's firing or resolved, and only then its times, its share and its title.
 
 import { unlessRefused } from '../../declarations/refusal.ts'
-import { type Maybe, present } from '../../declarations/reply.ts'
+import { compact, type Maybe } from '../../declarations/reply.ts'
 import type { Clock, Scanned } from '../../declarations/values.ts'
 import type { Ms } from '../../store/schema.ts'
 import { todayOf } from '../day.ts'
@@ -70,7 +70,7 @@ export function timeOfAlert(text: string, sent: Clock): string {
   const state = stateOfAlert(text)
   const values = valuesIn(text).filter((value) => isOutageTime(value, text.slice(0, value.from), state))
   const [day] = textsOfKind(values, 'day')
-  for (const words of present(possibleTimes(text, values, state))) {
+  for (const words of compact(possibleTimes(text, values, state))) {
     const when = day === undefined || words === 'since now' ? words : `${day}, ${words}`
     const time = unlessRefused(() => resolveTime(when, state, sent))
     if (time !== undefined) return time

@@ -2,7 +2,7 @@
 
 import { matchesInAnyScript } from '../../format/text.ts'
 import type { LineToKeep } from './labels.ts'
-import { type Item, splitLabel, unescaped } from './sections.ts'
+import { type Item, splitLabel, unescapeMarkdown } from './sections.ts'
 
 const COLUMNS = {
   owner: /owner|assignee|assigned|\bwho\b|responsible|\bdri\b/i,
@@ -65,7 +65,7 @@ function actionOf(written: string, isDone: boolean): LineToKeep {
   const text = owner
     ? rest
     : bare.replace(/^\*\*(\p{L}+)(?::\*\*|\*\*(?::| [-–—])) |^(\p{Lu}\p{Ll}+) [-–—] /u, '$1$2: ')
-  return { kind: 'action', text: unescaped(text), owner, done: bare !== marked || (isDone && !isOpen) ? 1 : 0 }
+  return { kind: 'action', text: unescapeMarkdown(text), owner, done: bare !== marked || (isDone && !isOpen) ? 1 : 0 }
 }
 
 const flatText = ({ text, children }: Item): string => [text, ...children.map(flatText)].join(' – ')
@@ -96,7 +96,10 @@ export function listedActions(items: readonly Item[], isDone: boolean): Listed[]
         ? isDone || details.some((each) => matchesInAnyScript(IS_DONE, each.text))
         : matchesInAnyScript(IS_DONE, status),
     )
-    const action = { ...itemAction, text: [itemAction.text, ...details.map(flatText).map(unescaped)].join(' – ') }
+    const action = {
+      ...itemAction,
+      text: [itemAction.text, ...details.map(flatText).map(unescapeMarkdown)].join(' – '),
+    }
     return [
       { ...action, owner: given('owner') ?? itemAction.owner, due: given('due') },
       ...listedActions(tasks, isDone),
@@ -122,6 +125,6 @@ export function tabledActions([head = [], ...rows]: readonly (readonly string[])
     const isMarked =
       isTicked || (cells[status] ? saysSo(cells[status]) : cells.some((cell) => cell !== text && saysSo(cell)))
     const action = actionOf(text, isMarked || (isDone && !cells[status]))
-    return { ...action, owner: unescaped(cells[owner] ?? '') || action.owner, due: cells[due] || undefined }
+    return { ...action, owner: unescapeMarkdown(cells[owner] ?? '') || action.owner, due: cells[due] || undefined }
   })
 }

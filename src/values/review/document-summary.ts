@@ -4,7 +4,7 @@ import { daysMeant } from '../day.ts'
 import type { Passage } from '../timeline/left-over.ts'
 import { dayIn, stampsIn } from '../timeline/stamps.ts'
 import { kindOfLabel, type LineKind } from './kinds.ts'
-import { type Part, type Section, splitLabel, splitParts, unescaped } from './sections.ts'
+import { type Part, type Section, splitLabel, splitParts, unescapeMarkdown } from './sections.ts'
 
 export interface KnownSection extends Section {
   readonly kind: LineKind | undefined
@@ -55,7 +55,7 @@ export const passagesOf = (title: string, sections: readonly KnownSection[]): re
     .filter(({ kind }) => kind !== 'timeline' && kind !== 'action')
     .flatMap((section) =>
       [...(sumsUp(section.heading) ? [section.heading] : []), ...textsIn(section)].map((text) => ({
-        text: unescaped(text).replaceAll('*', ''),
+        text: unescapeMarkdown(text).replaceAll('*', ''),
         isSummary: isSummary(text, section),
       })),
     ),

@@ -19,7 +19,7 @@ import {
   splitLabel,
   splitParts,
   splitSections,
-  unescaped,
+  unescapeMarkdown,
 } from './sections.ts'
 import { readSeverity } from './severity.ts'
 
@@ -146,13 +146,13 @@ const itemText = ({ text, children }: Item): string =>
   children.length === 0 ? text : `${text.replace(/[.:]$/, '')}: ${children.map(itemText).join('; ')}`
 
 const plainText = (text: string): string =>
-  unescaped(text.replace(/^([*_])(?!\1)(.*)\1$/s, '$2').replace(/^> ?|^\[[ xX]\] /, ''))
+  unescapeMarkdown(text.replace(/^([*_])(?!\1)(.*)\1$/s, '$2').replace(/^> ?|^\[[ xX]\] /, ''))
 
 /** The line that a label such as "**Impact:**" makes of a text. */
-function labelled(text: string, kinds: readonly LineKind[] = LINE_KINDS): LineToKeep | undefined {
+function labelledLine(text: string, kinds: readonly LineKind[] = LINE_KINDS): LineToKeep | undefined {
   const [label = '', rest = ''] = splitLabel(text) ?? []
   const kind = kinds.find((each) => each === kindOfLabel(label) && each !== 'timeline')
-  return kind && rest ? { kind, text: unescaped(rest) } : undefined
+  return kind && rest ? { kind, text: unescapeMarkdown(rest) } : undefined
 }
 
 function textsOf(part: Part): readonly string[] {
@@ -206,7 +206,7 @@ function readStatements(parts: readonly Part[], kind: LineKind, { headings }: Kn
       if (CAUSES.includes(kind) && UNSURE.test(hedge))
         return { kind: RULED_OUT.test(hedge) ? 'ruled-out' : 'guess', text: plainText(text) }
       if (CAUSES.includes(kind) && isGuess(text)) return { kind: 'guess', text: plainText(text) }
-      return (text.startsWith('**') && labelled(text)) || { kind, text: plainText(text) }
+      return (text.startsWith('**') && labelledLine(text)) || { kind, text: plainText(text) }
     })
     return [...prompts, ...lines]
   })
@@ -222,12 +222,14 @@ function readFields(parts: readonly Part[], { heading }: KnownSection): Found[] 
     part.kind === 'table' && part.rows.every((cells) => cells.length === 2)
       ? part.rows
           .map(([label = '', value]) => `${label.replace(/[*:]/g, '')}: ${value}`)
-          .filter((text, at) => at > 0 || labelled(text))
+          .filter((text, at) => at > 0 || labelledLine(text))
       : textsOf(part),
   )
-  const lines = texts.flatMap((text) => labelled(text) ?? []).filter(({ kind, text }) => !isPrompt(text, kind, true))
+  const lines = texts
+    .flatMap((text) => labelledLine(text) ?? [])
+    .filter(({ kind, text }) => !isPrompt(text, kind, true))
   if (heading && lines.length === 0) return parts.length > 0 ? [heading] : []
-  const rest = texts.filter((text) => !labelled(text)).map((text) => splitLabel(text)?.[0] ?? text)
+  const rest = texts.filter((text) => !labelledLine(text)).map((text) => splitLabel(text)?.[0] ?? text)
   const isDateOrZone = (text: string): boolean =>
     text.split(' ').length < 9 && (dayIn(text) ?? zoneIn(text)) !== undefined
   return [...lines, ...rest.filter((text) => !READ_ELSEWHERE.test(text) && !isDateOrZone(text))]
@@ -247,7 +249,7 @@ function readSection(section: KnownSection): Found[] {
 }
 
 /** The texts of a timeline's sections that belong to none of its times. */
-function untimed(sections: readonly KnownSection[], timeline: string): readonly string[] {
+function untimedTexts(sections: readonly KnownSection[], timeline: string): readonly string[] {
   const wordsIn = (text: string): string[] => text.toLowerCase().match(/\p{L}{4,}/gu) ?? []
   const kept = new Set(readLayout(timeline).entries.flatMap(({ text }) => wordsIn(text)))
   return sections
@@ -283,7 +285,7 @@ function outline(text: string, isKnown = false) {
 export function readPostmortem(text: string, isKnown = false, name = ''): Postmortem | undefined {
   const { fields, named, sections } = outline(text, isKnown) ?? {}
   if (!sections || !fields) return undefined
-  const title = unescaped(named?.replace(/^(?:incident )?(?:post-?mortem|report|review)\s*[:–—-]\s*/i, '') ?? '')
+  const title = unescapeMarkdown(named?.replace(/^(?:incident )?(?:post-?mortem|report|review)\s*[:–—-]\s*/i, '') ?? '')
   const textOf = (someSections: readonly Section[]): string =>
     someSections.flatMap(({ heading, rows }) => [heading, ...rows]).join('\n')
   const timed = timedSections(sections)
@@ -301,11 +303,11 @@ export function readPostmortem(text: string, isKnown = false, name = ''): Postmo
   const found: Found[] = [
     ...(title ? [{ kind: 'title' as const, text: title }] : []),
     ...[...fields].flatMap(([key, value]): Found[] =>
-      READ_ELSEWHERE.test(key) || !value ? [] : [labelled(`${key.replaceAll('_', ' ')}: ${value}`) ?? key],
+      READ_ELSEWHERE.test(key) || !value ? [] : [labelledLine(`${key.replaceAll('_', ' ')}: ${value}`) ?? key],
     ),
     // A section that stands in for the timeline isn't left out.
     ...sections.flatMap((each) => readSection(each).filter((found) => typeof found !== 'string' || !isTimed.has(each))),
-    ...untimed(
+    ...untimedTexts(
       timed.filter(({ kind }) => kind === 'timeline'),
       timeline,
     ),
@@ -321,7 +323,9 @@ export function readPostmortem(text: string, isKnown = false, name = ''): Postmo
     latest: latestDay([title, name, fields.get('date') ?? ''], passages),
     passages: [
       ...passages,
-      ...ofPage.filter((each) => labelled(each)?.kind === 'impact').map((each) => ({ text: each, isSummary: true })),
+      ...ofPage
+        .filter((each) => labelledLine(each)?.kind === 'impact')
+        .map((each) => ({ text: each, isSummary: true })),
     ],
     ...(events && day && /\d/.test(day) && { borrowedDay: day }),
     ...(lead && !saysNothing(lead.text) && { lead }),

@@ -1,7 +1,7 @@
 // Finds the lines that a message asks to keep: "root cause: …", "add an action to …", "note that …". Their text stays word for word.
 
 import { matchesInAnyScript } from '../../format/text.ts'
-import { withoutSlips } from '../scan/slips.ts'
+import { withoutTypos } from '../scan/slips.ts'
 import { keywords } from './keywords.ts'
 import { BARE_LABELS, KINDS, kindOfLabel, LABEL, type LineKind } from './kinds.ts'
 
@@ -76,7 +76,7 @@ const DESTINATION = new RegExp(
 )
 
 /** "The bridge opened at 20:11, pls add in timeline": what's left without the order is the line. */
-function ordered(line: string): LineToKeep | undefined {
+function lineFromInstruction(line: string): LineToKeep | undefined {
   const order = ORDER.exec(line)
   const lead = line.slice(0, order?.index)
   const rest = line.slice(lead.length + (order?.[0].length ?? 0))
@@ -96,12 +96,12 @@ function labelledIn(line: string): LineToKeep | undefined {
     .trim()
     .replace(/^([*_]{1,2})([^*_]+)\1/, '$2')
     .replace(/^[[【(#]([a-z][a-z -]{1,24})[\]】)]:? ?/i, '$1: ')
-    .replace(/^[^:\d]{1,24}(?=: )/, withoutSlips)
+    .replace(/^[^:\d]{1,24}(?=: )/, withoutTypos)
   const groups = WAYS.values()
     .map((way) => way.exec(plain)?.groups)
     .find(Boolean)
   if (!groups || (groups.remark && kindOfLabel(groups.label ?? '') === 'note' && LABEL_IN_REMARK.test(groups.remark)))
-    return looselyLabelled(plain) ?? ordered(plain)
+    return looselyLabelled(plain) ?? lineFromInstruction(plain)
   const { remark = '', lead = '', label = 'note', owner, text = '' } = groups
   // In "down 20 minutes, cause: dns" the outage comes first.
   if (/\d/.test(remark)) return undefined

@@ -133,7 +133,7 @@ function addText({ parts, open }: ParsedSections, row: string, followsText: bool
   else parts.push({ kind: 'paragraph', text })
 }
 
-export const unescaped = (text: string): string => text.replace(/\\([\\`*_[\]<>|~#&.+-])/g, '$1').trim()
+export const unescapeMarkdown = (text: string): string => text.replace(/\\([\\`*_[\]<>|~#&.+-])/g, '$1').trim()
 
 /** "**Impact:** nobody could log in" */
 export function splitLabel(text: string): readonly [label: string, rest: string] | undefined {

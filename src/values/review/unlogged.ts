@@ -5,10 +5,10 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Outage } from '../../declarations/outage.ts'
-import { drop } from '../../declarations/question.ts'
+import { omitUndefined } from '../../declarations/question.ts'
 import type { Subject } from '../../declarations/thread.ts'
 import type { ReviewKey, Writes } from '../../store/reviews.ts'
-import { FIRST_REVISION, revised } from '../../store/revisions.ts'
+import { FIRST_REVISION, revisionColumns } from '../../store/revisions.ts'
 import { detailsOf, type UnloggedRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { groupedByIncident } from '../outage/phases.ts'
@@ -29,7 +29,9 @@ const soFar = (outage: Outage, now: number): Outage =>
   outage.running && outage.from && outage.from < now ? { ...outage, seconds: (now - outage.from) / 1000 } : outage
 
 function areSame(a: Phases, b: Phases): boolean {
-  const [one, other] = [a, b].map((all) => all.map((each) => drop({ ...each, ...(each.running && { seconds: 0 }) })))
+  const [one, other] = [a, b].map((all) =>
+    all.map((each) => omitUndefined({ ...each, ...(each.running && { seconds: 0 }) })),
+  )
   return isDeepStrictEqual(one, other)
 }
 
@@ -61,7 +63,7 @@ export const newUnlogged = (
 export const revisedUnlogged = (row: Unlogged, to: Partial<Unlogged>): Unlogged => ({
   ...row,
   ...to,
-  ...revised(row, ['outages', 'service', 'target', 'removed']),
+  ...revisionColumns(row, ['outages', 'service', 'target', 'removed']),
 })
 
 /** Whether a row is of the SLO or the service that the subject names. */

@@ -15,10 +15,10 @@ const SHORT_FORMS: Readonly<Record<string, string>> = {
   havent: "haven't",
 }
 
-const sorted = (word: string): string => [...word].sort().join('')
+const sortLetters = (word: string): string => [...word].sort().join('')
 
 /** Two swapped letters, or any one slip in a long word. A short word is one slip from too many others. */
-function corrected(word: string): string {
+function correctTypo(word: string): string {
   const low = word.toLowerCase()
   if (Object.hasOwn(SHORT_FORMS, low)) return SHORT_FORMS[low] ?? word
   if (
@@ -27,8 +27,10 @@ function corrected(word: string): string {
   )
     return word
   return (
-    WORDS.find((known) => distance(low, known, 1) === 1 && (known.length > 7 || sorted(low) === sorted(known))) ?? word
+    WORDS.find(
+      (known) => distance(low, known, 1) === 1 && (known.length > 7 || sortLetters(low) === sortLetters(known)),
+    ) ?? word
   )
 }
 
-export const withoutSlips = (text: string): string => text.replace(/\b[a-z][a-z4]{1,13}\b/gi, corrected)
+export const withoutTypos = (text: string): string => text.replace(/\b[a-z][a-z4]{1,13}\b/gi, correctTypo)

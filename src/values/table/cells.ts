@@ -9,7 +9,7 @@ import { secondsOf } from '../scan/lengths.ts'
 import { DAY_MS } from '../time.ts'
 import { leadingPlace } from '../time-zones.ts'
 import { zoneNamesIn } from '../timeline/stamps.ts'
-import { blanked, isShare, valuesIn } from '../values.ts'
+import { blankOut, isShare, valuesIn } from '../values.ts'
 import { badFile, Doubt } from './problems.ts'
 
 /** An instant in epoch milliseconds, or a day and a time as chat's readers take them. `until` ends a range in one cell. */
@@ -46,7 +46,7 @@ const DAY_ZERO = Date.UTC(1899, 11, 30)
 
 const TIME_OF_CELL = new RegExp(`(?<=^| )${WITHOUT_COLON}(?= [A-Za-z]|$)`)
 
-const spelledOut = (cell: string, dayFirst: boolean): string =>
+const normalizeDateCell = (cell: string, dayFirst: boolean): string =>
   cell
     .replace(/^[345]\d{4}([.,]\d+)?$/, (serial, fraction) => {
       const seconds = Math.round((Number(serial.replace(',', '.')) * DAY_MS) / 1000)
@@ -64,9 +64,9 @@ const spelledOut = (cell: string, dayFirst: boolean): string =>
     .replace(/ \(([\w/+:-]+)\)$/, ' $1')
 
 /** The values in a cell, or none if it has other words too, so that an unknown time zone isn't silently dropped. */
-function wholly(cell: string, filler: RegExp): readonly Scanned[] {
+function valuesFillingCell(cell: string, filler: RegExp): readonly Scanned[] {
   const values = cell.length > 100 ? [] : valuesIn(cell)
-  return blanked(cell, values).replace(filler, '').trim() === '' ? values : []
+  return blankOut(cell, values).replace(filler, '').trim() === '' ? values : []
 }
 
 /** Reads a cell as an instant, a day, a time of day or a range. Throws a Refusal if the cell can't be read. */
@@ -76,7 +76,7 @@ export function readTimestamp(cell: string, dayFirst: boolean): Timestamp {
   const [from = '', to, more] = cell.split(/ ?(?:→|->) ?/)
   if (to && more === undefined) return { ...readTimestamp(from, dayFirst), until: readTimestamp(to, dayFirst) }
   // Nines' own export marks a day without a time: "2026-12-19T11:00:00 day".
-  const text = spelledOut(cell.replace(/ day$/, 'Z'), dayFirst)
+  const text = normalizeDateCell(cell.replace(/ day$/, 'Z'), dayFirst)
   if (INSTANT.test(text)) {
     try {
       return { at: Temporal.Instant.from(text).epochMilliseconds }
@@ -90,7 +90,7 @@ export function readTimestamp(cell: string, dayFirst: boolean): Timestamp {
   // Most cells look like this, and scanning each would take most of an import's time.
   const plain = /^(?:(\d{4}-\d\d-\d\d)(?:[T ]|$))?(\d\d?:\d\d(?::\d\d)?)?$/.exec(text)
   if (plain) return { day: plain[1], time: plain[2] }
-  const values = wholly(text, /\bat\b|[,~@-]/gi)
+  const values = valuesFillingCell(text, /\bat\b|[,~@-]/gi)
   const [day, otherDay] = values.filter(({ kind }) => kind === 'day').map((each) => each.text)
   const [clock, other] = values.filter(({ kind }) => kind !== 'day')
   const { parts = {} } = clock ?? {}
@@ -155,7 +155,7 @@ export function readLengths(
     .toLowerCase()
     .replace(/(?<=\d)s\b/, ' sec')
     .split(/(?<=d|days?),? ?(?=\d)/)
-  const values = parts.map((part) => wholly(part, /\b(?:about|approx|and)\b|[,.~]/g))
+  const values = parts.map((part) => valuesFillingCell(part, /\b(?:about|approx|and)\b|[,.~]/g))
   if (values.some((each) => each.length === 0 || each.some(({ kind }) => kind !== 'length')))
     throw badFile(`I can't read ${quoted(cell)} as a duration.`)
   return { written: values.flat().reduce((sum, { value }) => sum + value, 0) }

@@ -15,7 +15,7 @@ export const writtenDates = (entries: readonly Entry[]): readonly string[] => [
   ),
 ]
 
-const apart = (a: Day, b: Day): number => Math.abs(a.until(b).days)
+const daysApart = (a: Day, b: Day): number => Math.abs(a.until(b).days)
 
 /** Gives the days that a date of these lines may mean, the likeliest first. */
 export function dateReader(
@@ -46,7 +46,7 @@ export function dateReader(
     const fitting = days.filter((day) =>
       others.some(
         (other) =>
-          apart(day, other) <= NEAR_DAYS &&
+          daysApart(day, other) <= NEAR_DAYS &&
           (atHand.includes(other) || !days.some((possibleDay) => possibleDay.equals(other))),
       ),
     )

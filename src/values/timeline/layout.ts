@@ -174,7 +174,7 @@ function collectEntries(lines: readonly Line[], shape: Shape, firstDay: string |
       case 'time': {
         const stamp = line.stamps[0] as Stamp
         const rest = withoutStamp(line.text, stamp)
-        const text = joined([...above, matchesInAnyScript(POSTED, rest) ? '' : rest])
+        const text = joinEntryParts([...above, matchesInAnyScript(POSTED, rest) ? '' : rest])
         entries.push({ stamp, heading, text, isNextDay: isNextDay || NEXT_DAY.test(text) })
         above = []
         isNextDay = false
@@ -188,7 +188,8 @@ function collectEntries(lines: readonly Line[], shape: Shape, firstDay: string |
         break
       case 'continues last': {
         const last = entries.at(-1) as Entry
-        last.text = !shape.isStacked && line.goesOn ? `${last.text} ${line.text}` : joined([last.text, line.text])
+        last.text =
+          !shape.isStacked && line.goesOn ? `${last.text} ${line.text}` : joinEntryParts([last.text, line.text])
         break
       }
       case 'prose':
@@ -241,7 +242,7 @@ function tellsOfEdge({ text }: Entry): boolean {
   )
 }
 
-const joined = (parts: readonly string[]): string =>
+const joinEntryParts = (parts: readonly string[]): string =>
   parts
     .filter(Boolean)
     .map((part, at, all) => (at < all.length - 1 ? part.replace(/:$| [–—-]$/, '') : part))

@@ -155,7 +155,7 @@ function isWrapped(opening: string, above: string, row: string): boolean {
   )
 }
 
-function unwrapped(rows: readonly string[]): readonly string[] {
+function joinWrappedRows(rows: readonly string[]): readonly string[] {
   const lines: string[] = []
   let opening = ''
   for (const [at, row] of rows.entries()) {
@@ -170,7 +170,7 @@ function unwrapped(rows: readonly string[]): readonly string[] {
 
 /** The lines that have any text, and the questions and instructions around them. */
 export function readLines(pasted: string): { readonly lines: readonly Line[]; readonly request: string } {
-  const all = unwrapped(pasted.split(/\r\n?|\n/)).map((row, at, rows) =>
+  const all = joinWrappedRows(pasted.split(/\r\n?|\n/)).map((row, at, rows) =>
     lineOf(row, rows[at - 1] === '' && rows[at + 1] === ''),
   )
   return splitRequest(withRelativeTimes(all.filter(({ text }) => /[\p{L}\d]/u.test(text))))

@@ -52,7 +52,7 @@ const stampPattern = (): RegExp => {
   return pattern
 }
 
-const known = (name: string | undefined): string | undefined => (name && zonesMeant(name)[0] ? name : undefined)
+const knownZoneName = (name: string | undefined): string | undefined => (name && zonesMeant(name)[0] ? name : undefined)
 
 const RANGE_GAP = /^ ?(?:[-–—→]|->|to|until|till|through) ?$/i
 const OTHER_ZONE_GAP = /^[ (/|,[=\t]+$/
@@ -65,7 +65,7 @@ export function stampsIn(line: string): readonly Stamp[] {
     const end = from + whole.length
     // Without "time", a place begins the line's text: "14:02 Berlin loses power".
     const place = zone === undefined ? leadingPlace(line.slice(end)) : undefined
-    const [to, zoneName] = place?.isSure ? [end + place.length, place.name] : [end, known(zone)]
+    const [to, zoneName] = place?.isSure ? [end + place.length, place.name] : [end, knownZoneName(zone)]
     const stamp: Stamp = { from, to, time, day, zoneName }
     const last = found.at(-1)
     const gap = line.slice(last?.to, from)
@@ -119,7 +119,7 @@ export function zoneNamesIn(line: string): readonly string[] {
   const written = /central europe/i.test(line)
     ? ['CET']
     : [stated, ...named.map(([, before, after]) => before ?? after)]
-  return written.flatMap((each) => known(each) ?? [])
+  return written.flatMap((each) => knownZoneName(each) ?? [])
 }
 
 /** By how many days a time lies after the day that its story is on: "23:03 the next day", "the night before". */

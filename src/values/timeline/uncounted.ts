@@ -11,7 +11,7 @@ const PAUSE_MS = 30 * 60_000
 const SILENCE_MS = 8 * LONG_MS
 
 /** How many of the stretches, which are in order, have ended by then. */
-function endedBy(stretches: readonly Stretch[], at: number): number {
+function countEndedBy(stretches: readonly Stretch[], at: number): number {
   let [low, high] = [0, stretches.length]
   while (low < high) {
     const middle = (low + high) >> 1
@@ -22,7 +22,7 @@ function endedBy(stretches: readonly Stretch[], at: number): number {
 }
 
 export function stretchAt(stretches: readonly Stretch[], at: number): Stretch | undefined {
-  const next = stretches[endedBy(stretches, at)]
+  const next = stretches[countEndedBy(stretches, at)]
   return next && next.from <= at ? next : undefined
 }
 
@@ -85,7 +85,7 @@ export function uncountedLines(lines: readonly TimedLine[], stretches: readonly 
   const inside = Map.groupBy(cued, ({ at }) => stretchAt(stretches, at))
   // The line at which an outage ends isn't after it.
   const outside = (inside.get(undefined) ?? []).filter(({ at }) => !stretchAt(stretches, at - 1))
-  const gaps = Map.groupBy(outside, ({ at }) => endedBy(stretches, at))
+  const gaps = Map.groupBy(outside, ({ at }) => countEndedBy(stretches, at))
   return stretches
     .flatMap((stretch, nth) => {
       const during = inside.get(stretch) ?? []

@@ -2,7 +2,8 @@
 
 const any = (...parts: readonly string[]): RegExp => new RegExp(String.raw`\b(?:${parts.join('|')})(?![a-z])`, 'i')
 /** The second follows the first within so many words. */
-const near = (first: string, second: string, words = 3): string => `(?:${first})(?: \\S+){0,${words}}? (?:${second})`
+const nearPattern = (first: string, second: string, words = 3): string =>
+  `(?:${first})(?: \\S+){0,${words}}? (?:${second})`
 
 const BEGINS = 'beg[aiu]n(?:s|ning)?|start(?:s|ed|ing)?'
 const IMPACT = 'impact|outage|downtime|degradation|disruption'
@@ -48,29 +49,33 @@ export const ONSET = any(BEGINS, 'goes|went|becomes?|became|first|from (?:here|n
 export const SYMPTOM = any(
   '(?<!(?:scal|shut|track|narrow|wind|ramp|back|st[ao]|calm|writ|wrot|hunt|lock)\\w*[ -])down|offline|dark|outage|downtime|unavailab\\w+|unreachable|unresponsive|inaccessible|unusable|degrad\\w+|disrupt\\w+|impact(?:ed|ing)|affect(?:ed|ing|s)|broken|read-only|blank|slow(?:s|er|down)?|(?<=(?:load|respond|run)\\w* )slowly|sluggish|delay(?:s|ed)|failing|erroring|tim(?:ing|es|ed) out|servfail|nxdomain|bad gateway|(?:logged|locked|kicked) out|maintenance (?:mode|page)|black-?hol\\w+|interrupt\\w+|(?:\\w*site|api|app|service) is gone|through the roof|white screen|loss of (?:service|access|connectivity)|(?:no|empty|wrong|stale|incorrect|missing) (?:data|results?|prices?|content|pages?)|double.charg\\w+',
   ERRORS.replace('failures?|', 'failures|'),
-  near('http|with|returns?|returning|answers?|gets?|getting|serves?|serving|throws?|throwing', '[45][0-2]\\d', 1),
-  near(GOOD, FALLS),
-  near(`(?:drop|dip|fall|loss) (?:in|of)`, GOOD, 1),
+  nearPattern(
+    'http|with|returns?|returning|answers?|gets?|getting|serves?|serving|throws?|throwing',
+    '[45][0-2]\\d',
+    1,
+  ),
+  nearPattern(GOOD, FALLS),
+  nearPattern(`(?:drop|dip|fall|loss) (?:in|of)`, GOOD, 1),
   "can(?:not|'?t| no longer)|could(?: not|n'?t)|unable|(?:nobody|no \\w+) c(?:an|ould)",
-  near(
+  nearPattern(
     "not|\\w+n't|no longer|stop(?:s|ped)?|quits?",
     `(?:${WORKING}|go|reach|show|gett|receiv|start|updat)\\w*|available|being \\w+`,
     1,
   ),
   'stop(?:s|ped)? (?!the|every|look|pag|fir|fail|err|crash)\\w+ing|fails? to|for (?:everyone|all (?:users|customers))(?<=fail.*)|(?:nobody|no one) gets',
-  near('experienc\\w+|having|seeing', 'issues?|problems?|trouble', 2),
-  near(
+  nearPattern('experienc\\w+|having|seeing', 'issues?|problems?|trouble', 2),
+  nearPattern(
     `${USERS}|\\w*site|api|app|pages?|requests?|calls?|log-?ins?|sign-?ins?|payments?|checkouts?|writes?|reads?|queries|orders?|\\w+loads?|traffic|builds|jobs|e?mails|messages|events|webhooks|transactions|searches|lookups|connections|everything`,
     '(?:fail|drop|hang|hung|stall|reject|refus|den[iy]|declin|bounc|block|break|broke|stuck|freez|froze|los[et]|pil|crash|halt|throttl|disconnect)\\w*|stop(?:s|ped)?',
     4,
   ),
   '(?:fail(?:ed|s)|dropp(?:ed|ing)|drops|block(?:s|ed|ing)) (?:\\S+ ){0,3}(?:requests?|calls?|logins?|traffic|orders?|payments?)|reject(?:s|ing)?|refus(?:es?|ing)',
-  near(USERS, `(?:${BEGINS}) \\w+|see|get|receive|experienc\\w+|hit|are (?:seeing|getting|shown)`, 0),
+  nearPattern(USERS, `(?:${BEGINS}) \\w+|see|get|receive|experienc\\w+|hit|are (?:seeing|getting|shown)`, 0),
 )
 /** Trouble inside, which users may not feel. */
 export const FAULT = any(
   'fail(?:s|ed|ure)?(?! over)|crash\\w*|die[sd]|dead\\w*|br(?:eaks?|oke)|expire[sd]?|exhaust\\w+|saturat\\w+|overload\\w*|overwhelm\\w*|oom\\w*|r[au]ns? out|out of \\w+|full(?! \\w)|fill(?:s|ed)|maxe[sd]|pegged|los(?:es?|t|s|ing)|stuck|h[au]ng(?:s|ing)?|stall\\w*|freez\\w+|froze\\w*|spik\\w+|corrupt\\w*|problems?|halt\\w*|pil\\w+ up|back(?:s|ing) up|attack|ddos|unhealthy|not ?ready|flap\\w*|panic\\w*|evict\\w+|throttl\\w+|lock(?:s|ed)|wiped|severed|cut|(?:falls|fell) over|(?:hits?|reach\\w+) (?:100%|\\S+ limit)',
-  near('lag|backlog|queues?|cpu|memory|load', RISES),
+  nearPattern('lag|backlog|queues?|cpu|memory|load', RISES),
 )
 export const CHANGE = any(
   'turn(?:s|ed)? on|deploy\\w*|releas\\w+|roll\\w* ?out|push\\w*|merge[sd]|appl(?:y|ie[sd])|change[sd]?|migrat\\w+|upgrad\\w+|update[sd]?|enable[sd]|delete[sd]|remove[sd]|ship\\w*|rotat\\w+|switch\\w+|promot\\w+|flag|maintenance|(?:goes|went) (?:live|out)',
@@ -80,7 +85,7 @@ export const AGAIN = any(
   `(?:second|third|fourth|fifth|2nd|3rd|\\dth|another|new|further) (?:\\w+ )?(?:${IMPACT}|wave|spike|round)|(?:${IMPACT}) #?[2-9](?![\\d:.%])`,
 )
 export const RETURNS = any(
-  near(
+  nearPattern(
     BAD,
     '(?:return|resum|reappear|recur)\\w*(?! to)|(?<!(?:fall|fell|drop|settl)\\w* )back(?! (?:to|at|under|below|within|down|in|where))',
     2,
@@ -98,19 +103,19 @@ export const NO_EFFECT = any(
 export const RECOVERED = any(
   'recover(?:s|ed)?|^recovery$|(?:full|complete|confirm\\w*) recovery|recovery (?:is )?(?:complete|confirm|observ|verif)\\w*|restor(?:ed|es|ing(?= (?:service|access|traffic)))|mitigat(?:ed|es)|normal\\w*|baseline|nominal|(?:usual|expected|pre-incident|typical|regular) (?:levels?|rates?|range)|healthy|operational|stable(?! (?:release|version|build|branch))|stabili[sz]e[sd]?|(?<!/|^|to )green|re-?establish\\w+|reconnect\\w*|regain\\w*|rebound\\w*|unblocked|in sync|resume[sd]?|reopen(?:s|ed)|caught up|catches up',
   "back (?:up|on-?line|in (?:service|business)|(?:to|at) (?:zero|~?\\d)|above|below|under|within|on its own|where)|(?:is|are|was|were|comes?|came|'s|'re|site|service|api|app|host|everything|all|now|be) (?:back|up)(?! (?:to|by|down|\\d))|^(?:back|up)$",
-  near(
+  nearPattern(
     BAD,
     `${VANISHES}|back (?:to|at)|no longer|(?:below|under|within)(?= \\d| an? | the (?:threshold|slo))|(?:fall|fell|drop)\\w* back|(?:to|at|near) (?:0|zero)(?![.,]?\\d*[1-9])|(?:below|under|within|<) ?(?:\\S+ )?(?:threshold|slo|target|[01])`,
     4,
   ),
-  near(GOOD, '(?:at|to|above) (?:100|99)|back|return\\w*'),
+  nearPattern(GOOD, '(?:at|to|above) (?:100|99)|back|return\\w*'),
   `no (?:more|further|new) \\w+|no longer (?:\\w+ )?(?:${BAD}|fail\\w*|down|affected|impacted)|last (?:\\S+ )?(?:failed|errors?|failure)|(?:delays?) (?:is |are )?over|restoration (?:is )?complete\\w*|returns? 200s?|maintenance (?:mode|page) (?:\\w+ )?(?:off|disabled|lifted|removed)`,
 )
 /** Says so in passing. Before the trouble, or beside a word for it, these mean nothing. */
 export const WORKS = any(
   '(?:ok|okay|fine|good|clean|correct(?:ly)?|properly|happy|reachable|available|accessible|usable|responsive|(?<=(?:is|are|now|s|site|api|app) )online|up to date|functional|functioning|as (?:expected|intended|usual))',
   `(?:works|(?<=s |[^t] (?=work (?:now|again)))work)(?! (?:on|with|to|through))|working(?! (?:on|with|to|theory))|succeed\\w*|flow(?:s|ing)|serving|responding|connect(?:ing)?$|(?:verified|confirmed) from|accept(?:s|ed|ing)|arriv(?:e|ing)|pass(?:ing)?|(?:go\\w*|went|com\\w+) through(?! the)|(?<!(?:reports|tickets|complaints|alerts|calls) (?:\\w+ )?)coming in|delivered|served|loads|loading|picks? up|(?:are|is) being (?:placed|processed|sent|handled)|go\\w* out(?<=ing out)|successful(?:ly)?(?= again| for)`,
-  near(USERS, "can(?!')|able to|have access|regain\\w*", 1),
+  nearPattern(USERS, "can(?!')|able to|have access|regain\\w*", 1),
   '(?<!(?:tr(?:y|ies|ied)|pag|alert|fir|check|look|restart|deploy|stop|drop|die|appl|call|ask|happen|escalat)\\w* (?:\\S+ ){0,2})again$',
   `(?:no|zero|0) (?:\\w+ )?(?:${ERRORS})`,
 )
@@ -129,10 +134,10 @@ export const NONE_WELL = any(
 export const MESSENGER = any(
   `^(?:the |an? )?(?:on-?call|engineers?|team|page(?= (?:is |was )?deliv)|alerts?|complaints|reports|tickets)(?! (?:confirm|verif|show|say|report|see)\\w*)`,
 )
-export const TROUBLE_IS_UP = any(near(`${BAD}|cpu|load|memory`, '(?:is|are) up', 1))
+export const TROUBLE_IS_UP = any(nearPattern(`${BAD}|cpu|load|memory`, '(?:is|are) up', 1))
 export const IMPROVES = any(
-  near(BAD, FALLS),
-  near(GOOD, RISES),
+  nearPattern(BAD, FALLS),
+  nearPattern(GOOD, RISES),
   'recovering|improv\\w+|better|stabili[sz]ing|draining|clearing|subsiding',
 )
 /** Only in part, or not yet. */
@@ -168,8 +173,8 @@ export const CLOSED = any(
   '(?<!longer )resolve[sd]|resolution$|clos(?:e[sd]?|ing) (?:the |this |our )?(?:incident|out)|(?:^|(?:incident|ticket|bridge|sev\\S*) (?:\\w+ ){0,2})(?:clos(?:ed|ing)|end(?:s|ed)?|over)|(?:it|this|issue|case|call|outage|alert|page|mark\\w*|resolved and) (?:is |was |as |now )?closed|end of (?:the )?incident|all[ -]clear|st(?:and\\w*|ood) down|(?:^|(?:issue|problem|it) (?:\\w+ )?)fixed',
 )
 export const ALERT = any('alert\\w*|alarm\\w*|pager\\w*|monitors?|synthetic\\w*|probes?', MONITORS)
-export const FIRES = any(near(ALERT.source, 'fire[sd]|firing|trigger(?:s|ed)|go(?:es)? off'), 'paged')
-export const ALERT_ENDS = any(near(ALERT.source, `resolve[sd]|clear\\w*|recover\\w*|green|ok|stop\\w*`, 4))
+export const FIRES = any(nearPattern(ALERT.source, 'fire[sd]|firing|trigger(?:s|ed)|go(?:es)? off'), 'paged')
+export const ALERT_ENDS = any(nearPattern(ALERT.source, `resolve[sd]|clear\\w*|recover\\w*|green|ok|stop\\w*`, 4))
 export const REMEDY = any(
   'roll(?:s|ed|ing)?[ -]?(?:\\w+ )?back|revert\\w*|(?:hot|bug)?fix\\w*|patch\\w*|fail(?:s|ed|ing)?[ -]?over|restart\\w*|reboot\\w*|bounced|renew\\w+|mitigat\\w+|workaround|remediat\\w+|correct(?:ed|s)|re-?(?:deploy|creat|enabl|add|attach|issu|built|rout|store)\\w*|disabl\\w+|(?:turn|switch)\\w* off|kill\\w*|purg\\w+|flush\\w*|scal\\w+ (?:up|out)|replac\\w+|promot\\w+|drained|freed|raised|increased|bumped|(?:doub|trip)led|blocked|installed|cleared|cancell?ed|skipped|downgrad\\w+|undone|reimaged|repair(?:s|ed)|resized|terminated|aborted|withdrawn|(?:moved|shifted|routed|switched|(?<=traffic )sent|diverted) (?:back|to|away)|pinned|pause[sd]|new \\w+ (?:is )?(?:live|issued|deployed|uploaded|loaded)',
 )
@@ -193,7 +198,7 @@ export const NAME = /\p{L} \p{Lu}\p{Ll}+\b|@\w/u
 export const NOTICED = any(
   'alert(?:s|ed|manager)?|alerting (?:fire|trigger|page)\\w*|alarm\\w*|paged|pager\\w*|paging|(?:^|(?:first|the|a|priority|sev\\S*|rate|slo|latency) )page(?! (?:load|is|was))|(?<!(?:every|each|any|home|error|web) )pages? (?:the|to|on-?call|for|sre|us|fire\\w*|goes (?:off|out|to)|sent)',
   `${MONITORS}|(?<!(?:cron|job) )fir(?:e[sd]|ing)|^triggered|is critical|wakes?|woken?`,
-  near(
+  nearPattern(
     'monitor\\w*|(?<!health ?)checks?|probes?|synthetic\\w*|canary test',
     '(?:trigger|fire|trip|flag|page|show|catch|caught|pick|fail|red|text|e?mail|call|sen[dt]|warn|report|post)\\w*',
     2,
@@ -201,8 +206,12 @@ export const NOTICED = any(
   `detect(?:s|ed)?|(?<!fraud )detection|notic(?:e[sd]?|ing)|notifie[sd]|spot(?:s|ted)|aware|learn(?:s|ed|t)? (?:of|about|that)|f(?:ound|inds?) out|discover(?:s|ed)|reali[sz]\\w+|(?:${TROUBLE}|anomaly) (?:is |was )?(?:identified|observed|raised|flagged|seen)`,
   'complain\\w*|tweet\\w*|ping(?:s|ed)|phone[sd] (?:in|it|the|us)|hear[sd]|rings|(?:is|are|gets?) told|our attention|contact(?:s|ed)|(?:gets?|got|receives?) (?:a )?calls?|files? a|flag(?:s|ged) (?:the|an?|it)|issue (?:opened|filed)|support case|reports (?:start|begin)|first calls|calls? (?:the|in|us|it)|called in|help ?desk|service desk|(?:^|(?:support|open|opens|file|files|of|first|customer|\\d+|receives?|gets?) )tickets|tickets (?:come|start|pile|arriv)\\w*|tells? us|told us|(?:a|first|support|customer) ticket|ticket (?:\\w+ )?(?:opened|filed|raised|created|from)',
   'reported|report(?:s|ing)? (?:of|from|come|came|that|the|it|an?|being|seeing)|(?:first|user|customer) reports?|support (?:chats|calls|e?mails|requests|volume)|sees (?:it|that|the)',
-  near(`${USERS}|${STAFF}`, `(?:report\\w*|observ\\w+|${TELLS})(?! (?:fail|are|aren't|drop|stop|bounce)(?![a-z]))`, 2),
-  near(STAFF, 'sees?|saw', 0),
+  nearPattern(
+    `${USERS}|${STAFF}`,
+    `(?:report\\w*|observ\\w+|${TELLS})(?! (?:fail|are|aren't|drop|stop|bounce)(?![a-z]))`,
+    2,
+  ),
+  nearPattern(STAFF, 'sees?|saw', 0),
 )
 export const RESPONDED = any(
   "ack|acks|acked|ack'd|acknowledg\\w+|(?:sres?|on-?call|engineers?|team) respond\\w*|^responded|investigat\\w+|declar\\w+|escalat\\w+|triag\\w+|digging|debug\\w*|look(?:s|ing|ed) (?:into|at)|^looking|on it|(?<!(?:node|pod|host|replica|worker)s? )join(?:s|ed)?|engaged|assembl\\w+|war room|bridge|commander|ic|incident (?:\\w+ )?(?:opened|raised|created|called)|open\\w* (?:an |the |a )?incident|sev[ -]?\\d|p[0-2](?!\\d)|incident (?:channel|call|response)",

@@ -16,7 +16,7 @@ const NOT_USED =
 
 /** The code of a refusal that no platform shows. */
 export const UNCHANGED = 'unchanged'
-const unchanged = (): Refusal => new Refusal(UNCHANGED, 'Your edit means the same, so my answer stands.')
+const unchangedEditRefusal = (): Refusal => new Refusal(UNCHANGED, 'Your edit means the same, so my answer stands.')
 
 /** Normalizes a message so that case, spaces and sentence punctuation make no difference. A decimal point is kept. */
 const bareWords = (text: string): string =>
@@ -54,7 +54,7 @@ export async function readEdited(
   context: Context,
   readIn: (context: Context) => Promise<Request>,
 ): Promise<Request> {
-  if (answeredAs?.words === hash('sha256', bareWords(say))) throw unchanged()
+  if (answeredAs?.words === hash('sha256', bareWords(say))) throw unchangedEditRefusal()
   const readCall = (reading: Promise<Request>): Promise<Call | undefined> =>
     reading.then(
       (request) => ('call' in request ? request.call : undefined),
@@ -65,7 +65,7 @@ export async function readEdited(
   const call = await readCall(reading)
   if (!call) return reading
   const request = await reading.catch(() => undefined)
-  if (answeredAs && request && answeredAs.calls === hashMeaning(say, request)?.calls) throw unchanged()
+  if (answeredAs && request && answeredAs.calls === hashMeaning(say, request)?.calls) throw unchangedEditRefusal()
   const translation = request && 'call' in request && request.translation
   const { conversation: _, ...alone } = context.asker
   const readAlone = () => readCall(readIn({ ...context, asker: alone, thread: {}, model: undefined }))

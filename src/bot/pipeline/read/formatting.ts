@@ -15,7 +15,7 @@ const NUMBER_EMOJI = /(?<![\w:]):(\d+):(?!\d)/g
  * Drops struck-out text and the marks of bold and italics. Code stays as it is.
  * @param struck matches struck-out text with its marks
  */
-export const unformatted = (text: string, struck: RegExp): string =>
+export const stripFormatting = (text: string, struck: RegExp): string =>
   text
     .split(CODE)
     .map((piece, at) =>
@@ -31,7 +31,7 @@ export const unformatted = (text: string, struck: RegExp): string =>
     .join('')
 
 /** Returns a message to the bot without the colon or comma after its name, and without backticks around all of it. */
-export const addressed = (text: string): string =>
+export const stripAddressing = (text: string): string =>
   text
     .replace(/^(?:,|:(?![\w+-]+:|[()]))\s*/, '')
     .replace(/^(```|`)(?:[a-z]*\n)?([^`]+)\1$/, '$2')

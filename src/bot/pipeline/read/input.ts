@@ -106,7 +106,7 @@ export function parsePress(input: Exclude<Input, { say: string } | { command: st
 }
 
 /** Lets the rules fill in what a command leaves out, such as the target of a saved SLO. */
-async function completed(typed: Candidate, context: Context, lookups: Lookups): Promise<Request> {
+async function completeCommand(typed: Candidate, context: Context, lookups: Lookups): Promise<Request> {
   const subcommand = findSubcommand(context.commands, typed.call)
   if (typed.ask || !subcommand || missingOf(subcommand, typed.call.raw).length === 0)
     return { act: 'call', ...typed, call: withTeamTerms(typed.call, context.library) }
@@ -126,7 +126,7 @@ export async function readInput(input: Input, context: Context, lookups: Lookups
     if (press.act === 'take-back') return press
     if ('fill' in input)
       return { ...press, call: { ...press.call, raw: await filledIn(press.call.raw, input.values, asker) } }
-    return press.act === 'call' ? { ...press, ...(await completed(press, context, lookups)) } : press
+    return press.act === 'call' ? { ...press, ...(await completeCommand(press, context, lookups)) } : press
   }
   const line = clean('say' in input ? input.say : input.command).trim()
   const typed = await orQuestionBack(async () => {
@@ -145,7 +145,7 @@ export async function readInput(input: Input, context: Context, lookups: Lookups
     if (guessed) return { act: 'call', ...guessed }
   }
   const isCommand = typed && !isAboutDays(line) && (typed.ask || !isSentence(line, typed, thread))
-  if (isCommand) return completed(typed, context, lookups)
+  if (isCommand) return completeCommand(typed, context, lookups)
   const { readSentence } = await loadReader()
   const origin = { hasGaps: 'hasGaps' in input, isCommand: 'command' in input, isPasted: 'isPasted' in input }
   return { act: 'call', ...(await readSentence(line, origin, context, lookups)) }

@@ -112,7 +112,8 @@ function hasRefusedValue(token: string, context: Context): boolean {
   return 'call' in press && unreadableOptions(press.call, context).length > 0
 }
 
-const expired = (shown: ShownButtons | undefined): ShownButtons | undefined => shown && { ...shown, waitsUntil: 0 }
+const expireButtons = (shown: ShownButtons | undefined): ShownButtons | undefined =>
+  shown && { ...shown, waitsUntil: 0 }
 
 /**
  * Returns the buttons that the thread remembers after a turn. Help's buttons are left out, because their labels always
@@ -126,11 +127,11 @@ export function buttonsAfter({ outcome: { reply, to }, event, writes }: Answered
     .filter(({ token }) => !(event.code && hasRefusedValue(token, context)))
   // After "Sorry, I don't know that one", the buttons above still count. Only "Undo" or "Yes" might now mean something else.
   if (row.length === 0 && NOT_PERSONAL.has(reply.answer.type))
-    return { buttons: expired(thread.buttons), privateButtons: expired(thread.privateButtons) }
+    return { buttons: expireButtons(thread.buttons), privateButtons: expireButtons(thread.privateButtons) }
   const waitsUntil = asker.now.epochMilliseconds + WAIT_MS
   const shown = row.length > 0 ? { tokens: tokensByLabel(row), waitsFor: asker.person, waitsUntil } : undefined
   const isSeenByAll = to === 'place' || asker.direct || asker.canWhisper === false
   return isSeenByAll
     ? { buttons: shown, privateButtons: undefined }
-    : { buttons: writes ? expired(thread.buttons) : thread.buttons, privateButtons: shown }
+    : { buttons: writes ? expireButtons(thread.buttons) : thread.buttons, privateButtons: shown }
 }

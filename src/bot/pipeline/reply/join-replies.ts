@@ -3,9 +3,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, homeCall, printJson } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { quoted } from '../../../declarations/refusal.ts'
-import { type Block, type Button, buttons, buttonsOf, isRow, present, type Reply } from '../../../declarations/reply.ts'
+import { type Block, type Button, buttons, buttonsOf, compact, isRow, type Reply } from '../../../declarations/reply.ts'
 import { listText } from '../../../format/text.ts'
 import { NOT_PERSONAL } from '../../delivery/delivery.ts'
 import type { Made } from '../run/answering.ts'
@@ -85,7 +85,7 @@ function joinedBody(all: readonly Answered[], rowUnder: (each: Answered) => Bloc
  * Joins the replies to one message's calls. The result has the buttons of the last reply and of each draft, and one
  * Undo for all changes.
  */
-export async function joined({ shown: all }: Made, maker: ButtonMaker, context: Context): Promise<Answered> {
+export async function joinReplies({ shown: all }: Made, maker: ButtonMaker, context: Context): Promise<Answered> {
   const last = all.at(-1) as Answered
   if (all.length === 1) return last
   const replies = all.map(({ outcome }) => outcome.reply)
@@ -100,10 +100,10 @@ export async function joined({ shown: all }: Made, maker: ButtonMaker, context: 
   const theirs = rows.flatMap((each) => (each.menu ? [] : each.buttons))
   const body = joinedBody(
     all,
-    (each) => buttons(present(draftButtons(each, isPublic, maker)).slice(0, MOST_BUTTONS)),
+    (each) => buttons(compact(draftButtons(each, isPublic, maker)).slice(0, MOST_BUTTONS)),
     context,
   )
-  const ofWrites = present([undo && maker.button('Undo', { act: 'call', call: undo }), ...body.shows])
+  const ofWrites = compact([undo && maker.button('Undo', { act: 'call', call: undo }), ...body.shows])
   const others = theirs.filter(({ label }) => !['Undo', 'Show lines'].includes(label))
   // The answers to a question come first, and none of them is left out.
   const row = asksBack(asking) ? [...others, ...ofWrites] : [...ofWrites, ...others].slice(0, MOST_BUTTONS)
@@ -115,7 +115,7 @@ export async function joined({ shown: all }: Made, maker: ButtonMaker, context: 
   const { answer } = (isOpen ? undefined : main) ?? last.outcome.reply
   const reply = await maker.keep({ ...(!isPublic && { private: true }), blocks, answer })
   return {
-    ...Object.assign({}, ...all.map(drop)),
+    ...Object.assign({}, ...all.map(omitUndefined)),
     outcome: { to: isPublic ? 'place' : 'asker', act: 'post', reply },
     changes: Object.assign({}, ...all.map(({ changes }) => changes), { undo }),
     writes: all.some(({ writes }) => writes),
@@ -140,7 +140,7 @@ const isNamed = ({ answer }: Reply): boolean => 'matched' in answer && answer.ma
  * Joins the replies to a paste and to the question that came with it. Words that got no answer for the
  * thread are named under the paste's reply, unless they needed none.
  */
-export function together(paste: Answered, asked: Answered): Answered {
+export function joinPasteReplies(paste: Answered, asked: Answered): Answered {
   const [ofPaste, other] = [paste.outcome.reply, asked.outcome.reply]
   if (other.answer.type === 'quiet') return paste
   const notDone = `I haven't done this part of your message: ${quoted(paste.rest ?? '')}`

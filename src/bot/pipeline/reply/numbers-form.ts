@@ -9,7 +9,7 @@ import { hasExample, type Refusal } from '../../../declarations/refusal.ts'
 import type { Button, Field, Reply } from '../../../declarations/reply.ts'
 import { capitalized } from '../../../format/text.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
-import { unpinned } from '../../../values/unpinned.ts'
+import { toLocalTimesText } from '../../../values/unpinned.ts'
 import type { MakeButton } from '../../delivery/delivery.ts'
 import type { ButtonMaker } from './stored-calls.ts'
 
@@ -52,7 +52,7 @@ export async function numbersForm(call: Call, context: Context, { token }: Butto
   const clock = await clockOf(context)
   const fields = names.map((name): Field => {
     const { about, needed } = subcommand.options[name] as Option<unknown>
-    const value = unpinned(call.raw[name] ?? '', clock)
+    const value = toLocalTimesText(call.raw[name] ?? '', clock)
     return {
       name,
       label: capitalized(name.replaceAll('-', ' ')),

@@ -13,10 +13,10 @@ import { readTyped } from '../../../english/readers/typed-line.ts'
 import { periodName } from '../../../format/period-name.ts'
 import { UNREAD, writeLine } from '../../../typed/command-line.ts'
 import { ANY_TIME } from '../../../values/time.ts'
-import { type MakeButton, privately } from '../../delivery/delivery.ts'
-import { awaitedBy } from '../../thread/ask-back.ts'
+import { type MakeButton, privateOutcome } from '../../delivery/delivery.ts'
+import { toQuestionBack } from '../../thread/ask-back.ts'
 import type { Input, Request } from '../read/input.ts'
-import { cleanCall, logged } from '../run/dispatch.ts'
+import { callLogFields, cleanCall } from '../run/dispatch.ts'
 import { withNoteWarning } from '../run/note-warning.ts'
 import type { Answered, Turn } from '../run/turn.ts'
 import { questionBack } from './brief.ts'
@@ -77,7 +77,7 @@ function workingValue(refusal: Refusal, call: Call | undefined, commands: Comman
  * Builds the reply to a refusal. It says what's wrong, shows a line that works (the person's own, if that can be
  * fixed), and offers the likely values as buttons.
  */
-async function refused(
+async function refusalReply(
   refusal: Refusal,
   call: Call | undefined,
   context: Context,
@@ -132,7 +132,7 @@ export async function refuse(
   const hasCall = request && 'call' in request
   const isNotUnderstood = hasCall && request.ask && request.call.form === 'unsure'
   const read = hasCall && !isNotUnderstood ? request.call : undefined
-  if (!(error instanceof Refusal)) return bug(error, input, logged(commands, read))
+  if (!(error instanceof Refusal)) return bug(error, input, callLogFields(commands, read))
   const { code, option, message, understood } = error
   const call = understood?.call ?? read
   const isInChat =
@@ -143,7 +143,7 @@ export async function refuse(
       (isInChat || request?.act === 'answer') && press.act === 'call' ? { ...press, act: 'answer' } : press,
     )
   const fill = call && fillButton(error, cleanCall(call), commands, buttons.button)
-  const whole = await refused(error, call && cleanCall(call), context, toButton, fill)
+  const whole = await refusalReply(error, call && cleanCall(call), context, toButton, fill)
   const asksBack = isInChat && whole.blocks.some(isRow)
   const short = await withNoteWarning(asksBack ? questionBack(whole, asker.direct, fill) : whole, error.choices, turn)
   const calculates = call !== undefined && isCalculation(commands, call)
@@ -157,27 +157,27 @@ export async function refuse(
     outcome: asksBack
       ? { to: 'place', act: 'post', reply }
       : {
-          ...privately(input, reply),
+          ...privateOutcome(input, reply),
           ...('fill' in input && option !== undefined && { wrong: { field: option, message } }),
         },
-    event: { ...logged(commands, call), outcome: reply.answer.type, code },
+    event: { ...callLogFields(commands, call), outcome: reply.answer.type, code },
     changes: {
       ...changes,
       ...(question && { question: { ...question, open: code } }),
       ...(calculation && { calculation: { ...calculation, option } }),
     },
-    awaits: asker.conversation && awaitedBy(error, call, context),
+    awaits: asker.conversation && toQuestionBack(error, call, context),
     calculates,
   }
 }
 
 /** The reply to a bug. It has a reference, by which the operator finds the error in the log. */
 export const bug = (error: unknown, input: Input, names: Pick<Event, 'command' | 'form'> = {}): Answered => ({
-  outcome: privately(input, failed(error)),
+  outcome: privateOutcome(input, errorReply(error)),
   event: { ...names, outcome: 'bug', reference: errorReference(error), error: error as Error },
 })
 
-export function failed(error: unknown): Reply {
+export function errorReply(error: unknown): Reply {
   const reference = errorReference(error)
   return {
     private: true,

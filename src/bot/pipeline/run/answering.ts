@@ -75,7 +75,8 @@ async function needsWords(made: readonly Answered[], undone: readonly Candidate[
   return message.asks && isOfTeam && (reads.length > 1 || !reads.every(answersWholly))
 }
 
-const proposedBy = ({ awaits }: Answered): readonly Call[] => (awaits?.kind === 'confirm' ? partsOf(awaits.call) : [])
+const proposedCalls = ({ awaits }: Answered): readonly Call[] =>
+  awaits?.kind === 'confirm' ? partsOf(awaits.call) : []
 
 /** These subcommands can record the same outage, so a proposal with one stands in for a call of another. */
 const OUTAGE_SUBCOMMANDS = ['log', 'tell', 'edit', 'end']
@@ -111,7 +112,7 @@ export async function withWords(
   const asked = made.find(isAsk) ?? ((await needsWords(made, undone, context)) ? await make(wanted) : undefined)
   if (!asked || !hasWords(asked)) return { shown: made, notMade: undone }
 
-  const proposed = proposedBy(asked)
+  const proposed = proposedCalls(asked)
   const others = made.filter((each) => each !== asked)
   const isReplaced = (each: Answered): boolean => onlyReads(each, context) || (isRefused(each) && proposed.length > 0)
   const {

@@ -10,7 +10,7 @@ import { pinRaw, readArgs } from '../../../declarations/subcommand.ts'
 import { clean } from '../../../format/text.ts'
 import { TimeoutError, within } from '../../../runtime/timeout.ts'
 import type { Attempt } from '../../../store/attempt.ts'
-import { truthfully } from './writes.ts'
+import { runTrackedWrite } from './writes.ts'
 
 /** Platforms hang up after three seconds. A call times out before that, so that there's still time to say so. */
 const PATIENCE_MS = 2500
@@ -60,7 +60,7 @@ function runWithTimeout(subcommand: Subcommand, call: Call, context: Context, te
     }
   }
   const run = (): Promise<Reply> => subcommand.call(call.raw, { ...context, prometheus: watched })
-  return truthfully({ call, asker, isChange: subcommand.changes === true, run, wait, tell })
+  return runTrackedWrite({ call, asker, isChange: subcommand.changes === true, run, wait, tell })
 }
 
 /**
@@ -96,7 +96,10 @@ export async function pinnedIfAsked({ call, ask }: Candidate, context: Context):
 }
 
 /** A call's command and subcommand for the log. Undeclared names are left out, since a button's token could hold any text. */
-export const logged = (commands: Commands, call?: Pick<Call, 'command' | 'form'>): Pick<Event, 'command' | 'form'> =>
+export const callLogFields = (
+  commands: Commands,
+  call?: Pick<Call, 'command' | 'form'>,
+): Pick<Event, 'command' | 'form'> =>
   call && findSubcommand(commands, call) ? { command: call.command, form: call.form } : {}
 
 /** Cleans and trims a call's values, and drops the blank ones. */

@@ -17,7 +17,7 @@ import { refuse } from '../reply/refuse.ts'
 import { cleanCall, pinnedIfAsked } from './dispatch.ts'
 import { checkNotRetried } from './model-failure.ts'
 import type { ReplyCache } from './reply-cache.ts'
-import { unpacked } from './several-calls.ts'
+import { unpackCalls } from './several-calls.ts'
 import { askIfStale } from './stale-buttons.ts'
 import { type Answered, type CallRequest, openNumbers, type Turn, takeBack } from './turn.ts'
 import { stayingWithReview } from './unlogged-review.ts'
@@ -140,7 +140,7 @@ export async function exchange(turn: Turn, parts: Parts, isAfterPaste: boolean, 
       await checkAccess(request, turn)
       await askIfStale(request, context)
     }
-    request = asMeantInWords(unpacked(request), context)
+    request = asMeantInWords(unpackCalls(request), context)
     // What came with the same message isn't "from earlier".
     if (isAfterPaste) request = { ...request, carried: [] }
     if (request.act === 'edit') return await openNumbers(cleanCall(request.call), turn)

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Call, defined, isSeveral, partsOf } from '../../../declarations/call.ts'
 import { type Candidate, findSubcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import type { HeldCall, QuestionBack } from '../../../declarations/question-back.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { pinSome } from '../../../declarations/subcommand.ts'
@@ -61,21 +61,29 @@ export async function hold(candidate: Queued, needsAnswer: boolean, context: Con
     raw: defined(await pinSome(subcommand?.options ?? {}, candidate.call.raw, context)),
   }
   const call = (!isCommand && !ask && subcommand?.inWords?.(pinned.raw, context)) || pinned
-  const question = ask && drop({ ...ask, message: ask.message, name: undefined, understood: undefined })
-  return drop({ call, writes: subcommand?.changes === true, needsAnswer, ask: question, isCommand, readings, unread })
+  const question = ask && omitUndefined({ ...ask, message: ask.message, name: undefined, understood: undefined })
+  return omitUndefined({
+    call,
+    writes: subcommand?.changes === true,
+    needsAnswer,
+    ask: question,
+    isCommand,
+    readings,
+    unread,
+  })
 }
 
-function queued({ call, ask, isCommand, readings, unread }: HeldCall): Queued {
+function toQueuedCall({ call, ask, isCommand, readings, unread }: HeldCall): Queued {
   const question =
     ask && new Refusal(ask.code, ask.message, ask.example, ask.likely, ask.option).offering(ask.choices, { call })
-  return drop({ call, ask: question, isCommand, readings, unread, wasHeld: true as const })
+  return omitUndefined({ call, ask: question, isCommand, readings, unread, wasHeld: true as const })
 }
 
 /**
  * Returns the held calls that can be made now that their question is answered.
  * @param given the calls of the answer itself. A language model may repeat or correct a held call there.
  */
-export function released({ heldUp = [] }: QuestionBack, given: readonly Call[]): Queued[] {
+export function releaseHeldCalls({ heldUp = [] }: QuestionBack, given: readonly Call[]): Queued[] {
   const isReplaced = ({ call, writes }: HeldCall): boolean =>
     given.some((other) => {
       if (other.form !== call.form) return false
@@ -83,20 +91,20 @@ export function released({ heldUp = [] }: QuestionBack, given: readonly Call[]):
       const keys = writeKeys(other)
       return !isOneOf(call, 'log', 'once', 'tell', 'set') && writeKeys(call).every((key) => keys.includes(key))
     })
-  return heldUp.filter((each) => !isReplaced(each)).map(queued)
+  return heldUp.filter((each) => !isReplaced(each)).map(toQueuedCall)
 }
 
 /**
  * Splits a question's held calls after a no. Calls that only waited for their turn are queued, and calls that needed
  * the answer are left out.
  */
-export function declined(question: QuestionBack): { queue: Queued[]; leftOut: Queued[] } {
+export function declineHeldCalls(question: QuestionBack): { queue: Queued[]; leftOut: Queued[] } {
   const { heldUp = [] } = question
   // The Yes button may also have carried the other calls of the same message.
   const isPacked = question.kind === 'confirm' && isSeveral(question.call) && !question.isOfModel
   const packed = isPacked ? partsOf(question.call).map((call) => ({ call })) : []
   return {
-    queue: heldUp.filter(({ needsAnswer }) => !needsAnswer).map(queued),
-    leftOut: [...packed, ...heldUp.filter(({ needsAnswer }) => needsAnswer).map(queued)],
+    queue: heldUp.filter(({ needsAnswer }) => !needsAnswer).map(toQueuedCall),
+    leftOut: [...packed, ...heldUp.filter(({ needsAnswer }) => needsAnswer).map(toQueuedCall)],
   }
 }

@@ -10,7 +10,7 @@ import { dependsOn } from './held-calls.ts'
 import { guardWrite } from './write-guard.ts'
 
 /** Pins a candidate's values, and attaches the confirmation that the write guard would ask for. */
-async function previewed(given: Candidate, context: Context): Promise<Candidate> {
+async function withConfirmation(given: Candidate, context: Context): Promise<Candidate> {
   const candidate = { ...given, ...(await given.askAgain?.(context)) }
   const subcommand = findSubcommand(context.commands, candidate.call)
   const call = {
@@ -52,9 +52,9 @@ export function withDependents(
 export async function withOneQuestion(given: readonly Candidate[], context: Context): Promise<readonly Candidate[]> {
   const later = withDependents(given, lacksValue, context)
   const complete = given.filter((each) => !later.includes(each))
-  const next = complete[0] && (await previewed(complete[0], context))
+  const next = complete[0] && (await withConfirmation(complete[0], context))
   if (!next?.ask) return [...complete, ...later]
-  const candidates = [next, ...(await Promise.all(complete.slice(1).map((each) => previewed(each, context))))]
+  const candidates = [next, ...(await Promise.all(complete.slice(1).map((each) => withConfirmation(each, context))))]
   const questions = candidates.filter(({ ask }) => ask !== undefined)
   const afterYes = withDependents(candidates, (each) => questions.includes(each), context)
   const now = candidates.filter((each) => !afterYes.includes(each))

@@ -5,7 +5,7 @@
 import { type Call, callsIn, isSeveral, MOST_CALLS } from '../../../declarations/call.ts'
 import { findSubcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import type { OpenQuestion } from '../../../declarations/question-back.ts'
 import { hasExample } from '../../../declarations/refusal.ts'
 import { buttonsOf } from '../../../declarations/reply.ts'
@@ -14,7 +14,7 @@ import { isInterrupted, isNo, questionAnsweredBy, withoutQuestions } from '../..
 import type { Request } from '../read/input.ts'
 import { heldUpText, leftOutText } from '../reply/waiting-text.ts'
 import { withWords } from './answering.ts'
-import { declined, dependsOn, hold, type Queued, released } from './held-calls.ts'
+import { declineHeldCalls, dependsOn, hold, type Queued, releaseHeldCalls } from './held-calls.ts'
 import { withOneQuestion } from './one-question.ts'
 import { type Answered, type CallRequest, unlessBug, withLastLine, withNote } from './turn.ts'
 
@@ -28,7 +28,7 @@ type Make = (request: Request, thread: Thread) => Promise<Answered>
  * Unpacks a button with several calls, so that it's answered like a message that was translated into them. The asker
  * has seen all the calls, so none needs confirming again.
  */
-export function unpacked(request: CallRequest): CallRequest {
+export function unpackCalls(request: CallRequest): CallRequest {
   const calls =
     isSeveral(request.call) && !request.ask ? callsIn(request.call.raw.calls ?? '').slice(0, MOST_CALLS) : []
   const candidates = calls.map((call) => ({ call, isCommand: true as const }))
@@ -94,13 +94,13 @@ function resumeAfter(made: Answered, run: Run): void {
   if (!question) return
   run.answered.push(question)
   if (isNo(made.request?.call)) {
-    const { queue, leftOut } = declined(question)
+    const { queue, leftOut } = declineHeldCalls(question)
     run.queue.push(...queue)
     for (const each of leftOut) run.notMade.set(each, 'failure')
     return
   }
   const others = run.queue.filter(({ wasHeld }) => !wasHeld).map(({ call }) => call)
-  run.queue.push(...released(question, others))
+  run.queue.push(...releaseHeldCalls(question, others))
   // Slow calls come last, because the thread's next messages don't wait for them.
   const takesLong = ({ call }: Queued): number => Number(findSubcommand(run.context.commands, call)?.waits ?? false)
   run.queue.sort((a, b) => takesLong(a) - takesLong(b))
@@ -177,7 +177,7 @@ export async function withOtherCalls(first: Answered, context: Context, make: Ma
   // nothing about it.
   const makeCall = (candidate: Queued): Promise<Answered> => {
     const source = candidate.wasHeld ? { act: 'answer' } : { act, message, readerContext, translation }
-    return make(drop({ ...candidate, ...source }) as Request, run.context.thread)
+    return make(omitUndefined({ ...candidate, ...source }) as Request, run.context.thread)
   }
   async function repaired(made: Answered, { call, wasHeld }: Queued): Promise<Answered> {
     if (!repair || wasHeld || !isRepairable(made)) return made

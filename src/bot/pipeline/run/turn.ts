@@ -12,10 +12,10 @@ import {
   buttonsOf,
   type Card,
   code,
+  compact,
   isRow,
   type Maybe,
   person,
-  present,
   type Reply,
   text,
   withLine,
@@ -26,7 +26,7 @@ import { TimeoutError } from '../../../runtime/timeout.ts'
 import { isStoreDown } from '../../../store/errors.ts'
 import { writeLine } from '../../../typed/command-line.ts'
 import { placeOf } from '../../../values/slo-names.ts'
-import { aloud, deliver, noted, type Outcome, privately, withAlso } from '../../delivery/delivery.ts'
+import { aloud, deliver, type Outcome, privateOutcome, withAlso, withCandidateNotes } from '../../delivery/delivery.ts'
 import type { Progress } from '../../thread/progress.ts'
 import type { Input, Request } from '../read/input.ts'
 import type { Lookups } from '../read/lookups.ts'
@@ -35,7 +35,7 @@ import { withLikelyEntries } from '../reply/likely-entries.ts'
 import { changeButton, numbersForm } from '../reply/numbers-form.ts'
 import { withReceiptsDrawn } from '../reply/receipts.ts'
 import type { ButtonMaker } from '../reply/stored-calls.ts'
-import { dispatch, logged } from './dispatch.ts'
+import { callLogFields, dispatch } from './dispatch.ts'
 
 /** Posts in another channel without waiting for the post to go out. */
 export type Tell = (workspace: string, place: string, reply: Reply) => void
@@ -92,7 +92,10 @@ export function takeBack(sharer: string, asker: Asker): Answered {
 
 export async function openNumbers(call: Call, { input, context, buttons }: Turn): Promise<Answered> {
   const reply = await buttons.keep(await numbersForm(call, context, buttons))
-  return { outcome: privately(input, reply), event: { ...logged(context.commands, call), outcome: reply.answer.type } }
+  return {
+    outcome: privateOutcome(input, reply),
+    event: { ...callLogFields(context.commands, call), outcome: reply.answer.type },
+  }
 }
 
 /**
@@ -106,7 +109,7 @@ function withCommandLine(reply: Reply, call: Call, { typed, commands }: Context)
 }
 
 /** Shortens a reply to what suits the place where it was asked. */
-function shortened(reply: Reply, { act, call, message }: CallRequest, calculates: boolean, turn: Turn): Reply {
+function shortenReply(reply: Reply, { act, call, message }: CallRequest, calculates: boolean, turn: Turn): Reply {
   const { input, context, buttons } = turn
   if (reply.receipts?.length) return reply
   if ('without' in reply.answer) {
@@ -188,11 +191,11 @@ export async function runCall(request: CallRequest, turn: Turn): Promise<Answere
   const answered = withReceiptsDrawn(asWhatIf(await afterChange(made, request, turn), request, context.thread), context)
   if (asker.readOnly && asksToWrite(answered, context)) throw new Refusal('not-yours', asker.readOnly)
   const calculates = isCalculation(context.commands, call) || answered.answer.type === 'error-budget'
-  const cut = shortened(answered, request, calculates, turn)
+  const cut = shortenReply(answered, request, calculates, turn)
   const short = answered.caveat ? withLine(cut, answered.caveat) : cut
   const outside = subcommand?.changes && seenOutside(answered, asker)
   const shown = outside ? withLine(short, outside) : short
-  const whole = withAlso(noted(shown, request), request, buttons.button)
+  const whole = withAlso(withCandidateNotes(shown, request), request, buttons.button)
   const isAloud = asker.canWhisper === false && !asker.direct
   const reply = isAloud && !subcommand?.changes ? aloud(whole, call, buttons.button) : whole
   const named = act === 'share' ? { ...asker, name: await nameOf(asker) } : asker
@@ -201,7 +204,7 @@ export async function runCall(request: CallRequest, turn: Turn): Promise<Answere
   await tellOwners(answered, turn)
   return {
     outcome: { ...delivered, reply: stored },
-    event: { ...logged(context.commands, call), outcome: reply.answer.type },
+    event: { ...callLogFields(context.commands, call), outcome: reply.answer.type },
     whole: answered,
     changes: answered.thread,
     awaits: whole.awaits,
@@ -222,7 +225,7 @@ export const withNote = ({ outcome, ...answered }: Answered, note: string): Answ
 
 /** Adds sentences as the last line above a reply's buttons. */
 export function withLastLine(answered: Answered, ...sentences: readonly Maybe<string>[]): Answered {
-  const line = present(sentences).join(' ')
+  const line = compact(sentences).join(' ')
   if (line === '') return answered
   const { outcome } = answered
   const { blocks } = outcome.reply
@@ -255,7 +258,7 @@ export const withoutThread = (answered: Answered): Answered =>
  * Warns that a new review may be lost after its thread couldn't be saved. A review that isn't logged is only found
  * through its thread.
  */
-export function unsaved(answered: Answered, before: Thread, { subject }: Thread): Answered {
+export function withUnsavedWarning(answered: Answered, before: Thread, { subject }: Thread): Answered {
   const isNew = subject?.review !== undefined && subject.review !== before.subject?.review
   const isLogged = subject?.incidents[0] !== undefined && subject.told.length === 0
   if (!answered.writes || !isNew || isLogged) return answered

@@ -25,7 +25,7 @@ const UNKNOWN =
 const PARTLY_STORED =
   'My database failed while I was saving that. Some of it may be stored, so check before you send it again.'
 
-const unsettled = (message: string): Refusal => new Refusal('unsettled', message)
+const uncertainWriteRefusal = (message: string): Refusal => new Refusal('unsettled', message)
 
 /** Throws a Refusal if this is a retry of a change that is on its way, or that was stored without a reply that said so. */
 function refuseRetry(key: string, call: Call): void {
@@ -37,7 +37,7 @@ function refuseRetry(key: string, call: Call): void {
       call,
     )
   }
-  if (earlier && performance.now() - earlier.since > RETRY_AFTER_MS) throw unsettled(STILL_SAVING)
+  if (earlier && performance.now() - earlier.since > RETRY_AFTER_MS) throw uncertainWriteRefusal(STILL_SAVING)
 }
 
 /**
@@ -73,7 +73,7 @@ interface Write {
  * Runs a call, and tells the asker if it's unclear whether its write was stored. If this function throws a TimeoutError
  * or an error of the store, nothing is stored or will be.
  */
-export async function truthfully({ call, asker, isChange, run, wait, tell }: Write): Promise<Reply> {
+export async function runTrackedWrite({ call, asker, isChange, run, wait, tell }: Write): Promise<Reply> {
   const key = isChange ? JSON.stringify([asker.workspace, asker.place, asker.person, call]) : undefined
   const pending = { since: performance.now() }
   if (key) refuseRetry(key, call)
@@ -99,7 +99,7 @@ export async function truthfully({ call, asker, isChange, run, wait, tell }: Wri
     }
     if (hasEnded) {
       settle(true)
-      throw unsettled(PARTLY_STORED)
+      throw uncertainWriteRefusal(PARTLY_STORED)
     }
     const report = async (isDone: boolean): Promise<void> => {
       settle(attempt.commits > 0)
@@ -112,6 +112,6 @@ export async function truthfully({ call, asker, isChange, run, wait, tell }: Wri
       )
       .then(report)
       .catch(() => {})
-    throw unsettled(UNKNOWN)
+    throw uncertainWriteRefusal(UNKNOWN)
   }
 }

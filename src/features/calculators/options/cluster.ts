@@ -5,18 +5,18 @@ import type { Spot, ValueKind } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import type { Quantity } from '../../../declarations/values.ts'
 import { toNumber } from '../../../math/rational.ts'
-import { whole } from '../../../values/amount.ts'
+import { wholeNumber } from '../../../values/amount.ts'
 import { unlabelledIf } from '../../../values/labelled-values.ts'
 import { refuseLeftOver } from '../../../values/left-over.ts'
 import { quantitiesIn } from '../../../values/quantity.ts'
 import { readNumber } from '../../../values/scan/numbers.ts'
-import { together } from '../../../values/spots.ts'
+import { spotsOfOneValue } from '../../../values/spots.ts'
 
 const DIGITS =
   '(?<digits>\\d{1,9})(?![.,]?\\p{N}|\\s*%|\\s*(?:[smhd]|ms|mins?|minutes?|hrs?|hours?|days?|secs?|seconds?)(?!\\p{L}))'
 
 /** "n=5 w=3", which would be five weeks otherwise, and "writes to 2 of 3", which would be a share: the digits (#) of the first pattern that fits. */
-export function written<T>(patterns: readonly string[], kind: ValueKind<T>): ValueKind<T> {
+export function withDigitPatterns<T>(patterns: readonly string[], kind: ValueKind<T>): ValueKind<T> {
   const found = patterns.map((pattern) => new RegExp(pattern.replace('#', DIGITS), 'iu'))
   return {
     ...kind,
@@ -37,7 +37,7 @@ export function written<T>(patterns: readonly string[], kind: ValueKind<T>): Val
 /** "how many nodes to survive 2 failures": as many as have a majority without these, 2f + 1. */
 const SURVIVING =
   /how many (?:[\p{L}-]+ )?(?:nodes|members|voters|brokers|replicas|copies|managers|masters|peers) (?:[\p{L}-]+ ){0,5}?(?:survive|tolerate|lose|withstand|outlive)s? (?:the (?:loss|failure) of )?(?<count>\d{1,3}|one|two|three|four|five)(?: [\p{L}-]+){0,3}\W*$/iu
-export const surviving = (kind: ValueKind<number>): ValueKind<number> => ({
+export const withSurvivorCount = (kind: ValueKind<number>): ValueKind<number> => ({
   ...kind,
   spot(passage): readonly Spot[] {
     const [said = '', count = ''] = (passage.sure && SURVIVING.exec(passage.whole)) || []
@@ -51,7 +51,7 @@ export const surviving = (kind: ValueKind<number>): ValueKind<number> => ({
 /** Without a number of copies beside it, the number of nodes is that. */
 const COPIES = /(?<!\p{L})(?:rf\s?[=:]?\s?\d|replication factor|replicated|(?:\d|three|five) (?:copies|replicas))/iu
 
-const nodes = whole({
+const nodes = wholeNumber({
   name: 'number of nodes',
   sample: '7',
   likely: ['5', '7', '9'],
@@ -87,14 +87,14 @@ const EVENLY =
   /(?<!\p{L})(?:evenly|equally|in half|in halves|half and half|fifty[- ]fifty|50[/ ]50|down the middle)(?!\p{L})(?:\s+(?:in|into|across|over|between|among)\s+(?<count>\d{1,2}|two|three|four|five))?/iu
 const MOST_EVEN = 20
 
-function evenly(total: number, count: number): readonly number[] | undefined {
+function splitEvenly(total: number, count: number): readonly number[] | undefined {
   if (!(count >= 2 && count <= MOST_EVEN && total >= count)) return undefined
   return Array.from({ length: count }, (_, at) => Math.floor((total + count - 1 - at) / count))
 }
 
 const isNode = (quantity: Quantity): boolean => quantity.kind === 'number' && quantity.value.d === 1n
 /** "3-2", "3/2", "3,2" and "3:2" are two groups, not a sum or a share. */
-const apart = (text: string): string =>
+const separateGroups = (text: string): string =>
   text.replace(/(?<=\d)(?:\s*[-–/|+]\s*|:|,(?!\d{3}))(?=\d)/g, (mark) => ' '.repeat(mark.length))
 /** "One side" and "3 zones" count no nodes. */
 const PLACES = /^ (?:sides?|rooms?|racks?|azs?|zones?|dcs?|data ?cent\w+|regions?|sites?|groups?|halves|parts|ways?)\b/i
@@ -109,7 +109,7 @@ export const split: ValueKind<Split> = {
   rest: true,
   likely: ['5 into 3 2', '4 into 2 2', '3 into 2 1'],
   spot(passage): Spot[] {
-    const text = apart(passage.text)
+    const text = separateGroups(passage.text)
     // "3 zones with 2 each" needs multiplying.
     if (/\b(?:each(?! other)|per|apiece|(?:sites|zones|rooms|racks) of)\b/i.test(text)) return []
     const all = quantitiesIn(text.replace('50 50', '     ')).filter(
@@ -118,15 +118,15 @@ export const split: ValueKind<Split> = {
     )
     const digits = all.filter((each) => /\d/.test(each.text))
     // "3 nodes in one room and 2 in the other" counts in digits.
-    const numbers = announced(digits.length > 1 ? digits : all, text)
+    const numbers = announcedGroups(digits.length > 1 ? digits : all, text)
     const [first, ...others] = numbers
     const even = EVENLY.exec(text)
     const [counted] = all
     const groups =
       even && counted && all.length <= 2
-        ? evenly(sizeOf(counted), Number(readNumber(even.groups?.count ?? '2')?.n ?? 2n))
+        ? splitEvenly(sizeOf(counted), Number(readNumber(even.groups?.count ?? '2')?.n ?? 2n))
         : undefined
-    if (groups && counted) return together(all, `${counted.text} into ${groups.join(' ')}`)
+    if (groups && counted) return spotsOfOneValue(all, `${counted.text} into ${groups.join(' ')}`)
     if (!first || others.length === 0) return []
     // "301 vs 302" compares status codes.
     const isBare = passage.origin === 'sentence' && first.from === 0 && text.split(' ').length < 2 * numbers.length
@@ -138,22 +138,22 @@ export const split: ValueKind<Split> = {
     const isListed = /\d,? (?:and |vs\.? )? *\d|\bother\b/i.test(text)
     if (whole ? others.length === 1 : isLargest && !isListed && (others.length > 1 || PART.test(text))) return []
     const said = whole ? `${texts[0]} into ${texts.slice(1).join(' ')}` : texts.join(' ')
-    return together(numbers, said)
+    return spotsOfOneValue(numbers, said)
   },
   read(text) {
     const refuse = (why: string): never => {
       throw new Refusal('bad-split', `I can't use ${quoted(text)}, because ${why}`, EXAMPLE)
     }
-    const found = quantitiesIn(apart(text))
+    const found = quantitiesIn(separateGroups(text))
     const wrong = found.find((each) => !isNode(each))
     if (wrong) return refuse(`${quoted(wrong.text)} isn't a number of nodes.`)
-    refuseLeftOver(apart(text), found, 'into in to split splits nodes node members vs versus groups')
+    refuseLeftOver(separateGroups(text), found, 'into in to split splits nodes node members vs versus groups')
     const sizes = found.map(sizeOf)
     const [first] = found
     if (!first || sizes.length < 2) return refuse('I need at least two numbers.')
     if (sizes.length > MOST_GROUPS + 1) return refuse(`my limit is ${MOST_GROUPS} groups.`)
     if (sizes.some((size) => size < 0 || size > MOST_NODES)) return refuse(`a group has 0 to ${MOST_NODES} nodes.`)
-    const whole = isWhole(apart(text), first, sizes)
+    const whole = isWhole(separateGroups(text), first, sizes)
     const groups = whole ? sizes.slice(1) : sizes
     const seen = groups.reduce((sum, size) => sum + size, 0)
     const total = whole ? (sizes[0] ?? 0) : seen
@@ -166,7 +166,7 @@ export const split: ValueKind<Split> = {
 const sizeOf = (quantity: Quantity): number => (quantity.kind === 'number' ? toNumber(quantity.value) : 0)
 
 /** If the first number is the sum of the others in its sentence, it announces them, and a later number is no further group. */
-function announced(numbers: readonly Quantity[], text: string): readonly Quantity[] {
+function announcedGroups(numbers: readonly Quantity[], text: string): readonly Quantity[] {
   const inSentence = numbers.filter(({ from }) => !/[.?!] /.test(text.slice(numbers[0]?.to, from)))
   return addsUp(inSentence.map(sizeOf)) ? inSentence : numbers
 }

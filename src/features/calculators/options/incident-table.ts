@@ -1,6 +1,6 @@
 // Finds the milestones in a table of incidents. Its rows and cells are read like those of an import.
 
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { matchesOf } from '../../../values/scan/patterns.ts'
 import { findZoneName, isDayFirst, readLengths, readTimestamp } from '../../../values/table/cells.ts'
@@ -102,8 +102,9 @@ export function tableRows(text: string): IncidentRow[] | undefined {
     for (const [milestone, { index, name }] of columns) {
       const stamp = stampOf(cells[index] ?? '', dayFirst)
       // The day and the time may each have a column.
-      const known = drop({ ...row[milestone] })
-      row[milestone] = known.clock && stamp.clock ? known : { zone: findZoneName(name), ...drop(stamp), ...known }
+      const known = omitUndefined({ ...row[milestone] })
+      row[milestone] =
+        known.clock && stamp.clock ? known : { zone: findZoneName(name), ...omitUndefined(stamp), ...known }
     }
     const timed = Object.fromEntries(Object.entries(row).filter(([, { clock }]) => clock))
     const hasEnd = timed.mitigated ?? timed.resolved

@@ -68,7 +68,7 @@ export function timelines(text: string, clock: Clock, example: string): readonly
         '/calc incidents detected 14:02 acknowledged 14:05 mitigated 14:30 resolved 14:49',
       )
     try {
-      const times = placed(row, line, clock, example)
+      const times = resolveMilestones(row, line, clock, example)
       const started = times.started ?? times.detected ?? 0
       return seconds === undefined
         ? times
@@ -139,7 +139,7 @@ function anyDay(stamps: readonly Stamp[], clock: Clock): Temporal.PlainDate {
   return isOutOfSeason ? other : today
 }
 
-function placed(row: IncidentLine, line: string, asker: Clock, example: string): Timeline {
+function resolveMilestones(row: IncidentLine, line: string, asker: Clock, example: string): Timeline {
   const out: Partial<Record<Milestone, number>> = {}
   const refuse = (why: string): never => {
     throw new Refusal('bad-times', `In ${quoted(line)}, ${why}`, example)

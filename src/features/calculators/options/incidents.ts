@@ -14,10 +14,10 @@ import { outageQuantitiesIn } from '../../../values/outage/quantities.ts'
 import { doubtText } from '../../../values/outage/report.ts'
 import { takesOff } from '../../../values/outage/roles.ts'
 import { unclearTimeIn } from '../../../values/outage/unclear-word.ts'
-import { pinned } from '../../../values/outages.ts'
+import { absoluteOutageText } from '../../../values/outages.ts'
 import { quantitiesIn } from '../../../values/quantity.ts'
 import { words } from '../../../values/scan/words.ts'
-import { overlap, replaced } from '../../../values/spots.ts'
+import { overlap, replaceRange } from '../../../values/spots.ts'
 import { readZone } from '../../../values/time-zones.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { isHeader } from './incident-table.ts'
@@ -113,7 +113,7 @@ function askAboutFraction(given: string, items: readonly Spot[]): void {
   for (const item of items) {
     const [, first, rest] = /^(\d+\.\d+ ?\p{L}+) (\d.*)$/u.exec(item.text) ?? []
     if (!first || unclearTimeIn(first)) continue
-    const likely = [replaced(given, item, `${first}, ${rest}`)]
+    const likely = [replaceRange(given, item, `${first}, ${rest}`)]
     throw new Refusal('bad-list', `Is ${quoted(item.text)} two incidents?`, EXAMPLE, likely)
   }
 }
@@ -162,7 +162,7 @@ function readItem(item: Spot, text: string, clock: Clock): readonly Listed[] {
       throw refusal(`${quoted(item.text)} is more than a hundred years.`)
     return outages
   } catch (error) {
-    throw error instanceof Refusal ? error.suggesting((reading) => replaced(text, item, reading)) : error
+    throw error instanceof Refusal ? error.suggesting((reading) => replaceRange(text, item, reading)) : error
   }
 }
 
@@ -181,7 +181,9 @@ function readList(text: string, clock: Clock): Incidents {
 const withInstants = (text: string, clock: Clock): string =>
   itemsIn(text).reduceRight((rest, item) => {
     const outages = readItem(item, text, clock)
-    return outages.some(({ length }) => !length) ? replaced(rest, item, outages.map(pinned).join(';')) : rest
+    return outages.some(({ length }) => !length)
+      ? replaceRange(rest, item, outages.map(absoluteOutageText).join(';'))
+      : rest
   }, text)
 
 export const incidentList: ValueKind<Incidents> = {

@@ -6,11 +6,11 @@ import type { Passage, Spot, ValueKind } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { compare, complement, decimal, mul, neg, type Ratio, ratio, sum } from '../../../math/rational.ts'
 import { duration, share } from '../../../values/amount.ts'
-import { labelled } from '../../../values/nearby-words.ts'
+import { labelMatcher } from '../../../values/nearby-words.ts'
 import { unitOf } from '../../../values/scan/lengths.ts'
 import { readNumber } from '../../../values/scan/numbers.ts'
 import { matchesOf } from '../../../values/scan/patterns.ts'
-import { matched } from '../../../values/spots.ts'
+import { spotOfMatch } from '../../../values/spots.ts'
 import { type Target, target } from '../../../values/target.ts'
 
 interface Samples {
@@ -41,7 +41,7 @@ export function samples(name: string, bare?: Ratio): ValueKind<Samples> {
     example: '/nines help',
     rest: true,
     read: (text) => readSamples(text, name, bare),
-    spot: ({ text, sure }): Spot[] => (sure ? [] : matched(RUN.exec(text))),
+    spot: ({ text, sure }): Spot[] => (sure ? [] : spotOfMatch(RUN.exec(text))),
   }
 }
 
@@ -76,7 +76,7 @@ function inUnits(text: string, bare: Ratio = ratio(1)): Ratio {
 }
 
 const bareThreshold = duration({ name: 'threshold', sample: '300ms', likely: ['300ms', '100ms', '1s'] })
-const thresholdLabel = labelled({
+const thresholdLabel = labelMatcher({
   before: 'under|below|threshold|within|faster than|quicker than|at most|less than|<=?|≤|max(?:imum)?|limit|up to',
 })
 const BARE = /^\d{1,9}(?:\.\d{1,6})?$/
@@ -103,7 +103,7 @@ export const threshold: ValueKind<Ratio> = {
   },
 }
 
-const targetLabel = labelled({ before: 'target|slo|objective|goal' })
+const targetLabel = labelMatcher({ before: 'target|slo|objective|goal' })
 
 export const writtenTarget: ValueKind<Target> = {
   ...target,
@@ -142,14 +142,14 @@ export const slowShare: ValueKind<Ratio> = {
   },
   spot(passage): readonly Spot[] {
     const match = ONE_IN.exec(passage.text)
-    if (match) return matched(match)
+    if (match) return spotOfMatch(match)
     const found = bareShare.spot?.(passage) ?? []
     const name = PERCENTILE.exec(passage.text)
     // "Are 63% slow with 100 calls at p99?": a share that disagrees with the percentile is left over, and so asked about.
     const tail = name && passage.origin === 'sentence' && shareOfPercentile(name[0])
     const disagrees =
       tail && passage.quantities.some((each) => each.kind === 'percent' && compare(each.share, tail) !== 0)
-    return found.length > 0 && !disagrees ? found : matched(name)
+    return found.length > 0 && !disagrees ? found : spotOfMatch(name)
   },
 }
 

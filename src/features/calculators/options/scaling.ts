@@ -5,7 +5,7 @@ import type { Passage, Spot, ValueKind } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { compare, complement, type Ratio, ratio, toFixed, ZERO } from '../../../math/rational.ts'
 import { type AmountSpec, amount, real, share } from '../../../values/amount.ts'
-import { labelled } from '../../../values/nearby-words.ts'
+import { labelMatcher } from '../../../values/nearby-words.ts'
 
 export const coefficient = (spec: AmountSpec): ValueKind<Ratio> =>
   amount(
@@ -68,7 +68,7 @@ export function keptFree(
   kind: ValueKind<Ratio>,
   label: { readonly before: string; readonly after: string },
 ): ValueKind<Ratio> {
-  const isNamed = labelled(label)
+  const isNamed = labelMatcher(label)
   return {
     ...kind,
     spot: (passage): Spot[] =>

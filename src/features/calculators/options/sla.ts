@@ -12,7 +12,7 @@ import { quantitiesIn } from '../../../values/quantity.ts'
 import { unitOf } from '../../../values/scan/lengths.ts'
 import { readNumber } from '../../../values/scan/numbers.ts'
 import { matchesOf } from '../../../values/scan/patterns.ts'
-import { matched, replaced } from '../../../values/spots.ts'
+import { replaceRange, spotOfMatch } from '../../../values/spots.ts'
 import { type Window, window } from '../../../values/window.ts'
 
 const DAY = 86_400
@@ -91,7 +91,7 @@ export const tiers: ValueKind<Tiers> = {
   },
   spot({ text, quantities }: Passage): Spot[] {
     const said = spoken(quantities)
-    return said.length > 0 ? said : matched(ALL.exec(text) ?? NAMED.exec(text))
+    return said.length > 0 ? said : spotOfMatch(ALL.exec(text) ?? NAMED.exec(text))
   },
 }
 
@@ -104,7 +104,7 @@ const spoken = (quantities: readonly Quantity[]): Spot[] =>
 /** "10% below 99.9 and 25% below 99" -> "99.9:10 99:25" */
 const inFigures = (text: string): string =>
   spoken(quantitiesIn(text))
-    .reduceRight((out, tier) => replaced(out, tier, tier.text), text)
+    .reduceRight((out, tier) => replaceRange(out, tier, tier.text), text)
     .replace(/\s+and\s+(?=\d)/gi, ' ')
 
 const listOf = (text: string): Tier[] =>
@@ -177,6 +177,6 @@ export const money: ValueKind<Ratio> = {
   spot(passage): readonly Spot[] {
     const match = SIGNED.exec(passage.text)
     const amount = match?.[1] ?? match?.[2] ?? ''
-    return readNumber(amount) ? matched(match, amount) : (plain.spot?.(passage) ?? [])
+    return readNumber(amount) ? spotOfMatch(match, amount) : (plain.spot?.(passage) ?? [])
   },
 }

@@ -1,6 +1,6 @@
 // The evidence that a query is about an entry at all. It's the same for each of the entry's passages.
 
-import { type Entry, isShort, shown } from '../../../content/entry.ts'
+import { type Entry, isShort, unmarkedText } from '../../../content/entry.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
 import { words } from '../../../values/scan/words.ts'
 import { stemsOf } from '../question.ts'
@@ -94,7 +94,7 @@ function shortEntry({ library, text }: Query, { entries, isMeant, match }: Match
 /** The stems of each phrase in which people describe an entry without knowing its name. */
 const phrasesOf = cachePerObject((entry: Entry): string[][] => {
   const { looksLike = [], questions = [] } = entry.type === 'concept' ? entry : {}
-  return [...entry.asked, ...looksLike.map(shown), ...questions.map(({ question }) => question)].map(stemsOf)
+  return [...entry.asked, ...looksLike.map(unmarkedText), ...questions.map(({ question }) => question)].map(stemsOf)
 })
 
 function symptom({ library, text, stems, weigh, overlap }: Query, match: Match): Some {

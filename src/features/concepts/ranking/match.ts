@@ -1,6 +1,6 @@
 // Works out how a query relates to one candidate: which of its words name the entry, and which are left to choose a passage.
 
-import { isShort, shown } from '../../../content/entry.ts'
+import { isShort, unmarkedText } from '../../../content/entry.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
 import { words } from '../../../values/scan/words.ts'
 import { type Candidate, nameStems } from '../candidates.ts'
@@ -40,7 +40,7 @@ export const DEFINING: readonly Section[] = ['definition', 'difference']
 
 /** The stems of a passage's text and of its written question. */
 export const stemsOfPassage = cachePerObject((passage: Passage) => {
-  const text = stemsOf(shown(passage.text))
+  const text = stemsOf(unmarkedText(passage.text))
   const written = passage.question ? parseQuestion(passage.question) : undefined
   const asked = written?.stems ?? []
   return {

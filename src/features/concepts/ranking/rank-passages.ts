@@ -1,7 +1,7 @@
 // Scores how well each passage answers a query. A score is the log of its odds against "the library has no answer".
 
 import { isDeepStrictEqual } from 'node:util'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { type Candidate, candidatesFor, type Inquiry } from '../candidates.ts'
 import type { Library } from '../library.ts'
 import type { Passage } from '../passages.ts'
@@ -46,7 +46,7 @@ export class Ranked {
   }
 }
 
-function weighted(evidence: Partial<Evidence>): number {
+function weightedScore(evidence: Partial<Evidence>): number {
   let sum = 0
   for (const name in evidence) sum += WEIGHTS[name as keyof Evidence] * Number(evidence[name as keyof Evidence])
   return sum
@@ -55,12 +55,12 @@ function weighted(evidence: Partial<Evidence>): number {
 function rankCandidate(query: Query, candidate: Candidate): Ranked[] {
   const match = matchCandidate(query, candidate)
   const ofEntry = entryEvidence(query, match)
-  const entryScore = weighted(ofEntry)
+  const entryScore = weightedScore(ofEntry)
   return match.passages.flatMap((passage): Ranked | [] => {
     const groups = passageEvidence(query, match, passage)
     if (!groups) return []
     // Of two that fit as well, the earlier one wins.
-    const score = groups.reduce((sum, group) => sum + weighted(group), entryScore) - passage.place / 100
+    const score = groups.reduce((sum, group) => sum + weightedScore(group), entryScore) - passage.place / 100
     return new Ranked({ passage, by: candidate.by, isBare: match.beyondName.length === 0 }, score, [ofEntry, ...groups])
   })
 }
@@ -71,7 +71,7 @@ const lastRanked = new WeakMap<Library, { readonly inquiry: Inquiry; readonly ra
 /** Best first. */
 export function rankPassages(inquiry: Inquiry, library: Library): readonly Ranked[] {
   const last = lastRanked.get(library)
-  if (last && isDeepStrictEqual(drop(last.inquiry), drop(inquiry))) return last.ranked
+  if (last && isDeepStrictEqual(omitUndefined(last.inquiry), omitUndefined(inquiry))) return last.ranked
   const query = describeQuery(inquiry.question, library)
   const ranked = candidatesFor({ ...inquiry, question: query }, library)
     .flatMap((candidate) => rankCandidate(query, candidate))

@@ -4,8 +4,8 @@ import { z } from 'zod'
 import { type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
-import { naming } from '../../../declarations/people.ts'
-import { drop } from '../../../declarations/question.ts'
+import { loadMentionReplacer } from '../../../declarations/people.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Block, bold, buttons, list, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
@@ -38,13 +38,13 @@ export const byDueDay = (a: ReviewLine, b: ReviewLine): number => String(a.due).
 const actionTitle = ({ incident, number }: ReviewLine, isInReview: boolean): string =>
   isInReview || !incident ? `Action ${number}` : `#${incident}, action ${number}`
 
-const listed = (items: readonly string[]): Block[] => [
+const cappedListBlocks = (items: readonly string[]): Block[] => [
   list(items.slice(0, MOST_LISTED).map((item) => spans(item))),
   ...(items.length > MOST_LISTED ? [text(`And ${items.length - MOST_LISTED} more.`)] : []),
 ]
 
-async function exported(actions: readonly ReviewLine[], as: Format, { asker }: Context): Promise<Block> {
-  const named = await naming(
+async function exportActions(actions: readonly ReviewLine[], as: Format, { asker }: Context): Promise<Block> {
+  const named = await loadMentionReplacer(
     asker,
     actions.flatMap(({ text, owner }) => [text, owner ?? '']),
   )
@@ -103,15 +103,15 @@ async function overdueReply(as: Format | undefined, which: Which, context: Conte
     undated > 0 && ` ${plural(undated, 'has', 'have')} no due day.`,
   )
   const answer = { type: 'actions', actions: late.map(fieldsOfLine) }
-  if (as && late.length > 0) return { blocks: [summary, await exported(late, as, context)], answer }
+  if (as && late.length > 0) return { blocks: [summary, await exportActions(late, as, context)], answer }
   const items = late.map((action) => `${actionTitle(action, review !== undefined)}: ${actionText(action, clock)}`)
   return {
     blocks: [
       summary,
-      ...(late.length > 0 ? listed(items) : []),
+      ...(late.length > 0 ? cappedListBlocks(items) : []),
       ...buttons([
         open.length > late.length &&
-          context.button('All open actions', sloCall('actions', { incident: 'all', ...drop(which) })),
+          context.button('All open actions', sloCall('actions', { incident: 'all', ...omitUndefined(which) })),
         late.length > 0 && context.button('CSV', sloCall('actions', { ...raw, as: 'csv' })),
       ]),
     ],
@@ -140,7 +140,7 @@ export const actionsSubcommand = subcommand({
       return {
         blocks: [
           text(`Here ${all.length > 1 ? 'are' : 'is'} ${plural(all.length, 'action')}.`),
-          await exported(all, as, context),
+          await exportActions(all, as, context),
         ],
         caveat,
         answer,
@@ -160,7 +160,9 @@ export const actionsSubcommand = subcommand({
     return {
       blocks: [
         ownersText(open),
-        ...listed(open.map((action) => `${actionTitle(action, review !== undefined)}: ${actionText(action, clock)}`)),
+        ...cappedListBlocks(
+          open.map((action) => `${actionTitle(action, review !== undefined)}: ${actionText(action, clock)}`),
+        ),
         ...buttons([
           context.button('My actions', sloCall('my-actions')),
           context.button('CSV', sloCall('actions', { ...scope, as: 'csv' })),
@@ -206,7 +208,7 @@ export const myActionsSubcommand = subcommand({
       private: true,
       blocks:
         visible.length > 0
-          ? [text(bold(`You have ${plural(visible.length, 'open action')}.`)), ...listed(items)]
+          ? [text(bold(`You have ${plural(visible.length, 'open action')}.`)), ...cappedListBlocks(items)]
           : [text('You have no open actions.')],
       answer: {
         type: 'actions',

@@ -6,7 +6,7 @@ import { type Call, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { digestOf } from '../../../declarations/overwrite.ts'
-import { buttons, present, type Reply, type Span, text } from '../../../declarations/reply.ts'
+import { buttons, compact, type Reply, type Span, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { personOf } from '../../../format/mentions.ts'
@@ -108,7 +108,7 @@ export async function reminderCaveat({ answer }: Reply, clock: Clock, context: C
   if (change !== 'added' && change !== 'changed') return ''
   const actions = lines.filter(({ kind, done }) => kind === 'action' && !done)
   const reasons = await Promise.all(actions.map((action) => whyNoReminder(action, clock, context)))
-  return [...new Set(present(reasons))].join(' ')
+  return [...new Set(compact(reasons))].join(' ')
 }
 
 export const remindersAnswer = z.strictObject({ type: z.literal('reminders'), on: z.boolean() })

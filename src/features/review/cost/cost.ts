@@ -14,7 +14,7 @@ import type { Period } from '../../../values/period.ts'
 import { readPeriod } from '../../../values/period.ts'
 import { isEstimated } from '../../slo/amounts.ts'
 import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
-import { type Cost, incidentCosts, including, type OtherObjective, overAt } from '../../slo/cost.ts'
+import { type Cost, incidentCosts, type OtherObjective, overAt, statusWithIncidents } from '../../slo/cost.ts'
 import { FIRST_REVISION } from '../../slo/history.ts'
 import { incidentsOfOutages, isoText } from '../../slo/incident-time.ts'
 import {
@@ -146,7 +146,7 @@ export async function budgetToday(
   const unlogged = review.incidents
     .filter(({ number, service }) => number === 0 && !service)
     .map((incident) => inStatedPeriod(incident, review, asked, budgetStatus.period))
-  return 'problem' in budgetStatus ? budgetStatus : including(budgetStatus, unlogged, asked.target)
+  return 'problem' in budgetStatus ? budgetStatus : statusWithIncidents(budgetStatus, unlogged, asked.target)
 }
 
 /** Whether today's window has all that the incidents cost, on the same objective. Then today's balance is the one that people want. */

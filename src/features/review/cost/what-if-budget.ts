@@ -9,8 +9,8 @@ import { type Ratio, sign, sub } from '../../../math/rational.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { bareAmountText } from '../../slo/amounts.ts'
-import { known } from '../../slo/budget-status.ts'
-import { including } from '../../slo/cost.ts'
+import { requireData } from '../../slo/budget-status.ts'
+import { statusWithIncidents } from '../../slo/cost.ts'
 import { threadAboutSlo } from '../../slo/incident.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
 import { withIncidents } from '../../slo/measured.ts'
@@ -43,10 +43,10 @@ export type Outcomes = readonly [Outcome, ...Outcome[]]
 /** The windows that the what-if is about, with only their logged incidents. */
 async function loadWindows(slo: SloRow, { concerned, period }: WhatIf, review: Review, context: Context) {
   if (period) return [await loadStatusOver(slo, period, context)]
-  const today = known(await storedToday(slo, review, context))
+  const today = requireData(await storedToday(slo, review, context))
   const costs = await costsOfReview({ ...review, slo, incidents: concerned }, context)
   if (isOfToday(costs, today)) return [today]
-  return costs.map(known).map(({ stored, target }) => withIncidents(stored, stored.incidents, target))
+  return costs.map(requireData).map(({ stored, target }) => withIncidents(stored, stored.incidents, target))
 }
 
 /**
@@ -59,7 +59,7 @@ export async function loadOutcomes(slo: SloRow, whatIf: WhatIf, review: Review, 
       incidents.map((incident) => inStatedPeriod(incident, review, whatIf, real.period))
     const happened = placed(unloggedIncidents(review))
     const supposition = { ...whatIf, real, happened, extra: placed(whatIf.extra), target: whatIf.target ?? real.target }
-    const [actual, status] = [including(real, happened), supposedStatus(supposition)]
+    const [actual, status] = [statusWithIncidents(real, happened), supposedStatus(supposition)]
     return { ...actual, supposition, status, saved: sub(actual.spent, status.spent) }
   })
   return worstFirst(outcomes) as readonly Outcome[] as Outcomes

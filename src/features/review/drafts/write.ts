@@ -10,8 +10,8 @@ import {
   type Block,
   type Button,
   buttons,
+  compact,
   heading,
-  present,
   type Reply,
   text,
 } from '../../../declarations/reply.ts'
@@ -97,7 +97,7 @@ async function inOwnWords(why: keyof typeof WHY_NOT, name: string, which: Which,
   const reply = await delegateTo(call, context)
   const [first, ...rest] = reply.blocks
   const lead =
-    first?.kind === 'text' ? [text(`${WHY_NOT[why]}\n`, ...first.text)] : [text(WHY_NOT[why]), ...present([first])]
+    first?.kind === 'text' ? [text(`${WHY_NOT[why]}\n`, ...first.text)] : [text(WHY_NOT[why]), ...compact([first])]
   const isPrivate = why === 'model' && isPrivateFor(name, context)
   const share = isPrivate ? buttons([context.shareButton(call)]) : []
   return { ...reply, ...(isPrivate && { private: true }), blocks: [...lead, ...rest, ...share], again: call }
@@ -126,7 +126,7 @@ async function asPostmortem(written: Written, review: Review, context: Context):
     withBareNames(written.blocks, context),
   ])
   const [title, ...rest] = blocks[0]?.kind === 'heading' ? blocks : [heading('Postmortem'), ...blocks]
-  const mark = text(present([FILE_MARK, uncheckedText(written)]).join(' '))
+  const mark = text(compact([FILE_MARK, uncheckedText(written)]).join(' '))
   const draft = documentText([
     title as Block,
     mark,
@@ -208,7 +208,7 @@ export const writeSubcommand = subcommand({
       ? asPostmortem(written, review, context)
       : asText(written, name, answer, context))
     const note = written.note && `It says: “${written.note}”`
-    const remarks = present([uncheckedText(written), ...written.gaps, unconfirmedText(review), note]).join(' ')
+    const remarks = compact([uncheckedText(written), ...written.gaps, unconfirmedText(review), note]).join(' ')
     const words: ModelWords = { kind: 'draft', ...shown, remarks, cites: written.versions }
     const next: readonly (Button | undefined)[] = isPostmortem
       ? [draftButton(MANAGERS, which, context, 'For managers'), draftButton(CUSTOMERS, which, context, 'For customers')]

@@ -10,7 +10,7 @@ import type { BudgetStatus } from '../../slo/ledger.ts'
 import { budgetLeftCall, budgetToday, costsOfReview, sloOfIncident } from '../cost/cost.ts'
 import { objectiveText, pastWindowText, serviceCostText, uncountedText } from '../cost/cost-text.ts'
 import { asItHappened, unsavedBudget, unsavedObjectiveText } from '../cost/unsaved-budget.ts'
-import { carried } from '../record/find.ts'
+import { reviewArguments } from '../record/find.ts'
 import { affectedService, byService, hasSeveralServices, type Review, unloggedIncidents } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
 import { buildTimesAnswer } from '../timeline/times.ts'
@@ -22,7 +22,7 @@ export interface Figures extends Pick<Receipt, 'balances'> {
 
 const logButton = (review: Review, context: Context): Button | undefined =>
   byService(review).some((service) => service.slo && unloggedIncidents(service)[0])
-    ? context.answerButton('Log it', sloCall('log-review', carried(review)))
+    ? context.answerButton('Log it', sloCall('log-review', reviewArguments(review)))
     : undefined
 
 /**

@@ -5,7 +5,7 @@
 import { type Call, type Choice, withArguments } from '../../../declarations/call.ts'
 import { optional, type ValueKind } from '../../../declarations/option.ts'
 import type { Change } from '../../../declarations/outage.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { capitalized, listText } from '../../../format/text.ts'
@@ -19,7 +19,7 @@ import { DAY_MS, localOf } from '../../../values/time.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { wholeNote } from '../../slo/edit.ts'
 import { incidentText } from '../../slo/incident.ts'
-import { changed, clockText, incidentToOutage, outageToIncident } from '../../slo/incident-time.ts'
+import { applyIncidentChange, clockText, incidentToOutage, outageToIncident } from '../../slo/incident-time.ts'
 import { impact, when } from '../../slo/options.ts'
 import { barePhase, splitIntoPhases } from '../../slo/phases.ts'
 import { phaseText } from '../record/changes.ts'
@@ -68,7 +68,11 @@ export function incidentChange(values: NewValues, incident: Incident, clock: Clo
   const keepsEnd = start && clocked && endsAt !== null && Object.keys(parsed).length === 0
   const end =
     read('end', endsAt ?? (isForgotten ? startsAt + DAY_MS / 2 : now)) ?? (keepsEnd ? utcText(endsAt) : undefined)
-  return { ...parsed, ...drop({ start, end }), ...(values.share !== undefined && readImpact(values.share, clock)) }
+  return {
+    ...parsed,
+    ...omitUndefined({ start, end }),
+    ...(values.share !== undefined && readImpact(values.share, clock)),
+  }
 }
 
 const TIMES = ['when', 'start', 'end', 'length'] as const
@@ -78,9 +82,11 @@ function timesAgree(values: NewValues, old: Incident, clock: Clock): boolean {
   const whole = incidentChange(values, old, clock)
   const isRelative = (whole.startBy ?? whole.endBy ?? whole.factor) !== undefined
   if (isRelative || meansRunning(values.end ?? '')) return true
-  const next = changed(old, whole, clock)
+  const next = applyIncidentChange(old, whole, clock)
   return TIMES.every((name) => {
-    const again = values[name] ? changed(next, incidentChange({ [name]: values[name] }, next, clock), clock) : next
+    const again = values[name]
+      ? applyIncidentChange(next, incidentChange({ [name]: values[name] }, next, clock), clock)
+      : next
     return again.startsAt === next.startsAt && again.endsAt === next.endsAt
   })
 }
@@ -93,7 +99,7 @@ function refuseContradiction(values: NewValues, old: Incident, clock: Clock, cal
   const choices = given.toReversed().flatMap((name): Choice[] => {
     const others = { ...values, [name]: undefined }
     const next = unlessRefused(
-      () => timesAgree(others, old, clock) && changed(old, incidentChange(others, old, clock), clock),
+      () => timesAgree(others, old, clock) && applyIncidentChange(old, incidentChange(others, old, clock), clock),
     )
     const isPossible = next && (next.endsAt === null || next.endsAt > next.startsAt)
     return isPossible
@@ -219,13 +225,13 @@ function correctedPhases(
       {
         op: 'set-phases',
         id,
-        phases: phasesLasting(splitIntoPhases(changed(old, besidesLength, clock)), seconds * 1000),
+        phases: phasesLasting(splitIntoPhases(applyIncidentChange(old, besidesLength, clock)), seconds * 1000),
       },
     ]
   }
   refuseContradiction(values, old, clock, call)
-  const corrected = splitIntoPhases(changed(old, change, clock)).map(barePhase)
-  const next = meansRunning(values.end ?? '') ? reopened(corrected) : corrected
+  const corrected = splitIntoPhases(applyIncidentChange(old, change, clock)).map(barePhase)
+  const next = meansRunning(values.end ?? '') ? reopenLastPhase(corrected) : corrected
   if (index !== undefined) return changePhaseAndNeighbours(id, phases, index, next[0] as Phase)
   if (next.length !== phases.length) return [{ op: 'set-phases', id, phases: next }]
   return phases.map((phase, at) => changePhase(id, at, phase, next[at] as Phase))
@@ -242,7 +248,7 @@ function phasesLasting(phases: readonly Phase[], length: Ms): Phase[] {
   })
 }
 
-function reopened(phases: readonly Phase[]): Phase[] {
+function reopenLastPhase(phases: readonly Phase[]): Phase[] {
   const last = phases.at(-1)
   if (!last?.clocked) throw badWhen('At what time did it start? I count a running outage from then.')
   return phases.with(-1, { ...last, endsAt: null })

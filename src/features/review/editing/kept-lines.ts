@@ -4,12 +4,12 @@ import type { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed } from '../../../declarations/option.ts'
-import { type Button, present, type Reply, text } from '../../../declarations/reply.ts'
+import { type Button, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { actionDetails, actionText } from '../../../replies/action-text.ts'
-import { listed } from '../../../replies/blocks.ts'
+import { listOrFile } from '../../../replies/blocks.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { CAUSES, KINDS, type LineKind, lineTitle } from '../../../values/review/kinds.ts'
 import type { Change } from '../record/changes.ts'
@@ -17,7 +17,7 @@ import { POINTER, pointedReview, pointerTo } from '../record/find.ts'
 import { timeBeside } from '../record/instants.ts'
 import { fieldsOfLine, type linesAnswer } from '../record/json.ts'
 import { freeText } from '../record/options.ts'
-import { linesOfKind, nearest, type Snapshot } from '../record/review.ts'
+import { linesOfKind, nearestIncident, type Snapshot } from '../record/review.ts'
 import { zoneLabel } from '../record/time-text.ts'
 
 /** A reply names at most this many new lines of one kind, and spells out at most this many edited lines. */
@@ -29,13 +29,17 @@ const MOST_NAMED = 4
  */
 function timeText({ happenedAt, zone }: ReviewLine, { incidents, clock }: Snapshot): string {
   const at = happenedAt ?? 0
-  const time = timeBeside(at, nearest(incidents, at)?.startsAt ?? clock.now.epochMilliseconds, zone ?? clock.zone)
+  const time = timeBeside(
+    at,
+    nearestIncident(incidents, at)?.startsAt ?? clock.now.epochMilliseconds,
+    zone ?? clock.zone,
+  )
   return zone && zone !== clock.zone ? `${time} ${zoneLabel(zone)}` : time
 }
 
 /** Names an action with its details, such as "action 2 (Mia, due Fri 27 Nov)". */
 function actionName(action: ReviewLine, { clock }: Snapshot): string {
-  const details = present([
+  const details = compact([
     !action.owner && 'no owner',
     actionDetails(action, clock),
     action.done === 1 && 'done',
@@ -81,7 +85,7 @@ export function linesText(changes: readonly Change[], before: Snapshot, after: S
   const changed = changes.filter(({ topic, isNew }) => topic === 'line' && !isNew)
   const { dropped = [], others = [] } = Object.groupBy(changed, ({ removes }) => (removes ? 'dropped' : 'others'))
   const rest = others.slice(MOST_NAMED)
-  const summary = present([
+  const summary = compact([
     names.length > 0 && `Kept ${listText(names)}.`,
     ...[...dropped, ...others.slice(0, MOST_NAMED)].map(({ sentence, brief = sentence }) => brief),
     rest.length > 0 && `I also changed ${listText(rest.map(({ what }) => what))}.`,
@@ -128,6 +132,6 @@ export const showLines = subcommand({
       (line) => `${wholeText(line, review)}${line.isWorded ? ' (worded by a language model)' : ''}`,
     )
     const [first = 'Those lines are no longer in the review.', second] = items
-    return { blocks: [second ? listed('lines', items) : text(first)], answer, thread }
+    return { blocks: [second ? listOrFile('lines', items) : text(first)], answer, thread }
   },
 })

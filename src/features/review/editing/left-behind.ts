@@ -8,7 +8,7 @@ import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { pointerTo } from '../record/find.ts'
 import type { ReviewedIncident } from '../record/review.ts'
-import { nearest, type Review } from '../record/review.ts'
+import { nearestIncident, type Review } from '../record/review.ts'
 import { lineAt, timelineEvents } from '../timeline/events.ts'
 
 type Times = Pick<Incident, 'startsAt' | 'endsAt'>
@@ -31,7 +31,7 @@ export function linesLeftBehind(
   }
   const moves = hasMovedWhole
     ? review.lines.flatMap((line) =>
-        line.happenedAt && nearest(review.incidents, line.happenedAt) === before
+        line.happenedAt && nearestIncident(review.incidents, line.happenedAt) === before
           ? [[line, line.happenedAt + shift] as const]
           : [],
       )

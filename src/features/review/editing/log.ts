@@ -4,7 +4,7 @@ import { type Call, defined, homeCall, printJson, type Raw, sloCall } from '../.
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { confirmation, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
-import { buttons, buttonsOf, present, type Reply, text } from '../../../declarations/reply.ts'
+import { buttons, buttonsOf, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { monthOf } from '../../../values/day.ts'
 import { printOutages } from '../../../values/outage/print.ts'
@@ -138,7 +138,7 @@ async function logOnStatedSlos(review: Review, values: Raw, context: Context): P
   if (!hasSeveralServices(review)) return undefined
   // The review's figures count every stated target over the thread's window.
   const { window } = firstSloCall({}, context).call.raw
-  const services = values.name === undefined ? byService(review) : present([serviceNamed(values.name, review)])
+  const services = values.name === undefined ? byService(review) : compact([serviceNamed(values.name, review)])
   const stated = services.filter(
     (each) => window && each.name && each.target && !each.slo && unloggedIncidents(each)[0],
   )

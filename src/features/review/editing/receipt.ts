@@ -3,7 +3,7 @@
 // Changed figures come first, with each budget once. New lines are named by kind and not read back, since their writer has just typed them.
 
 import type { Context } from '../../../declarations/context.ts'
-import { type Block, buttons, present, type Receipt, type Span, text } from '../../../declarations/reply.ts'
+import { type Block, buttons, compact, type Receipt, type Span, text } from '../../../declarations/reply.ts'
 import { capitalized, listText } from '../../../format/text.ts'
 import { incidentWords, isFullOutage } from '../../slo/incident.ts'
 import { dayText, timeText } from '../../slo/incident-time.ts'
@@ -44,7 +44,7 @@ declare module '../../../declarations/reply.ts' {
 /** More phases than this are left to the card. */
 const MOST_PHASES = 4
 
-const sentences = (...all: readonly (string | false | undefined)[]): string => present(all).join(' ')
+const sentences = (...all: readonly (string | false | undefined)[]): string => compact(all).join(' ')
 
 /** " #1 and #2 on api". An incident that isn't logged only needs its service if the review has several. */
 function tagText(incidents: readonly ReviewedIncident[], review: Snapshot): string {
@@ -58,7 +58,7 @@ function tagText(incidents: readonly ReviewedIncident[], review: Snapshot): stri
 function outageText(incident: ReviewedIncident, { clock }: Snapshot): string {
   const { length, start, details } = incidentWords(incident, clock)
   const hasNoDay = incident.reported?.some(({ from, day }) => (from ?? day) === undefined)
-  return present([length, !hasNoDay && start, ...details]).join(', ')
+  return compact([length, !hasNoDay && start, ...details]).join(', ')
 }
 
 const outagesText = (incidents: readonly ReviewedIncident[], review: Snapshot): string =>

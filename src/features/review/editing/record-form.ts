@@ -3,7 +3,7 @@
 import { crc32 } from 'node:zlib'
 import { sloCall } from '../../../declarations/call.ts'
 import { optional } from '../../../declarations/option.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { type Block, buttons, type Field, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { capitalized, clean, cut, listText, shortened } from '../../../format/text.ts'
@@ -63,7 +63,7 @@ const declaredFields = <Name extends string>(
   of = '',
 ): Field[] =>
   fieldEntries(fields).map(([name, { label, placeholder, picks }]) =>
-    field(name + suffix, label + of, values[name], drop({ placeholder, picks })),
+    field(name + suffix, label + of, values[name], omitUndefined({ placeholder, picks })),
   )
 
 /**

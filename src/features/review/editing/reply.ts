@@ -9,7 +9,7 @@ import { quoted } from '../../../declarations/refusal.ts'
 import {
   type Button,
   buttons,
-  present,
+  compact,
   type Receipt,
   type Reply,
   text,
@@ -87,7 +87,7 @@ export function withReceipt(
   const isDetour = loggedIncidents(before).some(
     ({ number, service }) => !service && !subject?.incidents.includes(number),
   )
-  return { ...reply, receipts: [{ before, after, isDetour, lead, balances, remarks: present([remark]) }] }
+  return { ...reply, receipts: [{ before, after, isDetour, lead, balances, remarks: compact([remark]) }] }
 }
 
 function moveLinesChoice({ before, review: { incidents }, lines }: Saved): Choice | undefined {
@@ -97,7 +97,10 @@ function moveLinesChoice({ before, review: { incidents }, lines }: Saved): Choic
 }
 
 /** Lists the incidents that the edits named but didn't change. After a join, that's an incident that already covered the others. */
-function unchangedBy(edits: readonly Edit[], { review, changes, incidents }: Saved): readonly ReviewedIncident[] {
+function unchangedIncidents(
+  edits: readonly Edit[],
+  { review, changes, incidents }: Saved,
+): readonly ReviewedIncident[] {
   const isNamed = (id: number) => (edit: Edit) =>
     edit.op === 'join-incidents'
       ? edit.ids.includes(id) && incidents.every(({ removed }) => removed)
@@ -123,7 +126,7 @@ function affectedServices({ before, review }: Saved): string[] {
   return pairedIncidents(before, review).flatMap(({ old, next }) => {
     const [from, to] = [old && affectedService(before, old), next && affectedService(review, next)]
     const isSame = old && next && !differenceText(old, next, review.clock) && isDeepStrictEqual(from, to)
-    return isSame ? [] : present([from?.name, to?.name])
+    return isSame ? [] : compact([from?.name, to?.name])
   })
 }
 
@@ -131,7 +134,7 @@ async function allFigures(saved: Saved, edits: readonly Edit[], extras: Extras, 
   const { before, review, changes, incidents, lines } = saved
   const undo = undoCall(saved, context)
   const thread = { ...threadAfter(review, context), undo }
-  const unchanged = unchangedBy(edits, saved)
+  const unchanged = unchangedIncidents(edits, saved)
   const rows = [
     ...incidents,
     ...loggedIncidents({ incidents: unchanged }).map((each) => ({ ...each, revision: undefined })),
@@ -208,7 +211,7 @@ export function linesReply(
   const answer: z.infer<typeof linesAnswer> = { type: 'review-lines', change, lines: lines.map(fieldsOfLine) }
   return {
     public: true,
-    blocks: [...present([message && text(message)]), ...buttons([next, undo && context.button('Undo', undo)])],
+    blocks: [...compact([message && text(message)]), ...buttons([next, undo && context.button('Undo', undo)])],
     answer,
     thread: { ...thread, undo },
   }

@@ -6,7 +6,7 @@ import { defined, sloCall } from '../../../declarations/call.ts'
 import type { Subcommand } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { text } from '../../../declarations/reply.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
@@ -121,7 +121,7 @@ function incidentChanges(changed: ChangedFields, given: Review, context: Context
         incident,
         review,
         review.clock,
-        sloCall('edit', { ...drop(values), ...optionsToFindOutage(incident, review) }),
+        sloCall('edit', { ...omitUndefined(values), ...optionsToFindOutage(incident, review) }),
       )
       checkTimes(review, applyEdits(review, editsForIncident))
       return editsForIncident

@@ -33,7 +33,7 @@ export function shareChoice(review: Review, asker: Asker): Choice | undefined {
 }
 
 /** Gives a line the next free number of its kind if the channel already has one with its number. */
-function renumbered(lines: readonly ReviewLine[], others: readonly ReviewLine[]): ReviewLine[] {
+function renumberLines(lines: readonly ReviewLine[], others: readonly ReviewLine[]): ReviewLine[] {
   const all = [...others, ...lines]
   return lines.map((line) => {
     if (!others.some(({ kind, number }) => kind === line.kind && number === line.number)) return line
@@ -65,7 +65,7 @@ export const shareLines = subcommand({
       throw new Refusal('confirm', question).offering([{ label: `Show to ${cut(slo.name, 40)}’s channel`, call }])
     }
     const others = rows.filter((line) => mayRead(slo, line))
-    if (!(await withStore(context, ({ reviews }) => reviews.share(renumbered(lines, others), slo.place))))
+    if (!(await withStore(context, ({ reviews }) => reviews.share(renumberLines(lines, others), slo.place))))
       throw changedSince()
     const message = `Everybody in ${channel} can now read ${count} of this review. New lines stay in here.`
     return linesReply(message, 'none', [], threadAfter(review, context), context)

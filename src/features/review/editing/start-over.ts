@@ -3,7 +3,7 @@
 import { type Call, printJson, sloCall } from '../../../declarations/call.ts'
 import type { Effect, Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { present, type Reply } from '../../../declarations/reply.ts'
+import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
@@ -14,7 +14,7 @@ import type { ReviewLine } from '../../../store/schema.ts'
 import { FIELDS } from '../../../values/review/kinds.ts'
 import { readUnlogged, revisedUnlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
-import { revised, untilWritten } from '../../slo/history.ts'
+import { revisionColumns, untilWritten } from '../../slo/history.ts'
 import { isShown, threadReview } from '../record/load.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import { loggedIncidents, NO_SUBJECT, type Review, unloggedIncidents } from '../record/review.ts'
@@ -25,7 +25,7 @@ import { linesReply } from './reply.ts'
 export function countsText(outages: readonly unknown[], rows: readonly ReviewLine[]): string {
   const lines = rows.filter(({ kind }) => !FIELDS.includes(kind))
   return listText(
-    present([outages.length > 0 && plural(outages.length, 'outage'), lines[0] && plural(lines.length, 'line')]),
+    compact([outages.length > 0 && plural(outages.length, 'outage'), lines[0] && plural(lines.length, 'line')]),
   )
 }
 
@@ -50,7 +50,7 @@ export async function planRemoval(context: Context): Promise<Removal> {
   // The lines of a removed incident come back with that incident, so they only leave the thread.
   const lines = shown
     .filter(({ incident }) => incident === null)
-    .map((line): ReviewLine => ({ ...line, removed: 1, ...revised(line, ['removed']) }))
+    .map((line): ReviewLine => ({ ...line, removed: 1, ...revisionColumns(line, ['removed']) }))
   const outages = storedOutages.flatMap((row) => (row.removed ? [] : revisedUnlogged(row, { removed: 1 })))
   const counts = countsText(outages, shown)
   const logged = listText(subject.incidents.map((number) => `#${number}`))
@@ -62,7 +62,7 @@ export async function planRemoval(context: Context): Promise<Removal> {
   return {
     lines,
     unlogged: unloggedWrites(outages, asker.now),
-    said: present(sentences).join(' '),
+    said: compact(sentences).join(' '),
     undo: sloCall('bring-back', { review, ...printRevisions(lines, outages), subject: printJson(scope) }),
   }
 }
@@ -107,7 +107,7 @@ export const startOver = subcommand({
       const writes = { ...removal, thread: context.subjectWrite(next) }
       return (await withStore(context, ({ reviews }) => reviews.commit(writes))) ? removal : undefined
     })
-    const message = present([
+    const message = compact([
       said ? `OK, I've started over. ${said}` : "OK, I've forgotten this thread's numbers.",
       model?.keepsMessages && 'The messages that I kept here are gone for good.',
     ]).join(' ')

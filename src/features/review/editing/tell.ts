@@ -4,7 +4,7 @@ import { type Call, defined, type Raw, sloCall, withArguments } from '../../../d
 import type { Effect, Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
@@ -229,12 +229,12 @@ async function subjectWithObjective(
     )
   const objective =
     slo === undefined
-      ? drop({ service: unsavedService, target: target && Number(targetToPercent(target)), window })
+      ? omitUndefined({ service: unsavedService, target: target && Number(targetToPercent(target)), window })
       : {}
   // A new review takes the zone in which its first times were written. A button's times are always in UTC, so they don't count.
   const setsZone = !hasOutage(subject) && !context.asker.direct && !isPrinted(times)
   const zone = setsZone ? readReport(times, await clockOf(context)).outages[0]?.zone : undefined
   // Without a thread, each command is a review of its own.
   const round = context.asker.conversation ? undefined : context.asker.now.epochMilliseconds
-  return { ...subject, slo, ...objective, ...drop({ zone, round }) }
+  return { ...subject, slo, ...objective, ...omitUndefined({ zone, round }) }
 }

@@ -1,7 +1,7 @@
 // Takes back a change to a review as a whole and in one transaction: its lines, its fields, and its incidents, logged or not.
 
 import { z } from 'zod'
-import { type Call, parsedAs, sloCall } from '../../../declarations/call.ts'
+import { type Call, parseJsonAs, sloCall } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
@@ -89,7 +89,7 @@ async function earlierLogged(
   { incident, revision = '', name, names = '' }: Values,
   context: Context,
 ): Promise<Undone[]> {
-  const slos = parsedAs(z.array(z.string()), names)
+  const slos = parseJsonAs(z.array(z.string()), names)
   const all = (incident?.split(',', MOST_LINES) ?? []).map((number, at) =>
     undoneIncidents(number, revision.split(',')[at] ?? '', slos?.[at] ?? name, context),
   )
@@ -102,7 +102,7 @@ async function earlierLogged(
  */
 async function earlierSubject(values: Values, context: Context): Promise<Subject | undefined> {
   const { review, told: addedStarts, before, after, target } = values
-  const scope = parsedAs(scopeUndoSchema, values.held ?? '')
+  const scope = parseJsonAs(scopeUndoSchema, values.held ?? '')
   const threadSubject = context.thread.subject?.review === review ? context.thread.subject : undefined
   const subject = scope && threadSubject ? withScopeRestored(threadSubject, scope) : threadSubject
   if (!subject) {

@@ -2,7 +2,7 @@
 
 import { type Args, optional } from '../../../declarations/option.ts'
 import { quoted } from '../../../declarations/refusal.ts'
-import { present } from '../../../declarations/reply.ts'
+import { compact } from '../../../declarations/reply.ts'
 import { hasMention } from '../../../format/mentions.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
@@ -39,7 +39,7 @@ export type Filter = Args<typeof FILTERS>
 export const lacks = (incident: PastIncident, missing: Gap): boolean =>
   !incident.isHidden && !incident.planned && lineTexts(incident, GAPS[missing].kinds).length === 0
 
-const causesAndNote = (incident: PastIncident): string[] => present([...lineTexts(incident, CAUSES), incident.note])
+const causesAndNote = (incident: PastIncident): string[] => compact([...lineTexts(incident, CAUSES), incident.note])
 
 function mentions(incident: PastIncident, { choices }: Topic): boolean {
   const words = new Set(causesAndNote(incident).flatMap(keywords))
@@ -67,7 +67,7 @@ export const passes = (incident: PastIncident, { severity, about, missing, lead 
 /** Describes the filter, as in "with severity SEV1 and without a cause". Empty if there's no filter. */
 export const filterText = ({ severity, about, missing, lead }: Filter): string =>
   listText(
-    present([
+    compact([
       severity &&
         (severity.join() === NO_SEVERITY ? 'without a severity' : `with severity ${listText(severity, 'or')}`),
       lead !== undefined && (lead ? `led by ${lead}` : 'without a lead'),
@@ -94,7 +94,7 @@ export function unjudgedText(all: readonly PastIncident[], { severity, about, mi
   const used = [...new Set(all.flatMap((each) => each.severity ?? []))].sort()
   const isUnused = severity && used.length > 0 && !all.some((each) => hasSeverity(each, severity))
   const unexplained = about ? all.filter((each) => !each.isHidden && causesAndNote(each).length === 0).length : 0
-  return present([
+  return compact([
     isUnused && `The severities in use are ${listText(used.slice(0, MOST_LISTED))}.`,
     severity && !severity.includes(NO_SEVERITY) && unrated > 0 && `${plural(unrated, 'has', 'have')} no severity.`,
     // A name that was typed can't be matched with a mention, so the asker gets to see who else there is.

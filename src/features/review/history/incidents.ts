@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
-import { type Block, bold, buttons, list, present, type Reply, spans, text } from '../../../declarations/reply.ts'
+import { type Block, bold, buttons, compact, list, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { countText, plural } from '../../../format/numbers.ts'
@@ -15,7 +15,7 @@ import { clockOf } from '../../../values/asker-zone.ts'
 import { readPeriod } from '../../../values/period.ts'
 import { CAUSES } from '../../../values/review/kinds.ts'
 import { eventsPerSecond } from '../../../values/traffic.ts'
-import { slipText, slosMeant } from '../../slo/command-context.ts'
+import { correctedNameText, slosMeant } from '../../slo/command-context.ts'
 import {
   incidentLine,
   incidentWithCostToJson,
@@ -94,7 +94,7 @@ export function worstIncidents(incidents: readonly PastIncident[], now: Ms): Pas
  */
 export function pastLine(incident: PastIncident, clock: Clock, name: string | undefined): string {
   const line = incidentLine({ ...incident, note: '' }, clock, name)
-  const reasons = new Set(present([incident.note, ...lineTexts(incident, CAUSES).slice(0, 2)]))
+  const reasons = new Set(compact([incident.note, ...lineTexts(incident, CAUSES).slice(0, 2)]))
   const reasonsText = [...reasons].map((each) => shortened(each.replace(/\.$/, ''), 140)).join('; ')
   return `${line}${incident.severity ? ` (${incident.severity})` : ''}${reasonsText && ` – ${reasonsText}`}`
 }
@@ -210,7 +210,7 @@ const againstText = ({ began, downtime, period }: Figures): string =>
 /** The rest of the headline's sentence, such as ", 47 minutes down in total." */
 function totalsText({ figures: { downtime }, before, filtered, among, rows }: Listing): string {
   const planned = rows.filter((each) => each.planned).length
-  return present([
+  return compact([
     filtered && `, of ${countText(among.length)} logged`,
     downtime > 0 && `, ${tookText(downtime)} down in total`,
     planned > 0 && `, not counting ${planned} planned`,
@@ -235,7 +235,7 @@ function namedLines(listing: Listing): string[] {
   }
   if (began.length === 1) return [`It was ${withOtherServices(latest)}`]
   const isLatestWorst = (latest.outage ?? latest) === (worst.outage ?? worst)
-  return present([
+  return compact([
     `The worst was ${withOtherServices(worst)}`,
     !isLatestWorst && `The latest was ${withOtherServices(latest)}`,
   ])
@@ -243,8 +243,8 @@ function namedLines(listing: Listing): string[] {
 
 function summaryBlock(listing: Listing, named: readonly string[], typedName: string | undefined): Block {
   const { slos, figures, before, filter, mainTime, among } = listing
-  const remarks = present([
-    slipText(typedName, slos[0] as SloRow).trim(),
+  const remarks = compact([
+    correctedNameText(typedName, slos[0] as SloRow).trim(),
     slos.some(({ indicator }) => indicator) && "That's only what was logged.",
     outagesText(figures),
     ...unjudgedText(among, filter),

@@ -1,7 +1,7 @@
 // Words the reliability report: its summary for the chat, and the whole page as Markdown.
 
 import { quoted } from '../../../declarations/refusal.ts'
-import { type Block, bold, heading, list, type Maybe, present, spans, text } from '../../../declarations/reply.ts'
+import { type Block, bold, compact, heading, list, type Maybe, spans, text } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { aboutShare, achievedText, countText, plural } from '../../../format/numbers.ts'
 import { listText, shortened } from '../../../format/text.ts'
@@ -102,7 +102,7 @@ export function headline(report: Report): string {
   )
   const verb = (group: readonly BudgetStatus[]): string =>
     (isRunning(report) ? ['is', 'are'] : ['was', 'were'])[Number(group.length > 1)] ?? ''
-  const parts = present([
+  const parts = compact([
     missed.length > 0 && `${names(missed)} ${verb(missed)} over budget`,
     met.length > 0 &&
       `${met.length > 1 && met.length === budgetStatuses.length ? `all ${met.length} SLOs` : names(met)} ${verb(met)} within budget`,
@@ -128,13 +128,13 @@ export function summaryLines(report: Report): readonly string[] {
       ? `against ${countText(earlier)}${down(before)} in ${isRunning(report) ? 'all of ' : ''}${periodName(before)}`
       : `and none in ${periodName(before)}${count > 0 ? '' : ' either'}`
   const causes = recurring.filter(({ isOfNotes, isAlike }) => isAlike || !isOfNotes)
-  const owed = present([
+  const owed = compact([
     causes[0] &&
       `${plural(causes.length, 'cause')} came back (${causes.length > 1 ? 'most often ' : ''}${quoted(causes[0].name, 50)})`,
     overdue.length > 0 && `${plural(overdue.length, 'action is', 'actions are')} overdue`,
     unreviewed.length > 0 && `${plural(unreviewed.length, 'incident has', 'incidents have')} no review`,
   ])
-  return present([`${logged}, ${compared}.${trends.join('')}`, owed.length > 0 && `${listText(owed)}.`])
+  return compact([`${logged}, ${compared}.${trends.join('')}`, owed.length > 0 && `${listText(owed)}.`])
 }
 
 const table = (caption: string, head: readonly string[], rows: readonly (readonly string[])[]): Block => ({
@@ -237,7 +237,7 @@ function incidentBlocks(report: Report, named: Named): Maybe<Block>[] {
     ]
   })
   const worst = byOutage(worstIncidents(figures.impacts, reportTime(report)))
-  const remarks = present([
+  const remarks = compact([
     began.length === 0 && `No incident was logged ${soFarText(figures.period, reportTime(report))}.`,
     began.length > 0 && !isRated && 'No incident has a severity.',
     outagesText(figures),
@@ -362,7 +362,7 @@ function unreviewedBlocks(report: Report, named: Named): Maybe<Block>[] {
       : `${shareText(readable, readable, 'incident', ['has', 'have'])} a review.`
   return [
     text(
-      present([
+      compact([
         readable > 0 && count,
         hiddenText(figures.began),
         worst.length > 1 && unreviewed.some(({ severity }) => severity) && 'The most severe come first.',
@@ -375,7 +375,7 @@ function unreviewedBlocks(report: Report, named: Named): Maybe<Block>[] {
 
 export function reportPage(report: Report, charts: ReadonlyMap<SloRow, readonly Block[]>, named: Named): string {
   const { figures, clock } = report
-  const section = (title: string, blocks: readonly Maybe<Block>[]): Block[] => [heading(title), ...present(blocks)]
+  const section = (title: string, blocks: readonly Maybe<Block>[]): Block[] => [heading(title), ...compact(blocks)]
   const hasIncidents = figures.began.length > 0
   const blocks = [
     heading(`Reliability report: ${periodName(figures)}`),

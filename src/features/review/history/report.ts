@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
-import { naming } from '../../../declarations/people.ts'
+import { loadMentionReplacer } from '../../../declarations/people.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Block, bold, buttons, menu, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
@@ -18,7 +18,7 @@ import { readPeriod } from '../../../values/period.ts'
 import { localOf } from '../../../values/time.ts'
 import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
 import { budgetChart } from '../../slo/chart.ts'
-import { slipText, slosMeant } from '../../slo/command-context.ts'
+import { correctedNameText, slosMeant } from '../../slo/command-context.ts'
 import { isoText } from '../../slo/incident-time.ts'
 import { isCalendar, type SloStatus, targetAsRatio } from '../../slo/ledger.ts'
 import { period as periodKind, sloName } from '../../slo/options.ts'
@@ -157,7 +157,10 @@ export const report = subcommand({
         .map((each): [SloRow, readonly Block[]] => [each.slo, budgetChart(each)]),
     )
     const causes = gathered.recurring.slice(0, MOST_RECURRING).map((each) => each.name)
-    const named = await naming(context.asker, [...causes, ...overdue.flatMap(({ text, owner }) => [text, owner ?? ''])])
+    const named = await loadMentionReplacer(context.asker, [
+      ...causes,
+      ...overdue.flatMap(({ text, owner }) => [text, owner ?? '']),
+    ])
     const markdown = reportPage(gathered, charts, named)
     const drawn = [...charts].filter(([, blocks]) => blocks.length > 0)
     const earlier = calendarName(unit, localOf(before.period.from, gathered.clock.zone).toPlainDate())
@@ -165,7 +168,7 @@ export const report = subcommand({
       blocks: [
         text(
           bold(headline(gathered)),
-          budgetStatuses[0] && slipText(name, budgetStatuses[0].slo),
+          budgetStatuses[0] && correctedNameText(name, budgetStatuses[0].slo),
           ...summaryLines(gathered).map((line) => `\n${line}`),
         ),
         { kind: 'file', name: `reliability-${id}.md`, text: markdown },

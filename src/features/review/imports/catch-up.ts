@@ -12,7 +12,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { fileOffer, READ_WITH_MODEL } from '../../../replies/file-offer.ts'
-import { grouped } from '../../../replies/plain-text.ts'
+import { groupBySize } from '../../../replies/plain-text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { readTranscript } from '../../../values/transcript.ts'
 import { withStore } from '../../slo/command-context.ts'
@@ -73,9 +73,9 @@ async function read({ messages, since }: Stretch, review: Review, model: Model |
   const size = (message: ThreadMessage): number => sizeForModel(splitIntoItems(message))
   const room = model ? roomForItems(model) : FOR_MODEL.request
   const fresh = messages.filter((message) => changedAt(message) > since)
-  const [fitting = [], [unread] = []] = grouped(fresh, room, size)
+  const [fitting = [], [unread] = []] = groupBySize(fresh, room, size)
   const upToThere = messages.slice(0, messages.indexOf(fitting.at(-1) as ThreadMessage) + 1)
-  const [latest = []] = grouped(upToThere.toReversed(), room, size)
+  const [latest = []] = groupBySize(upToThere.toReversed(), room, size)
   const items = upToThere
     .filter((message) => latest.includes(message) || fitting.includes(message))
     .flatMap(splitIntoItems)

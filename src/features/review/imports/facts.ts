@@ -9,7 +9,7 @@ import { sortedPhases, splitIntoPhases } from '../../slo/phases.ts'
 import { changesBetween, phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
-import { loggedIncidents, nearest, type Review } from '../record/review.ts'
+import { loggedIncidents, nearestIncident, type Review } from '../record/review.ts'
 
 export type Fact = (
   | { readonly what: 'times'; readonly phases: readonly Phase[] }
@@ -42,7 +42,7 @@ function timesEdits(phases: readonly Phase[], { incidents }: Review): Edit[] {
 function factEdits(fact: Fact, review: Review): Edit[] {
   if (fact.what === 'times') return timesEdits(fact.phases, review)
   if (fact.what === 'service') return review.slo || review.service ? [] : [{ op: 'set', set: { service: fact.value } }]
-  const incident = fact.what === 'detected' ? nearest(review.incidents, fact.at) : review.incidents[0]
+  const incident = fact.what === 'detected' ? nearestIncident(review.incidents, fact.at) : review.incidents[0]
   if (!incident || (fact.what === 'detected' && detectedAt(review, incident) === fact.at)) return []
   return [
     { op: 'change-incident', id: incident.id, set: { [fact.what]: fact.what === 'detected' ? fact.at : fact.value } },

@@ -4,7 +4,7 @@ import { defined, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
-import { type Field, present, type Reply } from '../../../declarations/reply.ts'
+import { compact, type Field, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { clean } from '../../../format/text.ts'
@@ -62,7 +62,7 @@ async function formReply(row: DocumentRow, postmortem: Postmortem, version: stri
   const { when, about } = foundTimes(row, postmortem, clock)
   const share = printImpact(statedShare(postmortem.passages, clock) ?? {})
   const name = slos.length === 1 ? slos[0]?.name : undefined
-  const fields = present<Field>([
+  const fields = compact<Field>([
     { name: 'name', label: 'Service', placeholder: slos[0]?.name ?? 'checkout', ...defined({ value: name }) },
     slos.length === 0 && { name: 'target', label: 'Its SLO', placeholder: '99.9' },
     { name: 'when', label: 'When it was down', placeholder: EXAMPLE, ...defined({ value: when }) },

@@ -2,7 +2,7 @@
 // them.
 
 import type { Clock } from '../../../declarations/values.ts'
-import { grouped } from '../../../replies/plain-text.ts'
+import { groupBySize } from '../../../replies/plain-text.ts'
 import { findMentions, isStatedShare } from '../../../values/mentions.ts'
 import type { Postmortem } from '../../../values/review/document.ts'
 import type { Layout } from '../../../values/timeline/layout.ts'
@@ -83,7 +83,7 @@ export function sentencesWithFigures(
     mentions.filter(({ kind }) => kinds.includes(kind)),
   )
   const sentences = new Set([...(shares ?? []), ...(others ?? [])].map(({ sentence }) => sentence))
-  return grouped([...sentences], LONGEST_SUMMARY, ({ length }) => length + 1)[0]?.join('\n')
+  return groupBySize([...sentences], LONGEST_SUMMARY, ({ length }) => length + 1)[0]?.join('\n')
 }
 
 /**

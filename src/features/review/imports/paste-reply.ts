@@ -3,7 +3,7 @@
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { quoted } from '../../../declarations/refusal.ts'
-import { type Maybe, present, type Reply } from '../../../declarations/reply.ts'
+import { compact, type Maybe, type Reply } from '../../../declarations/reply.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { printImpact, printOutages } from '../../../values/outage/print.ts'
@@ -12,7 +12,7 @@ import { targetsIn } from '../../../values/values.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { addedReply, withChanged } from '../editing/reply.ts'
-import { carried } from '../record/find.ts'
+import { reviewArguments } from '../record/find.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 import type { saveEdits } from '../record/save.ts'
 import { threadAboutReview } from '../record/thread.ts'
@@ -25,7 +25,7 @@ import { overlaps, type Paste, type Plan } from './paste-times.ts'
 import { askForLine } from './pick-times.ts'
 import { offerToModel } from './read-file.ts'
 import { namesRemark, offerReadings, shareRemark } from './readings.ts'
-import { timedAs } from './stretches.ts'
+import { withStretchTimes } from './stretches.ts'
 
 export interface Kept {
   readonly saved: Awaited<ReturnType<typeof saveEdits>>
@@ -112,13 +112,13 @@ function uncountedOutages({ lines, stretches, unsettled, guessed }: Timeline, re
   )
   if (uncounted.length === 0) return undefined
   const ended = uncounted.flatMap(({ from, to }) =>
-    to === undefined ? [] : timedAs(undefined, { from, to }, clock.zone),
+    to === undefined ? [] : withStretchTimes(undefined, { from, to }, clock.zone),
   )
   const times = uncounted
     .slice(0, MOST_NAMED)
     .map(({ from, to }) => `from ${to === undefined ? clockText(from, clock.zone) : fromToText(from, to, clock.zone)}`)
   const wayOn = ended.length < uncounted.length ? ' Paste them again once they say when it ended.' : ''
-  const count = sloCall('reading', { ...carried(review), when: printOutages(ended) })
+  const count = sloCall('reading', { ...reviewArguments(review), when: printOutages(ended) })
   return {
     remark: `These lines also have ${times[1] ? 'outages' : 'an outage'} ${listText(times)}, which I haven't counted.${wayOn}`,
     button: ended[0] && context.answerButton(ended[1] ? 'Count them too' : 'Count it too', count),
@@ -138,7 +138,7 @@ function zoneRemarks({ current, timeline, hasZone, isOnItsClock }: Plan, { asker
 export function pastedLinesReply(plan: Plan, { saved }: Kept, context: Context): Reply {
   const { review } = saved
   const uncounted = uncountedOutages(plan.timeline, review, context)
-  const remark = present([uncounted?.remark, unreadText(plan.timeline).trim(), ...zoneRemarks(plan, context)]).join(' ')
+  const remark = compact([uncounted?.remark, unreadText(plan.timeline).trim(), ...zoneRemarks(plan, context)]).join(' ')
   return addedReply(saved, context, {
     remark,
     thread: threadAboutReview(review),

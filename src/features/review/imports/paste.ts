@@ -3,7 +3,7 @@
 import { sloCall } from '../../../declarations/call.ts'
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Postmortem } from '../../../values/review/document.ts'
@@ -76,7 +76,7 @@ export async function keepPostmortem(
       postmortem,
       secondPassFrom,
     })
-  const review = await findReview({ incident: NEW, ...drop(which) }, context, sloCall('note'))
+  const review = await findReview({ incident: NEW, ...omitUndefined(which) }, context, sloCall('note'))
   const saved = await savePostmortemLines(postmortem, review, context)
   const next = review.incidents.length > 0 ? '' : ' It has no timeline that I can read, so tell me when it was down.'
   return addedReply(saved, context, { remark: `${skippedText(postmortem.skipped)}${next}`.trim() })
@@ -167,7 +167,7 @@ export async function keepPaste(
     isOnItsClock ? { ...before, subject: { ...before.subject, zone: timeline.zone } } : before,
     [
       ...lineEdits(drafts, paste, before),
-      ...stretchEdits(before, further, timeline.zone, drop({ severity, lead }), checked?.share),
+      ...stretchEdits(before, further, timeline.zone, omitUndefined({ severity, lead }), checked?.share),
       ...(service ? [{ op: 'set', set: { service } } as const] : []),
     ],
     context,

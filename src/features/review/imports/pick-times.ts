@@ -4,7 +4,7 @@ import { type Call, defined, type Raw, sloCall, withArguments } from '../../../d
 import type { Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Answer, type Block, bold, buttons, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
@@ -19,7 +19,7 @@ import { checkTimesAreClear, timedLine } from '../editing/timed-line.ts'
 import { CARRIED, carriedReview, optionsToFindOutage } from '../record/find.ts'
 import { type Milestone, utcText } from '../record/instants.ts'
 import { freeText, NOTE_EXAMPLE, oneOf } from '../record/options.ts'
-import { linesOfKind, nearest, type Review, type ReviewedIncident } from '../record/review.ts'
+import { linesOfKind, nearestIncident, type Review, type ReviewedIncident } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
 import { threadAboutReview } from '../record/thread.ts'
 import { withUncounted } from '../record/waiting.ts'
@@ -131,7 +131,7 @@ function pickedTime(given: string | undefined, review: Review): Ms | undefined {
 }
 
 const incidentToCorrect = ({ incidents }: Review, at: Ms): ReviewedIncident | undefined =>
-  nearest(
+  nearestIncident(
     incidents.filter(({ number, clocked }) => number > 0 || clocked),
     at,
   )
@@ -196,7 +196,7 @@ export const timesSubcommand = subcommand({
     if (picked === undefined && incident) return picker(review, context)
     const withSubject = { ...context, thread: { ...context.thread, subject } }
     if (incident) {
-      const values = drop({
+      const values = omitUndefined({
         start: start && utcText(start),
         detected: detected && utcText(detected),
         end: end && utcText(end),
@@ -259,7 +259,7 @@ async function countPicked(
   // Somebody has just picked these lines, so another question is only worth it before the outage is logged.
   if (isDocument && request && mustAsk && !unended)
     return offerReadings({ stretches, share }, left, { remarks: '', request, ...details }, review, context)
-  const edits = stretchEdits(review, stretches, clock.zone, drop(details), share)
+  const edits = stretchEdits(review, stretches, clock.zone, omitUndefined(details), share)
   const saved = await saveEdits(review, edits, context)
   const timed = saved.review
   const part = timed.incidents.every(isFullOutage) ? shareRemark(shares, context) : undefined

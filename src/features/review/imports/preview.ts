@@ -24,7 +24,7 @@ import { subcommand } from '../../../declarations/subcommand.ts'
 import { mention, personOf } from '../../../format/mentions.ts'
 import { shortened } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
-import { grouped } from '../../../replies/plain-text.ts'
+import { groupBySize } from '../../../replies/plain-text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { actionsIn } from '../../../values/actions.ts'
 import { lineTitle } from '../../../values/review/kinds.ts'
@@ -274,7 +274,7 @@ export const chooseQuotes = subcommand({
         about: [proposalTitle(each, review.clock.zone), each.author].filter(Boolean).join(', '),
       })),
     ].map((option, at) => ({ ...option, label: `${at + 1}. ${option.label}`, value: String(at + 1) }))
-    const fields = grouped(options, IN_GROUP).map(
+    const fields = groupBySize(options, IN_GROUP).map(
       (group, at): Field => ({
         name: GROUPS[at] ?? '',
         label: `Lines ${group[0]?.value} to ${group.at(-1)?.value}`,

@@ -17,7 +17,7 @@ import type { LeftOver, Share } from '../../../values/timeline/left-over.ts'
 import type { Stretch } from '../../../values/timeline/roles.ts'
 import { tell } from '../editing/tell.ts'
 import { fieldOptions, INCIDENT_FIELDS } from '../record/fields.ts'
-import { CARRIED, carried, carriedReview, pointerTo } from '../record/find.ts'
+import { CARRIED, carriedReview, pointerTo, reviewArguments } from '../record/find.ts'
 import { loadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
@@ -25,7 +25,7 @@ import { threadAboutReview } from '../record/thread.ts'
 import { fromToText, minutesText } from '../record/time-text.ts'
 import { timesReply } from '../timeline/times.ts'
 import { serviceNamesText } from '../wording/what-happened.ts'
-import { timedAs } from './stretches.ts'
+import { withStretchTimes } from './stretches.ts'
 
 /** One way to count the outage. */
 interface OutageCount {
@@ -48,7 +48,7 @@ export function leftOverText(left: readonly LeftOver[]): string {
 }
 
 /** Adds `others` to the stretches, and removes the stretches that they overlap. */
-const replaced = (stretches: readonly Stretch[], others: readonly Stretch[]): Stretch[] =>
+const replaceOverlapping = (stretches: readonly Stretch[], others: readonly Stretch[]): Stretch[] =>
   [...stretches.filter(({ from, to }) => !others.some((each) => each.from < to && from < each.to)), ...others].sort(
     (a, b) => a.from - b.from,
   )
@@ -67,7 +67,7 @@ function likelyReadings(read: OutageCount, left: readonly LeftOver[], now: numbe
       ...(share ? [{ ...read, share }] : []),
       ...(failed ? [{ ...read, failed }] : []),
       ...(instead && isPossible
-        ? [{ ...(hasPhases ? read : retimed), stretches: replaced(read.stretches, instead) }]
+        ? [{ ...(hasPhases ? read : retimed), stretches: replaceOverlapping(read.stretches, instead) }]
         : []),
     ]
   }
@@ -78,17 +78,17 @@ function likelyReadings(read: OutageCount, left: readonly LeftOver[], now: numbe
   return left.every(({ isUnlikely }) => isUnlikely) ? [read, ...offered] : [...offered, read]
 }
 
-const rounded = (percent = 100): number => Number(percent.toPrecision(3))
+const roundPercent = (percent = 100): number => Number(percent.toPrecision(3))
 
 function readingLabel({ stretches, share, failed }: OutageCount, zone: string): string {
   const length = stretches.reduce((sum, { from, to }) => sum + to - from, 0)
   const isOneDay = new Set(stretches.map(({ from }) => dateText(from, zone))).size === 1
   const ranges = stretches.map(
     ({ from, to, percent }) =>
-      `${isOneDay ? '' : `${dateText(from, zone)} `}${fromToText(from, to, zone)}${percent ? ` at ${printShare(rounded(percent))}` : ''}`,
+      `${isOneDay ? '' : `${dateText(from, zone)} `}${fromToText(from, to, zone)}${percent ? ` at ${printShare(roundPercent(percent))}` : ''}`,
   )
   const when = ranges.length > MOST_RANGES ? `${plural(ranges.length, 'part')} from ${ranges[0]} on` : listText(ranges)
-  return `Down ${when} (${[minutesText(length), share && printImpact({ ...share, percent: rounded(share.percent) }), failed && `${countText(failed)} failed`].filter(Boolean).join(', ')})`
+  return `Down ${when} (${[minutesText(length), share && printImpact({ ...share, percent: roundPercent(share.percent) }), failed && `${countText(failed)} failed`].filter(Boolean).join(', ')})`
 }
 
 /**
@@ -96,7 +96,7 @@ function readingLabel({ stretches, share, failed }: OutageCount, zone: string): 
  */
 const readingOutages = ({ stretches, share }: OutageCount, zone: string): Outage[] =>
   stretches.map(({ from, to, ...stretchShare }, at) => ({
-    ...timedAs(undefined, { from, to }, zone),
+    ...withStretchTimes(undefined, { from, to }, zone),
     ...share,
     ...stretchShare,
     ...(stretches[at - 1]?.to === from && { continues: true as const }),
@@ -152,7 +152,7 @@ export function offerReadings(
     const when = printOutages(readingOutages(reading, zone))
     return {
       label: readingLabel(reading, zone),
-      call: sloCall('reading', { ...carried(review), ...waiting, when, failed: reading.failed?.toString() }),
+      call: sloCall('reading', { ...reviewArguments(review), ...waiting, when, failed: reading.failed?.toString() }),
     }
   })
   const isOfExtent =

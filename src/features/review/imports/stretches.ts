@@ -2,7 +2,7 @@
 
 import type { Outage } from '../../../declarations/outage.ts'
 import type { Details } from '../../../store/schema.ts'
-import { lasting } from '../../../values/outage/change.ts'
+import { withDuration } from '../../../values/outage/change.ts'
 import { localOf } from '../../../values/time.ts'
 import type { Share } from '../../../values/timeline/left-over.ts'
 import type { Stretch } from '../../../values/timeline/roles.ts'
@@ -10,8 +10,8 @@ import { outageToIncident } from '../../slo/incident-time.ts'
 import type { Edit } from '../record/edits.ts'
 import { type Review, unloggedIncidents } from '../record/review.ts'
 
-export const timedAs = (outage: Outage | undefined, { from, to }: Stretch, zone: string): Outage => ({
-  ...lasting(outage ?? { seconds: 0 }, (to - from) / 1000),
+export const withStretchTimes = (outage: Outage | undefined, { from, to }: Stretch, zone: string): Outage => ({
+  ...withDuration(outage ?? { seconds: 0 }, (to - from) / 1000),
   from,
   day: localOf(from, zone).toPlainDate().toString(),
 })
@@ -30,7 +30,7 @@ export function stretchEdits(
   const [only, ...others] = unloggedIncidents(review)
   const untimed = stretches.length > 0 && others.length === 0 && !only?.clocked ? only : undefined
   const added = stretches.map((stretch): Edit => {
-    const outage = { ...timedAs(untimed?.reported?.[0], stretch, zone), ...share }
+    const outage = { ...withStretchTimes(untimed?.reported?.[0], stretch, zone), ...share }
     const incident = outageToIncident(outage, review.clock)
     // Leave out `reported` if there are details, because it holds no severity or lead and would override the incident's.
     return {

@@ -4,9 +4,9 @@ import { type Call, sloCall, withArguments } from '../../../declarations/call.ts
 import type { Effect, Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional, type ValueKind } from '../../../declarations/option.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
-import { present, type Reply } from '../../../declarations/reply.ts'
+import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { actionDetails } from '../../../replies/action-text.ts'
 import { beginsWithVerb } from '../../../values/actions.ts'
@@ -86,7 +86,7 @@ export const noteSubcommand = subcommand({
   async effect({ text, kind, time, owner, due: day, ticket }, context, { incident, name }): Promise<Effect> {
     const clock = await clockOf(context)
     const due = day ? dueDay(day, clock) : null
-    const details = present([
+    const details = compact([
       time && `time: ${time}`,
       actionDetails({ text, owner: owner ?? null, due, ticket: ticket ?? null, done: 0 }, clock, 'due'),
       incident && `incident: ${incident}`,
@@ -109,7 +109,7 @@ export const noteSubcommand = subcommand({
     )
   },
   async run({ text, kind, time, owner: who, due: day, ticket, ...which }, context, raw): Promise<Reply> {
-    const action = drop({
+    const action = omitUndefined({
       owner: who || undefined,
       ticket: ticket || undefined,
       due: day && dueDay(day, await clockOf(context)),
@@ -220,7 +220,8 @@ export async function keepText(given: TextToKeep, which: Which, context: Context
     if (reworded) return [reworded]
     const isEvent = given.kind === 'note' && !kind && isDuringIncident(given.text, review, zone)
     const line = isEvent ? { ...given, kind: 'timeline' as const } : given
-    const actionFields = line.kind === 'action' && drop({ owner: more.owner, due: more.due, ticket: more.ticket })
+    const actionFields =
+      line.kind === 'action' && omitUndefined({ owner: more.owner, due: more.due, ticket: more.ticket })
     const drafts = lineToDrafts(line, { ...review, clock }, context, at ?? impliedTime(line, review), zone)
     return asGivenByModel(drafts, line.text, wording).map((draft) =>
       addLine({ ...draft, ...source, ...actionFields, ...reviewZone }),

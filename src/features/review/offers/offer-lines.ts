@@ -53,7 +53,7 @@ export function ofParts(remark: string, review: Review, isRequest = false): Choi
   ]
 }
 
-export const keptAs = (kind: LineKind, text: string): Choice => ({
+export const keepAsChoice = (kind: LineKind, text: string): Choice => ({
   label: kind === 'timeline' ? 'Timeline only' : lineTitle(kind),
   call: sloCall('note', { text, kind }),
 })
@@ -62,14 +62,14 @@ export const keptAs = (kind: LineKind, text: string): Choice => ({
 export const otherKeeps = (remark: string, offered: readonly Choice[]): Choice[] =>
   (['cause', 'fix', 'impact', 'action', 'lesson', 'note'] as const)
     .filter((kind) => !offered.some(({ call }) => call.raw.kind === kind))
-    .map((kind) => keptAs(kind, remark))
+    .map((kind) => keepAsChoice(kind, remark))
 
 /**
  * Combines the field corrections in `fields` with offers to keep the remark as a line, the likeliest first.
  * @param kind the likeliest kind of line. Without a kind the remark may be a correction, so room is left for **Edit**.
  */
 export function withKeeps(fields: readonly Choice[], remark: string, review: Review, kind?: LineKind): Choice[] {
-  const keeps = (...kinds: readonly LineKind[]): Choice[] => [...new Set(kinds)].map((as) => keptAs(as, remark))
+  const keeps = (...kinds: readonly LineKind[]): Choice[] => [...new Set(kinds)].map((as) => keepAsChoice(as, remark))
   if (!fields[0]) {
     // People usually give the cause and then the fix, so whichever the review lacks is likely to come next.
     const lacking = (['cause', 'fix'] as const).filter((each) => linesOfKind(review, each).length === 0)

@@ -15,7 +15,7 @@ import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
 import { optionsToFindOutage } from '../record/find.ts'
 import { instantText, MILESTONES, type Milestone, timeBeside, utcText } from '../record/instants.ts'
-import { linesOfKind, nearest, type Review, type ReviewedIncident } from '../record/review.ts'
+import { linesOfKind, nearestIncident, type Review, type ReviewedIncident } from '../record/review.ts'
 import { bestMatches, lineAt, timelineEvents } from '../timeline/events.ts'
 import { withShiftedStep } from './offer-what-ifs.ts'
 import { choice, isMilestone, MOST_OFFERED, type Remark } from './remark.ts'
@@ -155,7 +155,7 @@ export function timeChoices(value: Scanned, others: readonly Scanned[], remark: 
   const time = readTimes(value, others, remark)
   const { at } = time
   const isFuture = at > now.epochMilliseconds
-  const incident = nearest(review.incidents, at)
+  const incident = nearestIncident(review.incidents, at)
   if (hint === 'what-if')
     return incident && !isFuture ? withShiftedStep(milestoneChoices(time, incident), at, text, incident, review) : []
 

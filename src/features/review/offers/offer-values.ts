@@ -2,7 +2,7 @@
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Change } from '../../../declarations/outage.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { unlessRefused } from '../../../declarations/refusal.ts'
 import type { Scanned } from '../../../declarations/values.ts'
 import { toNumber } from '../../../math/rational.ts'
@@ -125,7 +125,7 @@ function firstOutageChoices(when: string, label: string, { text, review: { clock
   // "On average 5% and at most 10%" has two shares, and the first is mostly that of the whole outage.
   const stated = findMentions(text).filter(({ role }) => role === 'hit' || role === 'spared')
   const shares = stated[1]
-    ? stated.map((each) => printImpact(drop({ percent: percentHit(each), of: report.change.of })))
+    ? stated.map((each) => printImpact(omitUndefined({ percent: percentHit(each), of: report.change.of })))
     : [printImpact(report.change)]
   return [...new Set(shares)].map((share) => choice(`Down ${label}`, sloCall('tell', { when, share })))
 }

@@ -22,8 +22,8 @@ export interface Offer {
  * Adds the current time to a call that keeps a live update, so that the line has the time of its message however late
  * the button is pressed.
  */
-function stamped(call: Call, review: Review): Call {
-  if (isSeveral(call)) return allOf(callsIn(call.raw.calls ?? '').map((each) => stamped(each, review)))
+function withCurrentTime(call: Call, review: Review): Call {
+  if (isSeveral(call)) return allOf(callsIn(call.raw.calls ?? '').map((each) => withCurrentTime(each, review)))
   const { text: words = '', time } = call.raw
   const kind = LINE_KINDS.find((each) => each === call.raw.kind)
   const at = call.form === 'note' && kind && !time && impliedTime({ kind, text: words }, review)
@@ -37,7 +37,7 @@ export function offerReply(
   last?: Button,
 ): Reply {
   const [likely = [], others = []] = [offer.likely, offer.others].map((all) =>
-    all.map(({ label, call }) => ({ label, call: stamped(call, review) })),
+    all.map(({ label, call }) => ({ label, call: withCurrentTime(call, review) })),
   )
   const button = ({ label, call }: Choice) => context.answerButton(label, call)
   return {

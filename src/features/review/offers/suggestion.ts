@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { badButton } from '../../../declarations/buttons.ts'
-import { callSchema, parsedAs } from '../../../declarations/call.ts'
+import { callSchema, parseJsonAs } from '../../../declarations/call.ts'
 import { needed } from '../../../declarations/option.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { threadReview } from '../record/load.ts'
@@ -25,7 +25,7 @@ export const suggestion = subcommand({
   hidden: 'plumbing',
   options: { offer: needed(prose, 'The question and its choices, as JSON') },
   async run({ offer }, context) {
-    const found = parsedAs(schema, offer)
+    const found = parseJsonAs(schema, offer)
     if (!found) throw badButton()
     return offerReply(found, await threadReview(context), context)
   },

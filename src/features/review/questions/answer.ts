@@ -8,8 +8,8 @@ import {
   type Block,
   bold,
   buttons,
+  compact,
   list,
-  present,
   type Reply,
   spans,
   type Text,
@@ -22,7 +22,7 @@ import { repeatCall, uncheckedText, withoutUnchecked } from '../../../replies/mo
 import { plainBlock } from '../../../replies/plain-text.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { LINE_KINDS, lineTitle } from '../../../values/review/kinds.ts'
-import { unpinned } from '../../../values/unpinned.ts'
+import { toLocalTimesText } from '../../../values/unpinned.ts'
 import { citationButtons, citationsToJson, sourcesBlocks, withVersions } from '../../documents/citations.ts'
 import type { Which } from '../record/find.ts'
 
@@ -46,7 +46,7 @@ const VERBS: Readonly<Record<string, string>> = {
 function proposalText({ form, raw: { kind, wording, ...raw } }: Call, clock: Clock): Text {
   const lineKind = form === 'note' ? LINE_KINDS.find((each) => each === kind) : undefined
   const { text: words, ...others } = lineKind ? raw : { ...raw, ...(kind && { kind }) }
-  const values = Object.entries(others).map(([name, value]) => `${name} ${unpinned(value, clock)}`)
+  const values = Object.entries(others).map(([name, value]) => `${name} ${toLocalTimesText(value, clock)}`)
   const label = lineKind ? lineTitle(lineKind) : (VERBS[form] ?? 'Keep')
   const details = values.join(', ')
   return spans(
@@ -70,7 +70,7 @@ export interface Question extends Which {
   readonly search?: string | undefined
 }
 
-const searchesIn = (list = ''): string[] => present(list.split(';').map((each) => each.trim())).slice(0, MOST_SEARCHES)
+const searchesIn = (list = ''): string[] => compact(list.split(';').map((each) => each.trim())).slice(0, MOST_SEARCHES)
 
 /**
  * Asks the model and builds the reply. Returns `failed` if the model failed, and `silent` if it had nothing to add.
@@ -93,7 +93,7 @@ export async function answerInWords(
   const proposal = proposalBlocks(written, await clockOf(context))
   const entries = written.entries.flatMap((id) => context.library.entry(id) ?? [])
   const answers = yes ? [context.answerButton('Yes', yes), context.answerButton('No', homeCall('dropped'))] : []
-  const remarks = present([uncheckedText(written), ...gaps]).join(' ')
+  const remarks = compact([uncheckedText(written), ...gaps]).join(' ')
   const cited = [...blocks, ...sourcesBlocks(citations)]
   const shared = {
     kind: 'answer',
@@ -104,7 +104,7 @@ export async function answerInWords(
   return {
     blocks: [
       ...cited,
-      text(present([MARK, remarks]).join(' ')),
+      text(compact([MARK, remarks]).join(' ')),
       ...proposal,
       ...buttons([...answers, ...citationButtons(citations, context), ...opens(entries, context)].slice(0, 3)),
     ],

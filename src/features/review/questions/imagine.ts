@@ -5,9 +5,9 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Args } from '../../../declarations/option.ts'
 import { optional } from '../../../declarations/option.ts'
 import type { Outage } from '../../../declarations/outage.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { present } from '../../../declarations/reply.ts'
+import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { Ms, Phase } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
@@ -20,9 +20,9 @@ import { targetKind } from '../../../values/target.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { failedCount } from '../../../values/traffic.ts'
 import { WHICH } from '../../slo/edit.ts'
-import { changed, clockText, incidentToOutages, outageToIncident } from '../../slo/incident-time.ts'
+import { applyIncidentChange, clockText, incidentToOutages, outageToIncident } from '../../slo/incident-time.ts'
 import { period, when, yesOrNo } from '../../slo/options.ts'
-import { overlaid, phasesBetween, retimed, splitIntoPhases } from '../../slo/phases.ts'
+import { overlaid, phasesBetween, retimePhases, splitIntoPhases } from '../../slo/phases.ts'
 import { withScaledCount } from '../../slo/suppose.ts'
 import { incidentChange, NEW_VALUES, phaseEdits, phaseIndex, TIME_OPTIONS } from '../editing/incident-edits.ts'
 import { clockForOptions } from '../editing/zones.ts'
@@ -45,7 +45,7 @@ function withStepAt(incident: ReviewedIncident, real: Ms, imagined: Ms, now: Ms)
   return {
     op: 'set-phases',
     id,
-    phases: retimed(phases, (at) => (at === startsAt ? at : at >= from ? at + to - from : Math.min(at, to))),
+    phases: retimePhases(phases, (at) => (at === startsAt ? at : at >= from ? at + to - from : Math.min(at, to))),
   }
 }
 
@@ -176,7 +176,7 @@ function imagine(args: Imagined, incident: ReviewedIncident, review: Review, clo
 function repeatOn(words: string, incident: Incident, clock: Clock): Incident {
   if (incident.endsAt === null) throw badWhen("It's still running, so I can't tell what it would cost again.")
   const day = dueDayIn(words, clock) ?? readDay(words, clock).toString()
-  return { ...changed(incident, { day }, clock), number: 0 }
+  return { ...applyIncidentChange(incident, { day }, clock), number: 0 }
 }
 
 /**
@@ -231,7 +231,7 @@ export const furtherOutages = ({ another, failed }: Imagined, clock: Clock): rea
 export function datedIncidents(args: Imagined, next: Incident | undefined, clock: Clock): readonly Incident[] {
   const { on, another } = args
   if (!on) return []
-  const movable = another ? furtherOutages(args, clock).map((each) => outageToIncident(each, clock)) : present([next])
+  const movable = another ? furtherOutages(args, clock).map((each) => outageToIncident(each, clock)) : compact([next])
   return movable.map((each) => repeatOn(on, each, clock))
 }
 
@@ -246,7 +246,7 @@ export function repeatedOutages(
 ): readonly Outage[] {
   if (!next || (on && !another)) return []
   const once = incidentToOutages(next, clock).map(({ seconds, percent, of, failed }) =>
-    drop({ seconds, percent, of, failed: failed ?? (next.failed ? '0' : undefined) }),
+    omitUndefined({ seconds, percent, of, failed: failed ?? (next.failed ? '0' : undefined) }),
   )
   return Array.from({ length: Number(times ?? 1) - 1 }, () => once).flat()
 }

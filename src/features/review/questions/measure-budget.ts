@@ -11,7 +11,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { ORDINALS } from '../../../values/review/line-name.ts'
 import { balanceWords } from '../../slo/amounts.ts'
-import { known } from '../../slo/budget-status.ts'
+import { requireData } from '../../slo/budget-status.ts'
 import { SET_EXAMPLE } from '../../slo/command-context.ts'
 import type { Cost } from '../../slo/cost.ts'
 import { tookText } from '../../slo/incident.ts'
@@ -70,13 +70,13 @@ const incidentTitle = ({ number, startsAt }: Incident, { clock }: Review): strin
 /** Throws NoData if Prometheus has no numbers for one of the windows. */
 async function loadKnownCosts(review: Review, context: Context, asked: Asked): Promise<readonly Cost[]> {
   const costs = await costsOfReview(review, context, asked)
-  return costs.map(known)
+  return costs.map(requireData)
 }
 
 const tookAll = (costs: readonly Cost[]): string => listText(costs.map((cost) => costText(cost, costs)))
 
 /** Compares what each incident cost, the most expensive first, or what each phase cost if there's only one incident. */
-async function compared(review: Review, context: Context, asked: Asked): Promise<Measured> {
+async function compareCosts(review: Review, context: Context, asked: Asked): Promise<Measured> {
   const [only, other] = review.incidents
   if (only?.phases && only.failed && review.slo?.traffic && !other)
     return { sentence: ["I can't tell, because its failed events were counted for all phases together."] }
@@ -111,7 +111,7 @@ function repeats(costs: readonly Cost[], status: SloStatus): Measured {
   return { status, sentence: [bold(verdict), `. ${left}, and this took ${tookAll(costs)}.`] }
 }
 
-function burned(review: Review, cost: Cost): Measured {
+function measureBurnRate(review: Review, cost: Cost): Measured {
   const { target } = cost
   const incidents = review.incidents.map((incident) => withCountedShare(incident, cost))
   const allowed = sub(ONE, targetAsRatio(target))
@@ -163,7 +163,7 @@ const todayText = (today: SloStatus): string => ` ${leftText(today)} (${objectiv
  * Says how much budget the incident took and how much is left. The balance is today's if the incident is in today's
  * window, and otherwise the balance right after the incident.
  */
-function spentOn(review: Review, costs: readonly Cost[], today: BudgetStatus): Measured {
+function measureSpending(review: Review, costs: readonly Cost[], today: BudgetStatus): Measured {
   const last = costs.at(-1) as Cost
   const lead = [
     bold(`It took ${tookAll(costs)}.`),
@@ -171,7 +171,7 @@ function spentOn(review: Review, costs: readonly Cost[], today: BudgetStatus): M
     uncountedText(last.slo, last.incidents),
     outsideText(review, costs),
   ]
-  if (isOfToday(costs, today)) return { status: known(today), sentence: [...lead, todayText(known(today))] }
+  if (isOfToday(costs, today)) return { status: requireData(today), sentence: [...lead, todayText(requireData(today))] }
   const after = costs.map((cost) => ` ${leftText(cost.end)} after it (${namedObjectiveText(cost, costs)}).`)
   return { status: last.end, sentence: [...lead, ...after] }
 }
@@ -203,7 +203,7 @@ function verdictText(what: Verdict, { met, target, period, clock }: SloStatus, w
 }
 
 /** Says whether one window met the target. `apart` is given for any window but today's, with the words that name its service. */
-function judged(
+function checkTargetMet(
   what: Verdict,
   status: SloStatus,
   apart: { readonly service: string } | undefined,
@@ -250,9 +250,9 @@ function verdictOn(
   // If the incident is in today's window, today's figures answer the question, unless their verdict differs from the
   // worst window's. A question about availability asks for no verdict, so a difference doesn't matter there.
   if (isOfToday(costs, today) && (!differs || what === 'availability'))
-    return judged(what, known(today), undefined, hasTarget, review)
+    return checkTargetMet(what, requireData(today), undefined, hasTarget, review)
   const service = others.some(({ slo }) => slo.key !== worst.slo.key) ? ` on ${worst.slo.name}` : ''
-  const first = judged(what, worst, { service }, hasTarget, review)
+  const first = checkTargetMet(what, worst, { service }, hasTarget, review)
   const rest = others.map((other) =>
     hasTarget
       ? ` ${leftText(other)} (${namedObjectiveText(other, costs)}).`
@@ -279,23 +279,23 @@ export async function budgetMeasure(
   const asked = { target: hasTarget || what !== 'availability' ? target : '99', period }
   const today = await budgetToday(review, context, asked)
   if (!today) throw noTarget()
-  if (what === 'compare') return compared(review, context, asked)
+  if (what === 'compare') return compareCosts(review, context, asked)
   if (what === 'used' && review.slo && 'met' in today && sign(today.budget) > 0) return usedToday(today)
   const costs = await loadKnownCosts(review, context, asked)
   // Nobody tracks a target that isn't saved, so there the question is about the incident's own window.
-  if (what === 'used' && sign(known(today).budget) > 0)
-    return isOfToday(costs, today) ? usedToday(known(today)) : spentOn(review, costs, today)
+  if (what === 'used' && sign(requireData(today).budget) > 0)
+    return isOfToday(costs, today) ? usedToday(requireData(today)) : measureSpending(review, costs, today)
   switch (what) {
     case 'burn':
-      return burned(asMeasured(review, costs), costs[0] as Cost)
+      return measureBurnRate(asMeasured(review, costs), costs[0] as Cost)
     case 'leaves':
       return leaves(review, costs.at(-1) as Cost)
     case 'before':
       return balancesBefore(costs)
     case 'again':
-      return repeats(costs, known(today))
+      return repeats(costs, requireData(today))
     case 'cost':
-      return spentOn(review, costs, today)
+      return measureSpending(review, costs, today)
     default:
       return verdictOn(what === 'used' ? 'verdict' : what, costs, today, hasTarget, review)
   }

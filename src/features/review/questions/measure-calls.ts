@@ -13,7 +13,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { readChange } from '../../../values/outage/options.ts'
 import { exact } from '../../../values/scan/numbers.ts'
 import { DAY_MS, lengthText } from '../../../values/time.ts'
-import { known } from '../../slo/budget-status.ts'
+import { requireData } from '../../slo/budget-status.ts'
 import { tookText } from '../../slo/incident.ts'
 import {
   type BudgetStatus,
@@ -74,7 +74,7 @@ async function pagedReply(target: string, review: Review, context: Context): Pro
 async function loadMonths(review: Review, context: Context): Promise<readonly SloStatus[]> {
   // What was spent is the same whatever the target is.
   const costs = await costsOfReview(review, context, { target: '99', period: 'month' })
-  return worstFirst(costs.map((cost) => known('problem' in cost ? cost : cost.window)))
+  return worstFirst(costs.map((cost) => requireData('problem' in cost ? cost : cost.window)))
 }
 
 const creditValues = ({ spent, availability, traffic, period }: SloStatus): Raw => ({
@@ -146,7 +146,7 @@ async function budgetReply(
 /** How many more outages of a given length the budget allows. */
 async function fitsReply({ limit, percent, period }: Asked, review: Review, context: Context): Promise<Reply> {
   const each = readLimit(limit, review)
-  const status = known((await budgetToday(review, context, { target: percent, period })) as BudgetStatus)
+  const status = requireData((await budgetToday(review, context, { target: percent, period })) as BudgetStatus)
   const count = Math.max(0, Math.floor((toNumber(status.left) * 1000) / each))
   const outages = count === 0 ? 'No more outages' : plural(count, 'more outage')
   const lead = `${outages} of ${minutesText(each)} ${count === 1 ? 'fits' : 'fit'}`

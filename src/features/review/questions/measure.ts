@@ -4,7 +4,7 @@ import type { z } from 'zod'
 import { calcCall, type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { type Args, needed, optional } from '../../../declarations/option.ts'
-import { type Block, bold, buttons, present, type Reply, text } from '../../../declarations/reply.ts'
+import { type Block, bold, buttons, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { listText, shortened, withStop } from '../../../format/text.ts'
@@ -33,7 +33,14 @@ import { asMeasured, totalDowntime } from '../cost/impact.ts'
 import { findReview, NTH, noOutage } from '../record/find.ts'
 import { utcText } from '../record/instants.ts'
 import { freeText, oneOf } from '../record/options.ts'
-import { affectedService, byService, hasSeveralServices, linesOfKind, nearest, type Review } from '../record/review.ts'
+import {
+  affectedService,
+  byService,
+  hasSeveralServices,
+  linesOfKind,
+  nearestIncident,
+  type Review,
+} from '../record/review.ts'
 import { asOneOutage, onlyService, serviceNamed } from '../record/services.ts'
 import { threadAboutReview, threadAfter, threadOfFacts } from '../record/thread.ts'
 import { fromToText, minutesText, zoneLabel } from '../record/time-text.ts'
@@ -90,7 +97,11 @@ async function extent(recorded: Review, context: Context): Promise<Measured> {
 }
 
 /** Says how much time passed between two events. A string in place of an event says why the event wasn't found. */
-function between(first: TimelineEvent | string, second: TimelineEvent | string, { clock: { zone } }: Review): Measured {
+function measureTimeBetween(
+  first: TimelineEvent | string,
+  second: TimelineEvent | string,
+  { clock: { zone } }: Review,
+): Measured {
   if (typeof first === 'string') return { sentence: [first] }
   if (typeof second === 'string') return { sentence: [second] }
   const [from, to] = first.at <= second.at ? [first, second] : [second, first]
@@ -118,10 +129,10 @@ function step(phrase: string, review: Review): Measured {
     phrase,
   )
   const [from, next] = matches
-  if (!from) return between(eventFor('start', review), eventFor(phrase, review), review)
+  if (!from) return measureTimeBetween(eventFor('start', review), eventFor(phrase, review), review)
   const to = matches.slice(1).find((event) => STEP_ENDS.test(event.text)) ?? next
-  if (to) return between(from, to, review)
-  const { sentence, seconds } = between(from, eventFor('end', review), review)
+  if (to) return measureTimeBetween(from, to, review)
+  const { sentence, seconds } = measureTimeBetween(from, eventFor('end', review), review)
   return {
     sentence: seconds
       ? ['The timeline has only one line on that. Until the end it was ', ...sentence]
@@ -233,7 +244,7 @@ async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context:
   // The time to a detection is counted from the start of the outage that was detected.
   const noticed =
     asked === 'between' && from === 'start' && namedEventIn(to).role === 'detected' && eventsFor(to, whole)[0]
-  const meant = whole.incidents[Number(nth) - 1] ?? (noticed ? nearest(whole.incidents, noticed.at) : undefined)
+  const meant = whole.incidents[Number(nth) - 1] ?? (noticed ? nearestIncident(whole.incidents, noticed.at) : undefined)
   const picked = whole.incidents.length > 1 ? meant : undefined
   // A question such as "from the end of the first to the start of the second" needs both outages.
   const review = picked && pointerIn(to).ordinal === undefined ? onlyWith(picked, whole) : whole
@@ -254,7 +265,7 @@ async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context:
     if (what === 'length' || what === 'metrics') return length(review)
     if (what === 'extent') return extent(review, context)
     if (what === 'between')
-      return between(pair?.[0] ?? eventFor(from, review), pair?.[1] ?? eventFor(to, review), review)
+      return measureTimeBetween(pair?.[0] ?? eventFor(from, review), pair?.[1] ?? eventFor(to, review), review)
     if (what === 'step') return step(to, review)
     if (what !== 'when') return budgetMeasure(what, { target: percent, period }, review, context)
     const zone = named ?? review.clock.zone
@@ -330,7 +341,7 @@ async function measureServices(review: Review, args: Args<typeof OPTIONS>, conte
   })
   const unconfirmed = unconfirmedText(context.thread)
   lines.push(unconfirmed && `\n${unconfirmed}`)
-  const [reply] = present(replies)
+  const [reply] = compact(replies)
   if (!reply) throw noTarget()
   if (meant || args.what !== 'length') return { blocks: [text(...lines)], answer: reply.answer }
   const total = totalDowntime(review)

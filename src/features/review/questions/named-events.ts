@@ -8,7 +8,7 @@ import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
 import type { ReviewedIncident } from '../record/review.ts'
-import { nearest, type Review } from '../record/review.ts'
+import { nearestIncident, type Review } from '../record/review.ts'
 import { searchWords } from '../search/incident-index.ts'
 import { bestMatches, sharedWords, type TimelineEvent, timelineEvents } from '../timeline/events.ts'
 
@@ -16,7 +16,7 @@ import { bestMatches, sharedWords, type TimelineEvent, timelineEvents } from '..
 export const onlyWith = (incident: ReviewedIncident, review: Review): Review => ({
   ...review,
   incidents: [incident],
-  lines: review.lines.filter(({ happenedAt }) => nearest(review.incidents, happenedAt ?? 0) === incident),
+  lines: review.lines.filter(({ happenedAt }) => nearestIncident(review.incidents, happenedAt ?? 0) === incident),
 })
 
 /** The lines that a phrase may mean, the likeliest first: by its time, by its words, or by its role. */

@@ -5,7 +5,7 @@ import { type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { bold, buttons, link, list, present, type Reply, spans, type Text, text } from '../../../declarations/reply.ts'
+import { bold, buttons, compact, link, list, type Reply, spans, type Text, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { shortened } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
@@ -110,7 +110,7 @@ async function quotesReply(
   const assumed = assumedText(review, which, context)
   if (lines.length === 0) {
     const notes = incidentNotes(review)
-    const more = present([
+    const more = compact([
       hiddenText(review),
       notes && `The incident's note is “${shortened(notes, MOST.quote)}”.`,
       waitingText(review),

@@ -2,14 +2,14 @@
 // it becomes a further outage that only has a length and a share.
 
 import { type Call, withArguments } from '../../../declarations/call.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { namesPhase } from '../../../values/review/words.ts'
-import { changed, incidentToOutage, outageToIncident } from '../../slo/incident-time.ts'
+import { applyIncidentChange, incidentToOutage, outageToIncident } from '../../slo/incident-time.ts'
 import { haveSamePhases, phasesBetween, splitIntoPhases } from '../../slo/phases.ts'
 import { incidentChange, phaseEdits, phaseIndex } from '../editing/incident-edits.ts'
 import type { ReviewedIncident } from '../record/review.ts'
@@ -18,7 +18,7 @@ import type { Found, Imagined } from './imagine.ts'
 /** Prints the length and share of each phase in the form that the option `another` takes. */
 function lengthsAndShares(phases: readonly Incident[], clock: Clock): string {
   const outages = phases.map((phase) => incidentToOutage(phase, clock))
-  return printOutages(outages.map(({ seconds, percent, of }) => drop({ seconds, percent, of })))
+  return printOutages(outages.map(({ seconds, percent, of }) => omitUndefined({ seconds, percent, of })))
 }
 
 /**
@@ -61,7 +61,7 @@ export function withRepeatedPhase(args: Imagined, { review, incident }: Found, c
   const namesOnePhase = phase !== undefined && phase !== 'all'
   if (!incident || !namesOnePhase || repeats < 1) return args
   const once = phasesNamed(phase, incident, clock, call).map((each) =>
-    changed(each, incidentChange({ length, share }, each, clock), clock),
+    applyIncidentChange(each, incidentChange({ length, share }, each, clock), clock),
   )
   const used = { phase: undefined, times: undefined, length: undefined, share: undefined }
   return { ...args, ...used, another: lengthsAndShares(Array.from({ length: repeats }, () => once).flat(), clock) }

@@ -4,8 +4,8 @@ import type { Call, Raw } from '../../../declarations/call.ts'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Outage } from '../../../declarations/outage.ts'
-import { drop } from '../../../declarations/question.ts'
-import { type Answer, bold, present, type Reply, text } from '../../../declarations/reply.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
+import { type Answer, bold, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { listText } from '../../../format/text.ts'
@@ -14,7 +14,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { printOutages } from '../../../values/outage/print.ts'
 import { outagesFingerprint } from '../../../values/review/unlogged.ts'
-import { known } from '../../slo/budget-status.ts'
+import { requireData } from '../../slo/budget-status.ts'
 import { outagesInWords } from '../../slo/calls.ts'
 import { sloMeant } from '../../slo/command-context.ts'
 import { extentText, isFullOutage } from '../../slo/incident.ts'
@@ -101,7 +101,7 @@ async function budgetAhead(
     period: args.period,
   })
   if (!budgetStatus) throw noTarget()
-  const status = known(budgetStatus)
+  const status = requireData(budgetStatus)
   const day = dateText(ahead[0]?.startsAt ?? 0, imagined.clock.zone)
   const what = args.another ? `you lose ${listText(ahead.map(lossText))}` : 'the same happens'
   return {
@@ -156,7 +156,7 @@ async function budgetReply(supposed: Supposed, context: Context): Promise<Reply>
   if (!slo) return withoutTarget(outages, review)
   const asksDeploy = args.deploy === 'yes'
   const isOfToday = added.length > 0 || asksDeploy
-  const concerned = incident ? present([incident, next]) : review.incidents
+  const concerned = incident ? compact([incident, next]) : review.incidents
   const whatIf = {
     target,
     period: args.period,
@@ -185,7 +185,7 @@ function assumedText({ shift, remark }: Supposed, thread: Thread): string {
 function followUp(supposed: Supposed, whole: Found, reply: Reply, context: Context): Thread {
   const { args, raw, review, next, outages } = supposed
   const logged = changedLogged(supposed)
-  const scenario = drop({
+  const scenario = omitUndefined({
     target: raw.target,
     period: args.period,
     outages: hasOtherOutages(supposed) && review === whole.review ? outages : undefined,
@@ -194,7 +194,7 @@ function followUp(supposed: Supposed, whole: Found, reply: Reply, context: Conte
     incident: logged?.number,
     instead: logged && next && printOutages(incidentToOutages(next, review.clock)),
   })
-  const facts = drop({
+  const facts = omitUndefined({
     target: args.target ? Number(targetToPercent(args.target)) : review.subject.target,
     window: args.period ?? review.subject.window,
     outages,

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { quoted } from '../../../declarations/refusal.ts'
-import { present } from '../../../declarations/reply.ts'
+import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { type Amount, amountsText, durationText, pairText, shareText, targetText } from '../../../format/numbers.ts'
 import { capitalized, listText, shortened, withStop } from '../../../format/text.ts'
@@ -17,7 +17,7 @@ import { localOf } from '../../../values/time.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { incidentLength, meanShare } from '../../slo/ledger.ts'
-import { barePhase, haveSamePhases, retimed, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
+import { barePhase, haveSamePhases, retimePhases, shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { detectedAt } from './detection.ts'
 import { ACTION_FIELDS, type FieldDeclaration, fieldEntries, INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
 import { timeBeside } from './instants.ts'
@@ -74,7 +74,7 @@ export function changesBetween(before: Snapshot, after: Snapshot): readonly Chan
 
 type Pair<T> = readonly [old: T | undefined, next: T | undefined]
 
-function paired<T extends { readonly id: number }>(before: readonly T[], after: readonly T[]): Pair<T>[] {
+function pairById<T extends { readonly id: number }>(before: readonly T[], after: readonly T[]): Pair<T>[] {
   const added = after.filter(({ id }) => !before.some((old) => old.id === id))
   return [
     ...before.map((old): Pair<T> => [old, after.find(({ id }) => id === old.id)]),
@@ -93,7 +93,7 @@ export interface IncidentPair {
  * unlogged incident that is gone is matched with the nearest newly logged incident of the same service.
  */
 export function pairedIncidents(before: Snapshot, after: Snapshot): IncidentPair[] {
-  const pairs = paired(before.incidents, after.incidents)
+  const pairs = pairById(before.incidents, after.incidents)
   const logged = new Set(pairs.flatMap(([old, next]) => (!old && next?.number ? next : [])))
   const loggedAs = (old: ReviewedIncident): ReviewedIncident | undefined => {
     const [nearest] = [...logged]
@@ -112,7 +112,7 @@ export function pairedIncidents(before: Snapshot, after: Snapshot): IncidentPair
  * it's matched by its text, which may have had a reason appended.
  */
 function pairedLines(before: readonly ReviewLine[], after: readonly ReviewLine[]): Pair<ReviewLine>[] {
-  const pairs = paired(before, after)
+  const pairs = pairById(before, after)
   const successorOf = ({ kind, text }: ReviewLine) =>
     pairs.find(
       ([old, next]) => !old && next && (next.kind === kind ? next.text === text : next.text.startsWith(text)),
@@ -169,7 +169,7 @@ function incidentChanges(
   const difference = differenceText(old, next, clock)
   const [was, is] = [detectedAt(before, old), detectedAt(after, next)]
   const isDetectionSet = was !== is && old.detected !== next.detected
-  return present<Change>([
+  return compact<Change>([
     difference && { ...outage, what: 'the outage', sentence: withService(difference) },
     ...(isSeveral ? objectiveChanges : []).map(
       ({ sentence }): Change => ({
@@ -221,7 +221,7 @@ const lengthsText = (old: readonly Amount[], next: readonly Amount[]): string =>
 /** Says how an incident's times, shares or count of failed events have changed. Returns '' if none of them has. */
 export function differenceText(before: Incident, after: Incident, clock: Clock): string {
   const [count] = fieldChanges({ failed: INCIDENT_FIELDS.failed }, before, after)
-  return present([timesDifference(before, after, clock), count?.sentence]).join(' ')
+  return compact([timesDifference(before, after, clock), count?.sentence]).join(' ')
 }
 
 /**
@@ -233,7 +233,7 @@ function timesDifference(before: Incident, after: Incident, clock: Clock): strin
   const work = before.planned === after.planned ? '' : after.planned ? 'Unplanned → planned.' : 'Planned → unplanned.'
   if (haveSamePhases(before, after)) return work
   const by = after.startsAt - before.startsAt
-  const isOnlyMoved = isDeepStrictEqual(retimed(old, (at) => at + by).map(barePhase), next.map(barePhase))
+  const isOnlyMoved = isDeepStrictEqual(retimePhases(old, (at) => at + by).map(barePhase), next.map(barePhase))
   const hasOnlyEnded = haveSamePhases(before, {
     ...after,
     phases: next.with(-1, { ...(next.at(-1) as Incident), endsAt: null }),
@@ -318,7 +318,7 @@ function lineProposal(old: ReviewLine | undefined, next: ReviewLine | undefined,
     from !== to &&
       `move ${words(next)} from ${timeBeside(from, to, clock.zone)} to ${timeBeside(to, from, clock.zone)}`,
   ]
-  return listText(present(steps))
+  return listText(compact(steps))
 }
 
 /** Asks whether to make these changes. `subject` names what they change, such as "#2", if any of them is a figure. */
@@ -327,7 +327,7 @@ export function questionAbout(changes: readonly Change[], subject: string): stri
   const proposals = changes.flatMap(({ proposal }) => proposal ?? [])
   if (figures.length === 0 && proposals.length > 0) return `Should I ${listText(proposals)}?`
   const more = proposals.length > 0 && `I'd also ${listText(proposals)}.`
-  return present([`Should I change ${subject}?`, ...figures, more]).join(' ')
+  return compact([`Should I change ${subject}?`, ...figures, more]).join(' ')
 }
 
 /** Says how one line was added, dropped or edited. Returns an empty list if nothing visible has changed. */

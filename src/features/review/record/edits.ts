@@ -1,7 +1,7 @@
 // The one way to change a review: an edit is a small value, and `applyEdits` is pure. Forms, typed lines, sentences and what-ifs all end here.
 
 import type { Outage } from '../../../declarations/outage.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { countText } from '../../../format/numbers.ts'
@@ -74,7 +74,7 @@ export function applyEdits(before: Review, edits: readonly Edit[]): Review {
     throw new Refusal('too-long', `A review can have ${MOST_LINES} lines. Drop some first.`, '/slo review timeline')
   // Phases are only checked now, because one edit may make room for another.
   const incidents = after.incidents
-    .map((incident) => (before.incidents.includes(incident) ? incident : settled(incident, before)))
+    .map((incident) => (before.incidents.includes(incident) ? incident : normalizeIncident(incident, before)))
     .sort((a, b) => a.startsAt - b.startsAt)
   const first = { incidents: incidents.filter(({ service }) => !service) }
   const dropped = loggedIncidents(before).filter(
@@ -87,16 +87,16 @@ export function applyEdits(before: Review, edits: readonly Edit[]): Review {
     ...(after.target !== before.target && { target: after.target ? Number(after.target) : undefined }),
     ...(after.service !== before.service && { service: after.service ?? undefined, slo: undefined }),
   }
-  return { ...after, incidents, subject, clock: after.zone === before.zone ? before.clock : zoned(after) }
+  return { ...after, incidents, subject, clock: after.zone === before.zone ? before.clock : reviewClock(after) }
 }
 
-const zoned = ({ clock, zone }: Review): Clock => (zone ? { now: clock.now, zone, isOfThread: true } : clock)
+const reviewClock = ({ clock, zone }: Review): Clock => (zone ? { now: clock.now, zone, isOfThread: true } : clock)
 
 function applyEdit(review: Review, edit: Edit): Review {
   const { incidents, lines } = review
   const withIncident = (id: number, change: (old: ReviewedIncident) => Partial<ReviewedIncident>): Review => ({
     ...review,
-    incidents: replaced(incidents, id, (old) => [{ ...old, ...change(old) }]),
+    incidents: replaceById(incidents, id, (old) => [{ ...old, ...change(old) }]),
   })
   const withPhasesOf = (id: number, change: (old: readonly Phase[]) => readonly Phase[]): Review =>
     withIncident(id, (old) => ({ phases: change(splitIntoPhases(old)) }))
@@ -114,9 +114,9 @@ function applyEdit(review: Review, edit: Edit): Review {
         edit.set,
       )
     case 'drop-incident':
-      return { ...review, incidents: replaced(incidents, edit.id, () => []) }
+      return { ...review, incidents: replaceById(incidents, edit.id, () => []) }
     case 'join-incidents': {
-      const whole = joined(edit.ids.map((id) => byId(incidents, id)))
+      const whole = mergeIncidents(edit.ids.map((id) => byId(incidents, id)))
       return { ...review, incidents: [...incidents.filter(({ id }) => !edit.ids.includes(id)), whole] }
     }
     case 'set-phases':
@@ -137,16 +137,16 @@ function applyEdit(review: Review, edit: Edit): Review {
         : { ...review, lines: [...lines, newLine(edit.line, review)] }
     case 'change-line':
       checkLength(edit.set.text)
-      return { ...review, lines: replaced(lines, edit.id, (old) => [{ ...old, ...edit.set }]) }
+      return { ...review, lines: replaceById(lines, edit.id, (old) => [{ ...old, ...edit.set }]) }
     case 'drop-line':
-      return { ...review, lines: replaced(lines, edit.id, () => []) }
+      return { ...review, lines: replaceById(lines, edit.id, () => []) }
   }
 }
 
 /** Copies a severity or a lead to all incidents of a review with several services, because they're one outage. */
 function withSharedDetails(review: Review, { severity, lead }: IncidentChange): Review {
   if (!hasSeveralServices(review)) return review
-  const shared = drop({ severity, lead })
+  const shared = omitUndefined({ severity, lead })
   const has = (incident: ReviewedIncident): boolean =>
     Object.entries(shared).every(([name, value]) => (incident[name as Detail] ?? null) === value)
   return { ...review, incidents: review.incidents.map((each) => (has(each) ? each : { ...each, ...shared })) }
@@ -168,7 +168,7 @@ function phaseAt(phases: readonly Phase[], index: number): Phase {
   return found
 }
 
-function replaced<T extends Identified>(all: readonly T[], id: number, by: (old: T) => readonly T[]): T[] {
+function replaceById<T extends Identified>(all: readonly T[], id: number, by: (old: T) => readonly T[]): T[] {
   const old = byId(all, id)
   return all.flatMap((each) => (each === old ? by(old) : each))
 }
@@ -203,7 +203,7 @@ function withFields(review: Review, set: ReviewFields): Review {
  * Merges incidents into one, which keeps the number of the first logged incident. Where phases overlap, the larger
  * share counts, as in the ledger. Throws a Refusal if the incidents can't be joined.
  */
-function joined(all: readonly ReviewedIncident[]): ReviewedIncident {
+function mergeIncidents(all: readonly ReviewedIncident[]): ReviewedIncident {
   const [kept] = [...loggedIncidents({ incidents: all }), ...all] as [ReviewedIncident]
   if (byService({ incidents: all, slo: undefined }).length > 1)
     throw badWhen("I can't join the incidents of different services.")
@@ -228,7 +228,7 @@ function joined(all: readonly ReviewedIncident[]): ReviewedIncident {
  * Puts an edited incident's phases in order. For an unlogged incident it also rebuilds `reported`, the list of outages that
  * the incident is stored as.
  */
-function settled(edited: ReviewedIncident, { incidents, clock }: Review): ReviewedIncident {
+function normalizeIncident(edited: ReviewedIncident, { incidents, clock }: Review): ReviewedIncident {
   const incident = withPhases(edited, splitIntoPhases(edited))
   const old = incidents.find(({ id }) => id === incident.id)
   const isLogged = incident.number > 0
@@ -240,7 +240,7 @@ function settled(edited: ReviewedIncident, { incidents, clock }: Review): Review
     !incident.clocked && day === undefined && incident.startsAt === (old ?? (incident.reported && incident))?.startsAt
   const isZoneOpen = written !== undefined && clock.isAssumed === true
   const asReported = (outage: Outage): Outage =>
-    rewritten(isUndated ? drop({ ...outage, day: undefined }) : outage, isZoneOpen)
+    rewritten(isUndated ? omitUndefined({ ...outage, day: undefined }) : outage, isZoneOpen)
   return { ...incident, reported: incidentToOutages(incident, clock).map(asReported) }
 }
 
@@ -276,5 +276,5 @@ export function newLine(draft: Draft, { key, lines }: Review): ReviewLine {
     at: null,
     setBy: '',
   } as const
-  return { ...key, ...blank, ...FIRST_REVISION, ...drop(draft), id: unusedId(lines), number }
+  return { ...key, ...blank, ...FIRST_REVISION, ...omitUndefined(draft), id: unusedId(lines), number }
 }

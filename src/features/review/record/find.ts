@@ -213,7 +213,7 @@ export const optionsToFindReview = ({ subject, slo, incidents }: Snapshot): Whic
 /** Options that carry a review's key and outages in a button, because a timeline that was pasted into a command has no thread to hold them. */
 export const CARRIED = { review: needed(freeText, 'The review'), told: optional(freeText, 'Its outages'), ...WHICH }
 
-export const carried = ({ subject, key }: Snapshot): Record<string, string | undefined> => ({
+export const reviewArguments = ({ subject, key }: Snapshot): Record<string, string | undefined> => ({
   review: key.review,
   told: isUnsaved(subject) ? printOutages(subject.told) : undefined,
   name: subject.slo,
@@ -243,7 +243,7 @@ export const POINTER = { ...CARRIED, review: optional(freeText, 'The review') }
 export const pointerTo = (review: Snapshot): Record<string, string | undefined> =>
   unloggedIncidents(review).length === 0 && review.incidents.length > 0
     ? { ...optionsToFindReview(review) }
-    : carried(review)
+    : reviewArguments(review)
 
 export const pointedReview = ({ review, ...which }: Args<typeof POINTER>, context: Context): Promise<Review> =>
   review === undefined ? findReview(which, context, sloCall('card')) : carriedReview({ review, ...which }, context)

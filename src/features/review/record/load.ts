@@ -6,7 +6,7 @@
 
 import { createHash } from 'node:crypto'
 import type { Asker, Context } from '../../../declarations/context.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { audienceOf, mayRead } from '../../../store/audience.ts'
@@ -227,7 +227,7 @@ export async function loadReview(given: Subject, context: Context): Promise<Revi
   // Direct messages go on for weeks and about anything, so they stay on the person's own clock.
   const zones = asker.direct
     ? {}
-    : drop({
+    : omitUndefined({
         zone: record.zone ?? undefined,
         firstZone: subject.firstZone ?? (clock.isAssumed ? undefined : clock.zone),
       })
@@ -235,7 +235,7 @@ export async function loadReview(given: Subject, context: Context): Promise<Revi
   return {
     ...record,
     key,
-    subject: drop({ ...subject, ...zones, hasOthers, review: key.review }),
+    subject: omitUndefined({ ...subject, ...zones, hasOthers, review: key.review }),
     slo,
     service: slo ? undefined : (subject.service ?? subject.slo ?? (slos.length === 0 ? thread.service : undefined)),
     target: slo ? undefined : subject.target?.toString(),

@@ -9,7 +9,7 @@ import { revisedUnlogged, type Unlogged, unloggedWrites } from '../../../values/
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, mayLog, withStore } from '../../slo/command-context.ts'
 import type { Logged } from '../../slo/edit.ts'
-import { changedBy, FIRST_REVISION } from '../../slo/history.ts'
+import { auditColumns, FIRST_REVISION } from '../../slo/history.ts'
 import { isAlike } from '../../slo/log-incident.ts'
 import { readRows } from './load.ts'
 import { affectedService, hasSeveralServices, loggedIncidents, type Review } from './review.ts'
@@ -62,7 +62,7 @@ async function findSame(
 }
 
 /** Gives each entry the next free incident number, or the number of the same incident if it's logged already. */
-async function numbered(plan: Plan, { asker }: Context, store: Store): Promise<Omit<Moved, 'unlogged'>> {
+async function assignIncidentNumbers(plan: Plan, { asker }: Context, store: Store): Promise<Omit<Moved, 'unlogged'>> {
   // Read the last numbers first. If somebody logs an incident after this, our commit fails and we try again.
   const last = new Map<string, number>()
   for (const { slo } of plan.entries) last.set(slo.place, last.get(slo.place) ?? (await store.slos.lastNumber(slo)))
@@ -71,7 +71,7 @@ async function numbered(plan: Plan, { asker }: Context, store: Store): Promise<O
     const { workspace, place } = entry.slo
     const same = await findSame(entry, plan, logged, asker.now.epochMilliseconds, store)
     const number = (last.get(place) ?? 0) + 1 + added.filter((row) => row.place === place).length
-    const row = { ...entry.incident, workspace, place, number, ...changedBy(asker), ...FIRST_REVISION }
+    const row = { ...entry.incident, workspace, place, number, ...auditColumns(asker), ...FIRST_REVISION }
     if (!same) added.push(row)
     logged.push({ ...entry, incident: same ?? row })
   }
@@ -96,7 +96,7 @@ export async function addToLedger(plan: Plan, context: Context): Promise<Moved> 
   const slos = review ? await loadSlos(context) : []
   return withStore(context, async (store) => {
     for (;;) {
-      const { logged, added } = await numbered(plan, context, store)
+      const { logged, added } = await assignIncidentNumbers(plan, context, store)
       const rows = review ? (await readRows(store, review, slos)).unlogged : []
       const isMoved = (row: Unlogged): boolean => !row.removed && logged.some(({ was }) => was === row.number)
       const next = rows.map((row) => (isMoved(row) ? revisedUnlogged(row, { removed: 1 }) : row))

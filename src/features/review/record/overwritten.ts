@@ -30,7 +30,7 @@ function incidentValues(incident: ReviewedIncident): Values {
 
 const fieldValues = ({ title, zone, service, target }: Snapshot): Values => ({ title, zone, service, target })
 
-const replaced = (old: Values, next: Values = {}): [string, unknown][] =>
+const replacedFields = (old: Values, next: Values = {}): [string, unknown][] =>
   Object.entries(old).filter(([name, value]) => value && !isDeepStrictEqual(value, next[name]))
 
 /** @param after undefined if the whole review goes */
@@ -40,13 +40,13 @@ export function overwrittenValues(before: Snapshot, after: Snapshot | undefined)
     const next = successor(old)
     // Each review of a thread counts its unlogged incidents from the same id.
     const which = old.number > 0 ? old.number : [before.subject.round, old.id]
-    return replaced(incidentValues(old), next && incidentValues(next)).map((value) => [which, value])
+    return replacedFields(incidentValues(old), next && incidentValues(next)).map((value) => [which, value])
   })
   const removed = before.incidents.filter((old) => !successor(old))
   const lines = before.lines.filter((old) => {
     const next = after?.lines.find(({ id }) => id === old.id)
     const losesIncident = removed.some(({ number }) => number === old.incident)
-    return losesIncident || replaced(lineValues(old), next && lineValues(next)).length > 0
+    return losesIncident || replacedFields(lineValues(old), next && lineValues(next)).length > 0
   })
-  return [...incidents, ...lines.map(lineValues), ...replaced(fieldValues(before), after && fieldValues(after))]
+  return [...incidents, ...lines.map(lineValues), ...replacedFields(fieldValues(before), after && fieldValues(after))]
 }

@@ -152,10 +152,10 @@ export function incidentDetectedAt<T extends Incident & Pick<ReviewedIncident, '
   const isSeveral = incidents.some(({ service }) => service)
   return isSeveral
     ? incidents.reduce((first, each) => (each.startsAt < first.startsAt ? each : first))
-    : nearest(incidents, at)
+    : nearestIncident(incidents, at)
 }
 
-export const nearest = <T extends Incident>(incidents: readonly T[], at: Ms): T | undefined =>
+export const nearestIncident = <T extends Incident>(incidents: readonly T[], at: Ms): T | undefined =>
   incidents.toSorted((a, b) => distanceTo(a, at) - distanceTo(b, at))[0]
 
 export const openActions = (review: Review): readonly ReviewLine[] =>

@@ -20,7 +20,7 @@ import {
   unloggedWrites,
 } from '../../../values/review/unlogged.ts'
 import { loadSlos, withStore, writableSlo } from '../../slo/command-context.ts'
-import { changedBy, INCIDENT_COLUMNS, revised } from '../../slo/history.ts'
+import { auditColumns, INCIDENT_COLUMNS, revisionColumns } from '../../slo/history.ts'
 import { checkTime } from '../../slo/incident-time.ts'
 import { isAlike } from '../../slo/log-incident.ts'
 import { haveSamePhases, splitIntoPhases } from '../../slo/phases.ts'
@@ -41,7 +41,7 @@ import {
   affectedService,
   hasSeveralServices,
   loggedIncidents,
-  nearest,
+  nearestIncident,
   type Review,
   type ReviewedIncident,
   unloggedIncidents,
@@ -129,7 +129,7 @@ export function checkTimes(before: Review, { incidents, clock }: Review): void {
   }
 }
 
-const differing = <T>(old: T, next: T, columns: readonly (keyof T)[]): (keyof T)[] =>
+const changedColumns = <T>(old: T, next: T, columns: readonly (keyof T)[]): (keyof T)[] =>
   columns.filter((column) => !isDeepStrictEqual(old[column] ?? null, next[column] ?? null))
 
 /** Returns the changed rows of logged incidents. Throws a Refusal if the asker may not write to their SLO. */
@@ -138,9 +138,9 @@ const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] 
     const incident = after.incidents.find(({ id }) => id === incidentId(row, rows, after.slo))
     const { id, detected, reported, service, ...columns } = incident ?? {}
     const next: IncidentRow = incident ? { ...row, ...columns } : { ...row, removed: 1 }
-    if (differing(row, next, INCIDENT_COLUMNS).length === 0) return []
+    if (changedColumns(row, next, INCIDENT_COLUMNS).length === 0) return []
     writableSlo(rows.slos.find(({ place, key }) => place === row.place && key === row.slo) as SloRow, asker)
-    return { ...next, ...changedBy(asker), ...revised(row, INCIDENT_COLUMNS) }
+    return { ...next, ...auditColumns(asker), ...revisionColumns(row, INCIDENT_COLUMNS) }
   })
 
 /** Returns the rows of all unlogged incidents after the edits. An unchanged row stays the same object. */
@@ -171,7 +171,7 @@ function fieldRows(shown: readonly ReviewLine[], before: Review, after: Review):
   const rowFor = (old: ReviewLine | undefined, draft: Draft): ReviewLine => {
     const next = old && { ...old, ...draft }
     // A row from another channel stays as it is there, so a change from this channel gets a new row.
-    const staysAsShared = next && old.place !== after.key.place && differing(old, next, LINE_COLUMNS).length > 0
+    const staysAsShared = next && old.place !== after.key.place && changedColumns(old, next, LINE_COLUMNS).length > 0
     return next && !staysAsShared ? next : newLine(draft, after)
   }
   const fields = (['title', 'zone'] as const).flatMap((kind): ReviewLine | ReviewLine[] => {
@@ -219,18 +219,18 @@ function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly E
     )
     const incident = logged.find(({ id }) => joined?.includes(id))?.number ?? row.incident
     const next = { ...(wanted.find(({ id }) => id === row.id) ?? row), incident }
-    const columns = differing(row, next, LINE_COLUMNS)
+    const columns = changedColumns(row, next, LINE_COLUMNS)
     const hasNewWords = columns.includes('text') || columns.includes('ticket')
     if (hasNewWords && row.place !== after.key.place) throw writtenElsewhere()
     const isOnlyMoved = columns.every((column) => column === 'incident')
     return columns.length > 0
-      ? { ...next, setBy: isOnlyMoved ? row.setBy : asker.person, ...revised(row, columns) }
+      ? { ...next, setBy: isOnlyMoved ? row.setBy : asker.person, ...revisionColumns(row, columns) }
       : []
   })
   // A line that was undone can't come back, so its number is free again.
   const numbered = rows.lines.filter(({ removed, history }) => !removed || history !== '[]')
   for (const line of wanted.filter(({ id }) => id < 0)) {
-    const incident = line.happenedAt === null ? logged[0] : nearest(logged, line.happenedAt)
+    const incident = line.happenedAt === null ? logged[0] : nearestIncident(logged, line.happenedAt)
     const { slo } = affectedService(after, incident)
     numbered.push({
       ...line,

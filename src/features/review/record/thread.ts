@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { threadAboutSlo } from '../../slo/incident.ts'
 import { hasOutage, type Review } from './review.ts'
@@ -12,7 +12,7 @@ export function threadAboutReview({ subject, slo, incidents }: Review): Thread {
   const { target, window, told } = subject
   if (slo && subject.slo)
     return { ...threadAboutSlo(slo, sloCall('would', { name: slo.name }), incidents.at(-1)), subject }
-  const facts = drop({ target, window, outages: told.length > 0 ? told : undefined })
+  const facts = omitUndefined({ target, window, outages: told.length > 0 ? told : undefined })
   return {
     subject,
     scenario: undefined,

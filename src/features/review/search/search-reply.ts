@@ -8,9 +8,9 @@ import {
   type Button,
   bold,
   buttons,
+  compact,
   list,
   menu,
-  present,
   spans,
   type Text,
   text,
@@ -49,7 +49,7 @@ function documentBlocks(hit: DocumentHit, found: Found, clock: Clock, context: C
   const others = found.matches.filter((match) => match !== hit)
   const incident = found.incidents.find(({ isClose }) => isClose)
   const next = incident ?? others[0]
-  return present([
+  return compact([
     documentLead(hit, found),
     ...excerptBlocks(passage, found.query),
     incident && text(`${incident.document === hit ? "It's logged" : 'Also'} ${similarText(incident, clock)}`),

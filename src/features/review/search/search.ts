@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
-import { bold, present, type Reply, text } from '../../../declarations/reply.ts'
+import { bold, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -89,7 +89,7 @@ async function previousIncidentText(
   context: Context,
 ): Promise<string> {
   const [incident] = review.incidents
-  const affected = incident ? byService(review).flatMap(({ slo }) => slo ?? []) : present([review.slo])
+  const affected = incident ? byService(review).flatMap(({ slo }) => slo ?? []) : compact([review.slo])
   const until = incident?.startsAt ?? clock.now.epochMilliseconds
   const last = (await loadUnplannedIncidents(affected[0] ? affected : slos, 0, until, context)).at(-1)
   if (!last)

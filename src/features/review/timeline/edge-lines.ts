@@ -46,7 +46,7 @@ export function lineFeatures(lines: readonly string[]): number[][] {
 }
 
 /** Ranks the lines by their chance of being this edge. The last line can't be the start, nor the first line the end. */
-export function rankedAs<Line extends { readonly text: string }>(
+export function rankEdgeLines<Line extends { readonly text: string }>(
   edge: Edge,
   lines: readonly Line[],
 ): { readonly line: Line; readonly chance: number }[] {
@@ -67,7 +67,7 @@ function findLikelierLine(
   { lines, stretches }: Roles,
 ): TimelineLine | undefined {
   const isUnusual = lines.filter(({ role }) => role === 'start')[1] || stretches[1] || lines.some(({ until }) => until)
-  const ranked = isUnusual ? [] : rankedAs(edge, lines)
+  const ranked = isUnusual ? [] : rankEdgeLines(edge, lines)
   const takenChance = ranked.find(({ line }) => taken.includes(line.at))?.chance ?? 0
   // A rival for the detection needs a higher chance, because many timelines have no detection and the rival is accepted
   // without a question.
@@ -94,7 +94,7 @@ export function doubtfulEdges(roles: Roles): readonly Doubt[] {
       )
     if (rival) return { about, choices: [rival, ...candidates] }
     if (doubt?.about !== about) return []
-    const ranked = about === 'end' ? rankedAs(about, lines) : []
+    const ranked = about === 'end' ? rankEdgeLines(about, lines) : []
     const chanceOf = ({ at }: TimelineLine): number => ranked.find(({ line }) => line.at === at)?.chance ?? 0
     return { ...doubt, choices: candidates.toSorted((a, b) => chanceOf(b) - chanceOf(a)) }
   })

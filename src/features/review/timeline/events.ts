@@ -13,7 +13,7 @@ import {
   affectedService,
   hasSeveralServices,
   linesOfKind,
-  nearest,
+  nearestIncident,
   type Review,
   type ReviewedIncident,
 } from '../record/review.ts'
@@ -72,7 +72,9 @@ export const findEvent = (review: Review, incident: Incident, role: Role): Timel
   incident.clocked
     ? timelineEvents(review).find(
         (event) =>
-          event.role === role && event.at >= incident.startsAt && nearest(review.incidents, event.at) === incident,
+          event.role === role &&
+          event.at >= incident.startsAt &&
+          nearestIncident(review.incidents, event.at) === incident,
       )
     : undefined
 

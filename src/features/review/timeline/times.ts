@@ -14,13 +14,13 @@ import { clockText, onDayText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { totalDowntime } from '../cost/impact.ts'
 import { detectedAt } from '../record/detection.ts'
-import { carried } from '../record/find.ts'
+import { reviewArguments } from '../record/find.ts'
 import { fieldsOfLine, incidentAnswers, lineFields, reviewedFields } from '../record/json.ts'
 import { affectedService, hasSeveralServices, linesOfKind, type Review, unloggedIncidents } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
 import { fromToText, minutesText, zoneLabel } from '../record/time-text.ts'
 import { numbersText } from '../wording/what-happened.ts'
-import { EDGES, rankedAs } from './edge-lines.ts'
+import { EDGES, rankEdgeLines } from './edge-lines.ts'
 import { lineAt, type TimelineEvent, timelineEvents, timeToDetect } from './events.ts'
 
 export const timesAnswer = z.strictObject({
@@ -43,7 +43,7 @@ export type Picked = Partial<Record<'start' | 'detected' | 'end', Ms | undefined
 
 export const timesCall = (review: Review, { start, detected, end, request, ended, severity }: Picked = {}): Call =>
   sloCall('times', {
-    ...carried(review),
+    ...reviewArguments(review),
     start: start?.toString(),
     detected: detected?.toString(),
     end: end?.toString(),
@@ -54,7 +54,7 @@ export const timesCall = (review: Review, { start, detected, end, request, ended
 
 export const logButton = (review: Review, context: Context): Button | undefined =>
   unloggedIncidents(review).length > 0
-    ? context.answerButton('Log it', sloCall('log-review', carried(review)))
+    ? context.answerButton('Log it', sloCall('log-review', reviewArguments(review)))
     : undefined
 
 export const buildTimesAnswer = (review: Review): z.infer<typeof timesAnswer> => ({
@@ -84,7 +84,7 @@ function runnersUp(review: Review, context: Context): Block[] {
   const taken = { start: incident.startsAt, detected: detectedAt(review, incident), end: incident.endsAt }
   const events = timelineEvents(review)
   const others = EDGES.flatMap((edge) =>
-    rankedAs(edge, events)
+    rankEdgeLines(edge, events)
       .filter(({ line: { at } }) => at !== taken[edge] && (edge === 'end' ? at > taken.start : at < taken.end))
       .filter(({ line: { at } }) => edge !== 'detected' || at >= taken.start - DAY_MS)
       .filter(({ chance }) => chance >= LEAST_LIKELY)

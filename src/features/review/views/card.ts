@@ -3,7 +3,7 @@
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
-import { buttons, type Card, heading, list, present, type Reply, spans, text } from '../../../declarations/reply.ts'
+import { buttons, type Card, compact, heading, list, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
@@ -26,7 +26,7 @@ import { shareChoice } from '../editing/share-lines.ts'
 import { phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
-import { carried, noOutage, optionsToFindReview, POINTER, pointedReview, pointerTo } from '../record/find.ts'
+import { noOutage, optionsToFindReview, POINTER, pointedReview, pointerTo, reviewArguments } from '../record/find.ts'
 import { findGaps } from '../record/gaps.ts'
 import { timeBeside } from '../record/instants.ts'
 import { loadReview } from '../record/load.ts'
@@ -53,7 +53,7 @@ const MOST_PHASES = 6
 function phasesText(incident: Incident, first: Ms, zone: string): string {
   const all = splitIntoPhases(incident).map((phase) => phaseText(phase, first, zone))
   const shown = all.length > MOST_PHASES ? all.slice(0, MOST_PHASES - 1) : all
-  return present([...shown, shown.length < all.length && `and ${all.length - shown.length} more`]).join(' · ')
+  return compact([...shown, shown.length < all.length && `and ${all.length - shown.length} more`]).join(' · ')
 }
 
 /**
@@ -122,7 +122,7 @@ function serviceRows(review: Review, costs: Costs): string[] {
   const [first] = review.incidents as [ReviewedIncident]
   const detected = detectedAt(review, first)
   const details = review.incidents.flatMap(({ severity, lead }) => detailTexts({ severity, lead }))
-  const shared = present([
+  const shared = compact([
     detected !== undefined && `${timeBeside(detected, first.startsAt, review.clock.zone)} detected`,
     ...new Set(details),
   ])
@@ -145,7 +145,7 @@ function headerFacts(review: Review): string[] {
       ? [logged[0] ? "the rest isn't logged" : 'not logged, so kept for 30 days']
       : []),
   ]
-  return present([
+  return compact([
     numbers.join(', '),
     first && !isUndated(review) && `${dateText(first.startsAt, zone)}, ${zoneLabel(zone)}`,
   ])
@@ -159,7 +159,7 @@ async function cardChoices(review: Review, context: Context): Promise<readonly (
   const mayLog = isUnlogged && (await loadSlos(context)).length > 0
   const mayPublish = review.incidents.length > 0 && review.lines.length > 0 && !context.asker.isAlone
   const share = shareChoice(review, context.asker)
-  return present([
+  return compact([
     { label: 'Edit', call: sloCall('record', pointer) },
     { label: 'Add', call: sloCall('add', pointer) },
     review.incidents.length > 0 && {
@@ -167,7 +167,7 @@ async function cardChoices(review: Review, context: Context): Promise<readonly (
       call: sloCall('postmortem', { ...optionsToFindReview(review) }),
       isPublic: true,
     },
-    mayLog && { label: 'Log it', call: sloCall('log-review', carried(review)), isPublic: true },
+    mayLog && { label: 'Log it', call: sloCall('log-review', reviewArguments(review)), isPublic: true },
     share && { ...share, isPublic: true },
     context.readsThreads &&
       (thread ?? channel) !== undefined && { label: 'Catch up', call: sloCall('catch-up'), isPublic: true },
@@ -181,7 +181,7 @@ function buildCard(review: Review, choices: readonly Choice[]): Card {
   // Add the start, because two reviews of one service often have the same title.
   const day = first && !isUndated(review) && dateText(first.startsAt, zone)
   const start = day && first.clocked ? `${day} ${clockText(first.startsAt, zone)} ${zoneLabel(zone)}` : day
-  const facts = present([...loggedIncidents(review).map(({ number }) => `#${number}`), start])
+  const facts = compact([...loggedIncidents(review).map(({ number }) => `#${number}`), start])
   return {
     review: review.key.review,
     incidents: incidentKeys(review),
@@ -219,7 +219,7 @@ export const card = subcommand({
     return {
       blocks: [
         heading(shortened(reviewTitle(review), 120)),
-        text(present(lines).join('\n')),
+        text(compact(lines).join('\n')),
         ...(items.length > 0 ? [list(items)] : []),
         ...buttons(
           choices.map(({ label, call, isPublic }) => (isPublic ? context.answerButton : context.button)(label, call)),

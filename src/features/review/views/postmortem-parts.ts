@@ -4,11 +4,11 @@ import {
   type Block,
   bold,
   code,
+  compact,
   heading,
   link,
   list,
   plain,
-  present,
   type Span,
   spans,
   type Text,
@@ -55,7 +55,7 @@ export interface Postmortem {
 }
 
 /** Converts somebody's text to spans, keeping their inline code, bold text and links. */
-export const written = (line: string): Span[] =>
+export const toFormattedSpans = (line: string): Span[] =>
   line.split(/(`[^`]+`|(?<![\w/])\*\*\w[^*]*\*\*|\[[^\]]+\]\(https?:\/\/[^\s)]+\))/).flatMap((part, at): Text => {
     if (at % 2 === 0) return part === '' ? [] : withLinks([plain(part)])
     const [, words = part, url = part] = /^\[(.+)\]\((.+)\)$/.exec(part) ?? []
@@ -141,7 +141,7 @@ function phaseTable(review: Review, weighted?: (phase: Incident) => string): Blo
       ...(weighted ? [weighted(phase)] : []),
     ].map((cell) => spans(cell)),
   )
-  const head = present([
+  const head = compact([
     isSeveral && 'Service',
     isDated && 'From',
     isDated && 'To',
@@ -214,7 +214,7 @@ export function actionTable(review: Review, wording: (action: ReviewLine) => Tex
     spans(String(at + 1)),
     wording(line),
     ...[line.owner ?? '', line.due ?? '', line.done ? 'Done' : 'Open'].map((cell) => spans(cell)),
-    ...(hasTickets ? [written(line.ticket ?? '')] : []),
+    ...(hasTickets ? [toFormattedSpans(line.ticket ?? '')] : []),
   ])
   const head = ['No.', 'Action', 'Owner', 'Due', 'Status', ...(hasTickets ? ['Ticket'] : [])]
   return rows.length > 0 ? [{ kind: 'table', caption: 'Actions', head, rows }] : []

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { naming } from '../../../declarations/people.ts'
+import { loadMentionReplacer } from '../../../declarations/people.ts'
 import { type Block, bold, buttons, heading, type Reply, type Span, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
@@ -54,8 +54,8 @@ import {
   type Postmortem,
   section,
   sourceLink,
+  toFormattedSpans,
   WORDED_MARK,
-  written,
 } from './postmortem-parts.ts'
 import { causeText, detectionText, fillButton } from './summary.ts'
 
@@ -76,7 +76,7 @@ export const postmortemAnswer = z.strictObject({
 })
 
 const lineText = (line: Pick<ReviewLine, 'text' | 'link' | 'isWorded'>): Span[] => [
-  ...written(line.text),
+  ...toFormattedSpans(line.text),
   ...sourceLink(line),
 ]
 
@@ -125,7 +125,7 @@ function withoutRepeats(review: Review): Review {
 function timedText(line: ReviewLine, { incidents: [first], clock }: Review): Span[] {
   const { happenedAt: at } = line
   const time = at === null ? [] : spans(` (${timeBeside(at, first?.startsAt ?? at, clock.zone)})`)
-  return [...written(line.text), ...time, ...sourceLink(line)]
+  return [...toFormattedSpans(line.text), ...time, ...sourceLink(line)]
 }
 
 const listItems = (review: Review, kind: LineKind): Span[][] =>
@@ -171,7 +171,7 @@ function causeBlocks(review: Review): Block[] {
   return [
     ...paragraphs,
     ...(incidentNotes(review) && isNoteNew
-      ? [text(bold('Noted at the time:'), ' ', ...written(incidentNotes(review)))]
+      ? [text(bold('Noted at the time:'), ' ', ...toFormattedSpans(incidentNotes(review)))]
       : []),
   ]
 }
@@ -182,13 +182,13 @@ function summaryBlock({ review, costs }: Postmortem): Block {
   const firstOf = (kind: 'impact' | 'fix'): Span[] =>
     linesOfKind(review, kind)
       .slice(0, 1)
-      .flatMap((line) => written(` ${KINDS[kind].title}: ${withStop(line.text)}`))
+      .flatMap((line) => toFormattedSpans(` ${KINDS[kind].title}: ${withStop(line.text)}`))
   return text(
     `${storyText(review)}${detectionText(review)}`,
     cost &&
       ` ${review.slo || hasSeveralServices(review) ? 'It' : `Measured against a target of ${objectiveText(cost)}, it`} took ${sharesText(costs)}.`,
     ...firstOf('impact'),
-    ...written(` ${causeText(review, 600)}`),
+    ...toFormattedSpans(` ${causeText(review, 600)}`),
     ...firstOf('fix'),
     actions > 0
       ? ` ${open === 0 ? 'All actions are done' : `${plural(open, 'action is', 'actions are')} open${open < actions ? ` and ${plural(actions - open, 'is', 'are')} done` : ''}`}.`
@@ -236,7 +236,7 @@ export function buildDocument(postmortem: Postmortem): string {
 
 /** Replaces mentions by people's names. That has to happen before the text is escaped. */
 async function withNames(review: Review, { asker }: Context): Promise<Review> {
-  const named = await naming(asker, [JSON.stringify([review.lines, review.title, review.incidents])])
+  const named = await loadMentionReplacer(asker, [JSON.stringify([review.lines, review.title, review.incidents])])
   const shown = (line: ReviewLine): ReviewLine => ({
     ...line,
     text: named(line.text),

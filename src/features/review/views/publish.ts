@@ -5,7 +5,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { digestOf } from '../../../declarations/overwrite.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
-import { present, type Reply } from '../../../declarations/reply.ts'
+import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { DocumentRow } from '../../../store/schema.ts'
 import { localOf } from '../../../values/time.ts'
@@ -74,7 +74,7 @@ export const publishReview = subcommand({
     // Not the document's own digest, since that changes by the minute while an incident runs.
     const digest = digestOf([...overwrittenValues(review, undefined), old?.digest])
     if (confirmed !== digest) {
-      const remarks = present([
+      const remarks = compact([
         confirmed && 'That has changed since I last asked.',
         old && 'It replaces the published one.',
       ])

@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../../declarations/call.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { type Field, present, type Reply } from '../../../declarations/reply.ts'
+import { compact, type Field, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import { loadSlos } from '../../slo/command-context.ts'
@@ -20,7 +20,7 @@ export const startReview = subcommand({
       ).offering([{ label: 'Start over', call: sloCall('start-over') }])
     const [slos, zone] = await Promise.all([loadSlos(context), context.zones.get()])
     const [only] = slos.length === 1 ? slos : []
-    const fields = present<Field>([
+    const fields = compact<Field>([
       { name: 'service', label: 'Service', placeholder: 'checkout', ...(only && { value: only.name }) },
       { name: 'when', label: 'When it was down', placeholder: 'yesterday 14:02-14:49, or since 14:02' },
       { name: 'share', label: 'Share, if not everybody was hit', placeholder: '30% of requests', optional: true },

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { type Call, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
-import { drop } from '../../../declarations/question.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
 import {
   type Block,
   type Button,
@@ -19,7 +19,7 @@ import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { capitalized, listText, shortened, withStop } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
-import { listed } from '../../../replies/blocks.ts'
+import { listOrFile } from '../../../replies/blocks.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { CAUSES, KINDS, kindOfLabel, LESSONS, type LineKind, lineTitle } from '../../../values/review/kinds.ts'
@@ -145,7 +145,7 @@ const NO_OUTAGE = "I don't know yet when it was down."
 
 function keptLines(review: Review, kinds: readonly LineKind[], none: string): Block[] {
   const lines = linesOfKind(review, ...kinds).map((line) => `${lineTitle(line.kind)}: ${line.text}`)
-  return [lines.length > 1 ? listed('review', lines) : text(withStop(lines[0] ?? (hiddenText(review) || none)))]
+  return [lines.length > 1 ? listOrFile('review', lines) : text(withStop(lines[0] ?? (hiddenText(review) || none)))]
 }
 
 /**
@@ -158,7 +158,7 @@ async function loadBalances(review: Review, costs: Costs, context: Context): Pro
 }
 
 const balanceAfter = (cost: Costs[number]): BudgetStatus =>
-  'problem' in cost ? cost : { ...cost.end, ...drop({ isOneOfSeveral: cost.isOneOfSeveral }) }
+  'problem' in cost ? cost : { ...cost.end, ...omitUndefined({ isOneOfSeveral: cost.isOneOfSeveral }) }
 
 /** Describes a balance, and says as of when unless the incident ended less than a day ago. */
 function balanceSpans(balance: BudgetStatus, all: readonly BudgetStatus[], { incidents, clock }: Review): Text {
@@ -197,7 +197,7 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
       return [text('The timeline is empty. Paste one, or say “timeline: 14:22 rollback started”.')]
     return [
       text(bold('Timeline'), ` (${zoneLabel(review.clock.zone)}), kept with the review:`),
-      listed('timeline', items),
+      listOrFile('timeline', items),
     ]
   },
   cause: (review) =>
@@ -219,7 +219,7 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
         bold(`${plural(open.length, 'action is', 'actions are')} open`),
         done > 0 ? `, and ${plural(done, 'is', 'are')} done.` : '.',
       ),
-      listed(
+      listOrFile(
         'actions',
         open.map((line) => `Action ${line.number}: ${actionText(line, review.clock)}`),
       ),
@@ -262,7 +262,7 @@ export const buildReviewAnswer = (
 ): z.infer<typeof reviewAnswer> => ({
   type: 'review',
   part,
-  ...drop({ title: review.title ?? undefined }),
+  ...omitUndefined({ title: review.title ?? undefined }),
   zone: review.clock.zone,
   incidents: incidentAnswers(review),
   lines: review.lines.map(fieldsOfLine),

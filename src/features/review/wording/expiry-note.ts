@@ -3,7 +3,7 @@
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { buttons, buttonsOf, isRow, type Reply, text } from '../../../declarations/reply.ts'
-import { carried } from '../record/find.ts'
+import { reviewArguments } from '../record/find.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 
 export function withExpiryNote(reply: Reply, review: Review, context: Context): Reply {
@@ -11,7 +11,7 @@ export function withExpiryNote(reply: Reply, review: Review, context: Context): 
   const hasOpenAction = review.lines.some(({ kind, done }) => kind === 'action' && !done)
   const when = hasOpenAction ? 'its actions are done, or in a year' : 'its last change'
   const note = text(`This review isn't logged, so I'll delete it 30 days after ${when}.`)
-  const log = context.answerButton('Log it', sloCall('log-review', carried(review)))
+  const log = context.answerButton('Log it', sloCall('log-review', reviewArguments(review)))
   const words = reply.blocks.filter((block) => !isRow(block))
   return { ...reply, blocks: [...words, note, ...buttons([log, ...buttonsOf(reply)])] }
 }

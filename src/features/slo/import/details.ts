@@ -8,7 +8,7 @@ import { readSeverity } from '../../../values/review/severity.ts'
 import { type Column, withRole } from '../../../values/table/columns.ts'
 import { badFile } from '../../../values/table/problems.ts'
 import type { Row, Table } from '../../../values/table/table.ts'
-import { unguarded } from '../csv.ts'
+import { stripFormulaGuard } from '../csv.ts'
 import { cellText, type Sheet } from './sheet.ts'
 import { filledCells } from './states.ts'
 import { PLANNED } from './unnamed.ts'
@@ -60,7 +60,7 @@ export function createDetailReader(sheet: Sheet): (row: Row) => Findings & Detai
   const partOf = columns.find(({ name }) => name === 'part_of')
 
   function read(row: Row, column: Column | undefined): string {
-    const text = column ? unguarded(cellText(row, column)).replace(/\s+/g, ' ') : ''
+    const text = column ? stripFormulaGuard(cellText(row, column)).replace(/\s+/g, ' ') : ''
     if (column && text) sheet.used.add(column)
     return saysNothing(text) || UNKNOWN.includes(text.toLowerCase()) ? '' : text
   }

@@ -2,7 +2,7 @@
 
 import type { Asker, Context } from '../../../declarations/context.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
-import { type Block, bold, list, present, spans, text } from '../../../declarations/reply.ts'
+import { type Block, bold, compact, list, spans, text } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
 import { cut, listText } from '../../../format/text.ts'
@@ -16,7 +16,7 @@ import type { Column } from '../../../values/table/columns.ts'
 import type { Answers } from '../../../values/table/problems.ts'
 import { localOf } from '../../../values/time.ts'
 import { loadSlos, placeKey, requireChannelSlo, SET_EXAMPLE, slosMeant } from '../command-context.ts'
-import { changedBy, FIRST_REVISION, untilWritten } from '../history.ts'
+import { auditColumns, FIRST_REVISION, untilWritten } from '../history.ts'
 import { incidentText, tookText } from '../incident.ts'
 import { incidentLength } from '../ledger.ts'
 import { type ParsedIncidentTable, readIncidents } from './incidents.ts'
@@ -73,7 +73,7 @@ export async function planIncidents(file: string, answers: Answers, context: Con
         // Read the last number first. If somebody adds an incident after this, our numbers clash, the write fails, and
         // we try again.
         const first = (await store.slos.lastNumber(where)) + 1
-        const logged = { ...where, ...changedBy(asker), ...FIRST_REVISION }
+        const logged = { ...where, ...auditColumns(asker), ...FIRST_REVISION }
         const numbered = (await unknown()).map((each, at) => ({ ...each, number: first + at }))
         const rows = numbered.map(({ cause: _, detectedAt: __, outage, ...incident }) => ({
           ...incident,
@@ -112,7 +112,7 @@ function reviewLines(
     setBy: asker.person,
     at: null,
   } as const
-  return present([
+  return compact([
     cause && { ...line, kind: 'cause', text: cause, happenedAt: null },
     detectedAt !== undefined && { ...line, kind: 'detected', text: '', happenedAt: detectedAt },
   ])

@@ -12,7 +12,7 @@ import { type Row, type Table, trimCell } from '../../../values/table/table.ts'
 import { isAboutZone } from '../../../values/timeline/stamps.ts'
 import { COLUMNS } from '../csv.ts'
 import { withOwnCounts } from './details.ts'
-import { joined, type NewIncident } from './join.ts'
+import { joinIncidentRows, type NewIncident } from './join.ts'
 import { createRowReader, type LeaveOut } from './rows.ts'
 import { openSheet, type Sheet } from './sheet.ts'
 import { isLog, mostlyHas, withStatusSettled } from './states.ts'
@@ -62,7 +62,7 @@ export async function readIncidents(
   refuseListOfSlos(sheet)
   if (!isLog(sheet)) checkColumns(sheet, isNinesCsv)
   const parts = await mapRows(sheet.rows, await createRowReader(sheet, slos, clock, isNinesCsv, leave, whole))
-  const incidents = isNinesCsv ? parts.map(({ incident }) => incident) : joined(parts, sheet)
+  const incidents = isNinesCsv ? parts.map(({ incident }) => incident) : joinIncidentRows(parts, sheet)
   return {
     incidents,
     isNinesCsv: isNinesCsv && leftOut.size + sheet.assumptions.size === 0,

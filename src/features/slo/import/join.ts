@@ -19,7 +19,7 @@ export interface Part {
  * Joins the rows that belong to one incident. Rows belong together if they have the same id and their times touch or
  * overlap. Without an id, they need the same note, and one has to end as the next begins.
  */
-export function joined(parts: readonly Part[], sheet: Sheet): readonly NewIncident[] {
+export function joinIncidentRows(parts: readonly Part[], sheet: Sheet): readonly NewIncident[] {
   const whole = new Map(parts.map((part) => [part, part.incident]))
   const latest = new Map<string, Part>()
   for (const part of parts.toSorted((a, b) => a.incident.startsAt - b.incident.startsAt)) {
@@ -28,7 +28,7 @@ export function joined(parts: readonly Part[], sheet: Sheet): readonly NewIncide
     const key = [next.slo, next.planned, next.shareOf, id?.text ?? `\t${next.note}`].join('\t')
     const first = latest.get(key)
     const before = first && whole.get(first)
-    const both = before && together(before, next, id !== undefined)
+    const both = before && mergeIncidents(before, next, id !== undefined)
     if (before && id) sheet.used.add(id.column)
     if (before && id && !both)
       sheet.assumptions.add(
@@ -45,7 +45,7 @@ export function joined(parts: readonly Part[], sheet: Sheet): readonly NewIncide
   return [...whole.values()]
 }
 
-function together(first: NewIncident, next: NewIncident, mayOverlap: boolean): NewIncident | undefined {
+function mergeIncidents(first: NewIncident, next: NewIncident, mayOverlap: boolean): NewIncident | undefined {
   if (first.phases || next.phases) return undefined
   if (!first.clocked || !next.clocked || first.endsAt === null) return undefined
   const gap = next.startsAt - first.endsAt

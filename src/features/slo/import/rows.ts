@@ -7,7 +7,7 @@ import type { Ms, SloRow } from '../../../store/schema.ts'
 import { badFile, Doubt } from '../../../values/table/problems.ts'
 import type { Row, Table } from '../../../values/table/table.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { unguarded } from '../csv.ts'
+import { stripFormulaGuard } from '../csv.ts'
 import { LONGEST_NOTE } from '../edit.ts'
 import { createDetailReader } from './details.ts'
 import type { Part } from './join.ts'
@@ -85,7 +85,7 @@ function readNote(row: Row, sheet: Sheet, isNinesCsv: boolean): string {
   const [cell] = sheet.cells(row, 'note')
   if (!cell) return ''
   sheet.used.add(cell.column)
-  return cut(unguarded(isNinesCsv ? cell.text : cell.text.replace(/\s+/g, ' ')), LONGEST_NOTE)
+  return cut(stripFormulaGuard(isNinesCsv ? cell.text : cell.text.replace(/\s+/g, ' ')), LONGEST_NOTE)
 }
 
 const isInFuture = ({ startsAt, endsAt, clocked }: Times, now: Ms): boolean =>

@@ -8,7 +8,7 @@ import { withRole } from '../../../values/table/columns.ts'
 import { badFile, Doubt } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
 import { cuesOf, START } from '../../../values/timeline/cues.ts'
-import { unguarded } from '../csv.ts'
+import { stripFormulaGuard } from '../csv.ts'
 import type { Cell, Sheet } from './sheet.ts'
 import { DOWN, NO, UP, YES } from './states.ts'
 import { serviceName } from './unnamed.ts'
@@ -32,7 +32,7 @@ export function createSloFinder(
     ...new Set(mentionsIn(text, slos).flatMap(({ from, to }) => findName(text.slice(from, to), slos) ?? [])),
   ]
   const named = (name: string): readonly SloRow[] => {
-    const slo = findName(unguarded(name), slos)
+    const slo = findName(stripFormulaGuard(name), slos)
     return slo ? [slo] : isNinesCsv ? [] : mentioned(name.slice(0, 200))
   }
   /** The cells of the best service column. Jira repeats that column for each further value. */
@@ -76,7 +76,7 @@ export function createSloFinder(
 
   function matchSlos({ column, text }: Cell): readonly SloRow[] {
     sheet.used.add(column)
-    const listed = [unguarded(text), ...text.split(/[,;&+]| and |\.$/)].map(nameKey)
+    const listed = [stripFormulaGuard(text), ...text.split(/[,;&+]| and |\.$/)].map(nameKey)
     const found = isAnyKnown
       ? (services.get(text) ?? []).filter(({ key }) => listed.includes(key) || !exact.has(key))
       : chosen

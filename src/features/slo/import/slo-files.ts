@@ -111,7 +111,7 @@ function startRemark(name: string, window = '', startTime?: string): string | un
 /** Matches a template's placeholder, but not Sloth's {{.window}} or an alert's {{ $labels }}, which a rendered file still has. */
 const PLACEHOLDER = /\{\{(?!\s*(?:\.window|\$))|\$\{\w/
 
-function defined(name: string, percent: number): DefinedSlo {
+function toDefinedSlo(name: string, percent: number): DefinedSlo {
   if (PLACEHOLDER.test(name)) throw badFile(`${quoted(name)} isn't a name.`)
   // A percentage of 0.999 is a mistake for 99.9, not an SLO of under 1%.
   if (!(percent > 1 && percent < 100)) throw badFile(`The target of ${quoted(name)} has to be between 1% and 100%.`)
@@ -121,7 +121,7 @@ function defined(name: string, percent: number): DefinedSlo {
 /** OpenSLO's target is a share, but people write 99.9 there too. */
 const asPercent = (target: number): number => (target > 1 ? target : target * 100)
 
-function checked<T>(schema: z.ZodType<T>, document: unknown): T {
+function validate<T>(schema: z.ZodType<T>, document: unknown): T {
   const { data, error } = schema.safeParse(document)
   if (error) throw badFile(`${quoted(error.issues[0]?.path.join('.') ?? '')} is missing or can't be read.`)
   return data
@@ -133,15 +133,17 @@ function readSlos(document: unknown): readonly DefinedSlo[] {
   const { kind, version, items, spec: inner } = (document ?? {}) as Record<string, unknown>
   if (Array.isArray(items)) return readSlos(items)
   if (kind === 'ServiceLevelObjective') {
-    const { metadata, spec } = checked(pyrra, document)
-    return [{ ...defined(metadata.name, spec.target), window: readFileWindow(spec.window) }]
+    const { metadata, spec } = validate(pyrra, document)
+    return [{ ...toDefinedSlo(metadata.name, spec.target), window: readFileWindow(spec.window) }]
   }
   if (kind === 'PrometheusServiceLevel' || version === 'prometheus/v1') {
-    const { service, slos } = checked(sloth, inner ?? document)
-    return slos.map(({ name, objective }) => defined(name.includes(service) ? name : `${service}-${name}`, objective))
+    const { service, slos } = validate(sloth, inner ?? document)
+    return slos.map(({ name, objective }) =>
+      toDefinedSlo(name.includes(service) ? name : `${service}-${name}`, objective),
+    )
   }
   if (kind !== 'SLO') return []
-  const { metadata, spec } = checked(openSlo, document)
+  const { metadata, spec } = validate(openSlo, document)
   const [over, second] = spec.timeWindow ?? spec.timeWindows ?? []
   const window =
     over && readFileWindow(over.duration ?? `${over.count} ${over.unit}`, !(over.isRolling ?? !over.calendar))
@@ -156,7 +158,7 @@ function readSlos(document: unknown): readonly DefinedSlo[] {
     second && `I only took the first window of ${name}.`,
   ].flatMap((remark) => remark || [])
   return spec.objectives.map((objective, index, { length }) => ({
-    ...defined(
+    ...toDefinedSlo(
       length > 1 ? `${name} ${objective.displayName ?? index + 1}` : name,
       objective.targetPercent ?? asPercent(objective.target ?? 0),
     ),

@@ -153,7 +153,7 @@ async function importFile(
   const isReady = !(plan instanceof Doubt)
   const needsNoPreview = isReady && plan.isCertain && (when === 'if-certain' || plan.fresh === 0)
   if (isReady && (when === 'now' || needsNoPreview)) {
-    const reply = await stored(plan, context)
+    const reply = await storeImport(plan, context)
     // The import still counts if releasing the file fails, and the file expires anyway.
     await imports.release(key).catch(() => {})
     return reply
@@ -183,7 +183,7 @@ async function importFile(
   }
 }
 
-async function stored(plan: Plan, context: Context): Promise<ImportReply> {
+async function storeImport(plan: Plan, context: Context): Promise<ImportReply> {
   const { added, summary, undo } = await plan.store()
   const known = plan.read - added
   const call = sloCall('unimport', undo)

@@ -11,7 +11,7 @@ import { plural } from '../../../format/numbers.ts'
 import { withRedo } from '../../../replies/redo.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { loadChannelSlos, placeKey, withStore } from '../command-context.ts'
-import { changedBy, earlier } from '../history.ts'
+import { auditColumns, earlier } from '../history.ts'
 import { confirmUndo, lateText, SURE, undoQuestion } from '../late-undo.ts'
 import { note } from '../options.ts'
 import { loggedWork } from '../set.ts'
@@ -106,7 +106,7 @@ async function removeIncidents(range: string, context: Context): Promise<Counts>
   const [first = 0, last = 0] = parseRange(range)
   const { asker } = context
   const removed = await withStore(context, ({ imports }) =>
-    imports.removeIncidents(placeKey(asker), first, last, changedBy(asker)),
+    imports.removeIncidents(placeKey(asker), first, last, auditColumns(asker)),
   )
   return [removed, last - first + 1]
 }
