@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Library } from '../src/features/concepts/library.ts'
-import type { Found } from '../src/features/concepts/lookup.ts'
+import type { LookupResult } from '../src/features/concepts/lookup.ts'
 
 export interface Query {
   readonly q: string
@@ -30,7 +30,7 @@ export const BLIND = readQueries('queries-blind.jsonl')
 export const FIELD = readQueries('queries-field.jsonl')
 
 /** Ids that count for the first place, and for the first three. */
-export function ids(found: Found): { first: string[]; three: string[]; kind: Found['type'] } {
+export function ids(found: LookupResult): { first: string[]; three: string[]; kind: LookupResult['type'] } {
   const kind = found.type
   switch (found.type) {
     case 'entry':
@@ -57,7 +57,7 @@ export interface Score {
 export function score(
   library: Pick<Library, 'look'>,
   queries: readonly Query[],
-  onMiss?: (query: Query, found: Found) => void,
+  onMiss?: (query: Query, found: LookupResult) => void,
 ): Map<string, Score> {
   const out = new Map<string, Score>()
   for (const query of queries) {

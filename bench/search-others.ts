@@ -7,7 +7,7 @@ import Fuse from 'fuse.js'
 import MiniSearch from 'minisearch'
 import { type Content, type Entry, unmarkedText } from '../src/content/entry.ts'
 import { makeSnapshot, openLibrary } from '../src/features/concepts/library.ts'
-import type { Found } from '../src/features/concepts/lookup.ts'
+import type { LookupResult } from '../src/features/concepts/lookup.ts'
 import { time } from './lookup.ts'
 import { type Query, type Score, score } from './queries.ts'
 import type { Row } from './rows.ts'
@@ -122,7 +122,7 @@ function flatten(entry: Entry): Flat {
       }
 }
 
-type Look = (text: string) => Found
+type Look = (text: string) => LookupResult
 
 /** An answer as ours are given, so that one rule counts them all. These libraries refuse only where nothing is found. */
 function looking(ask: Ask, entries: readonly Entry[]): Look {

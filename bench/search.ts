@@ -2,7 +2,7 @@
 
 import { readContentFiles } from '../src/content/files.ts'
 import { loadContent } from '../src/content/load.ts'
-import type { Found } from '../src/features/concepts/lookup.ts'
+import type { LookupResult } from '../src/features/concepts/lookup.ts'
 import { readLibrary } from '../src/features/concepts/read-library.ts'
 import { CONTENT } from '../src/runtime/paths.ts'
 import { BLIND, FIELD, ids, QUERIES, type Query, type Score, score } from './queries.ts'
@@ -28,7 +28,7 @@ function printScore(rows: ReadonlyMap<string, Score>): void {
 export async function benchSearch(showMisses: boolean, oneIn = 1): Promise<readonly Row[]> {
   const library = await readLibrary([CONTENT])
   const misses: string[] = []
-  const told = (query: Query, found: Found): void => {
+  const told = (query: Query, found: LookupResult): void => {
     const { kind, three } = ids(found)
     misses.push(
       `${query.style.padEnd(10)} ${query.q.slice(0, 100)} | ${query.term} ${query.also ?? ''} | ${kind} ${three}`,

@@ -41,7 +41,7 @@ const home = command({
 })
 
 declare module './declarations/call.ts' {
-  interface Declared {
+  interface DeclaredCommands {
     readonly concept: typeof concept
     readonly availability: typeof availability
     readonly budget: typeof budget

@@ -11,7 +11,7 @@ import {
   Routes,
 } from 'discord.js'
 import { createSender, TRY_LATER } from '../../src/bot/delivery/resend.ts'
-import type { Adapter, Posted } from '../../src/declarations/adapter.ts'
+import type { Adapter, PostOutcome } from '../../src/declarations/adapter.ts'
 import { hasFile, insteadOf, type Reply } from '../../src/declarations/reply.ts'
 import { chartPng } from '../../src/replies/chart-png.ts'
 import type { DiscordConfig } from './config.ts'
@@ -183,7 +183,7 @@ async function toRequest(message: DiscordMessage): Promise<MessageRequest> {
 }
 
 /** `run` adds the id of each message that stands. If a later message of several fails, the outcome is unknown. */
-async function tryPost(channel: string, run: (ids: string[]) => Promise<void>): Promise<Posted> {
+async function tryPost(channel: string, run: (ids: string[]) => Promise<void>): Promise<PostOutcome> {
   const ids: string[] = []
   try {
     await run(ids)

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import type { AllMiddlewareArgs, App, SlackCommandMiddlewareArgs, webApi } from '@slack/bolt'
 import { LRUCache } from 'lru-cache'
 import type { Bot } from '../../src/bot/bot.ts'
-import { forChat, type Placed, planDelivery } from '../../src/bot/delivery/calm.ts'
+import { type DeliveryPlan, forChat, planDelivery } from '../../src/bot/delivery/calm.ts'
 import type { Claims } from '../../src/bot/delivery/deduplicate.ts'
 import type { Outcome } from '../../src/bot/delivery/delivery.ts'
 import { acknowledgingIfSlow, createMessageHandler, formError, notice } from '../../src/bot/delivery/respond.ts'
@@ -44,7 +44,7 @@ export type AnswerInput = (
   files?: readonly SlackFile[],
 ) => Promise<Outcome>
 
-export interface Listening {
+export interface ListenerServices {
   readonly answer: AnswerInput
   readonly forgetMessages: Bot['forgetMessages']
   readonly locate: Channels['locate']
@@ -77,7 +77,7 @@ function openForm(
 
 /** Answers a command, in its acknowledgement if possible, and then sends the cards that it has changed. */
 export const createCommandListener =
-  ({ answer, locate, respond }: Listening) =>
+  ({ answer, locate, respond }: ListenerServices) =>
   async ({ command, ack, client, body, context }: SlackCommandMiddlewareArgs & AllMiddlewareArgs): Promise<void> => {
     const { input, asker, url, trigger } = readCommand(command, now())
     const outcome = await acknowledgingIfSlow(
@@ -123,7 +123,7 @@ async function answerOnMessage(
   origin: Origin,
   { pressed }: ButtonPress,
   outcome: Outcome,
-  { sent, messageEdit }: Placed,
+  { sent, messageEdit }: DeliveryPlan,
 ): Promise<void> {
   if (sent) await respondWithFiles(origin, sent)
   const isAmended = messageEdit && pressed && (await amend(origin, pressed, messageEdit))
@@ -135,7 +135,7 @@ async function answerInModal(
   { client, asker }: Origin,
   press: ButtonPress,
   outcome: Outcome,
-  { sent }: Placed,
+  { sent }: DeliveryPlan,
 ): Promise<void> {
   const { on, view, trail, trigger, source } = press
   const form = formOf(outcome.reply)
@@ -150,7 +150,10 @@ async function answerInModal(
 }
 
 /** Listens to everything but commands. */
-export function addListeners(app: App, { answer, forgetMessages, locate, respond, claims, links }: Listening): void {
+export function addListeners(
+  app: App,
+  { answer, forgetMessages, locate, respond, claims, links }: ListenerServices,
+): void {
   const handleMessage = createMessageHandler(claims)
   // A submission doesn't bring the message whose button opened the form. If another replica gets it, that button stays.
   const openers = new LRUCache<string, Opener>({ max: 500, ttl: RESPONSE_URL_MS })
@@ -161,7 +164,7 @@ export function addListeners(app: App, { answer, forgetMessages, locate, respond
     { place }: Sender,
     source: Source | undefined,
     token: string | undefined,
-  ): Placed {
+  ): DeliveryPlan {
     const key = `${place}/${source?.ts}`
     if (source?.look === 'question' && replaced.has(key)) return planDelivery(outcome, {})
     const result = planDelivery(outcome, { on: source?.look, token })

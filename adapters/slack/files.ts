@@ -52,7 +52,7 @@ async function sendBytes(url: string, body: Buffer<ArrayBuffer>): Promise<void> 
   if (!response.ok) throw new ResponseError(response.status, 'upload_failed', retryAfterIn(response))
 }
 
-export interface Uploaded {
+export interface UploadResult {
   /** What is left to say. */
   readonly reply: Reply
   /** The files' own message has said it. */
@@ -68,7 +68,7 @@ export async function uploadFiles(
   asker: Sender,
   to: 'asker' | 'place',
   reply: Reply,
-): Promise<Uploaded> {
+): Promise<UploadResult> {
   if (!hasFile(reply)) return { reply, isPosted: false }
   const thread = threadOf(asker)
   // A file can't be ephemeral. Only `channels` takes a user id, which is why this doesn't use the SDK's filesUploadV2.

@@ -9,7 +9,7 @@ import type { SlackBlock } from './blocks.ts'
 import { BUTTON_ID } from './blocks.ts'
 import { FORM_VIEW, inputState, inputText } from './forms.ts'
 import { decodeMessage, messageUrl } from './markup.ts'
-import { DIRECT, files, filesOf, type Received, type Sender, senderOf, type WithFiles } from './receive.ts'
+import { DIRECT, files, filesOf, type ReceivedInput, type Sender, senderOf, type WithFiles } from './receive.ts'
 import type { SlackMessage } from './render.ts'
 
 /** The workspace stands beside the user, or in the user if an organisation has installed the app. Bolt reads the last two fields. */
@@ -106,7 +106,7 @@ export const action = interaction.safeExtend({
   response_url: z.string().default(''),
 })
 
-interface Used extends Received {
+interface Used extends ReceivedInput {
   /** The thread of the message whose button or shortcut was used. */
   readonly thread: string | undefined
 }

@@ -39,7 +39,7 @@ export const command = z.object({
   response_url: z.string(),
 })
 
-export interface Received {
+export interface ReceivedInput {
   readonly input: Input
   readonly asker: Sender
   /** With it a modal can be opened for 3 s. */
@@ -48,7 +48,7 @@ export interface Received {
   readonly url: string
 }
 
-export function readCommand(payload: unknown, now: Temporal.Instant): Received {
+export function readCommand(payload: unknown, now: Temporal.Instant): ReceivedInput {
   const it = command.parse(payload)
   const direct = it.channel_name === 'directmessage'
   return {

@@ -5,7 +5,7 @@ import type { MessageEdit } from '../../src/bot/delivery/calm.ts'
 import { notAllowedToPost, type Outcome } from '../../src/bot/delivery/delivery.ts'
 import { createSender } from '../../src/bot/delivery/resend.ts'
 import { notice, share } from '../../src/bot/delivery/respond.ts'
-import type { Posted } from '../../src/declarations/adapter.ts'
+import type { PostOutcome } from '../../src/declarations/adapter.ts'
 import type { Reply } from '../../src/declarations/reply.ts'
 import { cut } from '../../src/format/text.ts'
 import { failureOf, isRefused, ResponseError, retryAfterIn } from './errors.ts'
@@ -200,7 +200,7 @@ export async function amend(
 export async function post(
   reply: Reply,
   call: (message: MessageArguments) => Promise<{ channel?: string; ts?: string }>,
-): Promise<Posted> {
+): Promise<PostOutcome> {
   const [message = { text: '', blocks: [] }] = render(reply)
   try {
     const [sent] = await send([message], call, 0)

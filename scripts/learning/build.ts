@@ -3,7 +3,7 @@
 // The digest hashes the numbers that training reads and no source text, so a refactoring doesn't change it.
 
 import { createHash, type Hash } from 'node:crypto'
-import { type Model, weigh } from '../../src/math/regression.ts'
+import { type LinearModel, weigh } from '../../src/math/regression.ts'
 import { unpackModels } from '../../src/runtime/weights.ts'
 import { type ChainDataset, trainChain } from './chain.ts'
 import { packWeights } from './pack.ts'
@@ -19,7 +19,7 @@ interface JudgeData {
   /** What the judge learns from: each line, read by models that are trained on the other folds. */
   heldOut(): Judged[]
   /** Each line, read by the given models. The digest uses these, because they need no training. */
-  examples(models: readonly Model[]): Judged[]
+  examples(models: readonly LinearModel[]): Judged[]
 }
 
 export interface TrainingData {
@@ -55,7 +55,7 @@ const shrink = <Data extends Dataset | ChainDataset>(dataset: Data): Data => ({
 })
 
 /** Hashes all feature vectors, labels and settings. The result of a small trial run stands for the trainers' code. */
-function digestOf({ datasets, names, judge }: TrainingData, models: readonly Model[]): string {
+function digestOf({ datasets, names, judge }: TrainingData, models: readonly LinearModel[]): string {
   const hash = createHash('sha256')
   hashValues(hash, [datasets, names])
   hash.update(packWeights(datasets.map(shrink).map(trainModel), { digest: '', judge: [] }))

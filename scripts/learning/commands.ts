@@ -5,7 +5,7 @@ import { crc32 } from 'node:zlib'
 import { commands } from '../../src/commands.ts'
 import { LINES } from '../../src/english/models/weights.ts'
 import { COMMAND_LINES, LIBRARY, routeFeatures, routesOf } from '../../src/english/readers/route.ts'
-import type { Model } from '../../src/math/regression.ts'
+import type { LinearModel } from '../../src/math/regression.ts'
 import { FOLDS, type TrainingData } from './build.ts'
 import { taught } from './examples.ts'
 import { readLabelled } from './labelled.ts'
@@ -54,7 +54,7 @@ function borrowedSentences(names: readonly string[]): Sentence[] {
   )
 }
 
-function judgeExample({ name, text }: Sentence, model: Model, names: readonly string[]): Judged {
+function judgeExample({ name, text }: Sentence, model: LinearModel, names: readonly string[]): Judged {
   const routes = routesOf(text, commands, model, names)
   return { readings: routes.map(({ fit }) => fit), right: routes.findIndex((route) => route.name === name) }
 }
@@ -84,7 +84,7 @@ export function commandData(): TrainingData {
     judge: {
       rounds: 400,
       folds: all.map(({ fold }) => fold),
-      examples: ([model]) => all.map((each) => judgeExample(each, model as Model, names)),
+      examples: ([model]) => all.map((each) => judgeExample(each, model as LinearModel, names)),
       heldOut: () => [...Array(FOLDS).keys()].flatMap(holdOut),
     },
   }

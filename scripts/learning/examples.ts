@@ -2,10 +2,10 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Question, WANTED } from '../../src/declarations/question.ts'
-import type { Clock, Scanned } from '../../src/declarations/values.ts'
+import type { Clock, ScannedValue } from '../../src/declarations/values.ts'
 import { quantityFeatures, roleFeatures, wantedFeatures } from '../../src/english/models/features.ts'
 import type { Models } from '../../src/english/models/label.ts'
-import { MORE, ROLES, type Role, UNMARKED } from '../../src/english/models/labels.ts'
+import { MORE, type QuantityRole, ROLES, UNMARKED } from '../../src/english/models/labels.ts'
 import { threadFeatures } from '../../src/english/models/thread-features.ts'
 import { tokensOf } from '../../src/english/models/tokens.ts'
 import type { Sentence } from '../../src/english/numbers/follow-up.ts'
@@ -34,7 +34,7 @@ export interface Taught {
 const MOMENT: Clock = { now: Temporal.Instant.from('2026-11-22T09:00:00Z'), zone: 'UTC' }
 
 /** The roles of the quantities of a line. A date inside a range ("14:02-14:49 on the 3rd") has no say in it. */
-export function rolesOf({ marks }: Labelled, quantities: readonly Scanned[]): readonly Role[] {
+export function rolesOf({ marks }: Labelled, quantities: readonly ScannedValue[]): readonly QuantityRole[] {
   return quantities.map(({ from, to }) => {
     const roles = marks.filter((mark) => mark.from < to && mark.to > from).map(({ role }) => role)
     return roles.find((role) => role !== 'when') ?? roles[0] ?? 'none'

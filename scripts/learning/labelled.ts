@@ -1,26 +1,26 @@
 // Parses a labelled line of `training/messages`.
 
 import { SPEECH, type Speech } from '../../src/declarations/message.ts'
-import { WANTED, type Wanted } from '../../src/declarations/question.ts'
-import { ROLES, type Role } from '../../src/english/models/labels.ts'
+import { type QuestionType, WANTED } from '../../src/declarations/question.ts'
+import { type QuantityRole, ROLES } from '../../src/english/models/labels.ts'
 
 export interface Mark {
-  readonly role: Role
+  readonly role: QuantityRole
   readonly from: number
   readonly to: number
 }
 
 /** A message with what is wanted and what each number in it is, as `training/messages/README.md` describes it. */
 export interface Labelled {
-  readonly wanted: Wanted
+  readonly wanted: QuestionType
   /** Undefined for a line that only says it's no question about a budget. */
   readonly speech: Speech | undefined
   readonly text: string
   readonly marks: readonly Mark[]
 }
 
-const isWanted = (word: string): word is Wanted => (WANTED as readonly string[]).includes(word)
-const isRole = (word: string): word is Role => (ROLES as readonly string[]).includes(word)
+const isWanted = (word: string): word is QuestionType => (WANTED as readonly string[]).includes(word)
+const isRole = (word: string): word is QuantityRole => (ROLES as readonly string[]).includes(word)
 
 /** Reads "budget | down [outage:47 min], slo [target:99.9]". Throws an Error that names what is wrong with the line. */
 export function readLabelled(line: string): Labelled {

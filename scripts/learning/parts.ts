@@ -1,13 +1,13 @@
 // Training data for the parts of a review's messages, from `training/reviews/said`.
 
 import { edgeFeatures, kindFeatures, type Token, tokensOf, wordFeature } from '../../src/english/suggest/features.ts'
-import { firstTagOf, PART_KINDS, type Part, type PartKind, spansOf } from '../../src/english/suggest/parts.ts'
+import { firstTagOf, type MessagePart, PART_KINDS, type PartKind, spansOf } from '../../src/english/suggest/parts.ts'
 import type { ChainDataset } from './chain.ts'
 import { type Dataset, type Example, seededRandom } from './train.ts'
 
 export interface Marked {
   readonly text: string
-  readonly marks: readonly Pick<Part, 'kind' | 'text' | 'from' | 'to'>[]
+  readonly marks: readonly Pick<MessagePart, 'kind' | 'text' | 'from' | 'to'>[]
 }
 
 /** Reads "We fixed it by {fix:a rollback}." Throws for a kind that doesn't exist. */

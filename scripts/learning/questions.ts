@@ -7,7 +7,7 @@ import { SPEECH, type Speech } from '../../src/declarations/message.ts'
 import { MORE } from '../../src/english/models/labels.ts'
 import { speechFeatures } from '../../src/english/models/speech.ts'
 import { SURE } from '../../src/english/numbers/question.ts'
-import { type Model, weigh } from '../../src/math/regression.ts'
+import { type LinearModel, weigh } from '../../src/math/regression.ts'
 import { FOLDS, type TrainingData } from './build.ts'
 import { type Taught, taught, taughtThread, toJudge, wantedAndRoles } from './examples.ts'
 import { readLabelled } from './labelled.ts'
@@ -83,8 +83,8 @@ function datasetsOf(lines: readonly Taught[]): Dataset[] {
   return [...wantedAndRoles(lines), { examples: [...speechLines(), ...said], training }]
 }
 
-function judgeExamples(models: readonly Model[], lines: readonly Taught[]): Judged[] {
-  const [wanted, roles, speech] = models as [Model, Model, Model]
+function judgeExamples(models: readonly LinearModel[], lines: readonly Taught[]): Judged[] {
+  const [wanted, roles, speech] = models as [LinearModel, LinearModel, LinearModel]
   return lines.filter(({ isAdrift }) => !isAdrift).map((line) => toJudge({ wanted, roles, speech }, line))
 }
 

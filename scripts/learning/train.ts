@@ -1,6 +1,6 @@
 // Learns the weights of a multinomial logistic regression, and those of the judge, from examples.
 
-import { type Model, toLogs, weigh } from '../../src/math/regression.ts'
+import { type LinearModel, toLogs, weigh } from '../../src/math/regression.ts'
 
 export interface Example {
   readonly features: readonly number[]
@@ -25,7 +25,7 @@ export interface Dataset {
   readonly training: Training
 }
 
-export interface Trained extends Model {
+export interface Trained extends LinearModel {
   readonly features: readonly number[]
 }
 

@@ -20,7 +20,7 @@ import { createTermCache } from '../store/terms.ts'
 import { ANY_TIME } from '../values/time.ts'
 import { targetsIn } from '../values/values.ts'
 import { withPlacing } from './delivery/calm.ts'
-import { type CardOptions, createCards, type Described } from './delivery/cards.ts'
+import { type CardDescription, type CardOptions, createCards } from './delivery/cards.ts'
 import type { Outcome } from './delivery/delivery.ts'
 import { shownField, withMentioned } from './delivery/form-fields.ts'
 import { type Autocomplete, createAutocomplete } from './pipeline/read/autocomplete.ts'
@@ -44,10 +44,10 @@ import { createReplyCache } from './pipeline/run/reply-cache.ts'
 import { lastCalls, withOtherCalls, withReadings } from './pipeline/run/several-calls.ts'
 import { withDigests } from './pipeline/run/stale-buttons.ts'
 import {
-  type Answered,
   keptByThread,
   type Tell,
   type Turn,
+  type TurnResult,
   withHint,
   withoutThread,
   withUnsavedWarning,
@@ -72,7 +72,7 @@ export interface Bot extends Autocomplete {
   /** Whether an input only needs the library and arithmetic, so that it can be answered however slow the store is. */
   fromMemory(input: Input): boolean
   /** The reviews that were changed last, of those that the asker can read. */
-  recentReviews(asker: Asker): Promise<readonly Described[]>
+  recentReviews(asker: Asker): Promise<readonly CardDescription[]>
   /** Removes the kept copies of messages that were deleted, or that no longer mention the bot. */
   forgetMessages(where: Pick<Asker, 'workspace' | 'place'>, ids: readonly string[]): Promise<void>
   /** Updates the cards that a restart or a failure has left out of date. */
@@ -110,7 +110,7 @@ function readingOnce(asker: Asker): Asker {
 }
 
 /** A message in a review gets at most three buttons and one menu. */
-function inReviewLayout(answered: Answered, input: Input, thread: Thread): Answered {
+function inReviewLayout(answered: TurnResult, input: Input, thread: Thread): TurnResult {
   const { outcome, changes } = answered
   const isInThread = 'say' in input || outcome.to === 'place'
   if (!isInThread || !isReview({ ...thread, ...changes })) return answered
@@ -188,7 +188,7 @@ export function createBot(options: BotOptions): Bot {
   const cards = options.cards && createCards({ ...options.cards, store, render, onProblem: onStoreProblem })
 
   /** Makes every call of an input: a language model or a button may have several. */
-  async function exchangeAll(turn: Turn, isAfterPaste = false): Promise<Answered> {
+  async function exchangeAll(turn: Turn, isAfterPaste = false): Promise<TurnResult> {
     const { input, context, buttons, lookups } = turn
     const parts = { prefix, replies, onStoreProblem }
     const read = await exchange(turn, parts, isAfterPaste)
@@ -205,7 +205,7 @@ export function createBot(options: BotOptions): Bot {
   }
 
   /** Answers the words that came with a paste as the next message, and joins the two replies. */
-  async function withWordsAfterPaste(paste: Answered, words: string, turn: Turn): Promise<Answered> {
+  async function withWordsAfterPaste(paste: TurnResult, words: string, turn: Turn): Promise<TurnResult> {
     const { context, lookups } = turn
     const { answered = [] } = paste
     const after = withoutQuestions({ ...context.thread, ...paste.changes }, answered)
@@ -217,7 +217,7 @@ export function createBot(options: BotOptions): Bot {
   }
 
   /** Answers an input from the cache, or else loads its thread, makes its calls and saves what they changed. */
-  async function answerInThread(input: Input, asker: Asker, model?: Model, letPass = () => {}): Promise<Answered> {
+  async function answerInThread(input: Input, asker: Asker, model?: Model, letPass = () => {}): Promise<TurnResult> {
     const cached = (await termCache.load(asker.workspace)).length === 0 && replies.find(input, asker, model)
     if (cached) return cached
     const loaded = await loadTurn(input, asker, model)
@@ -259,7 +259,7 @@ export function createBot(options: BotOptions): Bot {
    * Answers an input, after its thread's earlier messages if a language model is in use. A message that holds a file's
    * text is read without the model, which only gets a file after somebody presses a button.
    */
-  function answerInOrder(input: Input, asker: Asker, hasFiles: boolean): Promise<Answered> {
+  function answerInOrder(input: Input, asker: Asker, hasFiles: boolean): Promise<TurnResult> {
     if (!withModel) return answerInThread(input, asker)
     const { workspace, place, channel = place, conversation } = asker
     return withModel(asker, (model) => {
@@ -272,7 +272,7 @@ export function createBot(options: BotOptions): Bot {
   }
 
   /** Answers an input. One from outside a review is first matched to its review, which only works if cards are on. */
-  function answerAnywhere(input: Input, asker: Asker, hasFiles: boolean): Promise<Answered> {
+  function answerAnywhere(input: Input, asker: Asker, hasFiles: boolean): Promise<TurnResult> {
     if (!cards) return answerInOrder(input, asker, hasFiles)
     return answerInReview(input, asker, {
       ...{ cards, prefix, store, render, hasModel: withModel !== undefined, onProblem: onStoreProblem },
@@ -316,7 +316,7 @@ export function createBot(options: BotOptions): Bot {
     async answer(sent, asker) {
       const began = performance.now()
       let input = sent
-      let answered: Answered
+      let answered: TurnResult
       try {
         input = withFilesPasted(sent)
         answered = await answerAnywhere(input, asker, 'say' in input && readableFiles(sent).length > 0)

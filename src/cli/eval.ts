@@ -15,7 +15,7 @@ import { ConfigError, UsageError } from '../runtime/config.ts'
 import { ROOT } from '../runtime/paths.ts'
 import { shellLine } from '../runtime/shell-line.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
-import type { Tokens } from '../translator/client.ts'
+import type { TokenUsage } from '../translator/client.ts'
 import { type Config, open } from './open.ts'
 
 /** The file's own comment explains them. */
@@ -68,7 +68,7 @@ interface Result {
   readonly reply: string
   /** Of each message in plain words. */
   readonly ms: readonly number[]
-  readonly tokens: readonly Tokens[]
+  readonly tokens: readonly TokenUsage[]
   /** Why the built-in reader answered in place of the model. */
   readonly fallbacks: readonly string[]
 }

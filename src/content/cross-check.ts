@@ -1,30 +1,30 @@
 // Checks ids, names, links and relations across all content files.
 
 import { type Comparison, type Concept, type Elsewhere, nameKey, type Topic } from './entry.ts'
-import type { Report } from './faults.ts'
+import type { ReportFault } from './faults.ts'
 import type { Sections } from './sections.ts'
 import type { Yaml } from './yaml.ts'
 
 /** An entry as one file gives it, before it is known that the others are there. */
-export interface Draft<E> {
+export interface EntryDraft<E> {
   readonly entry: E
   readonly links: Sections['links']
   /** As the front matter's own. May read the file again: it is asked only where there is a fault. */
   readonly lineOf: Yaml['lineOf']
-  readonly report: Report
+  readonly report: ReportFault
 }
 
 /** Reports everything that does not meet. */
 export function crossCheck(
-  concepts: readonly Draft<Concept>[],
-  topics: readonly Draft<Topic>[],
-  comparisons: readonly Draft<Comparison>[],
-  elsewhere: readonly Draft<Elsewhere>[],
+  concepts: readonly EntryDraft<Concept>[],
+  topics: readonly EntryDraft<Topic>[],
+  comparisons: readonly EntryDraft<Comparison>[],
+  elsewhere: readonly EntryDraft<Elsewhere>[],
 ): void {
   const conceptIds = new Set(concepts.map(({ entry }) => entry.id))
   const topicIds = new Set(topics.map(({ entry }) => entry.id))
   const known = (id: string): boolean => conceptIds.has(id) || topicIds.has(id)
-  const ids = (drafts: readonly Draft<{ readonly id: string }>[]) =>
+  const ids = (drafts: readonly EntryDraft<{ readonly id: string }>[]) =>
     drafts.map((draft): NameClaim => [draft.entry.id, draft, undefined])
   unique(ids(concepts), 'is the id of another concept too')
   unique(ids(topics), 'is the id of another topic too')
@@ -78,10 +78,10 @@ export function crossCheck(
 }
 
 /** What a file claims for itself alone, and the key of its front matter that does; undefined where the file's name does. */
-type NameClaim<E = unknown> = readonly [string, Draft<E>, readonly PropertyKey[] | undefined]
+type NameClaim<E = unknown> = readonly [string, EntryDraft<E>, readonly PropertyKey[] | undefined]
 
 function unique(claims: readonly NameClaim[], problem: string): void {
-  const first = new Map<string, Draft<unknown>>()
+  const first = new Map<string, EntryDraft<unknown>>()
   for (const [name, draft, path] of claims) {
     const other = first.get(name)
     if (other === undefined) first.set(name, draft)

@@ -6,7 +6,7 @@ export interface Fault {
   readonly problem: string
 }
 
-export type Report = (line: number, problem: string) => void
+export type ReportFault = (line: number, problem: string) => void
 
 export const describeFault = (fault: Fault): string => `${fault.file}:${fault.line}: ${fault.problem}`
 

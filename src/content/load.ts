@@ -3,7 +3,7 @@
 import type { z } from 'zod'
 import type { Text } from '../declarations/reply.ts'
 import { toComparison, toConcept, toElsewhere, toTopic } from './assemble.ts'
-import { crossCheck, type Draft } from './cross-check.ts'
+import { crossCheck, type EntryDraft } from './cross-check.ts'
 import {
   type Comparison,
   type Concept,
@@ -15,7 +15,7 @@ import {
   wordCount,
 } from './entry.ts'
 import { checkEquation } from './equations.ts'
-import { ContentError, type Fault, type Report } from './faults.ts'
+import { ContentError, type Fault, type ReportFault } from './faults.ts'
 import type { ContentFile } from './files.ts'
 import {
   CARD_MOST,
@@ -43,8 +43,8 @@ import { readTeamFile } from './team.ts'
 type Reader<E> = (
   id: string,
   page: MarkdownFile,
-  report: Report,
-) => Pick<Draft<Omit<E, 'asked'>>, 'entry' | 'links'> | undefined
+  report: ReportFault,
+) => Pick<EntryDraft<Omit<E, 'asked'>>, 'entry' | 'links'> | undefined
 
 /** Reads and checks all files. Throws a ContentError that names every fault of our own; those of a team's are in what it returns. */
 export function loadContent(files: readonly ContentFile[]): Content {
@@ -57,7 +57,7 @@ export function loadContent(files: readonly ContentFile[]): Content {
     if (file.problem !== undefined) reportFor(file)(1, file.problem)
     return file.problem === undefined
   })
-  const drafts = <D>(folder: string, read: (file: ContentFile, report: Report) => D | undefined): D[] =>
+  const drafts = <D>(folder: string, read: (file: ContentFile, report: ReportFault) => D | undefined): D[] =>
     readable.flatMap((file) => {
       try {
         return file.folder === folder ? (read(file, reportFor(file)) ?? []) : []
@@ -78,7 +78,7 @@ export function loadContent(files: readonly ContentFile[]): Content {
 
 const reporter =
   (faults: Fault[]) =>
-  ({ path }: ContentFile): Report =>
+  ({ path }: ContentFile): ReportFault =>
   (line, problem) =>
     faults.push({ file: path, line, problem })
 
@@ -86,7 +86,7 @@ const reporter =
 function withPhrases(
   entries: Entries,
   files: readonly ContentFile[],
-  reportFor: (file: ContentFile) => Report,
+  reportFor: (file: ContentFile) => ReportFault,
 ): Entries {
   const added = new Map(
     files
@@ -143,7 +143,7 @@ function loadOurs(files: readonly ContentFile[]): Entries {
   const read = <E extends { readonly asked: readonly string[] }>(
     folder: keyof typeof PHRASES,
     reader: Reader<E>,
-  ): Draft<E>[] =>
+  ): EntryDraft<E>[] =>
     files
       .filter((file) => file.folder === folder)
       .flatMap((file) => {
@@ -176,7 +176,7 @@ function loadOurs(files: readonly ContentFile[]): Entries {
   const elsewhere = read('elsewhere', readElsewhere)
   crossCheck(concepts, topics, comparisons, elsewhere)
   if (faults.length > 0) throw new ContentError(faults)
-  const entriesOf = <E>(drafts: readonly Draft<E>[]): readonly E[] => drafts.map(({ entry }) => entry)
+  const entriesOf = <E>(drafts: readonly EntryDraft<E>[]): readonly E[] => drafts.map(({ entry }) => entry)
   return {
     concepts: entriesOf(concepts),
     topics: entriesOf(topics),
@@ -185,7 +185,7 @@ function loadOurs(files: readonly ContentFile[]): Entries {
   }
 }
 
-function readFront<S extends z.ZodType>(schema: S, page: MarkdownFile, report: Report): z.output<S> | undefined {
+function readFront<S extends z.ZodType>(schema: S, page: MarkdownFile, report: ReportFault): z.output<S> | undefined {
   if (page.front.data === undefined) return undefined
   const result = schema.safeParse(page.front.data ?? {})
   if (result.success) return result.data
@@ -235,14 +235,14 @@ const readElsewhere: Reader<Elsewhere> = (id, page, report) => {
   return front && { entry: toElsewhere(id, front), links }
 }
 
-function checkNumber(line: number, number: Text, report: Report): void {
+function checkNumber(line: number, number: Text, report: ReportFault): void {
   const equations = number.flatMap((span) => (span.kind === 'code' && / = (?!~)/.test(span.text) ? span.text : []))
   for (const { problem } of equations.flatMap((each) => checkEquation(each) ?? [])) if (problem) report(line, problem)
   if (number.length > 0 && equations.length === 0)
     report(line, '"Number" holds at least one piece of code like `0.001 * 43200 = 43.2 min`')
 }
 
-function checkSizes(title: string, items: (name: string) => readonly Text[], report: Report): void {
+function checkSizes(title: string, items: (name: string) => readonly Text[], report: ReportFault): void {
   const card =
     title.length + CARD_SECTIONS.flatMap(({ name }) => items(name)).reduce((sum, text) => sum + shownLength(text), 0)
   if (card > CARD_MOST) report(1, `the card has at most ${CARD_MOST} characters with the title, here ${card}`)

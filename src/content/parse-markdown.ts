@@ -11,7 +11,7 @@ import { frontmatter } from 'micromark-extension-frontmatter'
 import { gfmTable } from 'micromark-extension-gfm-table'
 import { bold, code, link, plain, type Span, type Text } from '../declarations/reply.ts'
 import { unmarkedText } from './entry.ts'
-import type { Report } from './faults.ts'
+import type { ReportFault } from './faults.ts'
 import { parseYaml, type Yaml } from './yaml.ts'
 
 export interface Section {
@@ -36,7 +36,7 @@ export const lineOf = (node: Nodes): number => node.position?.start.line ?? 1
 const EMPTY_ABOVE = /^((?:[^\S\n]*\n)+)(---[^\S\n]*\n[\s\S]*?\n---[^\S\n]*\n)/
 
 /** Splits a file into front matter and `## ` sections. `style` hears of what breaks the format and can be read all the same. */
-export function parsePage(source: string, report: Report, style = report): MarkdownFile {
+export function parsePage(source: string, report: ReportFault, style = report): MarkdownFile {
   const above = (EMPTY_ABOVE.exec(source)?.[1] ?? '').split('\n').length - 1
   const tree = fromMarkdown(source.replace(EMPTY_ABOVE, '$2$1'), {
     // Looking for tables reads every line twice, and most files have none.
@@ -47,7 +47,7 @@ export function parsePage(source: string, report: Report, style = report): Markd
   const hasFront = first?.type === 'yaml'
   if (!hasFront) style(1, 'no front matter: a file begins with ---, its keys, and ---')
   // It begins on the line after the dashes.
-  const tell: Report = (line, problem) => report(line, `front matter: ${problem}`)
+  const tell: ReportFault = (line, problem) => report(line, `front matter: ${problem}`)
   const front = parseYaml(hasFront ? first.value : '', tell, 1 + above)
   const lead: RootContent[] = []
   const sections: { name: string; depth: number; line: number; nodes: RootContent[] }[] = []
@@ -77,7 +77,7 @@ export function flat(node: Nodes): string {
 /** Running text as spans. Links to entries become their text, in bold; `onEntry` hears of each. `style` as for `parsePage`. */
 export function toSpans(
   nodes: readonly PhrasingContent[],
-  report: Report,
+  report: ReportFault,
   onEntry: (id: string, line: number) => void,
   style = report,
 ): Text {

@@ -3,7 +3,7 @@
 import type { Paragraph, RootContent, Table as TableNode } from 'mdast'
 import type { Text } from '../declarations/reply.ts'
 import { splitQuestion, type Table, unmarkedText, wordCount } from './entry.ts'
-import type { Report } from './faults.ts'
+import type { ReportFault } from './faults.ts'
 import { ANSWER_WORDS, BANNED, LONGEST_PHRASE, LONGEST_QUESTION, type SectionRule, type Shape } from './front-matter.ts'
 import { flat, lineOf, type Section, shownLength, toSpans } from './parse-markdown.ts'
 
@@ -36,7 +36,11 @@ export const sectionsOf = (read: ReadonlyMap<string, Read>): Sections => ({
 })
 
 /** All sections by name. What is missing or wrong is reported and read as far as it goes. */
-export function readSections(sections: readonly Section[], rules: readonly SectionRule[], report: Report): Sections {
+export function readSections(
+  sections: readonly Section[],
+  rules: readonly SectionRule[],
+  report: ReportFault,
+): Sections {
   const read = new Map<string, Read>()
   let last = -1
   for (const section of sections) {
@@ -60,7 +64,7 @@ export function readSections(sections: readonly Section[], rules: readonly Secti
 }
 
 /** Adds the entries that it links to `links`. `style` as for `parsePage`. */
-export function readText({ children }: Paragraph, links: Link[], report: Report, style = report): Text {
+export function readText({ children }: Paragraph, links: Link[], report: ReportFault, style = report): Text {
   const before = links.length
   const isLead = (): boolean => links.length === before && children[0]?.type === 'link'
   return toSpans(children, report, (id, line) => links.push({ id, line, lead: isLead() }), style)
@@ -69,7 +73,7 @@ export function readText({ children }: Paragraph, links: Link[], report: Report,
 /** A section that is being read. */
 interface Work extends Section {
   readonly links: Link[]
-  readonly report: Report
+  readonly report: ReportFault
 }
 
 const wrong = ({ name, report }: Work, node: RootContent, expected: string): void =>
@@ -176,11 +180,11 @@ const SHAPES: { readonly [S in Shape['shape']]: (shape: Extract<Shape, { shape: 
 }
 
 /** The phrases in a fence, one a line; none if it is something else. */
-export const readFence = (node: RootContent, report: Report): string[] =>
+export const readFence = (node: RootContent, report: ReportFault): string[] =>
   node.type === 'code' ? readPhrases(node.value, (line, problem) => report(lineOf(node) + line, problem)) : []
 
 /** A phrase a line, empty lines apart. None may stand twice, nor in `before`. */
-export function readPhrases(text: string, report: Report, before: readonly string[] = []): string[] {
+export function readPhrases(text: string, report: ReportFault, before: readonly string[] = []): string[] {
   const known = new Set(before.map((phrase) => phrase.toLowerCase()))
   return text.split('\n').flatMap((line, index) => {
     const phrase = line.trim()
@@ -193,7 +197,7 @@ export function readPhrases(text: string, report: Report, before: readonly strin
   })
 }
 
-export function readTable(node: TableNode, report: Report): Table {
+export function readTable(node: TableNode, report: ReportFault): Table {
   const [head, ...rows] = node.children
   const cells = rows.map((row) =>
     row.children.map((cell) =>
@@ -209,7 +213,7 @@ export function readTable(node: TableNode, report: Report): Table {
 
 export const QUESTION_LAYOUT = 'an item of "Questions" is a question in bold, then its answer'
 
-function checkQuestion(item: Text, most: number, line: number, report: Report): void {
+function checkQuestion(item: Text, most: number, line: number, report: ReportFault): void {
   const written = splitQuestion(item)
   if (!written?.question.endsWith('?')) {
     report(line, QUESTION_LAYOUT)
@@ -221,7 +225,7 @@ function checkQuestion(item: Text, most: number, line: number, report: Report): 
   if (count > ANSWER_WORDS) report(line, `an answer has at most ${ANSWER_WORDS} words, here ${count}`)
 }
 
-function tooLong(text: Text, most: number, line: number, what: string, report: Report): void {
+function tooLong(text: Text, most: number, line: number, what: string, report: ReportFault): void {
   const length = shownLength(text)
   if (length > most) report(line, `"${what}" has at most ${most} characters, here ${length}`)
   if (length === 0) report(line, `"${what}" is empty`)
@@ -233,7 +237,7 @@ const BANNED_WORDS = BANNED.map((phrase) => ({
   pattern: new RegExp(`(?<![\\p{L}\\p{N}])${RegExp.escape(phrase)}(?![\\p{L}\\p{N}])`, 'iu'),
 }))
 
-function reportBannedPhrases(text: Text, section: string, line: number, report: Report): void {
+function reportBannedPhrases(text: Text, section: string, line: number, report: ReportFault): void {
   if (section === 'Trap') return
   // A question may quote the misconception that its answer corrects.
   const said = unmarkedText(section === 'Questions' ? text.slice(1) : text)

@@ -4,10 +4,10 @@ import type { RootContent } from 'mdast'
 import { z } from 'zod'
 import { plain, type Text } from '../declarations/reply.ts'
 import { toComparison, toConcept, toElsewhere, toTopic } from './assemble.ts'
-import type { Draft } from './cross-check.ts'
+import type { EntryDraft } from './cross-check.ts'
 import { splitQuestion, type Table, unmarkedText } from './entry.ts'
 import { checkEquation } from './equations.ts'
-import type { Report } from './faults.ts'
+import type { ReportFault } from './faults.ts'
 import type { ContentFile } from './files.ts'
 import {
   COMPARISON_SECTIONS,
@@ -23,7 +23,7 @@ import { type Link, QUESTION_LAYOUT, type Read, readTable, readText, type Sectio
 import { SAY_MISSING } from './yaml.ts'
 
 /** A draft of a team's, and its file. */
-export interface TeamDraft<E> extends Draft<E> {
+export interface TeamDraft<E> extends EntryDraft<E> {
   readonly path: string
 }
 
@@ -81,9 +81,9 @@ const reader =
   <S extends z.ZodType, E>(
     schema: S,
     rules: readonly SectionRule[],
-    toEntry: (id: string, front: z.output<S>, section: Sections['section'], report: Report) => E | undefined,
+    toEntry: (id: string, front: z.output<S>, section: Sections['section'], report: ReportFault) => E | undefined,
   ) =>
-  ({ id, path, source }: ContentFile, report: Report) => {
+  ({ id, path, source }: ContentFile, report: ReportFault) => {
     const page = parsePage(source, report, () => {})
     const front = page.front.data === undefined ? undefined : readFront(schema, page, report)
     if (!front) return undefined
@@ -115,7 +115,7 @@ export const readTeamFile = {
 }
 
 /** Reports and drops each key that can't be read, and tries again. Undefined if the entry can't do without one of them. */
-function readFront<S extends z.ZodType>(schema: S, page: MarkdownFile, report: Report): z.output<S> | undefined {
+function readFront<S extends z.ZodType>(schema: S, page: MarkdownFile, report: ReportFault): z.output<S> | undefined {
   const { data, lineOf } = page.front
   const [first] = page.sections
   const heading = first?.depth === 1 ? { title: first.name } : {}
@@ -146,7 +146,7 @@ function problemsByKey(issues: readonly z.core.$ZodIssue[]): Map<string, string>
 }
 
 /** All sections by name, whatever the form of their text. Text before the first one is the first section, unless that is there too. */
-function readSections(page: MarkdownFile, rules: readonly SectionRule[], report: Report): Sections {
+function readSections(page: MarkdownFile, rules: readonly SectionRule[], report: ReportFault): Sections {
   const read = new Map<string, Read>()
   const [opening] = rules
   const [first, ...rest] = page.sections
@@ -169,7 +169,7 @@ function readSections(page: MarkdownFile, rules: readonly SectionRule[], report:
   return sectionsOf(read)
 }
 
-function readNodes(nodes: readonly RootContent[], { name, rule: { shape } }: SectionRule, report: Report) {
+function readNodes(nodes: readonly RootContent[], { name, rule: { shape } }: SectionRule, report: ReportFault) {
   const items: Text[] = []
   const links: Link[] = []
   const drawn: { table?: Table; figure?: string } = {}
@@ -195,7 +195,7 @@ function readNodes(nodes: readonly RootContent[], { name, rule: { shape } }: Sec
 }
 
 /** Leaves the section out if its arithmetic is wrong. */
-function checkedNumber(read: Read, report: Report): Read {
+function checkedNumber(read: Read, report: ReportFault): Read {
   const wrong = read.items
     .flat()
     .flatMap((span) => (span.kind === 'code' ? (checkEquation(span.text) ?? []) : []))

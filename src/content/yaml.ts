@@ -1,7 +1,7 @@
 // Parses YAML and keeps line numbers, so that a fault can say where it is.
 
 import { isMap, isPair, isScalar, LineCounter, parseDocument, visit } from 'yaml'
-import type { Report } from './faults.ts'
+import type { ReportFault } from './faults.ts'
 
 export interface Yaml {
   /** Null if nothing is there; undefined if it can't be used, which has been reported. */
@@ -29,7 +29,7 @@ export const SAY_MISSING = {
 }
 
 /** @param above how many lines of the file stand before this */
-export function parseYaml(source: string, report: Report, above = 0): Yaml {
+export function parseYaml(source: string, report: ReportFault, above = 0): Yaml {
   const counter = new LineCounter()
   const document = parseDocument(source, { lineCounter: counter, stringKeys: true })
   const lineAt = (offset: number | undefined): number =>

@@ -3,7 +3,7 @@
 import { withNames } from './names.ts'
 import type { Reply } from './reply.ts'
 
-export type Posted =
+export type PostOutcome =
   /** `reference` locates the message well enough to edit it later, from any replica. */
   | { readonly outcome: 'posted'; readonly reference: string }
   /**
@@ -25,10 +25,10 @@ export type Posted =
   | { readonly outcome: 'later'; readonly seconds: number }
 
 /** Why a message didn't go out. */
-export type Failure = Exclude<Posted, { readonly outcome: 'posted' }>
+export type Failure = Exclude<PostOutcome, { readonly outcome: 'posted' }>
 
 /** The result of an edit. Repeating an edit is harmless, so `unknown` can be retried just like `later`. */
-export type Edited = Posted
+export type EditOutcome = PostOutcome
 
 /** The platform can't be reached, or fails: no setting can fix that. */
 export class Unreachable extends Error {
@@ -54,8 +54,8 @@ export interface Within {
 /** Sends scheduled posts and cards through whichever platform the workspace is on. */
 export interface Poster {
   /** `key` is unique within the place. */
-  post(workspace: string, place: string, reply: Reply, key: string, within?: Within): Promise<Posted>
-  edit(workspace: string, reference: string, reply: Reply): Promise<Edited>
+  post(workspace: string, place: string, reply: Reply, key: string, within?: Within): Promise<PostOutcome>
+  edit(workspace: string, reference: string, reply: Reply): Promise<EditOutcome>
   /**
    * For how many milliseconds the platform drops a second post with the same key. If it's 0 or missing, the platform
    * doesn't deduplicate posts.
@@ -83,8 +83,8 @@ export interface Adapter extends Pick<Poster, 'names' | 'isIn'> {
    * Posts to a channel, or to a person if `place` begins with "@". If the platform can deduplicate, the same `key` is
    * never posted twice. `workspace` may be missing if the credentials are for a single workspace.
    */
-  post(place: string, reply: Reply, key: string, workspace?: string, within?: Within): Promise<Posted>
-  edit(reference: string, reply: Reply, workspace?: string): Promise<Edited>
+  post(place: string, reply: Reply, key: string, workspace?: string, within?: Within): Promise<PostOutcome>
+  edit(reference: string, reply: Reply, workspace?: string): Promise<EditOutcome>
   /** See `Poster.repeatable`. It's 0 by default. */
   readonly repeatableMs?: number
 }
@@ -94,7 +94,7 @@ export interface Adapter extends Pick<Poster, 'names' | 'isIn'> {
 export type Route = Pick<Adapter, 'post' | 'edit' | 'repeatableMs' | 'names' | 'isIn'>
 
 /** The result for a workspace whose adapter isn't running. */
-const ABSENT: Posted = { outcome: 'later', seconds: 600 }
+const ABSENT: PostOutcome = { outcome: 'later', seconds: 600 }
 
 /**
  * `routes` is keyed by the prefix of a workspace's id, up to its colon. A post for an unknown prefix is retried later,

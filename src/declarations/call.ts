@@ -30,13 +30,13 @@ export const defined = (raw: Readonly<Record<string, string | undefined>>): Raw 
 
 /** The commands by name. src/commands.ts adds them, so that any file can make a typed call without importing a feature. */
 // biome-ignore lint/suspicious/noEmptyInterface: only an interface can be added to from another file.
-export interface Declared {}
+export interface DeclaredCommands {}
 
-export type CommandName = keyof Declared
-export type SubcommandName<C extends CommandName> = keyof Declared[C]['subcommands'] & string
+export type CommandName = keyof DeclaredCommands
+export type SubcommandName<C extends CommandName> = keyof DeclaredCommands[C]['subcommands'] & string
 
 export type OptionName<C extends CommandName, F extends SubcommandName<C>> = F extends unknown
-  ? Declared[C]['subcommands'][F] extends { readonly options: infer O }
+  ? DeclaredCommands[C]['subcommands'][F] extends { readonly options: infer O }
     ? keyof O & string
     : never
   : never

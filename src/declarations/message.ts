@@ -1,8 +1,8 @@
 // A message after it has been taken apart. `english/analyse.ts` makes it once, and every intent works from it.
 
-import type { Change, Outage } from './outage.ts'
+import type { Outage, OutageChange } from './outage.ts'
 import type { Refusal } from './refusal.ts'
-import type { Scanned } from './values.ts'
+import type { ScannedValue } from './values.ts'
 
 /** The kinds of message. From `live` on, each has its entry in `content/help/cannot.yaml`. */
 export const SPEECH = [
@@ -28,17 +28,17 @@ export interface Clause {
   readonly masked: string
   /** The saved SLOs that it names, as they were typed. */
   readonly names: readonly string[]
-  readonly values: readonly Scanned[]
+  readonly values: readonly ScannedValue[]
 }
 
 /** Stands for the name of an SLO, so that what holds for one holds for all. */
 export const NAME = 'theservice'
 
 /** What a text says of outages. */
-export interface Report {
+export interface OutageReport {
   readonly outages: readonly Outage[]
   /** The same values as a change to an outage that is already known. */
-  readonly change: Change
+  readonly change: OutageChange
   /** The words that give no value, as they were typed. */
   readonly note: string
   /** Values that are about something else: "the disk was 95% full". */
@@ -48,7 +48,7 @@ export interface Report {
   /** The question to ask if the values make no whole outage. */
   readonly problem?: Refusal
   /** Each value with its role, and the name of the rule that gave it. */
-  readonly roles: readonly { readonly value: Scanned; readonly role: string; readonly rule: string }[]
+  readonly roles: readonly { readonly value: ScannedValue; readonly role: string; readonly rule: string }[]
   /** The times and lengths without the other words. */
   readonly when: string
 }
@@ -68,12 +68,12 @@ export interface Message extends Clause {
   /** It was typed after /nines, so nobody else has seen it. */
   readonly isCommand: boolean
   /** The SLO targets in it: "99.9", "three nines". */
-  readonly targets: readonly Scanned[]
+  readonly targets: readonly ScannedValue[]
   /** A period or window that it names: "this month", "720h". */
   readonly period: string | undefined
   /** The first SLO that it names, or a word that stands where a name would. */
   readonly name: string | undefined
-  readonly report: Report
+  readonly report: OutageReport
   /** How likely each kind of message is. */
   readonly speech: Readonly<Record<Speech, number>>
 }

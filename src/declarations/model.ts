@@ -79,7 +79,7 @@ export interface Written {
 }
 
 /** A numbered list to choose from. */
-export interface Picking<Role extends string, Name extends string = never> {
+export interface PickTask<Role extends string, Name extends string = never> {
   /** What the items are, in fixed words. */
   readonly task: string
   /** What to pick, by name: "the line at which the impact began". */
@@ -113,7 +113,7 @@ export interface Model {
   ask<T>(request: ModelRequest<T>): Promise<T | undefined>
   /** Indexes into `items` for each role, in the model's order, and a text for each copy, which may be empty. */
   pick<Role extends string, Name extends string = never>(
-    picking: Picking<Role, Name>,
+    picking: PickTask<Role, Name>,
   ): Promise<Readonly<Record<Role, readonly number[]> & Record<Name, string>> | undefined>
   /** @param isPasted it came with a paste or holds a forwarded message, so it may not be the asker's own wish */
   translate(text: string, readerContext: ReaderContext, isPasted: boolean): Promise<Translation | undefined>

@@ -15,7 +15,7 @@ export interface Spot extends TextRange {
 }
 
 /** A text from which values are being taken. Those already taken are overwritten with `TAKEN`, so that offsets stay the same. */
-export interface Passage {
+export interface ValueSource {
   readonly text: string
   /** The original text, before any value was taken. */
   readonly whole: string
@@ -39,8 +39,8 @@ export interface Claim extends TextRange {
 
 /** Describes which quantities could be a value of a kind. */
 export interface Wants {
-  takes(quantity: Quantity, passage: Passage): boolean
-  claims(quantity: Quantity, passage: Passage): readonly Claim[]
+  takes(quantity: Quantity, passage: ValueSource): boolean
+  claims(quantity: Quantity, passage: ValueSource): readonly Claim[]
   readonly labelledOnly?: true | undefined
   readonly usual?: ((quantity: Quantity) => boolean) | undefined
 }
@@ -75,7 +75,7 @@ export interface ValueKind<T> {
   /** Splits a typed line into quantities, if its values have several that no other option may take. */
   quantities?(line: string): readonly Quantity[]
   /** Where values of this kind stand in a text. */
-  spot?(passage: Passage): readonly Spot[]
+  spot?(passage: ValueSource): readonly Spot[]
   /** Where its value ends if it's typed by name and without quotes. Undefined if the text begins with none. By default it runs to the next option. */
   leading?(text: string): LeadingValue | undefined
   /** Any words are a value of it, as they are of prose. So its text on a typed line may have swallowed another value. */

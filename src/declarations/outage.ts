@@ -27,7 +27,7 @@ export interface Outage extends Details {
 }
 
 /** Times stay as they were told ("14:55"), because their day is that of the outage. */
-export interface Change {
+export interface OutageChange {
   readonly start?: string
   readonly end?: string
   /** A new start that keeps the length. */

@@ -69,7 +69,7 @@ export interface CallOutline {
  * Something that nobody has answered. Once the thread has moved on, `question` goes, and all words with it. The buttons still work, and
  * the other fields stay so that the review can say what it hasn't counted.
  */
-export interface Waiting {
+export interface WaitingEntry {
   readonly question?: OpenQuestion | undefined
   /** What its first button would change in the review. */
   readonly calls: readonly CallOutline[]
@@ -80,7 +80,8 @@ export interface Waiting {
 }
 
 /** An entry without its question. Nothing is left of one that no review lists. */
-export const closeQuestion = ({ question, ...entry }: Waiting): Waiting[] => (entry.calls.length > 0 ? [entry] : [])
+export const closeQuestion = ({ question, ...entry }: WaitingEntry): WaitingEntry[] =>
+  entry.calls.length > 0 ? [entry] : []
 
 /** The calls that answer a question, the likeliest first. */
 export const answersTo = (question: QuestionBack): readonly Call[] =>
@@ -91,7 +92,7 @@ export const isExpired = ({ waitsUntil }: OpenQuestion, now: Temporal.Instant): 
 
 /** As much of a Context as decides which question a message answers. */
 interface InThread {
-  readonly thread: { readonly waiting?: readonly Waiting[] | undefined }
+  readonly thread: { readonly waiting?: readonly WaitingEntry[] | undefined }
   readonly asker: { readonly person: string; readonly now: Temporal.Instant }
 }
 

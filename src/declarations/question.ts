@@ -59,14 +59,14 @@ export interface Facts {
 
 /** A whole reading of a message: the question and all that it gives. */
 export interface Question {
-  readonly wanted: Wanted
+  readonly wanted: QuestionType
   readonly facts: Facts
   /** What the thread knows and this question doesn't use. */
   readonly aside?: Facts
   /** All that the thread knew before the last message, for "undo that". */
   readonly previous?: Facts
   /** What has to be said before there is an answer. */
-  readonly awaits?: Fact
+  readonly awaits?: FactName
   /** The code of the question back, until it is answered. */
   readonly open?: string
   /** The facts may be wrong: nobody has chosen between two readings, or a change wasn't understood. */
@@ -75,12 +75,12 @@ export interface Question {
   readonly isSaved?: true
 }
 
-export type Fact = keyof Facts
+export type FactName = keyof Facts
 
-export const factsIn = (facts: Facts): Fact[] => Object.keys(facts) as Fact[]
+export const factsIn = (facts: Facts): FactName[] => Object.keys(facts) as FactName[]
 
-export const without = (facts: Facts, names: readonly Fact[]): Facts =>
-  Object.fromEntries(Object.entries(facts).filter(([name]) => !names.includes(name as Fact)))
+export const without = (facts: Facts, names: readonly FactName[]): Facts =>
+  Object.fromEntries(Object.entries(facts).filter(([name]) => !names.includes(name as FactName)))
 
 /** What a message can do to the question before it. */
 export const CHANGES = [
@@ -114,7 +114,7 @@ export const WANTED = [
   ...CHANGES,
   'other',
 ] as const
-export type Wanted = (typeof WANTED)[number]
+export type QuestionType = (typeof WANTED)[number]
 
 /** Leaves out what is undefined, so that facts are the same when they come back from JSON. */
 export function omitUndefined<T extends object>(value: T): { [K in keyof T]: Exclude<T[K], undefined> } {

@@ -95,7 +95,7 @@ export async function pinSome(options: Options, raw: Raw, context: Context): Pro
 export const goAhead = (statement: string): Effect => ({ question: `${statement} Should I go ahead?` })
 
 /** A subcommand as it's written: its functions get the arguments parsed. */
-interface Declared<O extends Options> extends Omit<Subcommand, 'effect' | 'overwrites' | 'call'> {
+interface SubcommandSpec<O extends Options> extends Omit<Subcommand, 'effect' | 'overwrites' | 'call'> {
   readonly options: O
   effect?(args: Args<O>, context: Context, raw: Raw): Effect | undefined | Promise<Effect | undefined>
   overwrites?(args: Args<O>, context: Context, raw: Raw): Promise<Overwrite | undefined>
@@ -111,7 +111,7 @@ export function subcommand<const O extends Options>({
   effect,
   overwrites,
   ...declared
-}: Declared<O>): Subcommand<O> {
+}: SubcommandSpec<O>): Subcommand<O> {
   const withArgs =
     <T>(use: (args: Args<O>, context: Context, raw: Raw) => T | Promise<T>) =>
     async (raw: Raw, context: Context): Promise<T> =>

@@ -4,9 +4,9 @@
 // write and of the calls that it holds up, and the values in the last reply's buttons.
 
 import type { Call } from './call.ts'
-import type { Change, Outage } from './outage.ts'
+import type { Outage, OutageChange } from './outage.ts'
 import type { Question } from './question.ts'
-import type { Waiting } from './question-back.ts'
+import type { WaitingEntry } from './question-back.ts'
 
 /** What the thread is reviewing. */
 export interface Subject {
@@ -54,7 +54,7 @@ export interface Scenario {
   readonly isGuess?: true | undefined
   /** A logged incident, and how it's imagined. */
   readonly incident?: number | undefined
-  readonly change?: Change | undefined
+  readonly change?: OutageChange | undefined
   /** That incident after the change, as outages. */
   readonly instead?: string | undefined
   /** Which of the review's outages has that change, from 1. */
@@ -82,7 +82,7 @@ export interface Thread {
       }
     | undefined
   /** The questions back that nobody has answered, the oldest first. */
-  readonly waiting?: readonly Waiting[] | undefined
+  readonly waiting?: readonly WaitingEntry[] | undefined
   /** The last question about numbers, which a follow-up changes. */
   readonly question?: Question | undefined
   readonly calculation?: Calculation | undefined

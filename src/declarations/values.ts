@@ -47,7 +47,7 @@ export type ScannedKind =
   /** Kilometres. */
   | 'distance'
 
-export interface Scanned extends TextRange {
+export interface ScannedValue extends TextRange {
   readonly kind: ScannedKind
   readonly text: string
   /** Exactly what is written. Times, dates and versions have none. */
@@ -79,5 +79,5 @@ type Amount =
   /** "1:30" without a unit: hours and minutes, or minutes and seconds. */
   | { readonly kind: 'colon' }
 
-export type Placed = Amount & TextRange
-export type Quantity = Placed & { readonly text: string }
+export type AmountInText = Amount & TextRange
+export type Quantity = AmountInText & { readonly text: string }

@@ -3,7 +3,7 @@
 import { type Call, type Choice, sloCall, withArguments } from '../declarations/call.ts'
 import { type Candidate, findSubcommand, type Subcommand } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
-import type { Message, Report } from '../declarations/message.ts'
+import type { Message, OutageReport } from '../declarations/message.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { pinRaw, pinSome } from '../declarations/subcommand.ts'
 import type { TextRange } from '../declarations/values.ts'
@@ -52,7 +52,7 @@ export function leftOutText({ text }: Message, isUsed: (clause: TextRange) => bo
 /** A clause with values is used if one of them is, and any other if the offered calls have some of its words. */
 function isInOffer(offer: string, { from, to }: TextRange, { text, report }: Message, { form }: Call): boolean {
   const isOfOutage = ['log', 'once', 'edit', 'tell'].includes(form)
-  const isPlaced = ({ role, value }: Report['roles'][number]): boolean =>
+  const isPlaced = ({ role, value }: OutageReport['roles'][number]): boolean =>
     isOfOutage && from <= value.from && value.to <= to && role !== 'aside' && role !== 'doubt'
   const clause = text.slice(from, to)
   const values = valuesIn(clause)

@@ -69,7 +69,7 @@ const RECURRING = /days\b|weekends|\b(?:every|each) /i
 
 const NEGATIVE = /\b(?:no|not|never|stop|drop|remove|skip|cancel|exclude|out|off)\b|n['’]t\b/i
 
-export interface Refined {
+export interface RefinedCall {
   readonly call: Call
   readonly left: string
   /** Words about dates or times that the call has no place for. */
@@ -77,8 +77,8 @@ export interface Refined {
 }
 
 /** The router can hardly tell skipping, pausing and stopping apart, but the kind of date that comes with them can. */
-function byItsDates(call: Call, said: string): Refined | undefined {
-  const as = (form: string, raw: Raw, left: string): Refined => ({
+function byItsDates(call: Call, said: string): RefinedCall | undefined {
+  const as = (form: string, raw: Raw, left: string): RefinedCall => ({
     call: { ...call, form, raw },
     left: said,
     limit: limitIn(left),
@@ -96,7 +96,7 @@ function byItsDates(call: Call, said: string): Refined | undefined {
 const withoutDays = (said: string): string => `except ${said.replace(/^(?:no|not|without|skipping) /i, '')}`
 
 /** Adds to the call of a sentence about the quiz what its options can't find alone. `said` is the sentence without its values. */
-export function refineQuiz(call: Call, said: string, library: Services['library']): Refined {
+export function refineQuiz(call: Call, said: string, library: Services['library']): RefinedCall {
   const dated = byItsDates(call, said)
   if (dated) return dated
   const option = TOPIC_OPTIONS[call.form]
@@ -113,7 +113,7 @@ export function refineQuiz(call: Call, said: string, library: Services['library'
 }
 
 /** A request that no subcommand has claimed, as the change that its values amount to. */
-function byItsValues(said: string, library: Services['library']): Refined | undefined {
+function byItsValues(said: string, library: Services['library']): RefinedCall | undefined {
   if (/^\W*(?:how|why|is|was|when|what|did|does)\b/i.test(said)) return undefined
   const { raw, left } = takeSpots(change.options, said, 'sentence')
   if (raw.days || ((raw.time || raw.zone) && !NEGATIVE.test(said)))

@@ -104,7 +104,7 @@ const firesAfter = (threshold: Ratio, errors: Ratio, window: Ratio): Ratio => di
 const clearsAfter = (threshold: Ratio, errors: Ratio, window: Ratio): Ratio =>
   sub(window, firesAfter(threshold, errors, window))
 
-export interface Paged {
+export interface AlertResult {
   readonly row: Policy
   readonly fires: boolean
   /** Seconds from the start of the errors; null unless it fires. */
@@ -130,7 +130,7 @@ export function evaluateAlerts(given: {
   readonly errorRatio: Ratio
   readonly lasts: Ratio
   readonly scaling?: Scaling
-}): readonly Paged[] {
+}): readonly AlertResult[] {
   return alertPolicy(given).map((row) => {
     const threshold = mul(row.burn, complement(given.target))
     const reached = compare(given.errorRatio, threshold) >= 0

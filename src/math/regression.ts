@@ -1,7 +1,7 @@
 // Multinomial logistic regression over hashed features: probabilities out of weights, and the weights out of examples.
 
 /** Weights of the features that are kept, a row of `classes` numbers for each. */
-export interface Model {
+export interface LinearModel {
   readonly classes: number
   /** Row of a feature; undefined for one that was rare. */
   row(feature: number): number | undefined
@@ -12,7 +12,7 @@ export interface Model {
 
 /** Adds the scores of all classes to `scores`. */
 export function addScores(
-  { classes, row, weights, scale }: Model,
+  { classes, row, weights, scale }: LinearModel,
   features: readonly number[],
   scores: Float64Array,
 ): void {
@@ -46,7 +46,7 @@ export function weigh(weights: ArrayLike<number>, readings: readonly (readonly n
 }
 
 /** The probability of each class. */
-export function chancesOf(model: Model, features: readonly number[]): number[] {
+export function chancesOf(model: LinearModel, features: readonly number[]): number[] {
   const scores = new Float64Array(model.classes)
   addScores(model, features, scores)
   return Array.from(toLogs(scores), Math.exp)

@@ -1,7 +1,7 @@
 // Prometheus metrics. Label values never come from users, so nobody can create new series by asking.
 
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client'
-import type { Event, Posted, Poster } from '../declarations/adapter.ts'
+import type { Event, Poster, PostOutcome } from '../declarations/adapter.ts'
 import type { Ready } from '../store/store.ts'
 
 export interface HealthChecks {
@@ -27,7 +27,7 @@ const BUCKETS = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5
 /** What was asked names no command of ours. */
 const NO_COMMAND = 'none'
 const FALLBACKS = ['timeout', 'error', 'unusable', 'guards', 'silent', 'paused', 'busy', 'limit', 'store', 'too-long']
-const POSTED: readonly Posted['outcome'][] = ['posted', 'refused', 'unknown', 'later']
+const POSTED: readonly PostOutcome['outcome'][] = ['posted', 'refused', 'unknown', 'later']
 
 /** `names` are those of all commands. `contentFaults` counts what was left out of a team's content. */
 export function createMetrics(

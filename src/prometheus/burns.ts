@@ -1,10 +1,10 @@
 // Finds the burns in a list of steps: the times when the error budget went much faster than it may.
 
 import type { Ms } from '../store/schema.ts'
-import type { Span } from './chunks.ts'
+import type { TimeSpan } from './chunks.ts'
 import { type Counts, type Step, sumOf } from './steps.ts'
 
-export interface Burn extends Span, Counts {
+export interface Burn extends TimeSpan, Counts {
   /** It happened at some time in this span, during which nothing was scraped. */
   readonly isInGap: boolean
 }

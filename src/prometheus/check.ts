@@ -3,7 +3,7 @@
 import { quoted } from '../declarations/refusal.ts'
 import { countText } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
-import type { Span } from './chunks.ts'
+import type { TimeSpan } from './chunks.ts'
 import type { Client } from './client.ts'
 import { type Indicator, inBothSpellings, isBucket, metricOf } from './indicator.ts'
 import { badSelector } from './promql.ts'
@@ -20,7 +20,7 @@ async function checkSelector(
   client: Client,
   option: string,
   selector: string,
-  { from, to }: Span,
+  { from, to }: TimeSpan,
   mostSeries: number,
 ): Promise<boolean> {
   const exists = async (what: string): Promise<boolean> => (await client.values('__name__', what, from, to)).length > 0
@@ -72,7 +72,7 @@ async function checkSelector(
 export async function checkSelectors(
   client: Client,
   { kind, selector, total }: Indicator,
-  window: Span,
+  window: TimeSpan,
   mostSeries: number,
 ): Promise<boolean> {
   if (selector === total)

@@ -6,7 +6,7 @@ import type { Ms } from '../store/schema.ts'
 import type { Client, Series } from './client.ts'
 import { averageQuery, differenceQueries, increaseQuery, STEP_MS } from './indicator.ts'
 
-export interface Span {
+export interface TimeSpan {
   readonly from: Ms
   readonly to: Ms
 }
@@ -20,7 +20,7 @@ export interface Edge {
 }
 
 /** Whole steps, or the one that has only begun. */
-export interface Chunk extends Span {
+export interface Chunk extends TimeSpan {
   /** One for each step, NaN without data. */
   readonly values: Float64Array
   /** Only if the values are differences. They're packed, since a month of deploys can leave a million. */
@@ -43,7 +43,7 @@ const GAP_KEPT_MS = 6 * HOUR_MS
 export const floorTo = (at: Ms, unit: Ms): Ms => Math.floor(at / unit) * unit
 
 /** Finished days, today's finished hours in threes, the steps since, and the running step. They're the same for every window, so all share them. */
-export function spansOf({ from, to }: Span, now: Ms): readonly Span[] {
+export function spansOf({ from, to }: TimeSpan, now: Ms): readonly TimeSpan[] {
   const settled = floorTo(now - LATE_MS, HOUR_MS)
   const cuts: Ms[] = []
   for (let day = floorTo(Math.min(from - STEP_MS, settled), DAY_MS); day <= settled; day += DAY_MS) cuts.push(day)
@@ -68,7 +68,7 @@ export const unpackEdges = (packed: Float64Array = new Float64Array()): Edge[] =
     return { series, at, value }
   })
 
-async function fetchChunk(client: Client, method: Method, selector: string, span: Span): Promise<Chunk> {
+async function fetchChunk(client: Client, method: Method, selector: string, span: TimeSpan): Promise<Chunk> {
   const { from, to } = span
   const length = Math.min(STEP_MS, to - from)
   // Query frontends may round a range to its step, so the running step is asked with a finer one.
@@ -109,7 +109,7 @@ export function createChunks(client: Client, mostBytes: number) {
   const fetching = new Map<string, Promise<Chunk>>()
   return {
     bytes: (): number => cache.calculatedSize,
-    async get(method: Method, selector: string, span: Span, now: Ms): Promise<Chunk> {
+    async get(method: Method, selector: string, span: TimeSpan, now: Ms): Promise<Chunk> {
       const age = now - span.to
       const version = age < LATE_MS ? floorTo(now, FRESH_MS) : age < RECENT.ageMs ? 'recent' : 'final'
       const key = [method, span.from, span.to, version, selector].join(' ')

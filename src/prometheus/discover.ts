@@ -5,7 +5,7 @@ import { type Client, type Labels, NoData, type Rule } from './client.ts'
 import type { Indicator, Origin } from './indicator.ts'
 import { callOf, type Node, parse, selectorOf, withoutBrackets } from './promql.ts'
 
-export interface Discovered {
+export interface DiscoveredSlos {
   readonly slos: readonly (Indicator & { readonly origin: Origin })[]
   /** The names of those whose target or window isn't recorded. */
   readonly incomplete: readonly string[]
@@ -105,9 +105,9 @@ function withoutRules(error: unknown): readonly Rule[] {
 }
 
 /** Rejects with NoData. */
-export async function discover(client: Client, now: Ms): Promise<Discovered> {
+export async function discover(client: Client, now: Ms): Promise<DiscoveredSlos> {
   const rules = await client.rules().catch(withoutRules)
-  const slos: Discovered['slos'][number][] = []
+  const slos: DiscoveredSlos['slos'][number][] = []
   const incomplete: string[] = []
   for (const { tool, label, ratios, others, ...read } of TOOLS) {
     const found = await Promise.all([

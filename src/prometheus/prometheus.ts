@@ -6,10 +6,10 @@ import { isListed } from '../runtime/config.ts'
 import { TimeoutError, within } from '../runtime/timeout.ts'
 import type { Ms } from '../store/schema.ts'
 import { checkSelectors, impossibleText } from './check.ts'
-import { createChunks, FRESH_MS, floorTo, type Span } from './chunks.ts'
+import { createChunks, FRESH_MS, floorTo, type TimeSpan } from './chunks.ts'
 import { createClient, LIMITS, type Limits, NoData } from './client.ts'
 import type { PrometheusConfig } from './config.ts'
-import { type Discovered, discover } from './discover.ts'
+import { type DiscoveredSlos, discover } from './discover.ts'
 import { type Indicator, type Origin, recordedFigureQuery } from './indicator.ts'
 import { badSelector } from './promql.ts'
 import { readSteps, type Step, sumOf } from './steps.ts'
@@ -24,10 +24,10 @@ declare module '../declarations/context.ts' {
 /** Methods reject with NoData if the server fails or takes too long. */
 export interface Prometheus {
   /** If it takes longer than `waitMs`, it goes on filling the cache for the next question. */
-  steps(indicator: Indicator, span: Span, now: Ms, waitMs?: number): Promise<readonly Step[]>
+  steps(indicator: Indicator, span: TimeSpan, now: Ms, waitMs?: number): Promise<readonly Step[]>
   /** Throws a Refusal for selectors that can't be right. Resolves to false if no series of errors exists yet. */
-  check(indicator: Indicator, window: Span): Promise<boolean>
-  discover(now: Ms): Promise<Discovered>
+  check(indicator: Indicator, window: TimeSpan): Promise<boolean>
+  discover(now: Ms): Promise<DiscoveredSlos>
   /** The share of the budget that Sloth or Pyrra says is spent, if it records that and the server answers soon. Never rejects. */
   recordedFigure(origin: Origin, now: Ms): Promise<number | undefined>
 }
@@ -50,7 +50,7 @@ export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS
     within(waitMs, work).catch((error: unknown) => {
       throw error instanceof TimeoutError ? tooSlow() : error
     })
-  const discovered = new LRUCache<Ms, Discovered>({
+  const discovered = new LRUCache<Ms, DiscoveredSlos>({
     max: 2,
     ttl: FRESH_MS,
     ignoreFetchAbort: true,
@@ -63,7 +63,7 @@ export function openPrometheus(config: PrometheusConfig, limits: Limits = LIMITS
     fetchMethod: (_key, _stale, { context }) => client.instant(...context),
   })
 
-  async function check(indicator: Indicator, window: Span): Promise<boolean> {
+  async function check(indicator: Indicator, window: TimeSpan): Promise<boolean> {
     const hasSeries = await checkSelectors(client, indicator, window, limits.series)
     const lastDay = await readSteps(chunks, indicator, { ...window, from: window.to - 86_400_000 }, window.to)
     const impossible = impossibleText(sumOf(lastDay))

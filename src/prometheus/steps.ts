@@ -1,7 +1,7 @@
 // Turns fetched chunks into failed and total counts for every five minutes, through restarts, new pods and gaps.
 
 import type { Ms } from '../store/schema.ts'
-import { type Chunk, type Chunks, type Edge, type Method, type Span, spansOf, unpackEdges } from './chunks.ts'
+import { type Chunk, type Chunks, type Edge, type Method, spansOf, type TimeSpan, unpackEdges } from './chunks.ts'
 import { NoData } from './client.ts'
 import { type Indicator, isBucket, STEP_MS } from './indicator.ts'
 
@@ -12,7 +12,7 @@ export interface Counts {
 }
 
 /** Steps without samples are left out of every list of steps. */
-export interface Step extends Span, Counts {
+export interface Step extends TimeSpan, Counts {
   /** Set after a gap that the counters ran on through: this step has everything that they counted since then. */
   readonly since?: Ms | undefined
 }
@@ -26,9 +26,9 @@ export function sumOf(steps: readonly Counts[]): Counts {
   return { bad, total }
 }
 
-export const overlapOf = (a: Span, b: Span): Ms => Math.max(0, Math.min(a.to, b.to) - Math.max(a.from, b.from))
+export const overlapOf = (a: TimeSpan, b: TimeSpan): Ms => Math.max(0, Math.min(a.to, b.to) - Math.max(a.from, b.from))
 
-interface Count extends Span {
+interface Count extends TimeSpan {
   /** NaN without data. */
   readonly value: number
   /** How much of it is from series that came back after a gap. */
@@ -140,7 +140,7 @@ const SCRAPE_TIMEOUT_MS = 10_000
 export async function readSteps(
   chunks: Chunks,
   indicator: Indicator,
-  span: Span,
+  span: TimeSpan,
   askedAt: Ms,
 ): Promise<readonly Step[]> {
   const now = askedAt - SCRAPE_TIMEOUT_MS

@@ -39,19 +39,19 @@ export interface Result<A> extends Working {
 /** What a calculation returns whose answer has this schema. */
 export type ResultOf<S extends z.ZodType> = Result<z.infer<S>>
 
-export type Calculation<O extends Options = Options> = Subcommand<O> & {
+export type CalculationSubcommand<O extends Options = Options> = Subcommand<O> & {
   readonly answers: readonly z.ZodType<Answer>[]
 }
 
-export interface Declared<O extends Options, A> extends Pick<Subcommand, 'about' | 'hidden' | 'lacks'> {
+export interface CalculationSpec<O extends Options, A> extends Pick<Subcommand, 'about' | 'hidden' | 'lacks'> {
   readonly explains: string
   readonly options: O
   run(args: Args<O>, context: Context, raw: Raw): Result<A> | Promise<Result<A>>
 }
 
 export function calculation<const O extends Options, S extends z.ZodType<Answer>>(
-  declared: Declared<O, z.infer<NoInfer<S>>> & { readonly example: string; readonly answers: readonly S[] },
-): Calculation<O> {
+  declared: CalculationSpec<O, z.infer<NoInfer<S>>> & { readonly example: string; readonly answers: readonly S[] },
+): CalculationSubcommand<O> {
   const { answers, run, ...rest } = declared
   const made = subcommand({
     ...rest,

@@ -1,7 +1,7 @@
 // Reads a file of learned weights.
 
 import { readFileSync } from 'node:fs'
-import type { Model } from '../math/regression.ts'
+import type { LinearModel } from '../math/regression.ts'
 
 export interface Head {
   /** Of the feature vectors, labels and settings that it was learned from. */
@@ -16,7 +16,7 @@ export const alignedLength = (length: number): number => Math.ceil(length / 8) *
 
 interface Weights {
   readonly head: Head
-  readonly models: readonly Model[]
+  readonly models: readonly LinearModel[]
 }
 
 /** A binary search, since the file has them sorted. A Map of them would take megabytes, and block the process while it's built. */

@@ -4,7 +4,7 @@
 // and with a reason.
 
 import { z } from 'zod'
-import type { LogProblem, Posted, Poster } from '../declarations/adapter.ts'
+import type { LogProblem, Poster, PostOutcome } from '../declarations/adapter.ts'
 import type { Overwrite, Subcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 import { type Option, optional, type ValueKind } from '../declarations/option.ts'
@@ -228,7 +228,7 @@ export async function sendWeeklyPosts(
   }
 }
 
-function afterSending(posted: Posted, before: WeeklyRow, now: Ms): Partial<WeeklyRow> {
+function afterSending(posted: PostOutcome, before: WeeklyRow, now: Ms): Partial<WeeklyRow> {
   if (posted.outcome === 'posted') return { reason: null, failures: 0, coveredUntil: now }
   if (posted.outcome === 'unknown') return { reason: `${posted.reason}, and it may be there` }
   if (posted.outcome === 'later')

@@ -59,10 +59,10 @@ const KEYS = {
   reviewCards: ['place', 'id'],
   uploads: ['place', 'id'],
 }
-export type Expiring = keyof typeof KEYS
+export type ExpiringTable = keyof typeof KEYS
 
 /** Deletes up to `limit` rows from before `before`, in all workspaces, so that nobody waits long. Resolves to how many it deleted. */
-export async function deleteOldest(db: Db, name: Expiring, before: Ms, limit: number): Promise<number> {
+export async function deleteOldest(db: Db, name: ExpiringTable, before: Ms, limit: number): Promise<number> {
   const columns = sql.join(['workspace', ...KEYS[name]].map((column) => sql.ref(column)))
   const { numAffectedRows = 0n } = await sql`
     delete from ${sql.table(name)} where (${columns}) in (

@@ -1,6 +1,6 @@
 // The history of a row, which Undo goes back in.
 
-import type { Revised } from './schema.ts'
+import type { RevisedRow } from './schema.ts'
 
 export const FIRST_REVISION = { removed: 0, revision: 1, history: '[]' } as const
 
@@ -12,7 +12,7 @@ const appendToHistory = (history: string, state: object): string =>
   JSON.stringify([...(JSON.parse(history) as object[]), state].slice(-KEPT))
 
 /** A row's next revision and history. The fields are those that Undo brings back, and `until` is the revision that replaced them. */
-export function revisionColumns<T extends Revised>(
+export function revisionColumns<T extends RevisedRow>(
   row: T,
   fields: readonly (keyof T)[],
 ): Pick<T, 'revision' | 'history'> {
@@ -21,13 +21,13 @@ export function revisionColumns<T extends Revised>(
 }
 
 /** Whether a row is as this revision left it, also if later changes were undone. */
-export function isAsLeftBy({ history, removed, revision: current }: Revised, revision: number): boolean {
+export function isAsLeftBy({ history, removed, revision: current }: RevisedRow, revision: number): boolean {
   const last = (JSON.parse(history) as { until?: number }[]).at(-1)
   return current === revision || (last ? last.until === revision : revision === 1 && !removed)
 }
 
 /** A row as it was before its last change; removed if it didn't exist then. */
-export function earlier<T extends Revised>(row: T): T {
+export function earlier<T extends RevisedRow>(row: T): T {
   const states = JSON.parse(row.history) as (Partial<T> & { until?: number })[]
   const { until: _, ...state } = states.pop() ?? { removed: 1 }
   return { ...row, ...state, history: JSON.stringify(states), revision: row.revision + 1 }

@@ -18,7 +18,7 @@ export interface InPlace extends InWorkspace {
 }
 
 /** A row whose changes can be undone. */
-export interface Revised {
+export interface RevisedRow {
   readonly removed: Flag
   /** Counts the changes, so that two people who change it at once don't overwrite each other. */
   readonly revision: number
@@ -162,7 +162,7 @@ export interface ReportRow extends InPlace {
 }
 
 /** An SLO of a channel, as it is now. */
-export interface SloRow extends InPlace, Revised {
+export interface SloRow extends InPlace, RevisedRow {
   /** The name without case and accents: `findName` compares by it. */
   readonly key: string
   /** As the team writes it. */
@@ -207,7 +207,7 @@ export const detailsOf = (incident: Details): { [Name in Detail]?: string } =>
   Object.fromEntries(DETAILS.flatMap((name) => (incident[name] ? [[name, incident[name]]] : [])))
 
 /** An incident that spent some of an SLO's budget. If it has several phases, it has their first start, last end and worst share. */
-export interface IncidentRow extends InPlace, Revised, Phase, Details {
+export interface IncidentRow extends InPlace, RevisedRow, Phase, Details {
   /** Its number in the lists of the channel. */
   readonly number: number
   /** The key of its SLO. */
@@ -229,7 +229,7 @@ export interface IncidentRow extends InPlace, Revised, Phase, Details {
 export type StoredIncident = Omit<IncidentRow, 'phases'> & { readonly phases?: string | null | undefined }
 
 /** An incident that only its review knows. Logging moves it to `incidents`, so no list, export or budget has to leave it out. */
-export interface UnloggedRow extends InPlace, Revised {
+export interface UnloggedRow extends InPlace, RevisedRow {
   readonly review: string
   /** -1, -2 and so on, in the order in which the review was told of them. */
   readonly number: number
@@ -243,7 +243,7 @@ export interface UnloggedRow extends InPlace, Revised {
 }
 
 /** One line of an incident review. */
-export interface ReviewLine extends InWorkspace, Revised {
+export interface ReviewLine extends InWorkspace, RevisedRow {
   readonly id: number
   /** The channel that wrote it. */
   readonly place: string

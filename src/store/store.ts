@@ -16,7 +16,7 @@ import {
   createExpiry,
   DAY_MS,
   deleteOldest,
-  type Expiring,
+  type ExpiringTable,
   storedCalls,
   storedClaims,
 } from './expiring.ts'
@@ -68,9 +68,9 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
   const keepRemovedMs = (config.keepRemovedDays ?? KEEP_REMOVED_DAYS) * DAY_MS
   const deletion = withStoreErrors({
     ...storedDeletion(db, engine, keepRemovedMs),
-    deleteOldest: (name: Expiring, before: Ms, limit: number) => deleteOldest(db, name, before, limit),
+    deleteOldest: (name: ExpiringTable, before: Ms, limit: number) => deleteOldest(db, name, before, limit),
   })
-  const oldest = (name: Expiring) => (before: Ms, limit: number) => deletion.deleteOldest(name, before, limit)
+  const oldest = (name: ExpiringTable) => (before: Ms, limit: number) => deletion.deleteOldest(name, before, limit)
   return {
     zones: withStoreErrors(storedZones(db)),
     claims: withStoreErrors(storedClaims(db)),

@@ -16,7 +16,7 @@ import { ANSWER_TIMEOUTS, type ModelConfig } from './config.ts'
 /** In a server's error, these words blame the reasoning setting. */
 export const ABOUT_REASONING = /reasoning|think/i
 
-export interface Tokens {
+export interface TokenUsage {
   readonly input: number
   /** The input tokens that the server had cached, if the server reports them. */
   readonly cached: number
@@ -24,9 +24,9 @@ export interface Tokens {
 }
 
 export type Completion<T> =
-  | { readonly outcome: 'answered'; readonly value: T; readonly tokens: Tokens }
+  | { readonly outcome: 'answered'; readonly value: T; readonly tokens: TokenUsage }
   /** The reply doesn't fit the schema. It may have run into the limit on its length, or have gone on reasoning. */
-  | { readonly outcome: 'unusable'; readonly tokens: Tokens; readonly isCutOff: boolean }
+  | { readonly outcome: 'unusable'; readonly tokens: TokenUsage; readonly isCutOff: boolean }
   /** `reason` is an HTTP status or a system's error code. The server's `message` may quote the request, so it must never be logged. */
   | {
       readonly outcome: 'timeout' | 'error'
@@ -83,7 +83,7 @@ function needsCacheBreakpoint({ provider, name }: ModelConfig): boolean {
   return provider === 'openai' && (major > 5 || (major === 5 && minor >= 6))
 }
 
-const countTokens = (usage?: LanguageModelUsage): Tokens => ({
+const countTokens = (usage?: LanguageModelUsage): TokenUsage => ({
   input: usage?.inputTokens ?? 0,
   cached: usage?.inputTokenDetails.cacheReadTokens ?? 0,
   output: usage?.outputTokens ?? 0,

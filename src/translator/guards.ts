@@ -5,7 +5,7 @@ import type { Subcommand } from '../declarations/command.ts'
 import type { Option } from '../declarations/option.ts'
 import { quoted } from '../declarations/refusal.ts'
 import { UNSAID } from '../declarations/subcommand.ts'
-import type { Clock, Scanned } from '../declarations/values.ts'
+import type { Clock, ScannedValue } from '../declarations/values.ts'
 import { distance } from '../format/distance.ts'
 import { withoutMentions } from '../format/mentions.ts'
 import { dueDayIn } from '../values/due-day.ts'
@@ -18,7 +18,7 @@ import { type Figure, findFigures, findZoneNames, matchesMessageFigure } from '.
 import { resolveOffsets, resolveRests, withOffsetsApart } from './offsets.ts'
 import { findQuote, isFarDay, isForeignDay, mayMean, readingText } from './quotes.ts'
 import {
-  type Checked,
+  type CheckedValue,
   isInEarlierMessages,
   isInLastExchange,
   isInMessage,
@@ -75,7 +75,12 @@ function isKnownWord(word: string, { message, words }: Sources): boolean {
  * read them from its quote, the value passes and the reply shows that reading. Otherwise somebody has to confirm the
  * value.
  */
-function checkFigures(name: string, { raw, quotedWords }: Proposal, subcommand: Subcommand, sources: Sources): Checked {
+function checkFigures(
+  name: string,
+  { raw, quotedWords }: Proposal,
+  subcommand: Subcommand,
+  sources: Sources,
+): CheckedValue {
   const { clock, clocks, message } = sources
   const { value, times, sums } = resolveOffsets(raw[name] ?? '', clocks[1])
   const quote = findQuote(quotedWords[name] ?? '', message)
@@ -129,7 +134,7 @@ const SHARE_OPTIONS = ['share', 'phase', 'phases', 'when', 'another']
 function mistakenSuccessRate(value: string, message: string): string | undefined {
   const failing = placeValues(resolveRests(value).value, true).filter(({ role }) => role === 'hit')
   const inMessage = failing.length > 0 ? placeValues(message, false).filter((each) => isShare(each.value)) : []
-  const isMistaken = (share: Scanned): boolean => {
+  const isMistaken = (share: ScannedValue): boolean => {
     const mentions = inMessage.filter((each) => each.value.value === share.value)
     const isRest = inMessage.some((each) => Math.abs(each.value.value + share.value - 1) < 1e-9)
     return share.value < 1 && !isRest && mentions.length > 0 && mentions.every(({ role }) => role === 'spared')
@@ -137,7 +142,7 @@ function mistakenSuccessRate(value: string, message: string): string | undefined
   return failing.find((each) => isMistaken(each.value))?.value.text
 }
 
-function checkValue(name: string, proposal: Proposal, subcommand: Subcommand, sources: Sources): Checked {
+function checkValue(name: string, proposal: Proposal, subcommand: Subcommand, sources: Sources): CheckedValue {
   const value = proposal.raw[name] ?? ''
   const option = Object.hasOwn(subcommand.options, name) ? subcommand.options[name] : undefined
   if (!option) return { fault: `there's no option "${name}"` }
@@ -219,7 +224,7 @@ export function carriedOverValues(call: Call, sources: Sources): string[] {
 }
 
 /** A whole number that stands alone, and is neither a status code nor a year. */
-const isBareCount = ({ kind, text, value, from }: Scanned, message: string): boolean =>
+const isBareCount = ({ kind, text, value, from }: ScannedValue, message: string): boolean =>
   kind === 'number' &&
   Number.isInteger(value) &&
   /^(?![45]\d\d$|20\d\d$)[\d,.]+(?:[kKM]| \w+)?$/.test(text) &&
@@ -235,15 +240,15 @@ export function unusedValues(calls: readonly Call[], shown: string, sources: Sou
   const { message, messageFigures, clock } = sources
   const used = callFigures(calls, clock)
   const hasCounts = calculates && calls.some(countsEvents)
-  const matters = (value: Scanned): boolean =>
+  const matters = (value: ScannedValue): boolean =>
     (isTimed(value) || isShare(value) || (hasCounts && isBareCount(value, message))) && /\d/.test(value.text)
   if (!calculates && !used.some(({ of }) => matters(of))) return []
   const isAccountedFor = (figure: Figure): boolean =>
     used.some((each) => matchesMessageFigure(each, figure)) ||
     (!calculates && figure.kind !== 'day' && isInRecord(figure, sources))
   // A value that the reply quotes in a reading or a question isn't ignored.
-  const isRead = ({ text }: Scanned): boolean => shown.includes(text)
-  const isUsed = (value: Scanned): boolean =>
+  const isRead = ({ text }: ScannedValue): boolean => shown.includes(text)
+  const isUsed = (value: ScannedValue): boolean =>
     isRead(value) ||
     messageFigures.some((figure) => figure.of.from < value.to && value.from < figure.of.to && isAccountedFor(figure))
   return valuesIn(withoutDenied(message)).flatMap((value) => (matters(value) && !isUsed(value) ? value.text : []))

@@ -12,7 +12,7 @@ import { keywords } from '../values/review/keywords.ts'
 import { linesToKeep } from '../values/review/labels.ts'
 import { clausesAt, findExactly, isCause, mayMislead, statesDenied, stemsIn } from '../values/review/quoting.ts'
 import { isAboutLine } from './proposals.ts'
-import type { Checked, Proposal, Sources } from './sources.ts'
+import type { CheckedValue, Proposal, Sources } from './sources.ts'
 import { knownFigures } from './writing/figures.ts'
 
 const SEGMENTER = new Intl.Segmenter(undefined, { granularity: 'word' })
@@ -55,7 +55,7 @@ function isSplit(typed: string, kind: string, sources: Sources): boolean {
 }
 
 /** Checks a line in the model's words against all that people have written. */
-function checkWording(value: string, sources: Sources): Checked {
+function checkWording(value: string, sources: Sources): CheckedValue {
   const written = [sources.message, ...sources.messages, ...sources.offered, ...sources.lines.values()].join('\n')
   const facts = [written, sources.writer, ...sources.record].join('\n')
   const pointers = (text: string): string[] => [ADDRESS, MENTION, /@\w+/g].flatMap((each) => text.match(each) ?? [])
@@ -70,12 +70,12 @@ function checkWording(value: string, sources: Sources): Checked {
   return overlap(value, written) > 0 ? worded : { ...worded, doubt: "I can't find these words in this thread." }
 }
 
-function checkLine(value: string, kind: string, originals: readonly string[], sources: Sources): Checked {
+function checkLine(value: string, kind: string, originals: readonly string[], sources: Sources): CheckedValue {
   const copied = findCopied(value, [...originals, ...sources.messages])
   const typed = copied ? undefined : labelledOriginal(value, kind, sources)
   if (typed && !isSplit(typed, kind, sources)) return { value: typed, wording: 'quote' }
   const isQuote = copied && !mayMislead(copied.exact, copied.clauses, kind)
-  const checked: Checked = isQuote
+  const checked: CheckedValue = isQuote
     ? { value: copied.exact, wording: 'quote' }
     : checkWording(copied?.exact ?? value, sources)
   const isDenied = isCause(kind) && statesDenied(value, sources.message)
@@ -88,7 +88,7 @@ function checkCopy(
   extent: 'exact' | 'clauses',
   originals: readonly string[],
   sources: Sources,
-): Checked {
+): CheckedValue {
   function copyFrom(texts: readonly string[]): string | undefined {
     const copy = (piece: string): string | undefined => findCopied(piece, texts)?.[extent]
     const lines = value.split('\n').map((line) => line.split('; ').map(copy))
@@ -106,7 +106,7 @@ function checkCopy(
   return { fault: 'a text must be copied word for word from the message, or from the line that it changes' }
 }
 
-export function checkText(name: string, proposal: Proposal, sources: Sources): Checked {
+export function checkText(name: string, proposal: Proposal, sources: Sources): CheckedValue {
   const { raw } = proposal
   const given = raw[name] ?? ''
   const isVerbatim = sources.message.includes(given)

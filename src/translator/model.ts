@@ -6,7 +6,7 @@ import { z } from 'zod'
 import type { Event } from '../declarations/adapter.ts'
 import type { Commands } from '../declarations/command.ts'
 import type { Asker } from '../declarations/context.ts'
-import type { Model, ModelRequest, Picking, WithModel } from '../declarations/model.ts'
+import type { Model, ModelRequest, PickTask, WithModel } from '../declarations/model.ts'
 import { mention, replaceMentions } from '../format/mentions.ts'
 import { isListed } from '../runtime/config.ts'
 import { within } from '../runtime/timeout.ts'
@@ -59,7 +59,7 @@ function pickRequest({
   copies = {},
   items,
   about,
-}: Picking<string, string>): ModelRequest<Record<string, number[] | string>> {
+}: PickTask<string, string>): ModelRequest<Record<string, number[] | string>> {
   const names = Object.keys(roles)
   const texts = Object.keys(copies)
   const empty = [...names.map((name) => `"${name}":[]`), ...texts.map((name) => `"${name}":""`)]

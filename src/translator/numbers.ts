@@ -3,7 +3,7 @@
 // It compares values and not digits, so "four nines" is 99.99, "0100" is 01:00, and "75% were fine" allows 25%.
 
 import { unlessRefused } from '../declarations/refusal.ts'
-import type { Clock, Scanned } from '../declarations/values.ts'
+import type { Clock, ScannedValue } from '../declarations/values.ts'
 import { minutesOf } from '../values/clock-time.ts'
 import { dayOf, monthOf } from '../values/day.ts'
 import { exact, numberOf } from '../values/scan/numbers.ts'
@@ -19,14 +19,14 @@ export interface Figure {
   readonly value: number | string
   /** The number that stands before its unit. */
   readonly written?: number
-  readonly of: Scanned
+  readonly of: ScannedValue
 }
 
 const UNIT = /(?<!\d[ -]?)\b(?:daily|(?:minute|hour|day|week|month|quarter|year)(?:ly)?)\b/gi
 const SHARES = ['percent', 'nines', 'part']
-const NOWHERE: Scanned = { kind: 'number', from: 0, to: 0, text: '', value: Number.NaN }
+const NOWHERE: ScannedValue = { kind: 'number', from: 0, to: 0, text: '', value: Number.NaN }
 
-function partOfTime(name: string, text: string, of: Scanned, clock: Clock): Figure[] {
+function partOfTime(name: string, text: string, of: ScannedValue, clock: Clock): Figure[] {
   if (/time$/i.test(name)) return [{ kind: 'time', value: minutesOf(text), of }]
   if (/day$/i.test(name)) return [{ kind: 'day', value: String(dayOf(text, clock) ?? text), of }]
   if (/zone$/i.test(name)) return [{ kind: 'zone', value: unlessRefused(() => readZone(text, clock.zone)) ?? text, of }]
@@ -36,7 +36,7 @@ function partOfTime(name: string, text: string, of: Scanned, clock: Clock): Figu
   return ['which', 'unit'].includes(name) ? [] : [{ kind: name, value: text, of }]
 }
 
-function splitIntoFigures(of: Scanned, clock: Clock): Figure[] {
+function splitIntoFigures(of: ScannedValue, clock: Clock): Figure[] {
   const { kind, value, text, parts = {} } = of
   if (kind === 'day') return partOfTime(kind, text, of, clock)
   if (['time', 'range', 'period'].includes(kind))
@@ -48,7 +48,7 @@ function splitIntoFigures(of: Scanned, clock: Clock): Figure[] {
 }
 
 /** The IANA names in a text. */
-export const findZoneNames = (text: string): Scanned[] =>
+export const findZoneNames = (text: string): ScannedValue[] =>
   [...text.matchAll(/\b(?:UTC|[A-Z][a-z]+(?:\/[A-Z][\w-]+){1,2})\b/g)]
     .filter(([name]) => zoneNamed(name))
     .map(({ 0: name, index }) => ({ ...NOWHERE, from: index, to: index + name.length, text: name }))
@@ -63,7 +63,7 @@ export function findFigures(text: string, clock: Clock): Figure[] {
 }
 
 /** Lists the days that our own parsers put a time or a range on, such as both sides of midnight. */
-function possibleDays({ kind, parts = {} }: Scanned, clock: Clock): string[] {
+function possibleDays({ kind, parts = {} }: ScannedValue, clock: Clock): string[] {
   const instants = unlessRefused(() =>
     kind === 'range' ? Object.values(readRange(parts, clock)) : kind === 'time' ? [readTime(parts, clock)] : [],
   )

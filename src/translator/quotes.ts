@@ -2,7 +2,7 @@
 //
 // A model reads "yday" and "half past one" better than we do. A quote can't prove that it read them right, so the reading is shown.
 
-import type { Clock, Scanned } from '../declarations/values.ts'
+import type { Clock, ScannedValue } from '../declarations/values.ts'
 import { listText } from '../format/text.ts'
 import { timeOfDayText } from '../values/clock-time.ts'
 import { isoDay, todayOf } from '../values/day.ts'
@@ -40,7 +40,7 @@ export function findQuote(quote: string, message: string): string | undefined {
 }
 
 /** Whether our parsers are sure of a value. They aren't of a bare number, of "a couple of hours", or of "13h20" (a length or a time). */
-const isBeyondDoubt = ({ kind, value, text }: Scanned): boolean =>
+const isBeyondDoubt = ({ kind, value, text }: ScannedValue): boolean =>
   ['time', 'range'].includes(kind) || (kind !== 'number' && !Number.isNaN(value) && !/^\d\d?h\d\d$/i.test(text))
 
 /** Two days may be the same if their weekday or their day of the month is, since "Tues" names no week and "the 19th" no month. */

@@ -96,6 +96,6 @@ export const isVerified = (figure: Figure, option: string, sources: Sources): bo
   isInMessage(figure, sources) || isInRecord(figure, sources) || isImplied(figure, option, sources.clocks)
 
 /** The result for one value. A `reading` is shown with the reply, a `doubt` has to be confirmed first, and a `fault` refuses the value. */
-export type Checked =
+export type CheckedValue =
   | { readonly value: string; readonly reading?: string; readonly doubt?: string; readonly wording?: Wording }
   | { readonly fault: string }

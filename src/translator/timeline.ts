@@ -9,7 +9,7 @@ import { minutesOf } from '../values/clock-time.ts'
 import { findMentions, percentHit } from '../values/mentions.ts'
 import { linesToKeep } from '../values/review/labels.ts'
 import { repeatsLine } from '../values/review/quoting.ts'
-import type { Entry, Layout } from '../values/timeline/layout.ts'
+import type { Layout, TimelineEntry } from '../values/timeline/layout.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { overlap } from './kept-text.ts'
 import { findFigures } from './numbers.ts'
@@ -22,8 +22,8 @@ const TIMES = ['when', 'phases', 'start', 'end']
 const HALF_DAY = 720
 
 /** For each time in a value, the pasted lines at that time. "4:20" may be in the afternoon. */
-function entriesAt(value: string, { entries }: Layout, clock: Clock): Entry[][] {
-  const minuteOf = ({ stamp }: Entry): number => Math.floor(minutesOf(stamp.time) + (stamp.later ?? 0) / 60)
+function entriesAt(value: string, { entries }: Layout, clock: Clock): TimelineEntry[][] {
+  const minuteOf = ({ stamp }: TimelineEntry): number => Math.floor(minutesOf(stamp.time) + (stamp.later ?? 0) / 60)
   return findFigures(resolveOffsets(value, clock).value, clock)
     .filter(({ kind }) => kind === 'time')
     .map((time) => entries.filter((entry) => (minuteOf(entry) - Math.floor(Number(time.value))) % HALF_DAY === 0))
@@ -34,7 +34,7 @@ export function isKeptByPaste(call: Call, message: string, layout: Layout, clock
   const { kind = 'timeline', text = '', time = text } = call.raw
   if (callName(call) !== 'slo note' || kind !== 'timeline') return false
   const [pasted = layout.entries.filter((entry) => overlap(text, entry.text) >= 0.5)] = entriesAt(time, layout, clock)
-  const isTidier = (entry: Entry): boolean => repeatsLine(text, entry.text) && !repeatsLine(entry.text, text)
+  const isTidier = (entry: TimelineEntry): boolean => repeatsLine(text, entry.text) && !repeatsLine(entry.text, text)
   const isOtherEvent = overlap(text, message) >= 0.5 && pasted.every((entry) => overlap(text, entry.text) === 0)
   return pasted.length > 0 && !isOtherEvent && !(call.raw.time && pasted.some(isTidier))
 }

@@ -31,7 +31,7 @@ import {
   withFirstNamed,
 } from './subcommand-names.ts'
 import { type Label, labelsIn, tokenize } from './tokenize.ts'
-import { findMistypedValue, type Mistyped, refuseMistyped, unreadWords } from './typos.ts'
+import { findMistypedValue, type MistypedValue, refuseMistyped, unreadWords } from './typos.ts'
 
 /** The name under which a command stands in menus: `COMMAND_PREFIX` and its own. */
 export const menuName = (name: string, prefix: string): string => `${prefix}${name}`
@@ -46,7 +46,7 @@ interface Line {
 }
 
 /** A call, and the words of its line that are no value. */
-interface Made {
+interface ParsedLine {
   readonly call: Call
   readonly left: string
 }
@@ -102,7 +102,7 @@ const danglingSign = (left: string, subcommand: Subcommand | undefined): Refusal
 /** The line of a text with the number that was probably meant, if that has all that it needs; else one that works. */
 export function lineMended(
   text: string,
-  { text: given, near }: Mistyped,
+  { text: given, near }: MistypedValue,
   call: Call,
   commands: Commands,
   read: (text: string) => Call | undefined,
@@ -119,7 +119,7 @@ export function lineMended(
   }
 }
 
-function readCall(text: string, commands: Commands, prefix: string): Made | undefined {
+function readCall(text: string, commands: Commands, prefix: string): ParsedLine | undefined {
   const match = /^\s*(\/?)([\p{L}\p{N}-]+)(?:\s+([\s\S]*))?$/u.exec(text)
   if (!match) return undefined
   const [, slash, first = '', rest = ''] = match
@@ -165,7 +165,7 @@ function unknownCommand(word: string, commands: Commands, prefix: string): Refus
 }
 
 /** `/nines` alone, one of its subcommands, another command, or (undefined) a sentence. */
-function readHome(home: Command, rest: string, commands: Commands, slash: boolean): Made | undefined {
+function readHome(home: Command, rest: string, commands: Commands, slash: boolean): ParsedLine | undefined {
   const [, word = '', after = ''] = /^\s*\/?(\S*)\s*([\s\S]*)$/.exec(rest) ?? []
   if (word === '') return slash ? toParsedLine(home.name, home.usual) : undefined
   const form = word.toLowerCase()
@@ -181,12 +181,16 @@ function readHome(home: Command, rest: string, commands: Commands, slash: boolea
   return other ? readSubcommand(other, after, commands) : undefined
 }
 
-const toParsedLine = (command: string, form: string, { raw, left }: ParsedOptions = { raw: {}, left: '' }): Made => ({
+const toParsedLine = (
+  command: string,
+  form: string,
+  { raw, left }: ParsedOptions = { raw: {}, left: '' },
+): ParsedLine => ({
   call: { command, form, raw },
   left,
 })
 
-function readSubcommand(command: Command, given: string, commands: Commands): Made {
+function readSubcommand(command: Command, given: string, commands: Commands): ParsedLine {
   if (command.reads && given.trim() !== '')
     return toParsedLine(command.name, UNREAD, { raw: { text: given.trim() }, left: '' })
   const rest = command.picks === undefined ? given : withoutNames(command.picks, given)

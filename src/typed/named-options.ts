@@ -13,7 +13,7 @@ import { isSlip } from './subcommand-names.ts'
 import { type Label, labelsIn, type NamedValue, tokenize } from './tokenize.ts'
 
 /** Words of a line that have no name. */
-export interface Unnamed {
+export interface UnnamedWords {
   readonly text: string
   /** The options that the rest of the line gives. */
   readonly given: Raw
@@ -24,7 +24,7 @@ export interface Unnamed {
 export interface Grammar {
   readonly subcommand: Subcommand
   /** Throws a Refusal with the code `left-over` for a tail that is no value of the subcommand. */
-  readUnnamed(words: Unnamed): Call
+  readUnnamed(words: UnnamedWords): Call
   /** Whether a label that has an option's name is that option. */
   isOption(label: Label): boolean
   /** The words without a name are a text, which may look like anything. */
@@ -251,7 +251,7 @@ function callOf(line: Line, grammar: Grammar): Call {
 }
 
 /** The text of a tail. Throws a Refusal if the subcommand has no place for it. Any other doubt may pass once the lead is read with it. */
-function placeable(tail: Unnamed, grammar: Grammar): string {
+function placeable(tail: UnnamedWords, grammar: Grammar): string {
   try {
     grammar.readUnnamed(tail)
   } catch (error) {

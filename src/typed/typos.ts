@@ -19,7 +19,7 @@ interface TypoReason {
   readonly near?: string
 }
 
-export interface Mistyped extends TypoReason {
+export interface MistypedValue extends TypoReason {
   /** What is to be mended; and the word that it is a part of, as it was typed. */
   readonly text: string
   readonly shown: string
@@ -67,7 +67,7 @@ function guessQuantity(token: string): string | undefined {
  * @param left what is left of the text without its values
  * @param all whether any word that begins with a digit is meant as a value, as on a typed line; in plain words only what looks like one
  */
-export function findMistypedValue(given: string, left: string, all: boolean): Mistyped | undefined {
+export function findMistypedValue(given: string, left: string, all: boolean): MistypedValue | undefined {
   if (!/\p{N}/u.test(left)) return undefined
   const typed = given.match(TOKEN)?.map((each) => each.replace(EDGES, '')) ?? []
   const alone = new Set(typed)
@@ -112,7 +112,7 @@ function faultOf(text: string, isRest: boolean, all: boolean): TypoReason | unde
 }
 
 /** Says what could not be read and what is probably meant. The example holds that, where it is given. */
-export function refuseMistyped({ shown, near, why, expects }: Mistyped, example: string): Refusal {
+export function refuseMistyped({ shown, near, why, expects }: MistypedValue, example: string): Refusal {
   const hint = near === undefined ? ` I need ${expects}.` : ` Did you mean ${near}?`
   return new Refusal('unread-number', `${quoted(shown)} ${why}.${hint}`, example)
 }

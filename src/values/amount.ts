@@ -1,6 +1,6 @@
 // Parses simple amounts: durations, shares, counts, rates and sizes. Each kind declares the quantities it takes and their labels.
 
-import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
+import type { Spot, ValueKind, ValueSource } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { countText } from '../format/numbers.ts'
@@ -36,7 +36,7 @@ interface Taking<T> {
   /** The value of a quantity; undefined where it is of another kind. */
   take(quantity: Quantity): T | undefined
   /** Whether to look for such a quantity in this text. Always, by default. */
-  fits?(quantity: Quantity, passage: Passage): boolean
+  fits?(quantity: Quantity, passage: ValueSource): boolean
   /** What is wrong with a value of the right kind, said after it: "is negative." */
   fault?(value: T): string | undefined
   /** The units that a bare number may have been meant to have. */
@@ -47,7 +47,7 @@ interface Taking<T> {
 export function amount<T>(spec: AmountSpec, given: Taking<T>): ValueKind<T> {
   const taking = { ...given, expects: spec.expects ?? given.expects }
   const isOther = spec.not && labelMatcher(spec.not)
-  const takes = (each: Quantity, passage: Passage): boolean =>
+  const takes = (each: Quantity, passage: ValueSource): boolean =>
     taking.take(each) !== undefined && (taking.fits?.(each, passage) ?? true) && !isOther?.(passage, each)
   const words = patternOf(spec)
   const known = words !== ''

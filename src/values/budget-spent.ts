@@ -1,6 +1,6 @@
 // Parses how much of a budget is spent ("60% used", "10m left", "a fifth") and how much of its window has passed ("after 10 days").
 
-import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
+import type { Spot, ValueKind, ValueSource } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { compare, complement, mul, ONE, type Ratio, ratio } from '../math/rational.ts'
 import { refuseLeftOver } from './left-over.ts'
@@ -84,7 +84,7 @@ export const budgetPart: ValueKind<Ratio> = {
   example: PART_EXAMPLE,
   words: 'spends?|spending|spent|uses?|used|burns?|burned|budget|up',
   likely: ['2%', '5%', '10%'],
-  spot(passage: Passage): Spot[] {
+  spot(passage: ValueSource): Spot[] {
     const found = passage.quantities.find((each) => {
       const { before, after } = wordsAround(passage, each)
       return shareOf(each) && (PART_BEFORE.test(before) || PART_AFTER.test(after))
@@ -106,7 +106,7 @@ const BUDGET = /^[\s-]*(?:error )?budget(?!\p{L})/iu
 /** The window, which is the length that is said of the budget where there are two: "10% of a 30d budget in 3d". */
 export const windowOfBudget: ValueKind<Window> = {
   ...windowOfRate,
-  spot(passage: Passage) {
+  spot(passage: ValueSource) {
     const found = passage.quantities.find(
       (each) => each.kind === 'duration' && BUDGET.test(passage.text.slice(each.to)),
     )
@@ -133,7 +133,7 @@ export const gone: ValueKind<Gone> = {
   early: true,
   words: 'gone|passed|elapsed|into|so far|after|half ?way',
   likely: ['7d', '15d', 'half'],
-  spot(passage: Passage): Spot[] {
+  spot(passage: ValueSource): Spot[] {
     const halfway = HALFWAY.exec(passage.text)
     if (halfway) return spotOfMatch(halfway, 'half')
     const found = passage.quantities.find((each) => {

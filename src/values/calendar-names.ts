@@ -1,10 +1,10 @@
 // Names the periods of the calendar as the options read them: "2026-11", "2026-Q3", "2026-W46", "this month".
 
-import type { Clock, Scanned } from '../declarations/values.ts'
+import type { Clock, ScannedValue } from '../declarations/values.ts'
 import { calendarDay, dayOf, MONTH_IN, monthOf, todayOf } from './day.ts'
 import { secondsOf } from './scan/lengths.ts'
 
-type Parts = NonNullable<Scanned['parts']>
+type Parts = NonNullable<ScannedValue['parts']>
 
 /** The week, month, quarter or year that holds a day, or the one so many before it. */
 export function calendarName(unit: string, day: Temporal.PlainDate, back = 0): string {

@@ -1,6 +1,6 @@
 // Parses special kinds of outages: downtime for an SLA, planned maintenance, and failed requests without a total.
 
-import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
+import type { Spot, ValueKind, ValueSource } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Quantity } from '../declarations/values.ts'
 import type { Ratio } from '../math/rational.ts'
@@ -60,7 +60,7 @@ const AFTER =
 const LEFT_OUT =
   /(?<!\p{L})(?:planned|scheduled|announced|exclud\p{L}*|without|not count\p{L}*|n['’]t count|not count)/iu
 
-const isPlanned = (passage: Passage, quantity: Quantity): boolean => {
+const isPlanned = (passage: ValueSource, quantity: Quantity): boolean => {
   const { before, after } = wordsAround(passage, quantity)
   return isTime(quantity) && (BEFORE.test(before) || AFTER.test(after))
 }
@@ -76,9 +76,9 @@ export const excluded: ValueKind<readonly ParsedOutage[]> = {
 }
 
 /** `refusal` asks for the total, for where it isn't said. */
-export type Failed = { readonly basis: 'failed'; readonly bad: Ratio; readonly refusal: Refusal }
+export type FailedRequests = { readonly basis: 'failed'; readonly bad: Ratio; readonly refusal: Refusal }
 
-export const outagesOrFailed: ValueKind<Outages | Failed> = {
+export const outagesOrFailed: ValueKind<Outages | FailedRequests> = {
   ...outages,
   read(text, context) {
     try {

@@ -3,7 +3,7 @@
 // A word between two values could label either, so all options are matched at once. Each value and each word is used only once, and the
 // matching with the closest labels wins.
 
-import type { Claim, Options, Passage, ValueKind, Wants } from '../declarations/option.ts'
+import type { Claim, Options, ValueKind, ValueSource, Wants } from '../declarations/option.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { BETWEEN, type Label, lazy, wordsAround } from './nearby-words.ts'
 import { matchesOf } from './scan/patterns.ts'
@@ -118,7 +118,7 @@ const MOST_VALUES = 40
 const MOST_CLAIMS = 3
 
 /** The value that its label gives to each option. */
-export function matchLabels(options: Options, passage: Passage): ReadonlyMap<string, Quantity> {
+export function matchLabels(options: Options, passage: ValueSource): ReadonlyMap<string, Quantity> {
   const values = passage.quantities.slice(0, MOST_VALUES)
   const near = { ...passage, quantities: values.filter((each) => !isOne(each)) }
   const rivals = Object.entries(options).map(([name, { kind }]) =>
@@ -155,7 +155,7 @@ export function matchLabels(options: Options, passage: Passage): ReadonlyMap<str
  * The unlabelled value of a sentence that can only be this option's. Order says nothing there, and a number that merely fits an optional
  * option is often something else: "would 10 retries from 100ms outlast a 60s failover" has no cap.
  */
-export function onlyFit(name: string, open: Options, passage: Passage): Quantity | undefined {
+export function onlyFit(name: string, open: Options, passage: ValueSource): Quantity | undefined {
   const { needed, kind: { wants } = {} } = open[name] ?? {}
   const [only, other] = passage.quantities.filter((each) => !isVague(each) && wants?.takes(each, passage))
   if (!only || other) return undefined

@@ -1,6 +1,6 @@
 // Finds a zone that stands apart from its clock time: "10:00-10:30 yesterday (KST)".
 
-import type { Scanned } from '../declarations/values.ts'
+import type { ScannedValue } from '../declarations/values.ts'
 import { AFTER_ZONE, LONGEST_ZONE } from './scan/respell.ts'
 import { ABBREVIATION, IANA_NAME, leadingPlace, UTC_OFFSET } from './time-zones.ts'
 
@@ -24,13 +24,13 @@ function leadingZone(text: string): { readonly name: string; readonly length: nu
   return name && isSure ? { name, length: length + Number(lead.endsWith('(') && text[length] === ')') } : undefined
 }
 
-const isClocked = ({ parts = {} }: Scanned): boolean => (parts.time ?? parts.fromTime) !== undefined
+const isClocked = ({ parts = {} }: ScannedValue): boolean => (parts.time ?? parts.fromTime) !== undefined
 /** The scanner takes the "Uhr" of "14:00 Uhr CET" for the zone, but it names none. */
-const hasZone = ({ parts = {} }: Scanned): boolean =>
+const hasZone = ({ parts = {} }: ScannedValue): boolean =>
   [parts.zone, parts.fromZone, parts.toZone].some((name) => name !== undefined && name.trim().toLowerCase() !== 'uhr')
 
 /** If no clock time has a zone, one that stands beside any value holds for all of them. That value then covers it. */
-export function withLooseZone(values: readonly Scanned[], text: string): readonly Scanned[] {
+export function withLooseZone(values: readonly ScannedValue[], text: string): readonly ScannedValue[] {
   const clocked = values.filter(isClocked)
   if (clocked.length === 0 || clocked.some(hasZone)) return values
   const [found] = values.flatMap((value, at) => {

@@ -4,7 +4,7 @@
 // value, and ask about the rest if it could change the figure: `english/left-over.ts` for a sentence, `timeline/left-over.ts` for a paste or
 // a document, and `features/slo/import/left-over.ts` for a table.
 
-import type { Scanned, ScannedKind, TextRange } from '../declarations/values.ts'
+import type { ScannedKind, ScannedValue, TextRange } from '../declarations/values.ts'
 import { type Placement, placeValues } from './outage/place.ts'
 import { AUDIENCE, type OutageRole, TROUBLE } from './outage/roles.ts'
 import { severitiesIn } from './review/severity.ts'
@@ -24,7 +24,7 @@ export interface Mention extends TextRange {
   readonly offset: number
   /** What it would be in the report of an outage. A severity and a name have neither. */
   readonly role?: OutageRole
-  readonly value?: Scanned
+  readonly value?: ScannedValue
 }
 
 const KINDS: Partial<Record<ScannedKind, MentionKind>> = {

@@ -1,6 +1,6 @@
 // Finds the words around a quantity that say what it measures. They reach to the next quantity, comma or "and".
 
-import { type Passage, TAKEN } from '../declarations/option.ts'
+import { TAKEN, type ValueSource } from '../declarations/option.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { matchesOf } from './scan/patterns.ts'
 
@@ -20,7 +20,7 @@ const REACH = 48
 const BREAK = new RegExp(String.raw`[,;\n()|>${TAKEN}]|[.?!](?=\s)|\s(?:and|then|but|plus)\s`, 'gi')
 
 /** The words before a quantity, back to what ends them; and those after. */
-export function wordsAround({ text, quantities }: Passage, quantity: Quantity): Words {
+export function wordsAround({ text, quantities }: ValueSource, quantity: Quantity): Words {
   // Quantities stand in order and do not overlap, so only its two neighbours matter.
   const at = quantityIndexAt(quantities, quantity.from)
   const isListed = quantities[at]?.from === quantity.from
@@ -88,7 +88,7 @@ export const patternOf = ({ before, after }: Label): string =>
   [before, after].filter((each) => each !== undefined).join('|')
 
 /** A test of whether a quantity is labelled so. */
-export function labelMatcher({ before, after }: Label): (passage: Passage, quantity: Quantity) => boolean {
+export function labelMatcher({ before, after }: Label): (passage: ValueSource, quantity: Quantity) => boolean {
   const [head, tail] = [
     before === undefined ? undefined : labelBeforePattern(before),
     after === undefined ? undefined : labelAfterPattern(after),

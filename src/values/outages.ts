@@ -1,20 +1,20 @@
 // The option for outages: durations or clock ranges, full or partial ("30%", "1 of 3 regions"), or counted in requests.
 
-import { type Passage, type Spot, TAKEN, type ValueKind } from '../declarations/option.ts'
+import { type Spot, TAKEN, type ValueKind, type ValueSource } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Clock, Quantity } from '../declarations/values.ts'
 import { equal, ONE, type Ratio, sum } from '../math/rational.ts'
 import { clockOf } from './asker-zone.ts'
 import { wordsAround } from './nearby-words.ts'
 import { buildOutages, textBetween } from './outage/build.ts'
-import { type Counted, inRequests, readCounted } from './outage/counts.ts'
+import { type EventCounts, inRequests, readCounted } from './outage/counts.ts'
 import {
   areRivals,
   asLength,
   bothOf,
   EXAMPLE,
   exactSeconds,
-  type Listed,
+  type ListedOutage,
   type ListedShare,
   listIn,
   sharesIn,
@@ -41,7 +41,7 @@ export interface ParsedOutage {
   readonly day?: string
 }
 
-export type Outages = { readonly basis: 'time'; readonly list: readonly ParsedOutage[] } | Counted
+export type Outages = { readonly basis: 'time'; readonly list: readonly ParsedOutage[] } | EventCounts
 
 const EXPECTS = 'outages such as 47m, 14:02-14:49, "30% for 20m", or requests: "8300 of 12M"'
 
@@ -54,17 +54,17 @@ const NOT_IMPACT_BEFORE =
   /(?:used|burned|burnt|spent|consumed|slo|sla|target)(?:\s+(?:up|of|is|about|already|was))*\s*$/iu
 
 /** Whether two neighbours may not simply add up. They're then taken as one, to be asked about. */
-function areUnclear({ text, origin }: Passage, one: Listed, next: Listed): boolean {
+function areUnclear({ text, origin }: ValueSource, one: ListedOutage, next: ListedOutage): boolean {
   if (areRivals(text, one, next)) return true
   const isOneList = origin === 'line' && ![TAKEN, ';'].some((sign) => textBetween(text, one, next).includes(sign))
   return isOneList && wordBetween(text, one, next) !== undefined
 }
 
-function spotRun(text: string, run: readonly Listed[]): Spot[] {
-  const [first, last] = [run[0], run.at(-1)] as [Listed, Listed]
+function spotRun(text: string, run: readonly ListedOutage[]): Spot[] {
+  const [first, last] = [run[0], run.at(-1)] as [ListedOutage, ListedOutage]
   const times = first === last ? first : bothOf(text, first, last)
   // The word of a gauge stays with its percentage, which is then asked about.
-  const shareBeside = ({ share }: Listed): ListedShare | undefined => {
+  const shareBeside = ({ share }: ListedOutage): ListedShare | undefined => {
     if (!share || overlap(share, times)) return undefined
     const gauge = gaugeAround(text, share)
     return gauge ? { ...share, ...gauge, text: text.slice(gauge.from, gauge.to) } : share
@@ -75,7 +75,7 @@ function spotRun(text: string, run: readonly Listed[]): Spot[] {
 }
 
 /** Each outage with its share. A length that only repeats a range is taken without a text. */
-function spotTimes(passage: Passage): Spot[] {
+function spotTimes(passage: ValueSource): Spot[] {
   const { text, quantities } = passage
   const times = quantities.filter(isTime).map((each) => {
     const range = each.kind === 'clock' && valuesIn(each.text).find(({ kind }) => kind === 'range')
@@ -87,7 +87,7 @@ function spotTimes(passage: Passage): Spot[] {
   })
   const shares = sharesIn(text, ofOutages, times)
   const { placed } = buildOutages({ text, times, shares, days: [], isList: true }, ANY_TIME)
-  const runs: Listed[][] = []
+  const runs: ListedOutage[][] = []
   for (const [at, each] of placed.entries()) {
     const last = placed[at - 1]
     if (last && areUnclear(passage, last, each)) runs.at(-1)?.push(each)
@@ -100,7 +100,7 @@ function spotTimes(passage: Passage): Spot[] {
 }
 
 /** A number that nothing else has claimed is asked for its unit. */
-const spotBare = (passage: Passage): Spot[] =>
+const spotBare = (passage: ValueSource): Spot[] =>
   passage.quantities
     .filter(
       (each) =>
@@ -116,7 +116,7 @@ const spotBare = (passage: Passage): Spot[] =>
 const MOST_NUMBERS = 8 * MOST_OUTAGES
 
 /** Undefined if the text has no times. What is asked back of one outage is offered with all the others. */
-export function parseListedOutages(text: string, clock: Clock): readonly Listed[] | undefined {
+export function parseListedOutages(text: string, clock: Clock): readonly ListedOutage[] | undefined {
   const quantities = quantitiesIn(text)
   const count = quantities.filter(isTime).length
   if (count > MOST_OUTAGES) throw tooMany(count)
@@ -138,7 +138,7 @@ export function parseListedOutages(text: string, clock: Clock): readonly Listed[
 }
 
 /** In "14:02-14:49;15:00-15:10;57m" the length may be the total or a third outage. With a share it's surely an outage. */
-function refuseSum(parts: readonly string[], lists: readonly (readonly Listed[])[]): void {
+function refuseSum(parts: readonly string[], lists: readonly (readonly ListedOutage[])[]): void {
   const ranges = lists.flat().filter(({ length }) => !length)
   const total = sum(ranges.map(exactSeconds))
   const at = lists.findIndex(([one, other]) => one?.length && !other && !one.share && equal(exactSeconds(one), total))
@@ -148,13 +148,13 @@ function refuseSum(parts: readonly string[], lists: readonly (readonly Listed[])
   throw new Refusal('mixed', `Is ${quoted(part)} the total of the others, or one more outage?`, EXAMPLE, likely)
 }
 
-function toParsedOutage(each: Listed): ParsedOutage {
+function toParsedOutage(each: ListedOutage): ParsedOutage {
   const { from, seconds, day } = each.outage
   const when = from === undefined ? day && { day } : { from, to: from + Math.round(seconds * 1000) }
   return { seconds: exactSeconds(each), impact: each.share?.impact ?? ONE, ...when }
 }
 
-export function absoluteOutageText(each: Listed): string {
+export function absoluteOutageText(each: ListedOutage): string {
   const { from, to, day } = toParsedOutage(each)
   const length = `${each.length?.text}${day ? ` on ${day}` : ''}`
   return withShare(each.share, from === undefined || to === undefined ? length : pinRange({ from, to }))

@@ -1,7 +1,7 @@
 // The period that a question means: "this month", "October", "yesterday", "the last 30 days", "since Monday".
 
 import type { Context } from '../declarations/context.ts'
-import type { Scanned, TextRange } from '../declarations/values.ts'
+import type { ScannedValue, TextRange } from '../declarations/values.ts'
 import { aboutText } from '../format/numbers.ts'
 import { ratio, toNumber } from '../math/rational.ts'
 import type { Ms } from '../store/schema.ts'
@@ -88,7 +88,7 @@ function namedPeriod(name: string, before: string): string {
 const CALENDAR = /^(?:a )?calendar/i
 
 /** Whether a length of time is the period that a question is about. */
-function isWindow({ text, value: seconds }: Scanned, before: string, after: string): boolean {
+function isWindow({ text, value: seconds }: ScannedValue, before: string, after: string): boolean {
   if (/^ (?:cert|ttl|token|retention)/i.test(after)) return false
   // "Our first in 200 days" isn't a window.
   if (/\b(?:first|worst|longest)(?: \w+)? (?:in|for) $/i.test(before) && valuesIn(before).some(isTimed)) return false
@@ -96,7 +96,7 @@ function isWindow({ text, value: seconds }: Scanned, before: string, after: stri
   return seconds >= 3600 && /\b(?:in|over) the (?:last|past) $/i.test(before)
 }
 
-function windowPeriod({ text, value: seconds }: Scanned): string | undefined {
+function windowPeriod({ text, value: seconds }: ScannedValue): string | undefined {
   if (CALENDAR.test(text)) return text.replace(/^a /i, '')
   // "Our monthly budget" is whatever month the SLO has.
   if (/^(?:the )?month(?:ly)?$/i.test(text)) return undefined

@@ -1,7 +1,7 @@
 // Turns what the scanner found into the exact values that options take. Neighbours that say one thing ("8,300 of 12M", "3 x 14m")
 // are joined, and digits inside names ("p99") are left out.
 
-import type { Placed, Quantity, Scanned } from '../declarations/values.ts'
+import type { AmountInText, Quantity, ScannedValue } from '../declarations/values.ts'
 import { add, compare, div, mul, neg, ONE, type Ratio, ratio } from '../math/rational.ts'
 import { cacheRecent } from '../runtime/recent.ts'
 import { UNIT, unitOf } from './scan/lengths.ts'
@@ -60,7 +60,7 @@ const textAfter = (text: string, to: number): string => text.slice(to, to + REAC
 const lengthOf = (pattern: RegExp, text: string): number => pattern.exec(text)?.[0].length ?? 0
 
 /** Not a part of a name, a version or a path. A window may follow its target after a slash: "99.9/30d". */
-function standsFree({ kind, from, to }: Placed, text: string): boolean {
+function standsFree({ kind, from, to }: AmountInText, text: string): boolean {
   const ahead = text.slice(Math.max(0, from - 4), from)
   if (kind === 'clock' || (kind === 'duration' && /\d\s?%?\/$/.test(ahead))) return true
   // "40m@25%" is an outage and its share.
@@ -75,7 +75,7 @@ const FRACTION = /^.*?(?:half|½|third|quarter|th)s?\b/i
 const AFTER_FRACTION =
   /^\s*(?:$|[;,)\d]|(?:of|the|our|all|used|gone|left|spent|remaining|burned|for|users|traffic|requests|customers|down|loaded|busy|free|spare|headroom|is|utili[sz]ed)\b)/i
 
-function parseValue(token: Scanned, text: string): Placed | undefined {
+function parseValue(token: ScannedValue, text: string): AmountInText | undefined {
   const { kind, from, to, amount, parts = {} } = token
   if (kind === 'range') return parseRange(token, text)
   if (kind === 'time') return parseTime(token, text)
@@ -112,7 +112,7 @@ function withSign(amount: Ratio, from: number, text: string): { amount: Ratio; f
   return { amount: minus ? neg(amount) : amount, from: from - minus }
 }
 
-const parseRange = ({ from, to }: Scanned, text: string): Placed => ({
+const parseRange = ({ from, to }: ScannedValue, text: string): AmountInText => ({
   kind: 'clock',
   from: from - lengthOf(/\b(?:from|between|started|began)(?: at)? $/i, textBefore(text, from)),
   // A zone that doesn't exist belongs to the range too, so that it's refused.
@@ -120,7 +120,7 @@ const parseRange = ({ from, to }: Scanned, text: string): Placed => ({
 })
 
 /** Without "at", am, pm or a zone, "1:30" may be a length as well as a time. */
-function parseTime(token: Scanned, text: string): Placed | undefined {
+function parseTime(token: ScannedValue, text: string): AmountInText | undefined {
   const { time = '', zone = '' } = token.parts ?? {}
   const start = token.from + token.text.indexOf(time)
   const at = lengthOf(/(?:\bat |@ ?)$/i, textBefore(text, start))
@@ -129,20 +129,24 @@ function parseTime(token: Scanned, text: string): Placed | undefined {
   return /\d/.test(time) ? { kind: 'time', from: start - at, to: start + time.length + zone.length } : undefined
 }
 
-function parseNines({ from, to, parts = {} }: Scanned, share: Ratio): Placed {
+function parseNines({ from, to, parts = {} }: ScannedValue, share: Ratio): AmountInText {
   const nines = parts.five === undefined ? readNumber(parts.count ?? '') : undefined
   if (!nines) return { kind: 'percent', share, from, to }
   return { kind: 'nines', nines: parts.half ? add(nines, ratio(1, 2)) : nines, from, to }
 }
 
-function parseFraction({ from, text: written }: Scanned, share: Ratio, text: string): Placed | undefined {
+function parseFraction({ from, text: written }: ScannedValue, share: Ratio, text: string): AmountInText | undefined {
   const to = from + lengthOf(FRACTION, written)
   const isShare = share.n > 1n || AFTER_FRACTION.test(textAfter(text, to))
   return to > from && isShare ? { kind: 'fraction', share, from, to } : undefined
 }
 
 /** "3x" is a factor. Anything else is a plain number, and the word in "3 times" or "500 EUR" is left as a label. */
-function parseCount({ kind, from, to, text: written }: Scanned, amount: Ratio, text: string): Placed | undefined {
+function parseCount(
+  { kind, from, to, text: written }: ScannedValue,
+  amount: Ratio,
+  text: string,
+): AmountInText | undefined {
   if (kind === 'times' && /^[x×]|[x×]$/i.test(written)) return { kind, count: amount, from, to }
   const number = kind === 'number' && /\d/.test(written) ? written : written.slice(0, lengthOf(FIRST_NUMBER, written))
   if (!number) return undefined
@@ -152,7 +156,7 @@ function parseCount({ kind, from, to, text: written }: Scanned, amount: Ratio, t
 }
 
 /** The numbers in "day 20" or "€800" are still there for an option to take, so none is dropped in silence. */
-function numbersIn({ kind, from, text }: Scanned): Placed[] {
+function numbersIn({ kind, from, text }: ScannedValue): AmountInText[] {
   if (kind !== 'day' && kind !== 'period' && kind !== 'money') return []
   return matchesOf(text, /(?<=^|[\s€£])\d[\d.,']*(?<=\d)[kKM]?(?![^\s,])/g).flatMap(({ 0: digits, index }) => {
     const value = readNumber(digits)
@@ -171,7 +175,7 @@ const PER = pattern(
 )
 
 /** "250 requests a second", "14.4x 30d" */
-function withUnit(count: Placed, text: string, end: number): Placed | undefined {
+function withUnit(count: AmountInText, text: string, end: number): AmountInText | undefined {
   if (count.kind !== 'number') return undefined
   const times = lengthOf(/^\s?[x×](?= )/i, textAfter(text, count.to))
   if (times > 0 && (times === 1 || count.value.d === 1n))
@@ -188,15 +192,15 @@ function withUnit(count: Placed, text: string, end: number): Placed | undefined 
 
 /** Two values and the words before, between and after them. */
 interface Pair {
-  readonly a: Placed
-  readonly b: Placed
+  readonly a: AmountInText
+  readonly b: AmountInText
   readonly ahead: string
   readonly gap: string
   readonly behind: string
 }
 
 /** @param end where the quantity before them ends */
-function joinPair(a: Placed, b: Placed, text: string, end: number): Placed | undefined {
+function joinPair(a: AmountInText, b: AmountInText, text: string, end: number): AmountInText | undefined {
   if (b.from - a.to > REACH) return undefined
   const ahead = text.slice(Math.max(end, a.from - REACH), a.from)
   const pair = { a, b, ahead, gap: text.slice(a.to, b.from), behind: textAfter(text, b.to) }
@@ -221,7 +225,7 @@ export const isOneIn = (count: number, gap: string, behind: string): boolean =>
   !/^ (?!was|has)\p{L}+s\b/u.test(behind)
 
 /** "12 of 5000", "1 in 500 requests", "45 failed calls in 60000" */
-function partOfWhole({ a, b, gap, behind }: Pair): Placed | undefined {
+function partOfWhole({ a, b, gap, behind }: Pair): AmountInText | undefined {
   if (a.kind !== 'number' || b.kind !== 'number' || a.value.d * b.value.d !== 1n || /^[\p{L}_]/u.test(behind))
     return undefined
   const [part, whole] = [a.value.n, b.value.n]
@@ -248,8 +252,8 @@ const PAYS =
 const PAID = /^\s*(?:(?:service )?credits?|back|refund|of the bill|off)\b/i
 
 /** "10% back below 99.9", "below 99.9 we get 10%" */
-function creditTier({ a, b, ahead, gap, behind }: Pair): Placed | undefined {
-  const tier = (limit: Placed, credit: Ratio, from: number, to: number): Placed | undefined => {
+function creditTier({ a, b, ahead, gap, behind }: Pair): AmountInText | undefined {
+  const tier = (limit: AmountInText, credit: Ratio, from: number, to: number): AmountInText | undefined => {
     const below = limit.kind === 'percent' ? limit.share : limit.kind === 'number' ? div(limit.value, ratio(100)) : ONE
     // No agreement has a tier under 90%, so "75% under 80" is about something else.
     const fits = compare(below, ratio(9, 10)) >= 0 && compare(below, ONE) < 0 && compare(credit, ONE) <= 0
@@ -271,7 +275,7 @@ function listsMore(behind: string): boolean {
 }
 
 /** "3 x 14m", "two outages of 14 minutes", "two 14 minute outages": all of them together. */
-function multiplyLength({ a, b, gap, behind }: Pair): Placed | undefined {
+function multiplyLength({ a, b, gap, behind }: Pair): AmountInText | undefined {
   if (a.kind !== 'number' || b.kind !== 'duration' || a.value.d !== 1n || a.value.n < 0n || a.value.n > 999n)
     return undefined
   const isRepeated =

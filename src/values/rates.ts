@@ -1,6 +1,6 @@
 // Parses rates: throughput, bandwidth, burn rates ("14.4x") and traffic ("2M a month"). In a typed command a bare throughput is per second.
 
-import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
+import type { Spot, ValueKind, ValueSource } from '../declarations/option.ts'
 import { abs, compare, mul, ONE, type Ratio, ratio, sign, sub } from '../math/rational.ts'
 import { type AmountSpec, amount, bandwidth, rate, real } from './amount.ts'
 import { isOne } from './labelled-values.ts'
@@ -85,7 +85,7 @@ export const burnRateKind: ValueKind<Ratio> = {
   expects: 'a burn rate such as 14.4x',
   words: 'burn[ -]?rate|burn(?:s|ing|ed)?',
   read: (text, context) => bareBurnRate.read(text.trim().replace(/\s?(?:[x×]|times)$/i, ''), context),
-  spot({ text, whole, origin }: Passage): Spot[] {
+  spot({ text, whole, origin }: ValueSource): Spot[] {
     if (origin === 'sentence' && !/burn/i.test(whole)) return []
     const match = TIMES.exec(text) ?? NAMED.exec(text)
     if (!match) return []
@@ -119,7 +119,7 @@ export const traffic: ValueKind<Traffic> = {
     const perSecond = bareTraffic.read(text.replace(/(?<=[\dkmb]) (?:an?|each|every) /i, '/'), context)
     return { perSecond, text, unit: unitOf(/\p{L}*$/u.exec(text)?.[0] ?? '') ?? ONE }
   },
-  spot: (passage: Passage): Spot[] =>
+  spot: (passage: ValueSource): Spot[] =>
     passage.quantities
       .filter((each) => each.kind === 'rate' && !FAILURES.test(each.text + wordsAround(passage, each).after))
       .slice(0, 1),

@@ -7,7 +7,7 @@
 //
 // Filler words are skipped. "in parallel" makes every part of the list an alternative, "in series" is the default.
 
-import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
+import type { Spot, ValueKind, ValueSource } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import { countText, targetText } from '../format/numbers.ts'
 import { cut } from '../format/text.ts'
@@ -246,7 +246,7 @@ export const system: ValueKind<SystemPart> = {
   rest: true,
   likely: ['99.9 > 99.95 > 99.99', '99.5 x2'],
   read: readExpression,
-  spot(passage: Passage): Spot[] {
+  spot(passage: ValueSource): Spot[] {
     // It only looks in the second pass, when the other options have taken their values.
     if (passage.sure || passage.quantities.length === 0 || !HIGH.test(passage.text)) return []
     if (COMPARING.test(passage.text)) return []

@@ -2,7 +2,7 @@
 
 import type { Raw } from '../declarations/call.ts'
 import type { Subcommand } from '../declarations/command.ts'
-import { type Options, type Passage, TAKEN, type ValueKind } from '../declarations/option.ts'
+import { type Options, TAKEN, type ValueKind, type ValueSource } from '../declarations/option.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { matchLabels, onlyFit } from './labelled-values.ts'
 import { quantitiesIn } from './quantity.ts'
@@ -36,7 +36,7 @@ function turns(options: Options): { name: string; kind: ValueKind<unknown>; sure
 export function takeSpots(
   options: Options,
   text: string,
-  origin: Passage['origin'],
+  origin: ValueSource['origin'],
   given: Raw = {},
   all = origin === 'sentence',
 ): Taken {

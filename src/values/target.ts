@@ -1,7 +1,7 @@
 // Parses a target ("99.9", "0.999", "three nines") and the availability reached against it ("SLI 99.85").
 // Digits become an exact ratio. Only a fraction of a nine, such as 3.5 nines, is rounded.
 
-import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
+import type { Spot, ValueKind, ValueSource } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { targetOfNines } from '../math/availability.ts'
@@ -57,7 +57,7 @@ const NAMED = labelMatcher({
   after: 'slo|sla|target|objective|goal|uptime|availability|nines',
 })
 
-function candidates(passage: Passage): Quantity[] {
+function candidates(passage: ValueSource): Quantity[] {
   return passage.quantities.filter((quantity) => {
     const value = ratioOf(quantity)
     if (value === undefined || !sensible(value)) return false
@@ -100,7 +100,7 @@ const clarifyingFigure = (all: readonly Quantity[], named: Quantity | undefined)
     : named
 
 /** A number at the beginning of a line is meant as the target, and is told why it is none. */
-function invalidLeadingTarget({ quantities, origin, text }: Passage): Quantity | undefined {
+function invalidLeadingTarget({ quantities, origin, text }: ValueSource): Quantity | undefined {
   const [first] = quantities
   const leads = first && text.slice(0, first.from).trim() === ''
   return origin === 'line' && leads && (first.kind === 'number' || first.kind === 'percent') ? first : undefined
@@ -175,13 +175,13 @@ const isHigh = (quantity: Quantity): boolean => {
   return share !== undefined && sensible(share)
 }
 
-const isNamed = (passage: Passage, quantity: Quantity): boolean => {
+const isNamed = (passage: ValueSource, quantity: Quantity): boolean => {
   const { before, after } = wordsAround(passage, quantity)
   return BEFORE.test(before) || AFTER.test(after)
 }
 
 /** Found beside a target only, by its words; on a line also as the second of two percentages. */
-function attainedIn(passage: Passage): Quantity | undefined {
+function attainedIn(passage: ValueSource): Quantity | undefined {
   const high = passage.quantities.filter(isHigh).slice(0, MOST_LOOKED_AT)
   const weak = (each: Quantity): boolean =>
     WEAK.test(wordsAround(passage, each).before) &&
@@ -202,7 +202,7 @@ function attainedIn(passage: Passage): Quantity | undefined {
 }
 
 /** "92% good for 50m" is an outage, because the window has taken its own length by now. */
-const lasts = ({ text, quantities }: Passage, share: Quantity): boolean =>
+const lasts = ({ text, quantities }: ValueSource, share: Quantity): boolean =>
   quantities.some(({ kind, from }) => kind === 'duration' && /^ \p{L}+ for $/u.test(text.slice(share.to, from))) &&
   sparedIn(text).some((each) => overlap(each, share))
 

@@ -4,7 +4,7 @@
 // it may as well be this afternoon, we ask.
 
 import { quoted, Refusal } from '../declarations/refusal.ts'
-import type { Clock, Scanned } from '../declarations/values.ts'
+import type { Clock, ScannedValue } from '../declarations/values.ts'
 import { atMinutes, mayBePm, minutesOf, startBefore, timeOfDayText } from './clock-time.ts'
 import { readDay, weekdayNear } from './day.ts'
 import { exact } from './scan/numbers.ts'
@@ -24,7 +24,7 @@ export interface Range {
   readonly to: number
 }
 
-type Parts = NonNullable<Scanned['parts']>
+type Parts = NonNullable<ScannedValue['parts']>
 
 /** What is known of a time besides its own words. */
 interface Hints {
@@ -174,7 +174,7 @@ export const partAskedAbout = ({ message }: Refusal, parts: readonly (string | u
   parts.map((part) => part?.trim()).find((part) => part && message.includes(quoted(part)))
 
 /** The time that is the whole of an option. A question back offers each answer as that option's value. */
-export function readTimeOption({ text, parts = {} }: Scanned, option: string, clock: Clock, hints: Hints): number {
+export function readTimeOption({ text, parts = {} }: ScannedValue, option: string, clock: Clock, hints: Hints): number {
   try {
     return readTime(parts, clock, hints)
   } catch (error) {
@@ -273,7 +273,7 @@ export function readTimeAfter(from: number, { time = '', zone }: Parts, clock: C
 }
 
 /** Whether a value means the same instant in every zone. */
-export const isAbsolute = ({ kind, parts = {} }: Scanned): boolean =>
+export const isAbsolute = ({ kind, parts = {} }: ScannedValue): boolean =>
   (kind !== 'time' && kind !== 'range') ||
   !isLocal(parts.ago ?? parts.stamp ?? parts.zone ?? parts.fromZone ?? parts.toZone ?? '')
 

@@ -1,6 +1,6 @@
 // Finds the values of a message: what the scanner sees, with neighbours joined ("1 of 4", "2 days ago") and look-alikes left out.
 
-import type { Scanned, TextRange } from '../declarations/values.ts'
+import type { ScannedValue, TextRange } from '../declarations/values.ts'
 import { cacheRecent } from '../runtime/recent.ts'
 import { inFigures, MERIDIEM, SPOKEN_TIME, WITHOUT_COLON } from './clock-time.ts'
 import { withLooseZone } from './loose-zones.ts'
@@ -62,7 +62,7 @@ const SPELLINGS: readonly Rewrite[] = [
 ]
 
 /** Scans the text with its times spelled out. The places are those in the text as it was typed. */
-function scanSpelled(text: string): readonly Scanned[] {
+function scanSpelled(text: string): readonly ScannedValue[] {
   if (!/\d|every other/i.test(text)) return scanFully(text)
   const respelled = SPELLINGS.flatMap(([pattern, spell]) =>
     matchesOf(text, pattern).map((match) => ({
@@ -75,7 +75,7 @@ function scanSpelled(text: string): readonly Scanned[] {
 }
 
 /** Two values that say one thing. */
-function mergeValues(first: Scanned, second: Scanned, text: string): Scanned | undefined {
+function mergeValues(first: ScannedValue, second: ScannedValue, text: string): ScannedValue | undefined {
   const gap = text.slice(first.to, second.from)
   const both = { from: first.from, to: second.to, text: text.slice(first.from, second.to) }
   // "On 11/17" is a date, and no share. It keeps its "on", because its text is scanned again as the value of an option.
@@ -92,7 +92,7 @@ function mergeValues(first: Scanned, second: Scanned, text: string): Scanned | u
 }
 
 /** "10m x 3" and "10 min * 3" say how often. In "10m x 3 replicas", the number counts something else. */
-function asRepeats(value: Scanned, last: Scanned | undefined, text: string): Scanned {
+function asRepeats(value: ScannedValue, last: ScannedValue | undefined, text: string): ScannedValue {
   if (last?.kind !== 'length' || value.kind !== 'number') return value
   const words = text.slice(last.to, value.to).trimStart()
   const isRepeats = /^[x×*] ?\d+$/.test(words) && /^(?:$|[,;:] | [\d.]+%)/.test(text.slice(value.to))
@@ -100,7 +100,7 @@ function asRepeats(value: Scanned, last: Scanned | undefined, text: string): Sca
 }
 
 /** Words and names that only look like a value: "the second one", "a daily job", "INC-4711", "503s". */
-function isLookAlike({ kind, from, to, text: valueText }: Scanned, text: string): boolean {
+function isLookAlike({ kind, from, to, text: valueText }: ScannedValue, text: string): boolean {
   const before = text.slice(Math.max(0, from - 9), from)
   // With its month, "the November 15th incident" is a day.
   if (kind === 'day')
@@ -133,8 +133,8 @@ function isLookAlike({ kind, from, to, text: valueText }: Scanned, text: string)
   )
 }
 
-function findValues(text: string): readonly Scanned[] {
-  const found: Scanned[] = []
+function findValues(text: string): readonly ScannedValue[] {
+  const found: ScannedValue[] = []
   for (const each of scanSpelled(text)) {
     const last = found.at(-1)
     const both = last && mergeValues(last, each, text)
@@ -155,8 +155,8 @@ function findValues(text: string): readonly Scanned[] {
 export const valuesIn = cacheRecent(findValues, 16)
 
 /** A length, a clock range or a time of day. */
-export const isTimed = ({ kind }: Scanned): boolean => kind === 'length' || kind === 'range' || kind === 'time'
-export const isShare = ({ kind }: Scanned): boolean => kind === 'percent' || kind === 'part'
+export const isTimed = ({ kind }: ScannedValue): boolean => kind === 'length' || kind === 'range' || kind === 'time'
+export const isShare = ({ kind }: ScannedValue): boolean => kind === 'percent' || kind === 'part'
 export const hasTime = (text: string): boolean => valuesIn(text).some(isTimed)
 
 /** The text with spaces in these places, so that everything else stays where it is. */
@@ -180,7 +180,7 @@ export const withoutDenied = (text: string): string =>
   DENIED.reduce((rest, pattern) => rest.replace(pattern, (denied) => ' '.repeat(denied.length)), text)
 
 /** "99.9", "99.95%", "three nines", but not "95% of users". */
-export const targetsIn = (text: string): readonly Scanned[] =>
+export const targetsIn = (text: string): readonly ScannedValue[] =>
   scan(text).filter(({ kind, value, from, to }) => {
     if (kind === 'nines') return true
     if (!['percent', 'number'].includes(kind) || /[\p{L}#_-]$/u.test(text.slice(0, from))) return false
@@ -200,9 +200,9 @@ export const targetsIn = (text: string): readonly Scanned[] =>
     )
   })
 
-export const typedTarget = ({ kind, text, value }: Scanned): string =>
+export const typedTarget = ({ kind, text, value }: ScannedValue): string =>
   kind === 'nines' ? String(Number((value * 100).toPrecision(12))) : text
 
 /** It's a day, or a time that says on which day it lies. */
-export const namesDay = ({ kind, parts }: Scanned): boolean =>
+export const namesDay = ({ kind, parts }: ScannedValue): boolean =>
   kind === 'day' || (parts?.day ?? parts?.fromDay ?? parts?.onDay ?? parts?.ago) !== undefined

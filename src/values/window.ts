@@ -1,6 +1,6 @@
 // Parses an SLO window: rolling ("30d", "4 weeks", a "month" of 30 days) or by the calendar ("this month", "Q3").
 
-import type { Passage, Spot, ValueKind } from '../declarations/option.ts'
+import type { Spot, ValueKind, ValueSource } from '../declarations/option.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Quantity } from '../declarations/values.ts'
 import { compare, type Ratio, toNumber } from '../math/rational.ts'
@@ -44,7 +44,7 @@ const DOWN_AFTER =
 const isTargetWindow = (before: string, quantity: Quantity): boolean =>
   /(?:^|\s)for\s*$/.test(before) && !/down|out|unavailable|broken|dead/.test(before) && seconds(quantity) >= 7 * DAY
 
-function rollingAt(passage: Passage): Quantity | undefined {
+function rollingAt(passage: ValueSource): Quantity | undefined {
   const lengths = passage.quantities.filter(({ kind }) => kind === 'duration')
   const near = lengths.map((quantity) => ({ quantity, ...wordsAround(passage, quantity) }))
   const down = near.filter(
@@ -74,7 +74,7 @@ function rollingAt(passage: Passage): Quantity | undefined {
 }
 
 /** "rolling 30": days. "last 3 mnths" is taken with its word, to be asked for the unit; "the last 30 requests" is no window. */
-function bareDays(passage: Passage): Spot | undefined {
+function bareDays(passage: ValueSource): Spot | undefined {
   for (const each of passage.quantities) {
     if (each.kind !== 'number' || !/(?:rolling|last|past|trailing)\s*$/.test(wordsAround(passage, each).before))
       continue
@@ -91,7 +91,7 @@ const HELD_OVER = new Set([7, 14, 28, 30, 31, 60, 90, 91, 92, 180, 182, 183, 365
 const isHeldOver = (quantity: Quantity): boolean => HELD_OVER.has(seconds(quantity) / DAY)
 
 /** "30d 31d": two lengths that say nothing of themselves, of which either may be the window. */
-function eitherAt(passage: Passage, longest: Quantity): Spot[] | undefined {
+function eitherAt(passage: ValueSource, longest: Quantity): Spot[] | undefined {
   const isBare = ({ before, after }: Words): boolean => (before + after).trim() === ''
   const all = passage.quantities.filter(isHeldOver)
   return all.length > 1 && all.includes(longest) && all.every((each) => isBare(wordsAround(passage, each)))

@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest'
 import { Refusal } from '../../src/declarations/refusal.ts'
 import { calc } from '../../src/features/calculators/command.ts'
-import type { Calculation } from '../../src/replies/calculation.ts'
+import type { CalculationSubcommand } from '../../src/replies/calculation.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
 import { replyOf } from './answer-of.ts'
 
@@ -63,12 +63,12 @@ test.each([
   ['usl', { alpha: '1.1', beta: '0' }],
 ])('%s refuses what would give a plausible but wrong number: %o', async (name, given) => {
   await expect(
-    replyOf({ subcommand: calc.subcommands[name as keyof typeof calc.subcommands] as Calculation }, given),
+    replyOf({ subcommand: calc.subcommands[name as keyof typeof calc.subcommands] as CalculationSubcommand }, given),
   ).rejects.toBeInstanceOf(Refusal)
 })
 
 test.each(GIVEN)('%s refuses an extreme value or answers in finite numbers: %o', async (name, given) => {
-  const subcommand = calc.subcommands[name as keyof typeof calc.subcommands] as Calculation
+  const subcommand = calc.subcommands[name as keyof typeof calc.subcommands] as CalculationSubcommand
   await replyOf({ subcommand }, given)
   for (const option of Object.keys(given))
     for (const value of EXTREMES) {

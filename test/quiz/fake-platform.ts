@@ -1,6 +1,6 @@
 // A place to post to for the tests of posting: a platform in memory that answers as it is told, and replicas on one store.
 
-import type { Edited, Posted, Poster } from '../../src/declarations/adapter.ts'
+import type { EditOutcome, Poster, PostOutcome } from '../../src/declarations/adapter.ts'
 import type { Reply } from '../../src/declarations/reply.ts'
 import { createScheduler, type Scheduler } from '../../src/features/quiz/scheduler.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
@@ -32,8 +32,8 @@ export interface Platform extends Poster {
   readonly messages: Message[]
   readonly edits: { readonly reference: string; readonly text: string }[]
   /** The next posts to be answered so; what is `unknown` may stand (`done`). */
-  readonly posts: (Posted & { readonly done?: true })[]
-  readonly nextEdits: Edited[]
+  readonly posts: (PostOutcome & { readonly done?: true })[]
+  readonly nextEdits: EditOutcome[]
   /** Awaited before a post is answered. */
   gate: (() => Promise<void>) | undefined
   window: number

@@ -4,7 +4,7 @@ import { type Bot, createBot } from '../../src/bot/bot.ts'
 import type { Outcome } from '../../src/bot/delivery/delivery.ts'
 import { openParts, type Parts } from '../../src/cli/open.ts'
 import { commands } from '../../src/commands.ts'
-import type { Event, Posted } from '../../src/declarations/adapter.ts'
+import type { Event, PostOutcome } from '../../src/declarations/adapter.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import type { Button, Reply } from '../../src/declarations/reply.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
@@ -26,7 +26,7 @@ export interface QuizWorld {
   readonly posts: BudgetStatus[]
   readonly events: Event[]
   /** What the platform says to the next posts; posted where nothing is said. */
-  readonly answers: Posted[]
+  readonly answers: PostOutcome[]
   say(line: string, who?: Partial<Asker>): Promise<Outcome & { readonly text: string }>
   press(on: Pick<Reply, 'blocks'>, label: string, who?: Partial<Asker>): Promise<Outcome & { readonly text: string }>
   tick(at: string): Promise<void>
@@ -37,7 +37,7 @@ export const at = (text: string): Temporal.Instant => Temporal.Instant.from(text
 
 export async function openQuizWorld(store: StoreConfig = emptyStore()): Promise<QuizWorld> {
   const posts: BudgetStatus[] = []
-  const answers: Posted[] = []
+  const answers: PostOutcome[] = []
   const events: Event[] = []
   const { onEvent, log } = watchFaults({ onEvent: (event) => events.push(event) })
   const parts = openParts({

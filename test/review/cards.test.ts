@@ -2,7 +2,7 @@
 
 import { describe, expect, test, vi } from 'vitest'
 import type { Input } from '../../src/bot/pipeline/read/input.ts'
-import type { Posted, Poster } from '../../src/declarations/adapter.ts'
+import type { Poster, PostOutcome } from '../../src/declarations/adapter.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import { withNames } from '../../src/declarations/names.ts'
 import { formOf, type Reply } from '../../src/declarations/reply.ts'
@@ -28,7 +28,12 @@ const tokenOf = ({ blocks }: Reply, label: string): string =>
 /** A platform, and as many replicas on one database as a test starts. */
 function openWorld(config: StoreConfig) {
   const posts: { reply: Reply; thread: string | undefined }[] = []
-  const world = { posts, edits: 0, members: ['U1', 'mia'], before: async (): Promise<Posted | undefined> => undefined }
+  const world = {
+    posts,
+    edits: 0,
+    members: ['U1', 'mia'],
+    before: async (): Promise<PostOutcome | undefined> => undefined,
+  }
   const poster: Poster = {
     names,
     isIn: async (_, __, person) => world.members.includes(person),

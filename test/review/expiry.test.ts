@@ -1,7 +1,7 @@
 // A review that isn't logged doesn't expire unannounced.
 
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
-import type { Posted, Poster } from '../../src/declarations/adapter.ts'
+import type { Poster, PostOutcome } from '../../src/declarations/adapter.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import { buttonsOf, type Reply } from '../../src/declarations/reply.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
@@ -35,7 +35,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const config = await fresh()
     /** Every attempt to post one, and what the platform answers to the next attempts. */
     const notices: { reply: Reply; thread: string | undefined }[] = []
-    const failures: Posted[] = []
+    const failures: PostOutcome[] = []
     const posted = { outcome: 'posted', reference: 'C1/1' } as const
     const poster: Poster = {
       edit: async () => posted,

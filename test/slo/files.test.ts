@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
-import type { Posted } from '../../src/declarations/adapter.ts'
+import type { PostOutcome } from '../../src/declarations/adapter.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import type { Reply } from '../../src/declarations/reply.ts'
 import { stripFormulaGuard, writeCsv } from '../../src/features/slo/csv.ts'
@@ -112,7 +112,7 @@ test('a postmortem has the timeline and the budget, and customers hear no cause'
 
 describe('the weekly post', () => {
   /** A bot whose posts answer as `outcomes` say, one after the other. */
-  function posting(outcomes: Posted[]) {
+  function posting(outcomes: PostOutcome[]) {
     const sent: { readonly place: string; readonly key: string; readonly reply: Reply }[] = []
     const parts = remembering({
       poster: {

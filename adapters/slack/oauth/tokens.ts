@@ -4,7 +4,7 @@
 
 import { type Installation, type InstallationQuery, type InstallationStore, webApi } from '@slack/bolt'
 import { LRUCache } from 'lru-cache'
-import type { Posted } from '../../../src/declarations/adapter.ts'
+import type { PostOutcome } from '../../../src/declarations/adapter.ts'
 import { ConfigError } from '../../../src/runtime/config.ts'
 import { within } from '../../../src/runtime/timeout.ts'
 import type { Sealed } from '../../../src/store/encryption.ts'
@@ -188,8 +188,8 @@ function fromData({ team, enterprise, org, bot }: InstallationData): Installatio
 /** Posts with the token of a workspace: scheduled posts come from no event that would bring a token along. */
 export type WithClient = (
   workspace: string | undefined,
-  work: (client: webApi.WebClient) => Promise<Posted>,
-) => Promise<Posted>
+  work: (client: webApi.WebClient) => Promise<PostOutcome>,
+) => Promise<PostOutcome>
 
 /** When to try again if the token can't be had. */
 const RETRY_SECONDS = 60
@@ -200,7 +200,7 @@ const OUTDATED_TOKEN = new Set(['token_revoked', 'token_expired', 'invalid_auth'
 export const createWithClient =
   (installations: Installations, options: webApi.WebClientOptions): WithClient =>
   async (workspace = '', work) => {
-    const attempt = (token: string): Promise<Posted> => work(new webApi.WebClient(token, options))
+    const attempt = (token: string): Promise<PostOutcome> => work(new webApi.WebClient(token, options))
     try {
       const token = await installations.token(workspace)
       const posted = await attempt(token)

@@ -8,7 +8,7 @@ import type { OpenQuestion } from '../../declarations/question-back.ts'
 import { type Block, buttonsOf, hasFile, isRow, type Look, person, type Reply, text } from '../../declarations/reply.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import type { Input } from '../pipeline/read/input.ts'
-import type { Answered } from '../pipeline/run/turn.ts'
+import type { TurnResult } from '../pipeline/run/turn.ts'
 import { isAnswerTo, isNo } from '../thread/answered-question.ts'
 import type { Outcome } from './delivery.ts'
 
@@ -18,7 +18,7 @@ export interface MessageEdit {
   readonly blocks: readonly Block[]
 }
 
-export interface Placed {
+export interface DeliveryPlan {
   /** What to post or replace. Nothing, if the card or the edit says it all. */
   readonly sent?: Outcome
   readonly messageEdit?: MessageEdit
@@ -31,7 +31,7 @@ export const questionId = (question: Pick<OpenQuestion, 'waitsFor' | 'waitsUntil
   question && `${question.waitsFor} ${question.waitsUntil}`
 
 /** A turn's outcome with what a chat has to know to place it. `kept` is what changes in its thread. */
-export async function withPlacing(answered: Answered, input: Input, asker: Asker, kept: Thread): Promise<Outcome> {
+export async function withPlacing(answered: TurnResult, input: Input, asker: Asker, kept: Thread): Promise<Outcome> {
   const { outcome, event, writes, awaits } = answered
   const call = answered.pressed ?? answered.request?.call
   const isOffer =
@@ -81,7 +81,7 @@ export function forChat({ reply, to, by, onCard, isQuestion }: Outcome): Reply {
 }
 
 /** The button or form that led to an outcome. */
-export interface Used {
+export interface PressSource {
   /** What the button's message is. Undefined for an ordinary answer that everybody sees. */
   readonly on?: Look | 'private' | undefined
   /** The button, or the one that opened the form. Undefined if that isn't known. */
@@ -89,7 +89,7 @@ export interface Used {
 }
 
 /** Where the outcome of a button or a form goes. */
-export function planDelivery(outcome: Outcome, { on, token }: Used): Placed {
+export function planDelivery(outcome: Outcome, { on, token }: PressSource): DeliveryPlan {
   const { to, act, writes, isMinor, isDropped, isQuestion, isUndo, keepsButton, answers } = outcome
   const reply = forChat(outcome)
   if (on === 'question' && isDropped) return { sent: { to: 'place', act: 'replace', reply } }

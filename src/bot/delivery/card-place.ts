@@ -4,7 +4,7 @@ import type { Asker } from '../../declarations/context.ts'
 import type { Card } from '../../declarations/reply.ts'
 import { audienceOf, mayRead } from '../../store/audience.ts'
 import type { ReviewCard } from '../../store/schema.ts'
-import type { Answered } from '../pipeline/run/turn.ts'
+import type { TurnResult } from '../pipeline/run/turn.ts'
 import type { Outcome } from './delivery.ts'
 
 /** The platform's id of the asker's thread. Empty in the channel itself. */
@@ -18,7 +18,7 @@ export const isUnder = ({ ref }: ReviewCard, asker: Asker): boolean => ref?.spli
  * Returns the turn's card, if everybody should see it. A review that is neither logged nor in a thread couldn't be
  * found again, so it gets no card.
  */
-export function wantedCard({ card, writes, outcome }: Answered, isMessage: boolean, asker: Asker): Card | undefined {
+export function wantedCard({ card, writes, outcome }: TurnResult, isMessage: boolean, asker: Asker): Card | undefined {
   if (!card || asker.readOnly) return undefined
   const canBeFoundAgain = asker.conversation || card.incidents[0]
   if (!canBeFoundAgain) return undefined

@@ -5,7 +5,7 @@
 
 import { hash } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Posted, Poster } from '../../declarations/adapter.ts'
+import type { Poster, PostOutcome } from '../../declarations/adapter.ts'
 import type { Call } from '../../declarations/call.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -16,7 +16,7 @@ import type { Ms, ReviewCard } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import type { Input } from '../pipeline/read/input.ts'
-import type { Answered } from '../pipeline/run/turn.ts'
+import type { TurnResult } from '../pipeline/run/turn.ts'
 import { cardFor, isInSight, isUnder, movesToThread, platformThreadId, shownByCard, wantedCard } from './card-place.ts'
 import { type Outcome, withoutRepeats } from './delivery.ts'
 import { describeLastChange, withLastChange } from './last-change.ts'
@@ -35,17 +35,17 @@ interface Parts extends CardOptions {
 }
 
 /** A review that still exists. */
-export interface Described {
+export interface CardDescription {
   readonly card: ReviewCard
   readonly title: string
 }
 
 export interface Cards {
-  describe(cards: readonly ReviewCard[], now: Temporal.Instant): Promise<readonly Described[]>
+  describe(cards: readonly ReviewCard[], now: Temporal.Instant): Promise<readonly CardDescription[]>
   /** The reviews that were changed last, of those in places that the asker can read. */
-  readableBy(asker: Asker): Promise<readonly Described[]>
+  readableBy(asker: Asker): Promise<readonly CardDescription[]>
   /** Marks the cards that a turn may have changed. Never rejects, because the turn's own reply has to go out. */
-  follow(answered: Answered, input: Input, asker: Asker): Promise<Outcome>
+  follow(answered: TurnResult, input: Input, asker: Asker): Promise<Outcome>
   /** Updates the cards that a restart or a failure has left out of date. */
   tick(now: Temporal.Instant): Promise<void>
 }
@@ -117,7 +117,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
   /**
    * Edits the card's message. Posts a new message if the card is new, has moved, or was deleted and is wanted again.
    */
-  async function send(row: ReviewCard, reply: Reply): Promise<Posted> {
+  async function send(row: ReviewCard, reply: Reply): Promise<PostOutcome> {
     const { workspace, place, id, room, thread, ref, shown, isWanted } = row
     const isMoved = shown?.startsWith(MOVED)
     const edited = ref === null || isMoved ? undefined : await poster.edit(workspace, ref, reply)
@@ -216,7 +216,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
   }
 
   /** Marks the cards whose budget a write may have changed. Returns those that are edited at once: the review's, and the latest others. */
-  async function markOthers(answered: Answered, ofReview: readonly ReviewCard[], onlyLines: boolean, asker: Asker) {
+  async function markOthers(answered: TurnResult, ofReview: readonly ReviewCard[], onlyLines: boolean, asker: Asker) {
     const { reviewCards } = await store()
     const { workspace } = asker
     const dueAt = dueTime(asker)
@@ -229,7 +229,7 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     return others
   }
 
-  async function follow(answered: Answered, input: Input, asker: Asker): Promise<Outcome> {
+  async function follow(answered: TurnResult, input: Input, asker: Asker): Promise<Outcome> {
     const { outcome, writes } = answered
     const isMessage = 'say' in input
     const card = wantedCard(answered, isMessage, asker)
@@ -260,12 +260,12 @@ export function createCards({ store, poster, settleMs, render, onProblem }: Part
     }
   }
 
-  async function describe(cards: readonly ReviewCard[], now: Temporal.Instant): Promise<readonly Described[]> {
+  async function describe(cards: readonly ReviewCard[], now: Temporal.Instant): Promise<readonly CardDescription[]> {
     const shown = await Promise.all(cards.map((card) => renderCard(card, now)))
     return cards.flatMap((card, at) => (shown[at]?.card ? { card, title: shown[at].card.title } : []))
   }
 
-  async function readableBy(asker: Asker): Promise<readonly Described[]> {
+  async function readableBy(asker: Asker): Promise<readonly CardDescription[]> {
     if (asker.isOutsider) return []
     const latest = await (await store()).reviewCards.latest(asker.workspace, LOOKED_AT)
     const readable: ReviewCard[] = []

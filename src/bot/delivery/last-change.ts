@@ -4,7 +4,7 @@ import type { Call } from '../../declarations/call.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import { buttons, person, type Reply, text } from '../../declarations/reply.ts'
 import { mention } from '../../format/mentions.ts'
-import type { Answered } from '../pipeline/run/turn.ts'
+import type { TurnResult } from '../pipeline/run/turn.ts'
 
 /** The JSON that is stored with the card. `what` is missing if the change was taken back. */
 interface LastChange {
@@ -18,7 +18,7 @@ interface LastChange {
  * Returns undefined if the turn hasn't changed the review.
  */
 export function describeLastChange(
-  { changed, outcome }: Answered,
+  { changed, outcome }: TurnResult,
   asker: Asker,
 ): { stored: string; isMinor: boolean } | undefined {
   const { type } = outcome.reply.answer

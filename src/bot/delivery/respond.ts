@@ -39,12 +39,12 @@ export interface ChatMessage {
   readonly editedAfter?: number | undefined
 }
 
-export type Edit = (reply: Reply) => Promise<unknown>
+export type EditMessage = (reply: Reply) => Promise<unknown>
 
 interface MessageActions {
   answer(input: Input): Promise<Outcome>
   /** Posts a reply for everybody. Resolves to a function that edits the post, if the post is a single message. */
-  toPlace(reply: Reply): Promise<Edit | undefined>
+  toPlace(reply: Reply): Promise<EditMessage | undefined>
   toAsker(reply: Reply): Promise<unknown>
   failureOf(error: unknown): Failure
 }

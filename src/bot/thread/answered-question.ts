@@ -5,13 +5,13 @@ import type { Commands } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { answersTo, type OpenQuestion, openQuestions, type QuestionBack } from '../../declarations/question-back.ts'
 import type { Thread } from '../../declarations/thread.ts'
-import type { Answered } from '../pipeline/run/turn.ts'
+import type { TurnResult } from '../pipeline/run/turn.ts'
 import { offeredWrites, writeKeys } from './offered-writes.ts'
 
 /** After these refusals no other call of the message would fare better, and no question counts as answered. */
 const INTERRUPTIONS = ['not-now', 'unsettled', 'not-yours', 'over-limit', 'edited', 'unchanged']
 
-export const isInterrupted = ({ event }: Answered): boolean =>
+export const isInterrupted = ({ event }: TurnResult): boolean =>
   event.outcome === 'bug' || INTERRUPTIONS.includes(event.code ?? '')
 
 export const isNo = (call: Call | undefined): boolean => call?.command === HOME && call.form === 'dropped'
@@ -61,7 +61,7 @@ export function isAboutAnother(question: QuestionBack, { raw }: Call): boolean {
  * question about the same thing.
  * @param context has the thread as it was before the call
  */
-export function questionAnsweredBy(made: Answered, context: Context): OpenQuestion | undefined {
+export function questionAnsweredBy(made: TurnResult, context: Context): OpenQuestion | undefined {
   const { request, awaits, writes } = made
   const { asker, commands } = context
   if (!request || isInterrupted(made)) return undefined

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Asker } from '../../declarations/context.ts'
 import { omitUndefined } from '../../declarations/question.ts'
-import type { Waiting } from '../../declarations/question-back.ts'
+import type { WaitingEntry } from '../../declarations/question-back.ts'
 import { closeQuestion } from '../../declarations/question-back.ts'
 import type { Subject, Thread } from '../../declarations/thread.ts'
 import { within } from '../../runtime/timeout.ts'
@@ -85,7 +85,8 @@ function mergedSubject(before?: Subject, changedTo?: Subject, stored?: Subject):
  * question, so only a button can answer.
  */
 function withoutRivalQuestions(before: Thread, changes: Thread, latest: Thread, all: Thread['waiting'] = []): Thread {
-  const isNew = (entry: Waiting): boolean => !!entry.question && !before.waiting?.some((each) => isSame(each, entry))
+  const isNew = (entry: WaitingEntry): boolean =>
+    !!entry.question && !before.waiting?.some((each) => isSame(each, entry))
   if (![changes, latest].every(({ waiting }) => waiting?.some(isNew))) return {}
   // The calls that a question holds up still go on after its press.
   const waiting = all.flatMap((entry) =>

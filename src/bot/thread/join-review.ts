@@ -25,7 +25,7 @@ import { checkLength, type Input, parsePress, readInput } from '../pipeline/read
 import { readMentioning } from '../pipeline/read/mentions.ts'
 import { buttonsAfter, typedPress } from '../pipeline/read/typed-buttons.ts'
 import { findStoredCall } from '../pipeline/reply/stored-calls.ts'
-import { type Answered, type CallRequest, type Turn, withNote } from '../pipeline/run/turn.ts'
+import { type CallRequest, type Turn, type TurnResult, withNote } from '../pipeline/run/turn.ts'
 import { loadThread, saveThread } from './conversation.ts'
 
 /** Somebody who changed the latest review this recently is taken to be still working on it. */
@@ -50,7 +50,7 @@ export interface JoinParts {
   /** A turn in a given thread, without a language model. */
   createTurn(input: Input, asker: Asker, thread?: Thread): Turn
   render(call: Call, asker: Asker): Promise<Reply>
-  answer(input: Input, asker: Asker): Promise<Answered>
+  answer(input: Input, asker: Asker): Promise<TurnResult>
   onProblem(error: Error): void
 }
 
@@ -66,7 +66,7 @@ interface Joined {
 }
 
 /** Answers an input in the review that it belongs to, or asks which that is. */
-export async function answerInReview(sent: Input, sender: Asker, parts: JoinParts): Promise<Answered> {
+export async function answerInReview(sent: Input, sender: Asker, parts: JoinParts): Promise<TurnResult> {
   const { conversation } = sender
   if (conversation ? !conversation.inChannel : !('press' in sent || 'fill' in sent)) return parts.answer(sent, sender)
   const pressed = await pressedCall(parts.createTurn(sent, sender)).catch(unlessRefusal)
@@ -105,7 +105,7 @@ const inConversation = (asker: Asker, id: string): Asker => ({ ...asker, convers
  * Answers a form that begins a review. The review gets a conversation of its own, which people join by replying to its
  * card.
  */
-async function startReview(input: Input, asker: Asker, parts: JoinParts): Promise<Answered> {
+async function startReview(input: Input, asker: Asker, parts: JoinParts): Promise<TurnResult> {
   const answered = await parts.answer(input, inConversation(asker, randomUUID()))
   const { outcome } = answered
   if (!outcome.updateCards) return answered
@@ -271,13 +271,13 @@ const titleLabel = (title: string): string =>
  * Asks which review a message is for. The buttons carry the message, and the thread remembers them so that their labels
  * can be typed.
  */
-async function askWhich(choices: readonly Choice[], turn: Turn, parts: JoinParts): Promise<Answered> {
+async function askWhich(choices: readonly Choice[], turn: Turn, parts: JoinParts): Promise<TurnResult> {
   const { context, lookups, buttons: maker } = turn
   const message = 'Which review is that for?'
   const row = choices.map(({ label, call }) => context.answerButton(label, call))
   const answer = { type: 'refusal', code: 'which', message, example: context.typed('/slo incidents') }
   const reply = await maker.keep({ blocks: [text(message), ...buttons(row)], answer })
-  const asked: Answered = {
+  const asked: TurnResult = {
     outcome: { to: 'place', act: 'post', reply, isQuestion: true },
     event: { outcome: 'refusal', code: 'which' },
   }

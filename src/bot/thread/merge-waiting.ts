@@ -1,7 +1,7 @@
 // Merges two turns' changes to a thread's list of what's waiting.
 
 import { isDeepStrictEqual } from 'node:util'
-import { closeQuestion, type Waiting } from '../../declarations/question-back.ts'
+import { closeQuestion, type WaitingEntry } from '../../declarations/question-back.ts'
 import type { Thread } from '../../declarations/thread.ts'
 
 /**
@@ -9,13 +9,13 @@ import type { Thread } from '../../declarations/thread.ts'
  * meanwhile.
  */
 export function mergedWaiting(before: Thread, after: Thread, stored: Thread): Thread['waiting'] {
-  const has = ({ waiting = [] }: Thread, entry: Waiting): boolean =>
+  const has = ({ waiting = [] }: Thread, entry: WaitingEntry): boolean =>
     waiting.some((each) => isDeepStrictEqual(each, entry))
-  const lists = ({ waiting = [] }: Thread, entry: Waiting): boolean =>
+  const lists = ({ waiting = [] }: Thread, entry: WaitingEntry): boolean =>
     has({ waiting: waiting.flatMap(closeQuestion) }, entry)
   const kept = (stored.waiting ?? []).filter((entry) => has(after, entry) || !has(before, entry))
   // An entry that this turn has only closed mustn't come back if the other turn has settled it.
-  const isSettledMeanwhile = (entry: Waiting): boolean => lists(before, entry) && !lists(stored, entry)
+  const isSettledMeanwhile = (entry: WaitingEntry): boolean => lists(before, entry) && !lists(stored, entry)
   const added = (after.waiting ?? []).filter(
     (entry) => !has(before, entry) && !has(stored, entry) && !isSettledMeanwhile(entry),
   )

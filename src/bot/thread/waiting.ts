@@ -14,12 +14,12 @@ import {
   type OpenQuestion,
   openQuestion,
   type QuestionBack,
-  type Waiting,
+  type WaitingEntry,
 } from '../../declarations/question-back.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { outline } from '../../replies/change-text.ts'
 import { leftOutText, reminderText } from '../pipeline/reply/waiting-text.ts'
-import { type Answered, isAside, type Turn, withLastLine } from '../pipeline/run/turn.ts'
+import { isAside, type Turn, type TurnResult, withLastLine } from '../pipeline/run/turn.ts'
 import { isAboutAnother, isInterrupted, isNo, questionKeys, settlingKeys } from './answered-question.ts'
 import { offeredWrites } from './offered-writes.ts'
 
@@ -33,7 +33,7 @@ interface Effects {
   readonly context: Context
   /** The open questions that the turn dealt with, and the entries for the questions that it asked. */
   readonly answered: readonly OpenQuestion[]
-  readonly asked: readonly Waiting[]
+  readonly asked: readonly WaitingEntry[]
   readonly written: readonly Call[]
   /** The thread's parts that changed. */
   readonly changes: Thread
@@ -41,7 +41,7 @@ interface Effects {
   readonly isIdle: boolean
 }
 
-function entryFor(asked: QuestionBack, { asker, thread, commands }: Context): Waiting {
+function entryFor(asked: QuestionBack, { asker, thread, commands }: Context): WaitingEntry {
   const question: OpenQuestion = {
     ...asked,
     ...(asker.readOnly !== undefined && { isReadOnly: true }),
@@ -55,7 +55,7 @@ function entryFor(asked: QuestionBack, { asker, thread, commands }: Context): Wa
 }
 
 /** Whether a write or a newer question has made an entry needless. */
-function isSettled(entry: Waiting, { context, answered, asked, written }: Effects): boolean {
+function isSettled(entry: WaitingEntry, { context, answered, asked, written }: Effects): boolean {
   const { question, keys } = entry
   if (question && answered.includes(question)) return true
   if (question?.heldUp) return false
@@ -83,7 +83,7 @@ function stillHoldsUp(question: OpenQuestion, { context: { asker, thread }, chan
 }
 
 /** Whether a typed message can still answer an entry's question after this turn. */
-function staysOpen(question: OpenQuestion, { keys }: Waiting, effects: Effects): boolean {
+function staysOpen(question: OpenQuestion, { keys }: WaitingEntry, effects: Effects): boolean {
   const { context, answered, asked, written, changes } = effects
   const { asker, commands } = context
   if (question.heldUp) return stillHoldsUp(question, effects)
@@ -99,7 +99,7 @@ function staysOpen(question: OpenQuestion, { keys }: Waiting, effects: Effects):
   return !(isAboutNumbers && hasNewNumbers) && !(isExpiredNow && asked.length > 0)
 }
 
-function turnEffects(answered: Answered, turn: Turn): Effects {
+function turnEffects(answered: TurnResult, turn: Turn): Effects {
   const { context, progress, input } = turn
   const { asker, thread, commands } = context
   const written = (progress?.results ?? []).flatMap(({ call, reply }) =>
@@ -118,7 +118,7 @@ function turnEffects(answered: Answered, turn: Turn): Effects {
 }
 
 /** The thread's list after a turn, and the turn's reply with a line on what was dropped or is still open. */
-export function withWaiting(answered: Answered, turn: Turn): { answered: Answered; waiting: Thread['waiting'] } {
+export function withWaiting(answered: TurnResult, turn: Turn): { answered: TurnResult; waiting: Thread['waiting'] } {
   const { context, input } = turn
   const { asker, thread, commands } = context
   const { waiting: before = [] } = { ...thread, ...answered.changes }

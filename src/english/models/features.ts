@@ -3,7 +3,7 @@
 // Every feature is a hash, so that no text is put together while a question is read. The weights belong to these numbers:
 // whoever changes something here has to run `npm run learn -- questions` again, which a test makes sure of.
 
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { EDGE, hashOf, KINDS, kindOf, mix, type Tokens } from './tokens.ts'
 
 const ROUND = new Set([90, 95, 98, 99, 99.5, 99.8, 99.9, 99.95, 99.99, 99.995, 99.999])
@@ -40,7 +40,7 @@ function bareNumberSize(value: number, text: string): number {
 }
 
 /** The id of a quantity's size class: roughly how large it is, and whether it's a figure that people choose or one that they measure. */
-export function sizeOf({ kind, value, text }: Scanned): number {
+export function sizeOf({ kind, value, text }: ScannedValue): number {
   if (Number.isNaN(value)) return 1
   if (kind === 'percent' || kind === 'nines' || kind === 'part')
     return percentSize(Number((value * 100).toPrecision(12)))
@@ -51,7 +51,7 @@ export function sizeOf({ kind, value, text }: Scanned): number {
 
 /** The quantity whose features are collected. */
 interface Focus {
-  readonly quantity: Scanned
+  readonly quantity: ScannedValue
   /** Its index among the quantities, and among the words. */
   readonly at: number
   readonly tokenIndex: number
@@ -60,8 +60,13 @@ interface Focus {
 }
 
 /** The features of one quantity that don't depend on what is wanted, or on the roles of the others. */
-export function quantityFeatures(text: string, quantities: readonly Scanned[], tokens: Tokens, at: number): number[] {
-  const quantity = quantities[at] as Scanned
+export function quantityFeatures(
+  text: string,
+  quantities: readonly ScannedValue[],
+  tokens: Tokens,
+  at: number,
+): number[] {
+  const quantity = quantities[at] as ScannedValue
   const focus = {
     quantity,
     at,
@@ -168,7 +173,7 @@ function addWordClasses(out: number[], { tokenIndex, kind, size }: Focus, { word
 function addRivals(
   out: number[],
   { at, kind, size }: Focus,
-  quantities: readonly Scanned[],
+  quantities: readonly ScannedValue[],
   { classes, tokenIndexes }: Tokens,
 ): void {
   for (const [other, each] of quantities.slice(0, 8).entries()) {
@@ -181,10 +186,10 @@ function addRivals(
 }
 
 /** Its rank among the quantities of its kind, by place and by value. */
-function addRank(out: number[], { quantity, at, kind, size }: Focus, quantities: readonly Scanned[]): void {
+function addRank(out: number[], { quantity, at, kind, size }: Focus, quantities: readonly ScannedValue[]): void {
   let [same, earlier, larger, smaller] = [0, 0, 0, 0]
   for (let other = 0; other < quantities.length; other++) {
-    const { kind: otherKind, value } = quantities[other] as Scanned
+    const { kind: otherKind, value } = quantities[other] as ScannedValue
     if (other === at || otherKind !== quantity.kind) continue
     same++
     if (other < at) earlier++
@@ -200,13 +205,13 @@ function addRank(out: number[], { quantity, at, kind, size }: Focus, quantities:
 
 /** What follows from what is wanted and from the roles given so far. `roles` are numbers of ROLES, from the first quantity on. */
 export function roleFeatures(
-  quantities: readonly Scanned[],
+  quantities: readonly ScannedValue[],
   { words, tokenIndexes }: Tokens,
   at: number,
   wanted: number,
   roles: readonly number[],
 ): number[] {
-  const quantity = quantities[at] as Scanned
+  const quantity = quantities[at] as ScannedValue
   const kind = kindOf(quantity)
   const size = sizeOf(quantity)
   const last = at > 0 ? (roles[at - 1] as number) + 1 : 0
@@ -215,7 +220,7 @@ export function roleFeatures(
   for (let each = 0; each < at; each++) {
     const role = roles[each] as number
     given |= 1 << role
-    if (kindOf(quantities[each] as Scanned) === kind) sameKind = role + 1
+    if (kindOf(quantities[each] as ScannedValue) === kind) sameKind = role + 1
   }
   const between = gap === 2 ? (words[(tokenIndexes[at] as number) - 1] as number) : gap
   return [
@@ -237,7 +242,7 @@ export function roleFeatures(
 /** The features that say which question is asked: the words, with the numbers taken out. */
 export function wantedFeatures(
   text: string,
-  quantities: readonly Scanned[],
+  quantities: readonly ScannedValue[],
   { words, stems, classes, clauses }: Tokens,
 ): number[] {
   const out = [
@@ -276,7 +281,7 @@ export function wantedFeatures(
   let kinds = 0
   for (const { kind, value } of quantities) {
     kinds |= 1 << KINDS.indexOf(kind)
-    add(mix(72, KINDS.indexOf(kind), sizeOf({ kind, value, text: '' } as Scanned)))
+    add(mix(72, KINDS.indexOf(kind), sizeOf({ kind, value, text: '' } as ScannedValue)))
   }
   add(mix(73, kinds))
   return out

@@ -1,23 +1,23 @@
 // Finds the likeliest ways to understand a message: what is wanted, and which part each number plays. The weights are learned from
 // the lines in `training/messages`.
 
-import { type Question, WANTED, type Wanted } from '../../declarations/question.ts'
-import type { Scanned } from '../../declarations/values.ts'
-import { addScores, type Model, toLogs } from '../../math/regression.ts'
+import { type Question, type QuestionType, WANTED } from '../../declarations/question.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
+import { addScores, type LinearModel, toLogs } from '../../math/regression.ts'
 import { quantityFeatures, roleFeatures, wantedFeatures } from './features.ts'
-import { MORE, ROLES, type Role, UNMARKED } from './labels.ts'
+import { MORE, type QuantityRole, ROLES, UNMARKED } from './labels.ts'
 import { threadFeatures } from './thread-features.ts'
 import { type Tokens, tokensOf } from './tokens.ts'
 
 export interface Models {
-  readonly wanted: Model
-  readonly roles: Model
-  readonly speech: Model
+  readonly wanted: LinearModel
+  readonly roles: LinearModel
+  readonly speech: LinearModel
 }
 
 export interface Labelling {
-  readonly wanted: Wanted
-  readonly roles: readonly Role[]
+  readonly wanted: QuestionType
+  readonly roles: readonly QuantityRole[]
   /** Logarithm of the probability of all of it, and of what is wanted alone. */
   readonly log: number
   readonly wantedLog: number
@@ -44,7 +44,7 @@ interface BeamPath {
 export function label(
   { wanted, roles }: Models,
   text: string,
-  quantities: readonly Scanned[],
+  quantities: readonly ScannedValue[],
   before?: Question,
 ): readonly Labelling[] {
   const tokens = tokensOf(text, quantities)
@@ -67,13 +67,13 @@ export function label(
   for (const kind of kinds) {
     const kindLog = logs[kind] as number
     if (kindLog < best - FAR) break
-    const paths = UNMARKED.has(WANTED[kind] as Wanted)
+    const paths = UNMARKED.has(WANTED[kind] as QuestionType)
       ? [{ roles: quantities.map(() => 0), log: 0, weakest: 0 }]
       : searchRoles(roles, kind, quantities, tokens, baseScores)
     for (const path of paths)
       out.push({
-        wanted: WANTED[kind] as Wanted,
-        roles: path.roles.map((role) => ROLES[role] as Role),
+        wanted: WANTED[kind] as QuestionType,
+        roles: path.roles.map((role) => ROLES[role] as QuantityRole),
         log: path.log + kindLog,
         wantedLog: kindLog,
         weakest: path.weakest,
@@ -87,9 +87,9 @@ const roleScores = new Float64Array(ROLES.length)
 
 /** A beam search from left to right for the likeliest roles of the quantities, given one kind of question. */
 function searchRoles(
-  model: Model,
+  model: LinearModel,
   kind: number,
-  quantities: readonly Scanned[],
+  quantities: readonly ScannedValue[],
   tokens: Tokens,
   baseScores: readonly Float64Array[],
 ): BeamPath[] {

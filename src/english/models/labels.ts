@@ -1,10 +1,10 @@
-import { CHANGES, type Wanted } from '../../declarations/question.ts'
+import { CHANGES, type QuestionType } from '../../declarations/question.ts'
 
 /** What changes the question before, and means nothing without one. */
-export const MORE: ReadonlySet<Wanted> = new Set(CHANGES)
+export const MORE: ReadonlySet<QuestionType> = new Set(CHANGES)
 
 /** The numbers of these play no role. */
-export const UNMARKED: ReadonlySet<Wanted> = new Set(['other', 'adjust'])
+export const UNMARKED: ReadonlySet<QuestionType> = new Set(['other', 'adjust'])
 
 export const ROLES = [
   'none',
@@ -33,4 +33,4 @@ export const ROLES = [
   'credit',
   'tier',
 ] as const
-export type Role = (typeof ROLES)[number]
+export type QuantityRole = (typeof ROLES)[number]

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import type { Message } from '../../declarations/message.ts'
-import { addScores, type Model, toLogs } from '../../math/regression.ts'
+import { addScores, type LinearModel, toLogs } from '../../math/regression.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { noteStart } from '../../values/outage/clauses.ts'
@@ -77,7 +77,7 @@ export function ledgerFeatures(text: string): readonly number[] {
 }
 
 const logsOf = cacheRecent((text) => {
-  const [model] = openModels(SLO_WEIGHTS).models as [Model]
+  const [model] = openModels(SLO_WEIGHTS).models as [LinearModel]
   const scores = new Float64Array(LEDGER_WANTS.length)
   addScores(model, ledgerFeatures(text.endsWith('?') ? text : text.slice(0, noteStart(text))), scores)
   return toLogs(scores)

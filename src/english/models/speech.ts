@@ -2,7 +2,7 @@
 // Learned from `training/messages/speech/said.txt` and the labelled threads.
 
 import { SPEECH, type Speech } from '../../declarations/message.ts'
-import { addScores, type Model, toLogs } from '../../math/regression.ts'
+import { addScores, type LinearModel, toLogs } from '../../math/regression.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { mix, tokensOf } from './tokens.ts'
 import { openWeights } from './weights.ts'
@@ -39,7 +39,7 @@ export function speechFeatures(whole: string, inThread: boolean): number[] {
 export function speechOf(
   text: string,
   inThread = false,
-  model: Model = openWeights().speech,
+  model: LinearModel = openWeights().speech,
 ): Readonly<Record<Speech, number>> {
   const scores = new Float64Array(SPEECH.length)
   addScores(model, speechFeatures(text, inThread), scores)

@@ -3,7 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Facts, factsIn, type Question } from '../../declarations/question.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { awaitedIn } from '../numbers/match-call.ts'
 import { knownIn } from '../numbers/thread.ts'
 import { sizeOf } from './features.ts'
@@ -31,7 +31,7 @@ function valuesIn(known: Facts): (readonly [string, number])[] {
 const odds = (percent: number): number => percent / (100.0001 - percent)
 
 /** How far a quantity is from a known value, in powers of ten. NaN if it can't stand for that fact. */
-function distance({ kind, value }: Scanned, name: string, known: number): number {
+function distance({ kind, value }: ScannedValue, name: string, known: number): number {
   const ratio = SHARES.test(name)
     ? odds(kind === 'number' ? value : /percent|nines|part/.test(kind) ? 100 * value : Number.NaN) / odds(known)
     : LENGTHS.test(name)
@@ -43,7 +43,7 @@ function distance({ kind, value }: Scanned, name: string, known: number): number
 /** Features for what is wanted, and for the role of each quantity. There are none outside a thread. */
 export function threadFeatures(
   before: Question | undefined,
-  quantities: readonly Scanned[],
+  quantities: readonly ScannedValue[],
   { words, stems, classes, tokenIndexes }: Tokens,
 ): { readonly wanted: readonly number[]; readonly roles: readonly (readonly number[])[] } {
   if (!before) return { wanted: [], roles: [] }

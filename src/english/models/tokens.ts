@@ -1,6 +1,6 @@
 // Splits a message into hashed words, which the learned models make their features of.
 
-import type { Scanned, ScannedKind } from '../../declarations/values.ts'
+import type { ScannedKind, ScannedValue } from '../../declarations/values.ts'
 import { classOf } from './word-classes.ts'
 
 /** A message as a row of words, in which each quantity is one word that stands for its kind. */
@@ -37,7 +37,7 @@ const STEM = 5
 export const EDGE = 99
 
 /** A bare 99.9 and "three nines" stand among the same words as 99.9% does. */
-export const kindOf = ({ kind, value }: Scanned): number =>
+export const kindOf = ({ kind, value }: ScannedValue): number =>
   kind === 'nines' || (kind === 'number' && ((value >= 95 && value < 100) || (value > 0.9 && value < 1)))
     ? 1
     : KINDS.indexOf(kind) + 1
@@ -59,7 +59,7 @@ export function mix(template: number, a: number, b = 0, c = 0): number {
 
 const WORD = /\p{L}+(?:['’]\p{L}+)?|[?:;,.()=/+>|\n-]/gu
 
-export function tokensOf(text: string, quantities: readonly Scanned[]): Tokens {
+export function tokensOf(text: string, quantities: readonly ScannedValue[]): Tokens {
   const [words, stems, tokenIndexes]: [number[], number[], number[]] = [[], [], []]
   const [classes, clauses]: [number[], number[]] = [[], []]
   const low = text.toLowerCase()

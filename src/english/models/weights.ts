@@ -1,7 +1,7 @@
 // Opens the learned weights for questions with numbers.
 
 import { join } from 'node:path'
-import type { Model } from '../../math/regression.ts'
+import type { LinearModel } from '../../math/regression.ts'
 import { ROOT } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 import type { Models } from './label.ts'
@@ -9,12 +9,12 @@ import type { Models } from './label.ts'
 export const LINES = join(ROOT, 'training/messages')
 export const weightsFile = join(LINES, 'weights.bin')
 
-export interface Learned extends Models {
+export interface LearnedModels extends Models {
   readonly judge: readonly number[]
 }
 
-export function openWeights(): Learned {
+export function openWeights(): LearnedModels {
   const { head, models } = openModels(weightsFile)
-  const [wanted, roles, speech] = models as [Model, Model, Model]
+  const [wanted, roles, speech] = models as [LinearModel, LinearModel, LinearModel]
   return { wanted, roles, speech, judge: head.judge }
 }

@@ -1,9 +1,9 @@
 // The other facts of a question: counts of requests, what was spent before, and the tiers of an agreement.
 
 import { type Facts, omitUndefined } from '../../declarations/question.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { exact } from '../../values/scan/numbers.ts'
-import type { Role } from '../models/labels.ts'
+import type { QuantityRole } from '../models/labels.ts'
 import { countOf, impossible, isPercent, type LabelledMessage, percentOf, targetOf } from './parts.ts'
 import { tellsCase } from './thread.ts'
 
@@ -64,7 +64,7 @@ function failedCount(message: LabelledMessage): number | undefined {
 }
 
 /** "1,200 requests" and "a day", or "40 rps". */
-function perSecond(message: LabelledMessage, role: Role): number | undefined {
+function perSecond(message: LabelledMessage, role: QuantityRole): number | undefined {
   const [count, per, other] = message.of(role)
   if (!count) return undefined
   if (count?.kind === 'rate' && !per) return count.value
@@ -93,7 +93,7 @@ export function beforeOf(message: LabelledMessage): Pick<Facts, 'used' | 'unspen
   const both = [...used, ...left]
   if (both.some((each) => /error rate/i.test(message.before(each)))) return impossible('no part of a budget')
   // After an outage, "is that half the budget?" only compares.
-  const isGuess = (each: Scanned): boolean =>
+  const isGuess = (each: ScannedValue): boolean =>
     /^[^.;]*\?/.test(message.text.slice(each.to)) || /^\W*(?:so )?(?:is|was|are|did)\b/i.test(message.text)
   const mayCompare = tellsCase(message.known) && message.known.used === undefined && message.wanted !== 'runout'
   if (
@@ -103,13 +103,13 @@ export function beforeOf(message: LabelledMessage): Pick<Facts, 'used' | 'unspen
   )
     return impossible('a comparison')
   if (message.introduces('left', /^ \+ $/)) return impossible('one of a sum of outages')
-  const says = (all: readonly Scanned[], words: RegExp): boolean =>
+  const says = (all: readonly ScannedValue[], words: RegExp): boolean =>
     all.some((each) => words.test(message.after(each).replace(OF_THE_BUDGET, '').trim()))
   if (says(used, /^(?:left|remain)\w*(?:$| +before)/i) || says(left, /^(?:used|spent|gone)$/i))
     return impossible('the other part of the budget')
   const target = message.of('target').map(percentOf)[0]
   // "SLO 95%, so the error budget is 5%" says the target again.
-  const isBudget = (each: Scanned): boolean =>
+  const isBudget = (each: ScannedValue): boolean =>
     target !== undefined &&
     exact(100 - target) === percentOf(each) &&
     /budget (?:is|of|=|:) ?$/i.test(message.text.slice(0, each.from))
@@ -129,7 +129,7 @@ export function beforeOf(message: LabelledMessage): Pick<Facts, 'used' | 'unspen
   return omitUndefined({ used: share, left: lengths[0]?.value })
 }
 
-const isStep = (message: LabelledMessage, tier: Scanned): boolean =>
+const isStep = (message: LabelledMessage, tier: ScannedValue): boolean =>
   tier.kind === 'percent' && /\b(?:every|each|per)(?: full)? $/i.test(message.before(tier))
 /** As many as the calculator takes. */
 const MOST_TIERS = 10

@@ -4,7 +4,7 @@ import { type Arguments, availabilityCall, type Call, calcCall } from '../../dec
 import type { Facts } from '../../declarations/question.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
 import { lengthText } from '../../values/time.ts'
-import type { Row } from './option-texts.ts'
+import type { CallTemplate } from './option-texts.ts'
 import { count, goal, percent, remainingBudgetCall, weightedSeconds } from './option-texts.ts'
 import { systemText } from './system.ts'
 
@@ -18,7 +18,7 @@ function credit({ tiers, bill, window, target }: Facts, had: Arguments<'calc', '
   return calcCall('sla-credit', { tiers: given ?? USUAL[target ?? ''], bill: bill?.toString(), month: window, ...had })
 }
 
-export const AVAILABILITY_CALLS: readonly Row[] = [
+export const AVAILABILITY_CALLS: readonly CallTemplate[] = [
   // Systems of parts.
   {
     for: ['copies', 'together'],

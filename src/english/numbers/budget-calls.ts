@@ -4,7 +4,7 @@ import { availabilityCall, budgetCall } from '../../declarations/call.ts'
 import type { Facts } from '../../declarations/question.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
 import { outagesText } from '../../values/outage/print.ts'
-import type { Row } from './option-texts.ts'
+import type { CallTemplate } from './option-texts.ts'
 import {
   count,
   goal,
@@ -32,7 +32,7 @@ const spendRateCall = ({ window }: Facts, spends: string, lasts: string | undefi
 const observedCall = ({ window }: Facts, outages: string, excluded?: string) =>
   availabilityCall('observed', { outages, window, excluded })
 
-export const BUDGET_CALLS: readonly Row[] = [
+export const BUDGET_CALLS: readonly CallTemplate[] = [
   // What is left of a budget.
   {
     for: ['budget', 'allowed', 'had', 'page'],

@@ -1,10 +1,10 @@
 // Questions about how fast a budget goes and whether that pages, and the calls that answer them.
 
 import { type Arguments, budgetCall, type Call } from '../../declarations/call.ts'
-import type { Fact, Facts } from '../../declarations/question.ts'
+import type { FactName, Facts } from '../../declarations/question.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
 import { printShare } from '../../values/outage/print.ts'
-import type { Row } from './option-texts.ts'
+import type { CallTemplate } from './option-texts.ts'
 import {
   count,
   goal,
@@ -24,7 +24,7 @@ const burnRateWindow = (window: string | undefined): string | undefined =>
 const ALERTS = new Set([undefined, 14.4, 6, 3, 1])
 
 /** The ways to say an error rate. */
-const ERROR_RATES: readonly (readonly [needs: readonly Fact[], text: (facts: Required<Facts>) => string])[] = [
+const ERROR_RATES: readonly (readonly [needs: readonly FactName[], text: (facts: Required<Facts>) => string])[] = [
   [['errors'], (f) => percent(f.errors)],
   [['attained'], (f) => percent(100 - f.attained)],
   [['failed', 'total'], (f) => `${count(f.failed)} of ${count(f.total)}`],
@@ -42,10 +42,10 @@ function alertCall(f: Required<Facts>, errors: string, lasts = onlyOutageText(f.
 const burnRateCall = (f: Required<Facts>, errors: string, more: Arguments<'budget', 'burn'> = {}): Call =>
   budgetCall('burn', { target: goal(f.target), errors, window: burnRateWindow(f.window), ...more })
 
-export const BURN_CALLS: readonly Row[] = [
+export const BURN_CALLS: readonly CallTemplate[] = [
   // How fast a budget goes. Outages beside it are what was spent before.
   ...ERROR_RATES.map(
-    ([needs, errors]): Row => ({
+    ([needs, errors]): CallTemplate => ({
       for: ['burn', 'runout'],
       needs: ['target', ...needs],
       takes: ['window', 'used', 'left', 'gone', ...(needs.includes('errors') ? (['outages'] as const) : [])],
@@ -94,7 +94,7 @@ export const BURN_CALLS: readonly Row[] = [
     },
   },
   ...ERROR_RATES.map(
-    ([needs, errors]): Row => ({
+    ([needs, errors]): CallTemplate => ({
       for: ['page'],
       needs: ['target', ...needs],
       takes: ['window', 'burn', ...(needs.includes('errors') ? [] : (['outages'] as const))],

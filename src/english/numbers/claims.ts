@@ -2,8 +2,8 @@
 // and is held against the answer.
 
 import type { ClaimedFigure } from '../../declarations/command.ts'
-import type { Question, Wanted } from '../../declarations/question.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { Question, QuestionType } from '../../declarations/question.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { roundingOf } from '../../replies/claims.ts'
 import { isPercent, percentOf, saysNothingSpent, wordsAround } from './parts.ts'
 
@@ -16,7 +16,7 @@ const DOUBTS = /\b(?:wrong|off|doubt|mistake|who|which|what|how)\b|n['’]t\b(?!
 type Figure = 'length' | 'availability' | 'share' | 'number' | 'money'
 
 /** The field of the answer that a figure of each kind is held against. */
-const FIELDS: Readonly<Partial<Record<Wanted, Partial<Record<Figure, string>>>>> = {
+const FIELDS: Readonly<Partial<Record<QuestionType, Partial<Record<Figure, string>>>>> = {
   allowed: { length: 'budgetSeconds', number: 'budgetEvents' },
   had: { availability: 'availability' },
   together: { availability: 'availability' },
@@ -26,7 +26,7 @@ const FIELDS: Readonly<Partial<Record<Wanted, Partial<Record<Figure, string>>>>>
   credit: { share: 'creditRatio', money: 'credit' },
 }
 
-function figureOf(quantity: Scanned, wanted: Wanted): Figure | undefined {
+function figureOf(quantity: ScannedValue, wanted: QuestionType): Figure | undefined {
   const { kind, value } = quantity
   if (kind === 'length' || kind === 'money') return kind
   const isHigh = isPercent(quantity) ? value >= 0.5 : kind === 'number' && value >= 90 && value <= 100
@@ -45,7 +45,7 @@ function budgetField(figure: Figure, words: string, isUntouched: boolean): strin
 }
 
 /** @param leftOut the numbers that have no part in the reading */
-export function claimsIn(text: string, { wanted, facts }: Question, leftOut: readonly Scanned[]): ClaimedFigure[] {
+export function claimsIn(text: string, { wanted, facts }: Question, leftOut: readonly ScannedValue[]): ClaimedFigure[] {
   return leftOut.flatMap((each): ClaimedFigure | [] => {
     const figure = figureOf(each, wanted)
     // "Parts at 99.9 and 99.95, do we make 99.9?"

@@ -1,15 +1,15 @@
 // Rules out what a message can't want, because none of its words says so. The labels alone would give each of these a small chance, and
 // that is enough to ask back for no reason.
 
-import type { Facts, Wanted } from '../../declarations/question.ts'
+import type { Facts, QuestionType } from '../../declarations/question.ts'
 import { BEGAN } from '../../values/outage/report.ts'
-import type { Role } from '../models/labels.ts'
+import type { QuantityRole } from '../models/labels.ts'
 
 /** Alerts are only asked about in so many words. A web page isn't one of them. */
 const ALERTING =
   /\bpag(?:e[dr]|ing|eable)|\bpages?\b(?! (?:fail|was down|is down|down|load|view|broke|threw|return|time))|\bal[ea]?r[tm]|\bfir(?:e|ing)|trigg|\bw[ao]k|\btrip|on.?(?:call|duty)|(?:fast|slow).?burn|burn.?rates|\d(?:x|\.4)|\bhear|known|monitor|opsgenie|slept|\brung|\bsms|call.?out|ticket|notif|threshold|\brules?\b|\bring|phone|\bping|\b(?:go(?:es|ne)?|went|set(?: \w+)?) off|catch|caught|detect|notice|\bpd\b|beep|buzz|sleep|\bbed\b|called|polic|multi.?w|mwmbr|warn|pagew|bleep|disturb|bother|escalat|spotted|f(?:ou|i)nd out|call some|\b(?:be|been|get) told|\b(?:a|to) call\b/i
 
-const CUES: Partial<Record<Wanted, RegExp>> = {
+const CUES: Partial<Record<QuestionType, RegExp>> = {
   page: ALERTING,
   alerts: ALERTING,
   afford:
@@ -35,7 +35,7 @@ const CUES: Partial<Record<Wanted, RegExp>> = {
 
 const OF_BUDGET =
   /budget|\beb\b|allowance|\b(?:le?ft|rem|us(?:e|ing)|spen|gone|burn|consum|already|ate\b|eat|blew|blown|start|ha(?:ve|d|nd)\b|got|tank|bank|spare|headroom|through|lost|full|empty|to go|having|enter)/i
-const ROLE_CUES: Partial<Record<Role, RegExp>> = {
+const ROLE_CUES: Partial<Record<QuantityRole, RegExp>> = {
   burn: /burn|rate|pace|speed|fast|\dx|x\d|×|\bbr\b/i,
   used: OF_BUDGET,
   left: OF_BUDGET,
@@ -44,11 +44,11 @@ const ROLE_CUES: Partial<Record<Role, RegExp>> = {
 }
 
 /** Whether a follow-up can bring up a role that its thread doesn't have yet. */
-export const mayPlay = (text: string, role: Role, known: Facts): boolean =>
+export const mayPlay = (text: string, role: QuantityRole, known: Facts): boolean =>
   ROLE_CUES[role]?.test(text) !== false || role in known || (role === 'left' && 'unspent' in known)
 
 /** An outage that started earlier was longer, and one that ended earlier was shorter. Weights for single words can't learn that. */
-function directionOf(text: string): Wanted | undefined {
+function directionOf(text: string): QuestionType | undefined {
   const word = /\b(?:longer|shorter|earlier|sooner|later)\b/i.exec(text)?.[0].toLowerCase()
   if (word === undefined || word === 'longer' || word === 'shorter') return word
   return BEGAN.test(text) === (word === 'later') ? 'shorter' : 'longer'
@@ -59,7 +59,7 @@ const KEEPS =
 const OF_OTHERS =
   /\b(?:meeting|(?<!on.)call(?! it)|review|standup|retro|both|each|all (?:of them|three)|happened again)\b/i
 /** Words that turn a change into its opposite, or apply it to something else than one outage. */
-const AGAINST: Partial<Record<Wanted, RegExp>> = {
+const AGAINST: Partial<Record<QuestionType, RegExp>> = {
   add: /\b(?:time|one) was (?:longer|shorter)\b|\b(?:set up|book\w*|schedule) (?:an? |\d)|^(?!.*(?:\+|\b(?:and|plus|add\w*|also|too|more|an?other|again|then|extra|further|forg[eo]t|missed|second|third|new|there|as well|on top|separate|had|an?|\w*day|earlier|morning|night)\b)).*(?:\b(?:only|just|final|total|last one|^if) (?:down )?(?:for )?\d|\d\w* now\b)/i,
   afford: /^(?!.*\bhow (?:many|often)\b).*\b(?:every (?:single )?(?:day|night)|daily|nightly)\b/i,
   // "Five services, each 99.99" says how good they are, and doesn't ask.
@@ -74,7 +74,7 @@ const AGAINST: Partial<Record<Wanted, RegExp>> = {
 const NEW_LENGTH = /\b(?:was|were|been|only|just|lasted|to|a full) \d[\d.]* ?[a-z]*\W*$/i
 
 /** @param before what the thread asked last. "How soon?" goes on about alerts without naming them again. */
-export function mayWant(text: string, wanted: Wanted, before: Wanted = 'other'): boolean {
+export function mayWant(text: string, wanted: QuestionType, before: QuestionType = 'other'): boolean {
   const cue = CUES[wanted]
   if (cue?.test(text) === false && cue !== CUES[before]) return false
   if (wanted === 'follow' && before !== 'page' && /^(?:(?:would|does|will) (?:it|that) )?pages?\b.*\?/i.test(text))

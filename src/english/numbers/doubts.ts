@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Outage } from '../../declarations/outage.ts'
 import { type Facts, omitUndefined, type Question } from '../../declarations/question.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { ANEW, IN_TOTAL, oneByOne, pointedAt, type Sentence } from './follow-up.ts'
 import { matchCall } from './match-call.ts'
 import type { WeighedReading } from './question.ts'
@@ -76,7 +76,7 @@ function newNumberIsUnused({ before, reading, known, quantities }: FollowUp): Ri
   const numbers = new Set(
     JSON.stringify([target, window, attained, errors, burn, failed, total, sizes]).match(/[\d.]+/g),
   )
-  const isNew = ({ text, value }: Scanned): boolean =>
+  const isNew = ({ text, value }: ScannedValue): boolean =>
     /\d/.test(text) && ![value, 60 * value, Number.parseFloat(text)].some((each) => numbers.has(String(each)))
   return quantities.some((each) => /^(?:number|percent|length)$/.test(each.kind) && isNew(each)) ? [] : undefined
 }

@@ -2,7 +2,7 @@
 
 import type { Outage } from '../../declarations/outage.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { dayOf } from '../../values/day.ts'
 import { buildOutages } from '../../values/outage/build.ts'
 import { applyChange } from '../../values/outage/change.ts'
@@ -52,7 +52,7 @@ export function outagesOf(message: LabelledMessage): {
 }
 
 /** Seconds of the unit of a bare number: "20, 25 and 30 minutes" says it once, and "no, 57" takes that of the outage before. */
-function unitOf(message: LabelledMessage, { from, to, value }: Scanned): number | undefined {
+function unitOf(message: LabelledMessage, { from, to, value }: ScannedValue): number | undefined {
   const lengths = [...message.of('used'), ...message.of('outage')].filter(({ kind }) => kind === 'length')
   const beside = lengths.find((each) => each.from > from) ?? lengths.at(-1)
   if (beside) {
@@ -83,7 +83,7 @@ const ENDS = new RegExp(
 )
 
 /** "No, until 00:25", "it began at 14:05": the outage before, with one end moved. */
-function moveOutageEdge(message: LabelledMessage, time: Scanned): Outage | undefined {
+function moveOutageEdge(message: LabelledMessage, time: ScannedValue): Outage | undefined {
   const last = message.known.outages?.at(-1)
   const around = `${message.before(time)} ${message.after(time)}`
   const words = STARTS.test(around) || ENDS.test(around) ? around : message.text
@@ -95,7 +95,7 @@ function moveOutageEdge(message: LabelledMessage, time: Scanned): Outage | undef
 }
 
 /** "Down since 08:35 and still down". Its length depends on the zone, so that has to be known. */
-const isRunning = (message: LabelledMessage, time: Scanned): boolean =>
+const isRunning = (message: LabelledMessage, time: ScannedValue): boolean =>
   (isAbsolute(time) || !message.clock.isAssumed) &&
   !time.parts?.day &&
   /since $/i.test(message.before(time)) &&
@@ -105,12 +105,12 @@ const WAS_UP =
   /(?:(?:^(?! )\W*|\b(?:was|were|been|stayed) )(?:up|ok|healthy|available|online|fine) for|\buptime(?: of| was)?:?) $/i
 
 /** The lengths, ranges and times of day that are labelled as outages. A bare number gets the unit that stands beside it. */
-function timesOf(message: LabelledMessage): Scanned[] {
+function timesOf(message: LabelledMessage): ScannedValue[] {
   // "48 minutes gone so far" is an outage as well.
   const all = message.parts.filter(
     ({ role, quantity }) => role === 'outage' || (role === 'used' && quantity.kind === 'length'),
   )
-  return all.map(({ quantity }): Scanned => {
+  return all.map(({ quantity }): ScannedValue => {
     checkIsDowntime(message, quantity)
     const { kind, value, text } = quantity
     if (/^(?:last|past) hour$/i.test(text)) return { ...quantity, kind: 'length', value: 3600 }
@@ -120,7 +120,7 @@ function timesOf(message: LabelledMessage): Scanned[] {
 }
 
 /** Rules the reading out if the words around the quantity say that it's something else than downtime. */
-function checkIsDowntime(message: LabelledMessage, quantity: Scanned): void {
+function checkIsDowntime(message: LabelledMessage, quantity: ScannedValue): void {
   const { kind, text } = quantity
   const [before, after] = [message.before(quantity), message.after(quantity)]
   if (isQuarter(text)) impossible('rather a share than three months')
@@ -141,7 +141,7 @@ function saysItBegan(words: string): boolean {
   return onset || start > end
 }
 
-function bareNumberAsLength(message: LabelledMessage, number: Scanned): Scanned {
+function bareNumberAsLength(message: LabelledMessage, number: ScannedValue): ScannedValue {
   if (number.kind !== 'number' || !(number.value > 0)) impossible('no length of an outage')
   const after = message.after(number)
   const last = message.parts.findLast(({ quantity }) => quantity.to <= number.from)?.quantity

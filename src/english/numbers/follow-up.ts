@@ -1,13 +1,13 @@
 // Joins what a message says to the question before it, and finds the call that answers both together.
 
 import type { Outage } from '../../declarations/outage.ts'
-import { type Facts, factsIn, type Question, type Wanted, without } from '../../declarations/question.ts'
-import type { Clock, Scanned } from '../../declarations/values.ts'
+import { type Facts, factsIn, type Question, type QuestionType, without } from '../../declarations/question.ts'
+import type { Clock, ScannedValue } from '../../declarations/values.ts'
 import { isInWindow } from '../../values/calendar-names.ts'
 import { dayOf } from '../../values/day.ts'
 import { repeatOutage } from '../../values/outage/change.ts'
 import { exact } from '../../values/scan/numbers.ts'
-import { MORE, type Role } from '../models/labels.ts'
+import { MORE, type QuantityRole } from '../models/labels.ts'
 import { type MatchedCall, matchCall } from './match-call.ts'
 import { weightedSeconds } from './option-texts.ts'
 import { wantsPace } from './parts.ts'
@@ -16,7 +16,7 @@ import { knownIn, merge, tellsCase, undone } from './thread.ts'
 
 export interface Sentence extends Clock {
   readonly text: string
-  readonly quantities: readonly Scanned[]
+  readonly quantities: readonly ScannedValue[]
 }
 
 /** "Next incident: ..." has nothing to do with what happened before. */
@@ -36,7 +36,11 @@ const THE_LAST =
   /\b(?:last|latest|that|this) (?:one|outage|incident)\b|\blatter\b|\bthe last\W*$|^\W*that \w+ (?:was|only|hit|affected)/i
 
 /** The outage that a message points at: "the first one", "Monday's", "not 12 but 15". */
-export function pointedAt(outages: readonly Outage[], message: Sentence, roles?: readonly Role[]): number | undefined {
+export function pointedAt(
+  outages: readonly Outage[],
+  message: Sentence,
+  roles?: readonly QuantityRole[],
+): number | undefined {
   const ordinal = ORDINALS.findIndex((words) => words.test(message.text))
   if (outages[ordinal]) return ordinal
   const size = /\b(?:(long|bigg?)|short|small)(?:est|(?:er)? one)\b/i.exec(message.text)
@@ -76,9 +80,9 @@ interface Turn {
   readonly message: Sentence
   readonly text: string
   /** What the reading wants, its facts, and the quantities that it gives no role. */
-  readonly wanted: Wanted
+  readonly wanted: QuestionType
   readonly facts: Facts
-  readonly leftOver: readonly Scanned[]
+  readonly leftOver: readonly ScannedValue[]
 }
 
 /** The question that a thread comes to with this reading. Undefined if the two don't go together. */
@@ -86,7 +90,7 @@ export function applyFollowUp(
   before: Question,
   reading: Question,
   message: Sentence,
-  roles: readonly Role[],
+  roles: readonly QuantityRole[],
 ): (Question & MatchedCall) | undefined {
   const { text } = message
   const { wanted } = reading
@@ -106,7 +110,7 @@ export function applyFollowUp(
   return merged && nextQuestion(turn, merged, which)
 }
 
-const scalesOutage = ({ kind, value }: Scanned): boolean =>
+const scalesOutage = ({ kind, value }: ScannedValue): boolean =>
   kind === 'times' ? value > 1 : /percent|part/.test(kind) && value !== 1 / 3
 
 /** Each of these rules a reading out. */
@@ -205,7 +209,7 @@ function nextQuestion(turn: Turn, merged: Facts, which: number | undefined): (Qu
 }
 
 /** What a message does to the facts, which may differ from what it asks: "another 10 minutes, are we over now?" adds. */
-function changeOf(before: Question, reading: Question, text: string): Wanted {
+function changeOf(before: Question, reading: Question, text: string): QuestionType {
   const { wanted, facts } = reading
   if (MORE.has(wanted) && !/follow|add|correct/.test(wanted)) return wanted
   const addsToo = wanted === 'add' && /\b(?:too|also|as well)\b/i.test(text)

@@ -2,7 +2,7 @@
 // makes the reading unsure, so that it's asked about.
 
 import type { Facts } from '../../declarations/question.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { isInWindow } from '../../values/calendar-names.ts'
 import { MONTH_IN } from '../../values/day.ts'
 import { JOINS } from '../../values/outage/build.ts'
@@ -13,9 +13,9 @@ import { isStop, words } from '../../values/scan/words.ts'
 import { overlap } from '../../values/spots.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { namesDay, withoutDenied } from '../../values/values.ts'
-import type { Role } from '../models/labels.ts'
+import type { QuantityRole } from '../models/labels.ts'
 import { placedAt, repeatsOutage } from './other-readings.ts'
-import { COUNTED, isCount, isPercent, type LabelledMessage, type Part, saysNothingSpent } from './parts.ts'
+import { COUNTED, isCount, isPercent, type LabelledMessage, type LabelledQuantity, saysNothingSpent } from './parts.ts'
 import { TOTAL } from './read.ts'
 import { OPTIONAL } from './system.ts'
 
@@ -23,16 +23,16 @@ export const hitEverybody = ({ outages }: Facts): boolean =>
   outages?.every(({ percent }) => percent === undefined) === true
 
 /** Digits inside a name: "p99", "INC-2291", "5xx". */
-const isInName = ({ from, to }: Scanned, text: string): boolean =>
+const isInName = ({ from, to }: ScannedValue, text: string): boolean =>
   /[\p{L}\p{N}#_./:-]$/u.test(text.slice(0, from)) || /^[\p{L}\p{N}_#-]/u.test(text.slice(to))
 
 interface LeftOut {
-  readonly value: Scanned
-  readonly role: Role
+  readonly value: ScannedValue
+  readonly role: QuantityRole
   /** The words of its clause, up to the numbers on either side. */
   readonly before: string
   readonly after: string
-  readonly next: Part | undefined
+  readonly next: LabelledQuantity | undefined
   readonly message: LabelledMessage
   /** The facts of the message alone, and together with its thread. */
   readonly told: Facts
@@ -47,13 +47,13 @@ interface MayMatter {
   holds(number: LeftOut): boolean
 }
 
-const isFew = ({ kind, value }: Scanned): boolean => kind === 'number' && value > 1 && value < 400
+const isFew = ({ kind, value }: ScannedValue): boolean => kind === 'number' && value > 1 && value < 400
 
 /** Why a reading is only offered. */
-export interface Doubt {
+export interface ReadingDoubt {
   readonly name: string
   /** The number that it's about. */
-  readonly value?: Scanned
+  readonly value?: ScannedValue
 }
 
 /** "57 minutes, not 47" */
@@ -287,11 +287,11 @@ export const speaksAgainst = (doubt: string | undefined): boolean => BY_WORDS.so
 
 /** The rule by which one of these numbers may change the answer. */
 export function mayMatter(
-  parts: readonly Part[],
+  parts: readonly LabelledQuantity[],
   message: LabelledMessage,
   told: Facts,
   facts: Facts,
-): Doubt | undefined {
+): ReadingDoubt | undefined {
   for (const part of parts) {
     const { role, quantity: value } = part
     if (role !== 'none' && role !== 'when') continue
@@ -316,7 +316,7 @@ export function mayMatter(
  * Whether a number is named under the answer, since it has no part in it: "10am", "12 people". Not those inside names ("p99"), codes, dates,
  * and counts of what is listed.
  */
-export function isTelling({ role, quantity }: Part, text: string, listed: number): boolean {
+export function isTelling({ role, quantity }: LabelledQuantity, text: string, listed: number): boolean {
   const { kind, value } = quantity
   if (role !== 'none' && !(role === 'when' && kind === 'time')) return false
   if (!/\d/.test(quantity.text) || kind === 'day' || kind === 'period' || quantity.text === '9s') return false

@@ -2,7 +2,7 @@
 // so that no number is dropped in silence.
 
 import type { Call } from '../../declarations/call.ts'
-import { type Fact, type Facts, factsIn, type Question, without } from '../../declarations/question.ts'
+import { type FactName, type Facts, factsIn, type Question, without } from '../../declarations/question.ts'
 import { AVAILABILITY_CALLS } from './availability-calls.ts'
 import { BUDGET_CALLS } from './budget-calls.ts'
 import { BURN_CALLS } from './burn-calls.ts'
@@ -12,24 +12,24 @@ const ROWS = [...BUDGET_CALLS, ...BURN_CALLS, ...AVAILABILITY_CALLS]
 export interface MatchedCall {
   readonly call: Call
   /** What has to be asked for first, by its name. */
-  readonly missing: readonly Fact[]
+  readonly missing: readonly FactName[]
   /** What was said and has no part in the answer. */
-  readonly spare: readonly Fact[]
+  readonly spare: readonly FactName[]
   /** What was carried over from other questions and has no part in this one. */
-  readonly unneeded: readonly Fact[]
+  readonly unneeded: readonly FactName[]
 }
 
 /** What may be asked back, since people often leave it out. */
-const ASKED: readonly Fact[] = ['target', 'outages', 'errors', 'parts', 'copies']
+const ASKED: readonly FactName[] = ['target', 'outages', 'errors', 'parts', 'copies']
 
 /** What is left of a budget says what was used of it. */
-const asInRows = (name: Fact): Fact => (name === 'unspent' ? 'used' : name)
+const asInRows = (name: FactName): FactName => (name === 'unspent' ? 'used' : name)
 
 /**
  * The call that answers a question; undefined where a fact would be left over, or too much is missing.
  * @param carried facts from earlier in a thread, which may be left over
  */
-export function matchCall({ wanted, facts }: Question, carried: readonly Fact[] = []): MatchedCall | undefined {
+export function matchCall({ wanted, facts }: Question, carried: readonly FactName[] = []): MatchedCall | undefined {
   const given = factsIn(facts)
   let best: { matched: MatchedCall; rank: number } | undefined
   for (const [at, row] of ROWS.entries()) {
@@ -51,7 +51,8 @@ export function matchCall({ wanted, facts }: Question, carried: readonly Fact[] 
 }
 
 /** The value that a question still waits for. */
-export const awaitedIn = (question: Question): Fact | undefined => question.awaits ?? matchCall(question)?.missing[0]
+export const awaitedIn = (question: Question): FactName | undefined =>
+  question.awaits ?? matchCall(question)?.missing[0]
 
 /** What is missing has no text, since its option is left out. */
 const withDefaults = (facts: Facts): Required<Facts> =>

@@ -2,18 +2,18 @@
 
 import { type Arguments, budgetCall, type Call } from '../../declarations/call.ts'
 import type { Outage } from '../../declarations/outage.ts'
-import type { Fact, Facts, Wanted } from '../../declarations/question.ts'
+import type { FactName, Facts, QuestionType } from '../../declarations/question.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { lengthText } from '../../values/time.ts'
 
 /** One way of asking: the questions and facts that it needs, and the call that answers it. */
-export interface Row {
+export interface CallTemplate {
   /** Questions that it answers, the more usual way first. */
-  readonly for: readonly Wanted[]
-  readonly needs: readonly Fact[]
-  readonly takes?: readonly Fact[]
+  readonly for: readonly QuestionType[]
+  readonly needs: readonly FactName[]
+  readonly takes?: readonly FactName[]
   /** What it can't use and yet may be given: it is named under the answer. */
-  readonly spares?: readonly Fact[]
+  readonly spares?: readonly FactName[]
   /** Undefined where these facts don't go together after all. */
   call(facts: Required<Facts>): Call | undefined
 }

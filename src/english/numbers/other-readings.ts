@@ -2,7 +2,7 @@
 
 import type { Outage } from '../../declarations/outage.ts'
 import { type Facts, omitUndefined, without } from '../../declarations/question.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { buildOutages } from '../../values/outage/build.ts'
 import { placeValues } from '../../values/outage/place.ts'
 import { takesOff } from '../../values/outage/roles.ts'
@@ -16,7 +16,7 @@ export interface OtherReading {
 }
 
 /** The message's only outage, placed on the clock by a time that is its start or its end. */
-export function placedAt(time: Scanned, message: LabelledMessage): Outage | undefined {
+export function placedAt(time: ScannedValue, message: LabelledMessage): Outage | undefined {
   const [length, other] = message.of('outage')
   if (time.kind !== 'time' || length?.kind !== 'length' || other) return undefined
   const times = [time, length].sort((a, b) => a.from - b.from)
@@ -25,7 +25,7 @@ export function placedAt(time: Scanned, message: LabelledMessage): Outage | unde
   return placed?.problem ? undefined : placed?.outage
 }
 
-function withCount(value: Scanned, facts: Facts, message: LabelledMessage): Facts | undefined {
+function withCount(value: ScannedValue, facts: Facts, message: LabelledMessage): Facts | undefined {
   const { failed, total, outages: [only, other] = [] } = facts
   const count = value.value
   const [window] = message.of('window')
@@ -43,10 +43,10 @@ function withCount(value: Scanned, facts: Facts, message: LabelledMessage): Fact
   return isNearerToTotal ? { ...facts, total: total + count } : { ...facts, failed: failed + count }
 }
 
-export const repeatsOutage = (value: Scanned, { text }: LabelledMessage): boolean =>
+export const repeatsOutage = (value: ScannedValue, { text }: LabelledMessage): boolean =>
   placeValues(text).some((each) => each.role === 'repeats' && overlap(each.value, value))
 
-function withLength(value: Scanned, facts: Facts, message: LabelledMessage): Facts | undefined {
+function withLength(value: ScannedValue, facts: Facts, message: LabelledMessage): Facts | undefined {
   const { outages: all = [] } = facts
   const counted = message.of('outage').includes(value)
     ? all.findLast(({ seconds }) => seconds === value.value)
@@ -61,7 +61,7 @@ function withLength(value: Scanned, facts: Facts, message: LabelledMessage): Fac
     : undefined
 }
 
-function withValue(value: Scanned, facts: Facts, message: LabelledMessage): Facts | undefined {
+function withValue(value: ScannedValue, facts: Facts, message: LabelledMessage): Facts | undefined {
   if (isCount(value)) return withCount(value, facts, message)
   if (value.kind === 'length') return withLength(value, facts, message)
   const [only, other] = facts.outages ?? []
@@ -72,7 +72,7 @@ function withValue(value: Scanned, facts: Facts, message: LabelledMessage): Fact
   return isShare ? { ...facts, outages: [{ ...only, percent: percentOf(value) }] } : undefined
 }
 
-export function readingWith(value: Scanned, facts: Facts, message: LabelledMessage): OtherReading | undefined {
+export function readingWith(value: ScannedValue, facts: Facts, message: LabelledMessage): OtherReading | undefined {
   const [only, other] = facts.outages ?? []
   const placed = only && !other && facts.window && placedAt(value, message)
   if (placed)

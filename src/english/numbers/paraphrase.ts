@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Outage } from '../../declarations/outage.ts'
 import type { Group } from '../../declarations/question.ts'
-import { type Facts, factsIn, type Question, type Wanted, without } from '../../declarations/question.ts'
+import { type Facts, factsIn, type Question, type QuestionType, without } from '../../declarations/question.ts'
 import { spanText } from '../../format/numbers.ts'
 import { periodName } from '../../format/period-name.ts'
 import { capitalized } from '../../format/text.ts'
@@ -29,7 +29,7 @@ const part = ({ name, percent, spares = [], copies }: Group): string =>
   `${name ? `${name} ` : ''}${[percent, ...spares].map(short).join(' or ')}${copies ? ` ×${copies}` : ''}`
 
 /** What is asked, where the facts alone don't say it. */
-const ASKS: Readonly<Partial<Record<Wanted, string>>> = {
+const ASKS: Readonly<Partial<Record<QuestionType, string>>> = {
   allowed: 'allowed downtime',
   had: 'availability',
   burn: 'burn rate',

@@ -3,22 +3,22 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../declarations/call.ts'
 import type { ClaimedFigure } from '../../declarations/command.ts'
-import { omitUndefined, type Question, type Wanted } from '../../declarations/question.ts'
+import { omitUndefined, type Question, type QuestionType } from '../../declarations/question.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { weigh } from '../../math/regression.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { scanFully } from '../../values/scan/respell.ts'
 import { scan } from '../../values/scan/scan.ts'
-import type { Role } from '../models/labels.ts'
-import { type Learned, openWeights } from '../models/weights.ts'
+import type { QuantityRole } from '../models/labels.ts'
+import { type LearnedModels, openWeights } from '../models/weights.ts'
 import { claimsIn } from './claims.ts'
 import type { Sentence } from './follow-up.ts'
 import { isTelling, mayMatter, speaksAgainst } from './left-out.ts'
 import { matchCall } from './match-call.ts'
 import { weightedSeconds } from './option-texts.ts'
 import { readingWith } from './other-readings.ts'
-import { LabelledMessage, type Part } from './parts.ts'
+import { LabelledMessage, type LabelledQuantity } from './parts.ts'
 import { featuresOfReadings } from './reading-features.ts'
 import { type ParsedQuestion, readingsOf } from './readings.ts'
 import { knownIn } from './thread.ts'
@@ -27,7 +27,7 @@ import { unusualRole } from './unusual-roles.ts'
 export interface WeighedReading extends Question, Pick<ParsedQuestion, 'call' | 'missing'> {
   readonly probability: number
   /** What the message does to its thread, such as "add". */
-  readonly change?: Wanted
+  readonly change?: QuestionType
   /** Numbers that were said and have no part in the answer, as they were typed. */
   readonly unused: readonly string[]
   /** Those of them that are to be checked. */
@@ -41,7 +41,7 @@ export interface WeighedReading extends Question, Pick<ParsedQuestion, 'call' | 
   readonly label?: string
 }
 
-export interface Asked extends Clock {
+export interface QuestionContext extends Clock {
   /** The question that this message may go on with, as it was kept with the thread. */
   readonly before?: Question
 }
@@ -53,7 +53,11 @@ const MOST_NUMBERS = 40
 const LARGEST = 1e100
 
 /** The likeliest first. Never throws for a text, whatever it holds. */
-export function readQuestion(text: string, asked: Asked, learned: Learned = openWeights()): readonly WeighedReading[] {
+export function readQuestion(
+  text: string,
+  asked: QuestionContext,
+  learned: LearnedModels = openWeights(),
+): readonly WeighedReading[] {
   if (text.length > LONGEST) return []
   const quantities = scanFully(text)
   if (quantities.length > MOST_NUMBERS || quantities.some(({ value }) => value > LARGEST)) return []
@@ -86,7 +90,7 @@ function toWeighedReading(
   before?: Question,
 ): WeighedReading {
   const { wanted, facts, told, aside, call, missing, spare, labelling } = reading
-  const parts = quantities.map((quantity, at): Part => ({ quantity, role: labelling.roles[at] ?? 'none' }))
+  const parts = quantities.map((quantity, at): LabelledQuantity => ({ quantity, role: labelling.roles[at] ?? 'none' }))
   const outside =
     told.outages?.filter(({ day }) => day && aside?.outages && !facts.outages?.some((each) => each.day === day)) ?? []
   const unused = [
@@ -122,7 +126,7 @@ function toWeighedReading(
 }
 
 /** Facts that aren't named as the role of their numbers is. */
-const ROLE_OF: Readonly<Record<string, Role>> = { outages: 'outage', unspent: 'left' }
+const ROLE_OF: Readonly<Record<string, QuantityRole>> = { outages: 'outage', unspent: 'left' }
 const MOST_OPEN = 0.5
 
 export type Answerable = WeighedReading & { readonly call: Call }
@@ -185,7 +189,7 @@ const DISCOUNTS =
   /\b(?:(?:that|it|one) was (?:only |just )?(?:planned|staging)|false alarm|(?:only|not) count|all but|overlap\w*|happen(?:ed|s) (?:again|twice|(?:a )?\w+ time))\b|n['’]?t count\b/i
 
 /** How likely a message changes the numbers of its thread, even if no reading says how. */
-export function chanceOfChange(text: string, asked: Asked & { readonly before: Question }): number {
+export function chanceOfChange(text: string, asked: QuestionContext & { readonly before: Question }): number {
   const known = knownIn(asked.before)
   const readings = readQuestion(text, asked)
   const changes = readings.filter((each) =>

@@ -2,8 +2,8 @@
 // and a clock range with its own length beside it is one outage. A number that doesn't fit in makes the whole reading impossible.
 
 import type { Outage } from '../../declarations/outage.ts'
-import { type Facts, omitUndefined, type Wanted } from '../../declarations/question.ts'
-import type { Clock, Scanned } from '../../declarations/values.ts'
+import { type Facts, omitUndefined, type QuestionType } from '../../declarations/question.ts'
+import type { Clock, ScannedValue } from '../../declarations/values.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { exact } from '../../values/scan/numbers.ts'
@@ -12,25 +12,33 @@ import { beforeOf, countsOf, goneOf, tiersOf } from './amounts.ts'
 import { CHECKS } from './claims.ts'
 import { excludedOf, isBesideOutage, outagesOf } from './downtime.ts'
 import { weightedSeconds } from './option-texts.ts'
-import { IMPOSSIBLE, impossible, LabelledMessage, type Part, percentOf, secondsOf, targetOf } from './parts.ts'
+import {
+  IMPOSSIBLE,
+  impossible,
+  LabelledMessage,
+  type LabelledQuantity,
+  percentOf,
+  secondsOf,
+  targetOf,
+} from './parts.ts'
 import { systemOf } from './system.ts'
 import { repeatsOf, windowOf } from './windows.ts'
 
 /** The facts of a question; undefined where its numbers can't all play the parts given. */
 export function readFacts(
   text: string,
-  wanted: Wanted,
-  parts: readonly Part[],
+  wanted: QuestionType,
+  parts: readonly LabelledQuantity[],
   clock: Clock,
   known: Facts = {},
 ): Facts | undefined {
   // "The 23 minute one was partial" points at an outage, and tells no new one.
-  const isPointer = ({ from, value }: Scanned): boolean =>
+  const isPointer = ({ from, value }: ScannedValue): boolean =>
     wanted !== 'remove' &&
     /\b(?:the|that|those|these|such) $/i.test(text.slice(0, from)) &&
     known.outages?.some(({ seconds }) => seconds === value) === true
   const roles = parts.map(
-    (part): Part => (part.role === 'outage' && isPointer(part.quantity) ? { ...part, role: 'none' } : part),
+    (part): LabelledQuantity => (part.role === 'outage' && isPointer(part.quantity) ? { ...part, role: 'none' } : part),
   )
   try {
     return assemble(new LabelledMessage(text, wanted, roles, clock, known))
@@ -71,7 +79,7 @@ function mtbfOf(message: LabelledMessage): number | undefined {
 }
 
 /** "It breaks every 5000 hours and takes 6 to fix" names the unit once. */
-function mttrOf(message: LabelledMessage, mttr: Scanned): number {
+function mttrOf(message: LabelledMessage, mttr: ScannedValue): number {
   if (mttr.kind !== 'number') return secondsOf(mttr)
   if (isMinutes(message.known.mttr)) return 60 * mttr.value
   return message.of('mtbf').some(({ text }) => /\d ?h/i.test(text)) ? 3600 * mttr.value : secondsOf(mttr)
@@ -108,7 +116,7 @@ function withUptime(
 const ALLOWS = /\b(?:allow\w*|budget|tolerat\w+|permit\w*|unavailab\w+|downtime|max\w*|at most|no more than)\b/i
 
 /** "We're allowed 1% downtime" is a target of 99%. */
-function impliedTarget(message: LabelledMessage, target: Scanned): number {
+function impliedTarget(message: LabelledMessage, target: ScannedValue): number {
   const isResult = /\bI (?:get|got|make (?:it|that)|calculated) $/i.test(message.before(target))
   if (isResult && CHECKS.test(message.text) && message.has('outage')) impossible('a result as the target')
   const isBudget = target.kind === 'percent' && target.value > 0 && target.value <= 0.1
@@ -135,7 +143,7 @@ function checkOutages(message: LabelledMessage, outages: readonly Outage[], repe
   if (outages[0] && wanted === 'budget' && !known.target && isChecked) impossible('a figure to check as an outage')
   if (outages[1] && repeats !== undefined && repeats !== 1 && repeats !== outages.length)
     impossible('repeats of which outage')
-  const countsOutages = (each: Scanned): boolean =>
+  const countsOutages = (each: ScannedValue): boolean =>
     each.value > 1 &&
     (each.kind === 'times' || /^ (?:\w+ )?(?:outages|incidents|ones|blips)\b/i.test(message.after(each)))
   const lacksCount = outages.length === 1 && repeats === undefined && wanted !== 'correct' && EACH.test(text)

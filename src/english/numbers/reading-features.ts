@@ -1,7 +1,7 @@
 // What the judge looks at in a whole reading: how likely its labels are, how plausible its facts, and how it fits its thread.
 
 import { isDeepStrictEqual } from 'node:util'
-import { type Fact, factsIn, type Question, WANTED, type Wanted } from '../../declarations/question.ts'
+import { type FactName, factsIn, type Question, type QuestionType, WANTED } from '../../declarations/question.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
 import type { Models } from '../models/label.ts'
 import { MORE } from '../models/labels.ts'
@@ -15,7 +15,7 @@ import { knownIn, tellsCase } from './thread.ts'
 const COMPARED = 5
 
 /** Only these have enough lines for weights of their own. */
-const COMMON: readonly Wanted[] = ['other', 'budget', 'allowed', 'had', 'together', 'credit']
+const COMMON: readonly QuestionType[] = ['other', 'budget', 'allowed', 'had', 'together', 'credit']
 
 const flag = (holds: boolean): number => (holds ? 1 : 0)
 
@@ -128,7 +128,7 @@ function questionChanges(
   reading: ParsedQuestion,
   before: Question,
   { text, quantities }: Sentence,
-  awaited?: Fact,
+  awaited?: FactName,
 ): boolean[] {
   const { wanted, told: given, missing } = reading
   const hasSameFacts = isDeepStrictEqual(knownIn(before), knownIn(reading))
@@ -155,7 +155,7 @@ function factChanges(
   reading: ParsedQuestion,
   before: Question,
   { text, quantities }: Sentence,
-  awaited?: Fact,
+  awaited?: FactName,
 ): boolean[] {
   const { told: given, labelling } = reading
   const [known, next] = [knownIn(before), knownIn(reading)]

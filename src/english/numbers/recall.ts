@@ -1,17 +1,17 @@
 // Reads a call back into the question that it answers, so that a conversation can go on from a typed command or a button as well.
 
 import type { Call, Raw } from '../../declarations/call.ts'
-import type { Question, Wanted } from '../../declarations/question.ts'
+import type { Question, QuestionType } from '../../declarations/question.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
-import type { Clock, Scanned } from '../../declarations/values.ts'
+import type { Clock, ScannedValue } from '../../declarations/values.ts'
 import { inPlainSpelling } from '../../values/outages.ts'
 import { scan } from '../../values/scan/scan.ts'
-import type { Role } from '../models/labels.ts'
-import { isCount, isPercent, type Part } from './parts.ts'
+import type { QuantityRole } from '../models/labels.ts'
+import { isCount, isPercent, type LabelledQuantity } from './parts.ts'
 import { readFacts } from './read.ts'
 import { systemIn } from './system.ts'
 
-const WANTED: Readonly<Record<string, Wanted>> = {
+const WANTED: Readonly<Record<string, QuestionType>> = {
   'budget.left': 'budget',
   'budget.burn': 'burn',
   'budget.rate': 'runout',
@@ -26,7 +26,7 @@ const WANTED: Readonly<Record<string, Wanted>> = {
 const CALENDAR = /^\d{4}(?:-(?:\d\d(?:-\d\d)?|Q\d|W\d\d))?(?:@[A-Za-z_]+(?:[/+-]\w+)*)?$/
 
 /** What the numbers of an option are. */
-const ROLES: Readonly<Record<string, Role>> = {
+const ROLES: Readonly<Record<string, QuantityRole>> = {
   target: 'target',
   window: 'window',
   attained: 'attained',
@@ -68,9 +68,9 @@ export function questionOf({ command, form, raw }: Call, clock: Clock): Question
 }
 
 /** The options' values as one text, with a role for each number. Undefined if an option has no role. */
-function labelledOptions(raw: Raw): { text: string; parts: Part[] } | undefined {
+function labelledOptions(raw: Raw): { text: string; parts: LabelledQuantity[] } | undefined {
   let text = ''
-  const parts: Part[] = []
+  const parts: LabelledQuantity[] = []
   for (const [name, value] of Object.entries(raw)) {
     if (name === 'show' || (ROLES[name] === 'window' && CALENDAR.test(value))) continue
     // Going on without one of the values would be another question.
@@ -80,25 +80,29 @@ function labelledOptions(raw: Raw): { text: string; parts: Part[] } | undefined 
     if (found.length > MOST_VALUES) return undefined
     const roles = rolesOf(name, value, found)
     for (const [at, { from, to, ...quantity }] of found.entries())
-      parts.push({ role: roles[at] as Role, quantity: { ...quantity, from: from + text.length, to: to + text.length } })
+      parts.push({
+        role: roles[at] as QuantityRole,
+        quantity: { ...quantity, from: from + text.length, to: to + text.length },
+      })
     text += `${value}; `
   }
   return { text, parts }
 }
 
 /** The role of each number that was found in an option's value. */
-function rolesOf(name: string, value: string, found: readonly Scanned[]): Role[] {
+function rolesOf(name: string, value: string, found: readonly ScannedValue[]): QuantityRole[] {
   if (name === 'outages') return found.map(roleInOutages)
-  const isCredit = (each: Scanned): boolean => (isPercent(each) && each.value < 0.9) || value[each.from - 1] === ':'
+  const isCredit = (each: ScannedValue): boolean =>
+    (isPercent(each) && each.value < 0.9) || value[each.from - 1] === ':'
   if (name === 'tiers') return found.map((each) => (isCredit(each) ? 'credit' : 'tier'))
   // The option for what was used before also takes "40% left", and the other way round.
   const sides = ['used', 'left'] as const
   const side = sides.some((each) => each === name) && sides.find((each) => value.includes(each))
-  return found.map(() => side || (ROLES[name] as Role))
+  return found.map(() => side || (ROLES[name] as QuantityRole))
 }
 
 /** "30% 47m; 12m" are outages with their shares, and "8300 of 12M" are counts of requests. */
-function roleInOutages(quantity: Scanned, at: number, all: readonly Scanned[]): Role {
+function roleInOutages(quantity: ScannedValue, at: number, all: readonly ScannedValue[]): QuantityRole {
   if (quantity.kind === 'day') return 'when'
   if (all[1] && all.every(isCount)) return at === 0 ? 'failed' : 'total'
   if (all.length === 2 && at === 0 && isCount(quantity)) return 'repeats'

@@ -1,7 +1,7 @@
 // Follow-ups that the labels can't say: "it hit everybody", a missing unit, "one is enough".
 
 import { type Facts, omitUndefined, type Question } from '../../declarations/question.ts'
-import type { Clock, Scanned } from '../../declarations/values.ts'
+import type { Clock, ScannedValue } from '../../declarations/values.ts'
 import { secondsOf, UNIT } from '../../values/scan/lengths.ts'
 import { scanFully } from '../../values/scan/respell.ts'
 import { pointedAt } from './follow-up.ts'
@@ -14,7 +14,7 @@ interface Change {
   readonly said: RegExp
   apply(
     facts: Facts,
-    given: { text: string; by?: Scanned | undefined; before: Question; at: number },
+    given: { text: string; by?: ScannedValue | undefined; before: Question; at: number },
   ): Facts | undefined
 }
 

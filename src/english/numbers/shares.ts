@@ -1,17 +1,17 @@
 // The shares of users or requests that a question says were hit.
 
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import type { Share } from '../../values/outage/build.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { COUNTED, impossible, isCount, isPercent, isQuarter, type LabelledMessage, percentOf } from './parts.ts'
 
 /** "0.00083" is a ratio, and so is any fraction that is called one or stands beside a target like 0.999. "1.4" is a percentage. */
-const isRatio = ({ value, text: valueText }: Scanned, text: string): boolean =>
+const isRatio = ({ value, text: valueText }: ScannedValue, text: string): boolean =>
   value < 1 &&
   (/^0\.0\d{2}|e-/.test(valueText) ||
     /\b(?:ratio|fraction|proportion|probability)\b|(?<![\d.])0?\.9\d+(?![\d%])/i.test(text))
 
-function percentHit(message: LabelledMessage, one: Scanned): number {
+function percentHit(message: LabelledMessage, one: ScannedValue): number {
   const { outages, errors } = message.known
   // "Half of them were fine" weighs the thread's outage by the others.
   if (message.side(one) === 'good')

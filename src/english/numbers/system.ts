@@ -2,7 +2,7 @@
 // part is; that it is a standby is said in words.
 
 import { type Facts, type Group, omitUndefined } from '../../declarations/question.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { words as wordsIn } from '../../values/scan/words.ts'
 import { CHECKS } from './claims.ts'
@@ -31,13 +31,13 @@ const CONDITION =
   /\b(?:or(?! (?:worse|less|lower|more|better|so|not|is|do)\b)|neither|other|second|primary|main|falls? back|only (?:if|when)|(?:if|when)\b[^.?]*\b(?:down|out|fails?|dies))\b/i
 
 /** "Down 0.05% of the time" is 99.95% available. */
-function availabilityOf(message: LabelledMessage, part: Scanned): number {
+function availabilityOf(message: LabelledMessage, part: ScannedValue): number {
   const percent = percentOf(part)
   const words = `${message.before(part)} ${message.after(part)}`
   return percent < 50 && /\b(?:down|unavail|fail|out\b|error)/i.test(words) ? exact(100 - percent) : percent
 }
 
-const copiesOf = (count: Scanned): number => countOf(count) || impossible('no copies')
+const copiesOf = (count: ScannedValue): number => countOf(count) || impossible('no copies')
 
 export function systemOf(message: LabelledMessage): System {
   const named = message.of('part')
@@ -67,7 +67,7 @@ function neededOf(message: LabelledMessage, copies: number | undefined, need: nu
   )
 }
 
-function onePart(message: LabelledMessage, part: Scanned | undefined): System {
+function onePart(message: LabelledMessage, part: ScannedValue | undefined): System {
   const { text } = message
   const { any, all, isStated } = joinsIn(text)
   // "App and db are both 99.95"
@@ -83,7 +83,7 @@ function onePart(message: LabelledMessage, part: Scanned | undefined): System {
 }
 
 /** Whether a count only says how many parts are listed after it: "two services in a row, 99.9 and 99.5, then a database". */
-function announcesList({ text }: LabelledMessage, count: Scanned, named: readonly Scanned[]): boolean {
+function announcesList({ text }: LabelledMessage, count: ScannedValue, named: readonly ScannedValue[]): boolean {
   const listed = named.filter(({ from }) => from > count.from).slice(0, count.value)
   const [first, second] = listed
   if (count.kind !== 'number' || !first || !second || listed.length < count.value) return false
@@ -100,13 +100,13 @@ function announcesList({ text }: LabelledMessage, count: Scanned, named: readonl
 }
 
 /** Gives each count to its part. */
-function groupsOf(message: LabelledMessage, named: readonly Scanned[]): Group[] {
+function groupsOf(message: LabelledMessage, named: readonly ScannedValue[]): Group[] {
   const { text } = message
   const groups: { percent: number; copies?: number; need?: number }[] = named.map((each) => ({
     percent: availabilityOf(message, each),
   }))
   const counts = message.parts.filter(({ role }) => role === 'copies' || role === 'need')
-  const [first, second] = named as [Scanned, Scanned]
+  const [first, second] = named as [ScannedValue, ScannedValue]
   let last: (typeof groups)[number] | undefined
   for (const [at, { role, quantity }] of counts.entries()) {
     const name = role as 'copies' | 'need'
@@ -140,7 +140,7 @@ function groupsOf(message: LabelledMessage, named: readonly Scanned[]): Group[] 
 /** "Two sites, each is app 99.8 plus db 99.9": one copy is two parts in a row. Undefined if nothing says so. */
 function withInnerChain(
   { text }: LabelledMessage,
-  named: readonly Scanned[],
+  named: readonly ScannedValue[],
   groups: readonly Group[],
 ): System | undefined {
   const at = named.findIndex(({ from }) => /\beach\b(?! (?:at|of|is|has)? ?$)[^,.\d]+$/i.test(text.slice(0, from)))
@@ -156,7 +156,7 @@ function withInnerChain(
     : { parts: [{ percent }], copies, need, joined: 'all' }
 }
 
-function severalParts(message: LabelledMessage, named: readonly Scanned[]): System {
+function severalParts(message: LabelledMessage, named: readonly ScannedValue[]): System {
   const { text } = message
   const groups = groupsOf(message, named)
   const inner = withInnerChain(message, named, groups)
@@ -190,7 +190,7 @@ function severalParts(message: LabelledMessage, named: readonly Scanned[]): Syst
  */
 function withNeededCopies(
   message: LabelledMessage,
-  named: readonly Scanned[],
+  named: readonly ScannedValue[],
   groups: readonly Group[],
   isAnyEnough: boolean,
 ): Group[] {
@@ -198,7 +198,7 @@ function withNeededCopies(
   if (message.parts.some(({ quantity }) => MAY_LOSE.test(message.before(quantity)))) impossible('spares of which part')
   const usuallyNeedsAll = !isAnyEnough && usualJoin(text) === 'all'
   return groups.map((group, at): Group => {
-    const words = `${message.before(named[at] as Scanned)} ${text.slice(named[at]?.to, named[at + 1]?.from)}`
+    const words = `${message.before(named[at] as ScannedValue)} ${text.slice(named[at]?.to, named[at + 1]?.from)}`
     const { isStated, any } = joinsIn(words)
     const needsAll = (isStated && !any) || usuallyNeedsAll
     if (group.copies && /\b(?:majority|quorum)\b/i.test(words)) impossible('a majority of one part')
@@ -219,7 +219,7 @@ function chainWithSpares(parts: readonly Group[], standsIn: readonly boolean[]):
 /** How a list of parts without copies or spares is joined. Undefined if that has to be asked. */
 function joinOfList(
   message: LabelledMessage,
-  named: readonly Scanned[],
+  named: readonly ScannedValue[],
   { any, all, isStated }: ReturnType<typeof joinsIn>,
 ): System['joined'] {
   const { text } = message

@@ -2,12 +2,12 @@
 
 import type { Outage } from '../../declarations/outage.ts'
 import {
-  type Fact,
+  type FactName,
   type Facts,
   factsIn,
   omitUndefined,
   type Question,
-  type Wanted,
+  type QuestionType,
   without,
 } from '../../declarations/question.ts'
 import { windowSeconds } from '../../values/calendar-names.ts'
@@ -16,14 +16,14 @@ import { exact } from '../../values/scan/numbers.ts'
 import { MORE } from '../models/labels.ts'
 
 /** Facts of which only one can hold at a time: a new one takes the place of the others. */
-const EITHER: readonly (readonly Fact[])[] = [
+const EITHER: readonly (readonly FactName[])[] = [
   ['attained', 'errors', 'outages', 'failed', 'burn', 'unitless'],
   ['used', 'unspent', 'left'],
   ['total', 'rate'],
 ]
 
 /** A message with one of these tells a case of its own. */
-const HAPPENED: readonly Fact[] = ['attained', 'errors', 'outages', 'failed', 'burn', 'parts', 'mtbf', 'unitless']
+const HAPPENED: readonly FactName[] = ['attained', 'errors', 'outages', 'failed', 'burn', 'parts', 'mtbf', 'unitless']
 export const tellsCase = (facts: Facts): boolean => HAPPENED.some((name) => facts[name] !== undefined)
 
 /** All that a thread knows, whether its last question used it or not. */
@@ -34,7 +34,7 @@ export const knownIn = ({ facts, aside }: Question): Facts => ({ ...facts, ...as
  * what happened before, unless it tells a case itself. Then it only takes over the SLO and the agreement.
  * @param which the outage that the message points at, counted from 0; the last one by default
  */
-export function merge(known: Facts, wanted: Wanted, now: Facts, which?: number): Facts | undefined {
+export function merge(known: Facts, wanted: QuestionType, now: Facts, which?: number): Facts | undefined {
   if (MORE.has(wanted) || !tellsCase(now)) return (CHANGES[wanted] ?? replaceFacts)(known, now, which)
   const { target, window, tiers, bill, outages, used, unspent, left } = known
   // What fails now burns what the outages before have left.
@@ -43,7 +43,7 @@ export function merge(known: Facts, wanted: Wanted, now: Facts, which?: number):
   return { ...omitUndefined({ target, window, tiers, bill, ...spent }), ...now }
 }
 
-const CHANGES: Partial<Record<Wanted, typeof replaceFacts>> = {
+const CHANGES: Partial<Record<QuestionType, typeof replaceFacts>> = {
   add: addFacts,
   remove: removeFacts,
   longer: (before, now, which) => shiftOutageLength(before, now, 1, which),
@@ -150,7 +150,7 @@ function replaceFacts(before: Facts, now: Facts, which?: number): Facts | undefi
 }
 
 /** The outage with a new length, count or share, and the fact that this used up. */
-function correctedOutage(old: Outage, before: Facts, now: Facts): { outage: Outage; uses: Fact } | undefined {
+function correctedOutage(old: Outage, before: Facts, now: Facts): { outage: Outage; uses: FactName } | undefined {
   const [first, second] = now.outages ?? []
   if (second) return undefined
   if (first) {

@@ -2,14 +2,14 @@
 // fit a system, and any small number fits a burn rate.
 
 import type { Call } from '../../declarations/call.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { takesOff } from '../../values/outage/roles.ts'
 import { gaugeAround } from '../../values/outage/unclear-number.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
 import { mayPlay } from './cues.ts'
 import { joinsIn, usualJoin } from './joins.ts'
-import type { Doubt } from './left-out.ts'
+import type { ReadingDoubt } from './left-out.ts'
 import { COUNTED, type LabelledMessage } from './parts.ts'
 
 const OF_COPIES = 'many few number count copy instances each per apiece n x'.split(' ')
@@ -25,11 +25,11 @@ function saysHowJoined(text: string): boolean {
 }
 
 /** The word has to stand beside the number, since "we burned 40% after 10 of 30 days" has one too. */
-const isCalledBurnRate = (value: Scanned, message: LabelledMessage): boolean =>
+const isCalledBurnRate = (value: ScannedValue, message: LabelledMessage): boolean =>
   value.kind === 'times' || mayPlay(`${message.before(value)}${value.text}${message.after(value)}`, 'burn', {})
 
 function speaksOfCopies(message: LabelledMessage): boolean {
-  const isCounted = (value: Scanned): boolean => value.kind === 'times' || COUNTED.test(message.after(value))
+  const isCounted = (value: ScannedValue): boolean => value.kind === 'times' || COUNTED.test(message.after(value))
   return (
     message.has('need') ||
     message.of('copies').some(isCounted) ||
@@ -42,7 +42,7 @@ const speaksOfSystem = ({ text }: LabelledMessage): boolean =>
   saysHowJoined(text) || hasWord(text, OF_SYSTEM) || /[*×+]| x /.test(text)
 
 /** In "2 regions with a balancer at 99.99", it isn't the balancer that there are two of. */
-function countsSomethingElse(count: Scanned, message: LabelledMessage): boolean {
+function countsSomethingElse(count: ScannedValue, message: LabelledMessage): boolean {
   const after = message.after(count)
   const parts = message.of('part')
   if (parts.length < 2 || !parts.some(({ from }) => from === count.to + after.length)) return false
@@ -54,13 +54,13 @@ function countsSomethingElse(count: Scanned, message: LabelledMessage): boolean 
 const OF_REPAIR = /\b(?:mttr|mdt|rep|recov|res|fix|down|out|back|take)/i
 
 /** In "MTBF 500h, reliability over 24h?", nothing takes 24 hours to repair. */
-function unnamedRepairTime(message: LabelledMessage): Scanned | undefined {
+function unnamedRepairTime(message: LabelledMessage): ScannedValue | undefined {
   const isOnlyOfFailures = hasWord(message.text, ['mtbf', 'mttf']) && !OF_REPAIR.test(message.text)
   return isOnlyOfFailures && message.known.mttr === undefined ? message.of('mttr')[0] : undefined
 }
 
 /** A role that the thread has given already needs no word. */
-export function unusualRole(message: LabelledMessage, { form }: Call): Doubt | undefined {
+export function unusualRole(message: LabelledMessage, { form }: Call): ReadingDoubt | undefined {
   const { known } = message
   const burnRate = message.of('burn').find((value) => !isCalledBurnRate(value, message))
   if (burnRate && known.burn === undefined && ['rate', 'burn'].includes(form))

@@ -1,7 +1,7 @@
 // The window of a question, and how often something repeats in it.
 
 import { factsIn } from '../../declarations/question.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { periodOf, windowSeconds } from '../../values/calendar-names.ts'
 import { dayOf, MONTH_IN } from '../../values/day.ts'
 import { exact } from '../../values/scan/numbers.ts'
@@ -12,7 +12,7 @@ import { countOf, impossible, type LabelledMessage, wordsAround } from './parts.
 const HELD_DAYS = new Set([7, 14, 28, 30, 31, 90, 365])
 
 /** "Every night": the period in which something repeats. */
-const cycleOf = (message: LabelledMessage): Scanned | undefined =>
+const cycleOf = (message: LabelledMessage): ScannedValue | undefined =>
   message.of('repeats').find(({ kind }) => kind === 'length')
 
 /** How often it happens in the window. */
@@ -37,7 +37,7 @@ const IN_PASSING = /\bof the $|\b(?!(?:per|the|each|every|whole|full|entire|roll
 const OF_SLO = /\b(?:budget|sl[oa]|target|objective|window|left|nines|9\d)|^\W*(?:(?:and|for|over|just|only) )*\W*$/i
 
 /** "Left for the quarter" after Q4 keeps the thread's window. */
-function isKnownWindow(message: LabelledMessage, quantity: Scanned): boolean {
+function isKnownWindow(message: LabelledMessage, quantity: ScannedValue): boolean {
   const { window } = message.known
   const { text, value, from } = quantity
   const words = message.before(quantity) + text
@@ -57,7 +57,7 @@ function dayWindow(message: LabelledMessage, text: string, year: string | undefi
 
 function windowText(
   message: LabelledMessage,
-  { kind, text, value, parts = {} }: Scanned,
+  { kind, text, value, parts = {} }: ScannedValue,
   year?: string,
 ): string | undefined {
   if (kind === 'length' && /calendar (?:month|quarter|year)$/i.test(text))
@@ -94,13 +94,13 @@ export function windowOf(message: LabelledMessage): string | undefined {
   const all = named.length === 0 && month && !/since $/i.test(message.before(month)) ? months : named
   if (all.length === 0 && cycle && cycle.value > 2_592_000 && !message.known.window) return lengthText(cycle.value)
   // "Twice this week, 99.9 over 30 days": the week only says when it was.
-  const isWhen = ({ kind, parts }: Scanned): boolean =>
+  const isWhen = ({ kind, parts }: ScannedValue): boolean =>
     (kind === 'day' || (kind === 'period' && /^(?:hour|day|week)$/i.test(parts?.unit ?? ''))) &&
     (message.of('outage').length > 0 || /^(?:burn|runout|page)$/.test(message.wanted)) &&
     all.some((each) => each.kind === 'length' && each.value >= 14 * 86_400)
   // "Down twice this week, are we OK on 99.9?": few SLOs are weekly, so a week is the window only if it's said of the SLO.
   const asksBudget = message.wanted === 'budget' || (message.known.target !== undefined && message.has('outage'))
-  const isLooseWeek = (each: Scanned): boolean =>
+  const isLooseWeek = (each: ScannedValue): boolean =>
     each.kind === 'period' &&
     each.parts?.unit === 'week' &&
     asksBudget &&

@@ -6,7 +6,7 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
-import { type Filled, matchWhole } from './template.ts'
+import { matchWhole, type SlotValues } from './template.ts'
 
 export interface PlainForm {
   /** For the manual: "Logs an incident". */
@@ -17,7 +17,7 @@ export interface PlainForm {
   readonly examples: readonly string[]
   readonly after?: string
   /** Undefined if the sentence could mean something else in this thread. Then it's only proposed. */
-  read(filled: Filled, message: Message, readerContext: ReaderContext): PlainFormResult | Promise<PlainFormResult>
+  read(filled: SlotValues, message: Message, readerContext: ReaderContext): PlainFormResult | Promise<PlainFormResult>
 }
 
 type PlainFormResult = Candidate | Call | undefined

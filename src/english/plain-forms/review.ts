@@ -15,12 +15,12 @@ import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
 import { knowsOutage } from '../review/asked.ts'
 import { LOGGED, type PlainForm } from './form.ts'
-import type { Filled } from './template.ts'
+import type { SlotValues } from './template.ts'
 
 const WITH_ACTION = `${LOGGED} || cause: someone merged a regex || action: add fencing`
 
 /** The action that a form's words name, as the option `line` takes it. */
-const actionNamed = ({ number }: Filled, { text }: Message): string =>
+const actionNamed = ({ number }: SlotValues, { text }: Message): string =>
   number ? `action ${number}` : (/\w+ action/i.exec(text)?.[0] ?? '')
 
 /** A bare number is only an action if the review has that one. */
@@ -28,7 +28,7 @@ const hasAction = async (line: string, { context }: ReaderContext): Promise<bool
   findLines(line, await threadReview(context)).lines.length > 0
 
 /** The call that gives a line new words. "Change the impact to 30%" and "change the timeline to UTC" aren't about its words. */
-export function rewordCall(filled: Filled, message: Message, { thread }: ReaderContext): Call | undefined {
+export function rewordCall(filled: SlotValues, message: Message, { thread }: ReaderContext): Call | undefined {
   const { label, text = '' } = filled
   const isValue = foreignWords(text).length === 0 || zoneNamed(text) !== undefined
   const line = label ? `the ${label}` : actionNamed(filled, message)

@@ -3,7 +3,7 @@
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { topicNamed } from '../../features/quiz/topics.ts'
 import { MENTION } from '../../format/mentions.ts'
 import { daysMeant, todayOf } from '../../values/day.ts'
@@ -26,7 +26,7 @@ interface Slot {
   ends(from: number, message: Message, readerContext: ReaderContext): readonly number[]
 }
 
-const value = (takes: string, fits: (value: Scanned) => boolean): Slot => ({
+const value = (takes: string, fits: (value: ScannedValue) => boolean): Slot => ({
   takes,
   ends: (from, { values }) => values.filter((each) => each.from === from && fits(each)).map(({ to }) => to),
 })
@@ -47,7 +47,7 @@ const pattern = (takes: string, start: RegExp): Slot => ({
   ends: (from, { text }) => (start.exec(text.slice(from)) ?? []).map(({ length }) => from + length),
 })
 
-const isTarget = ({ text }: Scanned): boolean => targetsIn(`SLO ${text}`).length > 0
+const isTarget = ({ text }: ScannedValue): boolean => targetsIn(`SLO ${text}`).length > 0
 const isName = (text: string): boolean => /^[\p{L}\d_./& -]+$/u.test(text) && !text.split(' ').some(isCommonWord)
 const isSaved = (text: string, { slos }: ReaderContext): boolean => slos.some(({ key }) => key === nameKey(text))
 const NAME_OR_TEAM = /^(?:me|\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)?|(?:the )?\S+ team)$/u

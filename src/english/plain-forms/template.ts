@@ -11,7 +11,7 @@ import { SLOTS, type SlotName } from './slots.ts'
 type Part = { readonly word: string } | { readonly slot: SlotName } | { readonly anyOf: readonly (readonly Part[])[] }
 
 /** What stood in each slot, as it was typed. */
-export type Filled = Readonly<Partial<Record<SlotName, string>>>
+export type SlotValues = Readonly<Partial<Record<SlotName, string>>>
 
 const TOKEN = /<[\w-]+>|\{\w+\}|[\w']+|\S/gu
 
@@ -81,11 +81,11 @@ function slotEnds(slot: SlotName, at: number, message: Message, readerContext: R
 }
 
 /** Undefined unless the template accounts for every word. "Checkout is back?" only matches one that has the question mark. */
-export function matchWhole(template: string, message: Message, readerContext: ReaderContext): Filled | undefined {
+export function matchWhole(template: string, message: Message, readerContext: ReaderContext): SlotValues | undefined {
   const { text } = message
   const end = /^(?:can|could) you /i.test(text) ? /^[\s.!?]*$/ : /^[\s.!]*$/
 
-  function match(step: Step | undefined, from: number, filled: Filled): Filled | undefined {
+  function match(step: Step | undefined, from: number, filled: SlotValues): SlotValues | undefined {
     if (!step) return end.test(text.slice(from)) ? filled : undefined
     let at = from
     while (text[at] === ' ') at++
@@ -99,7 +99,7 @@ export function matchWhole(template: string, message: Message, readerContext: Re
   return match(firstStep(template), 0, {})
 }
 
-function firstResult<T>(options: readonly T[], attempt: (option: T) => Filled | undefined): Filled | undefined {
+function firstResult<T>(options: readonly T[], attempt: (option: T) => SlotValues | undefined): SlotValues | undefined {
   for (const option of options) {
     const filled = attempt(option)
     if (filled) return filled

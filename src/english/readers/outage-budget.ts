@@ -3,10 +3,10 @@
 import { budgetCall, type Call, defined } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import type { Message, Report } from '../../declarations/message.ts'
+import type { Message, OutageReport } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { Refusal } from '../../declarations/refusal.ts'
-import type { Clock, Scanned } from '../../declarations/values.ts'
+import type { Clock, ScannedValue } from '../../declarations/values.ts'
 import { findMistypedValue } from '../../typed/typos.ts'
 import { CAUSE, phrasesIn } from '../../values/outage/clauses.ts'
 import { outagesText } from '../../values/outage/print.ts'
@@ -29,7 +29,7 @@ const OTHER_QUESTION =
   /\b(?:(?<!status |login |home |web )page[ds]?|paging|alert\w*|burn(?:ing)? rate|what burn|will it last|(?:\d ?%|half|third|quarter|fifth) (?:used|spent|gone|left|of (?:\w+ ){0,2}budget)|(?:of|min|minutes) budget left|how (?:fast|quickly)|run out|how often|how many (?:\S+ ){0,3}(?:incidents|outages|times)|(?:longer|shorter) than|credits?|refund|mt(?:tr|bf|td|ta))\b/i
 
 /** "Paged after 4 minutes" tells of the response, and doesn't ask about paging. */
-export function asksForMore(text: string, { roles }: Pick<Report, 'roles'>): boolean {
+export function asksForMore(text: string, { roles }: Pick<OutageReport, 'roles'>): boolean {
   const asides = roles.flatMap(({ role, value }) => (role === 'aside' ? value.from : []))
   const told = phrasesIn(text).filter(
     ({ from, to }) => asides.some((at) => from <= at && at < to) && !text.slice(from, to).includes('?'),
@@ -37,7 +37,11 @@ export function asksForMore(text: string, { roles }: Pick<Report, 'roles'>): boo
   return OTHER_QUESTION.test(blankOut(text, told))
 }
 
-function budgetOf({ outages, doubts, problem, aside }: Report, target: string, window?: string): Candidate | undefined {
+function budgetOf(
+  { outages, doubts, problem, aside }: OutageReport,
+  target: string,
+  window?: string,
+): Candidate | undefined {
   if (!outages[0] || doubts[0] || problem || outages.some(({ running, written }) => running && written))
     return undefined
   const [planned, counted] = [outages.filter((each) => each.planned), outages.filter((each) => !each.planned)]
@@ -55,7 +59,7 @@ export const unplacedIn = (doubts: readonly string[], outages: readonly Outage[]
 const ASKS_LEFT = /\bbudget\b[^.,]*\b(?:left|used|remain\w*)\b|\bwhat'?s left\b/i
 
 /** So long a length is rather a window than an outage. */
-const isWindow = ({ kind, value }: Scanned): boolean => kind === 'length' && value >= 7 * 86_400
+const isWindow = ({ kind, value }: ScannedValue): boolean => kind === 'length' && value >= 7 * 86_400
 
 /** Undefined unless the SLO has a clause of its own, and rules place every other value. */
 export function budgetOfSentence(message: Message, { clock }: ReaderContext): Candidate | undefined {
@@ -90,7 +94,7 @@ export function budgetOfLine(values: string, clock: Clock): Candidate | undefine
   if (asksForMore(rest, report)) return undefined
   // The options would add up every length of a story, and even take the window for an outage.
   const isStory = TROUBLE.test(rest) && foreignWords(rest).some((word) => !isCommonWord(word))
-  const isUnplaced = (value: Scanned): boolean => {
+  const isUnplaced = (value: ScannedValue): boolean => {
     if (value.kind === 'period' || (value.kind === 'length' && Number.isNaN(value.value))) return true
     const isDoubtful =
       report.outages.length > 0 && (isTimed(value) || isShare(value)) && report.doubts.includes(value.text)

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { Call } from '../../declarations/call.ts'
 import { type Commands, findSubcommand } from '../../declarations/command.ts'
 import type { Quantity } from '../../declarations/values.ts'
-import { addScores, type Model, toLogs, weigh } from '../../math/regression.ts'
+import { addScores, type LinearModel, toLogs, weigh } from '../../math/regression.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
 import { scan } from '../../values/scan/scan.ts'
@@ -74,7 +74,12 @@ const SUBJECTS: Readonly<Record<string, RegExp>> = {
 }
 
 /** The subcommands that the words make likeliest, each with its values. */
-export function routesOf(text: string, commands: Commands, model: Model, names: readonly string[]): RoutedSubcommand[] {
+export function routesOf(
+  text: string,
+  commands: Commands,
+  model: LinearModel,
+  names: readonly string[],
+): RoutedSubcommand[] {
   const logs = new Float64Array(names.length)
   addScores(model, routeFeatures(text), logs)
   toLogs(logs)
@@ -126,7 +131,7 @@ export function route(
 ): readonly (RoutedSubcommand & { readonly probability: number })[] {
   if (text.length > LONGEST) return []
   const { head, models } = openModels(COMMAND_WEIGHTS)
-  const routes = routesOf(text, commands, models[0] as Model, head.names ?? [])
+  const routes = routesOf(text, commands, models[0] as LinearModel, head.names ?? [])
   const fits = routes.map(({ fit }) => fit)
   return weigh(head.judge, fits)
     .map((probability, at) => ({ ...(routes[at] as RoutedSubcommand), probability }))

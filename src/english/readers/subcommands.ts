@@ -11,7 +11,7 @@ import { quantitiesIn } from '../../values/quantity.ts'
 import { terms, words } from '../../values/scan/words.ts'
 import { missingOf, takeSpots } from '../../values/take-values.ts'
 import { verdictCall } from '../numbers/question.ts'
-import { type Refined, refineQuiz } from '../quiz.ts'
+import { type RefinedCall, refineQuiz } from '../quiz.ts'
 import { type RoutedSubcommand, route } from './route.ts'
 import { checkUnplacedValues } from './unplaced.ts'
 
@@ -59,7 +59,7 @@ function callOfExampleSentence(text: string, commands: Commands): Call | undefin
 /** The "not" of "but not Friday" belongs to a value, so it isn't in what's `left`. */
 const mayWrite = (text: string, left = text): boolean => !QUESTION.test(text) && !FORBIDDING.test(left)
 
-const refineCall = (call: Call, left: string, { library }: Context): Refined =>
+const refineCall = (call: Call, left: string, { library }: Context): RefinedCall =>
   call.command === 'quiz' ? refineQuiz(call, left, library) : { call, left }
 
 /** A subcommand's own sentence needs no model. */
@@ -73,7 +73,7 @@ export function ownSentence(text: string, { context }: ReaderContext): Candidate
   return limit ? undefined : { call }
 }
 
-type Routes = readonly (ReturnType<typeof route>[number] & Refined)[]
+type Routes = readonly (ReturnType<typeof route>[number] & RefinedCall)[]
 
 /** Several intents ask for the routes of one message. */
 const recent = new WeakMap<ReaderContext, { readonly text: string; readonly routes: Routes }>()

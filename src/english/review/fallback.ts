@@ -6,7 +6,7 @@ import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isOnLedger, isReview, type Subject } from '../../declarations/thread.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { parseQuestion } from '../../features/concepts/question.ts'
 import { hasOutage, NO_SUBJECT } from '../../features/review/record/review.ts'
 import { printOutages } from '../../values/outage/print.ts'
@@ -44,7 +44,7 @@ const isStrayCard = (
   !library.isNearName(unquotedText)
 
 /** It may lack its colon. */
-const isClockTime = ({ kind, text }: Scanned): boolean =>
+const isClockTime = ({ kind, text }: ScannedValue): boolean =>
   /^(?:time|range)$/.test(kind) || /^(?:[01]\d|2[0-3])[0-5]\d$/.test(text)
 
 /** The field that the words around a time speak for. */

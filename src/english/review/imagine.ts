@@ -3,7 +3,7 @@
 import { defined, type Raw, sloCall } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import type { Change } from '../../declarations/outage.ts'
+import type { OutageChange } from '../../declarations/outage.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import { isReview, type Scenario, type Thread } from '../../declarations/thread.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
@@ -31,7 +31,7 @@ const AT_ONCE = /\b(?:right away|straight ?away|immediately|instantly|at once|fr
 const REFERS_BACK = /\b(?:it|that|thing|outage)(?:'d| had| was| were| is| only| lasted| took)|\binstead\b/i
 
 /** What a what-if changes. A time counts only if its words say that it's the start or the end. */
-function imaginedChange(message: Message, { clock, thread }: ReaderContext): Change | undefined {
+function imaginedChange(message: Message, { clock, thread }: ReaderContext): OutageChange | undefined {
   const { rest, ordinal, incident } = pointerIn(message.masked.replace(BY_DAYTIME, 'it'))
   if ((ordinal ?? incident) !== undefined && /\b(?:without|w\/o) it\b/i.test(rest)) return { factor: 0 }
   const text = inMinutes(withoutDenied(rest), thread)
@@ -106,7 +106,7 @@ function imaginedDetection(text: string): string | undefined {
 }
 
 /** After "20 minutes sooner", "and 30?" may be a difference or the whole length. */
-function isUnclearNumber({ masked, targets, period }: Message, change: Change | undefined): boolean {
+function isUnclearNumber({ masked, targets, period }: Message, change: OutageChange | undefined): boolean {
   const isBare = !targets[0] && !period && /\d|half/.test(pointerIn(masked).rest) && !ANOTHER.test(masked)
   return isBare && (change?.endBy ?? change?.percent) === undefined
 }
@@ -114,7 +114,7 @@ function isUnclearNumber({ masked, targets, period }: Message, change: Change | 
 /** The options that say which incident is imagined differently, and how. Undefined if there's no such incident. */
 async function whatIfOptions(
   message: Message,
-  change: Change,
+  change: OutageChange,
   kept: Scenario,
   readerContext: ReaderContext,
 ): Promise<{ which: Raw; values: Raw } | undefined> {

@@ -3,7 +3,7 @@
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../declarations/call.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import type { Change, Outage } from '../../declarations/outage.ts'
+import type { Outage, OutageChange } from '../../declarations/outage.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import { openQuestion } from '../../declarations/question-back.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
@@ -34,7 +34,10 @@ import { wouldCall } from '../slo/what-if.ts'
 import { BY_DAYTIME, pointedAt, reviewFor } from './asked.ts'
 
 /** The options of /slo edit or what-if. */
-export function changeOptions({ start, end, percent, of, planned, ...rest }: Change, option: 'when' | 'length'): Raw {
+export function changeOptions(
+  { start, end, percent, of, planned, ...rest }: OutageChange,
+  option: 'when' | 'length',
+): Raw {
   const isWhole = rest.day !== undefined || valuesIn(start ?? '')[0]?.kind === 'range'
   const { share, planned: isPlanned } = editValues(omitUndefined({ percent, of, planned }))
   const time = isWhole
@@ -46,7 +49,7 @@ export function changeOptions({ start, end, percent, of, planned, ...rest }: Cha
 /** The options that say which incident. They're empty if the subcommand has to ask, and undefined if there's none. */
 export async function whichIncident(
   message: Message,
-  change: Change,
+  change: OutageChange,
   readerContext: ReaderContext,
 ): Promise<Raw | undefined> {
   const { incident: named, ordinal, isPlural } = pointerIn(message.masked)
@@ -72,7 +75,11 @@ export async function whichIncident(
 }
 
 /** The review's only incident, the one nearest to the new time, or else the latest, as long as the review has no lines. */
-function likeliestIncident(review: Review, change: Change, { thread, clock }: ReaderContext): Incident | undefined {
+function likeliestIncident(
+  review: Review,
+  change: OutageChange,
+  { thread, clock }: ReaderContext,
+): Incident | undefined {
   const { incidents, lines } = review
   const time = change.end ?? change.start
   const line = time && incidents.every(({ clocked }) => clocked) && timedLine(time, review, clock.zone)
@@ -87,7 +94,7 @@ const IS_ABOUT_IT =
 const IS_ANOTHER = /\b(?:once more|again|another|too|as well|been|now|in \d+)\b|^(?:\d+\/\d+|100 ?%)\W*$/i
 
 /** The change that a message makes, unless its value may belong to something else. */
-function changeIn({ clauses }: Message, { thread, clock }: ReaderContext, proposed?: Outage): Change | undefined {
+function changeIn({ clauses }: Message, { thread, clock }: ReaderContext, proposed?: Outage): OutageChange | undefined {
   const { rest } = pointerIn(
     clauses
       .map(({ masked }) => masked)

@@ -9,7 +9,7 @@ import { isReview } from '../../declarations/thread.ts'
 import { findAnswer, toldIn } from '../../features/concepts/answer.ts'
 import type { Library } from '../../features/concepts/library.ts'
 import { parseQuestion } from '../../features/concepts/question.ts'
-import type { Ranked } from '../../features/concepts/ranking/rank-passages.ts'
+import type { RankedPassage } from '../../features/concepts/ranking/rank-passages.ts'
 import { isLimit } from '../../features/help/answers.ts'
 import { words } from '../../values/scan/words.ts'
 import { type Answerable, readQuestion } from '../numbers/question.ts'
@@ -84,7 +84,7 @@ export function wantsCard(text: string, speech: Likely, context: Context, before
 }
 
 /** It was written for a question that shares no word with this one, and its text leaves out most of what was asked. */
-const answersAnotherQuestion = ({ by, evidence }: Ranked): boolean =>
+const answersAnotherQuestion = ({ by, evidence }: RankedPassage): boolean =>
   by === 'search' &&
   Boolean(evidence.written) &&
   !evidence.symptom &&

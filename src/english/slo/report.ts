@@ -3,7 +3,7 @@
 import { sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import type { Clause, Message, Report } from '../../declarations/message.ts'
+import type { Clause, Message, OutageReport } from '../../declarations/message.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { timedLine } from '../../features/review/editing/timed-line.ts'
@@ -58,7 +58,7 @@ function outagesAside({ thread: { scenario, question, subject, answered }, threa
 export const isCertainOutage = (readerContext: ReaderContext): boolean => outagesAside(readerContext) === undefined
 
 /** Logs what the thread has told, perhaps with a share, a day or a note. */
-export function logTold(name: string | undefined, report: Report, readerContext: ReaderContext): Candidate {
+export function logTold(name: string | undefined, report: OutageReport, readerContext: ReaderContext): Candidate {
   const { thread, clock } = readerContext
   // The review itself knows the times of each of its services.
   if (thread.subject?.hasOthers) return { call: sloCall('log', { name, note: report.note }) }
@@ -200,7 +200,7 @@ function impliedStart({ report, names }: Message, { statements }: State): string
 }
 
 /** The report to log if no incident is running. Undefined if the message doesn't say when it began. */
-function newIncident(message: Message, state: State, { clock }: ReaderContext): Report | undefined {
+function newIncident(message: Message, state: State, { clock }: ReaderContext): OutageReport | undefined {
   const { report } = message
   const { start, end } = edgesIn(message)
   const [outage] = report.outages

@@ -4,7 +4,7 @@ import { type Call, sloCall } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { SET_EXAMPLE } from '../../features/slo/command-context.ts'
 import { businessHoursIn } from '../../values/business-hours.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
@@ -39,7 +39,7 @@ function namesIn(text: string): readonly string[] {
     .filter((part) => part !== '' && !/^(?:service|calendar|review)$/i.test(part))
 }
 
-export function windowText({ kind, text, value }: Scanned, sentence: string): string {
+export function windowText({ kind, text, value }: ScannedValue, sentence: string): string {
   const unit = /week|month|quarter|year/i.exec(text)?.[0].toLowerCase()
   if (unit !== undefined && (kind === 'period' || /calendar/i.test(sentence))) return `calendar ${unit}`
   return unit === 'month' && value === 30 * 86_400 ? 'month' : kind === 'period' ? text : `${value / 86_400}d`
@@ -69,8 +69,8 @@ interface Request {
 
 /** The values of an SLO in a message. */
 interface MentionedObjective {
-  readonly target: Scanned | undefined
-  readonly window: Scanned | undefined
+  readonly target: ScannedValue | undefined
+  readonly window: ScannedValue | undefined
   /** The words that may be its name, and the first of them that is a saved SLO's. */
   readonly names: readonly string[]
   readonly savedName: string | undefined
@@ -112,7 +112,7 @@ function parseRequest(message: Message, { thread: { about } }: ReaderContext): R
 /** Undefined if the text has a number that is neither the target nor the window. */
 function parseObjective(
   { text, shares, corrects }: Request,
-  target: Scanned | undefined,
+  target: ScannedValue | undefined,
   { slos }: ReaderContext,
 ): MentionedObjective | undefined {
   // A number that touches a letter or a dash is part of a name.

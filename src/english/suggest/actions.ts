@@ -14,22 +14,22 @@ import { keywords } from '../../values/review/keywords.ts'
 import { readLineName } from '../../values/review/line-name.ts'
 import { words } from '../../values/scan/words.ts'
 import { valuesIn, withoutDenied } from '../../values/values.ts'
-import type { Part } from './parts.ts'
-import type { Assigned, Setting, Step } from './setting.ts'
+import type { MessagePart } from './parts.ts'
+import type { AssignedPart, Step, SuggestionContext } from './setting.ts'
 
 const SENTENCE = 10
 
-const isDetail = ({ kind }: Part): boolean => kind === 'who' || kind === 'due'
+const isDetail = ({ kind }: MessagePart): boolean => kind === 'who' || kind === 'due'
 
 /** How far apart two parts are, by the punctuation between them. */
-function gapOf(a: Part, b: Part, text: string): number {
+function gapOf(a: MessagePart, b: MessagePart, text: string): number {
   const between = text.slice(Math.min(a.to, b.to), Math.max(a.from, b.from))
   const count = (marks: string): number => [...between].filter((each) => marks.includes(each)).length
   return SENTENCE * (10 * count('\n') + count('.!?;')) + count(',') + between.length / 100
 }
 
 /** An action goes on to the end of its clause, or to the next part. The weights may stop at what looks like its end. */
-function withWholeClause(part: Part, next: Part | undefined, text: string): Part {
+function withWholeClause(part: MessagePart, next: MessagePart | undefined, text: string): MessagePart {
   const [rest = ''] = /^(?: [\p{L}\d'’-]+)+(?=[,.;\n]|$)/u.exec(text.slice(part.to)) ?? []
   const to = part.to + rest.length
   const isCut =
@@ -38,14 +38,14 @@ function withWholeClause(part: Part, next: Part | undefined, text: string): Part
 }
 
 /** Gives each owner and due day to the nearest action or task that has none. Without either, they're about an action that isn't named. */
-export function assignOwnersAndDays(parts: readonly Part[], text: string): readonly Assigned[] {
+export function assignOwnersAndDays(parts: readonly MessagePart[], text: string): readonly AssignedPart[] {
   const whole = parts.map((part, at) => withWholeClause(part, parts[at + 1], text))
   const { details = [], tasks = [] } = Object.groupBy(whole, (part) => (isDetail(part) ? 'details' : 'tasks'))
   // In "add a canary, I'll own that one", the task is the new action.
-  const isEcho = (part: Part, at: number): boolean =>
+  const isEcho = (part: MessagePart, at: number): boolean =>
     part.kind === 'task' && tasks[at - 1]?.kind === 'action' && keywords(part.text).length < 2 && !/\d/.test(part.text)
-  const unnamed = details.slice(0, 1).map((part): Assigned => ({ ...part, kind: 'task', text: '' }))
-  const all: Assigned[] = tasks[0] ? tasks.filter((part, at) => !isEcho(part, at)) : unnamed
+  const unnamed = details.slice(0, 1).map((part): AssignedPart => ({ ...part, kind: 'task', text: '' }))
+  const all: AssignedPart[] = tasks[0] ? tasks.filter((part, at) => !isEcho(part, at)) : unnamed
   const anchors = all.filter(({ kind }) => kind === 'action' || kind === 'task')
   const standing = withoutDenied(text)
   const pairs = details
@@ -61,9 +61,9 @@ export function assignOwnersAndDays(parts: readonly Part[], text: string): reado
     // What ends one sentence doesn't belong to the next.
     .filter(({ gap, leads }) => !leads || gap < SENTENCE || !anchors[1])
     .sort((a, b) => a.gap - b.gap)
-  const taken = new Set<Part>()
+  const taken = new Set<MessagePart>()
   for (const { detail, at } of pairs) {
-    const [role, anchor] = [detail.kind as 'who' | 'due', all[at] as Assigned]
+    const [role, anchor] = [detail.kind as 'who' | 'due', all[at] as AssignedPart]
     // Of two days for an action that the review has, the first is the old one.
     const isNewer = role === 'due' && !anchors[1] && anchor.kind === 'task' && detail.from > (anchor.due?.from ?? 0)
     if (taken.has(detail) || (anchor[role] && !isNewer)) continue
@@ -84,7 +84,7 @@ const BEFORE_DUE = [' by', ' before', ' until', ' due']
 const SPEAKER = new Set(['i', 'ill', 'im', 'me', 'my', 'mine', 'myself'])
 const NOBODY = new Set(['we', 'us', 'you', 'someone', 'somebody', 'anyone'])
 
-function ownerOf({ who, to }: Assigned, { context, message }: Setting): string | undefined {
+function ownerOf({ who, to }: AssignedPart, { context, message }: SuggestionContext): string | undefined {
   const [word = ''] = who?.text.toLowerCase().split(/['’]/) ?? []
   if (!who || NOBODY.has(word) || message.text.includes(`:${who.text}:`)) return undefined
   if (SPEAKER.has(word)) return mention(context.asker.person)
@@ -95,7 +95,10 @@ function ownerOf({ who, to }: Assigned, { context, message }: Setting): string |
 }
 
 /** The new action's text, owner and due day. */
-function actionOf(part: Assigned, setting: Setting): { text: string; owner: string | null; due: string | null } {
+function actionOf(
+  part: AssignedPart,
+  setting: SuggestionContext,
+): { text: string; owner: string | null; due: string | null } {
   const { message, review, context } = setting
   const { who, due: day } = part
   const due = day && dueDayIn(day.text, review.clock)
@@ -108,7 +111,7 @@ function actionOf(part: Assigned, setting: Setting): { text: string; owner: stri
   return { text: one.text, owner: ownerOf(part, setting) ?? one.owner, due: due ?? one.due }
 }
 
-export function newAction(part: Assigned, setting: Setting): Step {
+export function newAction(part: AssignedPart, setting: SuggestionContext): Step {
   const action = actionOf(part, setting)
   const { text, owner, due } = action
   const ownedBy = (who: string | null): Call =>
@@ -123,7 +126,10 @@ export function newAction(part: Assigned, setting: Setting): Step {
 }
 
 /** The open actions, first the one that a part points at: by its number, its words or its owner, or else the last. */
-function actionsMeant({ text, kind }: Part, { message, review, context }: Setting): readonly ReviewLine[] {
+function actionsMeant(
+  { text, kind }: MessagePart,
+  { message, review, context }: SuggestionContext,
+): readonly ReviewLine[] {
   const { numbers } = readLineName(text)
   const isMine = words(text).some((word) => SPEAKER.has(word))
   const score = ({ number, text: lineText, owner }: ReviewLine): number =>
@@ -140,7 +146,7 @@ function actionsMeant({ text, kind }: Part, { message, review, context }: Settin
 const MOST_ACTIONS = 6
 
 /** Another owner or due day for an action, or that it's done. */
-export function changedAction(part: Assigned, setting: Setting): Step | undefined {
+export function changedAction(part: AssignedPart, setting: SuggestionContext): Step | undefined {
   const { clock } = setting.review
   const [action, ...others] = actionsMeant(part, setting).slice(0, MOST_ACTIONS)
   // "Push it by a week" counts from the day that it has.

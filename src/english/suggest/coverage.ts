@@ -16,8 +16,8 @@ import { dayIn, stampsIn } from '../../values/timeline/stamps.ts'
 import { isTimed, valuesIn } from '../../values/values.ts'
 import { isUnanswered } from '../readers/ask-back.ts'
 import { ANOTHER } from '../slo/subject.ts'
-import type { Part, PartKind } from './parts.ts'
-import type { Assigned, Setting } from './setting.ts'
+import type { MessagePart, PartKind } from './parts.ts'
+import type { AssignedPart, SuggestionContext } from './setting.ts'
 
 const FACTS = ['start', 'end', 'detected', 'outage', 'day', 'share'] as const
 const NUMBERS = ['cost', 'availability', 'deploy', 'credit', 'slo', 'whatif', 'other'] as const
@@ -45,14 +45,14 @@ const DOES: Readonly<Record<string, readonly PartKind[]>> = {
   note: [],
 }
 
-export const isFact = ({ kind }: Part): boolean => FACTS.some((each) => each === kind)
+export const isFact = ({ kind }: MessagePart): boolean => FACTS.some((each) => each === kind)
 
 /** It only says on which day the outage was or began. */
-export const isOfDay = ({ kind, text }: Part): boolean =>
+export const isOfDay = ({ kind, text }: MessagePart): boolean =>
   (kind === 'day' || kind === 'start') && !stampsIn(text)[0] && dayIn(text) !== undefined
 
 /** Of several parts for one field, people end on the one that counts. One without a value only goes on about it. */
-export const lastOf = (kind: PartKind, parts: readonly Part[]): Part | undefined =>
+export const lastOf = (kind: PartKind, parts: readonly MessagePart[]): MessagePart | undefined =>
   parts.findLast((part) => part.kind === kind && valuesIn(part.text)[0]) ?? parts.findLast((part) => part.kind === kind)
 
 const nameOf = ({ command, form }: Call): string => (command === 'slo' ? form : command)
@@ -66,7 +66,7 @@ export const gaveUp = (read: Candidate): boolean =>
 const HOUR_MS = 3_600_000
 
 /** A calculation takes any time or length for an outage. Only a what-if on the review knows that it may be a step of its own. */
-function isOfOutage({ text }: Part, { review, clock }: Setting): boolean {
+function isOfOutage({ text }: MessagePart, { review, clock }: SuggestionContext): boolean {
   const [stamp] = stampsIn(text)
   const at = stamp && !stamp.until && unlessRefused(() => timedLine(text, review, clock.zone).at)
   if (at) return review.incidents.some((incident) => incident.clocked && distanceTo(incident, at) < HOUR_MS)
@@ -75,7 +75,11 @@ function isOfOutage({ text }: Part, { review, clock }: Setting): boolean {
 }
 
 /** The reader gives a what-if's value to the outage or its detection, though the words around it may name another step. */
-function mayBeOfStep({ raw: { length, detected } }: Call, { text }: Part, { review, clock }: Setting): boolean {
+function mayBeOfStep(
+  { raw: { length, detected } }: Call,
+  { text }: MessagePart,
+  { review, clock }: SuggestionContext,
+): boolean {
   // In "what if the generator had been started sooner?", it isn't the outage that starts.
   if (length?.startsWith('started')) return foreignWords(text).length > 1
   const value = valuesIn(text).find(({ kind }) => kind === 'length')
@@ -89,7 +93,10 @@ function mayBeOfStep({ raw: { length, detected } }: Call, { text }: Part, { revi
 }
 
 /** The library answers how to prevent what a message names, or the failure that was just asked about. */
-function isForLibrary({ text }: Part, { thread: { term, answered }, message, context: { library } }: Setting): boolean {
+function isForLibrary(
+  { text }: MessagePart,
+  { thread: { term, answered }, message, context: { library } }: SuggestionContext,
+): boolean {
   const question = parseQuestion(message.unquotedText)
   if (question.aspect !== 'prevent') return false
   if (question.subject.length === 0)
@@ -99,7 +106,7 @@ function isForLibrary({ text }: Part, { thread: { term, answered }, message, con
 }
 
 /** Whether a calculation of the budget does what the part asks for. */
-function budgetAnswers(call: Call, part: Assigned, setting: Setting): boolean {
+function budgetAnswers(call: Call, part: AssignedPart, setting: SuggestionContext): boolean {
   const { kind, text } = part
   switch (kind) {
     case 'whatif':
@@ -118,10 +125,10 @@ function budgetAnswers(call: Call, part: Assigned, setting: Setting): boolean {
   }
 }
 
-const isListedFor = (call: Call, { kind }: Part): boolean => DOES[nameOf(call)]?.includes(kind) ?? false
+const isListedFor = (call: Call, { kind }: MessagePart): boolean => DOES[nameOf(call)]?.includes(kind) ?? false
 
 /** Whether the call does what this part of the message asks for. */
-export function answers(call: Call, part: Assigned, setting: Setting): boolean {
+export function answers(call: Call, part: AssignedPart, setting: SuggestionContext): boolean {
   const name = nameOf(call)
   const { kind, text } = part
   if (kind === 'prevent' && name === 'concept') return isForLibrary(part, setting)
@@ -137,7 +144,10 @@ export function answers(call: Call, part: Assigned, setting: Setting): boolean {
 const WORTH_NAMING = 0.2
 
 /** The message describes a failure, and the library's search has no answer to it. */
-export const isDescribed = ({ text }: Part, { message: { unquotedText }, context }: Setting): boolean =>
+export const isDescribed = (
+  { text }: MessagePart,
+  { message: { unquotedText }, context }: SuggestionContext,
+): boolean =>
   rankFailures(unquotedText, context)
     .slice(0, 1)
     .some(({ entry, score }) => score >= WORTH_NAMING && !context.library.mentioned(text).includes(entry.id)) &&

@@ -17,15 +17,15 @@ import { readTimeline } from '../../values/timeline/timeline.ts'
 import { typedTarget, valuesIn, withoutDenied } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
 import { lastOf } from './coverage.ts'
-import type { Part, PartKind } from './parts.ts'
-import { type Assigned, type Setting, type Step, stepOf } from './setting.ts'
+import type { MessagePart, PartKind } from './parts.ts'
+import { type AssignedPart, type Step, type SuggestionContext, stepOf } from './setting.ts'
 
-export function choicesForRemark(text: string, hint: Hint, { review, clock }: Setting): readonly Choice[] {
+export function choicesForRemark(text: string, hint: Hint, { review, clock }: SuggestionContext): readonly Choice[] {
   const said = { text: withColons(text, review), typed: text, hint, review, clocks: [review.clock, clock] as const }
   return unlessRefused(() => valueChoices(said).choices) ?? []
 }
 
-export function ofTarget({ text }: Part, setting: Setting): Step | undefined {
+export function ofTarget({ text }: MessagePart, setting: SuggestionContext): Step | undefined {
   const { targets, period } = analyse(text, setting)
   const target = targets[0] && !setting.review.slo && typedTarget(targets[0])
   const window = period && inDays(period)
@@ -34,7 +34,7 @@ export function ofTarget({ text }: Part, setting: Setting): Step | undefined {
 }
 
 /** The whole outage on another day. A weekday is the one nearest to the day that the review has. */
-export function ofDay({ text }: Part, { review }: Setting): Step | undefined {
+export function ofDay({ text }: MessagePart, { review }: SuggestionContext): Step | undefined {
   const [incident, other] = review.incidents
   const named = dayIn(withoutDenied(text))
   if (!incident?.clocked || !incident.endsAt || other || !named) return undefined
@@ -47,7 +47,7 @@ export function ofDay({ text }: Part, { review }: Setting): Step | undefined {
 }
 
 /** The reader's offer of what a value could be, with a better guess if it has none of its own. */
-export function offerFieldsForValue(call: Call, part: Assigned, { message }: Setting): Call {
+export function offerFieldsForValue(call: Call, part: AssignedPart, { message }: SuggestionContext): Call {
   const isOfMilestone = (kind?: string): boolean => MILESTONES.some((each) => each === kind)
   if (call.form === 'remark' && isOfMilestone(call.raw.kind)) return call
   const kind = isOfMilestone(part.kind) ? part.kind : part.kind === 'event' ? 'timeline' : undefined
@@ -55,7 +55,7 @@ export function offerFieldsForValue(call: Call, part: Assigned, { message }: Set
 }
 
 /** A story that goes on for days names them in other sentences than its start and its end. Its timeline knows where each time lies. */
-function placedOutage({ parts, message, review: { clock } }: Setting): string | undefined {
+function placedOutage({ parts, message, review: { clock } }: SuggestionContext): string | undefined {
   const story = readLayout(message.unquotedText)
   const { lines = [], zone = clock.zone } = readTimeline(story, clock) ?? {}
   const [from, to] = (['start', 'end'] as const).map((edge) => {
@@ -69,7 +69,7 @@ function placedOutage({ parts, message, review: { clock } }: Setting): string | 
 }
 
 /** What a story tells of a moment would be lost with only its time. */
-function ownLines(parts: readonly Part[]): Call[] {
+function ownLines(parts: readonly MessagePart[]): Call[] {
   // A line stands at its first time, which isn't the end.
   const lines = parts
     .filter(({ kind, text }) => stampsIn(text)[0] && (kind === 'start' || !stampsIn(text)[1]) && foreignWords(text)[0])
@@ -79,7 +79,7 @@ function ownLines(parts: readonly Part[]): Call[] {
 
 const lengthIn = (text: string): string | undefined => valuesIn(text).find(({ kind }) => kind === 'length')?.text
 
-function ofDetection({ text }: Part): Step | undefined {
+function ofDetection({ text }: MessagePart): Step | undefined {
   const later = lengthIn(text)
   const detected = stampsIn(text)[0]?.time ?? (later && `${later} after the start`)
   return stepOf(detected ? [{ label: `Detected ${detected}`, call: sloCall('edit', { detected }) }] : [])
@@ -88,7 +88,7 @@ function ofDetection({ text }: Part): Step | undefined {
 const EDGES: readonly PartKind[] = ['start', 'outage', 'end']
 
 /** One part gets the step for the whole outage, which may stand in several. A detection needs that outage to count from. */
-export function ofOpening(part: Part, setting: Setting): Step | undefined {
+export function ofOpening(part: MessagePart, setting: SuggestionContext): Step | undefined {
   const { parts, review } = setting
   const edges = EDGES.flatMap((edge) => lastOf(edge, parts) ?? [])
   const [placed, day] = [placedOutage(setting), lastOf('day', parts)]

@@ -98,10 +98,10 @@ export function edgeFeatures(tokens: readonly Token[], isKnown: (token: Token) =
 }
 
 /** Indexes of tokens: where the words begin that lead to a part, where it begins and ends, and where those end that follow it. */
-export type Span = readonly [before: number, from: number, to: number, after: number]
+export type TokenSpan = readonly [before: number, from: number, to: number, after: number]
 
 /** What tells the kind of a part. */
-export function kindFeatures(tokens: readonly Token[], [before, from, to, after]: Span): number[] {
+export function kindFeatures(tokens: readonly Token[], [before, from, to, after]: TokenSpan): number[] {
   const word = (at: number): number => tokens[at]?.word ?? EDGE
   const bag = (start: number, end: number, template: number): number[] =>
     tokens

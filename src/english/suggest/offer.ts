@@ -8,12 +8,12 @@ import { leftOutText } from '../offer.ts'
 import { isFact, lastOf } from './coverage.ts'
 import { isOf, LIKELY, SURE } from './parts.ts'
 import { askAll, askOne } from './questions.ts'
-import type { Assigned, Setting, Step } from './setting.ts'
+import type { AssignedPart, Step, SuggestionContext } from './setting.ts'
 import { stepFor } from './steps.ts'
 
 const MOST_STEPS = 8
 
-export function likelyOf({ parts, message }: Setting): readonly Assigned[] {
+export function likelyOf({ parts, message }: SuggestionContext): readonly AssignedPart[] {
   const hasOther = parts.some((part) => !isOf('statement', part) && part.chance >= SURE)
   const isImagined = message.mood === 'hypothetical' && parts.some(({ kind }) => kind === 'whatif')
   const isLast = parts.some(({ kind }) => kind === 'postmortem' || kind === 'log')
@@ -45,7 +45,7 @@ function rankOf(step: Step): number {
   return mayAsk(step) ? ranks.length + 1 : rank < 0 ? ranks.length : rank
 }
 
-export async function stepsFor(parts: readonly Assigned[], setting: Setting): Promise<Step[]> {
+export async function stepsFor(parts: readonly AssignedPart[], setting: SuggestionContext): Promise<Step[]> {
   const steps = await Promise.all(parts.slice(0, MOST_STEPS).map((part) => stepFor(part, setting)))
   return steps
     .filter((step) => step !== undefined)
@@ -58,16 +58,17 @@ export async function stepsFor(parts: readonly Assigned[], setting: Setting): Pr
  * @param instead what the built-in reader would have done
  */
 export async function offer(
-  parts: readonly Assigned[],
+  parts: readonly AssignedPart[],
   instead: readonly Choice[],
-  setting: Setting,
+  setting: SuggestionContext,
 ): Promise<Call | undefined> {
   const steps = await stepsFor(parts, setting)
   const [step, second] = steps
   if (!step || parts.length > MOST_STEPS) return undefined
   // One step stands for all the times of a first outage.
   const opens = firstCall(step).form === 'tell' && !setting.review.incidents[0]
-  const isUsed = async (part: Assigned) => (opens && isFact(part) && part.kind !== 'share') || stepFor(part, setting)
+  const isUsed = async (part: AssignedPart) =>
+    (opens && isFact(part) && part.kind !== 'share') || stepFor(part, setting)
   const used = await Promise.all(parts.map(async (part) => ((await isUsed(part)) ? [part, part.who, part.due] : [])))
   const leftOut = leftOutText(setting.message, ({ from, to }) =>
     used.flat().some((part) => part && part.from < to && from < part.to),

@@ -5,13 +5,21 @@
 import { join } from 'node:path'
 import { MENTION } from '../../format/mentions.ts'
 import { tagChances } from '../../math/chain.ts'
-import { addScores, chancesOf, type Model } from '../../math/regression.ts'
+import { addScores, chancesOf, type LinearModel } from '../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../runtime/paths.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { kindOfLabel } from '../../values/review/kinds.ts'
 import { matchesOf } from '../../values/scan/patterns.ts'
 import { hashOf, mix } from '../models/tokens.ts'
-import { edgeFeatures, kindFeatures, QUESTION_MARK, type Span, type Token, tokensOf, wordFeature } from './features.ts'
+import {
+  edgeFeatures,
+  kindFeatures,
+  QUESTION_MARK,
+  type Token,
+  type TokenSpan,
+  tokensOf,
+  wordFeature,
+} from './features.ts'
 
 /** Parts of one group have their edges in the same places. */
 export const GROUPS = {
@@ -38,7 +46,7 @@ export const mayFollow = (before: number, tag: number): boolean =>
   tag === 0 || tag % 2 === 1 || before === tag || before === tag - 1
 export const transitionFeature = (before: number): number => mix(40, before)
 
-export interface Part {
+export interface MessagePart {
   readonly kind: PartKind
   readonly text: string
   readonly from: number
@@ -48,7 +56,8 @@ export interface Part {
   readonly ranked: readonly PartKind[]
 }
 
-export const isOf = (group: keyof typeof GROUPS, { kind }: Part): boolean => GROUPS[group].some((each) => each === kind)
+export const isOf = (group: keyof typeof GROUPS, { kind }: MessagePart): boolean =>
+  GROUPS[group].some((each) => each === kind)
 
 /** The chance from which a part counts against what the built-in reader made of its message. */
 export const SURE = 0.9
@@ -57,14 +66,14 @@ export const LIKELY = 0.5
 
 export const PART_WEIGHTS = join(REVIEW_TRAINING, 'said/weights.bin')
 
-export function scoresOf(model: Model, features: readonly number[]): Float64Array {
+export function scoresOf(model: LinearModel, features: readonly number[]): Float64Array {
   const scores = new Float64Array(TAGS)
   addScores(model, features, scores)
   return scores
 }
 
 /** For each token, how likely each tag is. */
-function chancesIn(tokens: readonly Token[], model: Model): readonly Float64Array[] {
+function chancesIn(tokens: readonly Token[], model: LinearModel): readonly Float64Array[] {
   const transitions = [...Array(TAGS).keys()].flatMap((before) =>
     Array.from(scoresOf(model, [transitionFeature(before)]), (score, tag) =>
       mayFollow(before, tag) ? Math.exp(score) : 0,
@@ -132,7 +141,7 @@ function tagsOf(tokens: readonly Token[], chances: readonly Float64Array[]): rea
 }
 
 /** For each part, the tokens that `kindFeatures` takes. An owner and a due day are among the words around an action. */
-export function spansOf(tags: readonly number[]): Span[] {
+export function spansOf(tags: readonly number[]): TokenSpan[] {
   const isAround = (tag: number): boolean => ['who', 'due'].includes(GROUPED[(tag - 1) >> 1]?.[0] ?? 'who')
   return tags.flatMap((tag, from) => {
     if (tag % 2 === 0) return []
@@ -149,7 +158,7 @@ const SURELY_INSIDE = 0.8
 const MOST_TOKENS = 300
 
 /** One explanation that was cut into doubtful pieces, or into sentences of one kind. */
-function isFragmented(parts: readonly Part[], text: string): boolean {
+function isFragmented(parts: readonly MessagePart[], text: string): boolean {
   const isProse = parts.every((part) => isOf('statement', part) || isOf('who', part) || part.chance < SURE)
   const isAlike = parts.every(({ kind }) => kind === 'cause')
   // "On the bright side, …" begins something else.
@@ -162,13 +171,13 @@ function isFragmented(parts: readonly Part[], text: string): boolean {
   )
 }
 
-function findParts(text: string): readonly Part[] {
-  const [edges, kinds] = openModels(PART_WEIGHTS).models as [Model, Model]
+function findParts(text: string): readonly MessagePart[] {
+  const [edges, kinds] = openModels(PART_WEIGHTS).models as [LinearModel, LinearModel]
   const tokens = tokensOf(text)
   if (tokens.length > MOST_TOKENS) return []
   const chances = chancesIn(tokens, edges)
   const tags = tagsOf(tokens, chances)
-  function partAt(span: Span, tag = tags[span[1]]): Part {
+  function partAt(span: TokenSpan, tag = tags[span[1]]): MessagePart {
     const weighed = chancesOf(kinds, kindFeatures(tokens, span)).map((chance, at) => {
       const kind = PART_KINDS[at] as PartKind
       // An action that is taken for talk would go missing from its list.
@@ -201,7 +210,7 @@ function findParts(text: string): readonly Part[] {
 }
 
 /** The weights have learned that a mention is an owner, which would cut "a regex that @Sam merged" in two. So it's tried as a name first. */
-function findPartsWithMentions(text: string): readonly Part[] {
+function findPartsWithMentions(text: string): readonly MessagePart[] {
   const named = text.replace(MENTION, ({ length }) => 'Q'.padEnd(length, 'x'))
   const parts = findParts(named).map((part) => ({ ...part, text: text.slice(part.from, part.to) }))
   const isInPart = ({ index }: { index: number }): boolean => parts.some(({ from, to }) => from <= index && index < to)
@@ -209,7 +218,7 @@ function findPartsWithMentions(text: string): readonly Part[] {
 }
 
 /** "The fix was to rebuild it" names its own kind, so it's a part even if the weights find none. */
-function labelledSentences(text: string, found: readonly Part[]): Part[] {
+function labelledSentences(text: string, found: readonly MessagePart[]): MessagePart[] {
   return [...Map.groupBy(tokensOf(text), ({ sentence }) => sentence).values()].flatMap((tokens) => {
     const said = tokens.map(({ from, to }) => text.slice(from, to).toLowerCase())
     const verb = said.slice(0, 4).findIndex((word) => word === 'was' || word === 'is')
@@ -223,7 +232,7 @@ function labelledSentences(text: string, found: readonly Part[]): Part[] {
 }
 
 /** In the order of the text. Talk has none. */
-export function partsOf(text: string): readonly Part[] {
+export function partsOf(text: string): readonly MessagePart[] {
   const found = findPartsWithMentions(text)
   return [...found, ...labelledSentences(text, found)].sort((a, b) => a.from - b.from)
 }

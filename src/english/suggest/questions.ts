@@ -11,7 +11,7 @@ import { KINDS, LINE_KINDS, type LineKind } from '../../values/review/kinds.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { MOST_ALTERNATIVES } from '../offer.ts'
 import { LIKELY } from './parts.ts'
-import type { Setting, Step } from './setting.ts'
+import type { Step, SuggestionContext } from './setting.ts'
 
 const MOST_BUTTONS = 3
 
@@ -37,7 +37,7 @@ function suggestionCall(question: string, steps: string[], likely: readonly Choi
 export function askOne(
   step: Step,
   instead: readonly Choice[],
-  { message, parts, review }: Setting,
+  { message, parts, review }: SuggestionContext,
   leftOut: string,
 ): Call {
   const { call, said, others } = step

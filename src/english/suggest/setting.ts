@@ -4,17 +4,17 @@ import type { Choice } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Review } from '../../features/review/record/review.ts'
-import type { Part } from './parts.ts'
+import type { MessagePart } from './parts.ts'
 
 /** An action or a task has the parts that say whose it is and when it's due. */
-export interface Assigned extends Part {
-  readonly who?: Part | undefined
-  readonly due?: Part | undefined
+export interface AssignedPart extends MessagePart {
+  readonly who?: MessagePart | undefined
+  readonly due?: MessagePart | undefined
 }
 
-export interface Setting extends ReaderContext {
+export interface SuggestionContext extends ReaderContext {
   readonly message: Message
-  readonly parts: readonly Assigned[]
+  readonly parts: readonly AssignedPart[]
   readonly review: Review
 }
 

@@ -18,8 +18,8 @@ import { decide } from '../understand.ts'
 import { changedAction, newAction } from './actions.ts'
 import { answers, isDescribed, isOfDay } from './coverage.ts'
 import { choicesForRemark, ofDay, ofOpening, ofTarget } from './facts.ts'
-import type { Part, PartKind } from './parts.ts'
-import { type Assigned, type Setting, type Step, stepOf } from './setting.ts'
+import type { MessagePart, PartKind } from './parts.ts'
+import { type AssignedPart, type Step, type SuggestionContext, stepOf } from './setting.ts'
 
 const LONGEST_SAID = 300
 /** A part of the kind `timeline` asks to see it. What goes into it is an `event`. */
@@ -29,14 +29,14 @@ const lineKindOf = (kind: PartKind, text: string): LineKind | undefined =>
 const USUAL_KINDS: readonly PartKind[] = ['cause', 'factor', 'fix', 'impact', 'action', 'lesson', 'note', 'event']
 
 /** As the likeliest kinds of line, and then as the usual ones. */
-const keeps = ({ ranked, text }: Part): Choice[] =>
+const keeps = ({ ranked, text }: MessagePart): Choice[] =>
   [...new Set([...ranked.slice(0, 2), ...ranked.filter((each) => USUAL_KINDS.includes(each))])].flatMap((each) => {
     const kind = lineKindOf(each, text)
     return kind ? [keepAsChoice(kind, text), ...(kind === 'factor' ? [keepAsChoice('trigger', text)] : [])] : []
   })
 
 /** What the built-in reader makes of a part by itself, if that is the kind of thing that it asks for. */
-async function readAlone(part: Part, setting: Setting): Promise<Call | undefined> {
+async function readAlone(part: MessagePart, setting: SuggestionContext): Promise<Call | undefined> {
   const { call, ask } = await decide(analyse(part.text, setting), setting)
   // A calculation holds the numbers as they are now, which an earlier step may change.
   const isLasting = !['budget', HOME].includes(call.command) && call.form !== 'would'
@@ -50,19 +50,19 @@ function betweenCall(text: string): Call | undefined {
   return raw && sloCall('measure', raw)
 }
 
-const FROM_WORDS: Partial<Record<Part['kind'], (text: string) => Call | undefined>> = {
+const FROM_WORDS: Partial<Record<MessagePart['kind'], (text: string) => Call | undefined>> = {
   between: betweenCall,
   term: (query) => answerCall({ query }),
   whatif: (text) => sloCall('remark', { text, kind: 'what-if' }),
 }
 
-function ofLog({ review, message }: Setting): Step | undefined {
+function ofLog({ review, message }: SuggestionContext): Step | undefined {
   if (review.subject.told.length === 0) return undefined
   const raw = { ...reviewArguments(review), ...(message.names[0] && { name: message.names[0] }) }
   return stepOf([{ label: 'Log it', call: sloCall('log-review', raw) }])
 }
 
-async function ofRequest(part: Part, setting: Setting): Promise<Step | undefined> {
+async function ofRequest(part: MessagePart, setting: SuggestionContext): Promise<Step | undefined> {
   const { kind, text } = part
   const { context, message } = setting
   if (kind === 'prevent') return stepOf([{ ...REQUESTS.prevent, call: sloCall('prevent', { text }) }])
@@ -90,14 +90,14 @@ async function ofRequest(part: Part, setting: Setting): Promise<Step | undefined
 }
 
 /** A cause or a fix that is told again may be meant to replace the one that the review has. */
-function inPlaceOfOld(kind: LineKind, text: string, { review }: Setting): Choice[] {
+function inPlaceOfOld(kind: LineKind, text: string, { review }: SuggestionContext): Choice[] {
   const [old, other] = kind === 'cause' || kind === 'fix' ? linesOfKind(review, kind) : []
   return old && !other
     ? [{ label: `Replace ${KINDS[kind].phrase}`, call: sloCall('line', { line: `id${old.id}`, text }) }]
     : []
 }
 
-function ofLine(line: LineKind, part: Part, setting: Setting): Step {
+function ofLine(line: LineKind, part: MessagePart, setting: SuggestionContext): Step {
   const { text } = part
   const others = [...inPlaceOfOld(line, text, setting), ...keeps(part).filter(({ call }) => call.raw.kind !== line)]
   const keepChoice = keepAsChoice(line, text)
@@ -109,7 +109,7 @@ function ofLine(line: LineKind, part: Part, setting: Setting): Step {
 }
 
 /** Undefined if there's nothing to do for it, or nothing new. */
-export async function stepFor(part: Assigned, setting: Setting): Promise<Step | undefined> {
+export async function stepFor(part: AssignedPart, setting: SuggestionContext): Promise<Step | undefined> {
   const { kind, text } = part
   const line = lineKindOf(kind, text)
   if (line) return ofLine(line, part, setting)

@@ -13,20 +13,20 @@ import { gaveUp, lastOf } from './coverage.ts'
 import { likelyOf, offer, stepsFor } from './offer.ts'
 import { isOf, LIKELY, partsOf, SURE } from './parts.ts'
 import { askAlso } from './questions.ts'
-import type { Assigned, Setting } from './setting.ts'
+import type { AssignedPart, SuggestionContext } from './setting.ts'
 
 /** A statement that is lost would only be missed in the postmortem, so it needn't be sure. */
-const isLikely = (part: Assigned): boolean => part.chance >= (isOf('statement', part) ? LIKELY : SURE)
+const isLikely = (part: AssignedPart): boolean => part.chance >= (isOf('statement', part) ? LIKELY : SURE)
 
 /** A story's lines are its sentences with a time, and the detection among them may not say so in the usual words. */
-function isKept(part: Assigned, story: Layout, { review }: Setting): boolean {
+function isKept(part: AssignedPart, story: Layout, { review }: SuggestionContext): boolean {
   return part.kind === 'detected'
     ? readTimeline(story, review.clock)?.lines.some(({ role }) => role === 'detected') === true
     : story.entries.some(({ text }) => text.includes(part.text))
 }
 
 /** Whether the story that opens a review surely starts or ends at another time than the reader's rules find. */
-function isMistimed(story: Layout, { parts, review }: Setting): boolean {
+function isMistimed(story: Layout, { parts, review }: SuggestionContext): boolean {
   const sure = parts.filter(({ chance }) => chance >= SURE)
   const [start, end] = [lastOf('start', sure), lastOf('end', sure)]
   const [from, to] = [start, end].map((part) => stampsIn(part?.text ?? '')[0]?.time)
@@ -69,7 +69,11 @@ export const isToldAsNumbers = (
   foreignWords(text).length > 1
 
 /** @param story its layout, if the reader keeps its sentences as a timeline */
-export async function ofStory(read: Candidate, story: Layout | undefined, setting: Setting): Promise<Candidate> {
+export async function ofStory(
+  read: Candidate,
+  story: Layout | undefined,
+  setting: SuggestionContext,
+): Promise<Candidate> {
   const retold =
     story &&
     isMistimed(story, setting) &&

@@ -29,7 +29,7 @@ import { choicesForRemark, offerFieldsForValue } from './facts.ts'
 import { likelyOf, offer, stepsFor } from './offer.ts'
 import { isOf, LIKELY, type PartKind, partsOf, SURE } from './parts.ts'
 import { askAlso } from './questions.ts'
-import type { Assigned, Setting } from './setting.ts'
+import type { AssignedPart, SuggestionContext } from './setting.ts'
 import { isToldAsNumbers, ofStory, opensReview } from './stories.ts'
 
 /** In characters. */
@@ -50,7 +50,7 @@ const OFTEN_MISREAD: readonly PartKind[] = [
 const EXPLAINING: readonly PartKind[] = ['cause', 'factor', 'fix', 'lesson', 'well', 'badly', 'lucky']
 
 /** Whether a part is reason enough to put up buttons in place of the reader's reply. */
-function outweighs({ form, raw }: Call, part: Assigned, { parts, message }: Setting): boolean {
+function outweighs({ form, raw }: Call, part: AssignedPart, { parts, message }: SuggestionContext): boolean {
   const isAlone = parts.length < 2
   const mayBeTalk = isOf('statement', part) && keywords(part.text).length < 3 && message.speech.talk > LIKELY
 
@@ -65,7 +65,7 @@ function outweighs({ form, raw }: Call, part: Assigned, { parts, message }: Sett
   return part.chance >= (isOf('request', part) || (form === 'quiet' && mayBeTalk) ? SURE : LIKELY)
 }
 
-async function offerForUnreadMessage({ call }: Candidate, setting: Setting): Promise<Call | undefined> {
+async function offerForUnreadMessage({ call }: Candidate, setting: SuggestionContext): Promise<Call | undefined> {
   const { message } = setting
   const isOffer = call.form === 'remark'
   const all = likelyOf(setting)
@@ -94,7 +94,7 @@ async function offerForUnreadMessage({ call }: Candidate, setting: Setting): Pro
 }
 
 /** The reader's call, without the talk around a question about a term, and without "go ahead" as the cause of what's logged. */
-function withoutTalk(call: Call, { parts, message }: Setting): Call {
+function withoutTalk(call: Call, { parts, message }: SuggestionContext): Call {
   const { note, query } = call.raw
   const sure = (kind: PartKind) => parts.find((part) => part.kind === kind && part.chance >= SURE)?.text
   if (note && sure('log') && !message.text.includes(`: ${note}`)) return withArguments(call, { note: sure('cause') })
@@ -104,11 +104,11 @@ function withoutTalk(call: Call, { parts, message }: Setting): Call {
 }
 
 /** The reader's answer with a button for the parts that it leaves undone, or an offer if it does none of them. */
-async function withUndoneParts(read: Candidate, setting: Setting): Promise<Candidate> {
+async function withUndoneParts(read: Candidate, setting: SuggestionContext): Promise<Candidate> {
   const { call, ask } = read
   const { parts, message } = setting
   const likely = likelyOf(setting)
-  const isSure = (part: Assigned): boolean =>
+  const isSure = (part: AssignedPart): boolean =>
     part.chance >= (isOf('statement', part) && words(part.text).length > 7 ? LIKELY : SURE)
   const undone = likely.filter((part) => isSure(part) && !answers(call, part, setting))
   const isAnswered = !ask && parts.some((part) => answers(call, part, setting))
@@ -134,13 +134,17 @@ async function withUndoneParts(read: Candidate, setting: Setting): Promise<Candi
 }
 
 /** Undefined if the reader's own offer says it all. */
-async function offerPartsForWrite({ call, ask }: Candidate, setting: Setting): Promise<Call | undefined> {
+async function offerPartsForWrite({ call, ask }: Candidate, setting: SuggestionContext): Promise<Call | undefined> {
   const likely = likelyOf(setting)
   const hasMore = likely.some((part) => !answers(call, part, setting) && (likely.length > 1 || part.kind === 'log'))
   return !ask && hasMore ? offer(likely, [], setting) : undefined
 }
 
-async function suggestCandidate(read: Candidate, story: Layout | undefined, setting: Setting): Promise<Candidate> {
+async function suggestCandidate(
+  read: Candidate,
+  story: Layout | undefined,
+  setting: SuggestionContext,
+): Promise<Candidate> {
   if (story || isToldAsNumbers(read, setting.message, setting)) return ofStory(read, story, setting)
   const isOffer = isWrite(read.call, setting.context)
   if (!isOffer && !gaveUp(read)) return withUndoneParts(read, setting)

@@ -32,7 +32,16 @@ import { budgetLeft, gone } from '../../values/budget-spent.ts'
 import { orGood } from '../../values/target.ts'
 import { mayBeOutage, windowOfRate } from '../../values/window.ts'
 import { burnChart } from './chart.ts'
-import { type Asked, alertsToSet, goal, noBudget, otherWindows, sameBudget, sloAnswer, sloSchema } from './options.ts'
+import {
+  alertsToSet,
+  type BudgetRequest,
+  goal,
+  noBudget,
+  otherWindows,
+  sameBudget,
+  sloAnswer,
+  sloSchema,
+} from './options.ts'
 
 const SO_FAR = '/budget burn 99.5 30d 0.4% errors, 15d gone'
 
@@ -105,7 +114,7 @@ export const burn = calculation({
   },
 })
 
-interface Burning extends Asked {
+interface Burning extends BudgetRequest {
   /** The share of requests that fail. */
   readonly errors: Ratio
   readonly rate: Ratio
@@ -123,7 +132,7 @@ const answerOf = (burning: Burning, remaining: Ratio): ResultOf<typeof answer>['
   exhaustsInSeconds: lastsAt(burning, remaining),
 })
 
-const wouldPage = (asked: Asked): Button | undefined =>
+const wouldPage = (asked: BudgetRequest): Button | undefined =>
   sameBudget(asked, 'Would it page?', budgetCall('paged', { errors: asked.raw.errors ?? '', lasts: '10m' }))
 
 function fromNow(burning: Burning, left: Prior | undefined): ResultOf<typeof answer> {

@@ -6,7 +6,7 @@ import { compare, div, floor, mul, type Ratio, ratio, round, toNumber, ZERO } fr
 import { NOT_IN_COUNTS } from '../../replies/planned-work.ts'
 import { windowName } from '../../replies/window.ts'
 import { duration } from '../../values/amount.ts'
-import type { Failed } from '../../values/downtime.ts'
+import type { FailedRequests } from '../../values/downtime.ts'
 import type { Outages, ParsedOutage } from '../../values/outages.ts'
 import { requestsIn, type Traffic } from '../../values/rates.ts'
 import type { Window } from '../../values/window.ts'
@@ -45,7 +45,7 @@ export interface Counts {
 
 /** Undefined if outages are counted in time. Throws a Refusal if the total is unknown, or there twice. */
 export function inCounts(
-  had: Outages | Failed | undefined,
+  had: Outages | FailedRequests | undefined,
   over: Window,
   { traffic, slice, excluded }: BudgetExtras,
 ): Counts | undefined {

@@ -14,7 +14,7 @@ import type { Window } from '../../values/window.ts'
 export const goal = needed(target, 'The SLO: 99.9', "What's your SLO?")
 
 /** A call of /budget, with its target and its window read. */
-export interface Asked {
+export interface BudgetRequest {
   readonly goal: Target
   readonly over: Window
   readonly context: Context
@@ -23,22 +23,22 @@ export interface Asked {
 
 export const sloSchema = z.strictObject({ target: z.number(), targetText: z.string(), windowSeconds: z.number() })
 
-export const sloAnswer = ({ goal, over }: Asked): Exact<z.infer<typeof sloSchema>> => ({
+export const sloAnswer = ({ goal, over }: BudgetRequest): Exact<z.infer<typeof sloSchema>> => ({
   target: goal.ratio,
   targetText: goal.text,
   windowSeconds: over.seconds,
 })
 
 /** A button for a subcommand of /budget, with the same target over the same window. */
-export const sameBudget = ({ context, raw }: Asked, label: string, call: Call): Button | undefined =>
+export const sameBudget = ({ context, raw }: BudgetRequest, label: string, call: Call): Button | undefined =>
   context.button(label, { ...call, raw: defined({ target: raw.target, window: raw.window, ...call.raw }) })
 
-export const alertsToSet = (asked: Asked): Button | undefined =>
+export const alertsToSet = (asked: BudgetRequest): Button | undefined =>
   sameBudget(asked, 'Alerts to set', budgetCall('alerts'))
 
 /** The same call over other windows. */
 export const otherWindows = (
-  { context, raw, over }: Omit<Asked, 'goal'>,
+  { context, raw, over }: Omit<BudgetRequest, 'goal'>,
   form: SubcommandName<'budget'>,
 ): (Button | undefined)[] => windowButtons(context, budgetCall(form, raw), over)
 

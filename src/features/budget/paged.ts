@@ -13,7 +13,7 @@ import {
   shareText,
   spanText,
 } from '../../format/numbers.ts'
-import { type Paged, evaluateAlerts as pagedBy } from '../../math/alerts.ts'
+import { type AlertResult, evaluateAlerts as pagedBy } from '../../math/alerts.ts'
 import { burnRate, shareSpent } from '../../math/error-budget.ts'
 import { ceil, compare, complement, equal, ONE, ZERO } from '../../math/rational.ts'
 import { table } from '../../replies/blocks.ts'
@@ -26,7 +26,7 @@ import { answerOfRow, CELLS, cellsOf, PHILOSOPHY, rowAnswer, scaling } from './a
 import { errorShare } from './burn-rate.ts'
 import { alertsToSet, goal, noBudget, otherWindows, sameBudget } from './options.ts'
 
-const WHY: Readonly<Record<NonNullable<Paged['never']>, string>> = {
+const WHY: Readonly<Record<NonNullable<AlertResult['never']>, string>> = {
   infeasible: 'threshold over 100%',
   'too slow': 'too few errors',
   'too short': 'over too soon',

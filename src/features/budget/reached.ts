@@ -6,10 +6,10 @@ import { budgetOf, type TimeBudget, timeBudget } from '../../math/error-budget.t
 import { complement, equal, ONE, type Ratio, ZERO } from '../../math/rational.ts'
 import { sloText, windowClause } from '../../replies/window.ts'
 import { type BudgetExtras, failedAt } from './counts.ts'
-import { type Asked, alertsToSet, otherWindows } from './options.ts'
+import { alertsToSet, type BudgetRequest, otherWindows } from './options.ts'
 import { answerInTime, type Left, policy, share } from './verdict.ts'
 
-export function fromReached(asked: Asked, reached: Ratio, { excluded, traffic }: BudgetExtras): Left {
+export function fromReached(asked: BudgetRequest, reached: Ratio, { excluded, traffic }: BudgetExtras): Left {
   const { goal, over, raw } = asked
   const outages = [{ seconds: budgetOf(reached, over.seconds), impact: ONE }]
   const found = timeBudget({ target: goal.ratio, window: over.seconds, outages })

@@ -10,10 +10,10 @@ import { balanceLead } from '../../replies/balance-lead.ts'
 import { sloText } from '../../replies/window.ts'
 import type { Prior } from '../../values/budget-spent.ts'
 import type { Counts } from './counts.ts'
-import { type Asked, alertsToSet, sameBudget } from './options.ts'
+import { alertsToSet, type BudgetRequest, sameBudget } from './options.ts'
 import { answerOf, type Left, policy } from './verdict.ts'
 
-export function inEvents(asked: Asked, { noun, said, ...counts }: Counts, used: Prior | undefined): Left {
+export function inEvents(asked: BudgetRequest, { noun, said, ...counts }: Counts, used: Prior | undefined): Left {
   const { goal, over, raw } = asked
   const [bad, total] = [floor(counts.bad), floor(counts.total)]
   if (used?.basis === 'time')

@@ -47,7 +47,7 @@ import { scan } from '../../values/scan/scan.ts'
 import { endingAt, type Window } from '../../values/window.ts'
 import { budgetChart } from './chart.ts'
 import { type BudgetExtras, failedAt } from './counts.ts'
-import { type Asked, noBudget, sameBudget } from './options.ts'
+import { type BudgetRequest, noBudget, sameBudget } from './options.ts'
 import { answerInTime, type Left, policy, share } from './verdict.ts'
 
 /** The outages that were given, and what they come to in the window. */
@@ -63,7 +63,7 @@ interface Tally {
 }
 
 export async function inTime(
-  asked: Asked,
+  asked: BudgetRequest,
   list: readonly ParsedOutage[],
   used: Prior | undefined,
   extras: BudgetExtras,
@@ -106,7 +106,7 @@ const isPartial = ({ impact }: ParsedOutage): boolean => compare(impact, ONE) < 
 const isUntouched = ({ spent, budget }: TimeBudget): boolean => spent.n === 0n && budget.n > 0n
 
 /** The answer in words. If the asker wanted something other than the balance, that comes first. */
-function balanceBlocks(asked: Asked, tally: Tally, extras: BudgetExtras): Block[] {
+function balanceBlocks(asked: BudgetRequest, tally: Tally, extras: BudgetExtras): Block[] {
   const { goal, over, raw } = asked
   const { list, used, total, outside, found } = tally
   const { budget, spent, spentRatio, availability, met } = found
@@ -142,7 +142,7 @@ function wantedFirst(over: Window, { total, found }: Tally, { each, show }: Budg
 }
 
 /** The sentences after the balance, each with a space before it: what was counted, planned work, and failed requests. */
-function remarksText({ goal, over, raw }: Asked, tally: Tally, { excluded, traffic }: BudgetExtras): string {
+function remarksText({ goal, over, raw }: BudgetRequest, tally: Tally, { excluded, traffic }: BudgetExtras): string {
   const { list, used, zone, total, outside } = tally
   const { budget, spent, met } = tally.found
   const earlier = used ? [priorText(used, budget)] : []
@@ -170,7 +170,7 @@ const budgetFacts = ({ budget, spent, spentRatio, remaining, remainingRatio }: T
  * these calls pin the window to where it ends now.
  */
 function followUps(
-  asked: Asked,
+  asked: BudgetRequest,
   list: readonly ParsedOutage[],
   zone: string | undefined,
 ): Pick<Left, 'buttons' | 'again'> {

@@ -5,7 +5,7 @@ import { shareText } from '../../format/numbers.ts'
 import type { TimeBudget } from '../../math/error-budget.ts'
 import { compare, mul, type Ratio, ratio } from '../../math/rational.ts'
 import type { ResultOf } from '../../replies/calculation.ts'
-import { type Asked, sloAnswer, sloSchema } from './options.ts'
+import { type BudgetRequest, sloAnswer, sloSchema } from './options.ts'
 
 /** The Workbook's example policy: one incident that takes more than this calls for a postmortem. */
 const POSTMORTEM = ratio(1, 5)
@@ -57,7 +57,7 @@ export type Left = ResultOf<(typeof leftAnswers)[number]>
 
 /** What the answers in time and in events share. */
 export function answerOf(
-  asked: Asked,
+  asked: BudgetRequest,
   { spentRatio, remainingRatio }: Pick<TimeBudget, 'spentRatio' | 'remainingRatio'>,
 ) {
   const { over } = asked
@@ -76,7 +76,7 @@ export function answerOf(
   } as const
 }
 
-export const answerInTime = (asked: Asked, found: TimeBudget): Left['answer'] => ({
+export const answerInTime = (asked: BudgetRequest, found: TimeBudget): Left['answer'] => ({
   ...answerOf(asked, found),
   basis: 'time',
   budgetSeconds: found.budget,

@@ -2,13 +2,13 @@
 
 import { z } from 'zod'
 import type { Options } from '../../declarations/option.ts'
-import { type Calculation, calculation, type Declared } from '../../replies/calculation.ts'
+import { type CalculationSpec, type CalculationSubcommand, calculation } from '../../replies/calculation.ts'
 import { showCall } from '../../replies/calls.ts'
 
 export interface Calculator<N extends string = string, O extends Options = Options> {
   /** Typed after /calc, and the `type` of its answer. */
   readonly name: N
-  readonly subcommand: Calculation<O>
+  readonly subcommand: CalculationSubcommand<O>
   /** Sentences that ask for it. */
   readonly asked: readonly string[]
   /** Lines that work as they stand. The first is given where a value can't be read. */
@@ -16,7 +16,8 @@ export interface Calculator<N extends string = string, O extends Options = Optio
 }
 
 export function calculator<const N extends string, const O extends Options, S extends z.ZodRawShape>(
-  declared: Omit<Calculator<N>, 'subcommand'> & Declared<O, z.infer<z.ZodObject<NoInfer<S>>>> & { readonly answer: S },
+  declared: Omit<Calculator<N>, 'subcommand'> &
+    CalculationSpec<O, z.infer<z.ZodObject<NoInfer<S>>>> & { readonly answer: S },
 ): Calculator<N, O> {
   const { name, asked, examples, answer, run, ...rest } = declared
   const schema: z.ZodType<{ type: string }> = z.strictObject({ type: z.literal(name), ...(answer as object) })

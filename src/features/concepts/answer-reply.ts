@@ -7,9 +7,9 @@ import { defineCall, opens, pairCall, showCall, topicsCall } from '../../replies
 import { words } from '../../values/scan/words.ts'
 import type { ConceptReply } from './answer-types.ts'
 import { askModelButton } from './ask-model.ts'
-import type { Told } from './candidates.ts'
+import type { ShownEntries } from './candidates.ts'
 import { answerButtons } from './cards.ts'
-import type { Found } from './lookup.ts'
+import type { LookupResult } from './lookup.ts'
 import { meaningsOf } from './pairs.ts'
 import { nameOf, type Passage } from './passages.ts'
 import { joinTexts, sentenceKeys, withoutVerdict } from './sentences.ts'
@@ -50,7 +50,11 @@ export function noAnswer(
 export function answerReply(
   wording: Wording,
   context: Context,
-  { asked = '', found, told }: { readonly asked?: string; readonly found?: Found; readonly told: Told | undefined },
+  {
+    asked = '',
+    found,
+    told,
+  }: { readonly asked?: string; readonly found?: LookupResult; readonly told: ShownEntries | undefined },
 ): ConceptReply {
   if (wording.topic) return topicReply(wording.topic, context)
   const [first] = wording.passages

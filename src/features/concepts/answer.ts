@@ -3,21 +3,21 @@
 import { type Entry, type Topic, unmarkedText, wordCount } from '../../content/entry.ts'
 import type { Context } from '../../declarations/context.ts'
 import { words } from '../../values/scan/words.ts'
-import { type Inquiry, nameStems, type Told } from './candidates.ts'
+import { type Inquiry, nameStems, type ShownEntries } from './candidates.ts'
 import { byLikelyCause, findRunnerUp } from './diagnosis.ts'
 import type { Library } from './library.ts'
 import type { Passage } from './passages.ts'
 import { parseQuestion, stemsOf } from './question.ts'
-import { type Ranked, rankPassages } from './ranking/rank-passages.ts'
+import { type RankedPassage, rankPassages } from './ranking/rank-passages.ts'
 import { sentenceKeys } from './sentences.ts'
 import { distinct, FOREIGN, MOST_OFFERED, suggestEntries } from './suggestions.ts'
 
-export const toldIn = ({ thread: { term }, library }: Context): Told | undefined =>
+export const toldIn = ({ thread: { term }, library }: Context): ShownEntries | undefined =>
   term && { ...term, entries: term.ids.flatMap((id) => library.entry(id) ?? []) }
 
 export interface TermAnswer {
   /** Undefined unless a passage is likely enough to be shown. */
-  readonly best: Ranked | undefined
+  readonly best: RankedPassage | undefined
   /** Another passage, if it fits about as well. */
   readonly second: Passage | undefined
   /** A product that was asked about, and that the passages say nothing of. */
@@ -27,7 +27,7 @@ export interface TermAnswer {
   /** The topic, if the query is about it as a whole. There's no passage then. */
   readonly topic?: Topic
   /** Of a diagnosis: the next likeliest entry. */
-  readonly runnerUp?: Ranked | undefined
+  readonly runnerUp?: RankedPassage | undefined
 }
 
 /** The scores that a passage needs: most for a symptom, or if only shared words speak for a short entry. */
@@ -47,7 +47,7 @@ const CALCULATED = ['availability', 'service-levels']
 
 const LOWEST = Math.min(...Object.values(LEAST))
 
-function isSure(ranked: Ranked): boolean {
+function isSure(ranked: RankedPassage): boolean {
   if (!ranked.isBare && ranked.score < LOWEST) return false
   const {
     by,
@@ -79,7 +79,7 @@ function isEveryday(text: string, { search, answers, namesIn }: Library): boolea
 export function findAnswer(inquiry: Inquiry, library: Library): TermAnswer {
   const question = correctSpelling(inquiry, library)
   const { shown: told = [] } = inquiry.told ?? {}
-  const isNew = ({ passage, by }: Ranked): boolean => {
+  const isNew = ({ passage, by }: RankedPassage): boolean => {
     if (by !== 'thread' && question.aspect !== 'more') return true
     const keys = sentenceKeys(passage.text)
     return keys.filter((key) => told.includes(key)).length * 3 < keys.length
@@ -90,7 +90,8 @@ export function findAnswer(inquiry: Inquiry, library: Library): TermAnswer {
   const ranked = all.filter(isNew)
   const nearest = suggestEntries(question.text, all, library)
   // The weights were fitted to our own entries, and a team's term has only its one sentence.
-  const isTeams = ({ by, passage }: Ranked) => by === 'name' && passage.entries.every(({ id }) => library.teamTerm(id))
+  const isTeams = ({ by, passage }: RankedPassage) =>
+    by === 'name' && passage.entries.every(({ id }) => library.teamTerm(id))
   const sure = ranked.map((each) => (isTeams(each) ? each.withScore(TEAM_SCORE) : each)).filter(isSure)
   const [best, ...rest] = sure[0]?.evidence.symptom ? byLikelyCause(sure) : sure
   const [one, other] = inquiry.terms || !question.asks ? [] : widerSubject(question.text, best, library)
@@ -130,7 +131,7 @@ function missingProduct(
  * The topic, or the two compared entries, that the search is sure of: "how do I design for high availability?". Nothing if a passage
  * answers this very question, or is about them already.
  */
-function widerSubject(text: string, best: Ranked | undefined, library: Library): readonly Entry[] {
+function widerSubject(text: string, best: RankedPassage | undefined, library: Library): readonly Entry[] {
   const hits = library.search.hits(text).entries
   // One term's definition doesn't say whether "high throughput means low latency".
   if (best?.passage.section === 'definition' && !best.isBare) {
@@ -177,7 +178,7 @@ export function likelyEntries(text: string, term: number, library: Library): Ent
 export const namesNumber = (text: string, library: Library): boolean =>
   library.namesIn(text).some(({ entry }) => /^\d+ /.test(entry.title))
 
-function addsTo({ passage: first, score: most, isBare }: Ranked, { passage, score }: Ranked): boolean {
+function addsTo({ passage: first, score: most, isBare }: RankedPassage, { passage, score }: RankedPassage): boolean {
   return (
     score >= most - CLOSE &&
     !(isBare && first.section !== 'written') &&

@@ -7,7 +7,7 @@ import type { Library } from './library.ts'
 import { stemsOf, type TermQuestion } from './question.ts'
 
 /** The entries that a thread was shown last, and the keys of the sentences that it has been told. */
-export interface Told {
+export interface ShownEntries {
   readonly entries: readonly Entry[]
   readonly shown: readonly string[]
   /** The entry was only guessed from the noted cause of an incident. */
@@ -21,11 +21,11 @@ export interface Inquiry {
   readonly question: TermQuestion
   /** The entries that a call names. No others are considered then. */
   readonly terms?: readonly Entry[]
-  readonly told?: Told | undefined
+  readonly told?: ShownEntries | undefined
 }
 
 /** An entry, or two to compare. */
-export interface Candidate {
+export interface EntryCandidate {
   readonly entries: readonly Entry[]
   /** `word` is a name that is an ordinary word too. `kin` is a named entry's nearest one, or the other way round. */
   readonly by: 'name' | 'word' | 'thread' | 'kin' | 'search'
@@ -96,9 +96,9 @@ function findLeads({ question, terms = [], told }: Inquiry, library: Library): L
 }
 
 /** A candidate before its evidence is added. */
-type Proposal = Pick<Candidate, 'entries' | 'by'>
+type Proposal = Pick<EntryCandidate, 'entries' | 'by'>
 
-const oneByOne = (entries: readonly Entry[], by: Candidate['by']): Proposal[] =>
+const oneByOne = (entries: readonly Entry[], by: EntryCandidate['by']): Proposal[] =>
   entries.map((entry) => ({ entries: [entry], by }))
 
 /** The pairs that the query may want compared. */
@@ -149,7 +149,7 @@ const entriesOfHit = (key: string, library: Library): Entry[] =>
     .split(' ')
     .flatMap((id) => library.entry(id) ?? [])
 
-export function candidatesFor(inquiry: Inquiry, library: Library): Candidate[] {
+export function candidatesFor(inquiry: Inquiry, library: Library): EntryCandidate[] {
   const { text, subject } = inquiry.question
   const found = subject.length > 0 ? library.search.hits(text).entries : []
   const hits = found.map(({ key, share }) => ({ entries: entriesOfHit(key, library), by: 'search' as const, share }))
@@ -157,7 +157,7 @@ export function candidatesFor(inquiry: Inquiry, library: Library): Candidate[] {
   const searched = [...hits.slice(0, MOST_HITS), ...oneByOne([...matches.keys()], 'search')]
   const leads = findLeads(inquiry, library)
 
-  const candidates = new Map<string, Candidate>()
+  const candidates = new Map<string, EntryCandidate>()
   for (const { entries, by } of propose(inquiry, leads, searched, library)) {
     const key = entries
       .map(({ id }) => id)

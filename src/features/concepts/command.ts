@@ -22,7 +22,7 @@ import { ASPECTS, type AspectName } from './aspects.ts'
 import { entriesPage, topicPage, topicsPage } from './browse.ts'
 import { asMarkdown, card, comparisonPage, copy, halfPage, more, sources } from './cards.ts'
 import { isDiagnosis } from './diagnosis.ts'
-import type { Found } from './lookup.ts'
+import type { LookupResult } from './lookup.ts'
 import { originalSpelling, otherTerm } from './other-term.ts'
 import { differenceOf } from './pairs.ts'
 import { parseQuestion } from './question.ts'
@@ -183,7 +183,7 @@ const ask = (query: string, context: Context): Promise<ConceptReply> =>
 
 async function show(
   typed: string,
-  found: Found,
+  found: LookupResult,
   wanted: EntryPart | 'answer',
   context: Context,
 ): Promise<ConceptReply> {
@@ -216,7 +216,7 @@ async function show(
 }
 
 /** What a follow-up to a page is about. */
-function termAfter(found: Found, { library }: Context): Thread['term'] {
+function termAfter(found: LookupResult, { library }: Context): Thread['term'] {
   if (found.type === 'pair') {
     const [a, b] = found.pair
     return { ids: [a.id, b.id], shown: sentenceKeys(differenceOf(found.pair, library)) }
@@ -228,7 +228,7 @@ function termAfter(found: Found, { library }: Context): Thread['term'] {
 }
 
 /** A page must not pass for the definition of another term. */
-function withWarning(page: ConceptReply, typed: string, found: Found, { library }: Context): ConceptReply {
+function withWarning(page: ConceptReply, typed: string, found: LookupResult, { library }: Context): ConceptReply {
   const other = found.type === 'entry' || found.type === 'choice' ? otherTerm(typed, found, library) : undefined
   if (other === undefined) return page
   const related = found.type === 'entry' ? "Here's a related term, not the same thing.\n" : ''
@@ -248,7 +248,11 @@ const prefixFirstBlock = (blocks: readonly Block[], ...lead: readonly (string | 
   blocks.map((block, at) => (at === 0 && block.kind === 'text' ? text(...lead, ...block.text) : block))
 
 const SHOW: {
-  readonly [T in Found['type']]: (found: Extract<Found, { type: T }>, part: EntryPart, context: Context) => ConceptReply
+  readonly [T in LookupResult['type']]: (
+    found: Extract<LookupResult, { type: T }>,
+    part: EntryPart,
+    context: Context,
+  ) => ConceptReply
 } = {
   entry({ entry, matched, others }, part, context) {
     if (entry.type === 'topic')

@@ -5,7 +5,7 @@ import type { Library } from './library.ts'
 import { sectionOf } from './pairs.ts'
 import type { Passage } from './passages.ts'
 import { parseQuestion } from './question.ts'
-import type { Ranked } from './ranking/rank-passages.ts'
+import type { RankedPassage } from './ranking/rank-passages.ts'
 
 /** A failure explains a symptom, and a mechanism only shares its words. So a failure goes first if it's at most this far behind. */
 const FAILURE_LEAD = { best: 1, runnerUp: 2 }
@@ -16,10 +16,10 @@ const IN_DOUBT = 2.5
 const RIVAL = { least: 1, behind: 3.5 }
 const MOST_WORDS = 95
 
-const entryOf = ({ passage }: Ranked): Entry => passage.entries[0]
+const entryOf = ({ passage }: RankedPassage): Entry => passage.entries[0]
 
-function failuresFirst(ranked: readonly Ranked[], lead: number): Ranked[] {
-  const scoreOf = (each: Ranked): number => {
+function failuresFirst(ranked: readonly RankedPassage[], lead: number): RankedPassage[] {
+  const scoreOf = (each: RankedPassage): number => {
     const entry = entryOf(each)
     return each.score + (entry.type === 'concept' && entry.kind === 'failure' ? lead : 0)
   }
@@ -27,10 +27,11 @@ function failuresFirst(ranked: readonly Ranked[], lead: number): Ranked[] {
 }
 
 /** The passages for a symptom, best first. */
-export const byLikelyCause = (ranked: readonly Ranked[]): Ranked[] => failuresFirst(ranked, FAILURE_LEAD.best)
+export const byLikelyCause = (ranked: readonly RankedPassage[]): RankedPassage[] =>
+  failuresFirst(ranked, FAILURE_LEAD.best)
 
 /** The best passage of the entry that the symptom points to next. */
-export function findRunnerUp(best: Ranked, ranked: readonly Ranked[]): Ranked | undefined {
+export function findRunnerUp(best: RankedPassage, ranked: readonly RankedPassage[]): RankedPassage | undefined {
   const others = ranked.filter(
     (each) => each.score >= LEAST_RUNNER_UP && each.passage.entries.length === 1 && entryOf(each) !== entryOf(best),
   )
@@ -42,10 +43,10 @@ export interface Guess {
 }
 
 interface Causes {
-  readonly best: Ranked
+  readonly best: RankedPassage
   /** Another passage of the same entry. */
   readonly second: Passage | undefined
-  readonly runnerUp?: Ranked | undefined
+  readonly runnerUp?: RankedPassage | undefined
   readonly nearest: readonly Entry[]
 }
 

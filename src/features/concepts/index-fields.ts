@@ -4,9 +4,9 @@ import { type Comparison, type Elsewhere, type Entry, unmarkedText } from '../..
 import { isStop, words } from '../../values/scan/words.ts'
 import type { Lesson } from './learned-weights.ts'
 
-export type Searched = Entry | Comparison | Elsewhere
+export type SearchItem = Entry | Comparison | Elsewhere
 
-export const entryKey = (entry: Searched): string =>
+export const entryKey = (entry: SearchItem): string =>
   `${entry.type}:${entry.type === 'comparison' ? entry.pair.join(' ') : entry.id}`
 
 /** The lines of each field of the index. */
@@ -20,7 +20,7 @@ interface Described {
 /** A word or phrase says less than a sentence. */
 const PHRASE = 0.5
 
-export function describe(entry: Searched): Described {
+export function describe(entry: SearchItem): Described {
   // The names of a comparison are those of the two that it compares.
   const [names, phrases]: [string[], readonly string[]] =
     entry.type === 'comparison' ? [[], []] : [[entry.title, entry.id, ...entry.aliases], entry.words]
@@ -36,7 +36,7 @@ export function describe(entry: Searched): Described {
 }
 
 /** What an entry tells, by how much each part says of it. `lessons` are the sentences of the body to learn from. */
-function entryFields(entry: Searched): Partial<Record<'looks' | 'core' | 'body' | 'lessons', readonly string[]>> {
+function entryFields(entry: SearchItem): Partial<Record<'looks' | 'core' | 'body' | 'lessons', readonly string[]>> {
   if (entry.type === 'elsewhere') return {}
   if (entry.type === 'comparison')
     return { core: [unmarkedText(entry.difference)], body: entry.choose.map(unmarkedText) }

@@ -9,7 +9,7 @@ import type { TermRow } from '../../store/schema.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { type AnswerIndex, createAnswerIndex } from './answer-index.ts'
 import { askedName } from './asked-name.ts'
-import { type Found, isName, isNearName, look, pairOfHit, stripQuestionWords, type Tools } from './lookup.ts'
+import { isName, isNearName, type LookupResult, look, pairOfHit, stripQuestionWords, type Tools } from './lookup.ts'
 import { mentionedIds, type NameInText, namesIn } from './mentions.ts'
 import { createNames, type Names } from './names.ts'
 import { buildSearch, type Hit, openSearch, type SavedSearch, type Search } from './search.ts'
@@ -33,7 +33,7 @@ export interface Library {
   /** The concept with this id, else the topic. */
   entry(id: string): Entry | undefined
   comparison(a: string, b: string): Comparison | undefined
-  look(text: string): Found
+  look(text: string): LookupResult
   /** Whether a text is just the name of an entry or a neighbouring term, "what is" apart. */
   isName(text: string): boolean
   /** Whether a text asks what a name means. "Error budget?" may ask for a value too. */
@@ -127,7 +127,7 @@ function createLibrary(
     return found ? [found] : []
   }
   const tools: Tools = { names, search, byKey, entry }
-  const find = cacheRecent((text): Found => {
+  const find = cacheRecent((text): LookupResult => {
     const found = look(text, tools)
     if (team.length === 0 || found.type === 'pair' || isName(text, names)) return found
     const [first, ...others] = matchingTeamTerms(text, teamTerms).slice(0, 3).map(teamEntry)

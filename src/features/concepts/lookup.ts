@@ -11,7 +11,7 @@ import type { Hit, Hits, Search } from './search.ts'
 type Matched = 'title' | 'alias' | 'search'
 
 /** What a text was found to mean. */
-export type Found =
+export type LookupResult =
   | {
       readonly type: 'entry'
       readonly entry: Entry
@@ -73,7 +73,7 @@ export const isNearName = (text: string, tools: Pick<Tools, 'names' | 'search'>)
 /** The keys of an entry's search words, such as products and error messages. */
 const searchWordsOf = cachePerObject((entry: Entry) => new Set(entry.words.map(nameKey)))
 
-export function look(asked: string, tools: Tools): Found {
+export function look(asked: string, tools: Tools): LookupResult {
   const { names } = tools
   const text = oneLine(asked)
   const bare = withoutAsking(text, names)
@@ -82,7 +82,7 @@ export function look(asked: string, tools: Tools): Found {
   return byNeighbour(bare, tools) ?? lookUpComparison(text, bare, tools) ?? searchEntries(text, bare, tools)
 }
 
-function byNeighbour(bare: string, tools: Tools, mistyped = false): Found | undefined {
+function byNeighbour(bare: string, tools: Tools, mistyped = false): LookupResult | undefined {
   const found = tools.names.neighbour(bare, mistyped)
   if (!found) return undefined
   const { entry, term } = found
@@ -94,7 +94,7 @@ const relatedEntries = (entry: Entry, { entry: byId }: Tools): Entry[] =>
   (entry.type === 'concept' ? entry.related : entry.terms).slice(0, 5).flatMap((id) => byId(id) ?? [])
 
 /** A question about two entries, or about one and something the library does not hold. */
-function lookUpComparison(text: string, bare: string, tools: Tools): Found | undefined {
+function lookUpComparison(text: string, bare: string, tools: Tools): LookupResult | undefined {
   const { names, entry } = tools
   const body = bare
     .replace(/^(?:the\s+)?(?:diffs?|differences?|comparison)\s+(?:between|of)\s+/i, '')
@@ -164,7 +164,7 @@ function nearNames(bare: string, { names, search }: Pick<Tools, 'names' | 'searc
   return length > MOST_IN_NAME || meant ? [] : names.near(bare)
 }
 
-function searchEntries(text: string, bare: string, tools: Tools): Found {
+function searchEntries(text: string, bare: string, tools: Tools): LookupResult {
   const { names, search, byKey } = tools
   const near = nearNames(bare, { names, search })
   const [nearest] = near

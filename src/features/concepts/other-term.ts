@@ -5,7 +5,7 @@ import { distance } from '../../format/distance.ts'
 import { oneLine } from '../../format/text.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import type { Library } from './library.ts'
-import { type Found, stripQuestionWords } from './lookup.ts'
+import { type LookupResult, stripQuestionWords } from './lookup.ts'
 import { parseQuestion } from './question.ts'
 
 const MOST_WORDS = 4
@@ -16,7 +16,7 @@ const SETTING =
   / (?:(?:actually |really )?(?:means?|stands? for|do|tell)\b|(?:in|on|for|and|again|exactly)(?: |$)).*|[,?].*/i
 
 /** The term that a text asks for, unless it's the name of an entry or a plain typo of one. */
-export function otherTerm(asked: string, found: Found, library: Library): string | undefined {
+export function otherTerm(asked: string, found: LookupResult, library: Library): string | undefined {
   if (found.type === 'entry' && (found.neighbour || found.matched !== 'search')) return found.neighbour
   const text = oneLine(asked).replace(/^.{0,30}?(?=\bwhat(?:'?s| is| are)\b)/i, '')
   const bare = stripQuestionWords(text)

@@ -8,7 +8,7 @@ import MiniSearch, { type AsPlainObject, type Options, type SearchResult } from 
 import type { Entry } from '../../content/entry.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { isStop, slips, stem, type Token, terms, tokens, words } from '../../values/scan/words.ts'
-import { describe, entryKey, type Fields, type Searched } from './index-fields.ts'
+import { describe, entryKey, type Fields, type SearchItem } from './index-fields.ts'
 import { type Lesson, learn, openLearned, type SearchWeights } from './learned-weights.ts'
 import type { Names } from './names.ts'
 
@@ -83,7 +83,7 @@ class IndexWriter extends MiniSearch<Document> {
 }
 
 /** Indexes the entries and learns from them: seconds, so it is kept between starts. */
-export function buildSearch(entries: readonly Searched[]): SavedSearch {
+export function buildSearch(entries: readonly SearchItem[]): SavedSearch {
   const described = entries.map(describe)
   // The index and the weights read the same lines, and splitting them into words is much of the work.
   const split = new Map<string, readonly Token[]>()
@@ -150,7 +150,7 @@ export function openSearch(saved: SavedSearch, entries: readonly Entry[], names:
   )
   const priors = keys.map((key) => {
     const [type = '', id = ''] = key.split(':')
-    return PRIOR[headlines.has(id) && type === 'concept' ? 'headline' : (type as Searched['type'])]
+    return PRIOR[headlines.has(id) && type === 'concept' ? 'headline' : (type as SearchItem['type'])]
   })
 
   const { index, knows, weigh, evidence } = openSaved(saved)

@@ -4,7 +4,7 @@
 
 import type { Entry } from '../../content/entry.ts'
 import type { Library } from './library.ts'
-import type { Ranked } from './ranking/rank-passages.ts'
+import type { RankedPassage } from './ranking/rank-passages.ts'
 
 /** From this share of other fields on, only an entry with a passage that nearly answers is offered. */
 export const FOREIGN = 0.4
@@ -15,7 +15,7 @@ const LEAST_SHARE = { likely: 0.1, spare: 0.02 }
 const LEAST_SCORE = { near: -1.5, named: -3, spare: -4 }
 
 /** Best first. */
-export function suggestEntries(text: string, ranked: readonly Ranked[], library: Library): Entry[] {
+export function suggestEntries(text: string, ranked: readonly RankedPassage[], library: Library): Entry[] {
   const { entries: hits, elsewhere } = library.search.hits(text)
   const near = ranked.filter(({ score, by }) => score >= (by === 'name' ? LEAST_SCORE.named : LEAST_SCORE.near))
   if (elsewhere >= FOREIGN) return entriesOf(near)
@@ -30,7 +30,9 @@ export function suggestEntries(text: string, ranked: readonly Ranked[], library:
   return distinct(all)
 }
 
-const entriesOf = (ranked: readonly Ranked[]): Entry[] => [...new Set(ranked.flatMap(({ passage }) => passage.entries))]
+const entriesOf = (ranked: readonly RankedPassage[]): Entry[] => [
+  ...new Set(ranked.flatMap(({ passage }) => passage.entries)),
+]
 
 const inTurns = (first: readonly Entry[], second: readonly Entry[]): Entry[] =>
   Array.from({ length: Math.max(first.length, second.length) }, (_, at) => [first[at] ?? [], second[at] ?? []]).flat(2)

@@ -4,9 +4,9 @@ import type { Entry } from '../../content/entry.ts'
 import type { Services } from '../../declarations/context.ts'
 import type { ValueKind } from '../../declarations/option.ts'
 import { termOf } from '../../replies/calls.ts'
-import type { Found } from './lookup.ts'
+import type { LookupResult } from './lookup.ts'
 
-export const term: ValueKind<Found> = {
+export const term: ValueKind<LookupResult> = {
   name: 'term',
   expects: 'a term, two terms to compare, or what you are seeing',
   example: '/concept split brain',

@@ -8,7 +8,7 @@ import { type Inquiry, nameStems } from './candidates.ts'
 import { type Guess, wordDiagnosis } from './diagnosis.ts'
 import { admitIgnored } from './ignored-words.ts'
 import type { Library } from './library.ts'
-import type { Found } from './lookup.ts'
+import type { LookupResult } from './lookup.ts'
 import { originalSpelling, otherTerm } from './other-term.ts'
 import { sectionOf } from './pairs.ts'
 import type { Passage } from './passages.ts'
@@ -36,7 +36,7 @@ const SAME_QUESTION = 0.8
 
 /** A query, and all that was found for it. */
 interface Findings extends Inquiry {
-  readonly found: Found
+  readonly found: LookupResult
   readonly answer: TermAnswer
   readonly library: Library
 }
@@ -153,7 +153,7 @@ const definitions: Case = ({ question, found, answer: { best }, library }) => {
 const CASES: readonly Case[] = [followUp, termWithoutEntry, topicOrComparison, definitions]
 
 /** Undefined if the page of what was found answers better. */
-export function chooseWording(inquiry: Inquiry, found: Found, library: Library): Wording | undefined {
+export function chooseWording(inquiry: Inquiry, found: LookupResult, library: Library): Wording | undefined {
   const { question, terms } = inquiry
   // A name alone doesn't wait for the search index.
   if (!terms && found.type === 'entry' && found.matched !== 'search' && !asksMoreThanName(question))

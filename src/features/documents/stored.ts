@@ -78,7 +78,7 @@ export async function loadVersions(versions: string, context: Context): Promise<
 export const titlesText = (rows: readonly ListedDocument[]): string =>
   rows.length === 1 ? quoted(rows[0]?.title ?? '') : plural(rows.length, 'document')
 
-export interface Change {
+export interface DocumentChange {
   readonly act: z.infer<typeof storedAnswer>['act']
   readonly rows: readonly ListedDocument[]
   readonly message: string
@@ -86,7 +86,7 @@ export interface Change {
 }
 
 export const changeReply = (
-  { act, rows, message, undo }: Change,
+  { act, rows, message, undo }: DocumentChange,
   context: Context,
   next: readonly Maybe<Button>[] = [],
 ): Reply<z.infer<typeof storedAnswer>> => ({

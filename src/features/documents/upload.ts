@@ -17,9 +17,9 @@ import { UnreadableDocument } from './document.ts'
 import { parseDocument } from './parse.ts'
 import { refuseGuest } from './publish.ts'
 import {
-  type Change,
   changedSince,
   changeReply,
+  type DocumentChange,
   KEYS,
   loadVersions,
   MEGABYTE,
@@ -81,7 +81,7 @@ function uploadsText({ added, replaced, known }: Uploads, { asker }: Context): s
 }
 
 /** Keeps the files of a call, all or none. `added` has those that are new here. */
-export async function keepUploads(context: Context): Promise<Change & Uploads> {
+export async function keepUploads(context: Context): Promise<DocumentChange & Uploads> {
   const here = storedHere(context.asker)
   const parsed = await parseUploads(context)
   const stored = await withStore(context, ({ documents }) => documents.list(here))

@@ -27,7 +27,7 @@ export interface QuizData {
 }
 
 /** What posts are sent and edited with. */
-export interface Posting extends QuizData {
+export interface PostingServices extends QuizData {
   readonly poster: Poster
   /** The id of this process, new at each start. */
   readonly replica: string

@@ -152,7 +152,7 @@ export function openInRound(all: readonly string[], asked: readonly string[]): r
   return rested.length > 0 ? rested : open
 }
 
-export interface Candidate {
+export interface QuestionCandidate {
   readonly id: string
   readonly topic: string
 }
@@ -171,12 +171,12 @@ export const UNKNOWN_WEAKNESS = 0.25
  * `resting` wait as long as there are others. The seed decides ties.
  */
 export function ofWeakestTopic(
-  open: readonly Candidate[],
-  all: readonly Candidate[],
+  open: readonly QuestionCandidate[],
+  all: readonly QuestionCandidate[],
   weakness: (topic: string) => number,
   resting: ReadonlySet<string>,
   seed: string,
-): readonly Candidate[] {
+): readonly QuestionCandidate[] {
   const byTopic = Map.groupBy(open, ({ topic }) => topic)
   const total = Map.groupBy(all, ({ topic }) => topic)
   const need = (topic: string): number =>

@@ -4,7 +4,7 @@
 
 import { z } from 'zod'
 import { checkEquation } from '../../content/equations.ts'
-import { ContentError, type Fault, type Report } from '../../content/faults.ts'
+import { ContentError, type Fault, type ReportFault } from '../../content/faults.ts'
 import type { ContentFile } from '../../content/files.ts'
 import { parseYaml, SAY_MISSING, type Yaml } from '../../content/yaml.ts'
 import type { EntryLookup, LoadedQuestions } from './bank.ts'
@@ -96,7 +96,7 @@ export function loadQuestions(files: readonly ContentFile[], library: EntryLooku
   const asked = new Set<string>()
   for (const file of files) {
     const { isTeams = false } = file
-    const report: Report = (line, problem) => (isTeams ? theirs : ours).push({ file: file.path, line, problem })
+    const report: ReportFault = (line, problem) => (isTeams ? theirs : ours).push({ file: file.path, line, problem })
     for (const { question, line } of readFile(file, library, report)) {
       const wording = `${question.ask.toLowerCase()}\n${question.code ?? ''}`
       const other = byId.get(question.id)
@@ -113,7 +113,11 @@ export function loadQuestions(files: readonly ContentFile[], library: EntryLooku
   return { questions: [...byId.values()].map(({ question }) => question), faults: theirs }
 }
 
-function readFile(file: ContentFile, library: EntryLookup, report: Report): { question: QuizQuestion; line: number }[] {
+function readFile(
+  file: ContentFile,
+  library: EntryLookup,
+  report: ReportFault,
+): { question: QuizQuestion; line: number }[] {
   if (file.problem !== undefined) {
     report(1, file.problem)
     return []
@@ -145,7 +149,7 @@ function validate<S extends z.ZodType>(
   data: unknown,
   at: readonly PropertyKey[],
   yaml: Yaml,
-  report: Report,
+  report: ReportFault,
 ): z.output<S> | undefined {
   if (yaml.data === undefined) return undefined
   const result = schema.safeParse(data, SAY_MISSING)

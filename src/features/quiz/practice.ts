@@ -4,7 +4,7 @@
 
 import { createRandom, hash } from '../../math/random.ts'
 import type { Bank, QuizData } from './bank.ts'
-import { type Candidate, ofWeakestTopic, UNKNOWN_WEAKNESS } from './choose-question.ts'
+import { ofWeakestTopic, type QuestionCandidate, UNKNOWN_WEAKNESS } from './choose-question.ts'
 import { type QuizQuestion, shuffleOptions } from './questions.ts'
 import { getCards, hardness, isDue, type ReviewCard, recall } from './spaced-repetition.ts'
 
@@ -41,14 +41,14 @@ export function choosePractice(bank: Bank, { cards, topics, now, seed }: Practic
     const card = cards.get(id)
     return card ? recall(card, now) : 1
   }
-  const weakest = (list: readonly Candidate[]): Candidate | undefined =>
+  const weakest = (list: readonly QuestionCandidate[]): QuestionCandidate | undefined =>
     [...list].sort(
       (a, b) =>
         recalled(a.id) - recalled(b.id) ||
         (cards.get(a.id)?.reviewed ?? 0) - (cards.get(b.id)?.reviewed ?? 0) ||
         (a.id < b.id ? -1 : 1),
     )[0]
-  const mixed = (list: readonly Candidate[]): readonly Candidate[] => ofLeastPractised(list, all, cards)
+  const mixed = (list: readonly QuestionCandidate[]): readonly QuestionCandidate[] => ofLeastPractised(list, all, cards)
   const due = weakest(mixed(all.filter(({ id }) => isDueIn(cards, id, now))))
   if (due) return { id: due.id, because: 'due' }
   const open = all.filter(({ id }) => !cards.has(id))
@@ -69,19 +69,19 @@ const SITTING_MS = 3_600_000
 
 /** Those of `list` whose topics came up least in the latest sitting, so that one weak topic doesn't fill all of it. */
 function ofLeastPractised(
-  list: readonly Candidate[],
-  all: readonly Candidate[],
+  list: readonly QuestionCandidate[],
+  all: readonly QuestionCandidate[],
   cards: PracticeOptions['cards'],
-): readonly Candidate[] {
+): readonly QuestionCandidate[] {
   const since = Math.max(0, ...[...cards.values()].map(({ reviewed }) => reviewed - SITTING_MS))
   const sitting = all.filter(({ id }) => (cards.get(id)?.reviewed ?? 0) > since)
   const byTopic = Map.groupBy(sitting, ({ topic }) => topic)
-  const times = ({ topic }: Candidate): number => byTopic.get(topic)?.length ?? 0
+  const times = ({ topic }: QuestionCandidate): number => byTopic.get(topic)?.length ?? 0
   const least = Math.min(...list.map(times))
   return list.filter((each) => times(each) === least)
 }
 
-const candidates = (bank: Bank, topics: readonly string[]): Candidate[] =>
+const candidates = (bank: Bank, topics: readonly string[]): QuestionCandidate[] =>
   bank.questions.filter(({ topic }) => topics.length === 0 || topics.includes(topic))
 
 const isDueIn = (cards: ReadonlyMap<string, ReviewCard>, id: string, now: number): boolean => {

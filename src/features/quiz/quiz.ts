@@ -4,7 +4,7 @@
 
 import type { Services } from '../../declarations/context.ts'
 import type { Store } from '../../store/store.ts'
-import type { Bank, Posting, QuizData } from './bank.ts'
+import type { Bank, PostingServices, QuizData } from './bank.ts'
 import type { Scheduler } from './scheduler.ts'
 
 declare module '../../declarations/context.ts' {
@@ -18,7 +18,7 @@ export interface Quiz extends QuizData {
   readonly scheduler: Scheduler
 }
 
-interface QuizOptions extends Omit<Posting, keyof QuizData> {
+interface QuizOptions extends Omit<PostingServices, keyof QuizData> {
   readonly store: () => Promise<Store>
   /** The current library. */
   readonly library: () => Services['library']

@@ -7,7 +7,7 @@ import type { PostAnswer } from '../../store/quiz-answers.ts'
 import type { Post } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { DAY_MS } from '../../values/time.ts'
-import type { Posting } from './bank.ts'
+import type { PostingServices } from './bank.ts'
 import { isDaily, mondayOf } from './due.ts'
 import { MIN_PLAYERS, type QuizQuestion } from './questions.ts'
 import { tally } from './scores.ts'
@@ -51,7 +51,7 @@ const MOST_NAMED = 3
 const BATCH = 30
 
 /** `history` are the posts of the place, newest first. Empty for a post that isn't a daily one. */
-export async function findRecap(sources: Posting, post: Post, history?: readonly Post[]): Promise<Recap> {
+export async function findRecap(sources: PostingServices, post: Post, history?: readonly Post[]): Promise<Recap> {
   if (!isDaily(post)) return {}
   const { store, bank } = sources
   const all = history ?? (await store.posts.ofPlace(post.workspace, post.place, { limit: HISTORY }))
@@ -106,7 +106,7 @@ async function countStreaks(store: Store, post: Post, earlier: readonly Post[]):
 
 /** The people with the `count` highest figures from `least` on. */
 function topGroups(
-  { poster }: Posting,
+  { poster }: PostingServices,
   { workspace }: Post,
   figures: ReadonlyMap<string, number>,
   least: number,

@@ -4,9 +4,9 @@
 // replicas may run this at once, and any of them may die at any point. Posting late is annoying, posting twice is worse.
 
 import pLimit from 'p-limit'
-import type { Posted } from '../../declarations/adapter.ts'
+import type { PostOutcome } from '../../declarations/adapter.ts'
 import type { InPlace, Ms, Post } from '../../store/schema.ts'
-import type { Posting } from './bank.ts'
+import type { PostingServices } from './bank.ts'
 import { topicsOf } from './daily-schedule.ts'
 import { isDaily, isPaused, planDue } from './due.ts'
 import { createSender, resendWindow, type SendRequest } from './send.ts'
@@ -19,7 +19,12 @@ export interface Scheduler {
    * Posts at once because somebody asked: on these topics, where empty means all, or else on those of the place. It's refused with the
    * reason `no-question` if they have none.
    */
-  postNow(where: InPlace, topics: readonly string[] | undefined, person: string, now: Temporal.Instant): Promise<Posted>
+  postNow(
+    where: InPlace,
+    topics: readonly string[] | undefined,
+    person: string,
+    now: Temporal.Instant,
+  ): Promise<PostOutcome>
 }
 
 /** A claim that hasn't changed for so long belongs to a replica that died: no request takes as long. */
@@ -30,7 +35,7 @@ const CONCURRENT_POSTS = 10
 /** Posts that are due beyond this time wait for the next tick, so that edits get their turn. */
 const TICK_MS = 30_000
 
-export function createScheduler(given: Posting): Scheduler {
+export function createScheduler(given: PostingServices): Scheduler {
   const { store, poster, replica, log } = given
   const { posts, schedules } = store
   const [sender, updater] = [createSender(given), createPostUpdater(given)]

@@ -4,12 +4,12 @@
 // may have been posted, and is sent again only if the platform drops a second message with the same key, and only for as long as it
 // does. Every step updates the row only if it is still exactly what this replica read, so a replica that has lost a post stops.
 
-import type { Posted, Poster } from '../../declarations/adapter.ts'
+import type { Poster, PostOutcome } from '../../declarations/adapter.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import type { PostChange } from '../../store/quiz-posts.ts'
 import type { Ms, Post, ScheduleRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import type { Posting } from './bank.ts'
+import type { PostingServices } from './bank.ts'
 import { chooseForPost, type QuestionRequest } from './choose-question.ts'
 import { findSameDayPost, isDaily, isLate, reasonToSkip, revealTime } from './due.ts'
 import { pausedMessage, questionMessage } from './messages.ts'
@@ -27,7 +27,7 @@ export interface SendRequest extends QuestionRequest {
 /** The answer of the platform to a post. `resent`: it was sent before, and nobody knows the outcome of that. */
 interface PostResult {
   readonly post: Post
-  readonly posted: Posted
+  readonly posted: PostOutcome
   readonly resent: boolean
   readonly request: SendRequest
   readonly history: readonly Post[]
@@ -46,7 +46,7 @@ const SAME_DAY_RETRY_MS = 90_000
 export const resendWindow = (poster: Poster, { workspace }: Pick<Post, 'workspace'>): Ms =>
   poster.repeatable?.(workspace) ?? 0
 
-export function createSender(given: Posting) {
+export function createSender(given: PostingServices) {
   const { store, poster, log } = given
   const { posts, schedules } = store
   let unfinished: { readonly at: Ms; run(now: Ms): Promise<unknown> }[] = []
@@ -64,7 +64,7 @@ export function createSender(given: Posting) {
    * `post` must be claimed by this replica. Whether it is late is judged by `now`, whether a claim is old by `clock`. Resolves to the
    * platform's answer, or to the reason why it will never go out. Undefined if it's tried again later, or another replica has it.
    */
-  async function send(post: Post, request: SendRequest, now: Ms, clock: () => Ms): Promise<Posted | undefined> {
+  async function send(post: Post, request: SendRequest, now: Ms, clock: () => Ms): Promise<PostOutcome | undefined> {
     const resent = post.sendingAt !== null
     const history = await posts.ofPlace(post.workspace, post.place, { limit: HISTORY })
     const reason = resent ? undefined : reasonToSkip(post, request.schedule, history, now)
@@ -108,7 +108,7 @@ export function createSender(given: Posting) {
     return other !== undefined
   }
 
-  async function deliver(post: Post, reply: Reply): Promise<Posted> {
+  async function deliver(post: Post, reply: Reply): Promise<PostOutcome> {
     try {
       return await poster.post(post.workspace, post.place, reply, post.key)
     } catch (error) {

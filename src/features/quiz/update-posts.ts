@@ -4,11 +4,11 @@
 // text never overwrites a newer one. An edit that was cut short is repeated, which does no harm.
 
 import pLimit from 'p-limit'
-import type { Edited } from '../../declarations/adapter.ts'
+import type { EditOutcome } from '../../declarations/adapter.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import type { Ms, Post } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { type Posting, questionOf } from './bank.ts'
+import { type PostingServices, questionOf } from './bank.ts'
 import { revealTime } from './due.ts'
 import { createEditLimit } from './edit-limit.ts'
 import { questionMessage, revealMessage } from './messages.ts'
@@ -27,7 +27,7 @@ const BATCH = 100
 const CONCURRENT_EDITS = 8
 const NO_LEASE = { claimedBy: null, claimedAt: null } as const
 
-export function createPostUpdater(given: Posting) {
+export function createPostUpdater(given: PostingServices) {
   const { store, bank, poster, replica, log } = given
   const { posts, schedules, answers } = store
   const limit = createEditLimit(store.claims)
@@ -42,10 +42,10 @@ export function createPostUpdater(given: Posting) {
     return { counts, answered: counts.reduce((sum, count) => sum + count, 0) }
   }
 
-  async function edit(post: Post, reply: Reply, now: Ms): Promise<Edited> {
+  async function edit(post: Post, reply: Reply, now: Ms): Promise<EditOutcome> {
     const edited = await poster
       .edit(post.workspace, post.ref ?? '', reply)
-      .catch((error: Error): Edited => ({ outcome: 'unknown', reason: error.message }))
+      .catch((error: Error): EditOutcome => ({ outcome: 'unknown', reason: error.message }))
     if (edited.outcome === 'later') limit.pause(post.workspace, now + edited.seconds * 1000)
     return edited
   }
@@ -73,13 +73,13 @@ export function createPostUpdater(given: Posting) {
   }
 
   /** Unlike an edit, a new post isn't retried if it may have arrived. */
-  async function postAnew({ workspace, place, key }: Post, reply: Reply): Promise<Edited> {
+  async function postAnew({ workspace, place, key }: Post, reply: Reply): Promise<EditOutcome> {
     const posted = await poster.post(workspace, place, reply, `${key}/answer`)
     return posted.outcome === 'unknown' ? { outcome: 'refused', reason: posted.reason } : posted
   }
 
   /** When to try a reveal again. Undefined if it worked, was refused, or has been failing for too long. */
-  async function retryTime(post: Post, edited: Edited, now: Ms): Promise<Ms | undefined> {
+  async function retryTime(post: Post, edited: EditOutcome, now: Ms): Promise<Ms | undefined> {
     if (edited.outcome !== 'later' && edited.outcome !== 'unknown') return undefined
     const dueAt = revealTime(post, await schedules.get(post.workspace, post.place))
     const wait = edited.outcome === 'later' ? edited.seconds * 1000 : RETRY_MS
@@ -92,7 +92,7 @@ export function createPostUpdater(given: Posting) {
     if (!question) return end({ reason: 'the question is gone' })
 
     const { week } = await findRecap(given, post)
-    const show = async (count: Awaited<ReturnType<typeof answersTo>>, ref = post.ref): Promise<Edited> => {
+    const show = async (count: Awaited<ReturnType<typeof answersTo>>, ref = post.ref): Promise<EditOutcome> => {
       const reply = revealMessage({ question, ...count, after: week && weekBlock(week, post) })
       const edited = await edit({ ...post, ref }, reply, now)
       // An archived thread lets nobody change its messages, and a new one opens it again.

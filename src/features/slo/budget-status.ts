@@ -21,7 +21,7 @@ import {
   periodTraffic,
   type SloPeriod,
   type SloStatus,
-  type Unmeasured,
+  type UnmeasuredStatus,
 } from './ledger.ts'
 import { elapsedSpan, measuredStatus, parseIndicator } from './measured.ts'
 
@@ -82,10 +82,10 @@ export async function loadBudgetStatusForPeriod(
 }
 
 /** Returns the budget status if it has numbers, and throws NoData otherwise. */
-export function requireData<T extends SloPeriod>(budgetStatus: T | Unmeasured): Exclude<T, Unmeasured> {
+export function requireData<T extends SloPeriod>(budgetStatus: T | UnmeasuredStatus): Exclude<T, UnmeasuredStatus> {
   if ('problem' in budgetStatus)
     throw new NoData(`I can't tell where ${budgetStatus.slo.name} stands. ${budgetStatus.problem}`)
-  return budgetStatus as Exclude<T, Unmeasured>
+  return budgetStatus as Exclude<T, UnmeasuredStatus>
 }
 
 /** Like `loadBudgetStatusForPeriod`, but rejects with NoData if the SLO is connected and Prometheus gives no numbers. */

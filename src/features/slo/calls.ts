@@ -1,8 +1,8 @@
 // Turns a parsed outage into the calls that log or correct it, whether it came from a sentence or a typed command.
 
 import { type Call, defined, type Raw, sloCall } from '../../declarations/call.ts'
-import type { Report } from '../../declarations/message.ts'
-import type { Change, Outage } from '../../declarations/outage.ts'
+import type { OutageReport } from '../../declarations/message.ts'
+import type { Outage, OutageChange } from '../../declarations/outage.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import { confirmation } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
@@ -23,7 +23,7 @@ const yesOrNo = (value: boolean | undefined): string | undefined =>
 export const onlyOnce = ({ raw }: Call): Call => sloCall('once', { ...raw, after: '0' })
 
 /** The call that logs a report. Throws a Refusal that asks first if a value went unused, or if the times can't be read. */
-export function logCall(name: string | undefined, report: Omit<Report, 'roles' | 'aside'>, clock: Clock): Call {
+export function logCall(name: string | undefined, report: Omit<OutageReport, 'roles' | 'aside'>, clock: Clock): Call {
   const { outages, note, problem, doubts } = report
   const [first, second] = outages
   const values = first ?? report.change
@@ -45,5 +45,5 @@ export function logCall(name: string | undefined, report: Omit<Report, 'roles' |
 }
 
 /** Converts a change to the options of /slo edit. */
-export const editValues = ({ percent, of, planned, ...time }: Change): Raw =>
+export const editValues = ({ percent, of, planned, ...time }: OutageChange): Raw =>
   defined({ when: printChange(time), share: printImpact(omitUndefined({ percent, of })), planned: yesOrNo(planned) })

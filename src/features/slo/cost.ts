@@ -19,7 +19,7 @@ import {
   periodTraffic,
   type SloPeriod,
   type SloStatus,
-  type Unmeasured,
+  type UnmeasuredStatus,
 } from './ledger.ts'
 import { isMeasured, measuredAt, withIncidents } from './measured.ts'
 import { sortedPhases } from './phases.ts'
@@ -118,7 +118,7 @@ export function statusWithIncidents(
   return withIncidents(status, inOrder([...others, ...incidents]), target)
 }
 
-async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | Unmeasured> {
+async function costInWindow(of: SloPeriod, sources: Sources): Promise<Cost | UnmeasuredStatus> {
   const { slo, target, period, incidents, clock } = of
   const now = clock.now.epochMilliseconds
   const stored = await loadBudgetStatusForPeriod(slo, sources, clock, period)
@@ -179,8 +179,8 @@ export async function incidentCosts(
   sources: Sources,
   clock: Clock,
   other: OtherObjective = {},
-): Promise<readonly (Cost | Unmeasured)[]> {
-  const costs: (Cost | Unmeasured)[] = []
+): Promise<readonly (Cost | UnmeasuredStatus)[]> {
+  const costs: (Cost | UnmeasuredStatus)[] = []
   for (const group of Map.groupBy(incidents, ({ slo }) => JSON.stringify([slo.place, slo.key, slo.name])).values()) {
     const { slo } = group[0] as (typeof group)[number]
     const ofSlo = inOrder(group.map(({ incident }) => incident))

@@ -36,13 +36,13 @@ export const incidentAnswer = incidentFields.extend({
 /** A change is confirmed without the budget if Prometheus takes longer. */
 const BUDGET_WAIT_MS = 5000
 
-export type Logged = Incident & { readonly revision?: number | undefined; readonly removed?: 0 | 1 }
+export type LoggedIncident = Incident & { readonly revision?: number | undefined; readonly removed?: 0 | 1 }
 
 /**
  * Returns the thread's subject after these incidents have changed. If the thread has no other subject, these incidents
  * become its subject.
  */
-function subjectAfter(all: readonly Logged[], { name }: SloRow, { subject }: Thread): Subject {
+function subjectAfter(all: readonly LoggedIncident[], { name }: SloRow, { subject }: Thread): Subject {
   const { incidents = [], told = [] } = subject ?? {}
   // A review that began with its lines takes a new incident for its own, but not an older one that was only changed.
   const hasOnlyLines = subject?.review !== undefined && subject.slo === undefined && told.length === 0
@@ -53,7 +53,7 @@ function subjectAfter(all: readonly Logged[], { name }: SloRow, { subject }: Thr
   return kept.length > 0 && subject.slo === name ? subject : { ...subject, incidents: others }
 }
 
-export const undoCallFor = (all: readonly Logged[], name: string | undefined): Call =>
+export const undoCallFor = (all: readonly LoggedIncident[], name: string | undefined): Call =>
   sloCall('undo', {
     incident: all.map(({ number }) => number).join(),
     revision: all.map(({ revision }) => revision).join(),
@@ -118,12 +118,12 @@ function ledgerRemarks(incident: Incident, earlier: readonly number[], status: B
  */
 export async function ledgerChange(
   lead: string,
-  all: readonly Logged[],
+  all: readonly LoggedIncident[],
   slo: SloRow,
   context: Context,
   more: { readonly undo?: Call | undefined; readonly clock?: Clock; readonly name?: string | undefined } = {},
 ): Promise<LedgerChange> {
-  const { revision, removed, ...incident } = all.at(-1) as Logged
+  const { revision, removed, ...incident } = all.at(-1) as LoggedIncident
   const clock = more.clock ?? (await clockOf(context))
   const status = await loadBudgetStatusForPeriod(slo, context, clock, undefined, BUDGET_WAIT_MS)
   const measured = 'problem' in status ? status.problem : removed ? '' : impactText(status, incident)

@@ -1,6 +1,6 @@
 // Turns an outage into a row of the ledger and back, checks its times, and writes them for people.
 
-import type { Change, Outage } from '../../declarations/outage.ts'
+import type { Outage, OutageChange } from '../../declarations/outage.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { zoneName } from '../../replies/window.ts'
@@ -81,7 +81,7 @@ export function incidentToOutages(incident: Incident, clock: Clock): readonly Ou
 }
 
 /** The incident after a change. Throws a Refusal for a time that can't be read. The caller has to check that it still ends after it starts. */
-export function applyIncidentChange<T extends Incident>(before: T, change: Change, clock: Clock): T {
+export function applyIncidentChange<T extends Incident>(before: T, change: OutageChange, clock: Clock): T {
   if (before.phases) return withChangedPhases(before, change, clock)
   const { number, slo, note, ...values } = outageToIncident(
     applyChange(incidentToOutage(before, clock), change, clock),
@@ -94,7 +94,7 @@ export function applyIncidentChange<T extends Incident>(before: T, change: Chang
  * Applies a change to an incident with phases. A new start changes the first phase, and a new end the last. A new day
  * moves all phases, and a share or a factor applies to all.
  */
-function withChangedPhases<T extends Incident>(before: T, change: Change, clock: Clock): T {
+function withChangedPhases<T extends Incident>(before: T, change: OutageChange, clock: Clock): T {
   if (change.seconds !== undefined) throw badWhen('It has several phases. Tell me when it started or ended instead.')
   const { startsAt, endsAt, planned, share, shareOf } = applyIncidentChange({ ...before, phases: null }, change, clock)
   const { factor = 1 } = change

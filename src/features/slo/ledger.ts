@@ -8,7 +8,7 @@
 import type { Clock } from '../../declarations/values.ts'
 import { budgetOf } from '../../math/error-budget.ts'
 import { add, compare, decimal, div, mul, ONE, type Ratio, ratio, sign, sub, sum, ZERO } from '../../math/rational.ts'
-import type { Span } from '../../prometheus/chunks.ts'
+import type { TimeSpan } from '../../prometheus/chunks.ts'
 import type { Indicator } from '../../prometheus/indicator.ts'
 import type { Counts, Step } from '../../prometheus/steps.ts'
 import type { Ms, Phase, SloRow } from '../../store/schema.ts'
@@ -221,13 +221,13 @@ export interface PrometheusSeries {
   readonly recordedFigure?: number | undefined
 }
 
-export interface Measured extends PrometheusSeries, Counts {
+export interface MeasuredEvents extends PrometheusSeries, Counts {
   /** The steps without planned work, which `bad` and `total` add up. */
   readonly counted: readonly Step[]
   /** The seconds of budget that one failed request spends, or one second of downtime for a gauge. */
   readonly secondsEach: Ratio
   /** The gaps in the data, where logged incidents count instead. `estimated` is the seconds that they spent there. */
-  readonly blind: readonly Span[]
+  readonly blind: readonly TimeSpan[]
   readonly estimated: Ratio
   /** The seconds of budget that a what-if adds or takes off, for incidents without a time of day. */
   readonly supposed: Ratio
@@ -236,16 +236,16 @@ export interface Measured extends PrometheusSeries, Counts {
 
 export interface SloStatus extends SloPeriod, Spending {
   /** What Prometheus measured. Only an SLO that is connected has this. */
-  readonly measured?: Measured
+  readonly measured?: MeasuredEvents
 }
 
 /** A connected SLO for which Prometheus gave no numbers. */
-export interface Unmeasured extends SloPeriod {
+export interface UnmeasuredStatus extends SloPeriod {
   /** Why there are no numbers, as a sentence. */
   readonly problem: string
 }
 
-export type BudgetStatus = SloStatus | Unmeasured
+export type BudgetStatus = SloStatus | UnmeasuredStatus
 
 /**
  * Works out the balance of a budget.

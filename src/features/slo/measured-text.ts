@@ -12,7 +12,7 @@ import {
 } from '../../format/numbers.ts'
 import { div, fromNumber, ratio, sign, toNumber } from '../../math/rational.ts'
 import { isFastBurn } from '../../prometheus/burns.ts'
-import type { Span } from '../../prometheus/chunks.ts'
+import type { TimeSpan } from '../../prometheus/chunks.ts'
 import { isBucket, queriesOf, STEP_MS } from '../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
 import { workingBlocks } from '../../replies/working.ts'
@@ -95,14 +95,14 @@ export function troubleText(status: MeasuredStatus): string | undefined {
 }
 
 /** Gaps in the middle of the data for which nothing is logged, the longest first. The service may have been dead. */
-export function unloggedGaps(status: MeasuredStatus, steps = status.measured.steps): readonly Span[] {
+export function unloggedGaps(status: MeasuredStatus, steps = status.measured.steps): readonly TimeSpan[] {
   const now = status.clock.now.epochMilliseconds
   return findDataGaps(steps, { from: steps[0]?.from ?? 0, to: steps.at(-1)?.to ?? 0 })
     .filter((gap) => !status.incidents.some((each) => overlapOf(incidentSpan(each, now), gap) > 0))
     .sort((a, b) => b.to - b.from - (a.to - a.from))
 }
 
-export function gapsText([gap, ...others]: readonly Span[], { clock }: SloPeriod): string {
+export function gapsText([gap, ...others]: readonly TimeSpan[], { clock }: SloPeriod): string {
   if (!gap) return ''
   const more = others.length > 0 ? ` and in ${plural(others.length, 'other gap')}` : ''
   return `Nothing was counted for ${tookText(gap.to - gap.from)} from ${timeText(gap.from, clock)}${more}, so log it if that was an outage.`

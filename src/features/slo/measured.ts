@@ -18,7 +18,7 @@ import {
   ZERO,
 } from '../../math/rational.ts'
 import { type Burn, findBurns } from '../../prometheus/burns.ts'
-import type { Span } from '../../prometheus/chunks.ts'
+import type { TimeSpan } from '../../prometheus/chunks.ts'
 import { NoData } from '../../prometheus/client.ts'
 import type { Indicator } from '../../prometheus/indicator.ts'
 import { overlapOf, type Step, sumOf } from '../../prometheus/steps.ts'
@@ -27,7 +27,7 @@ import type { Incident } from '../../store/slos.ts'
 import {
   budgetBalance,
   computeSpending,
-  type Measured,
+  type MeasuredEvents,
   type PrometheusSeries,
   type SloPeriod,
   type SloStatus,
@@ -36,7 +36,7 @@ import {
 } from './ledger.ts'
 import { shareAsRatio, sortedPhases, splitIntoPhases } from './phases.ts'
 
-export type MeasuredStatus = SloStatus & { readonly measured: Measured }
+export type MeasuredStatus = SloStatus & { readonly measured: MeasuredEvents }
 export const isMeasured = (status: SloPeriod): status is MeasuredStatus => 'measured' in status
 
 export const parseIndicator = ({ indicator }: SloRow): Indicator | undefined =>
@@ -48,25 +48,25 @@ export const countsRequests = ({ measured }: SloStatus): boolean => measured?.in
 export const allowedErrorRate = ({ target }: SloPeriod): number => toNumber(complement(targetAsRatio(target)))
 
 /** The part of the period that has passed. */
-export const elapsedSpan = ({ period, clock }: SloPeriod): Span => ({
+export const elapsedSpan = ({ period, clock }: SloPeriod): TimeSpan => ({
   from: period.from,
   to: Math.min(period.to, clock.now.epochMilliseconds),
 })
 
 /** The time that an incident covers. It's empty for one without a time of day, so that it overlaps nothing. */
-export const incidentSpan = ({ startsAt, endsAt, clocked }: Incident, now: Ms): Span => ({
+export const incidentSpan = ({ startsAt, endsAt, clocked }: Incident, now: Ms): TimeSpan => ({
   from: startsAt,
   to: clocked ? (endsAt ?? now) : startsAt,
 })
 
 /** An error only shows up at the next scrape, so an incident's errors may appear this long after its end. */
 const SCRAPE_MS = 60_000
-const touches = (step: Step, { from, to }: Span): boolean =>
+const touches = (step: Step, { from, to }: TimeSpan): boolean =>
   from < to && overlapOf(step, { from, to: to + SCRAPE_MS }) > 0
-const overlapShare = (step: Step, span: Span): number => overlapOf(step, span) / (step.to - step.from)
+const overlapShare = (step: Step, span: TimeSpan): number => overlapOf(step, span) / (step.to - step.from)
 
 /** The spans of time for which Prometheus has no data. */
-export function findDataGaps(steps: readonly Step[], { from, to }: Span): readonly Span[] {
+export function findDataGaps(steps: readonly Step[], { from, to }: TimeSpan): readonly TimeSpan[] {
   return [...steps, undefined]
     .map((step, at) => ({ from: steps[at - 1]?.to ?? from, to: step?.since ?? step?.from ?? to }))
     .filter((gap) => gap.to - gap.from > SCRAPE_MS)
@@ -76,7 +76,7 @@ export function findDataGaps(steps: readonly Step[], { from, to }: Span): readon
  * Returns the gaps in the data, each widened by the step on either side, because such a step has data for only part of
  * its time. A step that saw the outage still counts as data.
  */
-function blindSpans(steps: readonly Step[], elapsed: Span): readonly Span[] {
+function blindSpans(steps: readonly Step[], elapsed: TimeSpan): readonly TimeSpan[] {
   const edges = new Set(findDataGaps(steps, elapsed).flatMap(({ from, to }) => [from, to]))
   return findDataGaps(
     steps.filter(({ from, to, bad, total }) => bad > total / 100 || !(edges.has(from) || edges.has(to))),
@@ -87,7 +87,7 @@ function blindSpans(steps: readonly Step[], elapsed: Span): readonly Span[] {
 /** The seconds that incidents spent while there was no data. */
 export function spentDuringGaps(
   { incidents, period, clock }: SloPeriod,
-  blind: readonly Span[],
+  blind: readonly TimeSpan[],
   until: Ms = period.to,
 ): Ratio {
   const timed = incidents.filter(({ clocked }) => clocked)
@@ -171,7 +171,7 @@ export interface Impact {
 export function measuredImpact(status: SloPeriod, incident: Incident): Impact | undefined {
   if (!isMeasured(status)) return undefined
   const spans = splitIntoPhases(incident).map((phase) => incidentSpan(phase, status.clock.now.epochMilliseconds))
-  const overSpans = (amount: (span: Span) => number): number => spans.reduce((all, span) => all + amount(span), 0)
+  const overSpans = (amount: (span: TimeSpan) => number): number => spans.reduce((all, span) => all + amount(span), 0)
   const steps = status.measured.steps.filter(
     (step) => step.since === undefined && spans.some((span) => touches(step, span)),
   )

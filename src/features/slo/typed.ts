@@ -2,11 +2,11 @@
 // options have been taken out. The readers need the channel's SLOs, since an SLO's name may have several words.
 
 import { type Call, defined, type SubcommandName, sloCall, withArguments } from '../../declarations/call.ts'
-import type { Report } from '../../declarations/message.ts'
+import type { OutageReport } from '../../declarations/message.ts'
 import type { LeadingValue } from '../../declarations/option.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
-import { noPlaceFor, type Unnamed } from '../../typed/named-options.ts'
+import { noPlaceFor, type UnnamedWords } from '../../typed/named-options.ts'
 import { businessHoursIn } from '../../values/business-hours.ts'
 import { noteStart } from '../../values/outage/clauses.ts'
 import { refuseBareTime, withDifference } from '../../values/outage/options.ts'
@@ -21,7 +21,7 @@ import { findName, type SloName } from '../../values/slo-names.ts'
 import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
 import { editValues, logCall, onlyOnce } from './calls.ts'
 
-export interface Words extends Unnamed {
+export interface Words extends UnnamedWords {
   readonly slos: readonly SloName[]
   readonly clock: Clock
 }
@@ -219,7 +219,7 @@ export const loggingOnce = (call: Call): Call => (call.form === 'log' ? onlyOnce
  * Builds the call for values that are followed by a note. If a word could be a value or part of the note, throws a
  * Refusal that offers both readings.
  */
-function readValues(text: string, clock: Clock, toCall: (report: Report) => Call): Call {
+function readValues(text: string, clock: Clock, toCall: (report: OutageReport) => Call): Call {
   const callFor = (words: string, lead = ''): Call => {
     const report = readReport(words, clock, [], true)
     return toCall({ ...report, note: `${lead} ${report.note}`.trim() })
@@ -242,7 +242,7 @@ function readValues(text: string, clock: Clock, toCall: (report: Report) => Call
 
 function editCall(
   which: { readonly name: string | undefined; readonly incident: string },
-  report: Report,
+  report: OutageReport,
   words: string,
 ): Call {
   if (!report.problem && (report.doubts[0] ?? report.outages[1]))

@@ -3,7 +3,7 @@
 import { type Call, type Raw, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { type Args, optional, type ValueKind } from '../../declarations/option.ts'
-import type { Change, Outage } from '../../declarations/outage.ts'
+import type { Outage, OutageChange } from '../../declarations/outage.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
@@ -128,7 +128,7 @@ async function readWhatIf(args: WhatIf['args'], context: Context, raw: Raw): Pro
 }
 
 /** The logged incident that is imagined differently, and what counts in its place. Undefined if the call names none in this window. */
-function imagineIncident({ args, raw, real, clock }: WhatIf, change: Change): Supposition['changed'] {
+function imagineIncident({ args, raw, real, clock }: WhatIf, change: OutageChange): Supposition['changed'] {
   const phases = raw.instead && readOutages(raw.instead, clock).map((each) => outageToIncident(each, clock))
   const original = real.incidents.find(({ number }) => String(number) === args.incident)
   if (!original) return undefined
@@ -138,7 +138,7 @@ function imagineIncident({ args, raw, real, clock }: WhatIf, change: Change): Su
   return { number: original.number, instead: withScaledCount(original, imagined, clock.now.epochMilliseconds) }
 }
 
-function suppose(whatIf: WhatIf, change: Change, { subject }: Thread): Supposition {
+function suppose(whatIf: WhatIf, change: OutageChange, { subject }: Thread): Supposition {
   const { args, raw, slo, real, extra, clock } = whatIf
   return {
     real,
@@ -212,7 +212,7 @@ async function leadLines(whatIf: WhatIf, supposition: Supposition, status: SloSt
  * Works out how the thread's state changes. Outages that really happened become the thread's subject, and whatever was
  * only supposed becomes its scenario, for a follow-up.
  */
-function threadChanges(whatIf: WhatIf, change: Change, unlogged: readonly Outage[], context: Context): Thread {
+function threadChanges(whatIf: WhatIf, change: OutageChange, unlogged: readonly Outage[], context: Context): Thread {
   const { subject } = context.thread
   const { args, raw, slo, given, extra } = whatIf
   const { period, incident, as, outages, again } = args

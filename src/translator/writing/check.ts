@@ -14,7 +14,7 @@ const LONGEST_NOTE = 700
 /** A weak model may put its whole reply into the text once more. */
 const JSON_TEXT = /^\s*(?:```(?:json)?\s*)?[[{]\s*[{"]|"(?:calls|args)"\s*:/
 
-export interface Checked {
+export interface CheckedText {
   readonly blocks: readonly Block[]
   readonly note: string
   readonly unchecked: readonly string[]
@@ -36,7 +36,7 @@ const atMost = (text: string, most: number): string =>
  * Turns a model's reply into blocks with its sums worked out, and lists the figures that `facts` doesn't back.
  * @param longest the most characters that the text may have
  */
-export function checkRound(round: Round, facts: string, calendar: Calendar, longest: number): Checked {
+export function checkRound(round: Round, facts: string, calendar: Calendar, longest: number): CheckedText {
   const sums: Sum[] = []
   function parse(markdown: string, most: number): Block[] {
     // Sums are longer than their results, but no reply has to be read further than this.

@@ -9,9 +9,9 @@ import { parseQuery } from '../../features/documents/query.ts'
 import { MOST_HITS, rankPassages } from '../../features/documents/rank.ts'
 import { type Corpus, documentsIn } from '../../features/documents/readable.ts'
 import { type DocumentHit, unmatchedWords } from '../../features/documents/search.ts'
-import type { Found } from '../../features/review/search/similar.ts'
+import type { HistoryMatches } from '../../features/review/search/similar.ts'
 import { estimateLinesTokens, linesThatFit } from '../size.ts'
-import type { Printed } from './results.ts'
+import type { PrintedResult } from './results.ts'
 
 export const DOCUMENTS_TITLE = `
 THE TEAM'S DOCUMENTS, found by their words, so they may be about something else. Put the keys of those that your text rests on, such as D1, into entries and not into the text. Copy a command exactly, as code. If they don't cover the question, say so, and cite none.
@@ -24,7 +24,7 @@ const KEYS_IN_BRACKETS = / [[(]D\d+(?:, ?D\d+)*[\])]/g
 export interface Archive {
   /** Prints the best of several searches in `room` tokens. */
   print(searches: readonly (readonly DocumentHit[])[], room: number): string[]
-  lookUp(call: Call, room: number): Promise<Printed>
+  lookUp(call: Call, room: number): Promise<PrintedResult>
   /** The documents that a reply names, of those that stood in `given`. */
   cited(entries: readonly string[], text: string, given: string): Citation[]
   /** The versions of all that stood in `given`. */
@@ -56,12 +56,12 @@ function passagesByWorth(hits: readonly DocumentHit[], documents: readonly Docum
 const passageText = ({ number, text }: Passage): string => ` Part ${number}:\n${text.replace(/^(?=.)/gm, '  ')}`
 
 /** These words are the model's own, so they back no figure. */
-export function unmatchedLines(searches: readonly Found[]): string[] {
+export function unmatchedLines(searches: readonly HistoryMatches[]): string[] {
   const words = new Set(searches.flatMap(({ corpus, query }) => unmatchedWords(corpus, query)))
   return words.size > 0 ? [`No document has: ${[...words].join(', ')}`] : []
 }
 
-export function openArchive(corpus: Corpus, search: (words: string) => Promise<Found>): Archive {
+export function openArchive(corpus: Corpus, search: (words: string) => Promise<HistoryMatches>): Archive {
   /** D1 is the first. */
   const keyed: Document[] = []
   const byKey = (key = ''): Document | undefined => keyed[Number(key.replace(/\D/g, '')) - 1]

@@ -2,7 +2,7 @@
 //
 // It compares values, so "20k" backs "20,000" and "43.2 minutes" backs "43 minutes". It can't tell whether a figure is in the right place.
 
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { minutesOf, startBefore } from '../../values/clock-time.ts'
 import { isoDay, MONTHS } from '../../values/day.ts'
 import { scan } from '../../values/scan/scan.ts'
@@ -56,7 +56,7 @@ const HALF_DAY_MINUTES = 720
 const lastNumeral = (text: string): string => text.match(NUMERAL)?.at(-1)?.replaceAll(',', '') ?? ''
 
 /** How far a rounded value may be off, which is half of its last digit's worth. An availability isn't rounded, since that could turn a missed target into a met one. */
-function roundingMargin({ kind, text, value }: Scanned): number {
+function roundingMargin({ kind, text, value }: ScannedValue): number {
   const [numeral = '', second] = text.match(NUMERAL)?.map((each) => each.replaceAll(',', '')) ?? []
   if (second !== undefined) return kind === 'length' ? 30 : 0
   const isAvailability = kind === 'percent' && value > 0.99 && value <= 1
@@ -68,7 +68,7 @@ function roundingMargin({ kind, text, value }: Scanned): number {
 }
 
 /** One value can hold several figures. "09:30 on 18 November" has a time and a day. */
-function splitIntoFigures(amount: Scanned): Figure[] {
+function splitIntoFigures(amount: ScannedValue): Figure[] {
   const { kind, text, value } = amount
   if (kind === 'day' || kind === 'period') return [dayFigure(text)]
   if (kind !== 'time' && kind !== 'range')
@@ -84,7 +84,7 @@ function splitIntoFigures(amount: Scanned): Figure[] {
  * Whether a value is a figure that has to be checked. "Ten minutes" and "forty customers" are, but "half", "tomorrow"
  * and "the second wave" aren't.
  */
-function isFigure({ kind, text, value }: Scanned): boolean {
+function isFigure({ kind, text, value }: ScannedValue): boolean {
   if (/\d/.test(text)) return true
   if (kind === 'number') return value > SMALL
   return (
@@ -102,7 +102,7 @@ function backs(known: Figure, { unit, value, rounding, parts, mayBeAfternoon }: 
 
 const withoutNames = (text: string): string => text.replace(NAME, (name) => '_'.repeat(name.length))
 
-export interface Known {
+export interface KnownFigures {
   /**
    * Lists the figures of a text that the material doesn't back, as the text writes them. `results` are the results of
    * the text's sums.
@@ -115,7 +115,7 @@ export interface Known {
 /**
  * Collects the figures in the material, so that any number of the model's texts can be checked for invented figures.
  */
-export function knownFigures(material: string): Known {
+export function knownFigures(material: string): KnownFigures {
   const lower = material.toLowerCase()
   // `amounts` are the material's values as scanned, `all` their single figures, and `numerals` its plain runs of
   // digits.
@@ -128,7 +128,7 @@ export function knownFigures(material: string): Known {
    * and a bare "43", and "171,400" backs "171,400 webhooks a day".
    * @param bare results of sums that back the amount's number whatever its unit is
    */
-  function isKnownWithOtherUnit(amount: Scanned, bare: readonly number[]): boolean {
+  function isKnownWithOtherUnit(amount: ScannedValue, bare: readonly number[]): boolean {
     const numeral = Number(lastNumeral(amount.text))
     if (amount.text.match(NUMERAL)?.length !== 1 || ['time', 'range', 'day'].includes(amount.kind)) return false
     if (bare.includes(numeral)) return true
@@ -151,7 +151,7 @@ export function knownFigures(material: string): Known {
     // The model may put a unit on a sum's plain result, as in "${= 400,000 * 10%}".
     const bare = results.flatMap((result) => (/^-?[\d,.]+$/.test(result) ? Number(lastNumeral(result)) : []))
     const numbers = results.map((result) => Number(lastNumeral(result)))
-    const isBacked = (amount: Scanned): boolean =>
+    const isBacked = (amount: ScannedValue): boolean =>
       (VERSION.test(amount.text) && numerals.has(amount.text)) ||
       splitIntoFigures(amount).every((each) => backing.some((known) => backs(known, each))) ||
       isKnownWithOtherUnit(amount, amount.kind === 'number' ? numbers : bare)

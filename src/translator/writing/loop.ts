@@ -9,10 +9,10 @@ import { callName, parseProposals } from '../proposals.ts'
 import { estimateLinesTokens } from '../size.ts'
 import { callText } from '../state.ts'
 import { checkRound } from './check.ts'
-import { type Fitted, loadMaterial, type Material, textWithin } from './material.ts'
+import { type FittedMaterial, loadMaterial, type Material, textWithin } from './material.ts'
 import { mayBeProposed, ROUND, type Round, systemPrompt } from './prompt.ts'
 import { checkProposals } from './propose.ts'
-import { lookUp, type Printed, printedText } from './results.ts'
+import { lookUp, type PrintedResult, printedText } from './results.ts'
 import { unbackedCommandsText } from './unbacked-commands.ts'
 
 /**
@@ -47,9 +47,9 @@ interface Dialogue {
   readonly material: Material
   readonly context: Context
   /** The results that the model has asked for. */
-  readonly results: Printed[]
+  readonly results: PrintedResult[]
   /** The material as the first request had it. Later requests may have room for less. */
-  readonly fitted: Fitted
+  readonly fitted: FittedMaterial
   /**
    * Sends the next request, which follows the model's last reply if `after` is given. Resolves to undefined if the
    * model fails, or nothing more fits.

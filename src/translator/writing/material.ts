@@ -30,7 +30,7 @@ import { estimateLinesTokens, linesThatFit } from '../size.ts'
 import { clockLines, peopleLines, withTitle } from '../state.ts'
 import { type Archive, DOCUMENTS_TITLE, openArchive, unmatchedLines } from './documents.ts'
 import { loadHistory } from './history.ts'
-import { fieldsText, lookUp, type Printed, printedText, printResult } from './results.ts'
+import { fieldsText, lookUp, type PrintedResult, printedText, printResult } from './results.ts'
 
 /** The most that each part may take, as a share of the room that the parts before it have left. The conversation gets the rest. */
 const SHARE = { head: 0.3, results: 0.35, lines: 0.45, budgets: 0.25, history: 0.35, documents: 0.55, message: 0.3 }
@@ -50,7 +50,7 @@ export interface Material {
   readonly clocks: readonly [Clock, Clock]
   readonly conversation: Conversation
   /** The results that the model gets without asking. */
-  readonly results: readonly Printed[]
+  readonly results: readonly PrintedResult[]
   /** Missing if no document may be read. */
   readonly archive: Archive | undefined
   /** The versions of the documents behind the thread's earlier answers, which a new one may repeat. */
@@ -58,10 +58,10 @@ export interface Material {
   /** Why some documents weren't searched, as a sentence. */
   readonly gap: string | undefined
   /** Prints as much of the material as fits into `room` tokens. */
-  within(room: number): Fitted
+  within(room: number): FittedMaterial
 }
 
-export interface Fitted {
+export interface FittedMaterial {
   readonly text: string
   /** The text without what the model or its instructions may have put in. Only these facts back a figure or a link. */
   readonly facts: string
@@ -250,7 +250,7 @@ export async function loadMaterial(
   ]
   const fittingCalls = withTitle('\nCalls that may fit:', cachedCatalogue(commands).describe(task.request))
 
-  function within(most: number): Fitted {
+  function within(most: number): FittedMaterial {
     const asked = ['\nTHE NEW MESSAGE', textWithin(message.join('\n'), most / 2)]
     let room = most - estimateLinesTokens([...start, ...asked, ...fittingCalls, ...unmatched])
     /** Prints one part within its share of the remaining room. The parts that matter most are taken first. */

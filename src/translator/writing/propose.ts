@@ -16,7 +16,7 @@ import { lineName, reviewHeader } from '../record-text.ts'
 import { collectSources, type Proposal, type Sources } from '../sources.ts'
 import { callText } from '../state.ts'
 import { knownFigures } from './figures.ts'
-import type { Fitted, Material } from './material.ts'
+import type { FittedMaterial, Material } from './material.ts'
 
 /** One button can make this many calls. */
 const MOST_PROPOSED = 24
@@ -72,7 +72,7 @@ interface Proposed {
 export async function checkProposals(
   proposals: readonly Proposal[],
   { review, clocks }: Material,
-  { facts, messages: seen }: Fitted,
+  { facts, messages: seen }: FittedMaterial,
   context: Context,
 ): Promise<Proposed> {
   if (proposals.length === 0 || context.asker.readOnly) return { calls: [], faults: [], unchecked: [] }

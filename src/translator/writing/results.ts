@@ -20,7 +20,7 @@ const LONGEST = { call: 200, reply: 8000, figures: 1500, query: 240, echo: 20 }
 const MOST_PASSAGES = 5
 const CALL_TIMEOUT_MS = 5000
 
-export interface Printed {
+export interface PrintedResult {
   readonly call: Call
   /** The reply, or why there's none. */
   readonly text: string
@@ -33,9 +33,10 @@ export interface Printed {
   readonly entries?: readonly string[]
 }
 
-export const printedText = ({ call, text }: Printed): string => `> ${shortened(callText(call), LONGEST.call)}\n${text}`
+export const printedText = ({ call, text }: PrintedResult): string =>
+  `> ${shortened(callText(call), LONGEST.call)}\n${text}`
 
-const failedResult = (call: Call, text: string): Printed => ({ call, text, facts: '' })
+const failedResult = (call: Call, text: string): PrintedResult => ({ call, text, facts: '' })
 
 const digits = (value: number): string =>
   value.toLocaleString('en', { maximumFractionDigits: Math.abs(value) < 1 ? 5 : 3, useGrouping: false })
@@ -84,7 +85,7 @@ export function fieldsText(fields: object, zone: string, isInEvents = false): st
  * Prints a call's reply for the model, followed by the exact figures from its JSON. The reply rounds for people, but a
  * sum needs exact figures.
  */
-export function printResult({ call, reply }: Result, zone: string): Printed {
+export function printResult({ call, reply }: Result, zone: string): PrintedResult {
   // The reply's working would take more room than it's worth.
   const working = reply.blocks.findIndex(({ kind }) => kind === 'formula' || kind === 'chart')
   const blocks = working > 0 ? reply.blocks.slice(0, Math.min(working, 2)) : reply.blocks
@@ -103,7 +104,7 @@ export function printResult({ call, reply }: Result, zone: string): Printed {
   }
 }
 
-function search(call: Call, { library }: Context): Printed {
+function search(call: Call, { library }: Context): PrintedResult {
   const query = cut(Object.values(call.raw).join(' '), LONGEST.query)
   const passages = shortlist([query], [], library).slice(0, MOST_PASSAGES)
   const entryId = (key: string): string => key.split('/')[0] ?? ''
@@ -115,7 +116,7 @@ function search(call: Call, { library }: Context): Printed {
  * Makes a read-only call for the model, and drops whatever the call would change in the thread. It only rejects if the
  * store fails, or for a bug.
  */
-export async function lookUp(call: Call, context: Context, zone: string): Promise<Printed> {
+export async function lookUp(call: Call, context: Context, zone: string): Promise<PrintedResult> {
   const id = callName(call)
   if (id === SEARCH || call.command === 'concept') return search(call, context)
   const subcommand = cachedCatalogue(context.commands).subcommands.get(id)

@@ -3,7 +3,7 @@
 import type { Outage } from '../../declarations/outage.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
-import type { Clock, Scanned, TextRange } from '../../declarations/values.ts'
+import type { Clock, ScannedValue, TextRange } from '../../declarations/values.ts'
 import { dayOf, readDay } from '../day.ts'
 import { WEEKDAY } from '../scan/times.ts'
 import {
@@ -28,9 +28,9 @@ export interface Share extends TextRange {
 interface OutageValues<S extends Share = Share> {
   readonly text: string
   /** Lengths, clock ranges and times of day, in order. */
-  readonly times: readonly Scanned[]
+  readonly times: readonly ScannedValue[]
   readonly shares: readonly S[]
-  readonly days: readonly Scanned[]
+  readonly days: readonly ScannedValue[]
   /** They're the list of an option, where a length is another outage unless it repeats the ranges exactly. */
   readonly isList?: true
   /** The text says so, apart from its days. */
@@ -44,7 +44,7 @@ interface OutageValues<S extends Share = Share> {
 export interface PlacedOutage<S extends Share = Share> extends TextRange {
   readonly outage: Outage
   /** The values that it was built from. */
-  readonly length: Scanned | undefined
+  readonly length: ScannedValue | undefined
   readonly share?: S
   /** Why its times can't be placed. Its length is then only a stand-in. */
   readonly problem?: Refusal
@@ -89,7 +89,7 @@ function pairUp<T extends TextRange, V extends TextRange>(
 }
 
 /** The values of each outage: a range, a length with or without a time of day, a start and an end, or only a start. */
-function groupValuesByOutage({ text, times }: OutageValues): Scanned[][] {
+function groupValuesByOutage({ text, times }: OutageValues): ScannedValue[][] {
   const moments = times.filter(({ kind }) => kind === 'time')
   const lengths = times.filter(({ kind }) => kind === 'length')
   const anchors = pairUp(text, lengths, moments.length <= lengths.length ? moments : [])
@@ -108,14 +108,14 @@ const ZONE_OF_ALL = new RegExp(
 )
 
 function timeOf(
-  [first, second]: readonly [Scanned, Scanned?],
+  [first, second]: readonly [ScannedValue, ScannedValue?],
   text: string,
   hints: { readonly day: string | undefined; readonly isForLength: boolean },
   clock: Clock,
 ): Outage {
   const lasting = ({ from, to }: Range): Outage => ({ seconds: (to - from) / 1000, from })
-  const at = ({ parts = {} }: Scanned): number => readTime(parts, clock, hints)
-  function ranging(parts: NonNullable<Scanned['parts']>): Outage {
+  const at = ({ parts = {} }: ScannedValue): number => readTime(parts, clock, hints)
+  function ranging(parts: NonNullable<ScannedValue['parts']>): Outage {
     const range = readRange(parts, clock, hints)
     refuseBareHour(parts.fromTime ?? '', parts.toTime ?? '', range)
     return lasting(range)
@@ -131,7 +131,11 @@ function timeOf(
   return ranging(rangeBetween(start.parts ?? {}, end.parts ?? {}))
 }
 
-function outageAsWritten([first, second]: readonly [Scanned, Scanned?], text: string, day: string | undefined): string {
+function outageAsWritten(
+  [first, second]: readonly [ScannedValue, ScannedValue?],
+  text: string,
+  day: string | undefined,
+): string {
   const lead = first.kind !== 'time' ? '' : isEnd(text, first) ? 'until ' : second ? '' : 'since '
   const rest = second ? ` ${second.kind === 'length' ? 'for' : lead ? 'from' : 'to'} ${second.text}` : ''
   return `${lead}${day === undefined || ownDay(first) ? '' : `${day} `}${first.text}${rest}`
@@ -140,7 +144,7 @@ function outageAsWritten([first, second]: readonly [Scanned, Scanned?], text: st
 /** A question about one part of a time, such as its day or its zone, offers each answer as the whole time. */
 function withWholeReadings(
   problem: Refusal,
-  group: readonly [Scanned, Scanned?],
+  group: readonly [ScannedValue, ScannedValue?],
   day: string | undefined,
   written: string,
 ): Refusal {
@@ -152,11 +156,11 @@ function withWholeReadings(
   return part === undefined ? problem : problem.suggesting((reading) => withReading(written, part, reading))
 }
 
-const ownDay = ({ parts = {} }: Scanned): string | undefined =>
+const ownDay = ({ parts = {} }: ScannedValue): string | undefined =>
   parts.fromDay ?? parts.day ?? parts.fromOnDay ?? parts.onDay ?? parts.toOnDay
 
 /** The scanner ends a value before "in the afternoon", and at the day of "yesterday evening". */
-function withPartOfDay(value: Scanned, text: string): Scanned {
+function withPartOfDay(value: ScannedValue, text: string): ScannedValue {
   const [words, part = ''] = /^ (?:in the )?(morning|afternoon|evening|night)\b/i.exec(text.slice(value.to)) ?? []
   const { parts = {} } = value
   const day = ['onDay', 'toOnDay'].find((each) => parts[each])
@@ -170,13 +174,13 @@ function withPartOfDay(value: Scanned, text: string): Scanned {
 const BARE_WEEKDAY = new RegExp(`^${WEEKDAY}$`, 'i')
 const inLastWeek = (day = ''): string => day.replace(BARE_WEEKDAY, '$& last week')
 
-function ofLastWeek(value: Scanned): Scanned {
+function ofLastWeek(value: ScannedValue): ScannedValue {
   const parts = Object.entries(value.parts ?? {}).map(([name, part]) => [name, part && inLastWeek(part)])
   return { ...value, text: inLastWeek(value.text), parts: Object.fromEntries(parts) }
 }
 
 /** "Last Wednesday (9 Dec)" is one day, and its date says which. */
-function onlyDay(days: readonly Scanned[], clock: Clock): string | undefined {
+function onlyDay(days: readonly ScannedValue[], clock: Clock): string | undefined {
   const [first, second, third] = days
   if (!first || !second) return first?.text
   const [weekday, date] = /\d/.test(first.text) ? [second, first] : [first, second]
@@ -185,11 +189,11 @@ function onlyDay(days: readonly Scanned[], clock: Clock): string | undefined {
 }
 
 /** An outage whose times can't be placed yet keeps its length if that was given, and otherwise counts as an hour. */
-const standIn = ({ kind, value }: Scanned, written: string): Outage =>
+const standIn = ({ kind, value }: ScannedValue, written: string): Outage =>
   kind === 'length' ? { seconds: value } : { seconds: 3600, written }
 
 /** The nearest day in the same clause. */
-const dayBeside = (range: TextRange, days: readonly Scanned[], text: string): string | undefined =>
+const dayBeside = (range: TextRange, days: readonly ScannedValue[], text: string): string | undefined =>
   days
     .filter((each) => !/[,;.?\n]|\b(?:and|plus)\b/i.test(textBetween(text, each, range)))
     .sort((a, b) => textBetween(text, a, range).length - textBetween(text, b, range).length)[0]?.text
@@ -200,7 +204,7 @@ const dayBeside = (range: TextRange, days: readonly Scanned[], text: string): st
  */
 function withDayAndZone(
   outage: Outage,
-  { parts = {} }: Scanned,
+  { parts = {} }: ScannedValue,
   named: { readonly day: string | undefined; readonly zone: string | undefined },
   clock: Clock,
 ): Outage {
@@ -218,7 +222,7 @@ export function buildOutages<S extends Share>(
   const { text, shares, isLastWeek } = values
   const times = values.times.map((each) => withPartOfDay(isLastWeek ? ofLastWeek(each) : each, text))
   const days = isLastWeek ? values.days.map(ofLastWeek) : values.days
-  const groups = groupValuesByOutage({ ...values, times }) as [Scanned, Scanned?][]
+  const groups = groupValuesByOutage({ ...values, times }) as [ScannedValue, ScannedValue?][]
   // A zone that is named once holds for the other times too.
   const named = times.every(isAbsolute)
     ? undefined
@@ -287,7 +291,7 @@ export function buildOutages<S extends Share>(
 }
 
 /** Whether a day in the text has become the day of an outage. A night has two. */
-export function isDayOfAny({ text }: Scanned, placed: readonly PlacedOutage[], clock: Clock): boolean {
+export function isDayOfAny({ text }: ScannedValue, placed: readonly PlacedOutage[], clock: Clock): boolean {
   const day = dayOf(text, clock)?.toString()
   // "2h until 01:00 yesterday" only ends on that day.
   const endsOnIt = ({ length, outage: { from, seconds } }: PlacedOutage): boolean =>

@@ -1,6 +1,6 @@
 // Changes an outage. Follow-ups, what-ifs and corrections of the ledger all go through `applyChange`.
 
-import type { Change, Outage } from '../../declarations/outage.ts'
+import type { Outage, OutageChange } from '../../declarations/outage.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { readDay } from '../day.ts'
@@ -26,7 +26,7 @@ export const withDuration = ({ running, written, from, ...outage }: Outage, seco
   )
 
 /** Throws a Refusal for a time that can't be read. The length of the result may be zero or less. */
-export function applyChange(outage: Outage, change: Change, clock: Clock): Outage {
+export function applyChange(outage: Outage, change: OutageChange, clock: Clock): Outage {
   const {
     percent = outage.percent,
     of = outage.of,
@@ -54,7 +54,7 @@ export function applyChange(outage: Outage, change: Change, clock: Clock): Outag
     : rewritten(next, outage.written !== undefined || (isPlaced && clock.isAssumed === true))
 }
 
-function withTimes(outage: Outage, { start, end, at, day }: Change, clock: Clock): Outage {
+function withTimes(outage: Outage, { start, end, at, day }: OutageChange, clock: Clock): Outage {
   const { from, seconds } = outage
   const placed = (begins: number, to?: number): Outage => ({
     ...withDuration(outage, to === undefined ? seconds : (to - begins) / 1000),

@@ -1,6 +1,6 @@
 // Parses failed requests, which a budget may count instead of time: "8300 of 12M", "12M requests, 8300 failed".
 
-import type { Passage, Spot } from '../../declarations/option.ts'
+import type { Spot, ValueSource } from '../../declarations/option.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Quantity } from '../../declarations/values.ts'
 import { compare, equal, type Ratio, ratio, sub, sum } from '../../math/rational.ts'
@@ -11,7 +11,7 @@ import { spotsOfOneValue } from '../spots.ts'
 import { textBetween } from './build.ts'
 
 /** Requests that failed, of all in the window. */
-export interface Counted {
+export interface EventCounts {
   readonly basis: 'events'
   readonly bad: Ratio
   readonly total: Ratio
@@ -46,7 +46,7 @@ const IN_PERIOD = new RegExp(
 )
 
 /** "8300 of 12M", "12M requests, 8300 failed", or a total alone, of which none has failed yet. */
-export function inRequests(passage: Passage): Spot[] {
+export function inRequests(passage: ValueSource): Spot[] {
   const counted = passage.quantities.find(({ kind, text }) => kind === 'of' && !GOES_ON.test(text))
   // Without the things that are counted a small letter would be minutes.
   if (counted) return [{ ...counted, text: counted.text.replace(/(?<=\d)m$/, 'M') }]
@@ -88,7 +88,7 @@ function sumCounts(text: string, quantities: readonly Quantity[]): { part: Ratio
  * The failed and all requests that a text holds; undefined where it holds none. Throws a Refusal for more failed than there were, and
  * for failed ones of which it is not said of how many.
  */
-export function readCounted(text: string, quantities: readonly Quantity[]): Counted | undefined {
+export function readCounted(text: string, quantities: readonly Quantity[]): EventCounts | undefined {
   const [first] = quantities
   const counted = sumCounts(text, quantities)
   if (counted) {

@@ -2,7 +2,7 @@
 // their lengths and shares stay exact, and no word may be left over.
 
 import { quoted, Refusal } from '../../declarations/refusal.ts'
-import type { Clock, Quantity, Scanned, TextRange } from '../../declarations/values.ts'
+import type { Clock, Quantity, ScannedValue, TextRange } from '../../declarations/values.ts'
 import { durationText } from '../../format/numbers.ts'
 import { compare, complement, fromNumber, mul, ONE, type Ratio, ratio, toNumber } from '../../math/rational.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
@@ -55,7 +55,7 @@ export const sharesIn = (text: string, quantities: readonly Quantity[], times: r
   })
 
 /** A length as the builder takes it. What has no unit ("1:30") has no value. */
-export const asLength = (each: Quantity): Scanned =>
+export const asLength = (each: Quantity): ScannedValue =>
   each.kind === 'duration'
     ? { ...each, kind: 'length', amount: each.seconds, value: toNumber(each.seconds) }
     : { ...each, kind: 'length', value: Number.NaN }
@@ -119,11 +119,11 @@ export function wordBetween(text: string, one: TextRange, next: TextRange): stri
   return leftOver(gap, valuesIn(gap), `${WORDS} ${GOOD_WORDS}`)
 }
 
-export type Listed = PlacedOutage<ListedShare>
+export type ListedOutage = PlacedOutage<ListedShare>
 
 /** Offers the difference if the word asks for it, then all of them, and then all but the one after the word. */
-function howToCount(word: string, text: string, placed: readonly Listed[], at: number): Refusal {
-  const [one, next] = placed.slice(at) as [Listed, Listed]
+function howToCount(word: string, text: string, placed: readonly ListedOutage[], at: number): Refusal {
+  const [one, next] = placed.slice(at) as [ListedOutage, ListedOutage]
   const all = placed.map((each) => withShare(each.share, text.slice(each.from, each.to)))
   const rest = one.outage.seconds - next.outage.seconds
   const difference = rest > 0 ? [all.toSpliced(at, 2, withShare(one.share, lengthText(rest)))] : []
@@ -143,7 +143,7 @@ export function timesOf({ length }: PlacedOutage): number {
 function rolesIn(text: string): Pick<Placement, 'role' | 'value'>[] {
   const placements = placeValues(text, true).filter(({ value }) => value.kind !== 'length' || !value.parts?.word)
   const durations = quantitiesIn(text).filter(({ kind }) => kind === 'duration')
-  const values = placements.flatMap(({ value }, at): Scanned | [] => {
+  const values = placements.flatMap(({ value }, at): ScannedValue | [] => {
     if (value.kind !== 'length') return isTimed(value) || value.kind === 'day' ? value : []
     const duration = durations.find((each) => overlap(each, value))
     // A bare number has the unit of the length that it's listed with.
@@ -161,7 +161,7 @@ function rolesIn(text: string): Pick<Placement, 'role' | 'value'>[] {
 }
 
 /** "10m x3", "10m twice" */
-function applyMultiplier(length: Scanned, next: Placement | undefined): Scanned {
+function applyMultiplier(length: ScannedValue, next: Placement | undefined): ScannedValue {
   const isFactor =
     next?.value.kind === 'times' &&
     ['', 'each'].includes(next.before.trim()) &&
@@ -192,7 +192,7 @@ function refuseShare(share: ListedShare, text: string): void {
 }
 
 /** A question about one outage, which offers each reading as the whole text, for whichever option holds that. */
-function inList({ code, message, likely }: Refusal, { from, to, length }: Listed, text: string): Refusal {
+function inList({ code, message, likely }: Refusal, { from, to, length }: ListedOutage, text: string): Refusal {
   // A reading has its own word in front.
   const [lead = ''] = WORD_BEFORE_TIME.exec(text.slice(0, from)) ?? []
   // The day of a plain length stands outside its place, so a reading would say it twice.
@@ -202,7 +202,7 @@ function inList({ code, message, likely }: Refusal, { from, to, length }: Listed
   return new Refusal(code, message, EXAMPLE, readings)
 }
 
-function refuseMisfits(text: string, placed: readonly Listed[]): void {
+function refuseMisfits(text: string, placed: readonly ListedOutage[]): void {
   for (const [at, each] of placed.entries()) {
     const { problem, outage, share } = each
     const next = placed[at + 1]
@@ -218,7 +218,7 @@ function refuseMisfits(text: string, placed: readonly Listed[]): void {
 }
 
 /** The outages of a text without ";". None if it has no length and no clock range. Throws a Refusal for anything that it can't use. */
-export function listIn(text: string, clock: Clock): readonly Listed[] {
+export function listIn(text: string, clock: Clock): readonly ListedOutage[] {
   refuseUnclear(text)
   const roles = rolesIn(text)
   const count = [announcedList(text)?.count ?? []].flat()
@@ -230,7 +230,7 @@ export function listIn(text: string, clock: Clock): readonly Listed[] {
     roles.flatMap(({ role, value }) => (role === 'time' ? value : [])),
   )
   const { placed, loose, times, days, isRunning } = readTimes({ text, roles, shares, use: 'list' }, clock)
-  const isOpen = (each: Listed): boolean =>
+  const isOpen = (each: ListedOutage): boolean =>
     !each.length && !isRunning && !isWhole(text.slice(each.from, each.to), each, times)
   const open = placed.find(isOpen)
   const colon = open && quantitiesIn(text).find((each) => each.kind === 'colon' && overlap(each, open))
@@ -251,7 +251,7 @@ export function listIn(text: string, clock: Clock): readonly Listed[] {
 }
 
 /** Whether an outage has a start and an end. "1:30, 2:15" are rather two lengths. */
-function isWhole(written: string, range: TextRange, times: readonly Scanned[]): boolean {
+function isWhole(written: string, range: TextRange, times: readonly ScannedValue[]): boolean {
   const [first, second] = times.filter((each) => overlap(each, range))
   return first?.kind === 'range' || (second !== undefined && !SEPARATOR.test(written) && !/^\d:\d\d \d/.test(written))
 }

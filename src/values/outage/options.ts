@@ -1,7 +1,7 @@
 // Reads the options of a call that hold outages, a change or a share. Unlike a sentence, an option may leave nothing over.
 
-import type { Report } from '../../declarations/message.ts'
-import type { Change, Outage } from '../../declarations/outage.ts'
+import type { OutageReport } from '../../declarations/message.ts'
+import type { Outage, OutageChange } from '../../declarations/outage.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
@@ -15,7 +15,7 @@ import { badShare, unclearShare } from './share.ts'
 import { foreignWords } from './vocabulary.ts'
 
 /** The report in an option, which has no place for a note. Throws a Refusal for anything that it can't use. */
-export function readOption(text: string, clock: Clock): Report {
+export function readOption(text: string, clock: Clock): OutageReport {
   const report = readReport(text, clock)
   const [unused] = [
     ...report.doubts,
@@ -66,13 +66,13 @@ export function refuseBareTime(text: string): void {
 }
 
 /** A change to a logged incident. Throws a Refusal. */
-export function readCorrection(text: string, clock: Clock): Change {
+export function readCorrection(text: string, clock: Clock): OutageChange {
   refuseBareTime(text)
   return readChange(text, clock)
 }
 
 /** The `length` of a correction. Throws a Refusal for "1:30", which would be read as a time of day. */
-export function readNewLength(text: string, clock: Clock): Change {
+export function readNewLength(text: string, clock: Clock): OutageChange {
   if (!/^\d\d?(?::\d\d){1,2}$/.test(text)) return readChange(text, clock)
   const parts = text.split(':').map(Number)
   const seconds = parts.reduce((sum, part) => 60 * sum + part)
@@ -80,7 +80,7 @@ export function readNewLength(text: string, clock: Clock): Change {
   throw new Refusal('bad-when', `Is that ${readings.join(' or ')}?`, '/slo edit last 57m', readings, 'length')
 }
 
-export function readChange(text: string, clock: Clock): Change {
+export function readChange(text: string, clock: Clock): OutageChange {
   const { change, outages } = readOption(withDifference(text), clock)
   if (outages.length > 1)
     throw badWhen('That has more times than one incident can have. Tell me one start and one end, or one length.')
@@ -114,7 +114,7 @@ export function readOutages(text: string, clock: Clock): readonly Outage[] {
 }
 
 /** "30%", "a third of users" or "2 of 3". A bare 30 is a percentage, but 0.3 or 1 may be either. Throws a Refusal. */
-export function readImpact(text: string, clock: Clock): Pick<Change, 'percent' | 'of'> {
+export function readImpact(text: string, clock: Clock): Pick<OutageChange, 'percent' | 'of'> {
   const words =
     Number(text) > 1 ? `${text}%` : /^[a-z ]+$/i.test(text) && !/ of /i.test(text) ? `${text} of users` : text
   const { change, problem, doubts, when } = readReport(withDifference(words), clock)

@@ -1,6 +1,6 @@
 // Runs the rules of `roles.ts` over the values of a report.
 
-import type { Scanned, TextRange } from '../../declarations/values.ts'
+import type { ScannedValue, TextRange } from '../../declarations/values.ts'
 import { minutesOf } from '../clock-time.ts'
 import { keywords } from '../review/keywords.ts'
 import { isTimed, valuesIn } from '../values.ts'
@@ -16,7 +16,7 @@ export interface Placement extends Beside {
 }
 
 /** "5, 7 and 12 minutes" and "60 minutes, 20 of them planned" name their unit once. */
-function withUnit(value: Scanned, lengths: readonly Scanned[], text: string): Scanned {
+function withUnit(value: ScannedValue, lengths: readonly ScannedValue[], text: string): ScannedValue {
   if (value.kind !== 'number' || lengths.length === 0) return value
   const next = lengths.find(({ from }) => from > value.from)
   const around = `${text.slice(0, value.from)}#${text.slice(value.to)}`

@@ -1,6 +1,6 @@
 // Prints outages and changes for a call, whose options are text. Reading the text gives the value back, whoever reads it and whenever.
 
-import type { Change, Outage } from '../../declarations/outage.ts'
+import type { Outage, OutageChange } from '../../declarations/outage.ts'
 import { dateTimeText, lengthText, rangeText } from '../time.ts'
 
 /** "1 of 3" for a third, since 33.3333% is not the same. */
@@ -36,7 +36,7 @@ export function printWhen({ seconds, from, day, written, running }: Outage): str
 /** Whether a text begins as `printWhen` writes a start and a length. */
 export const isPrinted = (text: string): boolean => /^[\d-]{10} [\d:]+ UTC for /.test(text)
 
-export const printImpact = ({ percent, of }: Change): string | undefined =>
+export const printImpact = ({ percent, of }: OutageChange): string | undefined =>
   percent === undefined ? undefined : `${printShare(percent)}${of ? ` of ${of}` : ''}`
 
 /** Stands before an outage that is a further phase of the one before it. */
@@ -53,7 +53,7 @@ export const printOutages = (outages: readonly Outage[]): string =>
 
 const FACTORS: Readonly<Record<number, string>> = { 0: 'never happened', 0.5: 'half as long', 2: 'twice as long' }
 
-export function printChange(change: Change): string {
+export function printChange(change: OutageChange): string {
   const { start, end, at, day, seconds, startBy, endBy, factor, planned } = change
   return [
     at && `at ${at}`,

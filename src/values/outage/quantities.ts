@@ -2,7 +2,7 @@
 // time have to be one: "14h02-14h49", "20 Dec 14:02 for 47m". This only finds where they begin and end, and `list.ts` reads them.
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Quantity, Scanned, TextRange } from '../../declarations/values.ts'
+import type { Quantity, ScannedValue, TextRange } from '../../declarations/values.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { quantitiesIn } from '../quantity.ts'
 import { overlap } from '../spots.ts'
@@ -33,7 +33,7 @@ const PAIRS: ReadonlySet<string> = new Set([
 ])
 
 /** Whether a value can only be a part of an outage, if it stands beside another one. */
-function mayJoin(value: Scanned, text: string): boolean {
+function mayJoin(value: ScannedValue, text: string): boolean {
   const { kind, from, text: written } = value
   // Whole days are the window, "today" may be one too, and "6x" is a burn rate.
   if (kind === 'length') return value.value % 86_400 > 0 || text.endsWith('for ', from)
@@ -41,8 +41,8 @@ function mayJoin(value: Scanned, text: string): boolean {
   return kind !== 'day' || /\d/.test(written)
 }
 
-function continues(group: readonly Scanned[], next: Scanned, text: string): boolean {
-  const last = group.at(-1) as Scanned
+function continues(group: readonly ScannedValue[], next: ScannedValue, text: string): boolean {
+  const last = group.at(-1) as ScannedValue
   const gap = textBetween(text, last, next).toLowerCase().replace(/^\)/, '')
   // "14:02-14:49 (47m)"
   if (last.kind === 'range' && next.kind === 'length')
@@ -58,14 +58,14 @@ function continues(group: readonly Scanned[], next: Scanned, text: string): bool
 }
 
 function timesIn(text: string): TextRange[] {
-  const groups: Scanned[][] = []
+  const groups: ScannedValue[][] = []
   for (const value of valuesIn(text)) {
     const group = groups.at(-1)
     if (group && continues(group, value, text)) group.push(value)
     else groups.push([value])
   }
   return groups.flatMap((group) => {
-    const [first, second] = group as [Scanned, ...Scanned[]]
+    const [first, second] = group as [ScannedValue, ...ScannedValue[]]
     // Some spellings are only times after their word, so that belongs to them.
     const before = text.slice(Math.max(0, first.from - 12), first.from)
     const [lead = ''] = WORD_BEFORE_TIME.exec(before) ?? /\b(?:at|on) $/i.exec(before) ?? []
@@ -73,21 +73,21 @@ function timesIn(text: string): TextRange[] {
     // "2 days ago" must not pass for a length.
     const isAgo = first.kind === 'day' && text.endsWith(' ago', first.to)
     if (!second && first.kind !== 'range' && !isRunning && !isAgo) return []
-    const { to } = group.at(-1) as Scanned
+    const { to } = group.at(-1) as ScannedValue
     const isOpen = text[to] === ')' && text.slice(first.from, to).includes('(')
     return { from: first.from - lead.length, to: to + Number(isOpen) }
   })
 }
 
 /** A count that only announces the lengths after it, and where those end: "2 outages of 10m and 20m". */
-export function announcedList(text: string): (TextRange & { readonly count: Scanned }) | undefined {
+export function announcedList(text: string): (TextRange & { readonly count: ScannedValue }) | undefined {
   const count = placeValues(text).find(({ role, after }) => role === 'repeats' && TROUBLE.test(after))?.value
   if (count?.kind !== 'number' || count.value < 2) return undefined
   const listed = valuesIn(text)
     .filter(({ from }) => from > count.from)
     .slice(0, count.value)
   const isList = listed.length === count.value && listed.every((each) => each.kind === 'length' && mayJoin(each, text))
-  return isList ? { count, from: count.from, to: (listed.at(-1) as Scanned).to } : undefined
+  return isList ? { count, from: count.from, to: (listed.at(-1) as ScannedValue).to } : undefined
 }
 
 /** Whether the plain scanner, which the learned reader uses, would see other times in a text. */

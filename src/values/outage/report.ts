@@ -1,11 +1,11 @@
 // Reads what a text says of outages: "yesterday 14:02-14:49, 30% of users: database failover". Sentences, typed lines, forms and buttons
 // all come through here.
 
-import type { Report } from '../../declarations/message.ts'
-import type { Change, Outage } from '../../declarations/outage.ts'
+import type { OutageReport } from '../../declarations/message.ts'
+import type { Outage, OutageChange } from '../../declarations/outage.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
-import type { Clock, Scanned, TextRange } from '../../declarations/values.ts'
+import type { Clock, ScannedValue, TextRange } from '../../declarations/values.ts'
 import { listText } from '../../format/text.ts'
 import { exact } from '../scan/numbers.ts'
 import { matchesOf } from '../scan/patterns.ts'
@@ -33,7 +33,7 @@ export const tooMany = (count: number): Refusal =>
     `That's ${count} outages, and I can only count ${MOST_OUTAGES} at once.`,
     '/budget 99.9 30d 47m',
   )
-const NOTHING: Report = { outages: [], change: {}, note: '', aside: [], doubts: [], roles: [], when: '' }
+const NOTHING: OutageReport = { outages: [], change: {}, note: '', aside: [], doubts: [], roles: [], when: '' }
 
 const RECURS = /\b(?:(?:every|each|per) (?:single )?(?:day|night|morning|hour|week\w*|\w+day)|daily|nightly)\b/i
 export const BEGAN =
@@ -51,7 +51,7 @@ function shareOf({ value, role, before, after }: Placement): Share {
 }
 
 /** The part of a change that one value gives. */
-function changeBy(each: Placement, text: string, { start }: Change): Change {
+function changeBy(each: Placement, text: string, { start }: OutageChange): OutageChange {
   const { value, role, before, after } = each
   if (role === 'day') return { day: value.text }
   if (role === 'hit' || role === 'spared')
@@ -106,7 +106,12 @@ function problemOf(
  * @param taken places that are known to be something else, such as names and targets
  * @param isTyped the values of a command, where everything after them is the note
  */
-export function readReport(written: string, clock: Clock, taken: readonly TextRange[] = [], isTyped = false): Report {
+export function readReport(
+  written: string,
+  clock: Clock,
+  taken: readonly TextRange[] = [],
+  isTyped = false,
+): OutageReport {
   if (valuesIn(written).length > 2 * MOST_OUTAGES)
     return { ...NOTHING, problem: badWhen(`I can only read ${MOST_OUTAGES} outages at once.`) }
   const spelled = withAnsweredPlanned(written, taken)
@@ -115,7 +120,7 @@ export function readReport(written: string, clock: Clock, taken: readonly TextRa
   const text = isTyped ? head : withoutDenied(head)
   const all = placeValues(text, isTyped)
   const playing = (...roles: readonly OutageRole[]): Placement[] => all.filter(({ role }) => roles.includes(role))
-  const valuesOf = (role: OutageRole): Scanned[] => playing(role).map(({ value }) => value)
+  const valuesOf = (role: OutageRole): ScannedValue[] => playing(role).map(({ value }) => value)
   const textOf = ({ from, to }: TextRange): string => written.slice(from, to).trim()
   const shares = playing('hit', 'spared').map(shareOf)
   const roles = all.filter(({ value: { kind, value } }) => kind !== 'length' || value * 1000 <= 366 * DAY_MS)
@@ -155,7 +160,7 @@ export function readReport(written: string, clock: Clock, taken: readonly TextRa
   if (!isRunning && placed.length > 1) doubts.push(...placed.filter(({ outage }) => outage.running))
   return {
     outages: outages.filter(({ running }) => isRunning || !running),
-    change: all.reduce<Change>((change, each) => Object.assign(change, changeBy(each, text, change)), inWords),
+    change: all.reduce<OutageChange>((change, each) => Object.assign(change, changeBy(each, text, change)), inWords),
     // A question at the end, such as "would you?", says nothing of the outage.
     note: [isTyped ? note : note.replace(/(?:^|[,.] )[^,.]*\?$/, ''), written.slice(colon + 1).trim()]
       .filter(Boolean)

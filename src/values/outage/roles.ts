@@ -1,7 +1,7 @@
 // Gives each value in the report of an outage its role, by the words beside it. Nothing here is learned, so a write is never a model's
 // guess, and a typed line keeps its meaning from one release to the next. A value that no rule places is a doubt, and is asked about.
 
-import type { Scanned, ScannedKind } from '../../declarations/values.ts'
+import type { ScannedKind, ScannedValue } from '../../declarations/values.ts'
 import { hasTime, isShare } from '../values.ts'
 import { CAUSE } from './clauses.ts'
 import { PLANNED } from './planned.ts'
@@ -26,7 +26,7 @@ export type OutageRole =
 
 /** A value with the words around it. */
 export interface Beside {
-  readonly value: Scanned
+  readonly value: ScannedValue
   /** The words of its phrase, up to the values on either side. */
   readonly before: string
   readonly after: string

@@ -1,7 +1,7 @@
 // Asks about a length that may be a time of day: "since 13h", "ended 15h", "until 1500 hrs", "13h until 14h".
 
 import { quoted, Refusal } from '../../declarations/refusal.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { plural } from '../../format/numbers.ts'
 import { lengthText } from '../time.ts'
 import { ZONE_NAME } from '../time-zones.ts'
@@ -27,7 +27,7 @@ interface Hints {
  * "Since 13h" is 13:00 to many Europeans, but they also say "since 2h" for the last two hours.
  */
 export function timeOrLengthQuestion(
-  [first, second]: readonly [Scanned, Scanned?],
+  [first, second]: readonly [ScannedValue, ScannedValue?],
   text: string,
   { day, isStrict, hasEnd }: Hints,
 ): Refusal | undefined {

@@ -1,7 +1,7 @@
 // The one reader of an outage's times on a line. A report and a calculation only differ in what they do with the words that are left:
 // `report.ts` makes a note of them, and `list.ts` asks.
 
-import type { Clock, Scanned } from '../../declarations/values.ts'
+import type { Clock, ScannedValue } from '../../declarations/values.ts'
 import { buildOutages, type Share } from './build.ts'
 import type { Placement } from './place.ts'
 
@@ -14,7 +14,8 @@ interface Line<S extends Share> {
 
 /** @param written the text before any of it was blanked */
 export function readTimes<S extends Share>({ text, roles, shares, use }: Line<S>, clock: Clock, written = text) {
-  const valuesOf = (wanted: string): Scanned[] => roles.flatMap(({ role, value }) => (role === wanted ? value : []))
+  const valuesOf = (wanted: string): ScannedValue[] =>
+    roles.flatMap(({ role, value }) => (role === wanted ? value : []))
   const isLastWeek = /(?<!\b(?:like|as|than|since|from|unlike) )\blast week\b(?!['’]s)/i.test(written)
   // A start alone is only a running outage after "since".
   const isRunning = /\b(?:since|ongoing|still (?:down|going))\b/i.test(text)

@@ -1,7 +1,7 @@
 // Finds a number on a typed line that may change the outage's figure, or may only be a part of the note: "20m 95% disk full",
 // "10m each x3", "1h ignoring 10m". After a colon, it's the note for sure.
 
-import type { Scanned, TextRange } from '../../declarations/values.ts'
+import type { ScannedValue, TextRange } from '../../declarations/values.ts'
 import { isStop, words } from '../scan/words.ts'
 import { replaceRange } from '../spots.ts'
 import { lengthText, withReading } from '../time.ts'
@@ -34,10 +34,10 @@ const TIES: ReadonlySet<string> = new Set(
 )
 
 /** The line with the outage's time in other words, and without the number. */
-const rewritten = (text: string, time: Scanned, number: TextRange, by: string): string =>
+const rewritten = (text: string, time: ScannedValue, number: TextRange, by: string): string =>
   replaceRange(replaceRange(text, number, ''), time, by)
 
-function asFactor(text: string, time: Scanned, { value, before, after }: Placement): NumberMeaning[] {
+function asFactor(text: string, time: ScannedValue, { value, before, after }: Placement): NumberMeaning[] {
   const [sign = ''] = /(?<!\p{L})[x×*] ?$/iu.exec(before) ?? []
   const count = value.value
   const saysHowOften =
@@ -48,7 +48,7 @@ function asFactor(text: string, time: Scanned, { value, before, after }: Placeme
   return [{ label: `${count} × ${time.text}`, text: rewritten(text, time, number, `${count} x ${time.text}`) }]
 }
 
-function asLength(text: string, time: Scanned, { value, before, after }: Placement): NumberMeaning[] {
+function asLength(text: string, time: ScannedValue, { value, before, after }: Placement): NumberMeaning[] {
   const isOfOutage = TROUBLE.test(words(before).slice(-2).join(' ') + after) && JOINS.test(before)
   if (TIES.has(words(before).at(-1) ?? '') && !isOfOutage) return []
   // Seconds beside minutes are rather a latency.
@@ -63,14 +63,14 @@ function asLength(text: string, time: Scanned, { value, before, after }: Placeme
 }
 
 /** "20m at 1430" */
-function asStart(text: string, time: Scanned, { value, before }: Placement): NumberMeaning[] {
+function asStart(text: string, time: ScannedValue, { value, before }: Placement): NumberMeaning[] {
   const [, hour, minute] = /^([01]\d|2[0-3])([0-5]\d)$/.exec(value.text) ?? []
   if (!hour || time.kind !== 'length' || !['at', 'from', 'around'].includes(before.trim())) return []
   const number = { from: value.from - before.length, to: value.to }
   return [{ label: `From ${hour}:${minute}`, text: rewritten(text, time, number, `${time.text} at ${hour}:${minute}`) }]
 }
 
-function asClockTime(text: string, time: Scanned, { value }: Placement): NumberMeaning[] {
+function asClockTime(text: string, time: ScannedValue, { value }: Placement): NumberMeaning[] {
   const as = (label: string, by: string): NumberMeaning[] => [{ label, text: rewritten(text, time, value, by) }]
   if (value.kind === 'range')
     return time.kind === 'range'
@@ -83,7 +83,7 @@ function asClockTime(text: string, time: Scanned, { value }: Placement): NumberM
   return as(`It ended at ${value.text}`, range)
 }
 
-function unclearAside(text: string, time: Scanned, placement: Placement): UnclearWord | undefined {
+function unclearAside(text: string, time: ScannedValue, placement: Placement): UnclearWord | undefined {
   const { role, value, before, after, phrase } = placement
   const isLeftOut = role === 'aside' || (role === 'doubt' && takesOff(before))
   if (!isLeftOut || value.from < time.to || CAUSE.test(phrase)) return undefined

@@ -1,7 +1,7 @@
 // Finds a word that may be a value of an outage, or the start of its note: "10:00-10:30 Berlin datacenter lost power".
 
 import { quoted, unlessRefused } from '../../declarations/refusal.ts'
-import type { Clock, Scanned, TextRange } from '../../declarations/values.ts'
+import type { Clock, ScannedValue, TextRange } from '../../declarations/values.ts'
 import { distance } from '../../format/distance.ts'
 import { capitalized } from '../../format/text.ts'
 import { PART_OF_HOUR } from '../clock-time.ts'
@@ -26,7 +26,7 @@ export interface UnclearWord extends TextRange {
   readonly readings: readonly { readonly label: string; readonly text: string; readonly note?: string }[]
 }
 
-type Finder = (text: string, values: readonly Scanned[], clock: Clock) => UnclearWord | undefined
+type Finder = (text: string, values: readonly ScannedValue[], clock: Clock) => UnclearWord | undefined
 
 export const IN_NOTE = 'Part of the note'
 

@@ -2,7 +2,7 @@
 // the range, a correction of it, or another outage.
 
 import { type Call, withArguments } from '../../declarations/call.ts'
-import type { Message, Report } from '../../declarations/message.ts'
+import type { Message, OutageReport } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { spanText } from '../../format/numbers.ts'
@@ -15,7 +15,7 @@ interface OutageChoice {
   readonly outages: readonly Outage[]
 }
 
-function ofLength(text: string, { outages, doubts, roles }: Report): readonly OutageChoice[] {
+function ofLength(text: string, { outages, doubts, roles }: OutageReport): readonly OutageChoice[] {
   const [range, other] = outages.filter(({ from }) => from)
   const told = roles.flatMap(({ role, value }) => (role === 'time' || role === 'doubt' ? value : []))
   const [value, second] = told.filter(({ kind }) => kind === 'length')
@@ -38,7 +38,7 @@ function ofLength(text: string, { outages, doubts, roles }: Report): readonly Ou
 }
 
 /** "Stripe was down 10:00-11:00, but we only failed 10:20-10:35" */
-function ofRanges({ outages, doubts, roles }: Report): readonly OutageChoice[] {
+function ofRanges({ outages, doubts, roles }: OutageReport): readonly OutageChoice[] {
   const ranges = roles.flatMap(({ role, value }) => (role === 'time' && value.kind === 'range' ? value : []))
   if (outages.length !== 2 || ranges.length !== 2 || doubts.length !== 1 || doubts[0] !== ranges[1]?.text) return []
   const each = ranges.map(({ parts }, at) => ({
@@ -49,7 +49,7 @@ function ofRanges({ outages, doubts, roles }: Report): readonly OutageChoice[] {
 }
 
 /** The likeliest first. Empty if the message has no such value. */
-export const readingsOf = (text: string, report: Report): readonly OutageChoice[] => [
+export const readingsOf = (text: string, report: OutageReport): readonly OutageChoice[] => [
   ...ofLength(text, report),
   ...ofRanges(report),
 ]

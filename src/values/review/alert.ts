@@ -2,7 +2,7 @@
 
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { compact, type Maybe } from '../../declarations/reply.ts'
-import type { Clock, Scanned } from '../../declarations/values.ts'
+import type { Clock, ScannedValue } from '../../declarations/values.ts'
 import type { Ms } from '../../store/schema.ts'
 import { todayOf } from '../day.ts'
 import { readOutages } from '../outage/options.ts'
@@ -41,7 +41,7 @@ const STARTED_AT = /\b(?:start\w*|since|began|triggered|fired|created|opened|dow
  * A tool's own timestamp, without a zone. It's in the tool's zone and not the asker's, and its day may be written in any order.
  * The time of the message says the same more reliably.
  */
-const isToolsStamp = ({ kind, text, parts }: Scanned, before: string): boolean =>
+const isToolsStamp = ({ kind, text, parts }: ScannedValue, before: string): boolean =>
   kind === 'time' && /\d:\d\d:\d\d/.test(text) && !parts?.zone && !STARTED_AT.test(before)
 
 export const localText = (at: Ms, zone: string): string =>
@@ -79,7 +79,7 @@ export function timeOfAlert(text: string, sent: Clock): string {
 }
 
 /** Whether a value may say when or how long it was down, unlike the window of the alert's rule or the tool's own timestamp. */
-function isOutageTime(value: Scanned, before: string, state: State): boolean {
+function isOutageTime(value: ScannedValue, before: string, state: State): boolean {
   if (state && value.kind === 'length') return state === 'resolved' && LASTED.test(before)
   if (value.kind === 'length' && /\bin $/i.test(before)) return false
   if (state === 'firing' && value.kind === 'time' && ENDED_AT.test(before)) return false
@@ -87,12 +87,12 @@ function isOutageTime(value: Scanned, before: string, state: State): boolean {
   return (isTimed(value) || value.kind === 'day') && !(value.value < 1) && !OF_THE_RULE.test(before)
 }
 
-const textsOfKind = (values: readonly Scanned[], kind: Scanned['kind']): string[] => [
+const textsOfKind = (values: readonly ScannedValue[], kind: ScannedValue['kind']): string[] => [
   ...new Set(values.filter((each) => each.kind === kind).map((each) => each.text)),
 ]
 
 /** The ways to put an alert's times and length together, in words that `readOutages` takes. The fullest comes first. */
-function possibleTimes(text: string, values: readonly Scanned[], state: State): Maybe<string>[] {
+function possibleTimes(text: string, values: readonly ScannedValue[], state: State): Maybe<string>[] {
   const [range] = textsOfKind(values, 'range')
   const [first, second] = textsOfKind(values, 'time')
   const [length] = textsOfKind(values, 'length')

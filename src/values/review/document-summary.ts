@@ -4,7 +4,7 @@ import { daysMeant } from '../day.ts'
 import type { Passage } from '../timeline/left-over.ts'
 import { dayIn, stampsIn } from '../timeline/stamps.ts'
 import { kindOfLabel, type LineKind } from './kinds.ts'
-import { type Part, type Section, splitLabel, splitParts, unescapeMarkdown } from './sections.ts'
+import { type Section, type SectionPart, splitLabel, splitParts, unescapeMarkdown } from './sections.ts'
 
 export interface KnownSection extends Section {
   readonly kind: LineKind | undefined
@@ -30,7 +30,7 @@ const sumsUp = (label: string): boolean => {
 const datedIn = (text: string): string | undefined => [dayIn(text)].find((day) => /\d/.test(day ?? ''))
 
 /** The paragraphs, items and fields of a part. A table of two columns holds fields. */
-function textsOf(part: Part): readonly string[] {
+function textsOf(part: SectionPart): readonly string[] {
   if (part.kind === 'paragraph') return [part.text]
   if (part.kind === 'list')
     return part.items.flatMap(({ text, children }) => [text, ...children.map((each) => each.text)])

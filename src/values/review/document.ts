@@ -13,8 +13,8 @@ import { type LineToKeep, saysNothing } from './labels.ts'
 import {
   BOLD,
   type Item,
-  type Part,
   type Section,
+  type SectionPart,
   splitFrontMatter,
   splitLabel,
   splitParts,
@@ -155,13 +155,13 @@ function labelledLine(text: string, kinds: readonly LineKind[] = LINE_KINDS): Li
   return kind && rest ? { kind, text: unescapeMarkdown(rest) } : undefined
 }
 
-function textsOf(part: Part): readonly string[] {
+function textsOf(part: SectionPart): readonly string[] {
   if (part.kind === 'paragraph') return [part.text]
   if (part.kind === 'list') return part.items.map(itemText)
   return part.kind === 'table' ? part.rows.slice(1).map((cells) => cells.filter(Boolean).join(' – ')) : []
 }
 
-function readActions(parts: readonly Part[], { headings }: KnownSection): Found[] {
+function readActions(parts: readonly SectionPart[], { headings }: KnownSection): Found[] {
   const hasList = parts.some(({ kind }) => kind === 'list' || kind === 'table')
   const isSectionDone = saysDone(headings[0] ?? '')
   let isDone = isSectionDone
@@ -185,9 +185,9 @@ function readActions(parts: readonly Part[], { headings }: KnownSection): Found[
 }
 
 /** Each paragraph, item of a list and row of a table is a line. A list keeps the words that introduce it, since they may take it back. */
-function readStatements(parts: readonly Part[], kind: LineKind, { headings }: KnownSection): Found[] {
+function readStatements(parts: readonly SectionPart[], kind: LineKind, { headings }: KnownSection): Found[] {
   const doubt = CAUSES.includes(kind) ? headings.find((heading) => UNSURE.test(heading)) : undefined
-  const isLeadIn = (part: Part | undefined, next: Part | undefined): boolean =>
+  const isLeadIn = (part: SectionPart | undefined, next: SectionPart | undefined): boolean =>
     part?.kind === 'paragraph' &&
     next?.kind === 'list' &&
     !isPrompt(part.text, kind, false) &&
@@ -217,7 +217,7 @@ const READ_ELSEWHERE =
   /^(?:title|(?:incident )?date|day|time ?zone|layout|slug|permalink|draft|weight|sidebar\w*|toc|comments)$/i
 
 /** Of a section that a review has no place for, only fields such as "Impact: …" are kept. */
-function readFields(parts: readonly Part[], { heading }: KnownSection): Found[] {
+function readFields(parts: readonly SectionPart[], { heading }: KnownSection): Found[] {
   const texts = parts.flatMap((part) =>
     part.kind === 'table' && part.rows.every((cells) => cells.length === 2)
       ? part.rows

@@ -1,9 +1,9 @@
 // Reads the option that names a moment of an incident: "detected", "the page", "the start of the rollback".
 
-import type { Role } from '../timeline/roles.ts'
+import type { LineRole } from '../timeline/roles.ts'
 
 /** The words for the moments that every incident has. */
-const EVENT_WORDS: readonly (readonly [Role, RegExp, string])[] = [
+const EVENT_WORDS: readonly (readonly [LineRole, RegExp, string])[] = [
   ['responded', /\b(?:ack\w*|respon\w+|react\w*|pick\w* (?:it )?up)\b/gi, 'somebody responded'],
   [
     'cause',
@@ -24,7 +24,7 @@ const EVENT_WORDS: readonly (readonly [Role, RegExp, string])[] = [
 ]
 
 export interface NamedEvent {
-  readonly role: Role | undefined
+  readonly role: LineRole | undefined
   /** Completes "The timeline doesn't say when ...". */
   readonly clause: string | undefined
   /** Its other words, which may stand in a line. */

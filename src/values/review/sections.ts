@@ -14,7 +14,7 @@ export interface Item {
   readonly children: Item[]
 }
 
-export type Part =
+export type SectionPart =
   | { readonly kind: 'paragraph'; text: string }
   | { readonly kind: 'list'; readonly items: Item[] }
   | { readonly kind: 'table'; readonly rows: string[][] }
@@ -74,12 +74,12 @@ const SET_APART = /^(?:([*_])[^*_].*\1|\[[^\]]*\]|<[^>]*>|\{.*\})$/
 
 /** The parts that have been read so far. */
 interface ParsedSections {
-  readonly parts: Part[]
+  readonly parts: SectionPart[]
   /** The items of the last list that a deeper one may belong to, outermost first. */
   open: { readonly indent: number; readonly item: Item }[]
 }
 
-export function splitParts(rows: readonly string[]): readonly Part[] {
+export function splitParts(rows: readonly string[]): readonly SectionPart[] {
   const parsed: ParsedSections = { parts: [], open: [] }
   let isCode = false
   for (const [at, row] of rows.entries()) {

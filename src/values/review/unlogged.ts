@@ -18,7 +18,7 @@ import { nameKey } from '../slo-names.ts'
 
 type Phases = readonly Outage[]
 
-export interface Unlogged extends Omit<UnloggedRow, 'outages'> {
+export interface UnloggedIncident extends Omit<UnloggedRow, 'outages'> {
   readonly outages: Phases
   /** What the store has. Undefined if the row is new. */
   readonly stored?: { readonly revision: number; readonly outages: Phases } | undefined
@@ -53,21 +53,21 @@ const without = (all: readonly Phases[], others: readonly Phases[]): Phases[] =>
 
 export const newUnlogged = (
   { workspace, place, review }: ReviewKey,
-  others: readonly Unlogged[],
-  values: Pick<Unlogged, 'outages' | 'at'> & Partial<Pick<Unlogged, 'service' | 'target'>>,
-): Unlogged => ({
+  others: readonly UnloggedIncident[],
+  values: Pick<UnloggedIncident, 'outages' | 'at'> & Partial<Pick<UnloggedIncident, 'service' | 'target'>>,
+): UnloggedIncident => ({
   ...{ workspace, place, review, service: null, target: null, ...FIRST_REVISION, ...values },
   number: Math.min(0, ...others.map(({ number }) => number)) - 1,
 })
 
-export const revisedUnlogged = (row: Unlogged, to: Partial<Unlogged>): Unlogged => ({
+export const revisedUnlogged = (row: UnloggedIncident, to: Partial<UnloggedIncident>): UnloggedIncident => ({
   ...row,
   ...to,
   ...revisionColumns(row, ['outages', 'service', 'target', 'removed']),
 })
 
 /** Whether a row is of the SLO or the service that the subject names. */
-export const isOfSubject = ({ service }: Pick<Unlogged, 'service'>, subject: Subject): boolean =>
+export const isOfSubject = ({ service }: Pick<UnloggedIncident, 'service'>, subject: Subject): boolean =>
   service === null || nameKey(service) === nameKey(subject.slo ?? subject.service ?? '')
 
 export const isUnsaved = ({ told, saved = [] }: Subject): boolean => !areSame(told, saved)
@@ -89,12 +89,17 @@ const incidentsIn = (outages: Phases): Phases[] =>
   )
 
 /** The rows with what `told` has changed since it was read from them. A row that somebody else has changed meanwhile stays. */
-function overlaid(stored: readonly Unlogged[], key: ReviewKey, subject: Subject, now: Temporal.Instant): Unlogged[] {
+function overlaid(
+  stored: readonly UnloggedIncident[],
+  key: ReviewKey,
+  subject: Subject,
+  now: Temporal.Instant,
+): UnloggedIncident[] {
   const rows = [...stored]
   // Outages that weren't read from these rows are older than they are.
   if (!isUnsaved(subject) || (!subject.saved && rows.length > 0)) return rows
   const [saved, told] = [incidentsIn(subject.saved ?? []), incidentsIn(subject.told)]
-  const isCurrent = (row: Unlogged): boolean => !row.removed && isOfSubject(row, subject)
+  const isCurrent = (row: UnloggedIncident): boolean => !row.removed && isOfSubject(row, subject)
   const [gone, added] = [without(saved, told), without(told, saved)]
   const addedMeanwhile = without(
     rows.filter(isCurrent).map(({ outages }) => outages),
@@ -116,8 +121,8 @@ export async function readUnlogged(
   key: ReviewKey,
   subject: Subject,
   now: Temporal.Instant,
-): Promise<Unlogged[]> {
-  const rows = (await reviews.unlogged(key)).map((row): Unlogged => {
+): Promise<UnloggedIncident[]> {
+  const rows = (await reviews.unlogged(key)).map((row): UnloggedIncident => {
     const outages = (JSON.parse(row.outages) as Outage[]).map((each) => soFar(each, now.epochMilliseconds))
     return { ...row, outages, stored: { revision: row.revision, outages: row.removed ? [] : outages } }
   })
@@ -127,7 +132,7 @@ export async function readUnlogged(
 /** The subject with the outages of these rows. */
 export function withUnloggedOutages(
   { saved: _, toldOfOthers: __, ...subject }: Subject,
-  rows: readonly Unlogged[],
+  rows: readonly UnloggedIncident[],
 ): Subject {
   const subjectRows = rows.filter((row) => isOfSubject(row, subject))
   const others = Map.groupBy(
@@ -146,7 +151,10 @@ export function withUnloggedOutages(
 }
 
 /** Those that differ from what is stored. */
-export const unloggedWrites = (rows: readonly Unlogged[], now: Temporal.Instant): NonNullable<Writes['unlogged']> =>
+export const unloggedWrites = (
+  rows: readonly UnloggedIncident[],
+  now: Temporal.Instant,
+): NonNullable<Writes['unlogged']> =>
   rows
     .filter(({ stored, revision }) => stored?.revision !== revision)
     .map(({ stored, outages, ...row }) => ({

@@ -3,7 +3,7 @@
 // The learned weights depend on the scanner, so it knows only the spellings that they were trained with. Any other gets a stand-in that
 // it knows, and the values come back with the words that were written.
 
-import type { Scanned, TextRange } from '../../declarations/values.ts'
+import type { ScannedValue, TextRange } from '../../declarations/values.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { MERIDIEM } from '../clock-time.ts'
 import { leadingPlace, ZONE_NAME } from '../time-zones.ts'
@@ -17,7 +17,11 @@ export interface Respelling extends TextRange {
 }
 
 /** Scans the text with these parts replaced. The places are those in the text as it was. Of two that overlap, the first counts. */
-export function scanRespelled(text: string, parts: readonly Respelling[], scanner: typeof scan): readonly Scanned[] {
+export function scanRespelled(
+  text: string,
+  parts: readonly Respelling[],
+  scanner: typeof scan,
+): readonly ScannedValue[] {
   if (parts.length === 0) return scanner(text)
   let [whole, end] = ['', 0]
   const shifts: (readonly [at: number, by: number])[] = []
@@ -95,7 +99,7 @@ function thousands(text: string): RegExpExecArray[] {
 /** No calendar and no list of zones has these. */
 const STAND_IN = /9999-\d\d-\d\d| Etc\/_+/g
 
-function scanWithStandIns(text: string): readonly Scanned[] {
+function scanWithStandIns(text: string): readonly ScannedValue[] {
   const standIns = new Map<string, string>()
   const standingIn = (ranges: readonly TextRange[], nth: (count: number) => string): Respelling[] =>
     ranges.map(({ from, to }) => ({ from, to, spelled: standInFor(text.slice(from, to), nth) }))

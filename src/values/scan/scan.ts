@@ -4,7 +4,7 @@
 // learned from the words around them. So digits inside names ("p99", "us-east-1") are found too.
 
 import { LRUCache } from 'lru-cache'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { fromNumber, toNumber } from '../../math/rational.ts'
 import { exact, isThousands, WORDS } from './numbers.ts'
 import { RULES, type Rule } from './rules.ts'
@@ -22,14 +22,14 @@ const CLOCKED = /\d[:T]\d|\d\s?[ap]\.?m|noon|midday|midnight|(?:from|between) \d
 const TIMELESS = RULES.filter(({ kind }) => kind !== 'range' && kind !== 'time')
 
 /** Several readers scan the same message, one after another. */
-const recent = new LRUCache<string, readonly Scanned[]>({ max: 4, memoMethod: scanAnew })
+const recent = new LRUCache<string, readonly ScannedValue[]>({ max: 4, memoMethod: scanAnew })
 
 /** All quantities of a text, in order; none overlaps another. */
-export const scan = (text: string): readonly Scanned[] => recent.memo(text)
+export const scan = (text: string): readonly ScannedValue[] => recent.memo(text)
 
-function scanAnew(text: string): readonly Scanned[] {
+function scanAnew(text: string): readonly ScannedValue[] {
   const rules = CLOCKED.test(text) ? RULES : TIMELESS
-  const found: Scanned[] = []
+  const found: ScannedValue[] = []
   let at = 0
   for (;;) {
     START.lastIndex = at
@@ -41,7 +41,7 @@ function scanAnew(text: string): readonly Scanned[] {
   }
 }
 
-function quantityAt(text: string, from: number, rules: readonly Rule[]): Scanned | undefined {
+function quantityAt(text: string, from: number, rules: readonly Rule[]): ScannedValue | undefined {
   for (const { kind, pattern, parse } of rules) {
     pattern.lastIndex = from
     const match = pattern.exec(text)

@@ -2,7 +2,7 @@
 // parsers for chat messages do the rest.
 
 import { quoted } from '../../declarations/refusal.ts'
-import type { Scanned } from '../../declarations/values.ts'
+import type { ScannedValue } from '../../declarations/values.ts'
 import { WITHOUT_COLON } from '../clock-time.ts'
 import { MONTHS } from '../day.ts'
 import { secondsOf } from '../scan/lengths.ts'
@@ -10,7 +10,7 @@ import { DAY_MS } from '../time.ts'
 import { leadingPlace } from '../time-zones.ts'
 import { zoneNamesIn } from '../timeline/stamps.ts'
 import { blankOut, isShare, valuesIn } from '../values.ts'
-import { badFile, Doubt } from './problems.ts'
+import { badFile, ImportQuestion } from './problems.ts'
 
 /** An instant in epoch milliseconds, or a day and a time as chat's readers take them. `until` ends a range in one cell. */
 export interface Timestamp {
@@ -37,7 +37,10 @@ export function isDayFirst(cells: readonly string[]): boolean {
   const open = dates.find(({ first, sign, second }) => sign !== '.' && first !== second && first * second > 0)
   if (!open) return true
   const [day, month] = [`${open.first} ${MONTHS[open.second - 1]}`, `${open.second} ${MONTHS[open.first - 1]}`]
-  throw new Doubt('dates', `Is ${open.text} ${day} or ${month}? I'll read all dates the same way.`, { day, month })
+  throw new ImportQuestion('dates', `Is ${open.text} ${day} or ${month}? I'll read all dates the same way.`, {
+    day,
+    month,
+  })
 }
 
 const two = (digits: string): string => digits.padStart(2, '0')
@@ -64,7 +67,7 @@ const normalizeDateCell = (cell: string, dayFirst: boolean): string =>
     .replace(/ \(([\w/+:-]+)\)$/, ' $1')
 
 /** The values in a cell, or none if it has other words too, so that an unknown time zone isn't silently dropped. */
-function valuesFillingCell(cell: string, filler: RegExp): readonly Scanned[] {
+function valuesFillingCell(cell: string, filler: RegExp): readonly ScannedValue[] {
   const values = cell.length > 100 ? [] : valuesIn(cell)
   return blankOut(cell, values).replace(filler, '').trim() === '' ? values : []
 }

@@ -44,11 +44,11 @@ const NAMES = {
   note: 'note, notes, title, name, summary, short description, description, message, cause, root cause, reason, what happened, comment, comments, details, problem, ursache, beschreibung, bemerkung, commentaire, incident',
 } as const
 
-export type Role = keyof typeof NAMES
+export type ColumnRole = keyof typeof NAMES
 
-const KNOWN: ReadonlyMap<string, { readonly role: Role; readonly rank: number }> = new Map(
+const KNOWN: ReadonlyMap<string, { readonly role: ColumnRole; readonly rank: number }> = new Map(
   Object.entries(NAMES).flatMap(([role, names]) =>
-    (names.match(/[^, ][^,]*/g) ?? []).map((name, rank) => [name, { role: role as Role, rank }] as const),
+    (names.match(/[^, ][^,]*/g) ?? []).map((name, rank) => [name, { role: role as ColumnRole, rank }] as const),
   ),
 )
 
@@ -58,7 +58,7 @@ export interface Column {
   /** The name in lower case, without punctuation and units. */
   readonly words?: string
   readonly index: number
-  readonly role: Role | undefined
+  readonly role: ColumnRole | undefined
   /** Of two columns with the same role, the lower rank wins. */
   readonly rank: number
   /** The unit of time that its name gives: the "mins" of "Duration (in mins.)". */
@@ -103,7 +103,7 @@ export function recogniseColumn(name: string, index: number): Column {
   return { name, words, index, role: known?.role, rank, unit }
 }
 
-export const withRole = (columns: readonly Column[], role: Role): readonly Column[] =>
+export const withRole = (columns: readonly Column[], role: ColumnRole): readonly Column[] =>
   columns.filter((column) => column.role === role).sort((a, b) => a.rank - b.rank)
 
 /**

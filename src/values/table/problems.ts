@@ -24,12 +24,12 @@ export const DOUBTS = [
 ] as const
 export type Answers = { readonly [About in (typeof DOUBTS)[number]]?: string | undefined }
 
-export class Doubt extends Error {
+export class ImportQuestion extends Error {
   readonly about: keyof Answers
   /** The label of each answer, by its value. */
   readonly choices: Readonly<Record<string, string>>
 
-  constructor(about: keyof Answers, question: string, choices: Doubt['choices']) {
+  constructor(about: keyof Answers, question: string, choices: ImportQuestion['choices']) {
     super(question)
     this.about = about
     this.choices = choices

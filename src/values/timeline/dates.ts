@@ -2,14 +2,14 @@
 
 import type { Clock } from '../../declarations/values.ts'
 import { daysMeant, todayOf } from '../day.ts'
-import type { Entry } from './layout.ts'
+import type { TimelineEntry } from './layout.ts'
 
 type Day = Temporal.PlainDate
 
 /** An incident that is this close to the one at hand is that one. */
 const NEAR_DAYS = 2
 
-export const writtenDates = (entries: readonly Entry[]): readonly string[] => [
+export const writtenDates = (entries: readonly TimelineEntry[]): readonly string[] => [
   ...new Set(
     entries.flatMap(({ stamp, heading }) => [heading, stamp.day, stamp.until?.day].flatMap((day) => day ?? [])),
   ),
@@ -19,7 +19,7 @@ const daysApart = (a: Day, b: Day): number => Math.abs(a.until(b).days)
 
 /** Gives the days that a date of these lines may mean, the likeliest first. */
 export function dateReader(
-  entries: readonly Entry[],
+  entries: readonly TimelineEntry[],
   { now, zone, near }: Clock & { readonly near?: number | undefined },
 ): (written: string) => readonly Day[] {
   const today = todayOf({ now, zone })

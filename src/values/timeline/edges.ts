@@ -27,7 +27,7 @@ import {
   WHOLE,
 } from './words.ts'
 
-export type Cued = TimedLine & Cues
+export type CuedLine = TimedLine & Cues
 
 const MINUTE_MS = 60_000
 /** A line that doesn't say so is taken as an edge only if a line that does is this close. */
@@ -37,7 +37,7 @@ export const LONG_MS = 180 * MINUTE_MS
 
 export const isAware = ({ noticed, responded, causeFound }: Cues): boolean => noticed || responded || causeFound
 
-export function findStart(lines: readonly Cued[]): readonly Cued[] {
+export function findStart(lines: readonly CuedLine[]): readonly CuedLine[] {
   const starts = likeliestStart(lines)
   const [first, second] = starts
   if (!first || second || first.start === START.stated || isAware(first)) return starts
@@ -51,12 +51,12 @@ export function findStart(lines: readonly Cued[]): readonly Cued[] {
   return isRival ? [rival, first] : starts
 }
 
-function likeliestStart(lines: readonly Cued[]): readonly Cued[] {
+function likeliestStart(lines: readonly CuedLine[]): readonly CuedLine[] {
   const awareAt = lines.findIndex(isAware)
   const aware = lines[awareAt]
   const stated = lines.find(({ start }) => start === START.stated)
   // "The second outage begins" doesn't undo one that had ended by then.
-  const earlier = lines.slice(0, Math.max(0, lines.indexOf(stated as Cued)))
+  const earlier = lines.slice(0, Math.max(0, lines.indexOf(stated as CuedLine)))
   const hit = earlier.find(({ start }) => start === START.symptom)
   if (hit && earlier.some(({ at, end }) => at > hit.at && end >= END.service)) return likeliestStart(earlier)
   // After an alert, "incident started" is when somebody opened one.
@@ -77,7 +77,7 @@ function likeliestStart(lines: readonly Cued[]): readonly Cued[] {
 }
 
 /** The line at which users were hit, if the alert came before that: a disk warns, and users get errors only later. */
-function impactAfterEarlyAlert(alert: Cued, later: readonly Cued[]): Cued | undefined {
+function impactAfterEarlyAlert(alert: CuedLine, later: readonly CuedLine[]): CuedLine | undefined {
   if (alert.start >= START.symptom) return undefined
   const next = later.find(({ start, end }) => start === START.symptom || end > END.better)
   const isNewSymptom = next?.start === START.symptom && next.end === END.none && !next.still && !next.causeFound
@@ -93,7 +93,11 @@ function impactAfterEarlyAlert(alert: Cued, later: readonly Cued[]): Cued | unde
  * @param aware the first line at which somebody knew
  * @param opening the first line of the timeline
  */
-function startBeforeDetection(aware: Cued, before: readonly Cued[], opening: Cued | undefined): readonly Cued[] {
+function startBeforeDetection(
+  aware: CuedLine,
+  before: readonly CuedLine[],
+  opening: CuedLine | undefined,
+): readonly CuedLine[] {
   const near = before.filter(({ at }) => aware.at - at < LONG_MS)
   const last = before.at(-1)
   const fault = near.find(({ start }) => start === START.fault) ?? (last?.start === START.fault ? last : undefined)
@@ -110,21 +114,21 @@ function startBeforeDetection(aware: Cued, before: readonly Cued[], opening: Cue
   return aware.at - last.at > 8 * LONG_MS ? [aware] : [...before.slice(-2).toReversed(), aware]
 }
 
-const tellsOfTrouble = ({ start, end, causeFound, text }: Cued): boolean =>
+const tellsOfTrouble = ({ start, end, causeFound, text }: CuedLine): boolean =>
   start >= START.symptom && end === END.none && !causeFound && !AFTERMATH.test(text)
 
 const isWork = ({ end, causeFound }: Cues): boolean => end === END.fix || causeFound
 
 /** Whether a line speaks of what broke, and not as trouble. */
-const answers = (line: Cued, start: Cued): boolean =>
+const answers = (line: CuedLine, start: CuedLine): boolean =>
   line.start < START.fault && line.neutral.some((stem) => start.broken.includes(stem))
 
 /** The first line that says users are fine, unless a later one shows that it spoke too soon or only for some. */
-function findRecovery(open: readonly Cued[]): readonly Cued[] {
+function findRecovery(open: readonly CuedLine[]): readonly CuedLine[] {
   const well = open.filter(({ end }) => end >= END.works)
   const firstFix = open.find(({ end, text }) => end === END.fix || (end > END.fix && REMEDY.test(text)))
   // Before anything is fixed, "the dashboard looks fine" is a finding and "Ian is online" is no recovery.
-  const isEarly = (line: Cued): boolean =>
+  const isEarly = (line: CuedLine): boolean =>
     line.at < ((firstFix ?? open.findLast(isWork))?.at ?? 0) &&
     (FINDING.test(line.text) ||
       (line.end === END.works && open.some(({ at, end }) => at > line.at && end > END.better)))
@@ -146,7 +150,7 @@ function findRecovery(open: readonly Cued[]): readonly Cued[] {
 }
 
 /** No line says that users are fine, so the last step towards it stands in, or the line that closes the incident. */
-function findLastStep(start: Cued, steps: readonly Cued[], closed: Cued | undefined): readonly Cued[] {
+function findLastStep(start: CuedLine, steps: readonly CuedLine[], closed: CuedLine | undefined): readonly CuedLine[] {
   const all = steps.filter(({ end }) => end > END.none)
   const taken = all.filter(({ end, text }) => end > END.fix || !AFTERMATH.test(text))
   // A part that is well after the work on it says more than a later fix, which is likely the lasting one.
@@ -170,10 +174,10 @@ function findLastStep(start: Cued, steps: readonly Cued[], closed: Cued | undefi
 }
 
 /** Its words are unknown, and it doesn't say that something is still being done. */
-const mayBeStep = ({ isUnknown, text }: Cued): boolean => isUnknown && !UNDER_WAY.test(text)
+const mayBeStep = ({ isUnknown, text }: CuedLine): boolean => isUnknown && !UNDER_WAY.test(text)
 
 /** Once the work has begun, a line in unknown words may be the recovery. It is if it speaks again of what broke. */
-function findImpliedRecovery(start: Cued, steps: readonly Cued[]): readonly Cued[] {
+function findImpliedRecovery(start: CuedLine, steps: readonly CuedLine[]): readonly CuedLine[] {
   const begun = steps.find(isWork)?.at ?? steps.at(-1)?.at ?? 0
   const implied = steps.filter(
     (line) =>
@@ -184,15 +188,15 @@ function findImpliedRecovery(start: Cued, steps: readonly Cued[]): readonly Cued
 }
 
 /** An incident is often closed well after users were fine, but "resolved" is about the impact. So the word decides how long a gap is a doubt. */
-function stepOrClosing(step: Cued, closed: Cued): readonly Cued[] {
+function stepOrClosing(step: CuedLine, closed: CuedLine): readonly CuedLine[] {
   const afterResolved = step.end === END.fix ? LONG_MS : SOON_MS
   const longestGap = /\bclos/i.test(closed.text) ? SOON_MS / 3 : afterResolved
   return closed.at - step.at > longestGap ? [step, closed] : [closed]
 }
 
 /** Nothing confirms that this fix was the one that worked, so a much earlier step may have been. */
-function withEarlierRival(fix: Cued, steps: readonly Cued[]): readonly Cued[] {
-  const isAfterWork = (line: Cued): boolean => steps.some((each) => each.at <= line.at && isWork(each))
+function withEarlierRival(fix: CuedLine, steps: readonly CuedLine[]): readonly CuedLine[] {
+  const isAfterWork = (line: CuedLine): boolean => steps.some((each) => each.at <= line.at && isWork(each))
   const rival = steps.findLast(
     (line) => line.at < fix.at && (line.end > END.none || (mayBeStep(line) && isAfterWork(line))),
   )
@@ -200,7 +204,7 @@ function withEarlierRival(fix: Cued, steps: readonly Cued[]): readonly Cued[] {
 }
 
 /** @param after the lines after the start */
-export function findEnd(start: Cued, after: readonly Cued[]): readonly Cued[] {
+export function findEnd(start: CuedLine, after: readonly CuedLine[]): readonly CuedLine[] {
   const stated = after.find(({ end }) => end === END.stated)
   if (stated) return [stated]
   const lastEnd = after.findLastIndex(({ end }) => end > END.better)
@@ -215,11 +219,11 @@ export function findEnd(start: Cued, after: readonly Cued[]): readonly Cued[] {
   return findLastStep(start, closed ? open.slice(0, open.indexOf(closed)) : open, closed)
 }
 
-const sharesWords = (line: Cued, earlier: readonly Cued[]): boolean =>
+const sharesWords = (line: CuedLine, earlier: readonly CuedLine[]): boolean =>
   earlier.some(({ broken }) => broken.some((stem) => line.stems.includes(stem)))
 
 /** Whether its good news is about users, or about what broke, or so plain that it can only mean them: "back to normal". */
-const speaksForService = (line: Cued, earlier: readonly Cued[]): boolean =>
+const speaksForService = (line: CuedLine, earlier: readonly CuedLine[]): boolean =>
   SERVICE.test(line.text) ||
   sharesWords(line, earlier) ||
   ALERT_ENDS.test(line.text) ||
@@ -229,11 +233,11 @@ const speaksForService = (line: Cued, earlier: readonly Cued[]): boolean =>
  * The lines to ask about if `end` doesn't clearly say that the impact is over, the likeliest first. Empty if it does.
  * @param after the lines after the start
  */
-export function doubtAboutEnd(start: Cued, end: Cued, after: readonly Cued[]): readonly Cued[] {
+export function doubtAboutEnd(start: CuedLine, end: CuedLine, after: readonly CuedLine[]): readonly CuedLine[] {
   const before = after.filter(({ at }) => at < end.at)
   const later = after.filter(({ at }) => at > end.at)
-  const isOfWhatBroke = (line: Cued): boolean => sharesWords(line, [start, ...before])
-  const mayBeEnd = (line: Cued): boolean =>
+  const isOfWhatBroke = (line: CuedLine): boolean => sharesWords(line, [start, ...before])
+  const mayBeEnd = (line: CuedLine): boolean =>
     (line.isUnknown || line.end > END.none) && !AFTERMATH.test(line.text) && !UNDER_WAY.test(line.text)
 
   // The service was said to be back and then broke again, but it isn't clear where one outage ends and the next begins.
@@ -264,27 +268,27 @@ export function doubtAboutEnd(start: Cued, end: Cued, after: readonly Cued[]): r
 }
 
 /** "EU recovered" and "US recovered" each speak for a part. */
-function differInOneWord(a: Cued, b: Cued): boolean {
+function differInOneWord(a: CuedLine, b: CuedLine): boolean {
   const [words = [], other = []] = [a, b].map(({ text }) => text.toLowerCase().match(/[\p{L}\d-]+/gu) ?? [])
   const differing = words.filter((word, at) => word !== other[at])
   return !b.closes && words.length > 1 && words.length === other.length && differing.length === 1
 }
 
 /** It says that the trouble, or the search for its cause, goes on. */
-const tellsOfWork = (line: Cued): boolean =>
+const tellsOfWork = (line: CuedLine): boolean =>
   !AFTERMATH.test(line.text) &&
   !HINDSIGHT.test(line.text) &&
   (line.still || tellsOfTrouble(line) || (line.responded && STILL.test(line.text)))
 
 /** Users are hit or an alert fires, and the line doesn't look back. */
-const isNewTrouble = (line: Cued): boolean =>
+const isNewTrouble = (line: CuedLine): boolean =>
   !line.still &&
   !HINDSIGHT.test(line.text) &&
   (tellsOfTrouble(line) || (line.noticed && line.end === END.none && FIRES.test(line.text)))
 
 /** Splits the lines, the first of which is the start, where the trouble comes back after the service had recovered. */
-export function splitAtRelapses(lines: readonly Cued[]): (readonly Cued[])[] {
-  const first = lines[0] as Cued
+export function splitAtRelapses(lines: readonly CuedLine[]): (readonly CuedLine[])[] {
+  const first = lines[0] as CuedLine
   const back = lines.findIndex(({ end }, at) => at > 0 && end >= END.closed)
   const lastBack = lines.findLastIndex(({ end }) => end > END.better)
   const again = lines.findIndex((line, at) => {
@@ -294,7 +298,7 @@ export function splitAtRelapses(lines: readonly Cued[]): (readonly Cued[])[] {
     // "10:00 to 10:20 site down" brings its own recovery.
     const isAfterRange = first.start >= START.symptom && line.at > (first.until ?? line.at)
     // Nobody goes quiet for hours after a fix that didn't work. If the fix isn't clearly the end, that's asked about.
-    const previous = lines[at - 1] as Cued
+    const previous = lines[at - 1] as CuedLine
     const isAfterPause = at > 1 && previous.end === END.fix && line.at - previous.at > LONG_MS
     const isAfterBreak = (isAfterRange && hasEnd) || (isAfterPause && recoversLater)
     if (isAfterBreak && (line.relapse || isNewTrouble(line))) return true
@@ -307,7 +311,7 @@ export function splitAtRelapses(lines: readonly Cued[]): (readonly Cued[])[] {
  * Whether a line starts a new outage, after the lines between `start` and it have clearly ended the one before.
  * @param hasEnd the timeline says when the new outage would end
  */
-function breaksAfterRecovery(line: Cued, start: Cued, between: readonly Cued[], hasEnd: boolean): boolean {
+function breaksAfterRecovery(line: CuedLine, start: CuedLine, between: readonly CuedLine[], hasEnd: boolean): boolean {
   const wasOver = between.some(({ closes, end }) => closes || end === END.stated)
   const isNew = hasEnd && (isNewTrouble(line) || (tellsOfTrouble(line) && !line.still && (line.onset || wasOver)))
   if (!line.relapse && !isNew) return false

@@ -1,7 +1,7 @@
 // Decides whether a text is the timeline of an incident. A log, a schedule, a table of figures and a list of outages aren't.
 
 import { type Cues, cuesOf, END, START } from './cues.ts'
-import { type Entry, type Layout, readLayout } from './layout.ts'
+import { type Layout, readLayout, type TimelineEntry } from './layout.ts'
 import { REMEDY } from './words.ts'
 
 /** Fewer words than this tell of an outage, and aren't a pasted report. */
@@ -23,7 +23,7 @@ function isSchedule({ entries, title }: Layout, cues: readonly Cues[]): boolean 
 }
 
 /** Something goes wrong and more follows, or something works after it was changed or repaired. */
-function tellsStory(told: readonly Entry[], cues: readonly Cues[]): boolean {
+function tellsStory(told: readonly TimelineEntry[], cues: readonly Cues[]): boolean {
   const trouble = cues.findIndex(({ start, noticed, responded }) => start >= START.fault || noticed || responded)
   if (trouble >= 0 && (trouble < cues.length - 1 || cues.length === 1)) return true
   const wasWork =
@@ -32,7 +32,7 @@ function tellsStory(told: readonly Entry[], cues: readonly Cues[]): boolean {
   return cues.some(({ end, closes }) => closes || end >= END.works) && (trouble >= 0 || wasWork)
 }
 
-function isListOfEvents(layout: Layout, told: readonly Entry[], cues: readonly Cues[]): boolean {
+function isListOfEvents(layout: Layout, told: readonly TimelineEntry[], cues: readonly Cues[]): boolean {
   // A table of figures says the same on every line.
   const isFigures = told.length > 2 && new Set(told.map(({ text }) => text.replace(/[\d.,]+/g, ''))).size === 1
   const isSaidToBe = TITLED.test(layout.title) || /\bmtt[dr]\b/i.test(layout.request)
@@ -48,7 +48,7 @@ function isListOfEvents(layout: Layout, told: readonly Entry[], cues: readonly C
 }
 
 /** Sentences are a timeline if they're a report, or lines that a command has run together. */
-function isReport({ request }: Layout, said: string, told: readonly Entry[], cues: readonly Cues[]): boolean {
+function isReport({ request }: Layout, said: string, told: readonly TimelineEntry[], cues: readonly Cues[]): boolean {
   if (!tellsStory(told, cues) || new Set(told.map(({ text }) => text.toLowerCase())).size < told.length) return false
   const moments = told.filter(isMoment).length
   const isRunOn = moments >= 3 && told[0]?.stamp.from === 0 && (request === '' || cues.some(({ noticed }) => noticed))
@@ -56,7 +56,7 @@ function isReport({ request }: Layout, said: string, told: readonly Entry[], cue
   return isRunOn || (isLong && (moments >= 2 || told.length - moments === 1))
 }
 
-const isMoment = ({ stamp }: Entry): boolean => !stamp.until
+const isMoment = ({ stamp }: TimelineEntry): boolean => !stamp.until
 
 /** The layout of a text that is a timeline. */
 export function findTimeline(text: string): Layout | undefined {

@@ -6,7 +6,7 @@ import { seasonOf, zoneFor } from '../time-zones.ts'
 import { withSecondPass } from './clock-changes.ts'
 import { cuesOf, END } from './cues.ts'
 import { dateReader } from './dates.ts'
-import type { Entry, Layout } from './layout.ts'
+import type { Layout, TimelineEntry } from './layout.ts'
 import type { Stamp } from './stamps.ts'
 
 /** Times are in epoch milliseconds. */
@@ -24,7 +24,7 @@ export interface TimedLine {
   readonly twice?: readonly number[]
 }
 
-export interface Setting {
+export interface TimelineContext {
   readonly now: Temporal.Instant
   /** The asker's. */
   readonly zone: string
@@ -67,7 +67,7 @@ function nextAfter(earliest: number, stamp: Stamp, where: Zone, hasPm: boolean):
 
 const startOf = ({ time, until }: Stamp): number => minutesOf(startBefore(time, until?.time))
 
-interface Dated extends Entry {
+interface Dated extends TimelineEntry {
   readonly index: number
   readonly date: Temporal.PlainDate | undefined
 }
@@ -81,15 +81,16 @@ function isNewestFirst(entries: readonly Dated[]): boolean {
     if (entry.stamp.zoneName !== before.stamp.zoneName && entry.stamp.zoneName && before.stamp.zoneName) return days
     return days || Math.sign(startOf(entry.stamp) - startOf(before.stamp))
   })
-  const ends = (entry?: Entry): number => (entry && cuesOf(entry.text).end > END.better ? 2 : 0)
+  const ends = (entry?: TimelineEntry): number => (entry && cuesOf(entry.text).end > END.better ? 2 : 0)
   return steps.reduce((sum, step) => sum + step, ends(entries.at(-1)) - ends(entries[0])) < 0
 }
 
 /** Under a heading with a date, a line's "Tuesday" is the one near that date, and not last Tuesday. */
-const isUnderDate = ({ stamp, heading }: Entry): boolean => /\d/.test(heading ?? '') && !/\d/.test(stamp.day ?? '')
+const isUnderDate = ({ stamp, heading }: TimelineEntry): boolean =>
+  /\d/.test(heading ?? '') && !/\d/.test(stamp.day ?? '')
 
 /** The words for an entry's day, from its own timestamp or from its heading. */
-function writtenDay(entry: Entry, hasYesterday: boolean): string | undefined {
+function writtenDay(entry: TimelineEntry, hasYesterday: boolean): string | undefined {
   const day = isUnderDate(entry) ? entry.heading : (entry.stamp.day ?? entry.heading)
   // A chat's "Today" may have been copied before midnight.
   return /^today$/i.test(day ?? '') && entry.isReport && !hasYesterday ? undefined : day
@@ -106,14 +107,21 @@ function inSameWeek(
 }
 
 /** Gives each entry the date that it names, if any. Leaves out those with a time or a date that doesn't exist. */
-function withDates(entries: readonly Entry[], setting: Setting, readDate: ReturnType<typeof dateReader>): Dated[] {
+function withDates(
+  entries: readonly TimelineEntry[],
+  setting: TimelineContext,
+  readDate: ReturnType<typeof dateReader>,
+): Dated[] {
   const hasYesterday = entries.some(({ stamp, heading }) => /yesterday/i.test(`${heading} ${stamp.day}`))
   // A whole paste may be about another incident than the one at hand.
   const around = setting.near === undefined || entries[1] ? undefined : dateAt(setting.near, setting.zone)
   let previous: Temporal.PlainDate | undefined
 
   /** The date of a line's weekday, if there's a date to count from. */
-  function findWeekday(entry: Entry, headingDate: Temporal.PlainDate | undefined): Temporal.PlainDate | undefined {
+  function findWeekday(
+    entry: TimelineEntry,
+    headingDate: Temporal.PlainDate | undefined,
+  ): Temporal.PlainDate | undefined {
     const weekday = entry.stamp.day ?? ''
     if (!isUnderDate(entry)) return around && weekdayNear(weekday, around, 3, setting)
     // A heading's date is rarely before the first line's, and the lines go on from there.
@@ -135,7 +143,7 @@ function withDates(entries: readonly Entry[], setting: Setting, readDate: Return
 }
 
 /** The lines in the order in which they happened. Those with a time or a date that doesn't exist are left out. */
-export function placeInTime({ entries }: Pick<Layout, 'entries'>, given: Setting): readonly TimedLine[] {
+export function placeInTime({ entries }: Pick<Layout, 'entries'>, given: TimelineContext): readonly TimedLine[] {
   const setting = { ...given, zone: zoneFor(given.zoneName, given.zone) }
   const zoneOf = ({ zoneName = given.zoneName }: Stamp): Zone => zoneBy(zoneName, given.zone)
   const readDate = dateReader(entries, setting)
@@ -200,7 +208,7 @@ export function placeInTime({ entries }: Pick<Layout, 'entries'>, given: Setting
     return lineAt(at, entry)
   })
   const openZone = ({ entry = 0 }: TimedLine, edge: 'at' | 'until'): string | undefined => {
-    const { stamp } = entries[entry] as Entry
+    const { stamp } = entries[entry] as TimelineEntry
     const name = (edge === 'until' ? stamp.until?.zoneName : undefined) ?? stamp.zoneName ?? given.zoneName
     const zone = zoneFor(name, given.zone)
     // "T+5" is a length, which no clock changes.

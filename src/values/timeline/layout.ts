@@ -20,7 +20,7 @@ import {
 } from './lines.ts'
 import { dayIn, daysLaterIn, isAboutZone, type Stamp, stampsIn, zoneNamesIn } from './stamps.ts'
 
-export interface Entry {
+export interface TimelineEntry {
   readonly stamp: Stamp
   text: string
   /** The day of the heading that it stands under. */
@@ -34,7 +34,7 @@ export interface Entry {
 
 export interface Layout {
   /** In the order in which they were pasted. */
-  readonly entries: readonly Entry[]
+  readonly entries: readonly TimelineEntry[]
   /** Its times stand in sentences, and not one on each line. */
   readonly isProse: boolean
   /** What stands above the first time. */
@@ -155,8 +155,8 @@ const NEXT_DAY = /^\W*(?:(?:the )?(?:next|following) (?:day|morning)|day [2-9]|\
 
 /** Gives each time its text and its day. `beside` has the times from sentences before and after a list. */
 function collectEntries(lines: readonly Line[], shape: Shape, firstDay: string | undefined) {
-  const entries: Entry[] = []
-  const beside: Entry[] = []
+  const entries: TimelineEntry[] = []
+  const beside: TimelineEntry[] = []
   let heading = firstDay
   /** The texts that wait for the next time. */
   let above: string[] = []
@@ -187,7 +187,7 @@ function collectEntries(lines: readonly Line[], shape: Shape, firstDay: string |
         above.push(line.text)
         break
       case 'continues last': {
-        const last = entries.at(-1) as Entry
+        const last = entries.at(-1) as TimelineEntry
         last.text =
           !shape.isStacked && line.goesOn ? `${last.text} ${line.text}` : joinEntryParts([last.text, line.text])
         break
@@ -216,14 +216,14 @@ function findZoneName(lines: readonly Line[], { top, firstListed }: Shape, reque
 }
 
 /** In a chat most lines start with a name, and people speak more than once. */
-function hasAuthors(entries: readonly Entry[]): boolean {
+function hasAuthors(entries: readonly TimelineEntry[]): boolean {
   const names = entries.flatMap(({ text }) => /^(?:<[^>]+>|@?\p{L}[\p{L}\d. _-]{0,24}:)/u.exec(text)?.[0] ?? [])
   const people = names.filter((name) => cuesOf(name).isUnknown && !STATUS.test(name))
   return people.length > entries.length / 2 && (new Set(names).size < names.length || entries.length < 4)
 }
 
 /** "Payments have been failing since 13:50" tells of 13:50 too. */
-const timesInside = ({ text, heading, stamp }: Entry): Entry[] =>
+const timesInside = ({ text, heading, stamp }: TimelineEntry): TimelineEntry[] =>
   inSentences({ text, stamps: [], isIndented: false })
     .filter((inner) => inner.stamp.time !== stamp.time || inner.stamp.until)
     .map((inner) => ({
@@ -233,7 +233,7 @@ const timesInside = ({ text, heading, stamp }: Entry): Entry[] =>
     }))
 
 /** Only when the impact started or ended is worth a line of its own. "Next update at 15:00" isn't. */
-function tellsOfEdge({ text }: Entry): boolean {
+function tellsOfEdge({ text }: TimelineEntry): boolean {
   const { start, end, noticed } = cuesOf(text)
   return (
     (start >= START.symptom && !/\b(?:will|expect\w*|eta|next)\b/i.test(text)) ||
@@ -254,7 +254,7 @@ const joinEntryParts = (parts: readonly string[]): string =>
 export const AWAITS_TIME = /\b(?:till?|until|after|before|from|to|was|than|only) $/i
 
 /** Gives each time of a sentence its clause. */
-function inSentences(line: Line): Omit<Entry, 'heading'>[] {
+function inSentences(line: Line): Omit<TimelineEntry, 'heading'>[] {
   const [only, second] = line.stamps
   const posted = line.stamps.at(-1)
   if (only && posted && !posted.until && STATUS.test(line.text) && (!second || posted.to === line.text.length))

@@ -1,6 +1,6 @@
 // Checks the outages that were read from a timeline against all that came with it, and lists what could still change them.
 
-import type { Change } from '../../declarations/outage.ts'
+import type { OutageChange } from '../../declarations/outage.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { dayOf } from '../day.ts'
 import { findMentions, isOfBudget, isOfTrouble, isStatedShare, type Mention, percentHit } from '../mentions.ts'
@@ -17,7 +17,7 @@ import { lineLabel } from './timeline.ts'
 import { stretchAt, uncountedLines } from './uncounted.ts'
 import { PARTIAL, REMEDY } from './words.ts'
 
-export type Share = Pick<Change, 'percent' | 'of'>
+export type Share = Pick<OutageChange, 'percent' | 'of'>
 
 /** A text that came with the timeline. */
 export interface Passage {
@@ -26,7 +26,7 @@ export interface Passage {
   readonly isSummary: boolean
 }
 
-export interface Counted {
+export interface CountedTimeline {
   readonly lines: readonly TimedLine[]
   /** At least one, in order. */
   readonly stretches: readonly Stretch[]
@@ -61,7 +61,7 @@ interface Found extends Mention {
   readonly isSummary: boolean
 }
 
-interface Against extends Counted {
+interface Against extends CountedTimeline {
   readonly clock: Clock
   /** Of the lines and the stretches, as "2026-12-03". */
   readonly days: ReadonlySet<string>
@@ -203,7 +203,7 @@ const CHECKS: Partial<Record<Mention['kind'], (found: Found, against: Against) =
 /** A summary gives the lengths of a few outages, and not of hundreds. */
 const MOST_LENGTHS = 20
 
-function prepare(counted: Counted, now: Temporal.Instant): Against {
+function prepare(counted: CountedTimeline, now: Temporal.Instant): Against {
   const { lines, stretches, phases = [], zone } = counted
   const moments = [...lines.map(({ at }) => at), ...stretches.flatMap(({ from, to }) => [from, to])]
   const days = moments.map((at) => localOf(at, zone).toPlainDate().toString())
@@ -227,7 +227,11 @@ function prepare(counted: Counted, now: Temporal.Instant): Against {
 const MOST_OF_A_KIND = 10
 
 /** What didn't go into the outages and could change them, each once. Empty if all adds up. */
-export function leftOverIn(counted: Counted, passages: readonly Passage[], now: Temporal.Instant): readonly LeftOver[] {
+export function leftOverIn(
+  counted: CountedTimeline,
+  passages: readonly Passage[],
+  now: Temporal.Instant,
+): readonly LeftOver[] {
   const against = prepare(counted, now)
   const found: Found[] = [
     ...passages.flatMap(({ text, isSummary }) =>

@@ -2,7 +2,7 @@
 
 import type { TimedLine } from './instants.ts'
 import type { Layout } from './layout.ts'
-import type { Role, Roles, Stretch, TimelineLine } from './roles.ts'
+import type { LineRole, Roles, Stretch, TimelineLine } from './roles.ts'
 
 type Picks = NonNullable<Layout['picks']>
 
@@ -21,7 +21,7 @@ export function pickedRoles(picks: Picks, found: Roles): Roles {
   const starts = picks.start.length > 0 ? picked('start') : picked('detected').slice(0, 1)
   const [first] = starts
   if (!first) return found
-  const roles = new Map<TimedLine | undefined, Role>()
+  const roles = new Map<TimedLine | undefined, LineRole>()
   const stretches: Stretch[] = []
   let unended: TimedLine | undefined
   for (const start of starts) {

@@ -9,15 +9,15 @@ import { amOrPm, DAY_MS, dateTimeText, localOf } from '../time.ts'
 import { whichZone, ZONE_NAME, zoneFor, zonesMeant } from '../time-zones.ts'
 import { repeatsAfter, wasSkipped } from './clock-changes.ts'
 import { dateReader, writtenDates } from './dates.ts'
-import { placeInTime, type Setting, type TimedLine } from './instants.ts'
-import type { Entry, Layout } from './layout.ts'
+import { placeInTime, type TimedLine, type TimelineContext } from './instants.ts'
+import type { Layout, TimelineEntry } from './layout.ts'
 import { findRoles } from './roles.ts'
 
 export interface OpenReading {
   readonly label: string
   /** Writes this reading out in a text. */
   rewrite(text: string): string
-  /** For a reading that no text can say: see `Setting`. */
+  /** For a reading that no text can say: see `TimelineContext`. */
   readonly secondPassFrom?: number
 }
 
@@ -40,10 +40,10 @@ const aboutWords = (written: string, { message, likely }: Refusal): OpenQuestion
 const clockText = (at: number, zone: string): string => dateTimeText(at, zone).slice(11)
 
 /** A single time gets its offset. Of several, the answer says from which one on the clocks had gone back. */
-function repeatedReadings(twice: readonly number[], entries: readonly Entry[], zone: string): OpenReading[] {
+function repeatedReadings(twice: readonly number[], entries: readonly TimelineEntry[], zone: string): OpenReading[] {
   const [first = 0, ...later] = twice
   const [before, after] = [first, first + repeatsAfter(first, zone)].map((at) => `UTC${localOf(at, zone).offset}`)
-  const [{ stamp }, other] = entries as [Entry, ...Entry[]]
+  const [{ stamp }, other] = entries as [TimelineEntry, ...TimelineEntry[]]
   if (!other && later.length === 0 && !stamp.until)
     return [before, after].map((offset) => {
       const label = `${stamp.time} ${offset}`
@@ -59,9 +59,9 @@ function repeatedReadings(twice: readonly number[], entries: readonly Entry[], z
   ]
 }
 
-function aboutClockChanges(entries: readonly Entry[], setting: Setting): OpenQuestion[] {
+function aboutClockChanges(entries: readonly TimelineEntry[], setting: TimelineContext): OpenQuestion[] {
   const lines = placeInTime({ entries }, setting)
-  const stampOf = ({ entry = 0 }: TimedLine) => (entries[entry] as Entry).stamp
+  const stampOf = ({ entry = 0 }: TimedLine) => (entries[entry] as TimelineEntry).stamp
   const zoneOf = (line: TimedLine): string => zoneFor(stampOf(line).zoneName ?? setting.zoneName, setting.zone)
   const skipped = lines.find((line) => {
     const { time, until, later } = stampOf(line)
@@ -99,10 +99,10 @@ function withHalves(text: string, times: ReadonlyMap<string, number>, zone: stri
 }
 
 /** Asks about hours without am or pm, if they put a gap of 12 hours into the outage that needn't be there: "2:00", "2:10", "2:30pm". */
-export function aboutBareHours(entries: readonly Entry[], setting: Setting): OpenQuestion[] {
+export function aboutBareHours(entries: readonly TimelineEntry[], setting: TimelineContext): OpenQuestion[] {
   if (!entries.some(({ stamp }) => mayBePm(stamp.time))) return []
   const lines = placeInTime({ entries }, setting)
-  const stampOf = ({ entry = 0 }: TimedLine) => (entries[entry] as Entry).stamp
+  const stampOf = ({ entry = 0 }: TimedLine) => (entries[entry] as TimelineEntry).stamp
   const gapBefore = (at: number): number => (lines[at]?.at ?? 0) - (lines[at - 1]?.at ?? Number.NaN)
   const split = lines.findIndex((_, at) => gapBefore(at) > HALF_DAY_MS && gapBefore(at) < DAY_MS)
   const next = lines[split]
@@ -130,7 +130,7 @@ export function aboutBareHours(entries: readonly Entry[], setting: Setting): Ope
 /** What to ask, in this order, before these times are kept. `placeInTime` would only take the likelier reading. */
 export function openQuestions(
   { entries, zoneName }: Pick<Layout, 'entries' | 'zoneName'>,
-  setting: Setting,
+  setting: TimelineContext,
 ): readonly OpenQuestion[] {
   const names = [...new Set([zoneName, ...entries.map(({ stamp }) => stamp.zoneName)])].flatMap((name) => name ?? [])
   const readDate = dateReader(entries, setting)

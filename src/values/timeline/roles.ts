@@ -1,14 +1,14 @@
 // Gives the lines of a timeline their roles, and the incident its stretches of impact. If the lines leave a doubt, it says about what.
 
 import { cuesOf, END, START } from './cues.ts'
-import { type Cued, doubtAboutEnd, findEnd, findStart, LONG_MS, splitAtRelapses } from './edges.ts'
+import { type CuedLine, doubtAboutEnd, findEnd, findStart, LONG_MS, splitAtRelapses } from './edges.ts'
 import type { TimedLine } from './instants.ts'
 import { ALERT, NAME, PEOPLE } from './words.ts'
 
-export type Role = 'start' | 'detected' | 'responded' | 'cause' | 'end'
+export type LineRole = 'start' | 'detected' | 'responded' | 'cause' | 'end'
 
 export interface TimelineLine extends TimedLine {
-  readonly role?: Role | undefined
+  readonly role?: LineRole | undefined
 }
 
 /** A stretch of impact, in epoch milliseconds. A relapse is another. */
@@ -18,7 +18,7 @@ export interface Stretch {
 }
 
 /** What the lines don't settle, with the lines that it may be, the likeliest first. */
-export interface Doubt {
+export interface UnclearEdge {
   readonly about: 'start' | 'end'
   readonly choices: readonly TimelineLine[]
   /** If the timeline has several outages: the start of the one whose end is open. */
@@ -37,7 +37,7 @@ export interface Roles {
   readonly lines: readonly TimelineLine[]
   /** Empty if there's a doubt. */
   readonly stretches: readonly Stretch[]
-  readonly doubt?: Doubt
+  readonly doubt?: UnclearEdge
   /** With a doubt, each outage as far as it's known. */
   readonly unsettled?: readonly Unsettled[]
   /** Lines that were taken as the start or the end although they don't say so. */
@@ -48,7 +48,7 @@ export interface Roles {
 const JUST_BEFORE_MS = 900_000
 
 /** @param during the lines from the start on */
-function findDetection(during: readonly Cued[], wasKnown: boolean): Cued | undefined {
+function findDetection(during: readonly CuedLine[], wasKnown: boolean): CuedLine | undefined {
   const [start] = during
   // In "the outage begins, and the database reports errors", nobody has noticed yet.
   const lines =
@@ -64,7 +64,7 @@ function findDetection(during: readonly Cued[], wasKnown: boolean): Cued | undef
   return human ?? (unknown.length === 0 || aware?.noticed ? aware : undefined)
 }
 
-function withCues(line: TimedLine, nth: number): Cued {
+function withCues(line: TimedLine, nth: number): CuedLine {
   const cues = cuesOf(line.text)
   if (line.isRecalled) return { ...line, ...cues, noticed: false, responded: false, causeFound: false }
   // Whoever writes in a chat that something is wrong has noticed it.
@@ -79,7 +79,7 @@ function withCues(line: TimedLine, nth: number): Cued {
 export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles {
   const cued = timed.map(withCues)
   const starts = findStart(cued)
-  const start = starts[0] as Cued
+  const start = starts[0] as CuedLine
   const since = cued.filter((line) => line !== start && line.at >= start.at)
   const parts = splitAtRelapses([start, ...since]).map(([first = start, ...rest]) => {
     const after = rest.filter(({ at }) => at > first.at)
@@ -101,7 +101,7 @@ export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles 
   const early = warnings.find(({ at, text }) => start.at - at <= JUST_BEFORE_MS && ALERT.test(text))
   const detected = findDetection(during, warnings.length > 0) ?? early
 
-  const roles = new Map<Cued | undefined, Role>([
+  const roles = new Map<CuedLine | undefined, LineRole>([
     [since.find(({ causeFound }) => causeFound), 'cause'],
     [during.find((line) => line.responded && line !== detected), 'responded'],
   ])
@@ -116,7 +116,10 @@ export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles 
       )
   }
   roles.set(detected, 'detected')
-  const lineOf = (line: Cued): TimelineLine => ({ ...(timed[cued.indexOf(line)] as TimedLine), role: roles.get(line) })
+  const lineOf = (line: CuedLine): TimelineLine => ({
+    ...(timed[cued.indexOf(line)] as TimedLine),
+    role: roles.get(line),
+  })
   const lines = cued.map(lineOf)
 
   const unsettled = parts.map(({ first, after, ends, to }) => ({
@@ -125,7 +128,7 @@ export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles 
     choices: (ends.length > 0 ? ends : after.toReversed()).map(lineOf),
   }))
   const unended = unsettled.find(({ to }) => to === undefined)
-  const doubt: Doubt | undefined =
+  const doubt: UnclearEdge | undefined =
     starts.length > 1
       ? { about: 'start', choices: starts.map(lineOf) }
       : unended && { about: 'end', choices: unended.choices, from: parts.length > 1 ? unended.from : undefined }
@@ -142,7 +145,7 @@ export function findRoles(timed: readonly TimedLine[], mayGuess = false): Roles 
 }
 
 /** The role of a line that stands by itself. Whoever declares an incident has noticed it. */
-export function roleOf(line: string): Role | null {
+export function roleOf(line: string): LineRole | null {
   const { noticed, responded, causeFound } = cuesOf(line)
   if (causeFound) return 'cause'
   if (/\back/i.test(line)) return 'responded'
@@ -162,7 +165,7 @@ export function settle({ unsettled = [] }: Roles, start: number | undefined, end
     if (from < (stretches.at(-1)?.to ?? from)) continue
     const to = outage.to ?? answers.shift()
     if (to === undefined || (to <= from && outage.to === undefined)) {
-      const doubt: Doubt = { about: 'end', choices: outage.choices.filter(({ at }) => at > from), from }
+      const doubt: UnclearEdge = { about: 'end', choices: outage.choices.filter(({ at }) => at > from), from }
       return { stretches, doubt, used: ends.slice(0, ends.length - answers.length - Number(to !== undefined)) }
     }
     if (to > from) stretches.push({ from, to })

@@ -2,7 +2,7 @@
 
 import { cut } from '../../format/text.ts'
 import { withIanaName, zoneFor } from '../time-zones.ts'
-import { placeInTime, type Setting, type TimedLine } from './instants.ts'
+import { placeInTime, type TimedLine, type TimelineContext } from './instants.ts'
 import type { Layout } from './layout.ts'
 import { pickedRoles } from './picked.ts'
 import { findRoles, type Roles } from './roles.ts'
@@ -21,7 +21,7 @@ export const zoneNameOf = ({ zoneName, entries }: Layout): string | undefined =>
   zoneName ?? entries.find(({ stamp }) => stamp.zoneName)?.stamp.zoneName
 
 /** Undefined if no line has a real time. */
-export function readTimeline(layout: Layout, setting: Setting): Timeline | undefined {
+export function readTimeline(layout: Layout, setting: TimelineContext): Timeline | undefined {
   const zoneName = zoneNameOf(layout)
   const zone = withIanaName(zoneFor(zoneName, setting.zone))
   const timed = placeInTime(layout, { ...setting, zoneName })

@@ -1,7 +1,7 @@
 // Finds the timed lines that don't fit the outages that were read: trouble outside them, and a recovery or a day's silence inside one.
 
 import { cuesOf, END, START } from './cues.ts'
-import { type Cued, isAware, LONG_MS } from './edges.ts'
+import { type CuedLine, isAware, LONG_MS } from './edges.ts'
 import type { TimedLine } from './instants.ts'
 import type { Stretch } from './roles.ts'
 import { AFTERMATH, CONFIRMS, FINDING, HINDSIGHT } from './words.ts'
@@ -26,22 +26,22 @@ export function stretchAt(stretches: readonly Stretch[], at: number): Stretch | 
   return next && next.from <= at ? next : undefined
 }
 
-const isTrouble = ({ start, relapse, end, causeFound, text }: Cued): boolean =>
+const isTrouble = ({ start, relapse, end, causeFound, text }: CuedLine): boolean =>
   (start >= START.fault || relapse) && end === END.none && !causeFound && !AFTERMATH.test(text) && !HINDSIGHT.test(text)
 
 /** Unknown words may tell of trouble too. */
-const mayBeTrouble = (line: Cued): boolean => isTrouble(line) || line.isUnknown
+const mayBeTrouble = (line: CuedLine): boolean => isTrouble(line) || line.isUnknown
 
 /** It's news that users are fine, and doesn't only confirm that or close the incident. */
-const isRecovery = ({ end, closes, text }: Cued): boolean => end >= END.works && !closes && !CONFIRMS.test(text)
+const isRecovery = ({ end, closes, text }: CuedLine): boolean => end >= END.works && !closes && !CONFIRMS.test(text)
 
 interface Finding {
-  readonly line: Cued
+  readonly line: CuedLine
   readonly instead?: readonly Stretch[]
 }
 
 /** Among the lines after an outage: what recovers again must have broken again. */
-function relapseIn(after: readonly Cued[]): Finding | undefined {
+function relapseIn(after: readonly CuedLine[]): Finding | undefined {
   const back = after.findLast(isRecovery)
   const earlier = after.filter(({ at }) => back && at < back.at)
   const line = earlier.find(isTrouble) ?? earlier.find(mayBeTrouble)
@@ -52,13 +52,13 @@ function relapseIn(after: readonly Cued[]): Finding | undefined {
 }
 
 /** A later outage that is counted from its alert may have begun with the line before that. */
-function earlierStart(before: Cued | undefined, first: Cued | undefined, { to }: Stretch): Finding | undefined {
+function earlierStart(before: CuedLine | undefined, first: CuedLine | undefined, { to }: Stretch): Finding | undefined {
   if (!before || !first || !isAware(first) || first.at - before.at > LONG_MS || !mayBeTrouble(before)) return undefined
   return { line: before, instead: [{ from: before.at, to }] }
 }
 
 /** Good news and a pause, or a day without a line, may lie between two outages. */
-function pauseIn(during: readonly Cued[], { from, to }: Stretch): Finding | undefined {
+function pauseIn(during: readonly CuedLine[], { from, to }: Stretch): Finding | undefined {
   const at = during.findIndex((line, nth) => {
     const next = during[nth + 1]
     if (!next || nth === 0) return false
@@ -81,7 +81,7 @@ function pauseIn(during: readonly Cued[], { from, to }: Stretch): Finding | unde
 }
 
 export function uncountedLines(lines: readonly TimedLine[], stretches: readonly Stretch[]): Finding[] {
-  const cued = lines.map((line): Cued => ({ ...line, ...cuesOf(line.text) }))
+  const cued = lines.map((line): CuedLine => ({ ...line, ...cuesOf(line.text) }))
   const inside = Map.groupBy(cued, ({ at }) => stretchAt(stretches, at))
   // The line at which an outage ends isn't after it.
   const outside = (inside.get(undefined) ?? []).filter(({ at }) => !stretchAt(stretches, at - 1))

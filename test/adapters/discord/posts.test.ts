@@ -1,7 +1,7 @@
 // A scheduled post to Discord appears at most once, and its outcome says whether it may be tried again.
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import type { Adapter, Posted } from '../../../src/declarations/adapter.ts'
+import type { Adapter, PostOutcome } from '../../../src/declarations/adapter.ts'
 import { bold, type Reply, text } from '../../../src/declarations/reply.ts'
 import type { Json } from './check.ts'
 import type { Answer } from './http.ts'
@@ -26,7 +26,7 @@ afterEach(async () => {
 })
 
 const bodies = (): Json[] => discord.requests.filter(({ path }) => MESSAGES.test(path)).map(({ body }) => body as Json)
-const idsOf = (posted: Posted): string[] =>
+const idsOf = (posted: PostOutcome): string[] =>
   posted.outcome === 'posted' ? posted.reference.split('/').slice(1) : [posted.outcome]
 const fails = (answer: Answer | 'reset', more: { done?: true; times?: number } = {}): void =>
   discord.fail({ method: 'POST', path: MESSAGES, answer, ...more })

@@ -13,7 +13,7 @@ import { NOT_PERSONAL } from '../../delivery/delivery.ts'
 import { unreadableOptions } from '../../thread/ask-back.ts'
 import { WAIT_MS } from '../../thread/waiting.ts'
 import { findStoredCall } from '../reply/stored-calls.ts'
-import type { Answered, Turn } from '../run/turn.ts'
+import type { Turn, TurnResult } from '../run/turn.ts'
 import type { Input } from './input.ts'
 
 interface ShownButtons {
@@ -119,7 +119,7 @@ const expireButtons = (shown: ShownButtons | undefined): ShownButtons | undefine
  * Returns the buttons that the thread remembers after a turn. Help's buttons are left out, because their labels always
  * work.
  */
-export function buttonsAfter({ outcome: { reply, to }, event, writes }: Answered, context: Context): Thread {
+export function buttonsAfter({ outcome: { reply, to }, event, writes }: TurnResult, context: Context): Thread {
   const { asker, thread } = context
   if (!asker.conversation || reply.answer.type === 'quiet') return {}
   const row = buttonsOf(reply)

@@ -12,7 +12,7 @@ import { isPostmortem } from '../../../values/review/document.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { readableFiles } from '../read/files.ts'
 import type { Input } from '../read/input.ts'
-import type { Answered } from '../run/turn.ts'
+import type { TurnResult } from '../run/turn.ts'
 
 /** A document's length limits in characters. A shorter file tells no story, and a longer one doesn't fit a request. */
 const DOCUMENT = { least: 200, most: 50_000 }
@@ -27,11 +27,11 @@ const isDocument = (file: TextFile): boolean =>
  * unchanged if the input has no such file, or if the store fails.
  */
 export async function offeringModel(
-  answered: Answered,
+  answered: TurnResult,
   sent: Input,
   asker: Asker,
   storeBreaker: StoreBreaker,
-): Promise<Answered> {
+): Promise<TurnResult> {
   const [file, ...others] = readableFiles(sent)
   const { outcome, event } = answered
   const mayWrite = asker.conversation !== undefined && !asker.readOnly

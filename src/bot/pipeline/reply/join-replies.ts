@@ -8,31 +8,31 @@ import { quoted } from '../../../declarations/refusal.ts'
 import { type Block, type Button, buttons, buttonsOf, compact, isRow, type Reply } from '../../../declarations/reply.ts'
 import { listText } from '../../../format/text.ts'
 import { NOT_PERSONAL } from '../../delivery/delivery.ts'
-import type { Made } from '../run/answering.ts'
-import { type Answered, withNote } from '../run/turn.ts'
+import type { CallResults } from '../run/answering.ts'
+import { type TurnResult, withNote } from '../run/turn.ts'
 import { MOST_BUTTONS } from './brief.ts'
 import { drawReceipts } from './receipts.ts'
 import type { ButtonMaker } from './stored-calls.ts'
 
-const isForDraft = ({ request, event }: Answered): boolean => request?.call.form === 'write' && !event.code
+const isForDraft = ({ request, event }: TurnResult): boolean => request?.call.form === 'write' && !event.code
 
 /**
  * Returns the buttons that stay under a draft, since a draft comes out differently each time. A draft that is only
  * private because it's joined with a private reply also gets Share.
  */
-function draftButtons(answered: Answered, isPublic: boolean, maker: ButtonMaker): readonly (Button | undefined)[] {
+function draftButtons(answered: TurnResult, isPublic: boolean, maker: ButtonMaker): readonly (Button | undefined)[] {
   if (!isForDraft(answered)) return []
   const { outcome, again } = answered
   const needsShare = again && !isPublic && outcome.to === 'place'
   return [needsShare ? maker.button('Share', { act: 'share', call: again }) : undefined, ...buttonsOf(outcome.reply)]
 }
 
-const asksBack = ({ event, awaits }: Answered): boolean => event.code !== undefined || awaits !== undefined
+const asksBack = ({ event, awaits }: TurnResult): boolean => event.code !== undefined || awaits !== undefined
 
-const receiptsOf = ({ whole }: Answered) => whole?.receipts ?? []
+const receiptsOf = ({ whole }: TurnResult) => whole?.receipts ?? []
 
 /** Whether a reply says what is really left of a budget. */
-function givesBalance({ outcome, request, writes }: Answered): boolean {
+function givesBalance({ outcome, request, writes }: TurnResult): boolean {
   const { answer } = outcome.reply
   if (!('remainingSeconds' in answer) || 'hypothetical' in answer || writes) return false
   // An answer in words carries the figures of the message's other calls, whatever it's about.
@@ -47,7 +47,7 @@ function givesBalance({ outcome, request, writes }: Answered): boolean {
  * needless or out of date.
  * @param services those with a balance in the message's receipts. The answer for a target that isn't saved has no name.
  */
-function budgetReplacedBy(answered: Answered, services: readonly string[]): readonly string[] {
+function budgetReplacedBy(answered: TurnResult, services: readonly string[]): readonly string[] {
   const { answer } = answered.outcome.reply
   const hasNewObjective = answer.type === 'slo' && 'saved' in answer && answer.saved !== 'asked'
   if (!hasNewObjective && !givesBalance(answered)) return []
@@ -61,7 +61,7 @@ function budgetReplacedBy(answered: Answered, services: readonly string[]): read
  * changed last, so that no older figure follows it.
  * @param rowUnder buttons that stay under the text of their own reply
  */
-function joinedBody(all: readonly Answered[], rowUnder: (each: Answered) => Block[], context: Context) {
+function joinedBody(all: readonly TurnResult[], rowUnder: (each: TurnResult) => Block[], context: Context) {
   const receipts = all.flatMap(receiptsOf)
   const lastBudget = all.findLastIndex((each) => receiptsOf(each).some(({ balances }) => balances.size > 0))
   const position = Math.max(
@@ -85,8 +85,12 @@ function joinedBody(all: readonly Answered[], rowUnder: (each: Answered) => Bloc
  * Joins the replies to one message's calls. The result has the buttons of the last reply and of each draft, and one
  * Undo for all changes.
  */
-export async function joinReplies({ shown: all }: Made, maker: ButtonMaker, context: Context): Promise<Answered> {
-  const last = all.at(-1) as Answered
+export async function joinReplies(
+  { shown: all }: CallResults,
+  maker: ButtonMaker,
+  context: Context,
+): Promise<TurnResult> {
+  const last = all.at(-1) as TurnResult
   if (all.length === 1) return last
   const replies = all.map(({ outcome }) => outcome.reply)
   const undos = all.flatMap(({ changes }): Call | [] => changes?.undo ?? [])
@@ -124,7 +128,7 @@ export async function joinReplies({ shown: all }: Made, maker: ButtonMaker, cont
   }
 }
 
-function changedByAll(all: readonly Answered[], undo: Call | undefined): Answered['changed'] {
+function changedByAll(all: readonly TurnResult[], undo: Call | undefined): TurnResult['changed'] {
   const each = all.flatMap(({ changed }) => changed ?? [])
   const what = [...new Set(each.map((one) => one.what))]
   const [first] = each
@@ -140,7 +144,7 @@ const isNamed = ({ answer }: Reply): boolean => 'matched' in answer && answer.ma
  * Joins the replies to a paste and to the question that came with it. Words that got no answer for the
  * thread are named under the paste's reply, unless they needed none.
  */
-export function joinPasteReplies(paste: Answered, asked: Answered): Answered {
+export function joinPasteReplies(paste: TurnResult, asked: TurnResult): TurnResult {
   const [ofPaste, other] = [paste.outcome.reply, asked.outcome.reply]
   if (other.answer.type === 'quiet') return paste
   const notDone = `I haven't done this part of your message: ${quoted(paste.rest ?? '')}`

@@ -18,7 +18,7 @@ import { toQuestionBack } from '../../thread/ask-back.ts'
 import type { Input, Request } from '../read/input.ts'
 import { callLogFields, cleanCall } from '../run/dispatch.ts'
 import { withNoteWarning } from '../run/note-warning.ts'
-import type { Answered, Turn } from '../run/turn.ts'
+import type { Turn, TurnResult } from '../run/turn.ts'
 import { questionBack } from './brief.ts'
 import { withLikelyEntries } from './likely-entries.ts'
 import { fillButton } from './numbers-form.ts'
@@ -126,7 +126,7 @@ export async function refuse(
   request: Request | undefined,
   changes: Thread,
   turn: Turn,
-): Promise<Answered> {
+): Promise<TurnResult> {
   const { input, context, buttons } = turn
   const { commands, asker } = context
   const hasCall = request && 'call' in request
@@ -172,7 +172,7 @@ export async function refuse(
 }
 
 /** The reply to a bug. It has a reference, by which the operator finds the error in the log. */
-export const bug = (error: unknown, input: Input, names: Pick<Event, 'command' | 'form'> = {}): Answered => ({
+export const bug = (error: unknown, input: Input, names: Pick<Event, 'command' | 'form'> = {}): TurnResult => ({
   outcome: privateOutcome(input, errorReply(error)),
   event: { ...names, outcome: 'bug', reference: errorReference(error), error: error as Error },
 })

@@ -7,20 +7,20 @@ import { isReview } from '../../../declarations/thread.ts'
 import { writerOf } from '../../../replies/model-words.ts'
 import { plainReply } from '../../../replies/plain-text.ts'
 import { NOT_PERSONAL } from '../../delivery/delivery.ts'
-import type { Answered } from './turn.ts'
+import type { TurnResult } from './turn.ts'
 
 /** Replies that only say that Nines doesn't know, or that give a term's general signs and cures. */
 const NO_ANSWER = /^(?:slo (?:cannot|prevent)|nines (?:quiet|unable|unsure|no-(?:cause|money|forecast|team|systems)))$/
 /** The codes of refusals that nothing in the thread can resolve. */
 const FINAL = ['confirm', 'not-yours', 'not-here', 'not-now', 'over-limit', 'edited']
 
-const callName = ({ request }: Answered): string => `${request?.call.command} ${request?.call.form}`
-const isAsk = (answered: Answered): boolean => callName(answered) === 'slo ask'
-const hasWords = ({ outcome }: Answered): boolean => 'words' in outcome.reply.answer
-const isRefused = ({ event }: Answered): boolean => event.code !== undefined
+const callName = ({ request }: TurnResult): string => `${request?.call.command} ${request?.call.form}`
+const isAsk = (answered: TurnResult): boolean => callName(answered) === 'slo ask'
+const hasWords = ({ outcome }: TurnResult): boolean => 'words' in outcome.reply.answer
+const isRefused = ({ event }: TurnResult): boolean => event.code !== undefined
 
 /** Whether a reply only gives a figure or a fact. The model sees such a reply, so the model's answer can replace it. */
-function onlyReads({ request, outcome: { reply }, awaits, event }: Answered, { commands }: Context): boolean {
+function onlyReads({ request, outcome: { reply }, awaits, event }: TurnResult, { commands }: Context): boolean {
   const subcommand = request && findSubcommand(commands, request.call)
   const isPersonal = reply.private && !NOT_PERSONAL.has(reply.answer.type)
   const offersChange = awaits !== undefined && event.code === undefined
@@ -38,7 +38,7 @@ function onlyReads({ request, outcome: { reply }, awaits, event }: Answered, { c
  * Whether a reply answers its question by itself. The reply of `slo similar` doesn't, because it only matches words,
  * and says "Yes" to "was this the first time?".
  */
-const answersWholly = (answered: Answered): boolean =>
+const answersWholly = (answered: TurnResult): boolean =>
   !NO_ANSWER.test(callName(answered)) && callName(answered) !== 'slo similar' && !answered.request?.unread?.length
 
 /** A question whose verb comes first, or that ends in a tag such as ", right?". */
@@ -47,7 +47,7 @@ const YES_OR_NO =
 const VERDICT = /^(?:Yes|No|Not so far|So far)[,.]/
 
 /** Whether a yes-or-no question only got figures. */
-function lacksVerdict({ request, outcome, event }: Answered): boolean {
+function lacksVerdict({ request, outcome, event }: TurnResult): boolean {
   const isAsked = event.command !== 'concept' && YES_OR_NO.test(request?.message?.text ?? '')
   return isAsked && !VERDICT.test(plainReply(outcome.reply))
 }
@@ -60,8 +60,12 @@ async function hasOverheard({ asker, overhears }: Context): Promise<boolean> {
  * Whether the model should answer in its own words. It should unless one call answers the whole question. After a
  * question back, it should if the thread may hold what's missing.
  */
-async function needsWords(made: readonly Answered[], undone: readonly Candidate[], context: Context): Promise<boolean> {
-  const last = made.at(-1) as Answered
+async function needsWords(
+  made: readonly TurnResult[],
+  undone: readonly Candidate[],
+  context: Context,
+): Promise<boolean> {
+  const last = made.at(-1) as TurnResult
   const { message, translation } = last.request ?? {}
   const canModelAnswer = message && translation && writerOf(context)
   if (!canModelAnswer || FINAL.includes(last.event.code ?? '')) return false
@@ -75,7 +79,7 @@ async function needsWords(made: readonly Answered[], undone: readonly Candidate[
   return message.asks && isOfTeam && (reads.length > 1 || !reads.every(answersWholly))
 }
 
-const proposedCalls = ({ awaits }: Answered): readonly Call[] =>
+const proposedCalls = ({ awaits }: TurnResult): readonly Call[] =>
   awaits?.kind === 'confirm' ? partsOf(awaits.call) : []
 
 /** These subcommands can record the same outage, so a proposal with one stands in for a call of another. */
@@ -89,9 +93,9 @@ function isLeftOut(call: Call, proposed: readonly Call[], { commands }: Context)
   return call.form !== 'ask' && (changes === true || waits === true) && !proposed.some(isAlike)
 }
 
-export interface Made {
+export interface CallResults {
   /** The replies to show. */
-  readonly shown: readonly Answered[]
+  readonly shown: readonly TurnResult[]
 }
 
 /**
@@ -102,11 +106,11 @@ export interface Made {
  * @param context has the thread as the calls so far have left it
  */
 export async function withWords(
-  made: readonly Answered[],
+  made: readonly TurnResult[],
   undone: readonly Candidate[],
   context: Context,
-  make: (candidate: Candidate) => Promise<Answered>,
-): Promise<{ readonly shown: readonly Answered[]; readonly notMade: readonly Candidate[] }> {
+  make: (candidate: Candidate) => Promise<TurnResult>,
+): Promise<{ readonly shown: readonly TurnResult[]; readonly notMade: readonly Candidate[] }> {
   const { message } = made.at(-1)?.request ?? {}
   const wanted = undone.find(({ call }) => call.form === 'ask') ?? { call: sloCall('ask', { question: message?.text }) }
   const asked = made.find(isAsk) ?? ((await needsWords(made, undone, context)) ? await make(wanted) : undefined)
@@ -114,7 +118,7 @@ export async function withWords(
 
   const proposed = proposedCalls(asked)
   const others = made.filter((each) => each !== asked)
-  const isReplaced = (each: Answered): boolean => onlyReads(each, context) || (isRefused(each) && proposed.length > 0)
+  const isReplaced = (each: TurnResult): boolean => onlyReads(each, context) || (isRefused(each) && proposed.length > 0)
   const {
     read = [],
     done = [],
@@ -129,7 +133,7 @@ export async function withWords(
   const { reply } = asked.outcome
   const { words, documents } = reply.answer as { words?: string; documents?: unknown[] }
   const answer = { ...(figures?.outcome.reply.answer ?? reply.answer), words, ...(documents && { documents }) }
-  const answered: Answered = {
+  const answered: TurnResult = {
     ...asked,
     outcome: { ...asked.outcome, reply: { ...reply, answer } },
     changes: Object.assign({}, ...read.map(({ changes }) => changes), asked.changes),

@@ -5,10 +5,14 @@
 import { buttons, buttonsOf, isRow } from '../../../declarations/reply.ts'
 import { consultDocuments } from '../../../english/documents.ts'
 import type { Request } from '../read/input.ts'
-import { type Answered, type Turn, unlessBug } from './turn.ts'
+import { type Turn, type TurnResult, unlessBug } from './turn.ts'
 
 /** Puts a button for the answer of the library or of help in the place of the second document's. */
-async function withFirstAnswerButton(found: Answered, { request, outcome }: Answered, turn: Turn): Promise<Answered> {
+async function withFirstAnswerButton(
+  found: TurnResult,
+  { request, outcome }: TurnResult,
+  turn: Turn,
+): Promise<TurnResult> {
   const isHelp = request?.call.form === 'help-entry'
   const isOfLibrary = request?.call.command === 'concept' && outcome.reply.answer.type !== 'unknown'
   if (!request || !(isHelp || isOfLibrary)) return found
@@ -21,10 +25,10 @@ async function withFirstAnswerButton(found: Answered, { request, outcome }: Answ
 
 /** @param make makes another call in the same turn */
 export async function withDocuments(
-  first: Answered,
+  first: TurnResult,
   turn: Turn,
-  make: (request: Request) => Promise<Answered>,
-): Promise<Answered> {
+  make: (request: Request) => Promise<TurnResult>,
+): Promise<TurnResult> {
   const { request, outcome, writes } = first
   const { context, progress } = turn
   if (!request?.message || writes || (request.translation?.candidates.length ?? 0) > 1) return first

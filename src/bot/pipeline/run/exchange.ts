@@ -19,7 +19,7 @@ import { checkNotRetried } from './model-failure.ts'
 import type { ReplyCache } from './reply-cache.ts'
 import { unpackCalls } from './several-calls.ts'
 import { askIfStale } from './stale-buttons.ts'
-import { type Answered, type CallRequest, openNumbers, type Turn, takeBack } from './turn.ts'
+import { type CallRequest, openNumbers, type Turn, type TurnResult, takeBack } from './turn.ts'
 import { stayingWithReview } from './unlogged-review.ts'
 import { guardWrite } from './write-guard.ts'
 
@@ -109,7 +109,7 @@ async function replyToError(
   changes: Thread,
   turn: Turn,
   { onStoreProblem }: Parts,
-): Promise<Answered> {
+): Promise<TurnResult> {
   const isDown = isStoreDown(thrown) || thrown instanceof TimeoutError
   if (isDown) onStoreProblem(thrown as Error)
   const error = isDown ? storeIsDown(lastingProblem(thrown)) : thrown
@@ -123,7 +123,7 @@ async function replyToError(
  * Reads an input, checks it and makes one call. Anything that is thrown becomes a reply.
  * @param given what the input asks for, if that has been read already
  */
-export async function exchange(turn: Turn, parts: Parts, isAfterPaste: boolean, given?: Request): Promise<Answered> {
+export async function exchange(turn: Turn, parts: Parts, isAfterPaste: boolean, given?: Request): Promise<TurnResult> {
   const { input, context, progress } = turn
   let request = given
   let changes: Thread = {}

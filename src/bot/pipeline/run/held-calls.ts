@@ -12,7 +12,7 @@ import { isReview, type Thread } from '../../../declarations/thread.ts'
 import { writeKeys } from '../../thread/offered-writes.ts'
 
 /** A call that's still to be made. It `wasHeld` if it comes from an earlier message. */
-export type Queued = Candidate & { readonly wasHeld?: true }
+export type QueuedCall = Candidate & { readonly wasHeld?: true }
 
 const isOneOf = ({ command, form }: Call, ...subcommands: string[]): boolean =>
   command === 'slo' && subcommands.includes(form)
@@ -53,7 +53,7 @@ export function dependsOn(later: Call, earlier: Call, context: Context): boolean
  * Converts a call to the form in which the thread stores it. Its values are pinned, so that "now" and "me" mean the
  * same when somebody answers later.
  */
-export async function hold(candidate: Queued, needsAnswer: boolean, context: Context): Promise<HeldCall> {
+export async function hold(candidate: QueuedCall, needsAnswer: boolean, context: Context): Promise<HeldCall> {
   const { ask, isCommand, readings, unread } = candidate
   const subcommand = findSubcommand(context.commands, candidate.call)
   const pinned = {
@@ -73,7 +73,7 @@ export async function hold(candidate: Queued, needsAnswer: boolean, context: Con
   })
 }
 
-function toQueuedCall({ call, ask, isCommand, readings, unread }: HeldCall): Queued {
+function toQueuedCall({ call, ask, isCommand, readings, unread }: HeldCall): QueuedCall {
   const question =
     ask && new Refusal(ask.code, ask.message, ask.example, ask.likely, ask.option).offering(ask.choices, { call })
   return omitUndefined({ call, ask: question, isCommand, readings, unread, wasHeld: true as const })
@@ -83,7 +83,7 @@ function toQueuedCall({ call, ask, isCommand, readings, unread }: HeldCall): Que
  * Returns the held calls that can be made now that their question is answered.
  * @param given the calls of the answer itself. A language model may repeat or correct a held call there.
  */
-export function releaseHeldCalls({ heldUp = [] }: QuestionBack, given: readonly Call[]): Queued[] {
+export function releaseHeldCalls({ heldUp = [] }: QuestionBack, given: readonly Call[]): QueuedCall[] {
   const isReplaced = ({ call, writes }: HeldCall): boolean =>
     given.some((other) => {
       if (other.form !== call.form) return false
@@ -98,7 +98,7 @@ export function releaseHeldCalls({ heldUp = [] }: QuestionBack, given: readonly 
  * Splits a question's held calls after a no. Calls that only waited for their turn are queued, and calls that needed
  * the answer are left out.
  */
-export function declineHeldCalls(question: QuestionBack): { queue: Queued[]; leftOut: Queued[] } {
+export function declineHeldCalls(question: QuestionBack): { queue: QueuedCall[]; leftOut: QueuedCall[] } {
   const { heldUp = [] } = question
   // The Yes button may also have carried the other calls of the same message.
   const isPacked = question.kind === 'confirm' && isSeveral(question.call) && !question.isOfModel

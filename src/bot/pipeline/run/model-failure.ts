@@ -19,7 +19,7 @@ import { mention } from '../../../format/mentions.ts'
 import { NOT_PERSONAL } from '../../delivery/delivery.ts'
 import { WAIT_MS } from '../../thread/waiting.ts'
 import type { Input } from '../read/input.ts'
-import type { Answered, Turn } from './turn.ts'
+import type { Turn, TurnResult } from './turn.ts'
 
 const UNUSABLE = "I couldn't use what the language model made of your message."
 const NO_ANSWER = "The language model didn't answer, so it hasn't read your message."
@@ -45,7 +45,7 @@ export function checkNotRetried(input: Input, { failed = [] }: Thread): void {
 
 /** If the turn has accepted a Try again, returns its message as it was sent, so that "ten minutes ago" means the same. */
 export async function messageToRetry(
-  { request, event }: Answered,
+  { request, event }: TurnResult,
   { context }: Turn,
 ): Promise<{ input: Input; asker: Asker } | undefined> {
   if (request?.call.form !== 'retry' || event.outcome !== 'quiet') return undefined
@@ -69,7 +69,7 @@ export function beforeFailure(thread: Thread, input: Input, { now }: Asker): Thr
 }
 
 /** The thread's earlier failures that still matter after this turn. */
-function stillFailed({ writes, outcome }: Answered, { input, context }: Turn): FailedMessage[] {
+function stillFailed({ writes, outcome }: TurnResult, { input, context }: Turn): FailedMessage[] {
   const { thread, asker } = context
   const retried = 'retries' in input ? input.retries : undefined
   const offeredAgain = offersOf(outcome.reply)
@@ -128,7 +128,7 @@ async function holdMessage(reply: Reply, { input, context, lookups }: Turn): Pro
 }
 
 /** Adds the notice if the model has failed on this turn's message, and updates the thread's list of such messages. */
-export async function withModelFailure(answered: Answered, turn: Turn): Promise<Answered> {
+export async function withModelFailure(answered: TurnResult, turn: Turn): Promise<TurnResult> {
   const { context } = turn
   const { request, outcome, writes, changes } = answered
   const reason = request?.modelFailure

@@ -8,7 +8,7 @@ import { unlessRefused } from '../../../declarations/refusal.ts'
 import { readLine } from '../../../typed/command-line.ts'
 import { openValuesIn } from '../../../typed/whole-values.ts'
 import type { Input } from '../read/input.ts'
-import { type Answered, runCall } from './turn.ts'
+import { runCall, type TurnResult } from './turn.ts'
 
 /**
  * The cache has room for each card of the library on both platforms. A call with a longer key is unlikely to come
@@ -23,7 +23,7 @@ export interface ReplyCache {
    * Returns the cached reply to a command outside a thread, which needs no further reading. Don't use it for a
    * workspace with terms of its own.
    */
-  find(input: Input, asker: Asker, model: Model | undefined): Answered | undefined
+  find(input: Input, asker: Asker, model: Model | undefined): TurnResult | undefined
 }
 
 /**
@@ -45,9 +45,9 @@ function cacheKey(
 
 /** The cache is emptied when the library is reloaded. */
 export function createReplyCache(library: () => Services['library'], commands: Commands, prefix: string): ReplyCache {
-  const cache = new LRUCache<string, Answered>({ max: LIMITS.replies })
+  const cache = new LRUCache<string, TurnResult>({ max: LIMITS.replies })
   let cachedLibrary = library()
-  function get(key: string): Answered | undefined {
+  function get(key: string): TurnResult | undefined {
     if (cachedLibrary !== library()) cache.clear()
     cachedLibrary = library()
     return cache.get(key)

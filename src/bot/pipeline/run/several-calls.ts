@@ -14,15 +14,15 @@ import { isInterrupted, isNo, questionAnsweredBy, withoutQuestions } from '../..
 import type { Request } from '../read/input.ts'
 import { heldUpText, leftOutText } from '../reply/waiting-text.ts'
 import { withWords } from './answering.ts'
-import { declineHeldCalls, dependsOn, hold, type Queued, releaseHeldCalls } from './held-calls.ts'
+import { declineHeldCalls, dependsOn, hold, type QueuedCall, releaseHeldCalls } from './held-calls.ts'
 import { withOneQuestion } from './one-question.ts'
-import { type Answered, type CallRequest, unlessBug, withLastLine, withNote } from './turn.ts'
+import { type CallRequest, type TurnResult, unlessBug, withLastLine, withNote } from './turn.ts'
 
 /** Refusals with these codes are questions for the asker, which the model can't answer either. */
 const FOR_THE_ASKER = /^(?:missing|which.*|ambiguous-time|no-incident|.*zone.*|not-known)$/
 
 /** Makes the call of a request that has been read already. */
-type Make = (request: Request, thread: Thread) => Promise<Answered>
+type Make = (request: Request, thread: Thread) => Promise<TurnResult>
 
 /**
  * Unpacks a button with several calls, so that it's answered like a message that was translated into them. The asker
@@ -36,12 +36,12 @@ export function unpackCalls(request: CallRequest): CallRequest {
 }
 
 /** Whether a subcommand refused one of the call's values, which the model may have written badly. */
-const isRepairable = ({ event: { code }, request }: Answered): boolean =>
+const isRepairable = ({ event: { code }, request }: TurnResult): boolean =>
   code !== undefined && !request?.ask && !FOR_THE_ASKER.test(code) && hasExample({ code })
 
-const isRefused = ({ event }: Answered): boolean => event.code !== undefined
+const isRefused = ({ event }: TurnResult): boolean => event.code !== undefined
 
-const isQuestion = (made: Answered): boolean =>
+const isQuestion = (made: TurnResult): boolean =>
   made.awaits !== undefined || (isRefused(made) && buttonsOf(made.outcome.reply).length > 0)
 
 /**
@@ -55,18 +55,18 @@ type Reason = (typeof REASONS)[number]
 interface Run {
   /** The context, with the thread as the calls so far have left it. */
   context: Context
-  readonly queue: Queued[]
-  readonly made: Answered[]
+  readonly queue: QueuedCall[]
+  readonly made: TurnResult[]
   /** The one call that asks back. */
-  question?: Answered
-  readonly notMade: Map<Queued, Reason>
+  question?: TurnResult
+  readonly notMade: Map<QueuedCall, Reason>
   /** The calls that aren't done, each with the reason why a call that depends on it has to wait. */
   readonly obstacles: { readonly call: Call; readonly reason: Reason }[]
   /** The thread's open questions that were dealt with. */
   readonly answered: OpenQuestion[]
 }
 
-function reasonToWait({ call, ask }: Queued, { made, obstacles, question, context }: Run): Reason | undefined {
+function reasonToWait({ call, ask }: QueuedCall, { made, obstacles, question, context }: Run): Reason | undefined {
   if (made.some(isInterrupted)) return 'failure'
   const reasons = obstacles.filter((each) => dependsOn(call, each.call, context)).map(({ reason }) => reason)
   return REASONS.find((reason) => reasons.includes(reason)) ?? (ask && question ? 'turn' : undefined)
@@ -83,13 +83,13 @@ async function checkNext({ queue, obstacles, context }: Run): Promise<void> {
   if (ordered) queue.splice(0, checked.length, ...ordered)
 }
 
-function putOff(candidate: Queued, reason: Reason, run: Run): void {
+function putOff(candidate: QueuedCall, reason: Reason, run: Run): void {
   run.notMade.set(candidate, reason)
   run.obstacles.push({ call: candidate.call, reason })
 }
 
 /** If a call deals with an open question, queues the calls that the question has held up. */
-function resumeAfter(made: Answered, run: Run): void {
+function resumeAfter(made: TurnResult, run: Run): void {
   const question = questionAnsweredBy(made, run.context)
   if (!question) return
   run.answered.push(question)
@@ -102,11 +102,11 @@ function resumeAfter(made: Answered, run: Run): void {
   const others = run.queue.filter(({ wasHeld }) => !wasHeld).map(({ call }) => call)
   run.queue.push(...releaseHeldCalls(question, others))
   // Slow calls come last, because the thread's next messages don't wait for them.
-  const takesLong = ({ call }: Queued): number => Number(findSubcommand(run.context.commands, call)?.waits ?? false)
+  const takesLong = ({ call }: QueuedCall): number => Number(findSubcommand(run.context.commands, call)?.waits ?? false)
   run.queue.sort((a, b) => takesLong(a) - takesLong(b))
 }
 
-function record(made: Answered, run: Run): void {
+function record(made: TurnResult, run: Run): void {
   resumeAfter(made, run)
   run.made.push(made)
   const asks = isQuestion(made) && !run.question
@@ -121,9 +121,9 @@ function record(made: Answered, run: Run): void {
  * Orders the replies for display, with refusals and then the question last, above their buttons. A reply that moves
  * behind a call that ran later loses its changes to any part of the thread that the later call changed too.
  */
-function inOrderShown({ made, question }: Run): Answered[] {
-  const rank = (each: Answered): number => (each === question ? 2 : Number(isRefused(each)))
-  const withoutOutdated = (each: Answered): Answered => {
+function inOrderShown({ made, question }: Run): TurnResult[] {
+  const rank = (each: TurnResult): number => (each === question ? 2 : Number(isRefused(each)))
+  const withoutOutdated = (each: TurnResult): TurnResult => {
     const overtaking = made.slice(made.indexOf(each) + 1).filter((later) => rank(later) < rank(each))
     const outdated = overtaking.flatMap(({ changes = {} }) => Object.keys(changes)).filter((part) => part !== 'undo')
     const changes = Object.entries(each.changes ?? {}).filter(([part]) => !outdated.includes(part))
@@ -136,12 +136,16 @@ function inOrderShown({ made, question }: Run): Answered[] {
  * Stores the waiting calls with the question, if the question can be answered in this thread. The reply names the
  * waiting calls, and any that are left out.
  */
-async function withCallsNotMade(shown: readonly Answered[], notMade: readonly Queued[], run: Run): Promise<Answered[]> {
+async function withCallsNotMade(
+  shown: readonly TurnResult[],
+  notMade: readonly QueuedCall[],
+  run: Run,
+): Promise<TurnResult[]> {
   const { context } = run
   const { asker, commands } = context
   const awaits = run.question?.awaits
   const asking = awaits && asker.conversation && !asker.readOnly && shown.find((each) => each.awaits === awaits)
-  const reasonOf = (each: Queued): Reason => run.notMade.get(each) ?? 'failure'
+  const reasonOf = (each: QueuedCall): Reason => run.notMade.get(each) ?? 'failure'
   const waiting = asking ? notMade.filter((each) => reasonOf(each) !== 'failure') : []
   const leftOut = notMade.filter((each) => !waiting.includes(each))
   const heldUp = await Promise.all(waiting.map((each) => hold(each, reasonOf(each) === 'answer', context)))
@@ -154,8 +158,8 @@ async function withCallsNotMade(shown: readonly Answered[], notMade: readonly Qu
 
 interface AllMade {
   /** `all` has every call that was made, and `shown` the replies to show, with a question back last. */
-  readonly all: readonly Answered[]
-  readonly shown: readonly Answered[]
+  readonly all: readonly TurnResult[]
+  readonly shown: readonly TurnResult[]
   /** The thread's open questions that the calls have dealt with. */
   readonly answered: readonly OpenQuestion[]
 }
@@ -164,7 +168,7 @@ interface AllMade {
  * Makes the calls that follow an input's first call. The model may repair one call that a subcommand refuses, and add an
  * answer in its own words.
  */
-export async function withOtherCalls(first: Answered, context: Context, make: Make): Promise<AllMade> {
+export async function withOtherCalls(first: TurnResult, context: Context, make: Make): Promise<AllMade> {
   const { request } = first
   if (!request) return { all: [first], shown: [first], answered: [] }
   const { act, message, readerContext, translation } = request
@@ -175,11 +179,11 @@ export async function withOtherCalls(first: Answered, context: Context, make: Ma
 
   // A held call is answered in the thread, where its message was. It doesn't get the current message, which says
   // nothing about it.
-  const makeCall = (candidate: Queued): Promise<Answered> => {
+  const makeCall = (candidate: QueuedCall): Promise<TurnResult> => {
     const source = candidate.wasHeld ? { act: 'answer' } : { act, message, readerContext, translation }
     return make(omitUndefined({ ...candidate, ...source }) as Request, run.context.thread)
   }
-  async function repaired(made: Answered, { call, wasHeld }: Queued): Promise<Answered> {
+  async function repaired(made: TurnResult, { call, wasHeld }: QueuedCall): Promise<TurnResult> {
     if (!repair || wasHeld || !isRepairable(made)) return made
     const better = await repair(call, (made.outcome.reply.answer as { message?: string }).message ?? '')
     repair = undefined
@@ -189,7 +193,7 @@ export async function withOtherCalls(first: Answered, context: Context, make: Ma
   record(await repaired(first, firstCandidate), run)
   while (queue.length > 0) {
     if (message) await checkNext(run)
-    const next = queue.shift() as Queued
+    const next = queue.shift() as QueuedCall
     const reason = reasonToWait(next, run)
     const made = reason ? undefined : await repaired(await makeCall(next), next)
     // A second question can be asked later, if its call changed nothing and isn't slow or costly to make again.
@@ -206,16 +210,16 @@ export async function withOtherCalls(first: Answered, context: Context, make: Ma
  * Adds a note on how the model read the words that our own parsers can't. A receipt needs no note, since it shows the
  * values.
  */
-export function withReadings(answered: Answered, all: readonly Answered[]): Answered {
+export function withReadings(answered: TurnResult, all: readonly TurnResult[]): TurnResult {
   // A window isn't part of a review's record, so a receipt may not show it.
-  const showsValues = ({ request, whole }: Answered): boolean =>
+  const showsValues = ({ request, whole }: TurnResult): boolean =>
     !!whole?.receipts && !!whole.changed && request?.call.raw.window === undefined
   const readings = new Set(all.flatMap((each) => (showsValues(each) ? [] : (each.request?.readings ?? []))))
   return readings.size > 0 ? withNote(answered, [...readings].join(' ')) : answered
 }
 
 /** The thread's last two calls, which the next request to the model needs for a follow-up. */
-export function lastCalls(all: readonly Answered[], context: Context): Thread {
+export function lastCalls(all: readonly TurnResult[], context: Context): Thread {
   const calls = all.flatMap(({ request, event }) => {
     const line = request && context.model?.remember(request.call, context)
     return line ? `${line}${event.code ? ' (not done: Nines asked back)' : ''}` : []

@@ -7,7 +7,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { digestOf, overwriteBy } from '../../../declarations/overwrite.ts'
 import { confirmation } from '../../../declarations/refusal.ts'
 import type { Block, Button } from '../../../declarations/reply.ts'
-import { type Answered, type Turn, unlessBug } from './turn.ts'
+import { type Turn, type TurnResult, unlessBug } from './turn.ts'
 
 /** Throws a Refusal that asks again, unless the button was shown for just what it would overwrite now. */
 export async function askIfStale({ call, digest }: CallPress, context: Context): Promise<void> {
@@ -19,7 +19,7 @@ export async function askIfStale({ call, digest }: CallPress, context: Context):
 }
 
 /** Adds the digests to a reply's buttons. If the store fails, a button gets none, and so asks again. */
-export async function withDigests(answered: Answered, { context, buttons }: Turn): Promise<Answered> {
+export async function withDigests(answered: TurnResult, { context, buttons }: Turn): Promise<TurnResult> {
   const { outcome, changes } = answered
   const { blocks } = outcome.reply
   const after = { ...context, thread: { ...context.thread, ...changes } }

@@ -51,7 +51,7 @@ export interface Turn {
 }
 
 /** The result of an input, and its event for the log. */
-export interface Answered {
+export interface TurnResult {
   readonly outcome: Outcome
   readonly event: Event
   /** The reply before it was shortened. */
@@ -84,13 +84,13 @@ export interface Answered {
 
 export type CallRequest = Extract<Request, { call: Call }>
 
-export function takeBack(sharer: string, asker: Asker): Answered {
+export function takeBack(sharer: string, asker: Asker): TurnResult {
   if (sharer !== asker.person) throw new Refusal('not-yours', 'Only the person who shared this can take it back.')
   const reply: Reply = { blocks: [], answer: { type: 'retracted' } }
   return { outcome: { to: 'place', act: 'retract', reply }, event: { outcome: 'retract' } }
 }
 
-export async function openNumbers(call: Call, { input, context, buttons }: Turn): Promise<Answered> {
+export async function openNumbers(call: Call, { input, context, buttons }: Turn): Promise<TurnResult> {
   const reply = await buttons.keep(await numbersForm(call, context, buttons))
   return {
     outcome: privateOutcome(input, reply),
@@ -182,7 +182,7 @@ const asksToWrite = ({ answer, awaits }: Reply, { commands }: Context): boolean 
   (awaits?.kind !== 'confirm' || findSubcommand(commands, awaits.call)?.changes === true)
 
 /** Makes a call and prepares its reply. Throws a Refusal or an error of the store if the call can't be made. */
-export async function runCall(request: CallRequest, turn: Turn): Promise<Answered> {
+export async function runCall(request: CallRequest, turn: Turn): Promise<TurnResult> {
   const { input, context, buttons } = turn
   const { asker } = context
   const { act, call } = request
@@ -218,13 +218,13 @@ export async function runCall(request: CallRequest, turn: Turn): Promise<Answere
   }
 }
 
-export const withNote = ({ outcome, ...answered }: Answered, note: string): Answered => ({
+export const withNote = ({ outcome, ...answered }: TurnResult, note: string): TurnResult => ({
   ...answered,
   outcome: { ...outcome, reply: withLine(outcome.reply, note) },
 })
 
 /** Adds sentences as the last line above a reply's buttons. */
-export function withLastLine(answered: Answered, ...sentences: readonly Maybe<string>[]): Answered {
+export function withLastLine(answered: TurnResult, ...sentences: readonly Maybe<string>[]): TurnResult {
   const line = compact(sentences).join(' ')
   if (line === '') return answered
   const { outcome } = answered
@@ -241,7 +241,7 @@ const HINT =
   'In a review I can always read a pasted timeline, and a line with a label such as “cause:”, “fix:”, “lesson:” or “action:”. The buttons on the card do the rest.'
 
 /** Without a language model, the first message in a review that isn't understood gets a hint on what always works. */
-export function withHint(answered: Answered, thread: Thread): Answered {
+export function withHint(answered: TurnResult, thread: Thread): TurnResult {
   const { request, changes } = answered
   const isUnread = request?.message !== undefined && UNREAD.includes(request.call.form)
   if (!isUnread || !isReview(thread) || thread.isHinted) return answered
@@ -249,7 +249,7 @@ export function withHint(answered: Answered, thread: Thread): Answered {
 }
 
 /** Adds a note that the thread couldn't be loaded, because a follow-up may have been taken for a whole question. */
-export const withoutThread = (answered: Answered): Answered =>
+export const withoutThread = (answered: TurnResult): TurnResult =>
   answered.event.code === 'not-now'
     ? answered
     : withNote(answered, "I couldn't load this thread, so I only used your last message.")
@@ -258,7 +258,7 @@ export const withoutThread = (answered: Answered): Answered =>
  * Warns that a new review may be lost after its thread couldn't be saved. A review that isn't logged is only found
  * through its thread.
  */
-export function withUnsavedWarning(answered: Answered, before: Thread, { subject }: Thread): Answered {
+export function withUnsavedWarning(answered: TurnResult, before: Thread, { subject }: Thread): TurnResult {
   const isNew = subject?.review !== undefined && subject.review !== before.subject?.review
   const isLogged = subject?.incidents[0] !== undefined && subject.told.length === 0
   if (!answered.writes || !isNew || isLogged) return answered
@@ -269,14 +269,14 @@ export function withUnsavedWarning(answered: Answered, before: Thread, { subject
  * Whether a turn is only a private look at something, such as "Show the working" under an old answer. Such a turn
  * mustn't take the thread back to that answer.
  */
-export function isAside({ outcome, writes }: Answered, input: Input, asker: Asker, before: Thread): boolean {
+export function isAside({ outcome, writes }: TurnResult, input: Input, asker: Asker, before: Thread): boolean {
   if (outcome.reply.answer.type === 'numbers-form') return true
   const isPressed = 'press' in input || 'fill' in input
   return isPressed && outcome.to === 'asker' && !asker.direct && !writes && before.question !== undefined
 }
 
 /** Returns the changes that the thread stores after a turn, apart from its list of open questions and offers. */
-export function keptByThread(answered: Answered, input: Input, asker: Asker, before: Thread): Thread {
+export function keptByThread(answered: TurnResult, input: Input, asker: Asker, before: Thread): Thread {
   const { outcome, changes = {}, calculates } = answered
   const { type } = outcome.reply.answer
   if (isAside(answered, input, asker, before)) {

@@ -9,7 +9,7 @@ import { audienceOf, mayRead } from '../../../store/audience.ts'
 import { FIELDS } from '../../../values/review/kinds.ts'
 import { placeOf } from '../../../values/slo-names.ts'
 import { isAnswerTo } from '../../thread/answered-question.ts'
-import { type Answered, type Turn, withLastLine } from './turn.ts'
+import { type Turn, type TurnResult, withLastLine } from './turn.ts'
 
 /** These subcommands are meant to give the thread another review. */
 const CHANGE_THE_REVIEW = ['start-over', 'bring-back', 'go-back', 'paste']
@@ -18,8 +18,8 @@ const CHANGE_THE_REVIEW = ['start-over', 'bring-back', 'go-back', 'paste']
 export async function stayingWithReview(
   call: Call,
   turn: Turn,
-  make: (turn: Turn) => Promise<Answered>,
-): Promise<Answered> {
+  make: (turn: Turn) => Promise<TurnResult>,
+): Promise<TurnResult> {
   const { input, context } = turn
   const { review, incidents = [], told = [] } = context.thread.subject ?? {}
   const isUnlogged = review !== undefined && (incidents.length === 0 || told.length > 0)
@@ -35,11 +35,11 @@ export async function stayingWithReview(
   return leaves(review, answered) ? { ...answered, changes: { undo: answered.changes?.undo } } : answered
 }
 
-const leaves = (review: string, { changes = {} }: Answered): boolean =>
+const leaves = (review: string, { changes = {} }: TurnResult): boolean =>
   'subject' in changes && changes.subject?.review !== review
 
 /** If a turn takes the thread away from lines that aren't logged, adds a sentence on that and a button that leads back. */
-export async function withWayBack(answered: Answered, { context, lookups, buttons }: Turn): Promise<Answered> {
+export async function withWayBack(answered: TurnResult, { context, lookups, buttons }: Turn): Promise<TurnResult> {
   const { asker, thread } = context
   if (!thread.subject) return answered
   const { told, saved, toldOfOthers, round, review, ...scope } = thread.subject

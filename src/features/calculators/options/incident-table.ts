@@ -5,7 +5,7 @@ import { quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts
 import { matchesOf } from '../../../values/scan/patterns.ts'
 import { findZoneName, isDayFirst, readLengths, readTimestamp } from '../../../values/table/cells.ts'
 import { type Column, hasTimes as hasStartAndEnd, recogniseColumn, withRole } from '../../../values/table/columns.ts'
-import { Doubt } from '../../../values/table/problems.ts'
+import { ImportQuestion } from '../../../values/table/problems.ts'
 import { readTable, type Table } from '../../../values/table/table.ts'
 import {
   HEADING,
@@ -65,7 +65,7 @@ function dateOrder(cells: readonly string[]): boolean | undefined {
   try {
     return isDayFirst(cells)
   } catch (error) {
-    if (error instanceof Doubt) return undefined
+    if (error instanceof ImportQuestion) return undefined
     throw error
   }
 }

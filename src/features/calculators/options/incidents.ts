@@ -9,7 +9,7 @@ import { HUNDRED_YEARS } from '../../../values/amount.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { leftOver } from '../../../values/left-over.ts'
 import { JOINS } from '../../../values/outage/build.ts'
-import { exactSeconds, type Listed, listIn, timesOf, WORDS } from '../../../values/outage/list.ts'
+import { exactSeconds, type ListedOutage, listIn, timesOf, WORDS } from '../../../values/outage/list.ts'
 import { outageQuantitiesIn } from '../../../values/outage/quantities.ts'
 import { doubtText } from '../../../values/outage/report.ts'
 import { takesOff } from '../../../values/outage/roles.ts'
@@ -154,7 +154,7 @@ function itemsIn(given: string): Spot[] {
 }
 
 /** What is asked about one item is offered with all the others. */
-function readItem(item: Spot, text: string, clock: Clock): readonly Listed[] {
+function readItem(item: Spot, text: string, clock: Clock): readonly ListedOutage[] {
   try {
     const outages = listIn(item.text, clock)
     if (outages.length === 0) throw refusal(`${quoted(item.text)} isn't a length of time.`)

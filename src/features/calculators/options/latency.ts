@@ -2,7 +2,7 @@
 //
 // Among samples, "120,340,95" is three values and "1.2s 800ms" is two. A threshold or target needs a word or sign to stand out from them.
 
-import type { Passage, Spot, ValueKind } from '../../../declarations/option.ts'
+import type { Spot, ValueKind, ValueSource } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { compare, complement, decimal, mul, neg, type Ratio, ratio, sum } from '../../../math/rational.ts'
 import { duration, share } from '../../../values/amount.ts'
@@ -89,7 +89,7 @@ export const threshold: ValueKind<Ratio> = {
     BARE.test(text.trim())
       ? mul(bareThreshold.read(`${text.trim()}s`, context), ratio(1, 1000))
       : bareThreshold.read(text, context),
-  spot(passage: Passage): Spot[] {
+  spot(passage: ValueSource): Spot[] {
     const times = passage.quantities.filter(({ kind }) => kind === 'duration' || kind === 'number')
     const known = times.find((each) => thresholdLabel(passage, each))
     if (known) return [known]
@@ -107,7 +107,7 @@ const targetLabel = labelMatcher({ before: 'target|slo|objective|goal' })
 
 export const writtenTarget: ValueKind<Target> = {
   ...target,
-  spot: (passage: Passage) =>
+  spot: (passage: ValueSource) =>
     target.spot?.({
       ...passage,
       quantities: passage.quantities.filter(

@@ -1,7 +1,7 @@
 // Parses the inputs of the scaling calculators: coefficients, speed-ups ("10x") and headroom ("20% headroom", "run them at 80%").
 // In a sentence a coefficient needs its name, because any number could be one.
 
-import type { Passage, Spot, ValueKind } from '../../../declarations/option.ts'
+import type { Spot, ValueKind, ValueSource } from '../../../declarations/option.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { compare, complement, type Ratio, ratio, toFixed, ZERO } from '../../../math/rational.ts'
 import { type AmountSpec, amount, real, share } from '../../../values/amount.ts'
@@ -31,7 +31,7 @@ export const speedUpKind: ValueKind<Ratio> = {
   ...plain,
   expects: 'a speed-up such as 10x',
   read: (text, context) => plain.read(text.trim().replace(/\s?(?:[x×]|times|-?fold)$/i, ''), context),
-  spot: ({ text, quantities }: Passage): Spot[] =>
+  spot: ({ text, quantities }: ValueSource): Spot[] =>
     quantities
       .flatMap(({ kind, from, to }) => {
         const end = to + (TIMES.exec(text.slice(to))?.[0].length ?? 0)

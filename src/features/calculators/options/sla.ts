@@ -1,7 +1,7 @@
 // Parses the terms of an SLA: the billing period, credit tiers ("99.9:10 99:25"), credit steps ("5% per 30 minutes") and the bill.
 // A billing month is a calendar month or 28 to 31 days. Shorter durations beside it are downtime.
 
-import type { Passage, Spot, ValueKind } from '../../../declarations/option.ts'
+import type { Spot, ValueKind, ValueSource } from '../../../declarations/option.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import type { Quantity } from '../../../declarations/values.ts'
 import type { Tier } from '../../../math/error-budget.ts'
@@ -89,7 +89,7 @@ export const tiers: ValueKind<Tiers> = {
       return refuse('Each tier needs an availability and a credit, both above 0% and at most 100%.')
     return { list }
   },
-  spot({ text, quantities }: Passage): Spot[] {
+  spot({ text, quantities }: ValueSource): Spot[] {
     const said = spoken(quantities)
     return said.length > 0 ? said : spotOfMatch(ALL.exec(text) ?? NAMED.exec(text))
   },
@@ -134,7 +134,7 @@ export const creditSteps: ValueKind<CreditSteps> = {
   example: EXAMPLE,
   early: true,
   likely: ['5% per 30m', '1% per 1h'],
-  spot({ text }: Passage): Spot[] {
+  spot({ text }: ValueSource): Spot[] {
     const found = SAID.exec(text)
     const said = found && found[0] + (CAP.exec(text.slice(found.index + found[0].length))?.[0] ?? '')
     return found && said ? [{ from: found.index, to: found.index + said.length, text: said }] : []

@@ -3,14 +3,14 @@
 import { isShort, unmarkedText } from '../../../content/entry.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
 import { words } from '../../../values/scan/words.ts'
-import { type Candidate, nameStems } from '../candidates.ts'
+import { type EntryCandidate, nameStems } from '../candidates.ts'
 import type { NameInText } from '../mentions.ts'
 import { passagesAbout } from '../pairs.ts'
 import type { Passage, Section } from '../passages.ts'
 import { parseQuestion, stemsOf } from '../question.ts'
 import { adjacentPairs, type Query } from './query.ts'
 
-export interface Match extends Candidate {
+export interface Match extends EntryCandidate {
   readonly passages: readonly Passage[]
   /** The query has one of its names. */
   readonly isNamed: boolean
@@ -53,7 +53,7 @@ export const stemsOfPassage = cachePerObject((passage: Passage) => {
   }
 })
 
-export function matchCandidate(query: Query, candidate: Candidate): Match {
+export function matchCandidate(query: Query, candidate: EntryCandidate): Match {
   const { library, stems, subject } = query
   const { entries, by, hasRival } = candidate
   const passages = passagesAbout(entries, library)

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { omitUndefined } from '../../../declarations/question.ts'
-import { type Candidate, candidatesFor, type Inquiry } from '../candidates.ts'
+import { candidatesFor, type EntryCandidate, type Inquiry } from '../candidates.ts'
 import type { Library } from '../library.ts'
 import type { Passage } from '../passages.ts'
 import { entryEvidence } from './entry-evidence.ts'
@@ -14,9 +14,9 @@ import { type Evidence, WEIGHTS } from './weights.ts'
 const NO_EVIDENCE = Object.fromEntries(Object.keys(WEIGHTS).map((name) => [name, 0])) as Evidence
 
 /** A class, because V8 is slow to make an object literal that has a getter, and a query ranks hundreds of passages. */
-export class Ranked {
+export class RankedPassage {
   readonly passage: Passage
-  readonly by: Candidate['by']
+  readonly by: EntryCandidate['by']
   readonly score: number
   /** The query says nothing beyond the entry's name and an aspect. */
   readonly isBare: boolean
@@ -24,7 +24,7 @@ export class Ranked {
   #evidence: Evidence | undefined
 
   constructor(
-    { passage, by, isBare }: Pick<Ranked, 'passage' | 'by' | 'isBare'>,
+    { passage, by, isBare }: Pick<RankedPassage, 'passage' | 'by' | 'isBare'>,
     score: number,
     groups: readonly Partial<Evidence>[],
   ) {
@@ -41,8 +41,8 @@ export class Ranked {
     return this.#evidence
   }
 
-  withScore(score: number): Ranked {
-    return new Ranked(this, score, this.#groups)
+  withScore(score: number): RankedPassage {
+    return new RankedPassage(this, score, this.#groups)
   }
 }
 
@@ -52,24 +52,27 @@ function weightedScore(evidence: Partial<Evidence>): number {
   return sum
 }
 
-function rankCandidate(query: Query, candidate: Candidate): Ranked[] {
+function rankCandidate(query: Query, candidate: EntryCandidate): RankedPassage[] {
   const match = matchCandidate(query, candidate)
   const ofEntry = entryEvidence(query, match)
   const entryScore = weightedScore(ofEntry)
-  return match.passages.flatMap((passage): Ranked | [] => {
+  return match.passages.flatMap((passage): RankedPassage | [] => {
     const groups = passageEvidence(query, match, passage)
     if (!groups) return []
     // Of two that fit as well, the earlier one wins.
     const score = groups.reduce((sum, group) => sum + weightedScore(group), entryScore) - passage.place / 100
-    return new Ranked({ passage, by: candidate.by, isBare: match.beyondName.length === 0 }, score, [ofEntry, ...groups])
+    return new RankedPassage({ passage, by: candidate.by, isBare: match.beyondName.length === 0 }, score, [
+      ofEntry,
+      ...groups,
+    ])
   })
 }
 
 /** The reader asks about a message twice, and the answer once more. */
-const lastRanked = new WeakMap<Library, { readonly inquiry: Inquiry; readonly ranked: readonly Ranked[] }>()
+const lastRanked = new WeakMap<Library, { readonly inquiry: Inquiry; readonly ranked: readonly RankedPassage[] }>()
 
 /** Best first. */
-export function rankPassages(inquiry: Inquiry, library: Library): readonly Ranked[] {
+export function rankPassages(inquiry: Inquiry, library: Library): readonly RankedPassage[] {
   const last = lastRanked.get(library)
   if (last && isDeepStrictEqual(omitUndefined(last.inquiry), omitUndefined(inquiry))) return last.ranked
   const query = describeQuery(inquiry.question, library)

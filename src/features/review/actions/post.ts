@@ -1,6 +1,6 @@
 // Posts by the bot's own clock into a review's thread: where that is, and buttons that work without a reply around them.
 
-import type { Posted, Poster } from '../../../declarations/adapter.ts'
+import type { Poster, PostOutcome } from '../../../declarations/adapter.ts'
 import { type CallPress, encodePress, encodeStored } from '../../../declarations/buttons.ts'
 import { sloCall } from '../../../declarations/call.ts'
 import type { Reply } from '../../../declarations/reply.ts'
@@ -9,13 +9,13 @@ import type { Ms, ReviewCard, ReviewLine } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 
 /** Where a reminder goes. Without `call`, the reminder gets no buttons, because they couldn't find the review. */
-export type Target = Pick<ReviewCard, 'room' | 'thread' | 'zone' | 'at'> & { readonly call?: string }
+export type ReminderDestination = Pick<ReviewCard, 'room' | 'thread' | 'zone' | 'at'> & { readonly call?: string }
 
 /**
  * A reminder goes to the thread of its review's card. If there's no card, as for an incident that was edited from another thread, it goes
  * to the channel.
  */
-export async function findDestination(line: ReviewLine, store: Store): Promise<Target> {
+export async function findDestination(line: ReviewLine, store: Store): Promise<ReminderDestination> {
   const { workspace, place, review, incidentPlace, incident, privateTo: thread = null, setBy } = line
   const incidents = incidentPlace && incident ? [{ place: incidentPlace, number: incident }] : []
   const cards = await store.reviewCards.named(workspace, cardNames({ review, incidents }))
@@ -37,11 +37,11 @@ export async function tokenFor(press: CallPress, workspace: string, store: Store
 /** Posts about a line where that line may be read. */
 export async function postInThread(
   { workspace, place, privateTo }: ReviewLine,
-  { room, thread }: Target,
+  { room, thread }: ReminderDestination,
   reply: Reply,
   key: string,
   poster: Poster,
-): Promise<Posted> {
+): Promise<PostOutcome> {
   const post = (where: string) =>
     poster.post(workspace, place, reply, key, { thread: where, conversation: thread ?? '' })
   const posted = await post(room)

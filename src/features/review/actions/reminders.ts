@@ -21,7 +21,7 @@ import { withStore } from '../../slo/command-context.ts'
 import type { lineFields, linesAnswer } from '../record/json.ts'
 import { oneOf } from '../record/options.ts'
 import { lineValues } from '../record/overwritten.ts'
-import { findDestination, postInThread, type Target, tokenFor } from './post.ts'
+import { findDestination, postInThread, type ReminderDestination, tokenFor } from './post.ts'
 
 const MORNING = '09:00'
 /** After an outage of the bot, a reminder may be this many days late. */
@@ -29,7 +29,13 @@ const LATEST_DAYS = 3
 /** No reminder goes out for this long after an action was written, because people still remember it. */
 const QUIET_MS = 3_600_000
 
-async function remind(action: ReviewLine, card: Target, store: Store, poster: Poster, now: Temporal.Instant) {
+async function remind(
+  action: ReviewLine,
+  card: ReminderDestination,
+  store: Store,
+  poster: Poster,
+  now: Temporal.Instant,
+) {
   const { workspace, place, id, number } = action
   const [owner, due] = [action.owner ?? '', action.due ?? '']
   const person = personOf(owner)

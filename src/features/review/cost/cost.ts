@@ -23,14 +23,14 @@ import {
   periodAt,
   type SloPeriod,
   targetAsRatio,
-  type Unmeasured,
+  type UnmeasuredStatus,
   windowAsTyped,
 } from '../../slo/ledger.ts'
 import { inDays, readWindow } from '../../slo/set.ts'
 import { affectedService, hasSeveralServices, type Review, type ReviewedIncident } from '../record/review.ts'
 
 /** For each SLO and window, the earliest window first. Empty if no target is known. */
-export type Costs = readonly ((Cost | Unmeasured) & OfService)[]
+export type Costs = readonly ((Cost | UnmeasuredStatus) & OfService)[]
 
 export interface OfService {
   /** Its review has other services too, so it's always named. */
@@ -38,7 +38,7 @@ export interface OfService {
 }
 
 /** Another target in percent, and another period as people type it. */
-export interface Asked {
+export interface RequestedObjective {
   readonly target?: string | undefined
   readonly period?: string | undefined
 }
@@ -76,7 +76,7 @@ const reachesOutside = (review: Review, { from, to }: Period): boolean =>
 
 /** The target and window that were asked for. "28d" or "month" is the window that the incident is in, and any other period has fixed dates. */
 async function objectiveAsked(
-  { target, period }: Asked,
+  { target, period }: RequestedObjective,
   slo: SloRow,
   review: Review,
   context: Context,
@@ -94,7 +94,7 @@ async function objectiveAsked(
 export function inStatedPeriod<T extends Incident>(
   incident: T,
   review: Review,
-  asked: Asked,
+  asked: RequestedObjective,
   window: OtherObjective['window'],
 ): T {
   const { number, clocked, startsAt, endsAt } = incident
@@ -105,7 +105,7 @@ export function inStatedPeriod<T extends Incident>(
   return { ...incident, startsAt: window.from, endsAt: window.from + endsAt - startsAt }
 }
 
-export async function costsOfReview(review: Review, context: Context, asked: Asked = {}): Promise<Costs> {
+export async function costsOfReview(review: Review, context: Context, asked: RequestedObjective = {}): Promise<Costs> {
   const incidents = review.incidents.flatMap((incident) => {
     const slo = sloOfIncident(review, incident, asked.target)
     return slo ? { slo, incident } : []
@@ -126,7 +126,7 @@ export async function storedToday(
   slo: SloRow,
   review: Review,
   context: Context,
-  asked: Asked = {},
+  asked: RequestedObjective = {},
 ): Promise<BudgetStatus> {
   const { clock } = review
   const { window = slo.window } = await objectiveAsked(asked, slo, review, context)
@@ -138,7 +138,7 @@ export async function storedToday(
 export async function budgetToday(
   review: Review,
   context: Context,
-  asked: Asked = {},
+  asked: RequestedObjective = {},
 ): Promise<BudgetStatus | undefined> {
   const slo = sloOfIncident(review, undefined, asked.target)
   if (!slo) return undefined
@@ -220,7 +220,7 @@ export const costAnswers = (costs: Costs): z.infer<typeof costFields>[] => known
  */
 export function budgetLeftCall(
   { slo, subject }: Review,
-  more: Asked & { readonly deploy?: string; readonly recovery?: string } = {},
+  more: RequestedObjective & { readonly deploy?: string; readonly recovery?: string } = {},
 ): Call | undefined {
   const outages = printOutages(subject.told)
   if (slo) return sloCall('would', { name: slo.name, outages, apart: 'yes', ...more })

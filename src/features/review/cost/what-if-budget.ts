@@ -18,10 +18,10 @@ import { loadStatusOver, withVerdict, worstFirst } from '../../slo/remaining.ts'
 import { leftText, statusLine, statusReply } from '../../slo/status.ts'
 import { type Supposition, supposedStatus, supposedText } from '../../slo/suppose.ts'
 import { type Review, type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
-import { type Asked, costsOfReview, inStatedPeriod, isOfToday, storedToday } from './cost.ts'
+import { costsOfReview, inStatedPeriod, isOfToday, type RequestedObjective, storedToday } from './cost.ts'
 import { pastWindowText, windowText } from './cost-text.ts'
 
-export interface WhatIf extends Asked, Pick<Supposition, 'extra' | 'isImagined' | 'changed'> {
+export interface WhatIf extends RequestedObjective, Pick<Supposition, 'extra' | 'isImagined' | 'changed'> {
   /**
    * The real and imagined incidents whose windows the what-if is about. Empty if the what-if is about today's window.
    */
@@ -31,14 +31,14 @@ export interface WhatIf extends Asked, Pick<Supposition, 'extra' | 'isImagined' 
 }
 
 /** What a what-if comes to in one window. */
-export interface Outcome {
+export interface WhatIfOutcome {
   readonly supposition: Supposition
   readonly status: SloStatus
   /** The seconds of budget that it spends less than what really happened. */
   readonly saved: Ratio
 }
 
-export type Outcomes = readonly [Outcome, ...Outcome[]]
+export type Outcomes = readonly [WhatIfOutcome, ...WhatIfOutcome[]]
 
 /** The windows that the what-if is about, with only their logged incidents. */
 async function loadWindows(slo: SloRow, { concerned, period }: WhatIf, review: Review, context: Context) {
@@ -62,7 +62,7 @@ export async function loadOutcomes(slo: SloRow, whatIf: WhatIf, review: Review, 
     const [actual, status] = [statusWithIncidents(real, happened), supposedStatus(supposition)]
     return { ...actual, supposition, status, saved: sub(actual.spent, status.spent) }
   })
-  return worstFirst(outcomes) as readonly Outcome[] as Outcomes
+  return worstFirst(outcomes) as readonly WhatIfOutcome[] as Outcomes
 }
 
 /** The sentences that close a what-if: what it would have saved, and the balances in its other windows. */

@@ -16,7 +16,7 @@ import { threadAboutReview } from '../record/thread.ts'
 import { buildTimesAnswer } from '../timeline/times.ts'
 
 /** A reply that has buttons but no text yet, and the budget balances to show with the confirmation of a change. */
-export interface Figures extends Pick<Receipt, 'balances'> {
+export interface ReplyWithBalances extends Pick<Receipt, 'balances'> {
   readonly reply: Reply
 }
 
@@ -34,7 +34,7 @@ export async function balancesAndButtons(
   undo: Call | undefined,
   context: Context,
   names = byService(review).map(({ name }) => name),
-): Promise<Figures> {
+): Promise<ReplyWithBalances> {
   const row = [undo && context.button('Undo', undo), logButton(review, context)]
   const reply = {
     public: true,

@@ -4,7 +4,7 @@
 
 import { type Call, type Choice, withArguments } from '../../../declarations/call.ts'
 import { optional, type ValueKind } from '../../../declarations/option.ts'
-import type { Change } from '../../../declarations/outage.ts'
+import type { OutageChange } from '../../../declarations/outage.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import { quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -52,7 +52,7 @@ export const TIME_OPTIONS = ['when', 'start', 'detected', 'end', 'length', 'phas
 const ALL = 'all'
 
 /** Works out how the values change an incident or one of its phases. */
-export function incidentChange(values: NewValues, incident: Incident, clock: Clock): Change {
+export function incidentChange(values: NewValues, incident: Incident, clock: Clock): OutageChange {
   const { startsAt, endsAt, clocked } = incident
   const now = clock.now.epochMilliseconds
   const read = (option: 'start' | 'end', old: Ms): string | undefined => {

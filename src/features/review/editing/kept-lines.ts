@@ -12,7 +12,7 @@ import { actionDetails, actionText } from '../../../replies/action-text.ts'
 import { listOrFile } from '../../../replies/blocks.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { CAUSES, KINDS, type LineKind, lineTitle } from '../../../values/review/kinds.ts'
-import type { Change } from '../record/changes.ts'
+import type { ReviewChange } from '../record/changes.ts'
 import { POINTER, pointedReview, pointerTo } from '../record/find.ts'
 import { timeBeside } from '../record/instants.ts'
 import { fieldsOfLine, type linesAnswer } from '../record/json.ts'
@@ -79,7 +79,7 @@ const titleOf = ({ kind, number }: ReviewLine): string => (kind === 'action' ? `
  * Sums up the changes to lines, such as "Kept the cause and action 1 (Mia, due Fri 27 Nov)." For an edited or dropped
  * line, the text also says what was there before.
  */
-export function linesText(changes: readonly Change[], before: Snapshot, after: Snapshot): string {
+export function linesText(changes: readonly ReviewChange[], before: Snapshot, after: Snapshot): string {
   const added = changes.flatMap(({ isNew, line }) => (isNew && line) || [])
   const names = [...Map.groupBy(added, ({ kind }) => kind)].flatMap((kind) => namesOfKind(...kind, before, after))
   const changed = changes.filter(({ topic, isNew }) => topic === 'line' && !isNew)
@@ -100,7 +100,7 @@ export function linesText(changes: readonly Change[], before: Snapshot, after: S
 
 /** Builds the Show lines button. Returns undefined if the reply already spells out every new or edited line. */
 export function showLinesButton(
-  changes: readonly Change[],
+  changes: readonly ReviewChange[],
   after: Snapshot,
   { button }: Pick<Context, 'button'>,
 ): Button | undefined {

@@ -18,7 +18,7 @@ import { incidentLength } from '../../slo/ledger.ts'
 import { isAlike, readIncidents } from '../../slo/log-incident.ts'
 import { checkFailed } from '../../slo/traffic.ts'
 import { loadReview } from '../record/load.ts'
-import { addToLedger, type Entry, type Moved } from '../record/move.ts'
+import { addToLedger, type LedgerEntry, type LoggingResult } from '../record/move.ts'
 import {
   affectedService,
   byService,
@@ -74,7 +74,7 @@ function movableIncidents(review: Review | undefined, slo: SloRow): ReviewedInci
 }
 
 /** Builds the entries to log. A call has only times and shares, so the details come from the review's matching incident. */
-function ledgerEntries({ slo, words }: SloTimes, values: Raw, review: Review | undefined, clock: Clock): Entry[] {
+function ledgerEntries({ slo, words }: SloTimes, values: Raw, review: Review | undefined, clock: Clock): LedgerEntry[] {
   const { name, when, phases, note = '', after, joins, ...others } = values
   let unmatched = movableIncidents(review, slo)
   return readIncidents(words, phases !== undefined, others, clock).map(({ reported, ...incident }) => {
@@ -95,17 +95,17 @@ const isWithinADay = (a: Incident, b: Incident): boolean =>
  * Decides whether logged incidents join the thread's review. They do if the review already has them, or if they're on
  * its SLO and either within a day of it or marked with `joins`. Otherwise they're only background.
  */
-function belongToReview(review: Review | undefined, entries: readonly Entry[], joins: boolean): boolean {
+function belongToReview(review: Review | undefined, entries: readonly LedgerEntry[], joins: boolean): boolean {
   if (!review?.incidents[0] || entries.some(({ was }) => was)) return true
-  const { name } = (entries[0] as Entry).slo
+  const { name } = (entries[0] as LedgerEntry).slo
   const isItsSlo = (review.subject.slo ?? name) === name || byService(review).some((service) => service.name === name)
   const isNear = review.incidents.some((known) => entries.some(({ incident }) => isWithinADay(known, incident)))
   return isItsSlo && (joins || isNear)
 }
 
-function subjectWith(logged: readonly Entry[], before: Subject, review: Review | undefined): Subject {
+function subjectWith(logged: readonly LedgerEntry[], before: Subject, review: Review | undefined): Subject {
   const isSeveral = review && hasSeveralServices(review)
-  const { name } = isSeveral ? affectedService(review) : (logged[0] as Entry).slo
+  const { name } = isSeveral ? affectedService(review) : (logged[0] as LedgerEntry).slo
   const firstServiceIncidents = review?.incidents.filter(({ service }) => !service) ?? []
   const added = logged.flatMap(({ slo, incident }) => (slo.name === name ? incident : []))
   const incidents = [...new Set([...firstServiceIncidents, ...added].flatMap(({ number }) => number || []))]
@@ -151,7 +151,7 @@ export async function logIncident(values: Raw, context: Context): Promise<Reply>
   const after = values.after === undefined ? (wasTimed ? 0 : undefined) : Number(values.after)
   // A thread that has only calculated a budget has no stored review, so there are no rows to move.
   const review = belongs && before.review ? existingReview : undefined
-  const subjectAfter = (logged: readonly Entry[]): Subject =>
+  const subjectAfter = (logged: readonly LedgerEntry[]): Subject =>
     belongs ? subjectWith(logged, before, existingReview) : before
   const moved = await addToLedger({ entries, after, zone: clock.zone, review, subjectAfter }, context)
 
@@ -185,7 +185,7 @@ export async function logIncident(values: Raw, context: Context): Promise<Reply>
 }
 
 /** Returns the record with each newly logged incident in place of its unlogged version. */
-function recordAfter(before: Snapshot, { logged }: Moved): Snapshot {
+function recordAfter(before: Snapshot, { logged }: LoggingResult): Snapshot {
   const slo = hasSeveralServices(before) ? before.slo : logged[0]?.slo
   const added = logged.map((entry): ReviewedIncident => {
     const was = before.incidents.find(({ id }) => id === entry.was)

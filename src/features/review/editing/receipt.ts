@@ -9,13 +9,13 @@ import { incidentWords, isFullOutage } from '../../slo/incident.ts'
 import { dayText, timeText } from '../../slo/incident-time.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
 import {
-  type Change,
   changesBetween,
   detectionText,
   differenceText,
   type IncidentPair,
   pairedIncidents,
   phaseText,
+  type ReviewChange,
 } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
 import { timeBeside } from '../record/instants.ts'
@@ -164,7 +164,11 @@ function lacksTarget({ before, after }: Receipt): boolean {
 }
 
 /** What else has changed: details such as the severity, and lines. */
-function detailsText({ before, after, isDetour }: Receipt, changes: readonly Change[], hasFigures: boolean): string {
+function detailsText(
+  { before, after, isDetour }: Receipt,
+  changes: readonly ReviewChange[],
+  hasFigures: boolean,
+): string {
   // The line with the figures names the service and its target.
   const fields = changes.filter(
     ({ topic, isNew }) => topic === 'field' || (topic === 'objective' && !(isNew && hasFigures)),

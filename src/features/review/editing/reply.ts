@@ -21,7 +21,7 @@ import { listText } from '../../../format/text.ts'
 import type { ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
-import { type Logged, ledgerChange, undoCallFor } from '../../slo/edit.ts'
+import { type LoggedIncident, ledgerChange, undoCallFor } from '../../slo/edit.ts'
 import { incidentText } from '../../slo/incident.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { phasesBetween, splitIntoPhases } from '../../slo/phases.ts'
@@ -38,14 +38,14 @@ import {
   type Review,
   type ReviewedIncident,
 } from '../record/review.ts'
-import { type Saved, saveEdits } from '../record/save.ts'
+import { type SavedReview, saveEdits } from '../record/save.ts'
 import { threadAfter } from '../record/thread.ts'
 import { changesUnlogged, undoCall } from '../record/undo.ts'
-import { balancesAndButtons, type Figures } from './balances.ts'
+import { balancesAndButtons, type ReplyWithBalances } from './balances.ts'
 import { linesLeftBehind } from './left-behind.ts'
 
 /** Picks the verb that tells the SLO's channel what happened to its logged incidents. */
-function leadVerb({ before, review, changes }: Saved): string {
+function leadVerb({ before, review, changes }: SavedReview): string {
   if (!changes.some(({ spends }) => spends)) return 'Noted for'
   if (isRunning(before)) return isRunning(review) ? 'Updated' : 'Ended'
   return isRunning(review) ? 'Reopened' : 'Corrected'
@@ -80,7 +80,7 @@ export async function editReply(
 
 /** Attaches a receipt to the reply. The text is rendered from the receipts once all calls of the message have run. */
 export function withReceipt(
-  { reply, balances }: Figures,
+  { reply, balances }: ReplyWithBalances,
   { before, after, lead, remark }: Pick<Receipt, 'before' | 'after' | 'lead'> & Pick<Extras, 'remark'>,
   { thread: { subject } }: Context,
 ): Reply {
@@ -90,7 +90,7 @@ export function withReceipt(
   return { ...reply, receipts: [{ before, after, isDetour, lead, balances, remarks: compact([remark]) }] }
 }
 
-function moveLinesChoice({ before, review: { incidents }, lines }: Saved): Choice | undefined {
+function moveLinesChoice({ before, review: { incidents }, lines }: SavedReview): Choice | undefined {
   if (incidents.length !== before.incidents.length || lines.some(({ kind }) => kind === 'timeline')) return undefined
   const [move] = before.incidents.flatMap((old, nth) => linesLeftBehind(old, incidents[nth] ?? old, before) ?? [])
   return move && { ...move, label: `${move.label} too` }
@@ -99,7 +99,7 @@ function moveLinesChoice({ before, review: { incidents }, lines }: Saved): Choic
 /** Lists the incidents that the edits named but didn't change. After a join, that's an incident that already covered the others. */
 function unchangedIncidents(
   edits: readonly Edit[],
-  { review, changes, incidents }: Saved,
+  { review, changes, incidents }: SavedReview,
 ): readonly ReviewedIncident[] {
   const isNamed = (id: number) => (edit: Edit) =>
     edit.op === 'join-incidents'
@@ -108,21 +108,26 @@ function unchangedIncidents(
   return review.incidents.filter(({ id }) => edits.some(isNamed(id)))
 }
 
-const changesBudget = ({ before, review, changes }: Saved): boolean =>
+const changesBudget = ({ before, review, changes }: SavedReview): boolean =>
   changes.some(({ spends }) => spends) || before.slo?.key !== review.slo?.key || before.target !== review.target
 
 /** Shows the budget only if the edits changed it. The JSON answer has the budget either way. */
-async function figuresAfter(saved: Saved, edits: readonly Edit[], extras: Extras, context: Context): Promise<Figures> {
+async function figuresAfter(
+  saved: SavedReview,
+  edits: readonly Edit[],
+  extras: Extras,
+  context: Context,
+): Promise<ReplyWithBalances> {
   const figures = await allFigures(saved, edits, extras, context)
   if (extras.lead || extras.oldObjective || changesBudget(saved)) return figures
   const undo = figures.reply.thread?.undo
   return withoutBudget({ ...figures.reply, blocks: buttons([undo && context.button('Undo', undo)]) })
 }
 
-const withoutBudget = (reply: Reply): Figures => ({ reply, balances: new Map() })
+const withoutBudget = (reply: Reply): ReplyWithBalances => ({ reply, balances: new Map() })
 
 /** Names the services whose incidents now spend a different amount of budget. */
-function affectedServices({ before, review }: Saved): string[] {
+function affectedServices({ before, review }: SavedReview): string[] {
   return pairedIncidents(before, review).flatMap(({ old, next }) => {
     const [from, to] = [old && affectedService(before, old), next && affectedService(review, next)]
     const isSame = old && next && !differenceText(old, next, review.clock) && isDeepStrictEqual(from, to)
@@ -130,7 +135,12 @@ function affectedServices({ before, review }: Saved): string[] {
   })
 }
 
-async function allFigures(saved: Saved, edits: readonly Edit[], extras: Extras, context: Context): Promise<Figures> {
+async function allFigures(
+  saved: SavedReview,
+  edits: readonly Edit[],
+  extras: Extras,
+  context: Context,
+): Promise<ReplyWithBalances> {
   const { before, review, changes, incidents, lines } = saved
   const undo = undoCall(saved, context)
   const thread = { ...threadAfter(review, context), undo }
@@ -150,13 +160,13 @@ async function allFigures(saved: Saved, edits: readonly Edit[], extras: Extras, 
 }
 
 async function loggedFigures(
-  rows: readonly Logged[],
+  rows: readonly LoggedIncident[],
   slo: SloRow,
-  saved: Saved,
+  saved: SavedReview,
   { subject, undo }: Thread,
   { name }: Extras,
   context: Context,
-): Promise<Figures> {
+): Promise<ReplyWithBalances> {
   const { review, incidents } = saved
   const kept = rows.filter(({ removed }) => !removed)
   const isPartlyRemoved = kept.length > 0 && kept.length < rows.length
@@ -175,7 +185,7 @@ async function loggedFigures(
 }
 
 /** Tells the SLO's channel of the logged incidents that have changed. */
-function channelNotices({ before, incidents }: Saved): NonNullable<Reply['notices']> {
+function channelNotices({ before, incidents }: SavedReview): NonNullable<Reply['notices']> {
   return byService(before).flatMap(({ slo }) => {
     const all = incidents
       .filter((row) => row.place === slo?.place && row.slo === slo.key)
@@ -185,7 +195,7 @@ function channelNotices({ before, incidents }: Saved): NonNullable<Reply['notice
 }
 
 /** Adds who changed what to the reply, for the review's card to show. */
-export function withChanged(reply: Reply, saved: Saved, { asker }: Context): Reply {
+export function withChanged(reply: Reply, saved: SavedReview, { asker }: Context): Reply {
   const { changes } = saved
   const what = [...new Set(changes.map((change) => change.what))]
   if (what.length === 0) return reply
@@ -219,7 +229,7 @@ export function linesReply(
 
 /** Builds the reply for lines that were just added. `thread` has anything else that the thread should remember. */
 export function addedReply(
-  saved: Saved,
+  saved: SavedReview,
   context: Context,
   {
     remark = '',

@@ -16,10 +16,10 @@ import { placeInTime, type TimedLine } from '../../../values/timeline/instants.t
 import { AWAITS_TIME } from '../../../values/timeline/layout.ts'
 import { withoutStamp } from '../../../values/timeline/lines.ts'
 import { openQuestions } from '../../../values/timeline/questions.ts'
-import { type Role, roleOf } from '../../../values/timeline/roles.ts'
+import { type LineRole, roleOf } from '../../../values/timeline/roles.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import type { Draft } from '../record/edits.ts'
+import type { LineDraft } from '../record/edits.ts'
 import { distanceTo, isRunning, type Review } from '../record/review.ts'
 import { timelineEvents } from '../timeline/events.ts'
 
@@ -116,7 +116,7 @@ export function impliedTime({ kind, text }: LineToKeep, review: Review): Ms | un
 }
 
 /** Builds a timeline line. A line stores only one time, so the end of a range goes into its text. */
-export const timelineDraft = ({ at, until, text }: TimedLine, zone: string, role: Role | null): Draft => ({
+export const timelineDraft = ({ at, until, text }: TimedLine, zone: string, role: LineRole | null): LineDraft => ({
   kind: 'timeline',
   text: `${text}${until === undefined ? '' : ` (until ${clockText(until, zone)})`}`,
   happenedAt: at,
@@ -128,7 +128,7 @@ export const timelineDraft = ({ at, until, text }: TimedLine, zone: string, role
  * Adapts the drafts of a text that a language model gave. It makes a call for each action, so its text isn't split again.
  * @param wording the call's argument of that name
  */
-export function asGivenByModel(drafts: Draft[], text: string, wording: string | undefined): Draft[] {
+export function asGivenByModel(drafts: LineDraft[], text: string, wording: string | undefined): LineDraft[] {
   const [first, second] = drafts
   if (!first || wording === undefined) return drafts
   const whole = first.kind === 'action' && (second || wording === 'model') ? { kind: first.kind, text } : first
@@ -145,7 +145,7 @@ export function lineToDrafts(
   context: Context,
   at?: Ms | null,
   askerZone = review.clock.zone,
-): Draft[] {
+): LineDraft[] {
   const { person, forwarded } = context.asker
   if (kind === 'action')
     return actionsIn(text, person, review.clock, context.library.search.knows).map((action, nth) => ({

@@ -17,7 +17,12 @@ import type { ReviewLine } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { FIELDS, KINDS } from '../../../values/review/kinds.ts'
-import { outagesFingerprint, readUnlogged, type Unlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
+import {
+  outagesFingerprint,
+  readUnlogged,
+  type UnloggedIncident,
+  unloggedWrites,
+} from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { earlier, isAsLeftBy } from '../../slo/history.ts'
@@ -74,7 +79,7 @@ async function earlierLines(values: Values, context: Context): Promise<ReviewLin
   return found.map((line) => ({ ...earlier(line), setBy: context.asker.person }))
 }
 
-async function earlierUnlogged({ review, unlogged }: Values, context: Context): Promise<Unlogged[]> {
+async function earlierUnlogged({ review, unlogged }: Values, context: Context): Promise<UnloggedIncident[]> {
   if (unlogged === undefined) return []
   const key = { ...placeKey(context.asker), review }
   const rows = await withStore(context, (store) => readUnlogged(store, key, NO_SUBJECT, context.asker.now))
@@ -148,7 +153,7 @@ interface Earlier {
   readonly subject: Subject | undefined
   readonly lines: readonly ReviewLine[]
   readonly logged: readonly Undone[]
-  readonly unlogged: readonly Unlogged[]
+  readonly unlogged: readonly UnloggedIncident[]
   readonly isUnlogging: boolean
 }
 
@@ -180,7 +185,7 @@ async function undoReply(
 }
 
 /** The call that brings back the lines that an Undo has removed, and the outages that came with them. */
-function redoLines(lines: readonly ReviewLine[], unlogged: readonly Unlogged[]): Call[] {
+function redoLines(lines: readonly ReviewLine[], unlogged: readonly UnloggedIncident[]): Call[] {
   const removed = lines.filter((line) => line.removed)
   if (!removed.some(isWritten)) return []
   const outages = unlogged.filter((row) => row.removed)

@@ -5,7 +5,7 @@
 import { type Call, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal, unlessRefused } from '../../../declarations/refusal.ts'
-import type { Clock, Scanned } from '../../../declarations/values.ts'
+import type { Clock, ScannedValue } from '../../../declarations/values.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { DAY_MS, isAbsolute, localOf, readRange, readTime } from '../../../values/time.ts'
@@ -37,13 +37,13 @@ function beats(fit: Fit, other: Fit): boolean {
   return other.worst - fit.worst >= TOO_CLOSE_MS && !isUndecided
 }
 
-const findBareTimes = (text: string): readonly Scanned[] => valuesIn(text).filter((value) => !isAbsolute(value))
+const findBareTimes = (text: string): readonly ScannedValue[] => valuesIn(text).filter((value) => !isAbsolute(value))
 
 const withZone = (text: string, zone: string): string =>
   findBareTimes(text).reduceRight((all, { to }) => `${all.slice(0, to)} ${zone}${all.slice(to)}`, text)
 
 /** Checks whether a time or a range is ambiguous in this zone, as it is in the hour that repeats when clocks go back. */
-function isAmbiguousBy({ kind, parts = {} }: Scanned, clock: Clock, near: Ms): boolean {
+function isAmbiguousBy({ kind, parts = {} }: ScannedValue, clock: Clock, near: Ms): boolean {
   try {
     if (kind === 'range') readRange(parts, clock, { near })
     else if (parts.time) readTime(parts, clock, { near })

@@ -16,7 +16,7 @@ export interface Spread {
   readonly longest: Ms
 }
 
-export interface Figures {
+export interface PeriodStats {
   readonly period: Period
   /**
    * The unplanned incidents that began in the period, with only one incident for an outage of several services.
@@ -52,7 +52,7 @@ function summarizeTimes(times: readonly Ms[]): Spread | undefined {
  * Works out a period's counts, its downtime, and its times to detect and repair.
  * @param incidents the incidents that touch the period, the earliest first
  */
-export function periodFigures(incidents: readonly PastIncident[], period: Period, now: Ms): Figures {
+export function periodFigures(incidents: readonly PastIncident[], period: Period, now: Ms): PeriodStats {
   const impacts = incidents.filter(({ startsAt, planned }) => startsAt >= period.from && !planned)
   const outages = byOutage(impacts)
   const repairTime = (all: (typeof outages)[number]): Ms[] =>
@@ -87,7 +87,7 @@ export const figuresAnswer = z.strictObject({
   detectCount: z.number(),
 })
 
-export function figureFields({ began, downtime, repair, detect }: Figures): z.infer<typeof figuresAnswer> {
+export function figureFields({ began, downtime, repair, detect }: PeriodStats): z.infer<typeof figuresAnswer> {
   const inSeconds = (ms: Ms | undefined): number | null => (ms === undefined ? null : ms / 1000)
   return {
     count: began.length,
@@ -128,7 +128,7 @@ const TRENDS: Readonly<Record<Trend, string>> = {
 }
 
 /** Explains how an outage that hit several SLOs is counted. Empty if there was none. */
-export const outagesText = ({ began, impacts, outages }: Figures): string =>
+export const outagesText = ({ began, impacts, outages }: PeriodStats): string =>
   outages < began.length
     ? `Some hit several SLOs at once, so that's ${plural(outages, 'outage')}, and the times count each once.`
     : impacts.length > began.length
@@ -136,7 +136,7 @@ export const outagesText = ({ began, impacts, outages }: Figures): string =>
       : ''
 
 export const TIMES = ['repair', 'detect'] as const
-export type Time = (typeof TIMES)[number]
+export type ResponseMetric = (typeof TIMES)[number]
 
 /** Describes a mean time, as in "9 minutes in November 2026 (3 incidents)". */
 const meanText = ({ mean, count }: Spread, period: Period | false): string =>
@@ -146,7 +146,7 @@ const meanText = ({ mean, count }: Spread, period: Period | false): string =>
  * Compares a mean time with that of the period before, as in "Mean time to detect: 9 minutes (6 incidents), against 14
  * minutes (8 incidents). That's faster." With `isFirst`, for a reply's first line, the text also names the periods.
  */
-export function comparedText(time: Time, now: Figures, before: Figures, isFirst = false): string {
+export function comparedText(time: ResponseMetric, now: PeriodStats, before: PeriodStats, isFirst = false): string {
   const [current, other] = [now[time], before[time]]
   if (!current)
     return other

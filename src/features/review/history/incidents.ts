@@ -30,13 +30,13 @@ import { oneOf } from '../record/options.ts'
 import {
   comparedText,
   compareSpreads,
-  type Figures,
   figureFields,
   figuresAnswer,
   outagesText,
+  type PeriodStats,
   periodFigures,
+  type ResponseMetric,
   TIMES,
-  type Time,
   trendAnswer,
 } from './figures.ts'
 import { FILTERS, type Filter, filterText, hiddenText, passes, unjudgedText } from './filter.ts'
@@ -109,7 +109,7 @@ export function outageLine([first, ...others]: Outage, clock: Clock): string {
  * Sums up the times to detect or repair, as in "Time to repair: mean 30 minutes, median 20 minutes, longest 1 hour (3
  * incidents)."
  */
-function timeText(time: Time, figures: Figures): string {
+function timeText(time: ResponseMetric, figures: PeriodStats): string {
   const spread = figures[time]
   if (!spread)
     return time === 'repair'
@@ -128,7 +128,7 @@ function numbersText(incidents: readonly PastIncident[]): string {
   return `${incidents.length > MOST_NUMBERED ? 'The latest are' : "They're"} ${numbers}.`
 }
 
-const ACRONYMS = new Map<string, Time>([
+const ACRONYMS = new Map<string, ResponseMetric>([
   ['mttd', 'detect'],
   ['mttr', 'repair'],
 ])
@@ -154,14 +154,14 @@ interface Listing {
   /** The filter in words. Empty if there's none. */
   readonly filtered: string
   /** The time (to detect or to repair) that was asked about. The answer starts with that time. */
-  readonly mainTime: Time | undefined
+  readonly mainTime: ResponseMetric | undefined
   /** The incidents that pass the filter, including planned work. */
   readonly rows: readonly PastIncident[]
   /** The unplanned incidents that began in the period, whether or not they pass the filter. */
   readonly among: readonly PastIncident[]
-  readonly figures: Figures
+  readonly figures: PeriodStats
   /** The figures for the period before, if a comparison was asked for. */
-  readonly before: Figures | undefined
+  readonly before: PeriodStats | undefined
 }
 
 async function loadListing(args: Args<typeof OPTIONS>, context: Context): Promise<Listing> {
@@ -204,7 +204,7 @@ function headline({ figures: { began, period }, before, filtered, only, clock }:
 }
 
 /** Words the comparison with the period before, as in ", against 4 (2 hours down) in October 2026". */
-const againstText = ({ began, downtime, period }: Figures): string =>
+const againstText = ({ began, downtime, period }: PeriodStats): string =>
   `, against ${began.length > 0 ? countText(began.length) : 'none'}${downtime > 0 ? ` (${tookText(downtime)} down)` : ''} ${period.text}`
 
 /** The rest of the headline's sentence, such as ", 47 minutes down in total." */
@@ -251,9 +251,9 @@ function summaryBlock(listing: Listing, named: readonly string[], typedName: str
     mainTime === 'detect' && !filter.about && !filter.missing && hiddenText(among),
   ])
   const count = figures.began.length
-  const isWorthSaying = (time: Time): boolean =>
+  const isWorthSaying = (time: ResponseMetric): boolean =>
     before ? Boolean(figures[time] ?? before[time]) : Boolean(figures[time]) && count > 1 && !filter.missing
-  const sayTime = (time: Time): string =>
+  const sayTime = (time: ResponseMetric): string =>
     before ? comparedText(time, figures, before, time === mainTime) : timeText(time, figures)
   const otherTimes = TIMES.filter((time) => time !== mainTime && isWorthSaying(time)).map(sayTime)
   const hasIncidents = count + (before?.began.length ?? 0) > 0

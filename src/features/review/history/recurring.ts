@@ -8,7 +8,7 @@ import { createFailureFinder } from '../search/failures.ts'
 import { searchWords } from '../search/incident-index.ts'
 import { lineTexts, type PastIncident } from './load.ts'
 
-export interface Recurring {
+export interface RecurringCause {
   /** The library's name for the failure, or the wording that the causes share. */
   readonly name: string
   /** The causes are worded differently and were matched by their kind of failure, so the report quotes them. */
@@ -61,7 +61,7 @@ export async function recurringCauses(
   now: readonly PastIncident[],
   before: readonly PastIncident[],
   context: Pick<Context, 'library'>,
-): Promise<readonly Recurring[]> {
+): Promise<readonly RecurringCause[]> {
   const withCauses = [...before, ...now].flatMap((incident) =>
     causesOrNote(incident).map((cause) => ({ incident, cause })),
   )
@@ -73,7 +73,7 @@ export async function recurringCauses(
   const slos = [...new Set(now.map(({ owner }) => owner))]
   const isNow = new Set(now)
   return [...Map.groupBy(read, ({ failure, words }) => failure ?? words).values()]
-    .flatMap((group): Recurring[] => {
+    .flatMap((group): RecurringCause[] => {
       const all = separateOutages(group.map(({ incident }) => incident))
       const { incidents = [], earlier = [] } = Object.groupBy(all, (each) =>
         isNow.has(each) ? 'incidents' : 'earlier',

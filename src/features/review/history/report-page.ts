@@ -27,24 +27,24 @@ import { coverageText, gapsText, unloggedGaps } from '../../slo/measured-text.ts
 import { overviewLine } from '../../slo/remaining.ts'
 import { leftText } from '../../slo/status.ts'
 import { longDate, zoneLabel } from '../record/time-text.ts'
-import { comparedText, compareSpreads, type Figures, outagesText, TIMES } from './figures.ts'
+import { comparedText, compareSpreads, outagesText, type PeriodStats, TIMES } from './figures.ts'
 import { hiddenText } from './filter.ts'
 import { outageLine, pastLine, worstIncidents } from './incidents.ts'
 import { byOutage, type PastIncident } from './load.ts'
 import { soFarText } from './periods.ts'
-import { causesOrNote, type Recurring, recordedCauses } from './recurring.ts'
+import { causesOrNote, type RecurringCause, recordedCauses } from './recurring.ts'
 
-export interface Report {
+export interface ReliabilityReport {
   /** The period's name, such as "2026-11" or "2026-Q4". */
   readonly id: string
   readonly unit: 'month' | 'quarter'
   readonly clock: Clock
   /** Where each SLO stands, the worst first. */
   readonly budgetStatuses: readonly BudgetStatus[]
-  readonly figures: Figures
-  readonly before: Figures
+  readonly figures: PeriodStats
+  readonly before: PeriodStats
   readonly planned: number
-  readonly recurring: readonly Recurring[]
+  readonly recurring: readonly RecurringCause[]
   /** The actions that are open today, whichever period the report is for. */
   readonly open: readonly ReviewLine[]
   readonly overdue: readonly ReviewLine[]
@@ -57,9 +57,9 @@ const MOST = { names: 3, worst: 5, causes: 8, examples: 3, actions: 25, unreview
 /** Puts people's names in place of their mentions. */
 type Named = (text: string) => string
 
-export const periodName = ({ period }: Figures): string => period.name ?? period.text
-const reportTime = ({ clock }: Report): Ms => clock.now.epochMilliseconds
-const isRunning = (report: Report): boolean => report.figures.period.to > reportTime(report)
+export const periodName = ({ period }: PeriodStats): string => period.name ?? period.text
+const reportTime = ({ clock }: ReliabilityReport): Ms => clock.now.epochMilliseconds
+const isRunning = (report: ReliabilityReport): boolean => report.figures.period.to > reportTime(report)
 
 /** The severity words that teams use, the worst first. Numbered severities such as SEV1 are sorted by name. */
 const SEVERITY_WORDS = ['critical', 'major', 'high', 'medium', 'moderate', 'minor', 'low']
@@ -89,7 +89,7 @@ const isUntracked = ({ slo, period, incidents }: BudgetStatus): boolean =>
   !slo.indicator && incidents.length === 0 && objectiveAt(slo, 0).since >= period.to
 
 /** Words the report's headline, as in "November 2026: checkout was over budget; search was within budget." */
-export function headline(report: Report): string {
+export function headline(report: ReliabilityReport): string {
   const { budgetStatuses, figures } = report
   const names = (group: readonly BudgetStatus[]): string => fewText(group.map(({ slo }) => slo.name))
   const {
@@ -112,9 +112,9 @@ export function headline(report: Report): string {
   return `${periodName(figures)}${isRunning(report) ? ' so far' : ''}: ${parts.join('; ')}.`
 }
 
-export function summaryLines(report: Report): readonly string[] {
+export function summaryLines(report: ReliabilityReport): readonly string[] {
   const { figures, before, recurring, overdue, unreviewed } = report
-  const down = ({ downtime }: Figures): string => (downtime > 0 ? ` (${tookText(downtime)} down)` : '')
+  const down = ({ downtime }: PeriodStats): string => (downtime > 0 ? ` (${tookText(downtime)} down)` : '')
   const trends = TIMES.flatMap((time) => {
     const [current, trend] = [figures[time], compareSpreads(figures[time], before[time])]
     const change = trend === 'faster' || trend === 'slower' ? `, ${trend} than before` : ''
@@ -147,7 +147,11 @@ const table = (caption: string, head: readonly string[], rows: readonly (readonl
 const more = (count: number, most: number, where: string): Maybe<Block> =>
   count > most && text(`There ${count - most === 1 ? 'is' : 'are'} ${countText(count - most)} more. ${where}`.trim())
 
-const outageList = (outages: ReturnType<typeof byOutage>, { clock, budgetStatuses }: Report, named: Named): Block =>
+const outageList = (
+  outages: ReturnType<typeof byOutage>,
+  { clock, budgetStatuses }: ReliabilityReport,
+  named: Named,
+): Block =>
   list(
     outages.map((all) => {
       const slos = budgetStatuses.length > 1 ? fewText([...new Set(all.map(({ owner }) => owner.name))]) : undefined
@@ -169,7 +173,7 @@ function achievedSoFar(status: SloStatus, now: Ms): string {
   return sign(soFar) < 0 ? '0%' : achievedText(soFar, targetAsRatio(target))
 }
 
-function budgetBlocks(report: Report, charts: ReadonlyMap<SloRow, readonly Block[]>): Maybe<Block>[] {
+function budgetBlocks(report: ReliabilityReport, charts: ReadonlyMap<SloRow, readonly Block[]>): Maybe<Block>[] {
   const { budgetStatuses, unit, figures } = report
   const { tracked = [], untracked = [] } = Object.groupBy(budgetStatuses, (each) =>
     isUntracked(each) ? 'untracked' : 'tracked',
@@ -212,7 +216,7 @@ function budgetBlocks(report: Report, charts: ReadonlyMap<SloRow, readonly Block
   ]
 }
 
-function incidentBlocks(report: Report, named: Named): Maybe<Block>[] {
+function incidentBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
   const { figures, before, planned } = report
   const { began } = figures
   const earlier = Map.groupBy(before.began, ({ severity }) => severity?.toLowerCase())
@@ -252,7 +256,7 @@ function incidentBlocks(report: Report, named: Named): Maybe<Block>[] {
   ]
 }
 
-function timeBlocks({ figures, before }: Report): Maybe<Block>[] {
+function timeBlocks({ figures, before }: ReliabilityReport): Maybe<Block>[] {
   const times = TIMES.toReversed()
   const rows = times.flatMap((time) =>
     [figures, before].flatMap((each) => {
@@ -296,9 +300,9 @@ function shareText(count: number, all: number, noun: string, [one, several]: rea
 
 const timesText = (count: number): string => ['once', 'twice'][count - 1] ?? plural(count, 'time')
 
-function causeBlocks(report: Report, named: Named): Maybe<Block>[] {
+function causeBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
   const { recurring, figures, before, clock } = report
-  const item = ({ name, isAlike, incidents, earlier }: Recurring) => {
+  const item = ({ name, isAlike, incidents, earlier }: RecurringCause) => {
     const examples = [...earlier.slice(-1), ...incidents].slice(-MOST.examples).map((each) => {
       const cause = isAlike ? ` “${shortened(named(causesOrNote(each).join(' ')), 80)}”` : ''
       return `#${each.number} on ${dateText(each.startsAt, clock.zone)}${cause}`
@@ -328,7 +332,7 @@ function causeBlocks(report: Report, named: Named): Maybe<Block>[] {
   ]
 }
 
-function actionBlocks({ open, overdue, clock }: Report, named: Named): Maybe<Block>[] {
+function actionBlocks({ open, overdue, clock }: ReliabilityReport, named: Named): Maybe<Block>[] {
   const undated = open.filter(({ due }) => !due).length
   const rows = overdue
     .slice(0, MOST.actions)
@@ -352,7 +356,7 @@ function actionBlocks({ open, overdue, clock }: Report, named: Named): Maybe<Blo
   ]
 }
 
-function unreviewedBlocks(report: Report, named: Named): Maybe<Block>[] {
+function unreviewedBlocks(report: ReliabilityReport, named: Named): Maybe<Block>[] {
   const { unreviewed, figures, id } = report
   const readable = figures.began.filter(({ isHidden }) => !isHidden).length
   const worst = byOutage([...bySeverity(worstIncidents(unreviewed, reportTime(report))).values()].flat())
@@ -373,7 +377,11 @@ function unreviewedBlocks(report: Report, named: Named): Maybe<Block>[] {
   ]
 }
 
-export function reportPage(report: Report, charts: ReadonlyMap<SloRow, readonly Block[]>, named: Named): string {
+export function reportPage(
+  report: ReliabilityReport,
+  charts: ReadonlyMap<SloRow, readonly Block[]>,
+  named: Named,
+): string {
   const { figures, clock } = report
   const section = (title: string, blocks: readonly Maybe<Block>[]): Block[] => [heading(title), ...compact(blocks)]
   const hasIncidents = figures.began.length > 0

@@ -30,7 +30,7 @@ import { lacks } from './filter.ts'
 import { loadHistory } from './load.ts'
 import { periodBefore } from './periods.ts'
 import { recurringCauses } from './recurring.ts'
-import { bySeverity, headline, periodName, type Report, reportPage, summaryLines } from './report-page.ts'
+import { bySeverity, headline, periodName, type ReliabilityReport, reportPage, summaryLines } from './report-page.ts'
 
 export const reportAnswer = figuresAnswer.extend({
   type: z.literal('slo-report'),
@@ -61,7 +61,7 @@ const LIKELY = ['this month', 'last month', 'this quarter', 'last quarter']
 const MOST_CHARTS = 4
 const MOST_RECURRING = 20
 
-async function gather(name: string | undefined, asked: string, context: Context): Promise<Report> {
+async function gather(name: string | undefined, asked: string, context: Context): Promise<ReliabilityReport> {
   const slos = await slosMeant(name, context)
   const askerClock = await clockOf(context)
   const first = slos[0] as SloRow
@@ -107,7 +107,7 @@ async function gather(name: string | undefined, asked: string, context: Context)
   }
 }
 
-function reportJson(report: Report, markdown: string): z.infer<typeof reportAnswer> {
+function reportJson(report: ReliabilityReport, markdown: string): z.infer<typeof reportAnswer> {
   const { id, budgetStatuses, figures, before, recurring, overdue, unreviewed } = report
   return {
     type: 'slo-report',

@@ -11,7 +11,7 @@ import { detectedAt } from '../record/detection.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'
 import { loggedIncidents, nearestIncident, type Review } from '../record/review.ts'
 
-export type Fact = (
+export type IncidentFact = (
   | { readonly what: 'times'; readonly phases: readonly Phase[] }
   | { readonly what: 'detected'; readonly at: Ms }
   | { readonly what: 'severity' | 'lead' | 'service'; readonly value: string }
@@ -39,7 +39,7 @@ function timesEdits(phases: readonly Phase[], { incidents }: Review): Edit[] {
 }
 
 /** Returns the edits for one fact. A service only fills a gap, and a detail needs an incident to belong to. */
-function factEdits(fact: Fact, review: Review): Edit[] {
+function factEdits(fact: IncidentFact, review: Review): Edit[] {
   if (fact.what === 'times') return timesEdits(fact.phases, review)
   if (fact.what === 'service') return review.slo || review.service ? [] : [{ op: 'set', set: { service: fact.value } }]
   const incident = fact.what === 'detected' ? nearestIncident(review.incidents, fact.at) : review.incidents[0]
@@ -50,7 +50,7 @@ function factEdits(fact: Fact, review: Review): Edit[] {
 }
 
 export interface Step {
-  readonly fact: Fact
+  readonly fact: IncidentFact
   readonly edits: readonly Edit[]
   /** The change in words, from the old value to the new one. It's empty if the fact changes nothing or is refused. */
   readonly sentence: string
@@ -60,7 +60,7 @@ export interface Step {
  * Works out each fact's edits and their description. Facts are applied in order, because a detection needs the incident
  * that the times have added.
  */
-export function factsToSteps(facts: readonly Fact[], review: Review): Step[] {
+export function factsToSteps(facts: readonly IncidentFact[], review: Review): Step[] {
   let before = review
   return facts.map((fact) => {
     const edits = factEdits(fact, before)

@@ -19,7 +19,7 @@ import { zonesMeant } from '../../../values/time-zones.ts'
 import { extentText } from '../../slo/incident.ts'
 import { sortedPhases } from '../../slo/phases.ts'
 import type { Review } from '../record/review.ts'
-import type { Fact } from './facts.ts'
+import type { IncidentFact } from './facts.ts'
 import { type Item, itemToProposal, type Proposal, saidAt } from './proposals.ts'
 
 /** The most characters that the model reads of one item, and of all items in one request. */
@@ -176,7 +176,7 @@ function readLine(line: ModelPicks['lines'][number], source: Source): Proposal[]
   return [item.author === '' && kind === 'timeline' ? { ...quote, kind: 'note', happenedAt: null } : quote]
 }
 
-function readPhases(written: ModelPicks['phases'], source: Source): Fact[] {
+function readPhases(written: ModelPicks['phases'], source: Source): IncidentFact[] {
   const shares = scan(source.words).flatMap(({ kind, value }) => (kind === 'percent' || kind === 'part' ? value : []))
   let isInferred = false
   const phases: Phase[] = []
@@ -195,7 +195,7 @@ function readPhases(written: ModelPicks['phases'], source: Source): Fact[] {
 }
 
 /** Turns a field that the model found into a fact. A severity or a name that the items don't contain is dropped. */
-function readField({ name, value }: ModelPicks['fields'][number], source: Source): Fact[] {
+function readField({ name, value }: ModelPicks['fields'][number], source: Source): IncidentFact[] {
   if (name === 'detected') {
     const time = readTime(value, source)
     return time ? [{ what: name, ...time }] : []
@@ -219,7 +219,7 @@ export async function readWithModel(
   items: readonly Item[],
   review: Review,
   model: Model,
-): Promise<{ readonly proposals: readonly Proposal[]; readonly facts: readonly Fact[] } | undefined> {
+): Promise<{ readonly proposals: readonly Proposal[]; readonly facts: readonly IncidentFact[] } | undefined> {
   const turns = [buildRequest(items, review)]
   const limits = { timeoutMs: TIMEOUT_MS, outputTokens: replyTokens(model) }
   const reading = await model.ask({ system: SYSTEM, instructions: INSTRUCTIONS, turns, schema: MODEL_PICKS, limits })

@@ -7,7 +7,7 @@ import { findMentions, isStatedShare } from '../../../values/mentions.ts'
 import type { Postmortem } from '../../../values/review/document.ts'
 import type { Layout } from '../../../values/timeline/layout.ts'
 import {
-  type Counted,
+  type CountedTimeline,
   type LeftOver,
   leftOverIn,
   type Passage,
@@ -18,7 +18,7 @@ import { stampsIn } from '../../../values/timeline/stamps.ts'
 import type { Timeline } from '../../../values/timeline/timeline.ts'
 import { leftOverInStory } from './story.ts'
 
-export interface Checked {
+export interface PasteCheck {
   /** The share that a postmortem states, which is applied to the outage. */
   readonly share: Share | undefined
   // The times, shares and names that the text mentions but that weren't counted.
@@ -92,11 +92,11 @@ export function sentencesWithFigures(
  * about to be logged
  */
 export function checkOutage(
-  counted: Counted,
+  counted: CountedTimeline,
   passages: readonly Passage[],
   isDocument: boolean,
   clock: Clock,
-): Checked {
+): PasteCheck {
   // With several outages, a stated share may belong to only one of them, so it isn't applied.
   const share = isDocument && counted.stretches.length === 1 ? statedShare(passages, clock) : undefined
   const left = leftOverIn({ ...counted, percents: [share?.percent ?? 100] }, passages, clock.now)
@@ -108,12 +108,12 @@ export function checkOutage(
  * @param story the paste without the request that came with it
  */
 export function checkPaste(
-  timeline: Timeline & Pick<Counted, 'others' | 'countsEvents'>,
+  timeline: Timeline & Pick<CountedTimeline, 'others' | 'countsEvents'>,
   layout: Layout,
   story: string,
   postmortem: Postmortem | undefined,
   clock: Clock,
-): Checked {
+): PasteCheck {
   const isGuessed = layout.isProse && timeline.guessed.length > 0
   if (layout.isProse && !postmortem) {
     const left = leftOverInStory(story, timeline, clock)

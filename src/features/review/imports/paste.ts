@@ -18,18 +18,18 @@ import { storedHere } from '../../documents/stored.ts'
 import { withStore } from '../../slo/command-context.ts'
 import { addedReply } from '../editing/reply.ts'
 import { lineToDrafts, timelineDraft } from '../editing/timed-line.ts'
-import { addLine, applyEdits, type Draft, type Edit, LONGEST_LINE } from '../record/edits.ts'
+import { addLine, applyEdits, type Edit, type LineDraft, LONGEST_LINE } from '../record/edits.ts'
 import { findReview, NEW, type Which } from '../record/find.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import { documentLink, type Review, unloggedIncidents } from '../record/review.ts'
-import { type Saved, saveEdits } from '../record/save.ts'
+import { type SavedReview, saveEdits } from '../record/save.ts'
 import { isSameMinute } from '../timeline/events.ts'
 import { askAboutPaste, type Kept, pastedLinesReply, pasteReply, skippedText } from './paste-reply.ts'
 import { type Extras, type Paste, type Plan, planPaste } from './paste-times.ts'
 import { stretchEdits } from './stretches.ts'
 
 /** Splits a text that is too long for one line into several, so that nothing of a paste is lost. */
-const inParts = (draft: Draft): Draft[] =>
+const inParts = (draft: LineDraft): LineDraft[] =>
   draft.text.length <= LONGEST_LINE
     ? [draft]
     : (draft.text.match(PART) ?? []).map((text, at) => ({ ...draft, text: text.trim(), ...(at > 0 && { role: null }) }))
@@ -43,7 +43,11 @@ async function linkDocument({ kept }: Postmortem, review: Review, context: Conte
 }
 
 /** Saves all of a postmortem's lines but its timeline. */
-export async function savePostmortemLines(postmortem: Postmortem, review: Review, context: Context): Promise<Saved> {
+export async function savePostmortemLines(
+  postmortem: Postmortem,
+  review: Review,
+  context: Context,
+): Promise<SavedReview> {
   const endedAt = postmortem.kept && review.incidents.at(-1)?.endsAt
   const then = endedAt ? asOf(review, endedAt, review.clock.zone) : review
   const drafts = postmortem.lines.flatMap((line) => lineToDrafts(line, then, context)).flatMap(inParts)
@@ -87,7 +91,7 @@ function draftsFromPaste(
   { pasted, postmortem, stated }: Paste,
   { before, timeline, fixed, edges }: Plan,
   context: Context,
-): Draft[] {
+): LineDraft[] {
   // An earlier call of the message may have kept a line as its fix, say. And its outage already says when T0 was.
   const isKnown = ({ at, text }: TimedLine): boolean =>
     before.lines.some((line) => line.happenedAt && isSameMinute(line.happenedAt, at) && repeatsLine(line.text, text)) ||
@@ -109,7 +113,7 @@ function draftsFromPaste(
 }
 
 /** Adds a paste's lines. If a model has just kept one of them without its time, as the fix for example, that one gets the time. */
-function lineEdits(drafts: readonly Draft[], { stated }: Paste, { lines, clock }: Review): Edit[] {
+function lineEdits(drafts: readonly LineDraft[], { stated }: Paste, { lines, clock }: Review): Edit[] {
   // While an outage runs, a line without a time gets that of its message.
   const untimed = lines.filter(
     ({ kind, happenedAt }) => stated && kind !== 'action' && [null, clock.now.epochMilliseconds].includes(happenedAt),

@@ -9,7 +9,7 @@ import { Refusal } from '../../../declarations/refusal.ts'
 import { type Answer, type Block, bold, buttons, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { type Doubt, findRoles, type Role, type Stretch, settle } from '../../../values/timeline/roles.ts'
+import { findRoles, type LineRole, type Stretch, settle, type UnclearEdge } from '../../../values/timeline/roles.ts'
 import { lineLabel } from '../../../values/timeline/timeline.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
@@ -25,7 +25,7 @@ import { threadAboutReview } from '../record/thread.ts'
 import { withUncounted } from '../record/waiting.ts'
 import { doubtfulEdges } from '../timeline/edge-lines.ts'
 import { lineAt, timelineEvents } from '../timeline/events.ts'
-import { buildTimesAnswer, type Picked as PickedTimes, timesCall, timesReply } from '../timeline/times.ts'
+import { buildTimesAnswer, type PickedTimes as PickedTimes, timesCall, timesReply } from '../timeline/times.ts'
 import { checkOutage } from './paste-check.ts'
 import { leftOverText, offerReadings, shareRemark } from './readings.ts'
 import { stretchEdits } from './stretches.ts'
@@ -45,7 +45,7 @@ const pickCall = (review: Review, { lead, summary, ...times }: Picked): Call =>
  * couldn't also start the review.
  */
 export function askForLine(
-  { about, choices, from }: Doubt,
+  { about, choices, from }: UnclearEdge,
   picked: Picked,
   review: Review,
   context: Context,
@@ -203,7 +203,7 @@ export const timesSubcommand = subcommand({
       })
       return editIncident.call(defined({ ...optionsToFindOutage(incident, review), ...values } as Raw), withSubject)
     }
-    const timeOf = (role: Role): Ms | undefined => events.find((event) => event.role === role)?.at
+    const timeOf = (role: LineRole): Ms | undefined => events.find((event) => event.role === role)?.at
     const roles = findRoles(events)
     const doubts = doubtfulEdges(roles)
     const [ofStart, ofEnd] = ['start', 'end'].map((edge) => doubts.find(({ about }) => about === edge))

@@ -31,14 +31,14 @@ import { lineTitle } from '../../../values/review/kinds.ts'
 import { withStore, writableSlo } from '../../slo/command-context.ts'
 import { clockText, isoText } from '../../slo/incident-time.ts'
 import { addedReply, editReply, linesReply } from '../editing/reply.ts'
-import { addLine, type Draft, type Edit } from '../record/edits.ts'
+import { addLine, type Edit, type LineDraft } from '../record/edits.ts'
 import { threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
 import { saveEdits } from '../record/save.ts'
 import { threadAfter } from '../record/thread.ts'
 import { timesCall } from '../timeline/times.ts'
-import { type Fact, factsToSteps } from './facts.ts'
+import { factsToSteps, type IncidentFact } from './facts.ts'
 import type { Proposal } from './proposals.ts'
 
 declare module '../../../declarations/thread.ts' {
@@ -70,7 +70,7 @@ export const catchUpAnswer = z.strictObject({
 
 /** The facts and lines that people are asked to keep. The preview numbers the facts first, then the lines. */
 export interface Offer {
-  readonly facts?: readonly Fact[]
+  readonly facts?: readonly IncidentFact[]
   readonly proposals: readonly Proposal[]
   /** For a thread, `until` is the time of the last message covered, and `hasMore` says whether others follow. */
   readonly until?: Ms
@@ -100,7 +100,7 @@ export async function reviewHere(context: Context): Promise<Review> {
 function proposalToDrafts(
   { kind, text, happenedAt, author, link, at, action }: Proposal,
   { clock: { zone } }: Review,
-): Draft[] {
+): LineDraft[] {
   const draft = {
     kind,
     text,

@@ -22,7 +22,7 @@ import { withStore } from '../../slo/command-context.ts'
 import { shareAsRatio } from '../../slo/phases.ts'
 import { freeText } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
-import type { Fact } from './facts.ts'
+import type { IncidentFact } from './facts.ts'
 import { FOR_MODEL, readWithModel, roomForItems, sizeForModel } from './model-reading.ts'
 import { buildOfferAnswer, newProposals, previewBlocks, reviewHere } from './preview.ts'
 import type { Item } from './proposals.ts'
@@ -87,7 +87,7 @@ export async function offerToModel(document: string, context: Context): Promise<
  * Warns about values in the document, such as times or shares, that the phases found by the model don't account for.
  * Returns '' if there are none, or if there's nothing to compare.
  */
-function checkText(document: string, facts: readonly Fact[], { clock }: Review): string {
+function checkText(document: string, facts: readonly IncidentFact[], { clock }: Review): string {
   const phases = facts.flatMap((fact) => (fact.what === 'times' ? fact.phases : []))
   const postmortem = readPostmortem(clean(document), true)
   if (!phases[0] || !postmortem) return ''

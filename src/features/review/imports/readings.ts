@@ -126,7 +126,7 @@ export function namesRemark(left: readonly LeftOver[], review: Review): string {
     : ''
 }
 
-export interface Waiting {
+export interface WaitingPaste {
   /** Says which of the paste's lines were kept. */
   readonly remarks: string
   /** The request to answer once the outage is known. */
@@ -142,7 +142,7 @@ export interface Waiting {
 export function offerReadings(
   read: OutageCount,
   left: readonly LeftOver[],
-  { remarks, ...waiting }: Waiting,
+  { remarks, ...waiting }: WaitingPaste,
   review: Review,
   context: Context,
 ): Reply {

@@ -34,12 +34,12 @@ import {
 } from '../editing/timed-line.ts'
 import { type ChosenZone, clockForOptions } from '../editing/zones.ts'
 import { keepPaste, keepPostmortem } from '../imports/paste.ts'
-import { addLine, type Draft, type Edit } from '../record/edits.ts'
+import { addLine, type Edit, type LineDraft } from '../record/edits.ts'
 import { ACTION_FIELDS, fieldOptions } from '../record/fields.ts'
 import { findReview, pointerTo, type Which } from '../record/find.ts'
 import { freeText, lineKind, NOTE_EXAMPLE, prose } from '../record/options.ts'
 import { distanceTo, linesOfKind, type Review } from '../record/review.ts'
-import { type Saved, saveEdits } from '../record/save.ts'
+import { type SavedReview, saveEdits } from '../record/save.ts'
 import { entryFor } from '../search/failures.ts'
 
 /** Checks whether a note has exactly one time of day and it falls within an incident. Such a note belongs in the timeline. */
@@ -127,7 +127,7 @@ export const noteSubcommand = subcommand({
   },
 })
 
-interface TextToKeep extends Pick<Draft, 'author' | 'link' | 'owner' | 'due' | 'ticket'> {
+interface TextToKeep extends Pick<LineDraft, 'author' | 'link' | 'owner' | 'due' | 'ticket'> {
   readonly text: string
   readonly kind: LineKind | undefined
   readonly time: string | undefined
@@ -231,7 +231,7 @@ export async function keepText(given: TextToKeep, which: Which, context: Context
   return keptReply(saved, remark, context)
 }
 
-function keptReply(saved: Saved, remark: string, context: Context): Reply {
+function keptReply(saved: SavedReview, remark: string, context: Context): Reply {
   const { review, lines } = saved
   const cause = lines.findLast((line) => CAUSES.includes(line.kind))
   const entry = cause && entryFor(cause.text, context)

@@ -2,7 +2,7 @@
 
 import { allOf, type Choice, sloCall } from '../../../declarations/call.ts'
 import { quoted, unlessRefused } from '../../../declarations/refusal.ts'
-import type { Scanned } from '../../../declarations/values.ts'
+import type { ScannedValue } from '../../../declarations/values.ts'
 import { capitalized } from '../../../format/text.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
@@ -136,11 +136,11 @@ function corrections(
   return isAboutEdge ? [...shown, ...moves, keep] : [...moves, ...shown, keep]
 }
 
-function readTimes(value: Scanned, others: readonly Scanned[], remark: Remark): Time {
+function readTimes(value: ScannedValue, others: readonly ScannedValue[], remark: Remark): Time {
   const { text, review, clocks } = remark
   // The day may be written apart from the time, as in "On Monday … at 15:39".
   const day = review.incidents[0] || namesDay(value) ? '' : (dayIn(text) ?? '')
-  const instant = (each: Scanned): Ms => timedLine(`${day} ${each.text}`.trim(), review, clocks[1].zone).at
+  const instant = (each: ScannedValue): Ms => timedLine(`${day} ${each.text}`.trim(), review, clocks[1].zone).at
   const [near, days] = [review.incidents[0]?.startsAt, others[0] ? 0 : daysLaterIn(text)]
   const hints =
     near && days ? { day: localOf(near, review.clock.zone).toPlainDate().add({ days }).toString() } : { near }
@@ -149,7 +149,7 @@ function readTimes(value: Scanned, others: readonly Scanned[], remark: Remark): 
 }
 
 /** Offers what one time in a remark could mean, the likeliest first. Throws a Refusal if the time can't be placed. */
-export function timeChoices(value: Scanned, others: readonly Scanned[], remark: Remark): Choice[] {
+export function timeChoices(value: ScannedValue, others: readonly ScannedValue[], remark: Remark): Choice[] {
   const { text, typed, hint, review } = remark
   const { zone, now } = review.clock
   const time = readTimes(value, others, remark)

@@ -1,10 +1,10 @@
 // What the times, lengths and shares in a remark could be: a field of the incident, another outage, or a what-if.
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
-import type { Change } from '../../../declarations/outage.ts'
+import type { OutageChange } from '../../../declarations/outage.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import { unlessRefused } from '../../../declarations/refusal.ts'
-import type { Scanned } from '../../../declarations/values.ts'
+import type { ScannedValue } from '../../../declarations/values.ts'
 import { toNumber } from '../../../math/rational.ts'
 import { findMentions, percentHit } from '../../../values/mentions.ts'
 import { clausesIn } from '../../../values/outage/clauses.ts'
@@ -32,8 +32,8 @@ import { choice, type Hint, isMilestone, MOST_OFFERED, type Remark } from './rem
 const LONGEST_SECONDS = 7 * 86_400
 
 /** Offers a share as a correction ("Set it to 40%") and as a what-if. */
-function shareChoices(value: Scanned, { text, hint, review }: Remark): Choice[] {
-  const isThisValue = ({ percent }: Change): boolean =>
+function shareChoices(value: ScannedValue, { text, hint, review }: Remark): Choice[] {
+  const isThisValue = ({ percent }: OutageChange): boolean =>
     percent !== undefined && [value.value, 1 - value.value].some((each) => Math.abs(100 * each - percent) < 1e-6)
   // In "not everybody, but 90% of requests", only the words after the value say what it's a share of.
   const readings = [text, text.slice(text.lastIndexOf(value.text))].map((each) => readReport(each, review.clock).change)
@@ -59,7 +59,7 @@ function detectionChoices(afterStart: string, shift: number | undefined, review:
 }
 
 /** In a what-if, a bare length may be taken off the outage, be its whole length, be added, or be the time to detect it. */
-function imaginedLengthChoices(value: Scanned, { text, review }: Remark): Choice[] {
+function imaginedLengthChoices(value: ScannedValue, { text, review }: Remark): Choice[] {
   const shown = minutesText(value.value * 1000)
   const length = printChange({ seconds: value.value })
   const isOfDetection =
@@ -80,7 +80,7 @@ function imaginedLengthChoices(value: Scanned, { text, review }: Remark): Choice
 }
 
 /** Offers a length as the incident's new length, a change to its length, another outage, or a what-if. */
-function lengthChoices(value: Scanned, remark: Remark): Choice[] {
+function lengthChoices(value: ScannedValue, remark: Remark): Choice[] {
   const { text, hint, review } = remark
   const { endBy = 0 } = readReport(text, review.clock).change
   const isDifference = value.kind === 'length' && Math.abs(endBy) === value.value
@@ -103,7 +103,7 @@ function lengthChoices(value: Scanned, remark: Remark): Choice[] {
 }
 
 /** The times of a whole outage among the values: a range, two times, or a time and a length. */
-function outageTimes(values: readonly Scanned[]): string | undefined {
+function outageTimes(values: readonly ScannedValue[]): string | undefined {
   const texts = (kind: string): string[] => values.filter((each) => each.kind === kind).map((each) => each.text)
   const [[range], times, [length]] = [texts('range'), texts('time'), texts('length')]
   // The first time may come before the range and be the real start, as in "It fell over at 2am, paged 2:07, back by
@@ -134,7 +134,7 @@ function firstOutageChoices(when: string, label: string, { text, review: { clock
  * Offers the times of a whole outage as the review's first outage, another outage, a correction, or a phase of an
  * incident.
  */
-function outageChoices(values: readonly Scanned[], remark: Remark): Choice[] {
+function outageChoices(values: readonly ScannedValue[], remark: Remark): Choice[] {
   const { text, hint, review } = remark
   const { clock } = review
   const day = valuesIn(text).find(({ kind }) => kind === 'day')?.text ?? ''
@@ -167,7 +167,7 @@ function outageChoices(values: readonly Scanned[], remark: Remark): Choice[] {
  * Whether the review already has this value, in which case the remark is quoting the old value rather than giving a new
  * one.
  */
-function isOld(value: Scanned, { review, hint }: Remark): boolean {
+function isOld(value: ScannedValue, { review, hint }: Remark): boolean {
   const at = value.kind === 'time' && unlessRefused(() => timedLine(value.text, review, review.clock.zone).at)
   // If the remark hints at one moment, compare only with that moment, since a new start may well equal the time of the
   // page.
@@ -184,7 +184,7 @@ function isOld(value: Scanned, { review, hint }: Remark): boolean {
 }
 
 /** "A quarter" is a share here, since no outage lasts a quarter of a year. */
-const asShare = (value: Scanned): Scanned =>
+const asShare = (value: ScannedValue): ScannedValue =>
   value.kind === 'length' && /quarter$/i.test(value.text) ? { ...value, kind: 'part', value: 0.25 } : value
 
 /**
@@ -203,7 +203,7 @@ export const withColons = (text: string, review: Review): string =>
   )
 
 /** Works out which moment a time refers to from the words of its own clause, for a remark with several times. */
-function hintBeside({ text: time }: Scanned, { text, hint }: Remark): Hint {
+function hintBeside({ text: time }: ScannedValue, { text, hint }: Remark): Hint {
   const clauses = clausesIn(text).map(({ from, to }) => text.slice(from, to))
   const { role } = namedEventIn(clauses.find((clause) => clause.includes(time)) ?? '')
   return hint === 'what-if' ? hint : (MILESTONES.find((each) => each === role) ?? hint)
@@ -215,8 +215,8 @@ function hintBeside({ text: time }: Scanned, { text, hint }: Remark): Hint {
  */
 export function valueChoices(remark: Remark): { readonly choices: readonly Choice[]; readonly value?: string } {
   // Beside a time such as 19:00, 1.24 is a version and not a time.
-  const isVersion = ({ text }: Scanned): boolean => /\b\d\.\d\d\b/.test(text) && /\d:\d\d/.test(remark.text)
-  const isUsable = (each: Scanned): boolean =>
+  const isVersion = ({ text }: ScannedValue): boolean => /\b\d\.\d\d\b/.test(text) && /\d:\d\d/.test(remark.text)
+  const isUsable = (each: ScannedValue): boolean =>
     isShare(each)
       ? each.value <= 1
       : isTimed(each) && (each.kind === 'length' ? each.value < LONGEST_SECONDS : !isVersion(each))

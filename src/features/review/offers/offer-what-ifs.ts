@@ -3,7 +3,7 @@
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { unlessRefused } from '../../../declarations/refusal.ts'
-import type { Scanned } from '../../../declarations/values.ts'
+import type { ScannedValue } from '../../../declarations/values.ts'
 import { shortened } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
@@ -93,12 +93,12 @@ function movedStep(text: string, review: Review): Choice[] {
  * Offers the what-if for a remark that sets an imagined value against the real one, as in "in 10 minutes instead of 40"
  * or "at 14:20 instead of 14:30".
  */
-export function inPlaceOfReal(text: string, values: readonly Scanned[], review: Review): Choice[] {
+export function inPlaceOfReal(text: string, values: readonly ScannedValue[], review: Review): Choice[] {
   const standing = withoutDenied(text)
   const [lengths = [], [imagined, other] = []] = [values, valuesIn(standing)].map((each) =>
     each.filter(({ kind }) => kind === 'length'),
   )
-  const numberIn = (words: string): Scanned | undefined => valuesIn(words).find(({ kind }) => kind === 'number')
+  const numberIn = (words: string): ScannedValue | undefined => valuesIn(words).find(({ kind }) => kind === 'number')
   const bare = numberIn(standing) ? undefined : numberIn(text)
   const [inItsUnit] = imagined && bare ? valuesIn(imagined.text.replace(/^[\d.]+/, bare.text)) : []
   const real = lengths[2] || other ? undefined : [...lengths, inItsUnit].find((each) => each?.value !== imagined?.value)

@@ -51,7 +51,7 @@ function withStepAt(incident: ReviewedIncident, real: Ms, imagined: Ms, now: Ms)
 
 /** Returns the real and the imagined time of the step that a what-if moves, or undefined if no step is moved. */
 function movedStep(
-  { step, at, detected }: Imagined,
+  { step, at, detected }: WhatIfArguments,
   incident: ReviewedIncident,
   review: Review,
   clock: Clock,
@@ -114,7 +114,7 @@ export const OPTIONS = {
   nth: NTH,
 }
 
-export type Imagined = Args<typeof OPTIONS>
+export type WhatIfArguments = Args<typeof OPTIONS>
 
 const INCIDENT_OPTIONS = [...Object.keys(NEW_VALUES), 'step', 'at', 'times']
 
@@ -125,7 +125,7 @@ const INCIDENT_OPTIONS = [...Object.keys(NEW_VALUES), 'step', 'at', 'times']
 export const changesIncident = (raw: Raw): boolean =>
   INCIDENT_OPTIONS.some((name) => name in raw) || ((raw.on ?? raw.failed) !== undefined && !raw.another)
 
-export type Found = Awaited<ReturnType<typeof findOutage>>
+export type FoundOutage = Awaited<ReturnType<typeof findOutage>>
 
 /**
  * Builds the edits that remove a phase or a stretch of time from the incident. If nothing is left, they drop the
@@ -147,7 +147,7 @@ function withoutPhase(phase: string, incident: ReviewedIncident, clock: Clock, c
  * Builds the edits that turn the real incident into the imagined one. `change` describes the same difference in a form
  * that a follow-up question can build on, and `shift` is how far a moved step shifts the end, in milliseconds.
  */
-function imagine(args: Imagined, incident: ReviewedIncident, review: Review, clock: Clock, call: Call) {
+function imagine(args: WhatIfArguments, incident: ReviewedIncident, review: Review, clock: Clock, call: Call) {
   const now = clock.now.epochMilliseconds
   const isRecent = incident.endsAt === null || (incident.clocked && now - incident.startsAt < DAY_MS / 2)
   const readEnd = isRecent ? comingEnd : earliestEnd
@@ -190,7 +190,7 @@ function withCount(imagined: Review, real: ReviewedIncident | undefined, failed:
 }
 
 /** The review as it's imagined. */
-export interface Changed extends Omit<ReturnType<typeof imagine>, 'edits'> {
+export interface WhatIfResult extends Omit<ReturnType<typeof imagine>, 'edits'> {
   readonly imagined: Review
   /** The imagined version of the incident. Undefined if the what-if removes the incident or isn't about one. */
   readonly next: ReviewedIncident | undefined
@@ -200,11 +200,11 @@ export interface Changed extends Omit<ReturnType<typeof imagine>, 'edits'> {
 }
 
 export async function changedReview(
-  args: Imagined,
-  { review, incident }: Found,
+  args: WhatIfArguments,
+  { review, incident }: FoundOutage,
   call: Call,
   context: Context,
-): Promise<Changed> {
+): Promise<WhatIfResult> {
   const by = (clock: Clock) =>
     incident ? imagine(args, incident, review, clock, call) : { edits: [], change: {}, shift: 0 }
   const { clock, remark } = await clockForOptions([...TIME_OPTIONS, 'step'], call, review, context, (each) =>
@@ -220,7 +220,7 @@ export async function changedReview(
  * Reads the extra outage in the option `another`. A count of failed events covers all parts of that outage together, so
  * the first part gets the whole count.
  */
-export const furtherOutages = ({ another, failed }: Imagined, clock: Clock): readonly Outage[] =>
+export const furtherOutages = ({ another, failed }: WhatIfArguments, clock: Clock): readonly Outage[] =>
   another
     ? readOutages(another, clock).map((each, at) => (failed ? { ...each, failed: at === 0 ? failed : '0' } : each))
     : []
@@ -228,7 +228,7 @@ export const furtherOutages = ({ another, failed }: Imagined, clock: Clock): rea
 /**
  * Places the extra outage, or else a repeat of the incident, on the day in the option `on`. Returns none without a day.
  */
-export function datedIncidents(args: Imagined, next: Incident | undefined, clock: Clock): readonly Incident[] {
+export function datedIncidents(args: WhatIfArguments, next: Incident | undefined, clock: Clock): readonly Incident[] {
   const { on, another } = args
   if (!on) return []
   const movable = another ? furtherOutages(args, clock).map((each) => outageToIncident(each, clock)) : compact([next])
@@ -240,7 +240,7 @@ export function datedIncidents(args: Imagined, next: Incident | undefined, clock
  * to `datedIncidents`.
  */
 export function repeatedOutages(
-  { times, on, another }: Imagined,
+  { times, on, another }: WhatIfArguments,
   next: Incident | undefined,
   clock: Clock,
 ): readonly Outage[] {

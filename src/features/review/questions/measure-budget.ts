@@ -21,7 +21,7 @@ import { countsRequests } from '../../slo/measured.ts'
 import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { balanceInSeconds, leftText, runsOutText, secondsAnswer } from '../../slo/status.ts'
-import { type Asked, budgetToday, costsOfReview, isOfToday } from '../cost/cost.ts'
+import { budgetToday, costsOfReview, isOfToday, type RequestedObjective } from '../cost/cost.ts'
 import {
   costText,
   namedObjectiveText,
@@ -45,7 +45,7 @@ export const measureAnswer = z.strictObject({
   ...secondsAnswer.partial().shape,
 })
 
-export type Measured = { readonly sentence: readonly (string | Span)[]; readonly status?: SloStatus } & Omit<
+export type Measurement = { readonly sentence: readonly (string | Span)[]; readonly status?: SloStatus } & Omit<
   z.infer<typeof measureAnswer>,
   'type' | 'what'
 >
@@ -68,7 +68,7 @@ const incidentTitle = ({ number, startsAt }: Incident, { clock }: Review): strin
   number > 0 ? `#${number}` : `the outage at ${clockText(startsAt, clock.zone)}`
 
 /** Throws NoData if Prometheus has no numbers for one of the windows. */
-async function loadKnownCosts(review: Review, context: Context, asked: Asked): Promise<readonly Cost[]> {
+async function loadKnownCosts(review: Review, context: Context, asked: RequestedObjective): Promise<readonly Cost[]> {
   const costs = await costsOfReview(review, context, asked)
   return costs.map(requireData)
 }
@@ -76,7 +76,7 @@ async function loadKnownCosts(review: Review, context: Context, asked: Asked): P
 const tookAll = (costs: readonly Cost[]): string => listText(costs.map((cost) => costText(cost, costs)))
 
 /** Compares what each incident cost, the most expensive first, or what each phase cost if there's only one incident. */
-async function compareCosts(review: Review, context: Context, asked: Asked): Promise<Measured> {
+async function compareCosts(review: Review, context: Context, asked: RequestedObjective): Promise<Measurement> {
   const [only, other] = review.incidents
   if (only?.phases && only.failed && review.slo?.traffic && !other)
     return { sentence: ["I can't tell, because its failed events were counted for all phases together."] }
@@ -102,7 +102,7 @@ async function compareCosts(review: Review, context: Context, asked: Asked): Pro
 }
 
 /** How many more incidents of the same size fit into what's left today. */
-function repeats(costs: readonly Cost[], status: SloStatus): Measured {
+function repeats(costs: readonly Cost[], status: SloStatus): Measurement {
   const cost = sum(costs.filter(({ slo }) => slo.key === status.slo.key).map(({ spent }) => spent))
   const left = `${leftText(status)} (${objectiveText(status)})`
   if (sign(cost) <= 0) return { status, sentence: [`This incident spends nothing of the budget. ${left}.`] }
@@ -111,7 +111,7 @@ function repeats(costs: readonly Cost[], status: SloStatus): Measured {
   return { status, sentence: [bold(verdict), `. ${left}, and this took ${tookAll(costs)}.`] }
 }
 
-function measureBurnRate(review: Review, cost: Cost): Measured {
+function measureBurnRate(review: Review, cost: Cost): Measurement {
   const { target } = cost
   const incidents = review.incidents.map((incident) => withCountedShare(incident, cost))
   const allowed = sub(ONE, targetAsRatio(target))
@@ -130,7 +130,7 @@ function measureBurnRate(review: Review, cost: Cost): Measured {
 }
 
 /** Says when the review's last incident stops counting against the budget. */
-function leaves({ incidents, clock }: Review, { period }: Cost): Measured {
+function leaves({ incidents, clock }: Review, { period }: Cost): Measurement {
   const last = incidents.at(-1) as Incident
   if (last.endsAt === null) return { sentence: ["I can't tell while it's running."] }
   const at = leavesAt(last, period) ?? period.to
@@ -163,7 +163,7 @@ const todayText = (today: SloStatus): string => ` ${leftText(today)} (${objectiv
  * Says how much budget the incident took and how much is left. The balance is today's if the incident is in today's
  * window, and otherwise the balance right after the incident.
  */
-function measureSpending(review: Review, costs: readonly Cost[], today: BudgetStatus): Measured {
+function measureSpending(review: Review, costs: readonly Cost[], today: BudgetStatus): Measurement {
   const last = costs.at(-1) as Cost
   const lead = [
     bold(`It took ${tookAll(costs)}.`),
@@ -176,12 +176,12 @@ function measureSpending(review: Review, costs: readonly Cost[], today: BudgetSt
   return { status: last.end, sentence: [...lead, ...after] }
 }
 
-const usedToday = (today: SloStatus): Measured => ({
+const usedToday = (today: SloStatus): Measurement => ({
   status: today,
   sentence: [bold(`${aboutShare(div(today.spent, today.budget))} of the budget is used.`), todayText(today)],
 })
 
-const balancesBefore = (costs: readonly Cost[]): Measured => ({
+const balancesBefore = (costs: readonly Cost[]): Measurement => ({
   status: (costs.at(-1) as Cost).window,
   sentence: costs.flatMap((cost, at) => [
     at > 0 ? ' ' : '',
@@ -209,7 +209,7 @@ function checkTargetMet(
   apart: { readonly service: string } | undefined,
   hasTarget: boolean,
   review: Review,
-): Measured {
+): Measurement {
   const { met, availability, target, period } = status
   const namesPeriod = apart !== undefined && period.kind === 'calendar'
   const [service, then] = [apart?.service ?? '', apart && !namesPeriod ? ' at the time' : '']
@@ -244,7 +244,7 @@ function verdictOn(
   today: BudgetStatus,
   hasTarget: boolean,
   review: Review,
-): Measured {
+): Measurement {
   const [worst, ...others] = worstFirst(costs.map(({ window }) => window)) as [SloStatus, ...SloStatus[]]
   const differs = 'met' in today && today.met !== worst.met
   // If the incident is in today's window, today's figures answer the question, unless their verdict differs from the
@@ -270,10 +270,10 @@ function verdictOn(
  */
 export async function budgetMeasure(
   what: (typeof BUDGET_MEASURES)[number],
-  { target, period }: Asked,
+  { target, period }: RequestedObjective,
   review: Review,
   context: Context,
-): Promise<Measured> {
+): Promise<Measurement> {
   const hasTarget = (target ?? review.slo ?? review.subject.target) !== undefined
   // Availability is the same whatever the target is.
   const asked = { target: hasTarget || what !== 'availability' ? target : '99', period }

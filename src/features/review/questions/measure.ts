@@ -16,7 +16,7 @@ import { dateText } from '../../../values/day.ts'
 import { pointerIn } from '../../../values/pointer.ts'
 import { namedEventIn, STEP_ENDS } from '../../../values/review/named-event.ts'
 import { targetKind } from '../../../values/target.ts'
-import type { Role } from '../../../values/timeline/roles.ts'
+import type { LineRole } from '../../../values/timeline/roles.ts'
 import { lineLabel } from '../../../values/timeline/timeline.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { failedEventsText, isFullOutage } from '../../slo/incident.ts'
@@ -27,7 +27,7 @@ import { when } from '../../slo/options.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { balanceInSeconds, statusReply } from '../../slo/status.ts'
-import type { Asked } from '../cost/cost.ts'
+import type { RequestedObjective } from '../cost/cost.ts'
 import { costsOfReview, knownCosts } from '../cost/cost.ts'
 import { asMeasured, totalDowntime } from '../cost/impact.ts'
 import { findReview, NTH, noOutage } from '../record/find.ts'
@@ -47,11 +47,11 @@ import { fromToText, minutesText, zoneLabel } from '../record/time-text.ts'
 import { unconfirmedText } from '../record/waiting.ts'
 import { bestMatches, findEvent, type TimelineEvent, timelineEvents, timeToDetect } from '../timeline/events.ts'
 import { storyText } from '../wording/what-happened.ts'
-import { BUDGET_MEASURES, budgetMeasure, type Measured, type measureAnswer, noTarget } from './measure-budget.ts'
+import { BUDGET_MEASURES, budgetMeasure, type Measurement, type measureAnswer, noTarget } from './measure-budget.ts'
 import { BY_CALCULATOR, byCalculator, isByCalculator } from './measure-calls.ts'
 import { eventFor, eventsFor, onlyWith, pairsFor } from './named-events.ts'
 
-function length(review: Review): Measured {
+function length(review: Review): Measurement {
   const { clock } = review
   const incidents = review.incidents.flatMap(splitIntoPhases)
   const total = totalDowntime(review)
@@ -78,7 +78,7 @@ function length(review: Review): Measured {
 }
 
 /** Says how bad the outage was, from its phases, its failed events, Prometheus's counts and up to two impact lines. */
-async function extent(recorded: Review, context: Context): Promise<Measured> {
+async function extent(recorded: Review, context: Context): Promise<Measurement> {
   const costs = recorded.slo?.indicator ? knownCosts(await costsOfReview(recorded, context)) : []
   const review = asMeasured(recorded, costs)
   const counted = costs.flatMap(({ incidents, window }) => incidents.map((each) => ` ${impactText(window, each)}`))
@@ -101,7 +101,7 @@ function measureTimeBetween(
   first: TimelineEvent | string,
   second: TimelineEvent | string,
   { clock: { zone } }: Review,
-): Measured {
+): Measurement {
   if (typeof first === 'string') return { sentence: [first] }
   if (typeof second === 'string') return { sentence: [second] }
   const [from, to] = first.at <= second.at ? [first, second] : [second, first]
@@ -123,7 +123,7 @@ function measureTimeBetween(
  * Says how long a step took, from the timeline lines for its start and its end. If no line matches the phrase, it
  * measures from the start of the outage to the event that the phrase names.
  */
-function step(phrase: string, review: Review): Measured {
+function step(phrase: string, review: Review): Measurement {
   const matches = bestMatches(
     timelineEvents(review).filter(({ line }) => line),
     phrase,
@@ -143,7 +143,7 @@ function step(phrase: string, review: Review): Measured {
 /** The first detection and the first response that fall within an incident, in that order. */
 function milestones(review: Review, incident: Incident) {
   const { startsAt, endsAt } = incident
-  const after = (role: Role, earliest: Ms): TimelineEvent | undefined =>
+  const after = (role: LineRole, earliest: Ms): TimelineEvent | undefined =>
     [findEvent(review, incident, role)].find((event) => event && event.at > earliest && event.at <= (endsAt ?? 0))
   const detected = after('detected', startsAt)?.at
   return { detected, response: after('responded', detected ?? startsAt) }
@@ -232,7 +232,11 @@ const OPTIONS = {
 }
 
 /** The first target that anyone names becomes the review's target, so that nobody is asked for it again. */
-function threadWithFirstTarget(review: Review, { target, period }: Asked, context: Context): Thread | undefined {
+function threadWithFirstTarget(
+  review: Review,
+  { target, period }: RequestedObjective,
+  context: Context,
+): Thread | undefined {
   if (!target || review.slo || review.target || !threadAfter(review, context).subject) return undefined
   const window = period && windowAsTyped({ window: period })
   return threadAboutReview({ ...review, subject: { ...review.subject, target: Number(target), window } })
@@ -261,7 +265,7 @@ async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context:
   const table = what === 'metrics' && (await metrics(review, context))
   if (table) return { ...table, thread }
   const [pair, ...others] = what === 'between' ? pairsFor(from, to, review) : []
-  const measure = (): Measured | Promise<Measured> => {
+  const measure = (): Measurement | Promise<Measurement> => {
     if (what === 'length' || what === 'metrics') return length(review)
     if (what === 'extent') return extent(review, context)
     if (what === 'between')

@@ -13,7 +13,7 @@ import { applyIncidentChange, incidentToOutage, outageToIncident } from '../../s
 import { haveSamePhases, phasesBetween, splitIntoPhases } from '../../slo/phases.ts'
 import { incidentChange, phaseEdits, phaseIndex } from '../editing/incident-edits.ts'
 import type { ReviewedIncident } from '../record/review.ts'
-import type { Found, Imagined } from './imagine.ts'
+import type { FoundOutage, WhatIfArguments } from './imagine.ts'
 
 /** Prints the length and share of each phase in the form that the option `another` takes. */
 function lengthsAndShares(phases: readonly Incident[], clock: Clock): string {
@@ -53,7 +53,11 @@ function withoutRealTimes(another: string, incidents: readonly Incident[], clock
  * Rewrites the options so that a repeated phase becomes an extra outage. A length or share that is given with the phase
  * applies to the repeat.
  */
-export function withRepeatedPhase(args: Imagined, { review, incident }: Found, call: Call): Imagined {
+export function withRepeatedPhase(
+  args: WhatIfArguments,
+  { review, incident }: FoundOutage,
+  call: Call,
+): WhatIfArguments {
   const { phase, times, on, another, length, share } = args
   const { clock } = review
   if (another) return on ? args : { ...args, another: withoutRealTimes(another, review.incidents, clock) }
@@ -69,7 +73,7 @@ export function withRepeatedPhase(args: Imagined, { review, incident }: Found, c
 
 /** Throws a Refusal if a what-if only restates a phase, since its answer would be the real budget. */
 export function askIfPhaseIsReal(
-  args: Imagined,
+  args: WhatIfArguments,
   real: Incident | undefined,
   imagined: Incident | undefined,
   call: Call,

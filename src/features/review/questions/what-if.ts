@@ -43,21 +43,21 @@ import { threadAfter } from '../record/thread.ts'
 import { minutesText } from '../record/time-text.ts'
 import { unconfirmedText } from '../record/waiting.ts'
 import {
-  type Changed,
   changedReview,
   changesIncident,
   datedIncidents,
-  type Found,
+  type FoundOutage,
   furtherOutages,
-  type Imagined,
   OPTIONS,
   repeatedOutages,
+  type WhatIfArguments,
+  type WhatIfResult,
 } from './imagine.ts'
 import { noTarget } from './measure-budget.ts'
 import { askIfPhaseIsReal, withRepeatedPhase } from './repeat-phase.ts'
 
 /** The review, and its incident if the what-if is about one. */
-async function findSubject(args: Imagined, isOfIncident: boolean, context: Context): Promise<Found> {
+async function findSubject(args: WhatIfArguments, isOfIncident: boolean, context: Context): Promise<FoundOutage> {
   if (isOfIncident || args.incident !== undefined) return findOutage(args, context)
   const { subject } = context.thread
   if (subject?.hasOthers) return { review: await loadReview(subject, context), incident: undefined }
@@ -72,7 +72,7 @@ async function findSubject(args: Imagined, isOfIncident: boolean, context: Conte
  * Narrows a review of several services to the one that is meant, because a what-if is about one budget. Throws a
  * Refusal that asks which service if that isn't clear.
  */
-function withOneService(found: Found, call: Call): Found {
+function withOneService(found: FoundOutage, call: Call): FoundOutage {
   const { review: whole, incident } = found
   if (!hasSeveralServices(whole)) return found
   const service = serviceNamed(incident ? affectedService(whole, incident).name : call.raw.name, whole)
@@ -88,7 +88,7 @@ const lossText = (incident: Incident): string =>
 async function budgetAhead(
   imagined: Review,
   ahead: readonly Incident[],
-  args: Imagined,
+  args: WhatIfArguments,
   context: Context,
 ): Promise<Reply> {
   const now = Temporal.Instant.fromEpochMilliseconds(Math.max(...ahead.map((each) => each.endsAt ?? each.startsAt)))
@@ -129,8 +129,8 @@ function withLead(reply: Reply, before: string, after: string): Reply {
 }
 
 /** A what-if whose options have been resolved into incidents and outages. */
-interface Supposed extends Changed, Found {
-  readonly args: Imagined
+interface Supposed extends WhatIfResult, FoundOutage {
+  readonly args: WhatIfArguments
   readonly raw: Raw
   /** Whether the what-if changes an incident, rather than only adding an outage or trying another target or window. */
   readonly isOfIncident: boolean
@@ -182,7 +182,7 @@ function assumedText({ shift, remark }: Supposed, thread: Thread): string {
  * Builds the thread state that a follow-up question continues from.
  * @param whole the review with all its services
  */
-function followUp(supposed: Supposed, whole: Found, reply: Reply, context: Context): Thread {
+function followUp(supposed: Supposed, whole: FoundOutage, reply: Reply, context: Context): Thread {
   const { args, raw, review, next, outages } = supposed
   const logged = changedLogged(supposed)
   const scenario = omitUndefined({

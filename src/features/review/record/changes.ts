@@ -24,7 +24,7 @@ import { timeBeside } from './instants.ts'
 import { affectedService, hasSeveralServices, type ReviewedIncident, type Snapshot } from './review.ts'
 import { lengthAmounts, sinceStartText } from './time-text.ts'
 
-export interface Change {
+export interface ReviewChange {
   /** The `objective` is the service and its target, and a `field` is any other single value, such as the severity. */
   readonly topic: 'outage' | 'detection' | 'objective' | 'field' | 'line'
   /** Names what changed without quoting anybody's text, such as "the times" or "action 2". */
@@ -47,7 +47,7 @@ const { service: SERVICE, target: TARGET, ...OWN_FIELDS } = REVIEW_FIELDS
 const OBJECTIVE_FIELDS = { service: SERVICE, target: TARGET }
 
 /** Lists every difference between two versions of a review: in its incidents, its fields and its lines. */
-export function changesBetween(before: Snapshot, after: Snapshot): readonly Change[] {
+export function changesBetween(before: Snapshot, after: Snapshot): readonly ReviewChange[] {
   const shown = (review: Snapshot) => ({
     ...review,
     zone: review.clock.zone,
@@ -62,7 +62,7 @@ export function changesBetween(before: Snapshot, after: Snapshot): readonly Chan
   return [
     ...pairedIncidents(before, after).flatMap(({ old, next }) => incidentChanges(old, next, before, after)),
     ...fieldChanges(OWN_FIELDS, shown(before), shown(after)),
-    ...objectiveChanges.map((change): Change => ({ ...change, topic: 'objective' })),
+    ...objectiveChanges.map((change): ReviewChange => ({ ...change, topic: 'objective' })),
     ...pairedLines(before.lines, after.lines).flatMap(([old, next]) =>
       lineChanges(old, next, after.clock).map((change) => ({
         ...change,
@@ -124,8 +124,8 @@ function pairedLines(before: readonly ReviewLine[], after: readonly ReviewLine[]
 function fieldChanges<Name extends string>(
   fields: Readonly<Record<Name, FieldDeclaration>>,
   ...records: readonly NoInfer<{ readonly [N in Name]?: string | null | undefined }>[]
-): Change[] {
-  return fieldEntries(fields).flatMap(([name, { label, shown = String }]): Change | [] => {
+): ReviewChange[] {
+  return fieldEntries(fields).flatMap(([name, { label, shown = String }]): ReviewChange | [] => {
     const [old, next] = records.map((record) => record[name] || undefined)
     const what = `the ${label.toLowerCase()}`
     if (old === next) return []
@@ -151,7 +151,7 @@ function incidentChanges(
   next: ReviewedIncident | undefined,
   before: Snapshot,
   after: Snapshot,
-): Change[] {
+): ReviewChange[] {
   const { clock } = after
   const outage = { topic: 'outage', what: 'an outage', spends: true } as const
   const isSeveral = hasSeveralServices(before)
@@ -169,10 +169,10 @@ function incidentChanges(
   const difference = differenceText(old, next, clock)
   const [was, is] = [detectedAt(before, old), detectedAt(after, next)]
   const isDetectionSet = was !== is && old.detected !== next.detected
-  return compact<Change>([
+  return compact<ReviewChange>([
     difference && { ...outage, what: 'the outage', sentence: withService(difference) },
     ...(isSeveral ? objectiveChanges : []).map(
-      ({ sentence }): Change => ({
+      ({ sentence }): ReviewChange => ({
         topic: 'objective',
         what: 'the outage',
         sentence: withService(sentence),
@@ -322,7 +322,7 @@ function lineProposal(old: ReviewLine | undefined, next: ReviewLine | undefined,
 }
 
 /** Asks whether to make these changes. `subject` names what they change, such as "#2", if any of them is a figure. */
-export function questionAbout(changes: readonly Change[], subject: string): string {
+export function questionAbout(changes: readonly ReviewChange[], subject: string): string {
   const figures = changes.flatMap(({ sentence, proposal }) => (proposal ? [] : sentence))
   const proposals = changes.flatMap(({ proposal }) => proposal ?? [])
   if (figures.length === 0 && proposals.length > 0) return `Should I ${listText(proposals)}?`
@@ -331,7 +331,7 @@ export function questionAbout(changes: readonly Change[], subject: string): stri
 }
 
 /** Says how one line was added, dropped or edited. Returns an empty list if nothing visible has changed. */
-function lineChanges(old: ReviewLine | undefined, next: ReviewLine | undefined, clock: Clock): Change[] {
+function lineChanges(old: ReviewLine | undefined, next: ReviewLine | undefined, clock: Clock): ReviewChange[] {
   if (old === next) return []
   const line = (old ?? next) as ReviewLine
   const what = lineTitle(line, clock)

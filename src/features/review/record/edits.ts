@@ -33,7 +33,7 @@ export type LineChange = Partial<
   Pick<ReviewLine, 'text' | 'isWorded' | 'happenedAt' | 'done' | 'owner' | 'due' | 'ticket'>
 >
 /** A line that is yet to be added. */
-export type Draft = Pick<ReviewLine, 'kind' | 'text'> &
+export type LineDraft = Pick<ReviewLine, 'kind' | 'text'> &
   LineChange &
   Partial<Pick<ReviewLine, 'zone' | 'role' | 'author' | 'link'>>
 
@@ -53,12 +53,12 @@ export type Edit =
   | { readonly op: 'change-phase'; readonly id: number; readonly index: number; readonly set: Partial<Phase> }
   | { readonly op: 'drop-phase'; readonly id: number; readonly index: number }
   /** A line that the review has already is skipped, so pasting twice does no harm. */
-  | { readonly op: 'add-line'; readonly line: Draft }
+  | { readonly op: 'add-line'; readonly line: LineDraft }
   | { readonly op: 'change-line'; readonly id: number; readonly set: LineChange }
   | { readonly op: 'drop-line'; readonly id: number }
 
 /** Returns the edit that adds a line. A line labelled as a title sets the title, because a review has only one. */
-export const addLine = (line: Draft): Edit =>
+export const addLine = (line: LineDraft): Edit =>
   line.kind === 'title' ? { op: 'set', set: { title: line.text } } : { op: 'add-line', line }
 
 export const changedSince = (): Refusal =>
@@ -253,7 +253,7 @@ function checkLength(text: string | null | undefined): void {
     )
 }
 
-const isRepeat = ({ kind, text, happenedAt, owner }: Draft, line: ReviewLine): boolean =>
+const isRepeat = ({ kind, text, happenedAt, owner }: LineDraft, line: ReviewLine): boolean =>
   line.kind === kind &&
   line.text === text &&
   (kind !== 'timeline' || line.happenedAt === happenedAt) &&
@@ -263,7 +263,7 @@ const isRepeat = ({ kind, text, happenedAt, owner }: Draft, line: ReviewLine): b
  * Builds a line from a draft. Saving later sets the line's final id, its incident and who wrote it, and raises its
  * number if a dropped line has used that number.
  */
-export function newLine(draft: Draft, { key, lines }: Review): ReviewLine {
+export function newLine(draft: LineDraft, { key, lines }: Review): ReviewLine {
   checkLength(draft.text)
   const number = Math.max(0, ...lines.map((line) => (line.kind === draft.kind ? line.number : 0))) + 1
   const blank = {

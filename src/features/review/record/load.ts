@@ -20,7 +20,7 @@ import {
   isOfSubject,
   readUnlogged,
   revisedUnlogged,
-  type Unlogged,
+  type UnloggedIncident,
   withUnloggedOutages,
 } from '../../../values/review/unlogged.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
@@ -49,7 +49,7 @@ const SAME_OUTAGE = 0.8
 
 /** Finds the logged incident that is the same outage as an unlogged one. */
 async function findLoggedTwin(
-  row: Unlogged,
+  row: UnloggedIncident,
   { workspace, place, key }: SloRow,
   known: Rows['incidents'],
   clock: Clock,
@@ -81,7 +81,7 @@ function findSubjectSlo({ slo, service, target }: Subject, slos: readonly SloRow
 export interface Rows {
   readonly incidents: readonly IncidentRow[]
   /** The review's unlogged incidents, including rows that were removed or logged since. */
-  readonly unlogged: readonly Unlogged[]
+  readonly unlogged: readonly UnloggedIncident[]
   /** The review's lines, including those that were dropped or that this channel may not read. */
   readonly lines: readonly ReviewLine[]
   /** The SLOs that this channel may read. */

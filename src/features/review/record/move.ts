@@ -5,16 +5,16 @@ import type { Subject } from '../../../declarations/thread.ts'
 import type { IncidentRow, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { Store } from '../../../store/store.ts'
-import { revisedUnlogged, type Unlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
+import { revisedUnlogged, type UnloggedIncident, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { loadSlos, mayLog, withStore } from '../../slo/command-context.ts'
-import type { Logged } from '../../slo/edit.ts'
+import type { LoggedIncident } from '../../slo/edit.ts'
 import { auditColumns, FIRST_REVISION } from '../../slo/history.ts'
 import { isAlike } from '../../slo/log-incident.ts'
 import { readRows } from './load.ts'
 import { affectedService, hasSeveralServices, loggedIncidents, type Review } from './review.ts'
 
-export interface Entry {
+export interface LedgerEntry {
   readonly slo: SloRow
   readonly incident: Incident
   /** The incident's id in the review, if it was one of the review's unlogged incidents. */
@@ -22,28 +22,28 @@ export interface Entry {
 }
 
 interface Plan {
-  readonly entries: readonly Entry[]
+  readonly entries: readonly LedgerEntry[]
   /** A similar logged incident with a number above this counts as the same incident, which isn't added again. */
   readonly after: number | undefined
   readonly zone: string
   /** The review that the entries belong to. */
   readonly review: Review | undefined
   /** The thread's subject once the entries have their numbers. */
-  subjectAfter(logged: readonly Entry[]): Subject
+  subjectAfter(logged: readonly LedgerEntry[]): Subject
 }
 
-export interface Moved {
+export interface LoggingResult {
   /** The logged incident for each entry. One that the ledger already had comes without a revision. */
-  readonly logged: readonly (Entry & { readonly incident: Logged })[]
+  readonly logged: readonly (LedgerEntry & { readonly incident: LoggedIncident })[]
   readonly added: readonly IncidentRow[]
-  readonly unlogged: readonly Unlogged[]
+  readonly unlogged: readonly UnloggedIncident[]
 }
 
 /** Finds the same incident in the ledger, if somebody has logged it already. Two running incidents with the same share are the same. */
 async function findSame(
-  { slo, incident }: Entry,
+  { slo, incident }: LedgerEntry,
   { after, zone }: Plan,
-  taken: readonly Entry[],
+  taken: readonly LedgerEntry[],
   now: number,
   store: Store,
 ) {
@@ -62,11 +62,15 @@ async function findSame(
 }
 
 /** Gives each entry the next free incident number, or the number of the same incident if it's logged already. */
-async function assignIncidentNumbers(plan: Plan, { asker }: Context, store: Store): Promise<Omit<Moved, 'unlogged'>> {
+async function assignIncidentNumbers(
+  plan: Plan,
+  { asker }: Context,
+  store: Store,
+): Promise<Omit<LoggingResult, 'unlogged'>> {
   // Read the last numbers first. If somebody logs an incident after this, our commit fails and we try again.
   const last = new Map<string, number>()
   for (const { slo } of plan.entries) last.set(slo.place, last.get(slo.place) ?? (await store.slos.lastNumber(slo)))
-  const [logged, added]: [Entry[], IncidentRow[]] = [[], []]
+  const [logged, added]: [LedgerEntry[], IncidentRow[]] = [[], []]
   for (const entry of plan.entries) {
     const { workspace, place } = entry.slo
     const same = await findSame(entry, plan, logged, asker.now.epochMilliseconds, store)
@@ -79,7 +83,7 @@ async function assignIncidentNumbers(plan: Plan, { asker }: Context, store: Stor
 }
 
 /** Marks the logged incidents of a review with several services as one outage, so that each leads to the others. */
-function links(review: Review, logged: readonly Entry[], { asker }: Context) {
+function links(review: Review, logged: readonly LedgerEntry[], { asker }: Context) {
   const known = loggedIncidents(review).map((incident) => ({
     incident,
     slo: affectedService(review, incident).slo as SloRow,
@@ -91,16 +95,16 @@ function links(review: Review, logged: readonly Entry[], { asker }: Context) {
 }
 
 /** Logs the plan's incidents and moves the review's lines to them. Retries if somebody else writes first. */
-export async function addToLedger(plan: Plan, context: Context): Promise<Moved> {
+export async function addToLedger(plan: Plan, context: Context): Promise<LoggingResult> {
   const { review } = plan
   const slos = review ? await loadSlos(context) : []
   return withStore(context, async (store) => {
     for (;;) {
       const { logged, added } = await assignIncidentNumbers(plan, context, store)
       const rows = review ? (await readRows(store, review, slos)).unlogged : []
-      const isMoved = (row: Unlogged): boolean => !row.removed && logged.some(({ was }) => was === row.number)
+      const isMoved = (row: UnloggedIncident): boolean => !row.removed && logged.some(({ was }) => was === row.number)
       const next = rows.map((row) => (isMoved(row) ? revisedUnlogged(row, { removed: 1 }) : row))
-      const [{ slo, incident }] = logged as [Entry]
+      const [{ slo, incident }] = logged as [LedgerEntry]
       const writes = {
         logged: added,
         unlogged: unloggedWrites(next, context.asker.now),

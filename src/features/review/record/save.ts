@@ -16,7 +16,7 @@ import {
   newUnlogged,
   outagesFingerprint,
   revisedUnlogged,
-  type Unlogged,
+  type UnloggedIncident,
   unloggedWrites,
 } from '../../../values/review/unlogged.ts'
 import { loadSlos, withStore, writableSlo } from '../../slo/command-context.ts'
@@ -24,8 +24,8 @@ import { auditColumns, INCIDENT_COLUMNS, revisionColumns } from '../../slo/histo
 import { checkTime } from '../../slo/incident-time.ts'
 import { isAlike } from '../../slo/log-incident.ts'
 import { haveSamePhases, splitIntoPhases } from '../../slo/phases.ts'
-import { type Change, changesBetween } from './changes.ts'
-import { applyEdits, type Draft, type Edit, newLine } from './edits.ts'
+import { changesBetween, type ReviewChange } from './changes.ts'
+import { applyEdits, type Edit, type LineDraft, newLine } from './edits.ts'
 import {
   detectionRow,
   fieldRow,
@@ -48,14 +48,14 @@ import {
   withNextService,
 } from './review.ts'
 
-export interface Saved {
+export interface SavedReview {
   readonly before: Review
   /** The review after the edits. Its `subject` is saved later, with the reply. */
   readonly review: Review
-  readonly changes: readonly Change[]
+  readonly changes: readonly ReviewChange[]
   /** The rows that were written, each with the revision that Undo takes back. */
   readonly incidents: readonly IncidentRow[]
-  readonly unlogged: readonly Unlogged[]
+  readonly unlogged: readonly UnloggedIncident[]
   readonly lines: readonly ReviewLine[]
 }
 
@@ -71,7 +71,7 @@ export async function saveEdits(
   edits: readonly Edit[],
   context: Context,
   check?: (stored: Review) => void,
-): Promise<Saved> {
+): Promise<SavedReview> {
   const { asker } = context
   const slos = await loadSlos(context)
   const { before, after, written, unlogged } = await withStore(context, async (store) => {
@@ -144,7 +144,7 @@ const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] 
   })
 
 /** Returns the rows of all unlogged incidents after the edits. An unchanged row stays the same object. */
-function unloggedAfter(rows: Rows, before: Review, after: Review): Unlogged[] {
+function unloggedAfter(rows: Rows, before: Review, after: Review): UnloggedIncident[] {
   const rowValues = (incident: ReviewedIncident) => {
     const { name = null, target = null } = hasSeveralServices(after) ? affectedService(after, incident) : {}
     return { outages: incident.reported ?? [], service: name, target }
@@ -168,7 +168,7 @@ function unloggedAfter(rows: Rows, before: Review, after: Review): Unlogged[] {
 
 /** The rows for the title, the zone and the times of detection as they should be after the edits. */
 function fieldRows(shown: readonly ReviewLine[], before: Review, after: Review): ReviewLine[] {
-  const rowFor = (old: ReviewLine | undefined, draft: Draft): ReviewLine => {
+  const rowFor = (old: ReviewLine | undefined, draft: LineDraft): ReviewLine => {
     const next = old && { ...old, ...draft }
     // A row from another channel stays as it is there, so a change from this channel gets a new row.
     const staysAsShared = next && old.place !== after.key.place && changedColumns(old, next, LINE_COLUMNS).length > 0

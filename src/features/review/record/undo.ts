@@ -10,7 +10,7 @@ import { DETAILS } from '../../../store/schema.ts'
 import { undoCallFor } from '../../slo/edit.ts'
 import { MOST_LINES } from './edits.ts'
 import { byService, hasSeveralServices, type Review } from './review.ts'
-import type { Saved } from './save.ts'
+import type { SavedReview } from './save.ts'
 import { threadAfter } from './thread.ts'
 
 export const scopeSchema = z.object({
@@ -31,8 +31,8 @@ export const scopeUndoSchema = scopeSchema.extend({
 
 /** The options that name these rows, each with its revision. */
 export const printRevisions = (
-  lines: Saved['lines'],
-  unlogged: Saved['unlogged'],
+  lines: SavedReview['lines'],
+  unlogged: SavedReview['unlogged'],
 ): Record<'lines' | 'unlogged', string> => ({
   lines: lines.map(({ id, revision }) => `${id}.${revision}`).join(' '),
   unlogged: unlogged.map(({ number, revision }) => `${-number}.${revision}`).join(' '),
@@ -54,20 +54,20 @@ export function withScopeRestored(subject: Subject, undo: z.infer<typeof scopeUn
   return { ...subject, ...Object.fromEntries(touched.map((name) => [name, undo[name]])) }
 }
 
-export const changesUnlogged = ({ before, review, unlogged }: Omit<Saved, 'changes'>): boolean =>
+export const changesUnlogged = ({ before, review, unlogged }: Omit<SavedReview, 'changes'>): boolean =>
   unlogged.length > 0 ||
   before.subject.service !== review.subject.service ||
   before.subject.target !== review.subject.target
 
 /** The name of the SLO that a logged incident is on. */
-const findSloName = (row: Saved['incidents'][number], ...reviews: readonly Review[]): string | undefined =>
+const findSloName = (row: SavedReview['incidents'][number], ...reviews: readonly Review[]): string | undefined =>
   reviews.flatMap(byService).find(({ slo }) => slo?.place === row.place && slo.key === row.slo)?.name
 
 /**
  * Builds the Undo call for a saved change. Returns undefined if nothing changed, or only one logged incident. The call
  * names the review too, because the ids of expired lines are reused.
  */
-export function undoCall(saved: Omit<Saved, 'changes'>, context: Context): Call | undefined {
+export function undoCall(saved: Omit<SavedReview, 'changes'>, context: Context): Call | undefined {
   const { before, review, incidents, unlogged, lines } = saved
   const [old, left] = [pickScope(before.subject), pickScope(review.subject)]
   const hasOtherIncidents = review.incidents.length > 0 && !isDeepStrictEqual(old.incidents, left.incidents)

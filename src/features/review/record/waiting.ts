@@ -1,7 +1,7 @@
 // Describes the changes that the bot offered for a review and nobody has confirmed. They aren't in the record, so no
 // figure or text includes them.
 
-import type { CallOutline, Waiting } from '../../../declarations/question-back.ts'
+import type { CallOutline, WaitingEntry } from '../../../declarations/question-back.ts'
 import { quoted } from '../../../declarations/refusal.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { listText } from '../../../format/text.ts'
@@ -12,7 +12,7 @@ import type { Review } from './review.ts'
 const SPENDING = ['when', 'start', 'end', 'length', 'share', 'phase', 'phases']
 
 /** Lists the `slo` calls that will write something once this entry's question is answered. */
-const heldWrites = ({ question }: Waiting): CallOutline[] =>
+const heldWrites = ({ question }: WaitingEntry): CallOutline[] =>
   (question?.heldUp ?? [])
     .filter(({ writes, call }) => writes && call.command === 'slo')
     .map(({ call }) => outline(call))

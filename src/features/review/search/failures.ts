@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import type { Concept } from '../../../content/entry.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { chancesOf, type Model } from '../../../math/regression.ts'
+import { chancesOf, type LinearModel } from '../../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../../runtime/paths.ts'
 import { openModels } from '../../../runtime/weights.ts'
 import { keywords } from '../../../values/review/keywords.ts'
@@ -40,7 +40,7 @@ export function rankFailures(
     const entry = library.concept(id ?? '')
     if (entry?.kind === 'failure') scores.set(entry, (scores.get(entry) ?? 0) + score)
   }
-  for (const [at, chance] of chancesOf(models[0] as Model, causeFeatures(cause)).entries())
+  for (const [at, chance] of chancesOf(models[0] as LinearModel, causeFeatures(cause)).entries())
     add(head.names?.[at], chance)
   for (const id of library.mentioned(cause)) add(id, library.concept(id)?.isTeams ? NAMED.teams : NAMED.ours)
   return [...scores].map(([entry, score]) => ({ entry, score })).sort((a, b) => b.score - a.score)
@@ -69,7 +69,7 @@ export function createFailureFinder({ library }: Pick<Context, 'library'>): (cau
       .filter(({ words }) => words.every((word) => causeWords.has(word)))
       .sort((a, b) => b.words.length - a.words.length)
     if (named) return named.entry
-    const likely = chancesOf(models[0] as Model, causeFeatures(cause)).findIndex((chance) => chance >= LIKELY)
+    const likely = chancesOf(models[0] as LinearModel, causeFeatures(cause)).findIndex((chance) => chance >= LIKELY)
     const entry = library.concept(head.names?.[likely] ?? '')
     return entry?.kind === 'failure' ? entry : undefined
   }

@@ -21,7 +21,7 @@ import { sourceText } from '../../documents/document.ts'
 import { excerptBlocks } from '../../documents/quote.ts'
 import { readButton } from '../../documents/read.ts'
 import { closestText, type DocumentHit } from '../../documents/search.ts'
-import { type Found, isIncident, type Match, type Similar, similarText } from './similar.ts'
+import { type HistoryMatches, isIncident, type Match, type Similar, similarText } from './similar.ts'
 
 function openButton(match: Match, context: Context): Button | undefined {
   if (!isIncident(match)) return readButton(match.item, match.passages[0].number, context)
@@ -31,20 +31,20 @@ function openButton(match: Match, context: Context): Button | undefined {
 }
 
 /** A button's call is stored, so it only has the words of a paste that were searched for. */
-function resultsCall({ query }: Found, { files }: Context): Call {
+function resultsCall({ query }: HistoryMatches, { files }: Context): Call {
   const matched = new Set(query.terms.filter(({ frequency }) => frequency > 0).map(({ word }) => word))
   const words = query.isLong || files.length > 0 ? [...matched].join(' ') : query.text
   return homeCall('search-results', { words })
 }
 
-function documentLead({ item, literal }: DocumentHit, found: Found): Block {
+function documentLead({ item, literal }: DocumentHit, found: HistoryMatches): Block {
   const source = sourceText(item)
   if (literal === item.title) return text('From ', ...source, ':')
   if (literal) return text(...source, ` has ${quoted(literal.replace(/\s+/g, ' '), 80)}:`)
   return text(closestText(found.corpus, found.query), ...source, ':')
 }
 
-function documentBlocks(hit: DocumentHit, found: Found, clock: Clock, context: Context): Block[] {
+function documentBlocks(hit: DocumentHit, found: HistoryMatches, clock: Clock, context: Context): Block[] {
   const [passage] = hit.passages
   const others = found.matches.filter((match) => match !== hit)
   const incident = found.incidents.find(({ isClose }) => isClose)
@@ -64,7 +64,7 @@ function documentBlocks(hit: DocumentHit, found: Found, clock: Clock, context: C
 function incidentBlocks(
   first: Similar,
   lead: Text,
-  { incidents, documents }: Found,
+  { incidents, documents }: HistoryMatches,
   clock: Clock,
   context: Context,
 ): Block[] {
@@ -84,7 +84,13 @@ const verdictOn = ({ isClose }: Match): Text =>
   isClose ? spans(bold('Yes'), ',') : spans(bold('Possibly'), '. The closest was')
 
 /** With `verdict`, a logged incident is given as the answer to "has this happened before?". */
-export function bestMatchBlocks(best: Match, found: Found, clock: Clock, context: Context, as?: 'verdict'): Block[] {
+export function bestMatchBlocks(
+  best: Match,
+  found: HistoryMatches,
+  clock: Clock,
+  context: Context,
+  as?: 'verdict',
+): Block[] {
   const lead = as === 'verdict' ? verdictOn(best) : spans('The closest incident was')
   const blocks = isIncident(best)
     ? incidentBlocks(best, lead, found, clock, context)
@@ -98,7 +104,7 @@ function matchLine(match: Match, clock: Clock): Text {
   return spans(...sourceText(match.item), heading && heading !== match.item.title && `, under ${quoted(heading, 60)}`)
 }
 
-export function allMatchesBlocks({ matches }: Found, clock: Clock, context: Context): Block[] {
+export function allMatchesBlocks({ matches }: HistoryMatches, clock: Clock, context: Context): Block[] {
   return [
     text('These are the closest, the best first:'),
     list(

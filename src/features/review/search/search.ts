@@ -31,7 +31,7 @@ import { freeText } from '../record/options.ts'
 import { byService, joinedCauses, linesOfKind, loggedIncidents, type Review } from '../record/review.ts'
 import { searchWords } from './incident-index.ts'
 import { allMatchesBlocks, bestMatchBlocks } from './search-reply.ts'
-import { type Found, isIncident, type Match, type Scope, searchHistory, similarText } from './similar.ts'
+import { type HistoryMatches, isIncident, type Match, type Scope, searchHistory, similarText } from './similar.ts'
 
 const incidentsField = z.array(
   incidentFields.extend({ matched: z.string(), close: z.boolean(), openActions: z.array(z.string()) }),
@@ -50,7 +50,7 @@ export const documentsAnswer = z.strictObject({
 })
 
 function foundToJson(
-  { incidents, documents }: Found,
+  { incidents, documents }: HistoryMatches,
   { now }: Clock,
 ): Omit<Required<z.infer<typeof searchAnswer>>, 'type'> {
   return {
@@ -65,7 +65,7 @@ function foundToJson(
 }
 
 /** The thread keeps which document was quoted, and none of its words. */
-function afterQuoting(best: Match, { documents }: Found): Pick<Reply, 'thread' | 'remembered'> {
+function afterQuoting(best: Match, { documents }: HistoryMatches): Pick<Reply, 'thread' | 'remembered'> {
   if (documents.length === 0) return {}
   return { thread: { document: isIncident(best) ? undefined : best.item.id }, remembered: NOT_REMEMBERED }
 }
@@ -98,10 +98,10 @@ async function previousIncidentText(
   return `I've found nothing similar, but I don't know the cause yet. Tell me with “cause: …”. The incident before was ${previous}`
 }
 
-const hasCloseMatch = ({ matches }: Found): boolean => matches.some(({ isClose }) => isClose)
+const hasCloseMatch = ({ matches }: HistoryMatches): boolean => matches.some(({ isClose }) => isClose)
 
 /** Searches, and leaves out the documents that only share a common word. */
-async function searchWorthShowing(words: string, scope: Scope, context: Context): Promise<Found> {
+async function searchWorthShowing(words: string, scope: Scope, context: Context): Promise<HistoryMatches> {
   const found = await searchHistory(words, scope, context)
   const isWorthIt = (match: Match): boolean => isIncident(match) || match.isClose || match.coverage >= COVERAGE.offered
   return { ...found, documents: found.documents.filter(isWorthIt), matches: found.matches.filter(isWorthIt) }
@@ -153,7 +153,7 @@ export const searchSubcommand = subcommand({
 })
 
 /** Searches for a question's words. "How did we fix it?" is about the document that was quoted last, or else about the review's cause. */
-export async function searchInThread(words: string, corpus: Corpus, context: Context): Promise<Found> {
+export async function searchInThread(words: string, corpus: Corpus, context: Context): Promise<HistoryMatches> {
   const hasStore = corpus.gap !== STORE_IS_DOWN && !context.store.isEmpty?.()
   const scope = { corpus, slos: hasStore ? await loadSlos(context) : [] }
   if (hasSubject(words)) return searchHistory(words, scope, context)
@@ -168,7 +168,7 @@ export async function searchInThread(words: string, corpus: Corpus, context: Con
   return searchHistory(`${words} ${reviewQuery(review, context)}`, { ...scope, except: review }, context)
 }
 
-async function nothingFoundText({ corpus }: Found, { asker }: Context): Promise<string> {
+async function nothingFoundText({ corpus }: HistoryMatches, { asker }: Context): Promise<string> {
   if (corpus.gap) return `I found nothing with those words. ${corpus.gap}`
   if (!(await documentAudience(asker)).isInternal)
     return "Nothing from this channel has those words. I only search further for full members, in channels that I can tell aren't shared with another company."

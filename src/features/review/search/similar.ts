@@ -35,7 +35,7 @@ export type Match = Similar | DocumentHit
 export const isIncident = (match: Match): match is Similar => 'incident' in match
 
 /** Each list has the best first. */
-export interface Found {
+export interface HistoryMatches {
   readonly query: Query
   readonly corpus: Corpus
   readonly incidents: readonly Similar[]
@@ -89,7 +89,7 @@ function bestIncidents(hits: readonly Hit<IndexedIncident>[]): Hit<IndexedIncide
 function loadSimilar(
   { item, score }: Hit<IndexedIncident>,
   slos: readonly SloRow[],
-  { documents, query }: Pick<Found, 'documents' | 'query'>,
+  { documents, query }: Pick<HistoryMatches, 'documents' | 'query'>,
   context: Context,
 ): Promise<Similar[]> {
   const { asker } = context
@@ -107,7 +107,7 @@ function loadSimilar(
 }
 
 /** Finds the incidents and the documents that best fit a question, a few words or a log. */
-export async function searchHistory(words: string, scope: Scope, context: Context): Promise<Found> {
+export async function searchHistory(words: string, scope: Scope, context: Context): Promise<HistoryMatches> {
   const { slos, corpus = await loadCorpus(context) } = scope
   const text = tellingLines(words)
   const index = await indexIncidents(

@@ -3,12 +3,12 @@
 
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
-import { chancesOf, type Model } from '../../../math/regression.ts'
+import { chancesOf, type LinearModel } from '../../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../../runtime/paths.ts'
 import { openModels } from '../../../runtime/weights.ts'
 import { words } from '../../../values/scan/words.ts'
 import { cuesOf } from '../../../values/timeline/cues.ts'
-import type { Doubt, Roles, TimelineLine } from '../../../values/timeline/roles.ts'
+import type { Roles, TimelineLine, UnclearEdge } from '../../../values/timeline/roles.ts'
 
 export const EDGE_WEIGHTS = join(REVIEW_TRAINING, 'timelines/weights.bin')
 /** The moments to find in a timeline. Each has its own learned model, which says how likely a line is to mark it. */
@@ -50,7 +50,7 @@ export function rankEdgeLines<Line extends { readonly text: string }>(
   edge: Edge,
   lines: readonly Line[],
 ): { readonly line: Line; readonly chance: number }[] {
-  const model = openModels(EDGE_WEIGHTS).models[EDGES.indexOf(edge)] as Model
+  const model = openModels(EDGE_WEIGHTS).models[EDGES.indexOf(edge)] as LinearModel
   return lineFeatures(lines.length > MOST_LINES ? [] : lines.map(({ text }) => text))
     .map((features, at) => ({ line: lines[at] as Line, chance: chancesOf(model, features)[1] ?? 0 }))
     .filter((_, at) => at !== { start: lines.length - 1, detected: -1, end: 0 }[edge])
@@ -76,7 +76,7 @@ function findLikelierLine(
 }
 
 /** The edges to ask about: those that the rules are unsure of, and those for which another line is much likelier. */
-export function doubtfulEdges(roles: Roles): readonly Doubt[] {
+export function doubtfulEdges(roles: Roles): readonly UnclearEdge[] {
   const { lines, stretches, doubt } = roles
   const lineAs = (role: Edge): TimelineLine | undefined => lines.find((line) => line.role === role)
   const taken = {

@@ -4,7 +4,7 @@ import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { keywords } from '../../../values/review/keywords.ts'
-import type { Role, TimelineLine } from '../../../values/timeline/roles.ts'
+import type { LineRole, TimelineLine } from '../../../values/timeline/roles.ts'
 import { extentText } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
@@ -62,13 +62,13 @@ export function timelineEvents(review: Review, lines = linesOfKind(review, 'time
 }
 
 /** Finds the event of a stored line at exactly this time. Among several, the one with this role wins. */
-export function lineAt(events: readonly TimelineEvent[], at: Ms | null, role: Role): TimelineEvent | undefined {
+export function lineAt(events: readonly TimelineEvent[], at: Ms | null, role: LineRole): TimelineEvent | undefined {
   const there = events.filter((event) => event.line && event.at === at)
   return there.find((event) => event.role === role) ?? there[0]
 }
 
 /** Finds an incident's first event with this role, from its start on. An incident without times of day has none. */
-export const findEvent = (review: Review, incident: Incident, role: Role): TimelineEvent | undefined =>
+export const findEvent = (review: Review, incident: Incident, role: LineRole): TimelineEvent | undefined =>
   incident.clocked
     ? timelineEvents(review).find(
         (event) =>

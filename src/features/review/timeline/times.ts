@@ -33,7 +33,7 @@ const LONGEST_QUOTE = 45
 const MOST_RANGES = 4
 
 /** The times that somebody has picked, in epoch milliseconds, and the request to answer once they're settled. */
-export type Picked = Partial<Record<'start' | 'detected' | 'end', Ms | undefined>> & {
+export type PickedTimes = Partial<Record<'start' | 'detected' | 'end', Ms | undefined>> & {
   readonly request?: string | undefined
   /** The ends that were picked for earlier outages of the timeline. */
   readonly ended?: readonly Ms[] | undefined
@@ -41,7 +41,7 @@ export type Picked = Partial<Record<'start' | 'detected' | 'end', Ms | undefined
   readonly severity?: string | undefined
 }
 
-export const timesCall = (review: Review, { start, detected, end, request, ended, severity }: Picked = {}): Call =>
+export const timesCall = (review: Review, { start, detected, end, request, ended, severity }: PickedTimes = {}): Call =>
   sloCall('times', {
     ...reviewArguments(review),
     start: start?.toString(),

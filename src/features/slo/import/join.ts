@@ -10,7 +10,7 @@ import type { Sheet } from './sheet.ts'
 
 export type NewIncident = Omit<Incident, 'number'> & Findings
 
-export interface Part {
+export interface IncidentPart {
   readonly row: Row
   readonly incident: NewIncident
 }
@@ -19,9 +19,9 @@ export interface Part {
  * Joins the rows that belong to one incident. Rows belong together if they have the same id and their times touch or
  * overlap. Without an id, they need the same note, and one has to end as the next begins.
  */
-export function joinIncidentRows(parts: readonly Part[], sheet: Sheet): readonly NewIncident[] {
+export function joinIncidentRows(parts: readonly IncidentPart[], sheet: Sheet): readonly NewIncident[] {
   const whole = new Map(parts.map((part) => [part, part.incident]))
-  const latest = new Map<string, Part>()
+  const latest = new Map<string, IncidentPart>()
   for (const part of parts.toSorted((a, b) => a.incident.startsAt - b.incident.startsAt)) {
     const { incident: next, row } = part
     const [id] = sheet.cells(row, 'id')

@@ -8,7 +8,7 @@ import { findMentions, isOfTrouble, isStatedShare, type Mention, percentHit } fr
 import { fractionOf } from '../../../values/outage/share.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import type { Column } from '../../../values/table/columns.ts'
-import { Doubt } from '../../../values/table/problems.ts'
+import { ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
 import { placeInTime } from '../../../values/timeline/instants.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
@@ -42,7 +42,7 @@ export function createOtherSloFinder(
       if (!others[0] || sheet.answers.also === 'no') return []
       // Don't ask if the row has no SLO yet and this column is a known service column.
       if (!sheet.answers.also && !(column.role && counted.length === 0))
-        throw new Doubt(
+        throw new ImportQuestion(
           'also',
           `${row.where} names ${others[0].name} under ${quoted(column.name)}. Should such rows count against the SLOs there too?`,
           { yes: 'Count them too', no: 'Ignore that column' },
@@ -69,7 +69,7 @@ export function createRunningCheck(sheet: Sheet): (row: Row) => boolean {
     const isOver = hasEnd(row) || statesOfEnded.has(text) || OVER.test(text) || UP.test(text)
     if (isOver) return false
     if (!sheet.answers.open)
-      throw new Doubt(
+      throw new ImportQuestion(
         'open',
         `${row.where} has no end, and ${quoted(state.name)} says ${quoted(text)}. Is it still running, or was it over after ${quoted(length.text)}?`,
         { yes: "It's still running", no: 'It was over' },
@@ -112,7 +112,7 @@ export function createNoteCheck(sheet: Sheet, clock: Clock): (row: Row, figures:
     const shares = found.filter(({ mention }) => !hasShare && (percentHit(mention) ?? 100) < 100)
     const stated = shares.length === 1 ? shares.find(({ mention }) => isStatedShare(mention)) : undefined
     if (stated && !sheet.answers.noted)
-      throw new Doubt(
+      throw new ImportQuestion(
         'noted',
         `${row.where} says ${quoted(stated.mention.phrase)} under ${quoted(stated.column.name)}. Should I count the shares that the notes give?`,
         { yes: 'Count those shares', no: 'Count all users' },

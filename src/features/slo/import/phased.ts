@@ -7,8 +7,8 @@ import { toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { readPhases } from '../../../values/outage/phases.ts'
 import { readLengths } from '../../../values/table/cells.ts'
-import type { Role } from '../../../values/table/columns.ts'
-import { Doubt } from '../../../values/table/problems.ts'
+import type { ColumnRole } from '../../../values/table/columns.ts'
+import { ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
 import { dateTimeText } from '../../../values/time.ts'
 import { tookText } from '../incident.ts'
@@ -32,7 +32,7 @@ function disagreement(plain: NewIncident, phased: NewIncident, row: Row, sheet: 
   const [total, share] = [incidentLength(whole, now), meanShare(whole, now)]
   // The length and the mean share of a running incident change by the minute.
   const isOver = phased.endsAt !== null
-  const checks: readonly (readonly [Role, isWrong: boolean | undefined, ofPhases: string])[] = [
+  const checks: readonly (readonly [ColumnRole, isWrong: boolean | undefined, ofPhases: string])[] = [
     ['start', differ(plain.startsAt, phased.startsAt), timeText(phased.startsAt)],
     ['end', differ(plain.endsAt, phased.endsAt), timeText(phased.endsAt)],
     ['length', isOver && lengths?.every((seconds) => differ(seconds * 1000, total)), tookText(total)],
@@ -58,7 +58,7 @@ export function withRowPhases(plain: NewIncident, row: Row, sheet: Sheet, clock:
   for (const { column } of sheet.cells(row, 'length')) sheet.used.add(column)
   if (!differs) return phased
   if (!sheet.answers.phases)
-    throw new Doubt('phases', `${row.where}: ${differs}. Which should I use where they differ?`, {
+    throw new ImportQuestion('phases', `${row.where}: ${differs}. Which should I use where they differ?`, {
       columns: 'The start, end and share',
       phases: 'The phases',
     })

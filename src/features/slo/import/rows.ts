@@ -4,13 +4,13 @@ import { quoted } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { cut } from '../../../format/text.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
-import { badFile, Doubt } from '../../../values/table/problems.ts'
+import { badFile, ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row, Table } from '../../../values/table/table.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { stripFormulaGuard } from '../csv.ts'
 import { LONGEST_NOTE } from '../edit.ts'
 import { createDetailReader } from './details.ts'
-import type { Part } from './join.ts'
+import type { IncidentPart } from './join.ts'
 import { createNoteCheck, createOtherSloFinder, createRunningCheck } from './left-over.ts'
 import { withRowPhases } from './phased.ts'
 import { createSloFinder } from './services.ts'
@@ -103,7 +103,7 @@ export async function createRowReader(
   isNinesCsv: boolean,
   leave: LeaveOut,
   whole: Table,
-): Promise<(row: Row) => readonly Part[]> {
+): Promise<(row: Row) => readonly IncidentPart[]> {
   const readTimes = createTimeReader(sheet, clock)
   const readShare = createShareReader(sheet)
   const findSlos = createSloFinder(sheet, slos, isNinesCsv)
@@ -124,7 +124,7 @@ export async function createRowReader(
     const isSaidToRun = running === 'yes' || isRunning(row)
     if (isNinesCsv || isRecent || isSaidToRun) return undefined
     if (running) return 'no end'
-    throw new Doubt('running', `${row.where} has no end, and started over a day ago. Is it still running?`, {
+    throw new ImportQuestion('running', `${row.where} has no end, and started over a day ago. Is it still running?`, {
       no: 'Leave such rows out',
       yes: "It's still running",
     })
@@ -144,7 +144,7 @@ export async function createRowReader(
   }
 
   /** The row's incident, without its SLO yet, or the reason why it's left out. */
-  function readIncident(row: Row, note: string): Part['incident'] | string {
+  function readIncident(row: Row, note: string): IncidentPart['incident'] | string {
     const times = { ...readTimes(row), ...((endsInLog || isRunning(row)) && { endsAt: endsInLog?.get(row) ?? null }) }
     const [share, planned] = [readShare(row), isPlanned(row, sheet)]
     if (typeof share === 'string') return share

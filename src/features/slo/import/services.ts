@@ -5,7 +5,7 @@ import { listText } from '../../../format/text.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { findName, mentionsIn, nameKey } from '../../../values/slo-names.ts'
 import { withRole } from '../../../values/table/columns.ts'
-import { badFile, Doubt } from '../../../values/table/problems.ts'
+import { badFile, ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
 import { cuesOf, START } from '../../../values/timeline/cues.ts'
 import { stripFormulaGuard } from '../csv.ts'
@@ -44,8 +44,8 @@ export function createSloFinder(
   // If the table also has "Checkout" itself, then "Checkout staging" is another service.
   const exact = new Set([...names].map(nameKey))
   const chosen = slos.filter(({ key }) => key === sheet.answers.name)
-  const ask = (why: string, more = {}): Doubt =>
-    new Doubt('name', `${why} Which SLO should such rows count against?`, {
+  const ask = (why: string, more = {}): ImportQuestion =>
+    new ImportQuestion('name', `${why} Which SLO should such rows count against?`, {
       ...Object.fromEntries(slos.map(({ key, name }) => [key, name])),
       ...more,
     })

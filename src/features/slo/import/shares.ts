@@ -5,7 +5,7 @@ import type { IncidentRow } from '../../../store/schema.ts'
 import { fractionOf } from '../../../values/outage/share.ts'
 import { parseNumber, readShare } from '../../../values/table/cells.ts'
 import { type Column, withRole } from '../../../values/table/columns.ts'
-import { badFile, Doubt } from '../../../values/table/problems.ts'
+import { badFile, ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
 import { cellText, type Sheet } from './sheet.ts'
 import { BY_CELLS } from './unnamed.ts'
@@ -13,7 +13,7 @@ import { BY_CELLS } from './unnamed.ts'
 /** Works out which bare number means everybody in this column, 1 or 100. Undefined if the column holds no shares. */
 function findScale({ name, rank }: Column, cells: readonly string[], answer: string | undefined): number | undefined {
   if (rank === BY_CELLS && answer === undefined)
-    throw new Doubt('share', `Is ${quoted(name)} the share of users who were affected?`, {
+    throw new ImportQuestion('share', `Is ${quoted(name)} the share of users who were affected?`, {
       100: "That's right",
       none: 'Count all users instead',
     })
@@ -31,7 +31,7 @@ function findScale({ name, rank }: Column, cells: readonly string[], answer: str
   if (most > 100 && !isNamedShare) return undefined
   const other =
     most <= 1 ? { 1: `It means ${Number((most * 100).toPrecision(12))}%` } : { none: 'Count all users instead' }
-  throw new Doubt('share', `Does ${most} in the column ${quoted(name)} mean ${most}% of users?`, {
+  throw new ImportQuestion('share', `Does ${most} in the column ${quoted(name)} mean ${most}% of users?`, {
     100: `It means ${most}%`,
     ...other,
   })
@@ -41,7 +41,7 @@ function findScale({ name, rank }: Column, cells: readonly string[], answer: str
 function countsAll(row: Row, { name, index }: Column, { answers, assumptions }: Sheet): boolean {
   const written = row.cells[index]
   if (written && !answers.blank)
-    throw new Doubt(
+    throw new ImportQuestion(
       'blank',
       `${row.where} has ${quoted(written)} under ${quoted(name)}, so I don't know its share. How should I count such rows?`,
       {

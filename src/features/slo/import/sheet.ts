@@ -1,7 +1,7 @@
 // A table while it's being read: gives the cells of a row by their role, and keeps track of what the preview has to tell.
 
 import { clean } from '../../../format/text.ts'
-import { type Column, type Role, withRole } from '../../../values/table/columns.ts'
+import { type Column, type ColumnRole, withRole } from '../../../values/table/columns.ts'
 import type { Answers } from '../../../values/table/problems.ts'
 import type { Row, Table } from '../../../values/table/table.ts'
 
@@ -13,7 +13,7 @@ export interface Cell {
 export interface Sheet extends Table {
   readonly answers: Answers
   /** The row's cells with this role that aren't empty, the best first. */
-  cells(row: Row, role: Role): readonly Cell[]
+  cells(row: Row, role: ColumnRole): readonly Cell[]
   /** The columns that a value was taken from. */
   readonly used: Set<Column>
   /** Sentences about how the file was understood. */

@@ -5,7 +5,7 @@ import { listText } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { type Column, hasTimes } from '../../../values/table/columns.ts'
-import { Doubt, mapRows } from '../../../values/table/problems.ts'
+import { ImportQuestion, mapRows } from '../../../values/table/problems.ts'
 import type { Row, Table } from '../../../values/table/table.ts'
 import type { Sheet } from './sheet.ts'
 
@@ -60,10 +60,14 @@ export function withStatusSettled(table: Table, answer: string | undefined): Tab
   const no = status && table.rows.map(({ cells }) => cells[status.index] ?? '').find((cell) => NO.test(cell))
   if (!no) return table
   if (answer !== 'up' && answer !== 'down')
-    throw new Doubt('state', `Does ${quoted(no)} under ${quoted(status.name)} mean that the service was down?`, {
-      up: 'It was down',
-      down: 'It was up',
-    })
+    throw new ImportQuestion(
+      'state',
+      `Does ${quoted(no)} under ${quoted(status.name)} mean that the service was down?`,
+      {
+        up: 'It was down',
+        down: 'It was up',
+      },
+    )
   return {
     ...table,
     columns: table.columns.map((column) => (column === status ? { ...column, role: answer } : column)),

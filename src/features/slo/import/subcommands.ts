@@ -12,7 +12,14 @@ import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { READ_WITH_MODEL, tableOffer } from '../../../replies/file-offer.ts'
-import { type Answers, badFile, DOUBTS, Doubt, FORMATS, UnknownLayout } from '../../../values/table/problems.ts'
+import {
+  type Answers,
+  badFile,
+  DOUBTS,
+  FORMATS,
+  ImportQuestion,
+  UnknownLayout,
+} from '../../../values/table/problems.ts'
 import { buttonsOrMenu, placeKey, withStore } from '../command-context.ts'
 import { note } from '../options.ts'
 import { planIncidents } from './incident-import.ts'
@@ -113,19 +120,19 @@ async function loadWaitingFile(id: string, context: Context): Promise<string> {
 }
 
 /** Asks which columns to use, with a guess if the table's cells allow one. Undefined if there's nothing to offer. */
-function askForColumns({ message }: UnknownLayout, file: string, { model }: Context): Doubt | undefined {
+function askForColumns({ message }: UnknownLayout, file: string, { model }: Context): ImportQuestion | undefined {
   const table = unlessRefused(() => parseTable(file, true))
   if (!table?.rows[0]) return undefined
   const guess = guessColumns(table)
   const choices = guess ? { [guess]: `Take ${listText(pickedTexts(withPickedColumns(table, guess), guess))}` } : {}
-  return guess || model ? new Doubt('columns', message, choices) : undefined
+  return guess || model ? new ImportQuestion('columns', message, choices) : undefined
 }
 
 /** Reads the file into a plan, or returns a Doubt if there's a question to ask first. Throws a Refusal for a faulty file. */
-function planImport(file: string, answers: Answers, context: Context): Promise<Plan | Doubt> {
+function planImport(file: string, answers: Answers, context: Context): Promise<Plan | ImportQuestion> {
   return (isSloFile(file) ? planSlos(file, context) : planIncidents(file, answers, context)).catch((error: unknown) => {
     const doubt = error instanceof UnknownLayout && !answers.columns ? askForColumns(error, file, context) : error
-    return doubt instanceof Doubt ? doubt : Promise.reject(error)
+    return doubt instanceof ImportQuestion ? doubt : Promise.reject(error)
   })
 }
 
@@ -150,7 +157,7 @@ async function importFile(
   const plan = await planImport(file, answers, context)
   const key = waitingFileKey(hash('sha256', file, 'base64url').slice(0, 16), context)
   const { imports } = await context.store()
-  const isReady = !(plan instanceof Doubt)
+  const isReady = !(plan instanceof ImportQuestion)
   const needsNoPreview = isReady && plan.isCertain && (when === 'if-certain' || plan.fresh === 0)
   if (isReady && (when === 'now' || needsNoPreview)) {
     const reply = await storeImport(plan, context)
@@ -161,7 +168,7 @@ async function importFile(
   await imports.hold({ ...key, text: file, at: context.asker.now.epochMilliseconds })
   const callWith = (more: Raw) => sloCall('importing', { file: key.id, ...answers, ...more })
 
-  if (plan instanceof Doubt) {
+  if (plan instanceof ImportQuestion) {
     const choices = Object.entries(plan.choices).map(([it, label]) => ({ label, call: callWith({ [plan.about]: it }) }))
     // A message with a file is read without the model, and `bot/pipeline/reply/file-offer.ts` adds this offer to its reply.
     const isForModel = plan.about === 'columns' && context.model

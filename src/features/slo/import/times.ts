@@ -5,8 +5,8 @@ import type { Clock } from '../../../declarations/values.ts'
 import type { IncidentRow, Ms } from '../../../store/schema.ts'
 import { readDay } from '../../../values/day.ts'
 import { findZoneName, isDayFirst, readLengths, readTimestamp, type Timestamp } from '../../../values/table/cells.ts'
-import { type Role, withRole } from '../../../values/table/columns.ts'
-import { badFile, Doubt } from '../../../values/table/problems.ts'
+import { type ColumnRole, withRole } from '../../../values/table/columns.ts'
+import { badFile, ImportQuestion } from '../../../values/table/problems.ts'
 import type { Row } from '../../../values/table/table.ts'
 import { DAY_MS, rangeBetween, readRange, readTime } from '../../../values/time.ts'
 import { zoneFor, zonesMeant } from '../../../values/time-zones.ts'
@@ -37,7 +37,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   const endRole = columns.some(({ role }) => role === 'end' || role === 'length') ? 'end' : 'updated'
   const updated = endRole === 'updated' && columns.find(({ role }) => role === 'updated')
   if (updated && !answers.end)
-    throw new Doubt(
+    throw new ImportQuestion(
       'end',
       `No column says when an incident ended. Should I take ${quoted(updated.name)} as the end? It's too late for any that were edited afterwards.`,
       { updated: 'Use it as the end' },
@@ -75,7 +75,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
   }
 
   /** Reads a row's start or end, whose day and time may be in two separate columns. */
-  function readRowTimestamp(row: Row, role: Role, cells = sheet.cells(row, role)): Timestamp | undefined {
+  function readRowTimestamp(row: Row, role: ColumnRole, cells = sheet.cells(row, role)): Timestamp | undefined {
     let timestamp: Timestamp | undefined
     for (const { column, text } of cells) {
       const read = readTimestamp(text.replace(/\s+/g, ' '), dayFirst)
@@ -99,13 +99,13 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
       return zoneCell.text
     }
     if (tableZone === undefined && clock.isAssumed)
-      throw new Doubt(
+      throw new ImportQuestion(
         'zone',
         'Are these times in UTC? If not, set your time zone with /nines zone, and then try again.',
         { UTC: "They're in UTC", '': 'Try again' },
       )
     if (tableZone === undefined && unclearZone)
-      throw new Doubt(
+      throw new ImportQuestion(
         'zone',
         `I can't tell which time zone ${quoted(unclearZone)} is. Pick one, or put a name like Asia/Kolkata in the header.`,
         Object.fromEntries([...zonesMeant(unclearZone, clock.zone), clock.zone].map((zone) => [zone, `It's ${zone}`])),
@@ -146,7 +146,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     )
     if (between !== undefined && readings.some(([, ms]) => agree(ms, between))) return between
     if (between !== undefined && !answers.trust)
-      throw new Doubt(
+      throw new ImportQuestion(
         'trust',
         `${row.where} has times that are ${tookText(between)} apart, but ${quoted(column.name)} says ${quoted(text)}. Which should I use where they differ?`,
         { times: 'The start and end', length: 'The duration' },
@@ -154,7 +154,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     const chosen = readings.length === 1 ? readings[0] : readings.find(([name]) => name === answers.length)
     if (!chosen && answers.length) throw badFile(`${quoted(text)} isn't written like the other durations.`)
     if (!chosen)
-      throw new Doubt(
+      throw new ImportQuestion(
         'length',
         `How long is ${quoted(text)} in the column ${quoted(column.name)}?`,
         Object.fromEntries(readings.map(([name, ms]) => [name, tookText(ms)])),
@@ -188,7 +188,8 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     return hasDate || at - from < DAY_MS / 2 ? at : undefined
   }
 
-  const bestFilled = (role: Role) => withRole(columns, role).find((column) => rows.some((row) => cellText(row, column)))
+  const bestFilled = (role: ColumnRole) =>
+    withRole(columns, role).find((column) => rows.some((row) => cellText(row, column)))
   const usual = { start: bestFilled('start'), end: bestFilled('end') }
 
   /**
@@ -206,7 +207,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     if (from < Date.UTC(2000, 0) || length > 3660 * DAY_MS) throw badFile("Its year or its duration can't be right.")
     const isSuspiciouslyLong = length > LONGEST_LIKELY_MS && isUnconfirmed && !hasPhases(row)
     if (isSuspiciouslyLong && !answers.long)
-      throw new Doubt(
+      throw new ImportQuestion(
         'long',
         `${row.where} lasts ${tookText(length)}. Is that right? If not, fix it and send me the file again.`,
         { yes: "That's right" },

@@ -6,7 +6,7 @@ import type { Model } from '../../../declarations/model.ts'
 import { quoted, unlessRefused } from '../../../declarations/refusal.ts'
 import { cut } from '../../../format/text.ts'
 import { readLengths, readTimestamp } from '../../../values/table/cells.ts'
-import type { Column, Role } from '../../../values/table/columns.ts'
+import type { Column, ColumnRole } from '../../../values/table/columns.ts'
 import type { Table } from '../../../values/table/table.ts'
 
 const PICKABLE = [
@@ -20,7 +20,7 @@ const PICKABLE = [
   'severity',
   'lead',
   'note',
-] as const satisfies Role[]
+] as const satisfies ColumnRole[]
 /** How many rows a guess looks at, and the model gets. */
 const SAMPLE_ROWS = 5
 
@@ -39,7 +39,7 @@ export function withPickedColumns(table: Table, picked: string | undefined): Tab
   return { ...table, columns }
 }
 
-const TITLES: Partial<Record<Role, string>> = { slo: 'service', length: 'duration', kind: 'status' }
+const TITLES: Partial<Record<ColumnRole, string>> = { slo: 'service', length: 'duration', kind: 'status' }
 
 /** Describes each column that was picked, as in "“Kaputt” as the start". */
 export const pickedTexts = (table: Table, picked: string): string[] =>

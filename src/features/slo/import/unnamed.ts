@@ -4,7 +4,7 @@ import type { SloRow } from '../../../store/schema.ts'
 import { findMentions } from '../../../values/mentions.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { readShare } from '../../../values/table/cells.ts'
-import type { Column, Role } from '../../../values/table/columns.ts'
+import type { Column, ColumnRole } from '../../../values/table/columns.ts'
 import type { Table } from '../../../values/table/table.ts'
 import { NO_VALUE } from './sheet.ts'
 import { DOWN, filledCells, mostlyHas, NO, UP, YES } from './states.ts'
@@ -34,7 +34,7 @@ function holdsKinds(cells: readonly string[], table: Table, column: Column): boo
   return (someMatch(/^up$/i) && mostlyHas(table, column, UP, DOWN)) || someMatch(/^prod(?:uction)?$/i)
 }
 
-const FLAGS: readonly (Role | undefined)[] = ['up', 'down', 'excluded']
+const FLAGS: readonly (ColumnRole | undefined)[] = ['up', 'down', 'excluded']
 
 /** Returns the service in a column's name, such as "api" for "api_affected". */
 export const serviceName = ({ name }: Column): string => name.replace(/[ _](?:affected|impacted|down)$/i, '')
@@ -57,10 +57,10 @@ export function withUnnamed(given: Table, slos: readonly SloRow[]): Table {
     ? undefined
     : table.columns.find((each) => (!each.role || each.words === 'name') && distinctCells(each).some(isSlo))
 
-  function roleByCells(column: Column): Role | undefined {
+  function roleByCells(column: Column): ColumnRole | undefined {
     if (column === services) return 'slo'
     const cells = distinctCells(column)
-    const state = /^(?:up|down)$/.exec(column.name.toLowerCase())?.[0] as Role | undefined
+    const state = /^(?:up|down)$/.exec(column.name.toLowerCase())?.[0] as ColumnRole | undefined
     if (state && isFlag(column)) return state
     const isNamedAfterSlo = !isNamed && isSlo(serviceName(column))
     if (isNamedAfterSlo && (cells.length === 0 || mostlyHas(table, column, YES, NO, UP, DOWN))) return 'hit'
