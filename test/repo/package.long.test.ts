@@ -3,7 +3,7 @@
 // npm takes the dependencies from its cache, or else from the registry.
 
 import { execFile, execFileSync, spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -49,12 +49,12 @@ describe.each([
     exec(app, 'npm', 'install', '--prefer-offline', '--no-audit', source())
   })
 
-  function run(args: readonly string[], input = '') {
+  function run(args: readonly string[], input = '', env: NodeJS.ProcessEnv = {}) {
     const { status, stdout, stderr } = spawnSync(join(app, 'node_modules/.bin/nines'), args, {
       cwd: elsewhere,
       input,
       encoding: 'utf8',
-      env: { PATH: dirname(process.execPath), HOME: home, LOCALAPPDATA: home },
+      env: { PATH: dirname(process.execPath), HOME: home, LOCALAPPDATA: home, ...env },
     })
     return { status, stdout, stderr }
   }
@@ -90,6 +90,22 @@ describe.each([
 
   test('has its help', () => {
     expect(nines('ask', 'do you integrate with jira?').stdout).toContain('tracker')
+  })
+
+  test.each([
+    ['queue.md', 'by hand'],
+    ['queue.pdf', 'from a PDF'],
+    ['queue.docx', 'from Word'],
+  ])('answers a question from a folder with %s', (name, words) => {
+    const folder = mkdtempSync(join(ground, 'our runbooks-'))
+    if (name.endsWith('.md')) writeFileSync(join(folder, name), '# Queues\n\nDrain the zebra queue by hand.')
+    else cpSync(join(ROOT, 'test/documents', name), join(folder, name))
+
+    expect(run(['ask', 'how do I drain the zebra queue?'], '', { NINES_DOCS_DIR: folder })).toMatchObject({
+      status: 0,
+      stderr: '',
+      stdout: expect.stringContaining(`Drain the zebra queue ${words}`),
+    })
   })
 
   test("keeps what it's told in the user's home", () => {
