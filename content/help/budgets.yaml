@@ -140,7 +140,7 @@ deploy:
   buttons: ["Can we deploy?": /slo deploy]
   asked: [can you block deploys when the budget is gone, how do I set our error budget policy, can you gate our ci pipeline,
     how do you decide whether we can deploy, can you enforce a release freeze, do you do anything when the budget hits zero,
-    what do you do when we run out of budget, is it safe to release, are we ok to ship]
+    what do you do when we run out of budget, is it safe to release, are we ok to ship, what do we do if we miss our slo]
 
 weekly:
   title: A weekly post

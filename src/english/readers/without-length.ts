@@ -2,6 +2,7 @@
 
 import { budgetCall, sloCall } from '../../declarations/call.ts'
 import { Refusal } from '../../declarations/refusal.ts'
+import { words } from '../../values/scan/words.ts'
 import type { Intent } from '../intent.ts'
 import { matchWhole } from '../plain-forms/template.ts'
 import { LENGTHS } from './ask-back.ts'
@@ -20,9 +21,11 @@ export const OUTAGE_WITHOUT_LENGTH: Intent = {
     if (subject || (question && !question.isSaved)) return undefined
     const filled = matchWhole(WAS_DOWN, message, readerContext)
     if (!filled) return undefined
+    const [name] = message.names
+    // People are offline and unavailable too.
+    if (filled.name && !name && !words(message.text).includes('down')) return undefined
     if (readerContext.slos.length === 0)
       return { call: budgetCall('left', {}), next: { question: { wanted: 'budget', facts: {}, awaits: 'outages' } } }
-    const [name] = message.names
     // Another service's outage spends none of the saved budgets.
     if (filled.name && !name) return undefined
     const refusal = new Refusal('missing', 'How long was it down?', '/budget 47m', LENGTHS, 'outages')
