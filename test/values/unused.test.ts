@@ -61,3 +61,41 @@ test.each([
     expect(answer.spentSeconds ?? answer.downSeconds).toBe(60 * minutes)
   }
 })
+
+const SUM = 'we were down 20 minutes, slo 99.9 over 30 days'
+
+test.each([
+  [`${SUM} || we were down 14:00-15:00, maintenance window 14:30-15:30`, 30, 60],
+  [`${SUM} || down 14:00-15:00, planned maintenance 14:30-15:30`, 30, 60],
+  [`${SUM} || outage 14:00-15:00 overlapped the maintenance window 14:30-15:30`, 30, 60],
+  [`${SUM} || actually it was 14:00-15:00, and 14:30-15:30 was a maintenance window`, 30, 60],
+  [`${SUM} || we were also down 14:00-15:00, maintenance window 14:40-15:30`, 60, 80],
+  [`${SUM} || and another outage 03:40-04:40 during the maintenance window 02:00-04:00`, 60, 80],
+  [`${SUM} || then down 14:00-15:00, maintenance window 14:30-15:30`, 50, 80],
+  [`${SUM} || down 14:00-15:00 for 30% of users, maintenance window 14:30-15:30`, 9, 18],
+  ['/budget 99.9 30d 14:00-15:00 || maintenance was 14:30-15:30', 30, 60],
+  ['/budget 99.9 30d 50% 14:00-15:00 || maintenance was 14:30-15:30', 15, 30],
+])('a follow-up with a maintenance window loses no downtime: %s', async (messages, outside, whole) => {
+  expect((await played(messages, 'Only outside the window')).reply.answer.spentSeconds).toBe(60 * outside)
+  expect((await played(messages, 'The whole outage')).reply.answer.spentSeconds).toBe(60 * whole)
+})
+
+test.each([
+  ['/budget 99.9 30d 14:00-15:00, maintenance 14:40-15:30 || Only outside the window', 40],
+  ['/budget 99.9 30d 14:00-15:00 excluded=14:30-15:30', 30],
+  ['/budget 99.9 30d 14:00-15:00 excluded=14:10-14:30', 40],
+  ['/budget 99.9 30d 5m;50% 14:00-15:00 excluded=13:00-14:20', 25],
+  ['/budget 99.9 30d 14:00-15:00 excluded=13:00-16:00', 0],
+  ['down 14:00-15:00 at 50%, maintenance 14:40-15:30. slo 99.9. how much budget is left?', 20],
+])('the time in a maintenance window stays left out for another target: %s', async (line, minutes) => {
+  const { answer } = (await played(`${line} || and for 99.95?`)).reply
+
+  expect(answer).toMatchObject({ target: 0.9995, spentSeconds: 60 * minutes })
+})
+
+test.each([
+  `${SUM} || down 04:00-05:00, maintenance window 06:00-07:00`,
+  '/budget 99.9 30d 04:00-05:00 || maintenance was 06:00-07:00',
+])('an outage is not mistaken for planned work of the same length: %s', async (messages) => {
+  expect((await played(`${messages} || the first one`)).reply.answer.spentSeconds).toBe(3600)
+})

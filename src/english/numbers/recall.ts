@@ -1,10 +1,13 @@
 // Reads a call back into the question that it answers, so that a conversation can go on from a typed command or a button as well.
 
 import type { Call, Raw } from '../../declarations/call.ts'
+import type { Outage } from '../../declarations/outage.ts'
 import type { Question, QuestionType } from '../../declarations/question.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock, ScannedValue } from '../../declarations/values.ts'
-import { inPlainSpelling } from '../../values/outages.ts'
+import { outagesText } from '../../values/outage/print.ts'
+import { overlapInTime } from '../../values/outage/report.ts'
+import { inPlainSpelling, parseListedOutages } from '../../values/outages.ts'
 import { scan } from '../../values/scan/scan.ts'
 import type { QuantityRole } from '../models/labels.ts'
 import { isCount, isPercent, type LabelledQuantity } from './parts.ts'
@@ -48,7 +51,8 @@ const ROLES: Readonly<Record<string, QuantityRole>> = {
 const MOST_VALUES = 100
 
 /** Undefined for a call that no message can go on with. */
-export function questionOf({ command, form, raw }: Call, clock: Clock): Question | undefined {
+export function questionOf({ command, form, raw: given }: Call, clock: Clock): Question | undefined {
+  const raw = unlessRefused(() => outsidePlannedWork(given, clock)) ?? given
   const system = form === 'compose' && !raw.shared ? systemIn(raw.system ?? '') : undefined
   if (system) return { wanted: 'together', facts: system }
   const wanted =
@@ -65,6 +69,25 @@ export function questionOf({ command, form, raw }: Call, clock: Clock): Question
   if (rest) return { ...rest, awaits: 'outages' }
   const window = raw.window ?? raw.month
   return facts && { wanted, facts: { ...facts, ...(window !== undefined && CALENDAR.test(window) && { window }) } }
+}
+
+/** A thread only keeps the length of planned work, so its times are cut out of the outages first. Undefined if nothing overlaps. */
+function outsidePlannedWork({ outages, ...others }: Raw, clock: Clock): Raw | undefined {
+  if (!outages || !others.excluded) return undefined
+  const outagesIn = (text: string): Outage[] => parseListedOutages(text, clock)?.map(({ outage }) => outage) ?? []
+  const [all, windows] = [outagesIn(outages), outagesIn(others.excluded)]
+  if (!all.some((outage) => windows.some((window) => overlapInTime(outage, window)))) return undefined
+  const left = windows.reduce((rest, window) => rest.flatMap((outage) => partsOutside(outage, window)), all)
+  return left.length > 0 ? { ...others, outages: outagesText(left) } : others
+}
+
+function partsOutside(outage: Outage, window: Outage): Outage[] {
+  if (outage.from === undefined || window.from === undefined || !overlapInTime(outage, window)) return [outage]
+  const before = (window.from - outage.from) / 1000
+  return [
+    { ...outage, seconds: before },
+    { ...outage, from: window.from + 1000 * window.seconds, seconds: outage.seconds - before - window.seconds },
+  ].filter(({ seconds }) => seconds > 0)
 }
 
 /** The options' values as one text, with a role for each number. Undefined if an option has no role. */

@@ -79,6 +79,8 @@ export function budgetOfSentence(message: Message, { clock }: ReaderContext): Ca
   const candidate = budgetOf(report, typedTarget(target).replace('%', ''), window && lengthText(window.value))
   const question = candidate && questionOf(candidate.call, clock)
   if (!question || untoldIn(text, question.facts)) return undefined
+  // The question's own outages already lack their time in planned work.
+  if (candidate.call.raw.excluded?.includes(':')) return { ...candidate, isCertain: true, next: { question } }
   const outages = report.outages.filter(({ planned }) => !planned)
   return { ...candidate, isCertain: true, next: { question: { ...question, facts: { ...question.facts, outages } } } }
 }
