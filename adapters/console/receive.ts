@@ -12,7 +12,7 @@ import { zoneNamed } from '../../src/values/time-zones.ts'
 
 /** `<@mia>` mentions the person whose id is mia. */
 const parseMentions = (text: string): string => text.replace(/<@([^\s<>]+)>/g, (_, id) => mention(id))
-const mentioningAll = (values: Raw = {}): Raw =>
+const parseAllMentions = (values: Raw = {}): Raw =>
   Object.fromEntries(Object.entries(values).map(([name, value]) => [name, parseMentions(value)]))
 
 const raw = z.record(z.string(), z.string())
@@ -155,9 +155,9 @@ function readRequest(line: Line, asker: Asker, commands: Commands): JsonLine {
     const found = findSubcommand(commands, { command, form })
     if (!found || !isAskable(found))
       return failure('unknown-call', `There's no call "${call}". docs/reference/calls.md lists them all`)
-    return { input: { call: { command, form, raw: mentioningAll(args) }, ...sent }, asker, echo: { call, args } }
+    return { input: { call: { command, form, raw: parseAllMentions(args) }, ...sent }, asker, echo: { call, args } }
   }
   if (press !== undefined) return { input: { press, on: 'public' }, asker, echo: { press } }
   if (explain !== undefined) return { input: { explain }, asker, echo: { explain } }
-  return { input: { fill: fill?.token ?? '', values: mentioningAll(fill?.values) }, asker, echo: { fill } }
+  return { input: { fill: fill?.token ?? '', values: parseAllMentions(fill?.values) }, asker, echo: { fill } }
 }

@@ -6,9 +6,9 @@ import {
   type CheckResult,
   type Finding,
   fine,
-  noAnswerFinding,
   type ProbeResponse,
   probe,
+  probeFailureFinding,
   wrong,
 } from '../../src/ops/findings.ts'
 import { shellLine } from '../../src/runtime/shell-line.ts'
@@ -88,7 +88,7 @@ function refusalFinding(about: string, asked: ProbeResponse, apiUrl: string): Fi
       `Discord doesn't let this token do that (${status})`,
       `Copy ${ID} again from the "General Information" page`,
     )
-  return noAnswerFinding(DISCORD, about, apiUrl, asked)
+  return probeFailureFinding(DISCORD, about, apiUrl, asked)
 }
 
 function applicationFinding({ id, name }: z.infer<typeof Application>, { applicationId }: DiscordConfig): Finding {

@@ -132,9 +132,10 @@ function menuOf(label: string, buttons: readonly Button[], id: string): Part {
 const createRenderer = (nextChart: () => number, nextMenu: () => number): Renderer<readonly Part[]> => ({
   heading: ({ text }) => displays(pieces([plain(text)], '### ')),
   text: ({ text }) => displays(pieces(text)),
-  list: ({ items, ordered }) => joinLines(items.flatMap((item, at) => pieces(item, ordered ? `${at + 1}. ` : '- '))),
+  list: ({ items, ordered }) =>
+    linesToDisplays(items.flatMap((item, at) => pieces(item, ordered ? `${at + 1}. ` : '- '))),
   facts: ({ facts }) =>
-    joinLines(facts.flatMap(({ label, value }) => pieces([bold(`${label}:`), plain(' '), ...value]))),
+    linesToDisplays(facts.flatMap(({ label, value }) => pieces([bold(`${label}:`), plain(' '), ...value]))),
   table: (block) => (tableWidth(block) <= LIMITS.codeColumns ? codeBlocks(alignedTable(block)) : rowsAsList(block)),
   formula: ({ text }) => codeBlocks(text),
   code: ({ text }) => codeBlocks(text),
@@ -164,12 +165,12 @@ const optionOf = ({ label, value, about }: NonNullable<Field['options']>[number]
 })
 
 /** Joins lines into as few text displays as possible. */
-const joinLines = (lines: readonly string[]): Part[] =>
+const linesToDisplays = (lines: readonly string[]): Part[] =>
   displays(groupBySize(lines, MAX_TEXT + 1, (line) => line.length + 1).map((group) => group.join('\n')))
 
 /** A table too wide for a code block: each row is an item that begins with its first cell and names its other columns. */
 function rowsAsList({ head: [corner, ...names], rows }: BlockOf<'table'>): Part[] {
-  return joinLines(
+  return linesToDisplays(
     rows.flatMap(([first = [], ...cells]) => {
       const named = cells.flatMap((cell, at) => [
         plain(` · ${names[at] ?? ''}: `),
@@ -202,7 +203,7 @@ function keptFile({ file: { url, attachment_id: id } }: APIFileComponent) {
   return { component: { type: FILE, file: { url: `attachment://${filename}` } } as const, attachment: { id, filename } }
 }
 
-interface Amended {
+interface EditedMessage {
   readonly components: APIMessageTopLevelComponent[]
   readonly attachments: { readonly id: string; readonly filename: string }[]
 }
@@ -211,7 +212,7 @@ interface Amended {
 export function applyMessageEdit(
   components: readonly APIMessageTopLevelComponent[],
   { isSpent, blocks }: MessageEdit,
-): Amended | undefined {
+): EditedMessage | undefined {
   const shown = components
     .filter(({ type }) => type !== ROW)
     .map((component) =>

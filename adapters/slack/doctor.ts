@@ -5,9 +5,9 @@ import {
   type CheckResult,
   type Finding,
   fine,
-  noAnswerFinding,
   type ProbeResponse,
   probe,
+  probeFailureFinding,
   wrong,
 } from '../../src/ops/findings.ts'
 import { shellLine } from '../../src/runtime/shell-line.ts'
@@ -71,7 +71,7 @@ const WRONG_VARIABLE: Readonly<Record<string, string>> = {
 function clientFinding(asked: ProbeResponse, apiUrl: string): Finding {
   const { error } = asked.body
   // With an invalid code the call can't have worked.
-  if (!isFromSlack(asked) || typeof error !== 'string') return noAnswerFinding(SLACK, 'Slack', apiUrl, asked)
+  if (!isFromSlack(asked) || typeof error !== 'string') return probeFailureFinding(SLACK, 'Slack', apiUrl, asked)
   const variable = WRONG_VARIABLE[error]
   if (variable !== undefined)
     return wrong(variable, `Slack rejected it (${error})`, 'Copy it again from the "Basic Information" page of the app')
@@ -103,10 +103,11 @@ const SIGNING_SECRET = fine(
 
 function* botFindings(asked: ProbeResponse, apiUrl: string, readsThreads: boolean): Iterable<Finding> {
   const about = 'SLACK_BOT_TOKEN'
-  if (!isFromSlack(asked)) return yield noAnswerFinding(SLACK, about, apiUrl, asked)
+  if (!isFromSlack(asked)) return yield probeFailureFinding(SLACK, about, apiUrl, asked)
   const { ok, error, team, user } = asked.body
   if (ok !== true) return yield wrong(about, `Slack rejected it (${String(error)})`, HOW_TO_FIX.SLACK_BOT_TOKEN)
-  if (typeof user !== 'string' || typeof team !== 'string') return yield noAnswerFinding(SLACK, about, apiUrl, asked)
+  if (typeof user !== 'string' || typeof team !== 'string')
+    return yield probeFailureFinding(SLACK, about, apiUrl, asked)
   yield fine(about, `works as ${user} in ${team}`)
   const given = asked.headers.get('x-oauth-scopes')
   if (given === null) return yield fine('Slack scopes', "Slack doesn't say which scopes the token has")
@@ -128,7 +129,7 @@ function* botFindings(asked: ProbeResponse, apiUrl: string, readsThreads: boolea
 function appFinding(asked: ProbeResponse, apiUrl: string): Finding {
   const about = 'SLACK_APP_TOKEN'
   const { ok, url } = asked.body
-  if (!isFromSlack(asked) || (ok && typeof url !== 'string')) return noAnswerFinding(SLACK, about, apiUrl, asked)
+  if (!isFromSlack(asked) || (ok && typeof url !== 'string')) return probeFailureFinding(SLACK, about, apiUrl, asked)
   if (ok) return fine(about, 'opens a socket, so Socket Mode is on')
   return wrong(about, `Slack won't open a socket for it (${String(asked.body.error)})`, HOW_TO_FIX.SLACK_APP_TOKEN)
 }

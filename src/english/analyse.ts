@@ -19,7 +19,7 @@ const NOT_THEIRS = [/```[\s\S]*?```/g, /`[^`\n]*`/g, /^[^\S\n]*>.*$/gm, /<?https
 const VALUE_IN_CODE = /(?<![`\w])`(\d[\d.,:]* ?[%a-z]{0,7})`(?!`)/g
 
 /** With what is quoted as if its author said it. */
-export const stripQuoteMarks = (text: string): string => text.replace(/[`>]/g, ' ').trim()
+export const stripCodeAndBlockquoteMarks = (text: string): string => text.replace(/[`>]/g, ' ').trim()
 
 /** The part of a message that its author says to us. */
 function withoutQuotations(text: string): string {
@@ -27,7 +27,7 @@ function withoutQuotations(text: string): string {
     (left, pattern) => left.replace(pattern, ' '),
     text.replace(VALUE_IN_CODE, '$1'),
   ).trim()
-  return unquotedText === '' ? stripQuoteMarks(text) : unquotedText
+  return unquotedText === '' ? stripCodeAndBlockquoteMarks(text) : unquotedText
 }
 
 const YES =

@@ -30,7 +30,7 @@ export function shortfall(need: number, downs: readonly Ratio[]): Ratio {
   const whole = wholeOf(downs)
   return 2 * need <= downs.length
     ? { n: fewerThan(need, downs), d: whole }
-    : { n: whole - fewerThan(downs.length - need + 1, downs.map(invertProbability)), d: whole }
+    : { n: whole - fewerThan(downs.length - need + 1, downs.map(complementProbability)), d: whole }
 }
 
 /** How often fewer than `need` are up, over the product of the denominators. */
@@ -49,7 +49,7 @@ function fewerThan(need: number, downs: readonly Ratio[]): bigint {
 }
 
 /** Up for down: what is asked of the many that are up is then asked of the few that are down. */
-const invertProbability = ({ n, d }: Ratio): Ratio => ({ n: d - n, d })
+const complementProbability = ({ n, d }: Ratio): Ratio => ({ n: d - n, d })
 
 /**
  * The same for `count` parts of one unavailability: `sum over j < need of C(n, j) A^j q^(n - j)`, from whichever end has
@@ -120,7 +120,7 @@ export function importance(need: number, downs: readonly Ratio[]): readonly Rati
   const exactly =
     2 * need <= downs.length + 1
       ? othersUp(need - 1, downs)
-      : othersUp(downs.length - need, downs.map(invertProbability))
+      : othersUp(downs.length - need, downs.map(complementProbability))
   return exactly.map((n, index) => ({ n, d: wholes[index] ?? 1n }))
 }
 

@@ -52,7 +52,7 @@ export async function probe(url: string, init: RequestInit = {}): Promise<ProbeR
 }
 
 /** The finding if a platform gave no usable answer: it can't be reached, is rate limiting, fails, or a proxy answers in its place. */
-export function noAnswerFinding(
+export function probeFailureFinding(
   { name, statusPage }: { readonly name: string; readonly statusPage: string },
   about: string,
   url: string,

@@ -12,7 +12,7 @@ const appendToHistory = (history: string, state: object): string =>
   JSON.stringify([...(JSON.parse(history) as object[]), state].slice(-KEPT))
 
 /** A row's next revision and history. The fields are those that Undo brings back, and `until` is the revision that replaced them. */
-export function revisionColumns<T extends RevisedRow>(
+export function nextRevisionColumns<T extends RevisedRow>(
   row: T,
   fields: readonly (keyof T)[],
 ): Pick<T, 'revision' | 'history'> {

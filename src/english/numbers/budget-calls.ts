@@ -9,7 +9,7 @@ import {
   count,
   goal,
   length,
-  onlyOutageText,
+  onlyOutageLengthText,
   percent,
   remainingBudgetCall,
   spentBeforeText,
@@ -120,11 +120,11 @@ export const BUDGET_CALLS: readonly CallTemplate[] = [
     needs: ['burn', 'outages'],
     takes: ['window', 'target', 'used'],
     call: (f) =>
-      onlyOutageText(f.outages)
+      onlyOutageLengthText(f.outages)
         ? budgetCall('rate', {
             rate: `${f.burn}x`,
             window: f.window,
-            lasts: onlyOutageText(f.outages),
+            lasts: onlyOutageLengthText(f.outages),
             left: spentBeforeText(f),
           })
         : undefined,
@@ -133,7 +133,7 @@ export const BUDGET_CALLS: readonly CallTemplate[] = [
     for: ['burn', 'runout'],
     needs: ['used', 'outages'],
     takes: ['window', 'target', 'burn'],
-    call: (f) => spendRateCall(f, percent(f.used), onlyOutageText(f.outages)),
+    call: (f) => spendRateCall(f, percent(f.used), onlyOutageLengthText(f.outages)),
   },
   {
     for: ['runout', 'burn'],

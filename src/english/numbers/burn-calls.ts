@@ -9,7 +9,7 @@ import {
   count,
   goal,
   length,
-  onlyOutageText,
+  onlyOutageLengthText,
   percent,
   spentBeforeText,
   spentText,
@@ -34,7 +34,7 @@ const ERROR_RATES: readonly (readonly [needs: readonly FactName[], text: (facts:
 const errorsAt = ({ burn, target }: Required<Facts>): string => percent(Number((burn * (100 - target)).toPrecision(8)))
 
 /** Undefined if its outages don't say how long those errors lasted. */
-function alertCall(f: Required<Facts>, errors: string, lasts = onlyOutageText(f.outages)) {
+function wouldPageCall(f: Required<Facts>, errors: string, lasts = onlyOutageLengthText(f.outages)) {
   const raw = { target: goal(f.target), errors, lasts, window: burnRateWindow(f.window) }
   return f.outages[0] && !lasts ? undefined : budgetCall('paged', raw)
 }
@@ -89,7 +89,7 @@ export const BURN_CALLS: readonly CallTemplate[] = [
     call: (f) => {
       const [one, other] = f.outages
       return one && !other && ALERTS.has(f.burn)
-        ? alertCall(f, percent(one.percent ?? 100), length(one.seconds))
+        ? wouldPageCall(f, percent(one.percent ?? 100), length(one.seconds))
         : undefined
     },
   },
@@ -100,7 +100,7 @@ export const BURN_CALLS: readonly CallTemplate[] = [
       takes: ['window', 'burn', ...(needs.includes('errors') ? [] : (['outages'] as const))],
       call: (f) =>
         ALERTS.has(f.burn)
-          ? alertCall(f, errors(f), f.outages[0] || burnRateWindow(f.window) ? undefined : f.window)
+          ? wouldPageCall(f, errors(f), f.outages[0] || burnRateWindow(f.window) ? undefined : f.window)
           : undefined,
     }),
   ),

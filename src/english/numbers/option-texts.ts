@@ -38,7 +38,7 @@ export const spentText = (bad: number, target: number): string =>
 export const length = (seconds: number | undefined): string | undefined =>
   seconds === undefined ? undefined : lengthText(seconds)
 /** How long the only outage was, if it hit everybody. */
-export const onlyOutageText = (outages: readonly Outage[]): string | undefined =>
+export const onlyOutageLengthText = (outages: readonly Outage[]): string | undefined =>
   outages.length === 1 && outages[0]?.percent === undefined ? length(outages[0]?.seconds) : undefined
 export const remainingBudgetCall = (f: Partial<Facts>, more: Arguments<'budget', 'left'>): Call | undefined =>
   f.target === 100 && more.used?.includes('Infinity')

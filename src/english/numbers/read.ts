@@ -116,7 +116,7 @@ function withUptime(
 const ALLOWS = /\b(?:allow\w*|budget|tolerat\w+|permit\w*|unavailab\w+|downtime|max\w*|at most|no more than)\b/i
 
 /** "We're allowed 1% downtime" is a target of 99%. */
-function impliedTarget(message: LabelledMessage, target: ScannedValue): number {
+function targetFromValue(message: LabelledMessage, target: ScannedValue): number {
   const isResult = /\bI (?:get|got|make (?:it|that)|calculated) $/i.test(message.before(target))
   if (isResult && CHECKS.test(message.text) && message.has('outage')) impossible('a result as the target')
   const isBudget = target.kind === 'percent' && target.value > 0 && target.value <= 0.1
@@ -211,7 +211,7 @@ function assemble(message: LabelledMessage): Facts {
   const weighted = weightedBySuccessRate(message, outages, attained)
   const allFail = !first && attained === undefined && counts.failed === undefined && asksRateOfFullOutage(message)
   return omitUndefined({
-    target: message.one('target', (each) => impliedTarget(message, each)),
+    target: message.one('target', (each) => targetFromValue(message, each)),
     attained: weighted ? undefined : attained,
     errors: loose ?? (allFail ? 100 : undefined),
     outages: multiplyOutages(message, weighted ? [weighted] : withoutPlanned(outages, excluded), repeats),

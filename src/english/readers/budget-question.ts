@@ -67,7 +67,8 @@ const hasClockTime = (text: string): boolean => /\d:\d/.test(text)
 /** Decides between the readings of the learned weights and the call of the router, which goes by the subcommands' own sentences. */
 function likeliestCandidate(text: string, readerContext: ReaderContext): Candidate {
   if (ASKS_NAME.test(text) && !CHECKS.test(text)) return routedElsewhere(text, readerContext)
-  if (EXPRESSION.test(text) || LENGTH_OF_LENGTH.test(text) || hasTypo(text)) return routeSentence(text, readerContext)
+  if (EXPRESSION.test(text) || LENGTH_OF_LENGTH.test(text) || hasMistypedUnit(text))
+    return routeSentence(text, readerContext)
   const readings = readQuestion(text, readerContext.clock).filter(
     ({ facts, wanted }) => wanted === 'other' || factsIn(facts)[0],
   )
@@ -171,7 +172,7 @@ const asksBack = (call: Call, text: string, readerContext: ReaderContext): boole
   (call.raw.traffic === undefined && UNFINISHED.test(call.raw.outages ?? ''))
 
 /** "The last 3 mnths" is asked about. */
-const hasTypo = (text: string): boolean =>
+const hasMistypedUnit = (text: string): boolean =>
   matchesOf(text, /(?<![\p{L}\d.,])\d[\d.,]*\s?(\p{L}{3,})/gu).some(([, word = '']) => nearestUnit(word) !== undefined)
 
 /** What a target asks of dependencies, and what they make of it, differ by a word. */

@@ -16,7 +16,7 @@ import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { withoutQuantities } from '../../values/take-values.ts'
 import { withoutRetracted } from '../../values/values.ts'
-import { stripQuoteMarks } from '../analyse.ts'
+import { stripCodeAndBlockquoteMarks } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 import { saysNothingSpent } from '../numbers/parts.ts'
 import { readQuestion, verdictCall } from '../numbers/question.ts'
@@ -120,7 +120,7 @@ function isOnTopicOf(call: Call, text: string, { commands, library }: Context): 
 }
 
 function numbersQuestion(message: Message, readerContext: ReaderContext): Candidate | undefined {
-  const [text, opened] = [sentenceOf(message), stripQuoteMarks(message.text)]
+  const [text, opened] = [sentenceOf(message), stripCodeAndBlockquoteMarks(message.text)]
   if (!isCalculation(message)) return undefined
   const candidate = readAsked(text, readerContext)
   // "> API down 13:04, back 13:33", and under it "what's left of 99.95?"

@@ -38,7 +38,7 @@ function withWholeClause(part: MessagePart, next: MessagePart | undefined, text:
 }
 
 /** Gives each owner and due day to the nearest action or task that has none. Without either, they're about an action that isn't named. */
-export function assignOwnersAndDays(parts: readonly MessagePart[], text: string): readonly AssignedPart[] {
+export function assignOwnersAndDueDates(parts: readonly MessagePart[], text: string): readonly AssignedPart[] {
   const whole = parts.map((part, at) => withWholeClause(part, parts[at + 1], text))
   const { details = [], tasks = [] } = Object.groupBy(whole, (part) => (isDetail(part) ? 'details' : 'tasks'))
   // In "add a canary, I'll own that one", the task is the new action.

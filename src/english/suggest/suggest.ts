@@ -23,7 +23,7 @@ import { isWrite } from '../is-write.ts'
 import { PASTE } from '../review/keep.ts'
 import { ANSWER } from '../thread/pending.ts'
 import type { Decision } from '../understand.ts'
-import { assignOwnersAndDays } from './actions.ts'
+import { assignOwnersAndDueDates } from './actions.ts'
 import { answers, gaveUp, isDescribed, isFact, isKnown, isOfDay } from './coverage.ts'
 import { choicesForRemark, offerFieldsForValue } from './facts.ts'
 import { likelyOf, offer, stepsFor } from './offer.ts'
@@ -179,7 +179,7 @@ export async function withSuggestion(
       call.form === 'remark' ||
       isToldAsNumbers(read, message, readerContext) ||
       opensReview(read, message, readerContext)
-  const parts = isOurs ? assignOwnersAndDays(partsOf(message.text), message.text) : []
+  const parts = isOurs ? assignOwnersAndDueDates(partsOf(message.text), message.text) : []
   if (parts.length === 0) return read
   const setting = { ...readerContext, message, parts, review: await threadReview(readerContext.context) }
   const candidate = await suggestCandidate(read, paste, setting)

@@ -20,7 +20,7 @@ import { windowText } from '../slo/save.ts'
 import { withoutGuess } from './question.ts'
 
 /** A button's label, "the second one", or only words of one button: "no, a different one". */
-function findChosenOption({ text, asks, agrees, values }: Message, choices: readonly Choice[]): Choice | undefined {
+function findPickedChoice({ text, asks, agrees, values }: Message, choices: readonly Choice[]): Choice | undefined {
   const named = choices.find(({ label }) => label !== '' && label.toLowerCase() === text.trim().toLowerCase())
   if (named) return named
   if (/^(?:the )?(?:second|other|latter)(?: one)?\W*$/i.test(text)) return choices[1]
@@ -54,7 +54,7 @@ function callFromAnswer(asked: OpenQuestion, message: Message, readerContext: Re
     return message.agrees || (asked.call.form === 'once' && /^(?:just )?log it\W*$/i.test(message.text))
       ? asked.call
       : undefined
-  if (asked.kind === 'choose') return findChosenOption(message, asked.choices)?.call
+  if (asked.kind === 'choose') return findPickedChoice(message, asked.choices)?.call
   const { call, option } = asked
   const { options = {} } = findSubcommand(readerContext.context.commands, call) ?? {}
   const objective =

@@ -9,7 +9,7 @@ import { outOfRange } from '../../replies/calculation.ts'
 import { wholeNumber } from '../../values/amount.ts'
 import { askIfImplied } from '../../values/phrases.ts'
 import { calculator } from './calculator.ts'
-import { clusterSize, withDigitPatterns, withSurvivorCount } from './options/cluster.ts'
+import { clusterSize, withDigitPatterns, withSizeFromFailures } from './options/cluster.ts'
 
 /** The smallest number of n members of which there can't be two separate groups. */
 export const majorityOf = (n: number): number => Math.floor(n / 2) + 1
@@ -24,7 +24,7 @@ export const quorum = calculator({
   explains: 'quorum',
   options: {
     n: needed(
-      withSurvivorCount(
+      withSizeFromFailures(
         withDigitPatterns(
           [
             `${FREE}(?:rf|replication factor)(?: of)?\\s*[=:]?\\s*#`,

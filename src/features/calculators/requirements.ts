@@ -20,7 +20,7 @@ const time = (name: string, sample: string, before: string, after?: string) =>
 
 /** A pasted list of thousands must not be searched pair by pair. */
 const MOST_VALUES = 40
-const onlyQuantities = <T>(
+const withQuantityFilter = <T>(
   kind: ValueKind<T>,
   fits: (quantity: Quantity, text: string) => boolean = () => true,
 ): ValueKind<T> => ({
@@ -106,10 +106,13 @@ export const nfrs = calculator({
       'Copies that vote on a write: 2 replicas',
     ),
     availability: optional(
-      onlyQuantities(targetKind('availability')),
+      withQuantityFilter(targetKind('availability')),
       'Share of time or requests that is good: 99.99%',
     ),
-    window: optional(onlyQuantities(late, mayBeWindow), 'The window of the availability: year (30 days by default)'),
+    window: optional(
+      withQuantityFilter(late, mayBeWindow),
+      'The window of the availability: year (30 days by default)',
+    ),
   },
   asked: [
     'do these requirements contradict: 99.99 % availability, rto 4h, rpo 0, p99 200ms, regions 6000 km apart',

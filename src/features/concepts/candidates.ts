@@ -71,7 +71,7 @@ function namedIn({ text, subject, stems }: TermQuestion, library: Library): Reco
 }
 
 /** "And a sloppy one?" after Quorum leaves out the end of the name. */
-function completeEntryName({ text }: TermQuestion, { title }: Entry, library: Library): Entry[] {
+function entriesByCompletedName({ text }: TermQuestion, { title }: Entry, library: Library): Entry[] {
   const end = words(title).at(-1)
   const names = words(text).flatMap((word) => library.namesIn(`${word} ${end}`))
   return names.flatMap(({ from, to, entry }) => (to - from > 1 ? entry : []))
@@ -127,7 +127,7 @@ function propose(inquiry: Inquiry, leads: Leads, searched: readonly Proposal[], 
   const { question, terms = [] } = inquiry
   const { name, word, named, thread } = leads
   if (terms.length === 2) return [{ entries: terms, by: 'name' }]
-  const completions = thread.flatMap((each) => completeEntryName(question, each, library))
+  const completions = thread.flatMap((each) => entriesByCompletedName(question, each, library))
   const family = question.subject.length > 0 ? library.answers().familyOf([...thread, ...name]) : []
   const staysInThread =
     thread.length > 0 && named.length === 0 && (question.refersBack || question.subject.length === 1)

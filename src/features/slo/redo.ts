@@ -8,7 +8,7 @@ import { subcommand } from '../../declarations/subcommand.ts'
 import type { IncidentRow } from '../../store/schema.ts'
 import { loadChannelSlos, sloMeant, withStore, writableSlo } from './command-context.ts'
 import { ledgerChange, ledgerReply } from './edit.ts'
-import { auditColumns, revisionColumns } from './history.ts'
+import { auditColumns, nextRevisionColumns } from './history.ts'
 import { incidentNumber, sloName } from './options.ts'
 import { promiseText, savedReply, UNDONE } from './set.ts'
 
@@ -19,7 +19,7 @@ async function restoreSlo(name: string, context: Context): Promise<Reply> {
   const all = await withStore(context, (store) => loadChannelSlos(store, asker))
   const gone = all.find((slo) => slo.name === name && slo.removed)
   if (!gone) throw isBack()
-  const row = { ...gone, removed: 0, setBy: asker.person, ...revisionColumns(gone, UNDONE) } as const
+  const row = { ...gone, removed: 0, setBy: asker.person, ...nextRevisionColumns(gone, UNDONE) } as const
   if (!(await withStore(context, ({ slos }) => slos.put(row)))) throw isBack()
   return savedReply({ row, before: gone }, text('Restored: ', bold(name), ` is ${promiseText(row)}.`), context)
 }
@@ -36,7 +36,7 @@ async function restoreIncidents(name: string, numbers: string, context: Context)
         ...row,
         removed: 0,
         ...auditColumns(context.asker),
-        ...revisionColumns(row, ['removed']),
+        ...nextRevisionColumns(row, ['removed']),
       }),
     )
   if (!incidents[0] || !(await withStore(context, ({ reviews }) => reviews.commit({ incidents })))) throw isBack()

@@ -29,7 +29,7 @@ import {
   sloMeant,
   withStore,
 } from './command-context.ts'
-import { FIRST_REVISION, revisionColumns, untilWritten } from './history.ts'
+import { FIRST_REVISION, nextRevisionColumns, untilWritten } from './history.ts'
 import { threadAboutSlo } from './incident.ts'
 import { isCalendar, periodAt, targetAsRatio, windowDays } from './ledger.ts'
 import { window as overKind, sharing, sloName } from './options.ts'
@@ -151,7 +151,7 @@ export function nextRevision(
     zone: before && isCalendar(before.window) ? before.zone : zone,
     setBy: person,
     since: now.epochMilliseconds,
-    ...(stored && revisionColumns(stored, UNDONE)),
+    ...(stored && nextRevisionColumns(stored, UNDONE)),
   }
 }
 

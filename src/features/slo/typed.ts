@@ -195,7 +195,7 @@ function readEdit({ text, given, isTail, slos, clock }: Words): Call {
   const [incident = ''] = (!isDay && INCIDENT.exec(rest)) || []
   const words = rest.slice(incident.length).trim()
   const which = { name: sloName, incident }
-  const change = keepCallOnQuestion(sloCall('edit', which), () => withDifference(words))
+  const change = withCallInRefusals(sloCall('edit', which), () => withDifference(words))
   // The values come first, and any number after a word is a part of the note.
   if (startsWithValue(change)) return readValues(change, clock, (report) => editCall(which, report, change))
   // The words are only a new note if the incident is known. Otherwise they may be a mistyped "last", so they name the incident.
@@ -204,7 +204,7 @@ function readEdit({ text, given, isTail, slos, clock }: Words): Call {
 }
 
 /** Runs `read`. If that asks a question back, the question keeps `call`, so that its answer completes the call. */
-function keepCallOnQuestion<T>(call: Call, read: () => T): T {
+function withCallInRefusals<T>(call: Call, read: () => T): T {
   try {
     return read()
   } catch (error) {
@@ -248,7 +248,7 @@ function editCall(
   if (!report.problem && (report.doubts[0] ?? report.outages[1]))
     throw badWhen(`${doubtText(report.doubts[0] ? report.doubts : [words])} Tell me one change at a time.`)
   const call = sloCall('edit', { ...which, ...editValues(report.change), note: report.note })
-  return keepCallOnQuestion(call, () => {
+  return withCallInRefusals(call, () => {
     if (report.problem) throw report.problem
     refuseBareTime(words)
     return call

@@ -105,11 +105,11 @@ const withCommas = (digits: string): string => digits.replace(/\d+/, (whole) => 
  * Rounds an amount, with more places if fewer would turn it into zero or `edge`. 99.96% isn't 100%, and 0.04 minutes
  * aren't 0.
  */
-function roundAmount(amount: Ratio, places: number, edge = exact.ZERO): string {
+function roundedAmountText(amount: Ratio, places: number, edge = exact.ZERO): string {
   const digits = exact.toFixed(amount, places)
   const isOnEdge = [edge, exact.ZERO].some((each) => exact.equal(exact.decimal(digits), each))
   const hidesDifference = isOnEdge && !exact.equal(exact.decimal(digits), amount) && places < 9
-  return hidesDifference ? roundAmount(amount, places + 1, edge) : withCommas(digits)
+  return hidesDifference ? roundedAmountText(amount, places + 1, edge) : withCommas(digits)
 }
 
 function percentText(share: Ratio): string {
@@ -117,7 +117,7 @@ function percentText(share: Ratio): string {
   const mayBeAvailability = exact.compare(percent, ratio(99)) > 0 && exact.compare(percent, whole) < 0
   // An availability is rounded down, so that a missed target never looks met.
   if (mayBeAvailability) return `${exact.toFixed(ratio(exact.floor(exact.mul(percent, ratio(1000))), 1000), 3)}%`
-  return `${roundAmount(percent, 1, whole)}%`
+  return `${roundedAmountText(percent, 1, whole)}%`
 }
 
 function hoursText(amount: Ratio): string {
@@ -129,7 +129,8 @@ function hoursText(amount: Ratio): string {
   return parts.filter(Boolean).join(' ') || minutesText(amount)
 }
 
-const minutesText = (amount: Ratio): string => `${roundAmount(amount, 1)} minutes`.replace(/^1 minutes/, '1 minute')
+const minutesText = (amount: Ratio): string =>
+  `${roundedAmountText(amount, 1)} minutes`.replace(/^1 minutes/, '1 minute')
 
 const localTime = (amount: Ratio, zone: string): Temporal.ZonedDateTime =>
   Temporal.Instant.fromEpochMilliseconds(Number(exact.round(exact.mul(amount, ratio(MINUTE_MS))))).toZonedDateTimeISO(
@@ -137,9 +138,9 @@ const localTime = (amount: Ratio, zone: string): Temporal.ZonedDateTime =>
   )
 
 const FORMATS: Readonly<Record<string, (amount: Ratio, zone: string) => string>> = {
-  number: (amount) => roundAmount(amount, exact.compare(exact.abs(amount), ratio(1000)) < 0 ? 2 : 0),
+  number: (amount) => roundedAmountText(amount, exact.compare(exact.abs(amount), ratio(1000)) < 0 ? 2 : 0),
   estimate: (amount) => withCommas(exact.toPrecision(amount, 2)),
-  money: (amount) => roundAmount(amount, 2).replace(/\.\d$/, '$&0'),
+  money: (amount) => roundedAmountText(amount, 2).replace(/\.\d$/, '$&0'),
   percent: percentText,
   minutes: minutesText,
   hours: hoursText,

@@ -32,9 +32,9 @@ const ABSENCES = new Set(wordsIn('no nobody without missing lacked unable'))
 const OF_ANY_DENIAL = new Set(keywords('turns out after all root cause problem issue fault actually definitely'))
 
 /** Reads "wasn't" as "was not". */
-const expandNegations = (text: string): string[] => wordsIn(text.replace(/n['’]t/gi, ' not'))
+const wordsWithNotExpanded = (text: string): string[] => wordsIn(text.replace(/n['’]t/gi, ' not'))
 const hasAny = (words: ReadonlySet<string>, text: string): boolean =>
-  expandNegations(text).some((word) => words.has(word))
+  wordsWithNotExpanded(text).some((word) => words.has(word))
 
 /** Whether a text states something that the message only names to deny it, as "DNS failed" does after "it wasn't DNS". */
 export function statesDenied(text: string, message: string): boolean {
@@ -47,7 +47,7 @@ export function statesDenied(text: string, message: string): boolean {
   const affirmed = keywords(others.join(' '))
   const hasSupport = stated.some((word) => affirmed.includes(word))
   return denials.some((denial) => {
-    const subject = expandNegations(denial).filter((word) => !NEGATIONS.has(word))
+    const subject = wordsWithNotExpanded(denial).filter((word) => !NEGATIONS.has(word))
     const denied = keywords(subject.join(' ')).filter((word) => !OF_ANY_DENIAL.has(word) && !affirmed.includes(word))
     const repeated = denied.filter((word) => stated.includes(word))
     return repeated.length > 0 && (!hasSupport || repeated.length === denied.length)

@@ -8,7 +8,7 @@ import type { Outage } from '../../declarations/outage.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import type { Subject } from '../../declarations/thread.ts'
 import type { ReviewKey, Writes } from '../../store/reviews.ts'
-import { FIRST_REVISION, revisionColumns } from '../../store/revisions.ts'
+import { FIRST_REVISION, nextRevisionColumns } from '../../store/revisions.ts'
 import { detailsOf, type UnloggedRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { groupedByIncident } from '../outage/phases.ts'
@@ -63,7 +63,7 @@ export const newUnlogged = (
 export const revisedUnlogged = (row: UnloggedIncident, to: Partial<UnloggedIncident>): UnloggedIncident => ({
   ...row,
   ...to,
-  ...revisionColumns(row, ['outages', 'service', 'target', 'removed']),
+  ...nextRevisionColumns(row, ['outages', 'service', 'target', 'removed']),
 })
 
 /** Whether a row is of the SLO or the service that the subject names. */

@@ -109,7 +109,7 @@ function withCommandLine(reply: Reply, call: Call, { typed, commands }: Context)
 }
 
 /** Shortens a reply to what suits the place where it was asked. */
-function shortenReply(reply: Reply, { act, call, message }: CallRequest, calculates: boolean, turn: Turn): Reply {
+function fitReplyToInput(reply: Reply, { act, call, message }: CallRequest, calculates: boolean, turn: Turn): Reply {
   const { input, context, buttons } = turn
   if (reply.receipts?.length) return reply
   if ('without' in reply.answer) {
@@ -191,7 +191,7 @@ export async function runCall(request: CallRequest, turn: Turn): Promise<TurnRes
   const answered = withReceiptsDrawn(asWhatIf(await afterChange(made, request, turn), request, context.thread), context)
   if (asker.readOnly && asksToWrite(answered, context)) throw new Refusal('not-yours', asker.readOnly)
   const calculates = isCalculation(context.commands, call) || answered.answer.type === 'error-budget'
-  const cut = shortenReply(answered, request, calculates, turn)
+  const cut = fitReplyToInput(answered, request, calculates, turn)
   const short = answered.caveat ? withLine(cut, answered.caveat) : cut
   const outside = subcommand?.changes && seenOutside(answered, asker)
   const shown = outside ? withLine(short, outside) : short

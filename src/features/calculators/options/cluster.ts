@@ -37,7 +37,7 @@ export function withDigitPatterns<T>(patterns: readonly string[], kind: ValueKin
 /** "how many nodes to survive 2 failures": as many as have a majority without these, 2f + 1. */
 const SURVIVING =
   /how many (?:[\p{L}-]+ )?(?:nodes|members|voters|brokers|replicas|copies|managers|masters|peers) (?:[\p{L}-]+ ){0,5}?(?:survive|tolerate|lose|withstand|outlive)s? (?:the (?:loss|failure) of )?(?<count>\d{1,3}|one|two|three|four|five)(?: [\p{L}-]+){0,3}\W*$/iu
-export const withSurvivorCount = (kind: ValueKind<number>): ValueKind<number> => ({
+export const withSizeFromFailures = (kind: ValueKind<number>): ValueKind<number> => ({
   ...kind,
   spot(passage): readonly Spot[] {
     const [said = '', count = ''] = (passage.sure && SURVIVING.exec(passage.whole)) || []

@@ -16,7 +16,7 @@ import type { ReviewLine } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { readUnlogged, revisedUnlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
-import { revisionColumns } from '../../slo/history.ts'
+import { nextRevisionColumns } from '../../slo/history.ts'
 import { changedSince } from '../record/edits.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
@@ -66,7 +66,7 @@ async function restoredRows(values: Values, { asker }: Context, store: Store) {
   // The ids of expired lines are reused, so the review has to match too.
   const lines = (await store.reviews.find(audienceOf(asker), [...ofLines.keys()]))
     .filter(({ id, revision, removed, review }) => removed && review === key.review && ofLines.get(id) === revision)
-    .map((line): ReviewLine => ({ ...line, removed: 0, ...revisionColumns(line, ['removed']) }))
+    .map((line): ReviewLine => ({ ...line, removed: 0, ...nextRevisionColumns(line, ['removed']) }))
   const outages = (await readUnlogged(store, key, NO_SUBJECT, asker.now))
     .filter(({ number, revision, removed }) => removed && ofOutages.get(-number) === revision)
     .map((row) => revisedUnlogged(row, { removed: 0 }))

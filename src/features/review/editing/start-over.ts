@@ -14,7 +14,7 @@ import type { ReviewLine } from '../../../store/schema.ts'
 import { FIELDS } from '../../../values/review/kinds.ts'
 import { readUnlogged, revisedUnlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
-import { revisionColumns, untilWritten } from '../../slo/history.ts'
+import { nextRevisionColumns, untilWritten } from '../../slo/history.ts'
 import { isShown, threadReview } from '../record/load.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import { loggedIncidents, NO_SUBJECT, type Review, unloggedIncidents } from '../record/review.ts'
@@ -50,7 +50,7 @@ export async function planRemoval(context: Context): Promise<Removal> {
   // The lines of a removed incident come back with that incident, so they only leave the thread.
   const lines = shown
     .filter(({ incident }) => incident === null)
-    .map((line): ReviewLine => ({ ...line, removed: 1, ...revisionColumns(line, ['removed']) }))
+    .map((line): ReviewLine => ({ ...line, removed: 1, ...nextRevisionColumns(line, ['removed']) }))
   const outages = storedOutages.flatMap((row) => (row.removed ? [] : revisedUnlogged(row, { removed: 1 })))
   const counts = countsText(outages, shown)
   const logged = listText(subject.incidents.map((number) => `#${number}`))

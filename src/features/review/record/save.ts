@@ -20,7 +20,7 @@ import {
   unloggedWrites,
 } from '../../../values/review/unlogged.ts'
 import { loadSlos, withStore, writableSlo } from '../../slo/command-context.ts'
-import { auditColumns, INCIDENT_COLUMNS, revisionColumns } from '../../slo/history.ts'
+import { auditColumns, INCIDENT_COLUMNS, nextRevisionColumns } from '../../slo/history.ts'
 import { checkTime } from '../../slo/incident-time.ts'
 import { isAlike } from '../../slo/log-incident.ts'
 import { haveSamePhases, splitIntoPhases } from '../../slo/phases.ts'
@@ -140,7 +140,7 @@ const incidentWrites = (rows: Rows, after: Review, asker: Asker): IncidentRow[] 
     const next: IncidentRow = incident ? { ...row, ...columns } : { ...row, removed: 1 }
     if (changedColumns(row, next, INCIDENT_COLUMNS).length === 0) return []
     writableSlo(rows.slos.find(({ place, key }) => place === row.place && key === row.slo) as SloRow, asker)
-    return { ...next, ...auditColumns(asker), ...revisionColumns(row, INCIDENT_COLUMNS) }
+    return { ...next, ...auditColumns(asker), ...nextRevisionColumns(row, INCIDENT_COLUMNS) }
   })
 
 /** Returns the rows of all unlogged incidents after the edits. An unchanged row stays the same object. */
@@ -224,7 +224,7 @@ function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly E
     if (hasNewWords && row.place !== after.key.place) throw writtenElsewhere()
     const isOnlyMoved = columns.every((column) => column === 'incident')
     return columns.length > 0
-      ? { ...next, setBy: isOnlyMoved ? row.setBy : asker.person, ...revisionColumns(row, columns) }
+      ? { ...next, setBy: isOnlyMoved ? row.setBy : asker.person, ...nextRevisionColumns(row, columns) }
       : []
   })
   // A line that was undone can't come back, so its number is free again.

@@ -103,7 +103,7 @@ function findLists(value: unknown, key?: string, depth = DEPTH): List[] {
 
 const holdsIncidents = ({ items }: List): boolean => items.slice(0, 100).some(hasEnd)
 
-function tryParseJson(text: string): unknown {
+function parseJsonOrJsonLines(text: string): unknown {
   for (const json of [text, `[${text.trim().replace(/\}\s*\n\s*\{/g, '},{')}]`]) {
     try {
       return JSON.parse(json)
@@ -118,7 +118,7 @@ function tryParseJson(text: string): unknown {
 export function readJson(text: string): Table {
   if (text.split(/[[{]/, MOST_NESTED + 2).length > MOST_NESTED + 1)
     throw badFile('I can import at most 20,000 rows, with 300,000 objects and lists in all. Split the file.')
-  const lists = findLists(tryParseJson(text))
+  const lists = findLists(parseJsonOrJsonLines(text))
   const ended = lists.filter(holdsIncidents)
   const items = (ended.length > 0 ? ended : lists.filter((list) => list.items.length > 0).slice(0, 1)).flatMap((list) =>
     list.items.map((item) => ({ item, key: list.key })),
