@@ -99,3 +99,16 @@ test.each([
 ])('an outage is not mistaken for planned work of the same length: %s', async (messages) => {
   expect((await played(`${messages} || the first one`)).reply.answer.spentSeconds).toBe(3600)
 })
+
+test('an outage with the very times of a maintenance window is asked about', async () => {
+  const line = '/budget 99.9 30d 14:00-15:00, maintenance 14:00-15:00'
+
+  expect((await played(line, 'Only outside the window')).reply.answer.spentSeconds).toBe(0)
+  expect((await played(line, 'The whole outage')).reply.answer.spentSeconds).toBe(3600)
+})
+
+test('a later share holds on both sides of a maintenance window', async () => {
+  const { reply } = await played('/budget 99.9 30d 14:00-15:00 excluded=14:20-14:40 || only half the users')
+
+  expect(reply.answer.spentSeconds).toBe(20 * 60)
+})

@@ -77,8 +77,16 @@ function outsidePlannedWork({ outages, ...others }: Raw, clock: Clock): Raw | un
   const outagesIn = (text: string): Outage[] => parseListedOutages(text, clock)?.map(({ outage }) => outage) ?? []
   const [all, windows] = [outagesIn(outages), outagesIn(others.excluded)]
   if (!all.some((outage) => windows.some((window) => overlapInTime(outage, window)))) return undefined
-  const left = windows.reduce((rest, window) => rest.flatMap((outage) => partsOutside(outage, window)), all)
+  const left = all.flatMap((outage) => outsideWindows(outage, windows))
   return left.length > 0 ? { ...others, outages: outagesText(left) } : others
+}
+
+/** An outage that a window cuts in two stays one outage, without times, so that a later share holds for all of it. */
+function outsideWindows(outage: Outage, windows: readonly Outage[]): Outage[] {
+  const parts = windows.reduce((rest, window) => rest.flatMap((part) => partsOutside(part, window)), [outage])
+  if (parts.length < 2) return parts
+  const { from, written, ...untimed } = outage
+  return [{ ...untimed, seconds: parts.reduce((sum, { seconds }) => sum + seconds, 0) }]
 }
 
 function partsOutside(outage: Outage, window: Outage): Outage[] {

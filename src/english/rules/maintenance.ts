@@ -43,9 +43,13 @@ export function askAboutMaintenance(call: Call, text: string, clock: Clock): und
   if (!['left', 'observed'].includes(call.form) || !PLANNED.test(text)) return undefined
   // With the window's times, the calculator leaves the overlap out and says so.
   if (call.raw.excluded?.includes(':')) return undefined
-  const { windows } = rangesIn(text, clock)
+  const { windows, told } = rangesIn(text, clock)
   const counted = unlessRefused(() => parseListedOutages(call.raw.outages ?? '', clock)) ?? []
-  const outages = counted.flatMap(({ outage }) => (windows.some((each) => hasSameTimes(each, outage)) ? [] : outage))
+  const isWindow = (outage: Outage): boolean => windows.some((window) => hasSameTimes(window, outage))
+  // The call may have counted a window as an outage. A real outage may have the same times too.
+  const all = counted.map(({ outage }) => outage)
+  const filling = told.filter(isWindow).map((range) => all.find((outage) => hasSameTimes(outage, range)) ?? range)
+  const outages = [...all.filter((outage) => !isWindow(outage)), ...filling]
   if (!outages.some((outage) => windows.some((window) => overlapInTime(outage, window)))) return undefined
   const { excluded, ...others } = call.raw
   const whole = { ...call, raw: { ...others, outages: outagesText(outages) } }
