@@ -35,6 +35,7 @@ const SETTLING_MS = 2000
 const INDEXING_SECONDS = 300
 /** Buttons that may be pressed still: the latest. */
 const BUTTONS = 500
+const MOST_ERRORS_SHOWN = 20
 
 const archive = mkdtempSync(join(tmpdir(), 'nines-documents-'))
 process.once('exit', () => rmSync(archive, { recursive: true }))
@@ -43,7 +44,9 @@ const asks = await openAsks(readdirSync(archive).map((name) => readFileSync(join
 const slack = await openSlack(asks.random, REFUSED)
 const discord = await openDiscord(asks.random, REFUSED)
 const errors = new Map<string, number>()
-const failed = (what: string): void => {
+/** The first of each kind is printed at once, so that nobody waits for the end of a run that has failed. */
+const failed = (what: string, card = ''): void => {
+  if (!errors.has(what) && errors.size < MOST_ERRORS_SHOWN) console.log(`error: ${what} ${card.slice(0, 500)}`)
   errors.set(what, (errors.get(what) ?? 0) + 1)
 }
 const wrongs = (): number => [...errors.values()].reduce((sum, each) => sum + each, 0)
@@ -104,7 +107,7 @@ async function one(side: Side, kind: Kind): Promise<void> {
     if (!answer) return failed(`${side.name}, ${kind}: no answer within ${LATE_MS / 1000} s`)
     took.push(performance.now() - started)
     const wrong = wrongWith(answer, shows)
-    if (wrong !== undefined) return failed(`${side.name}, ${kind}: ${wrong}`)
+    if (wrong !== undefined) return failed(`${side.name}, ${kind}: ${wrong}`, answer.card)
     answered++
     // What is taken back leaves nothing to look at.
     const pressed = answer.buttons.filter(({ label }) => label !== 'Take back')
@@ -211,5 +214,5 @@ for (const { what, growth } of growths)
       ? `${what.padEnd(8)}  last third ${mb(growth.last)}, middle third ${mb(growth.middle)}: ${growth.ratio.toFixed(3)}, ${growth.grows ? 'it grows' : 'it does not grow'}`
       : `${what.padEnd(8)}  too few samples to judge`,
   )
-for (const [what, count] of [...errors].slice(0, 20)) console.log(`error, ${count} times: ${what}`)
+for (const [what, count] of [...errors].slice(0, MOST_ERRORS_SHOWN)) console.log(`error, ${count} times: ${what}`)
 process.exitCode = wrongs() > 0 || growths.some(({ growth }) => growth?.grows) ? 1 : 0
