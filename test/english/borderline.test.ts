@@ -29,3 +29,22 @@ test.each([
 ])('an outage is counted once the rest is told: %s', async (messages, minutes) => {
   expect((await played(messages)).reply.answer.spentSeconds).toBe(60 * minutes)
 })
+
+test.each(['what about db99?', 'and web95?', 'and db-99?', 'what about host96x0?'])(
+  'the digits in a name are not taken for a new target: %s',
+  async (message) => {
+    const { reply } = await played(`/budget 99.9 30d 40m || ${message}`)
+
+    expect(reply.answer.type).toBe('refusal')
+  },
+)
+
+test('a target that is typed without a space after its label is still read', async () => {
+  expect((await played('/budget 99.9 30d 40m || slo99.5?')).reply.answer.target).toBe(0.995)
+})
+
+test('a question about the runbooks is a search, also after a sum', async () => {
+  const { reply } = await played('/budget 99.9 30d 40m || what do our runbooks say about db99?')
+
+  expect(reply.text).toBe((await played('/nines search db99')).reply.text)
+})

@@ -6,12 +6,13 @@ import type { ScannedValue } from '../../declarations/values.ts'
 import { takesOff } from '../../values/outage/roles.ts'
 import { gaugeAround } from '../../values/outage/unclear-number.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
-import { words } from '../../values/scan/words.ts'
+import { isStop, words } from '../../values/scan/words.ts'
 import { mayPlay } from './cues.ts'
 import { joinsIn, usualJoin } from './joins.ts'
 import type { ReadingDoubt } from './left-out.ts'
 import { COUNTED, type LabelledMessage } from './parts.ts'
 
+const LABELS = ['slo', 'sla', 'target']
 const OF_COPIES = 'many few number count copy instances each per apiece n x'.split(' ')
 const OF_SYSTEM =
   `total together combined combine overall whole system stack end compound product times plus then needs need uses
@@ -59,9 +60,18 @@ function unnamedRepairTime(message: LabelledMessage): ScannedValue | undefined {
   return isOnlyOfFailures && message.known.mttr === undefined ? message.of('mttr')[0] : undefined
 }
 
+/** The 99 of "db99" or "db-99". "slo99" and "2-of-3" aren't names. */
+function isPartOfName(value: ScannedValue, message: LabelledMessage): boolean {
+  const isWholeNumber = ['number', 'times'].includes(value.kind) && Number.isInteger(value.value)
+  const [, letters] = /(\p{L}{2,20})-?$/u.exec(message.before(value).toLowerCase()) ?? []
+  return isWholeNumber && letters !== undefined && !LABELS.includes(letters) && !isStop(letters)
+}
+
 /** A role that the thread has given already needs no word. */
 export function unusualRole(message: LabelledMessage, { form }: Call): ReadingDoubt | undefined {
   const { known } = message
+  const inName = message.parts.find(({ role, quantity }) => role !== 'none' && isPartOfName(quantity, message))
+  if (inName) return { name: 'a number that is part of a name', value: inName.quantity }
   const burnRate = message.of('burn').find((value) => !isCalledBurnRate(value, message))
   if (burnRate && known.burn === undefined && ['rate', 'burn'].includes(form))
     return { name: 'a burn rate without its word', value: burnRate }

@@ -1,6 +1,8 @@
 // The plain forms for questions across incidents.
 
 import { homeCall, sloCall, withArguments } from '../../declarations/call.ts'
+import { hasSubject } from '../../features/documents/query.ts'
+import { writerOf } from '../../replies/model-words.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { spanIn } from '../../values/span.ts'
 import { incidentsCall } from '../slo/history.ts'
@@ -106,6 +108,14 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
     examples: ['how long since the last incident?'],
     after: LOGGED,
     read: ({ service }) => sloCall('since-last', { name: service }),
+  },
+  {
+    does: 'Searches the documents',
+    templates: ['what (do|does) (our|the) (documents|docs|runbook|runbooks|postmortems) say (about|on) {term} [?]'],
+    examples: ['what do our runbooks say about restoring a namespace?'],
+    // A model can search with better words, and answer from several documents.
+    read: ({ term = '' }, _, { context }) =>
+      hasSubject(term) && !writerOf(context) ? homeCall('search', { words: term }) : undefined,
   },
   {
     does: 'Lists the documents that can be searched here',
