@@ -1,4 +1,5 @@
 // The adapter contract on the console. There is nobody to share an answer with.
+// @module-tag slow
 
 import { operator } from '../../adapters/console/receive.ts'
 import { render } from '../../adapters/console/render.ts'

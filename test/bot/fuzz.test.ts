@@ -1,5 +1,6 @@
 // Whatever is typed, pressed or pasted: an answer that is no bug, fits every platform and injects nothing, and soon.
 // `npm test` runs a few thousand inputs, `npm run fuzz` a hundred thousand.
+// @module-tag slow
 
 import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'

@@ -1,4 +1,5 @@
 // Each line that the demo suggests gets a good answer on any date, and the demo leaves the operator's data alone.
+// @module-tag slow
 
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'

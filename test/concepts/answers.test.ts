@@ -1,4 +1,5 @@
 // A question about a term gets the sentences that answer it, follow-ups go on from there, and gaps are admitted.
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest'
 import { unmarkedText } from '../../src/content/entry.ts'

@@ -1,5 +1,6 @@
 // No title, passage or count of a document reaches a reader, or a request to the model, that may not have it. Each document has a code
 // word, and everybody also presses the buttons that others have been shown.
+// @module-tag slow
 
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'

@@ -1,4 +1,5 @@
 // `npm start -- doctor` says of each thing that the bot needs whether it is fine, and if not, what to do.
+// @module-tag slow
 
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,5 @@
 // The documentation says what the declarations say, and its examples work.
+// @module-tag slow
 
 import { randomUUID } from 'node:crypto'
 import { existsSync, globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,5 @@
 // A review while its incident runs, and what a team says around it: updates, relapses, zones, tickets and offers that wait.
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest'
 import { mention } from '../../src/format/mentions.ts'

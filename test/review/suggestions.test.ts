@@ -1,4 +1,5 @@
 // What the built-in reader misses in a review is offered, whole and in one question, and nothing is written before a press.
+// @module-tag slow
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'

@@ -1,4 +1,5 @@
 // Plays the dialogues of turns.txt, and reads the requests of wants.txt.
+// @module-tag slow
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,5 @@
 // Plays the dialogues of dialogues.txt, whose first lines explain the format. They're model-labelled.
+// @module-tag slow
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

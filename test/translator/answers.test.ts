@@ -1,4 +1,5 @@
 // Answers in the model's own words: what it sees, how many requests it gets, and that nothing it reads or writes changes the record.
+// @module-tag slow
 
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import type { Asker } from '../../src/declarations/context.ts'

@@ -1,4 +1,5 @@
 // Discord as people use it: they mention the role of the bot, reply to its answers, and ask where it may not speak.
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest'
 import type { Json } from './check.ts'

@@ -1,5 +1,6 @@
 // Slack with many workspaces: each is answered with its own token. Tokens are stored encrypted, refreshed once however many replicas there
 // are, and deleted when the app is uninstalled.
+// @module-tag slow
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { text } from '../../../src/declarations/reply.ts'
