@@ -97,8 +97,8 @@ export function withAllNumbers(
 ): Candidate {
   const { commands } = readerContext.context
   const wrong = findMistypedValue(text, left, false)
-  const read = (mended: string): Call | undefined =>
-    verdictCall(mended, readerContext.clock) ?? routeSentence(mended, readerContext).call
+  const read = (corrected: string): Call | undefined =>
+    verdictCall(corrected, readerContext.clock) ?? routeSentence(corrected, readerContext).call
   try {
     if (wrong) throw refuseMistyped(wrong, lineMended(text, wrong, call, commands, read))
     if (over.length === 0) return { call, unread: [] }
