@@ -34,7 +34,19 @@ const KEY_PREFIXES = [
 
 /** Values that stand for a secret, or say that there's none. */
 const STAND_INS = new Set([
-  ...['password', 'pass', 'passwd', 'pwd', 'secret', 'token', 'string', 'str', 'redacted', 'hidden'],
+  ...[
+    'password',
+    'pass',
+    'passwd',
+    'pwd',
+    'secret',
+    'token',
+    'string',
+    'str',
+    'redacted',
+    'hidden',
+    'mysecretpassword',
+  ],
   ...['true', 'false', 'yes', 'no', 'none', 'null', 'nil', 'n/a', 'required', 'optional', 'unchanged'],
   ...['vault', '1password', 'bitwarden', 'lastpass', 'keepass'],
 ])
@@ -82,7 +94,9 @@ const SEPARATOR =
 /** A quote before a space closes a string, as in: read -p "Password: " answer. */
 const VALUE =
   /(?:(?<quote>["'`])(?![),;]?\s)(?<quoted>[^"'`\n]{1,4000})(?=\k<quote>)|(?<bare>(?:(?![&;,]\w{1,30}=)[^\s"'`]){1,4000}))/
-const LABELS = [...PASSWORD_LABELS, ...TOKEN_LABELS].join('|')
+/** As a word of its own, so not in "bypass:" or "first-pass:". */
+const PASS = /(?<![\w-])pass(?=["'*`]{0,3} ?[:=])/
+const LABELS = [...PASSWORD_LABELS, PASS.source, ...TOKEN_LABELS].join('|')
 /** Its value is read apart, since that may be another label, as in "the secret password: …". */
 const LABEL = new RegExp(`(?<label>${LABELS})${QUALIFIER.source}${SEPARATOR.source}`, 'gi')
 const VALUE_HERE = new RegExp(VALUE.source, 'y')
@@ -97,10 +111,26 @@ interface Labelled {
   readonly standsAlone: boolean
 }
 
+/** For a place that may just as well hold a word or a count. */
+const looksLikePassword = (value: string): boolean =>
+  value.length >= 6 && /[a-z]/i.test(value) && /[\d!@#$%^&]/.test(value) && !/\s/.test(value)
+
+/** What stands before "pass:" in a login or a setting, as opposed to "second pass:". */
+const BEFORE_PASS =
+  /(?:^[ \t]*(?:- )?|[,;{|/(?&] ?|-pass\w{0,4} |export |\b(?:user\w{0,4}|login)\W{1,5}\S+ +)["'*`]{0,3}$/i
+
+function isLabel(before: string, label: string, separator: string): boolean {
+  const isPipe = separator.includes('|') && !before.trimStart().startsWith('|')
+  if (isPipe || NO_LABEL.test(before)) return false
+  const isTestResult = label === 'PASS' && separator.startsWith(':')
+  return label.toLowerCase() !== 'pass' || (BEFORE_PASS.test(before) && !isTestResult)
+}
+
 function isSecret({ label, separator, value, standsAlone }: Labelled): boolean {
   if (isLongKey(value) && !isMadeUp(value)) return true
   if (isPlaceholder(value)) return false
   const isAssigned = /[:=]/.test(separator)
+  if (label === 'pass') return looksLikePassword(value) || (standsAlone && /^[a-z]{8,}$/i.test(value))
   if (PASSWORD_LABELS.includes(label)) {
     if (separator.includes('=') || (isAssigned && standsAlone)) return true
     return isMixed(value) && value.length >= 6 && (separator.trim() !== '' || looksRandom(value))
@@ -119,8 +149,7 @@ function maskLabelled(text: string): string {
         .slice(Math.max(0, index - 80), index)
         .split('\n')
         .at(-1) ?? ''
-    const isPipe = separator.includes('|') && !before.trimStart().startsWith('|')
-    if (start < readUntil || isPipe || NO_LABEL.test(before)) continue
+    if (start < readUntil || !isLabel(before, label, separator)) continue
     VALUE_HERE.lastIndex = start
     const { quote = '', quoted, bare = '' } = VALUE_HERE.exec(text)?.groups ?? {}
     const value = quoted ?? bare.replace(bare.includes('(') ? /[.,;|]$/ : /[.,;)|]{1,2}$/, '')
@@ -154,6 +183,45 @@ const AFTER_USER = /( (?:-u|--user) ["']?[\w.@-]{1,100}:)([^\s"'`]{1,200})/g
 const AWS_KEY = /\bA[KS]IA[A-Z\d]{16}\b(?:[\s,:|]{1,5}[\w+/]{40}(?![\w+/=]))?/g
 const PREFIXED_KEY = new RegExp(`(?<![\\w.-])(?:${KEY_PREFIXES.join('|')})[\\w-]{20,}(?:\\.[\\w-]{10,}){0,2}`, 'g')
 
+/** To MySQL's clients, a word after "-p " is the database. After sshpass's own options, -p is the port of ssh. */
+const AFTER_P =
+  /((?<![\w-])(?:(?:mysql|mariadb)[a-z-]{0,12}(?=\s)(?:[^\n|;&`]|(?<=\\)\n){0,300}?\s-p|sshpass(?: -v)? {1,9}-p {0,9}))(?:'([^'\n]{1,200})'|"([^"\n]{1,200})"|([^\s"'`;|)]{1,200}))/g
+/** "mysql" may also name a container or a folder, and then these are the options of docker, find or kubectl. */
+const OTHER_OPTION = /^(?:[\d.]+:[\d:]+(?:\/tcp)?|rint[f0]?|rune|erm|ath|=.*)$/
+
+function maskAfterP(whole: string, start: string, single?: string, double?: string, bare = ''): string {
+  const password = single ?? double ?? bare
+  if (isPlaceholder(password) || OTHER_OPTION.test(password)) return whole
+  return start + whole.slice(start.length).replace(password, MASK)
+}
+
+const TABLE_RULE = /^[ |:]*-[ |:-]*$/
+const PASSWORD_HEADING = /^\W{0,4}(?:\w+[ _])?(?:password|passwd|passphrase|pwd)(?: \([\w ]+\))?\W{0,4}$/i
+const cellsOf = (row: string): string[] => row.split(/(?<!\\)\|/)
+
+/** Several words or a capitalized one rather say where the password is, as in "ask Mia" or "Okta". */
+function maskCell(cell: string): string {
+  const value = cell.trim().replace(/^(`|\*\*)(.+)\1$/, '$2')
+  const isPassword = value.length <= 200 && (looksLikePassword(value) || /^(?:[a-z][a-zA-Z]{3,}|\d{4,})$/.test(value))
+  return isPassword && !isPlaceholder(value) ? cell.replace(value, MASK) : cell
+}
+
+/** Masks the Password columns of Markdown tables. */
+function maskColumns(text: string): string {
+  let isSecretColumn: boolean[] = []
+  const rows = text.split('\n').map((row, at, all) => {
+    if (!row.includes('|')) isSecretColumn = []
+    else if (TABLE_RULE.test(row.trim()))
+      isSecretColumn = cellsOf(all[at - 1] ?? '').map((cell) => PASSWORD_HEADING.test(cell.trim()))
+    else
+      return cellsOf(row)
+        .map((cell, column) => (isSecretColumn[column] ? maskCell(cell) : cell))
+        .join('|')
+    return row
+  })
+  return rows.join('\n')
+}
+
 export function maskSecrets(text: string): string {
   const masked = text
     .replace(PRIVATE_KEY, (body) =>
@@ -167,7 +235,8 @@ export function maskSecrets(text: string): string {
     .replace(AFTER_USER, (whole, user, password) =>
       isMixed(password) && !isPlaceholder(password) ? user + MASK : whole,
     )
+    .replace(AFTER_P, maskAfterP)
     .replace(AWS_KEY, (key) => (isMadeUp(key) ? key : MASK))
     .replace(PREFIXED_KEY, (key) => (looksRandom(key) && !isMadeUp(key) ? MASK : key))
-  return maskLabelled(masked)
+  return maskLabelled(maskColumns(masked))
 }

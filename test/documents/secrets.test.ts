@@ -124,6 +124,17 @@ test.each(['the folder', 'an upload', 'an earlier release'])(
   },
 )
 
+test.each([
+  ['logins.md', `# Logins\n\n| User | Password |\n|---|---|\n| root | ${WORD} |`],
+  ['logins.html', `<h1>Logins</h1><table><tr><th>User<th>Password<tr><td>root<td>${WORD}</table>`],
+])('the Password column of %s is masked', async (name, text) => {
+  const { chat } = await openArchive({ [name]: text })
+  const shown = await chat.press(await readToken(chat, ''))
+
+  expect(shown.text).toContain(MASK)
+  expect(shown.text).not.toContain(WORD)
+})
+
 test('doctor names the files with a secret', async () => {
   const { folder } = await openArchive({ 'gateway.md': RUNBOOK, 'plain.md': 'Restart it.' })
   const findings = await checkDocuments(folder.config, false)
