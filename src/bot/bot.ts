@@ -131,7 +131,8 @@ export function createBot(options: BotOptions): Bot {
 
   /** @param first the input's first turn, if this is a later one */
   function createTurn(input: Input, asker: Asker, thread: Thread, lookups: Lookups, first?: Turn): Turn {
-    const { progress, buttons = createButtonMaker(storeBreaker, asker) } = first ?? {}
+    const { progress, buttons = createButtonMaker(storeBreaker, asker, 'press' in input ? input.press : '') } =
+      first ?? {}
     /** Nobody is offered a change that they may not make. */
     const isBarred = (call: Call): boolean =>
       asker.readOnly !== undefined && findSubcommand(commands, call)?.changes === true

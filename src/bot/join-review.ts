@@ -105,7 +105,7 @@ async function pressedCall({ input, context, lookups }: Turn): Promise<Call | un
   if (!('press' in input || 'fill' in input)) return undefined
   const press = parsePress(input)
   if (press.act === 'take-back') return undefined
-  return press.act === 'kept' ? findStoredCall(lookups, context.asker, press.hash) : press.call
+  return press.act === 'kept' ? findStoredCall(lookups, context.asker, press) : press.call
 }
 
 const inConversation = (asker: Asker, id: string): Asker => ({ ...asker, conversation: { id } })

@@ -80,7 +80,7 @@ export async function readInput(input: Input, context: Context, lookups: Lookups
     const found = parsePress(input)
     const press: Press =
       found.act === 'kept'
-        ? { act: found.as, call: await findStoredCall(lookups, asker, found.hash), digest: found.digest }
+        ? { act: found.as, call: await findStoredCall(lookups, asker, found), digest: found.digest }
         : found
     if (press.act === 'take-back') return press
     if ('fill' in input)

@@ -77,7 +77,7 @@ async function decides(token: string, { context, lookups }: Turn): Promise<boole
   if (press.act === 'take-back' || act === 'answer' || act === 'share') return true
   let call: Call
   try {
-    call = press.act === 'kept' ? await findStoredCall(lookups, context.asker, press.hash) : press.call
+    call = press.act === 'kept' ? await findStoredCall(lookups, context.asker, press) : press.call
   } catch (error) {
     if (error instanceof Refusal) return true
     throw error

@@ -140,6 +140,8 @@ function staysOpen(question: OpenQuestion, { keys }: WaitingEntry, effects: Effe
   const mayBeOvertaken = written.length > 0 && answered.length === 0
   if (mayBeOvertaken) return false
   const isExpiredNow = isExpired(question, asker.now)
+  // It may quote a document, and other people's messages would keep it for as long as the thread.
+  if (question.isOfModel && isExpiredNow) return false
   const offersWrite = keys.length > 0
   if (question.waitsFor === asker.person) return offersWrite && !isExpiredNow && asked.length + answered.length > 0
   // Somebody else's message leaves the question open, unless the message has replaced the numbers that the question is

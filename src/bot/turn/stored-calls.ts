@@ -1,7 +1,14 @@
 // Makes the buttons of one reply. A call that is too long for a token is stored before the reply goes out. If that fails, the reply goes
 // out without that button.
 
-import { type CallPress, decodePress, encodePress, encodeStored, type Press } from '../../declarations/buttons.ts'
+import {
+  type CallPress,
+  decodePress,
+  encodePress,
+  encodeStored,
+  type Press,
+  type StoredPress,
+} from '../../declarations/buttons.ts'
 import type { Call } from '../../declarations/call.ts'
 import type { Asker } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
@@ -27,7 +34,8 @@ export interface ButtonMaker {
   keep(reply: Reply): Promise<Reply>
 }
 
-export function createButtonMaker(storeBreaker: StoreBreaker, asker: Where): ButtonMaker {
+/** @param pressed the token that the reply is to. Its call is stored already, and storing it again would always renew it. */
+export function createButtonMaker(storeBreaker: StoreBreaker, asker: Where, pressed = ''): ButtonMaker {
   const long = new Map<string, { readonly hash: string; readonly text: string }>()
   const presses = new Map<string, CallPress>()
   const storedHashes = new Set<string>()
@@ -56,7 +64,8 @@ export function createButtonMaker(storeBreaker: StoreBreaker, asker: Where): But
     hasLong: () => long.size > 0,
     async keep(reply) {
       const shown = new Set(long.size === 0 ? [] : reply.blocks.flatMap(blockTokens))
-      const needed = new Map([...long].filter(([each, { hash }]) => shown.has(each) && !storedHashes.has(hash)))
+      const isStored = (hash: string): boolean => storedHashes.has(hash) || pressed.includes(hash)
+      const needed = new Map([...long].filter(([each, { hash }]) => shown.has(each) && !isStored(hash)))
       if (needed.size === 0) return reply
       try {
         const { workspace, now } = asker
@@ -88,9 +97,23 @@ function withoutTokens(block: Block, lost: ReadonlyMap<string, unknown>): Block[
   return buttons.length > 0 ? [{ ...block, buttons }] : []
 }
 
+/** What the language model of version 1.4 could propose under its answer. */
+const PROPOSED: readonly Call['form'][] = ['several', 'set', 'log', 'tell', 'edit', 'end', 'note', 'line', 'write']
+
+/** Such a Yes may quote a document without naming it. Remove can't find it then, so no press may keep it alive. */
+function mayQuoteUnnamed(text: string): boolean {
+  const press = decodePress(text)
+  return 'call' in press && PROPOSED.includes(press.call.form) && press.call.raw.cites === undefined
+}
+
 /** The call that is stored under a hash. Throws a Refusal if it has expired, or if the store doesn't answer in time. */
-export async function findStoredCall(lookups: Lookups, { workspace, now }: Where, hash: string): Promise<Call> {
-  const text = await lookups.read(({ calls }) => calls.find(workspace, hash, now.epochMilliseconds))
+export async function findStoredCall(
+  lookups: Lookups,
+  { workspace, now }: Where,
+  { as, hash }: StoredPress,
+): Promise<Call> {
+  const renews = (text: string): boolean => as !== 'answer' || !mayQuoteUnnamed(text)
+  const text = await lookups.read(({ calls }) => calls.find(workspace, hash, now.epochMilliseconds, renews))
   if (text === undefined && lookups.failure)
     throw new Refusal('not-now', "I can't look up this button right now. Press it again in a minute, or ask again.")
   const press = text === undefined ? undefined : decodePress(text)
