@@ -35,7 +35,10 @@ export interface ButtonPart {
   readonly menu?: string | undefined
 }
 
-export type Part = TextPart | ButtonPart
+export type Part = (TextPart | ButtonPart) & {
+  /** It was drawn from receipts. Joining replies draws those again, as one. */
+  readonly isReceipt?: true
+}
 
 declare module './reply.ts' {
   interface Reply {

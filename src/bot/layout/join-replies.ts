@@ -11,7 +11,7 @@ import { buttonsOf, partsOfReply } from '../../replies/layout.ts'
 import { NOT_PERSONAL } from '../turn/outcome.ts'
 import type { ButtonMaker } from '../turn/stored-calls.ts'
 import { addParts, type TurnResult } from '../turn/turn.ts'
-import { drawReceipts, isReceiptPart } from './receipts.ts'
+import { drawReceipts } from './receipts.ts'
 
 const isForDraft = ({ request, event }: TurnResult): boolean => request?.call.form === 'write' && !event.code
 
@@ -62,7 +62,7 @@ function roleOf(answered: TurnResult): Role {
 }
 
 const partsOf = (answered: TurnResult): Part[] =>
-  partsOfReply(answered.outcome.reply, roleOf(answered), 'usual').filter((part) => !isReceiptPart(part))
+  partsOfReply(answered.outcome.reply, roleOf(answered), 'usual').filter((part) => !part.isReceipt)
 
 const wordsOf = (answered: TurnResult): Part[] => partsOf(answered).filter((part) => 'role' in part)
 

@@ -6,16 +6,10 @@ import type { Part } from '../../declarations/parts.ts'
 import type { Receipt, Reply } from '../../declarations/reply.ts'
 import { partsOfReply } from '../../replies/layout.ts'
 
-/** The parts that were drawn from receipts. Joining replies draws them again, as one. */
-const drawn = new WeakSet<Part>()
-
-export const isReceiptPart = (part: Part): boolean => drawn.has(part)
-
 export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipts, context: Context): Part[] {
   if (receipts.length === 0) return []
   const parts = context.commands.flatMap((command) => command.drawReceipts?.(receipts, beside, context) ?? [])
-  for (const part of parts) drawn.add(part)
-  return parts
+  return parts.map((part) => ({ ...part, isReceipt: true }))
 }
 
 export function withReceiptsDrawn(reply: Reply, context: Context): Reply {
