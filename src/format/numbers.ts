@@ -162,6 +162,8 @@ function roundedBalance(spent: Ratio, allowed: Ratio) {
     if (!isNear(down, spent, 100) || !isNear(most, allowed, 100) || !isNear(gap, left, flatters ? 100 : 10)) continue
     // The gap's last digit is its own rounding, and not what two other roundings add up to.
     if (compare(abs(sub(gap, left)), step) >= 0) continue
+    // Half a minute would be rounded up in what was spent and down in what's left, as in 71 and 145 for 70.5 and 145.5.
+    if (compare(sub(down, spent), ratio(30)) === 0) continue
     const all = [down, most, abs(gap)]
     const last = isBelow(step, 6) ? 'second' : 'minute'
     if (last === 'minute' && all.some((each) => each.n !== 0n && isBelow(each, 60))) continue

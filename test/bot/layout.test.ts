@@ -131,7 +131,7 @@ describe('a report with a question', async () => {
     model.says(calls(CALLS), wrote('No, this is new.'))
     const { text: said, row } = await chat.say(MESSAGE)
 
-    expect(said).toMatch(/^No, this is new[\s\S]*13 minutes left/)
+    expect(said).toMatch(/^No, this is new[\s\S]*13\.2 minutes left/)
     expect(row).toContain('Undo')
     await model.close()
   })

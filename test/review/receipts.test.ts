@@ -30,7 +30,7 @@ describe('one reply for all calls of a message', () => {
       'slo edit start=13:55<13:55>; slo edit end=14:35<14:35>',
     )
     expect(reply.text).toBe(
-      'Corrected #1 on api. Start 14:00 → 13:55, end 14:30 → 14:35, so 30 → 40 minutes. 3 minutes left (99.9% over 30 days).',
+      'Corrected #1 on api. Start 14:00 → 13:55, end 14:30 → 14:35, so 30 → 40 minutes. 3.2 minutes left (99.9% over 30 days).',
     )
     await chat.press(reply.tokenOf('Undo'))
     expect(await chat.spent('api')).toBe(30)
@@ -42,7 +42,7 @@ describe('one reply for all calls of a message', () => {
       'api was down 14:00-14:30, log it',
       'slo tell name=api when=14:00-14:30<14:00-14:30>; slo log',
     )
-    expect(reply.text).toBe('Logged #1 on api: 30 minutes, today 14:00. 13 minutes left (99.9% over 30 days).')
+    expect(reply.text).toBe('Logged #1 on api: 30 minutes, today 14:00. 13.2 minutes left (99.9% over 30 days).')
   })
 
   test('a budget that was asked for in the same message stands once', async () => {
@@ -98,14 +98,14 @@ describe('one Undo for several calls', () => {
     const chat = await openReview(SLO, '/slo log api 14:00-14:30')
     expect(
       await undone(chat, 'wibble over at 14:35, SEV2', 'slo edit end=14:35<14:35>; slo edit severity=SEV2<SEV2>'),
-    ).toBe('Restored #1 on api: 30 minutes, today 14:00. 13 minutes left (99.9% over 30 days).')
+    ).toBe('Restored #1 on api: 30 minutes, today 14:00. 13.2 minutes left (99.9% over 30 days).')
   })
 
   test('names each incident, and the budget once', async () => {
     const chat = await openReview(SLO, '/slo log api 14:00-14:30')
     const written = 'slo edit end=14:35<14:35>; slo log name=api when=10:00-10:05<10:00-10:05>'
     expect(await undone(chat, 'wibble over at 14:35, and log 10:00-10:05', written)).toBe(
-      'Removed #2 on api.\nRestored #1 on api: 30 minutes, today 14:00. 13 minutes left (99.9% over 30 days).',
+      'Removed #2 on api.\nRestored #1 on api: 30 minutes, today 14:00. 13.2 minutes left (99.9% over 30 days).',
     )
   })
 

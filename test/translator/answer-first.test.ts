@@ -121,6 +121,23 @@ describe('a question on a concept', () => {
   })
 })
 
+test.each([
+  ['14:00-14:35', '99.9', '{= 35 / 43.2 as percent}', '81%', '35 minutes', '8.2 minutes'],
+  ['09:41:30-10:52', '99.5', '{= 70.5 / 216 as percent}', '33%', '70.5 minutes', '145.5 minutes'],
+])('a receipt, a summary and a sum round %s as the postmortem does', async (when, target, sum, share, length, left) => {
+  const chat = openChat({}, bot)
+  model.says(calls(`slo tell when=${when} target=${target}; slo ask`), wrote(`It took ${sum}.`))
+  const answer = await chat.say(`we were toast ${when}, and are on ${target}. how bad?`)
+  const [summary, postmortem] = [await chat.say('/slo review'), await chat.say('/slo postmortem')]
+
+  for (const { text } of [answer, summary, postmortem]) for (const each of [length, left]) expect(text).toContain(each)
+  for (const { text } of [answer, postmortem]) expect(text).toContain(share)
+})
+
+test('half a minute is kept in a balance', async () => {
+  expect((await openChat({}, bot).say('/budget 99.5 30d 70m30s')).text).toMatch(/^145\.5 minutes left: 70\.5 /)
+})
+
 test('the card, the material and the postmortem round a cost alike', async () => {
   const chat = openChat({}, bot)
   await chat.say('/slo set api 99.9 30d || /slo log api 14:02:30-14:40 60% || /slo note cause: a leak')

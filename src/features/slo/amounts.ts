@@ -3,6 +3,7 @@
 // A chat gets round figures. A document gets minutes to one decimal, so that its sums can be checked.
 
 import { z } from 'zod'
+import type { Context } from '../../declarations/context.ts'
 import {
   type Amount,
   aboutBalance,
@@ -29,11 +30,15 @@ import {
   toFixed,
   toNumber,
 } from '../../math/rational.ts'
+import { writerOf } from '../../replies/model-words.ts'
 import { isUpperBound } from './assumptions.ts'
 import type { BudgetStatus, SloPeriod, SloStatus, Spending } from './ledger.ts'
 import { countsRequests } from './measured.ts'
 
 export type Precision = 'chat' | 'document'
+
+/** A model's answers show their sums, so the cards and receipts beside them are rounded as those are. */
+export const precisionFor = (context: Context): Precision => (writerOf(context) ? 'document' : 'chat')
 
 /** In documents, a budget of fewer seconds than this is given in seconds and not in minutes. */
 const SMALL_BUDGET = ratio(180)

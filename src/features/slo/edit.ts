@@ -15,6 +15,7 @@ import { clockOf } from '../../values/asker-zone.ts'
 import { readPeriod } from '../../values/period.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
+import { precisionFor } from './amounts.ts'
 import { loadBudgetStatusForPeriod } from './budget-status.ts'
 import { correctedNameText, loadSlos, slosMeant, withStore } from './command-context.ts'
 import { incidentFields, incidentText, incidentToJson, threadAboutSlo } from './incident.ts'
@@ -70,8 +71,17 @@ export interface LedgerChange {
 }
 
 /** Words what's left of the budget, followed by remarks on what that figure alone doesn't show. */
-export const balanceText = (status: BudgetStatus, objective: string, remarks: readonly string[]): Text =>
-  spans(bold(leftText(status)), ` (${objective}).`, ...remarks.map((remark) => remark && ` ${remark.trim()}`))
+export const balanceText = (
+  status: BudgetStatus,
+  objective: string,
+  remarks: readonly string[],
+  context: Context,
+): Text =>
+  spans(
+    bold(leftText(status, precisionFor(context))),
+    ` (${objective}).`,
+    ...remarks.map((remark) => remark && ` ${remark.trim()}`),
+  )
 
 /**
  * Says that the incident numbered `wanted` overlaps another, and how the overlap is counted. Empty if there's no
@@ -139,7 +149,7 @@ export async function ledgerChange(
   const remarks = removed ? [] : ledgerRemarks(incident, earlier, status)
   const working = context.button('Show the working', sloCall('show', { name: slo.name }))
   const notice = [
-    text(`${headline} `, ...balanceText(status, promiseText(slo), remarks)),
+    text(`${headline} `, ...balanceText(status, promiseText(slo), remarks, context)),
     ...buttons([ofLedger && context.button('Undo', ofLedger), working]),
   ]
   const reply: LedgerChange['reply'] = {
@@ -163,7 +173,12 @@ export async function ledgerChange(
       undo: more.undo ?? (ofLedger && sloCall('undo', { ...ofLedger.raw, name: slo.name })),
     },
   }
-  const balance = balanceText(status, promiseText(slo), [...remarks, correctedNameText(more.name, slo), measured])
+  const balance = balanceText(
+    status,
+    promiseText(slo),
+    [...remarks, correctedNameText(more.name, slo), measured],
+    context,
+  )
   return { reply, headline, balance }
 }
 

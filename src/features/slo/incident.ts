@@ -109,7 +109,11 @@ export const isFullOutage = (incident: Incident): boolean =>
 export const failedEventsText = (failed: string): string => plural(Number(failed), 'failed event')
 
 /** The pieces of `incidentText`. `length` is "down since 14:02" for an incident that is running, and `start` is then empty. */
-export function incidentWords(incident: Incident, clock: Clock): { length: string; start: string; details: string[] } {
+export function incidentWords(
+  incident: Incident,
+  clock: Clock,
+  lengthText = tookText,
+): { length: string; start: string; details: string[] } {
   const { startsAt, endsAt, clocked, phases, planned, failed } = incident
   const start = (clocked ? timeText : dayText)(startsAt, clock)
   const inPhases = phases ? ` in ${phases.length} phases` : ''
@@ -121,7 +125,7 @@ export function incidentWords(incident: Incident, clock: Clock): { length: strin
     planned ? 'planned' : '',
   ].filter(Boolean)
   if (endsAt === null) return { length: `down since ${start}${inPhases}`, start: '', details }
-  return { length: `${tookText(incidentLength(incident, endsAt))}${inPhases}`, start, details }
+  return { length: `${lengthText(incidentLength(incident, endsAt))}${inPhases}`, start, details }
 }
 
 /** Describes an incident, as in "47 minutes, yesterday 14:02, 30% of users". */

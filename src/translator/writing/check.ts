@@ -5,6 +5,7 @@
 import { quoted } from '../../declarations/refusal.ts'
 import { type Block, compact, type Span } from '../../declarations/reply.ts'
 import { cut, listText } from '../../format/text.ts'
+import { type Ratio, toFixed } from '../../math/rational.ts'
 import { markdownReply } from '../../replies/markdown.ts'
 import { blocksOfModel, LEFT_OUT, linesOf, type Origin } from '../../replies/model-markdown.ts'
 import { knownFigures } from './figures.ts'
@@ -81,11 +82,12 @@ export function checkRound(round: Round, evidence: Evidence, calendar: Calendar,
     if (!addresses.has(address)) addresses.set(address, origins.ofAddress(address))
     return addresses.get(address) as Origin
   }
+  const isBudget = (minutes: Ratio): boolean => facts.includes(`budget ${toFixed(minutes, 1)} minutes`)
   const sums: Sum[] = []
   let isCut = false
   function parse(markdown: string, most: number, mayHaveCode: boolean): Block[] {
     // Sums are longer than their results, but no reply has to be read further than this.
-    const filled = withSums(JSON_TEXT.test(markdown) ? '' : atMost(markdown, 3 * most), calendar)
+    const filled = withSums(JSON_TEXT.test(markdown) ? '' : atMost(markdown, 3 * most), calendar, isBudget)
     sums.push(...filled.sums)
     isCut ||= mayHaveCode && (filled.text.length > most || markdown.length > 3 * most)
     return blocksOfModel(atMost(filled.text, most), {

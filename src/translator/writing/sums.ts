@@ -2,7 +2,7 @@
 //
 // Lengths and times count in minutes. A time is an instant, so a difference is right across midnight and a change of the clocks.
 
-import { plural } from '../../format/numbers.ts'
+import { aboutShare, plural } from '../../format/numbers.ts'
 import * as exact from '../../math/rational.ts'
 import { type Ratio, ratio } from '../../math/rational.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
@@ -32,6 +32,9 @@ interface Value {
   readonly amount: Ratio
   readonly times: number
 }
+
+/** Whether so many minutes are an error budget. A share of one is rounded as on the card. */
+type IsBudget = (minutes: Ratio) => boolean
 
 const SUM = /\{=([^{}\n]*)\}?/g
 const LONGEST_SUM = 300
@@ -121,7 +124,7 @@ function percentText(share: Ratio): string {
 }
 
 function hoursText(amount: Ratio): string {
-  const minutes = Number(exact.round(amount))
+  const minutes = Number(exact.toFixed(amount, 1))
   const parts = [
     minutes >= 60 && plural(Math.floor(minutes / 60), 'hour'),
     minutes % 60 && plural(minutes % 60, 'minute'),
@@ -161,7 +164,7 @@ function print({ amount, times }: Value, wanted: string, calendar: Calendar): st
   return FORMATS[format]?.(amount, zone) ?? ''
 }
 
-function workOut(written: string, calendar: Calendar): Sum {
+function workOut(written: string, calendar: Calendar, isBudget: IsBudget): Sum {
   if (!written.endsWith('}') || written.length > LONGEST_SUM)
     return { written, fault: `it must end with } within ${LONGEST_SUM} characters`, operands: [] }
   const [expression = '', format = ''] = written
@@ -174,7 +177,11 @@ function workOut(written: string, calendar: Calendar): Sum {
   const isInDays = !expression.includes(':') && !/^(?:time|date) /.test(format)
   const sumCalendar = isInDays ? { ...calendar, zone: 'UTC' } : calendar
   try {
-    return { written, result: print(evaluate(tokens, sumCalendar), format, sumCalendar), operands }
+    const value = evaluate(tokens, sumCalendar)
+    const isOfBudget =
+      format === 'percent' && tokens.at(-2) === '/' && isBudget(readOperand(operands.at(-1) ?? '', calendar).amount)
+    const result = print(value, format, sumCalendar)
+    return { written, result: isOfBudget ? aboutShare(value.amount) : result, operands }
   } catch (error) {
     if (!(error instanceof RangeError)) throw error
     return { written, fault: error.message, operands }
@@ -187,11 +194,15 @@ const NO_RESULT = '(no figure)'
 const UNIT_TWICE = /(?<=%) ?%|(?<=\b(?:minute|hour)s?) (?:minute|hour)s?\b/g
 
 /** The text with each sum's result in its place. */
-export function withSums(text: string, calendar: Calendar): { readonly text: string; readonly sums: readonly Sum[] } {
+export function withSums(
+  text: string,
+  calendar: Calendar,
+  isBudget: IsBudget = () => false,
+): { readonly text: string; readonly sums: readonly Sum[] } {
   const sums: Sum[] = []
   const filled = text.replace(SUM, (written) => {
     const tooMany = { written, fault: `a text may have ${MOST_SUMS} sums`, operands: [] }
-    sums.push(sums.length < MOST_SUMS ? workOut(written, calendar) : tooMany)
+    sums.push(sums.length < MOST_SUMS ? workOut(written, calendar, isBudget) : tooMany)
     return sums.at(-1)?.result ?? NO_RESULT
   })
   return { text: sums.length > 0 ? filled.replace(UNIT_TWICE, '') : filled, sums }

@@ -5,6 +5,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { buttons, type Receipt, type Reply, spans } from '../../../declarations/reply.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
 import type { SloRow } from '../../../store/schema.ts'
+import { precisionFor } from '../../slo/amounts.ts'
 import { balanceText, outsideText } from '../../slo/edit.ts'
 import type { BudgetStatus } from '../../slo/ledger.ts'
 import { budgetLeftCall, budgetToday, costsOfReview, sloOfIncident } from '../cost/cost.ts'
@@ -43,7 +44,7 @@ export async function balancesAndButtons(
     const wanted = byService(review).filter(({ name }) => names.includes(name))
     return {
       reply,
-      balances: new Map(wanted.map((each) => [each.name, spans(serviceCostText(each, costs))])),
+      balances: new Map(wanted.map((each) => [each.name, spans(serviceCostText(each, costs, precisionFor(context)))])),
     }
   }
   const { name } = affectedService(review)
@@ -55,7 +56,7 @@ export async function balancesAndButtons(
   const remarks = [pastWindowText(status), ...outside, uncountedText(review.slo, unlogged)]
   return {
     reply: { ...reply, blocks: buttons([...row, context.button('Show the working', call)]), answer, again: call },
-    balances: new Map([[name, balanceText(status, objective, remarks)]]),
+    balances: new Map([[name, balanceText(status, objective, remarks, context)]]),
   }
 }
 

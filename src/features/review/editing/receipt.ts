@@ -7,7 +7,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { type Part, ranked } from '../../../declarations/parts.ts'
 import { compact, type Receipt, type Span, text } from '../../../declarations/reply.ts'
 import { capitalized, listText } from '../../../format/text.ts'
-import { incidentWords, isFullOutage } from '../../slo/incident.ts'
+import { incidentWords, isFullOutage, tookText } from '../../slo/incident.ts'
 import { dayText, timeText } from '../../slo/incident-time.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
 import {
@@ -30,6 +30,7 @@ import {
   type ReviewedIncident,
   type Snapshot,
 } from '../record/review.ts'
+import { hasTenths, minutesText } from '../record/time-text.ts'
 import { linesText, showLinesButton } from './kept-lines.ts'
 
 declare module '../../../declarations/reply.ts' {
@@ -58,7 +59,9 @@ function tagText(incidents: readonly ReviewedIncident[], review: Snapshot): stri
 
 /** "47 minutes, today 14:02". An outage that was told without a day doesn't get one. */
 function outageText(incident: ReviewedIncident, { clock }: Snapshot): string {
-  const { length, start, details } = incidentWords(incident, clock)
+  const { length, start, details } = incidentWords(incident, clock, (ms) =>
+    (hasTenths(ms) ? minutesText : tookText)(ms),
+  )
   const hasNoDay = incident.reported?.some(({ from, day }) => (from ?? day) === undefined)
   return compact([length, !hasNoDay && start, ...details]).join(', ')
 }

@@ -69,7 +69,12 @@ function length(review: Review): Measurement {
   const zone = incidents.at(-1)?.clocked ? ` ${zoneLabel(clock.zone)}` : ''
   return {
     sentence: [
-      bold(minutesText(total)),
+      bold(
+        minutesText(
+          total,
+          incidents.some(({ endsAt }) => endsAt === null),
+        ),
+      ),
       parts[0] ? `${parts.length > 1 ? ' in total:' : ','} ${listText(parts)}${zone}.` : '.',
       review.lines.length === 0 ? next : '',
     ],

@@ -13,18 +13,19 @@ export const zoneLabel = (zone: string): string =>
     ? `${zone.split('/').at(-1)?.replaceAll('_', ' ')} time`
     : zone.replace(/^[+-]/, 'UTC$&').replace('Etc/GMT-', 'UTC+').replace('Etc/GMT+', 'UTC-')
 
-/** Formats a length of time. Up to three hours it stays in minutes, because people compare it with their budget. */
-export const minutesText = (length: Ms): string => amountsText(lengthAmounts(length))
-
-/** The parts of a length that a cost is worked out from. It keeps its half minute, or "38 minutes at 60% is 22.5" would look wrong. */
-export const countedAmounts = (length: Ms): Amount[] =>
+/** Whether a length keeps its tenths of a minute. Without them, "38 minutes at 60% is 22.5" would look wrong. */
+export const hasTenths = (length: Ms): boolean =>
   length > 3 * 60_000 && Math.round(length / 6000) % 10 !== 0 && length < DAY_MS
-    ? [{ count: countText(Math.round(length / 6000) / 10), unit: 'minutes' }]
-    : lengthAmounts(length)
-
-export const countedMinutesText = (length: Ms): string => amountsText(countedAmounts(length))
 
 /** The parts of `minutesText`, for a sentence that joins two lengths. */
+export const countedAmounts = (length: Ms): Amount[] =>
+  hasTenths(length) ? [{ count: countText(Math.round(length / 6000) / 10), unit: 'minutes' }] : lengthAmounts(length)
+
+/** Formats a length of time. Up to three hours it stays in minutes, because people compare it with their budget. */
+export const minutesText = (length: Ms, isRunning = false): string =>
+  amountsText((isRunning ? lengthAmounts : countedAmounts)(length))
+
+/** The parts of a length that is still growing, so that its tenths of a minute say nothing. */
 export const lengthAmounts = (length: Ms): Amount[] =>
   length >= 3_600_000 && length < 3 * 3_600_000
     ? [{ count: String(Math.round(length / 60_000)), unit: 'minutes' }]

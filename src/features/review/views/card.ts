@@ -10,11 +10,10 @@ import { isReview } from '../../../declarations/thread.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText, shortened } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
-import { writerOf } from '../../../replies/model-words.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
-import type { Precision } from '../../slo/amounts.ts'
+import { type Precision, precisionFor } from '../../slo/amounts.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { extentText } from '../../slo/incident.ts'
@@ -47,7 +46,7 @@ import {
   type ReviewedIncident,
 } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
-import { countedMinutesText, minutesText, zoneLabel } from '../record/time-text.ts'
+import { minutesText, zoneLabel } from '../record/time-text.ts'
 import { hiddenText } from '../wording/caveats.ts'
 import { isUndated, reviewTitle } from '../wording/what-happened.ts'
 import { buildReviewAnswer, causeText } from './summary.ts'
@@ -65,7 +64,7 @@ function phasesText(incident: Incident, first: Ms, zone: string): string {
  * Sums up an incident, such as "17:05 started · 17:25 detected · 18:46 ended · 101 minutes, 78% of requests".
  * @param isOfSeveral leaves out the detection, severity and lead, which several services share
  */
-function timesLine(incident: Incident, review: Review, precision: Precision, isOfSeveral = false): string {
+function timesLine(incident: Incident, review: Review, isOfSeveral = false): string {
   const { startsAt, endsAt, clocked, share, phases, planned } = incident
   const { zone, now } = review.clock
   const first = review.incidents[0]?.startsAt ?? startsAt
@@ -74,8 +73,7 @@ function timesLine(incident: Incident, review: Review, precision: Precision, isO
     [!isOfSeveral && detectedAt(review, incident), 'detected'],
     [endsAt, 'ended'],
   ] as const
-  const lengthText = precision === 'document' ? countedMinutesText : minutesText
-  const length = endsAt === null ? 'still down' : lengthText(incidentLength(incident, now.epochMilliseconds))
+  const length = endsAt === null ? 'still down' : minutesText(incidentLength(incident, now.epochMilliseconds))
   return (
     [
       ...(clocked ? milestones.flatMap(([at, what]) => (at ? `${timeBeside(at, first, zone)} ${what}` : [])) : []),
@@ -117,7 +115,7 @@ const MOST_ACTIONS = 3
 function incidentLines(review: Review, costs: Costs, precision: Precision): (string | false)[] {
   const more = review.incidents.length - MOST_INCIDENTS
   return [
-    ...review.incidents.slice(0, MOST_INCIDENTS).map((incident) => timesLine(incident, review, precision)),
+    ...review.incidents.slice(0, MOST_INCIDENTS).map((incident) => timesLine(incident, review)),
     more > 0 && `And ${plural(more, 'more outage')}.`,
     review.incidents.length > 0 && budgetLines(costs, precision),
   ]
@@ -134,7 +132,7 @@ function serviceRows(review: Review, costs: Costs, precision: Precision): string
   ])
   const rows = byService(review).map((service) => {
     const [only, other] = service.incidents as [ReviewedIncident, ...ReviewedIncident[]]
-    const times = `${timesLine(only, review, precision, true)}${other ? `, and ${plural(service.incidents.length - 1, 'more outage')}` : ''}`
+    const times = `${timesLine(only, review, true)}${other ? `, and ${plural(service.incidents.length - 1, 'more outage')}` : ''}`
     return `${service.name}: ${times}. ${serviceCostText(service, costs, precision)}`.trim()
   })
   return [shared.join(' · '), ...rows]
@@ -208,11 +206,9 @@ export const card = subcommand({
     if (!first && stored.lines.length === 0) throw noOutage()
     const costs = await costsOfReview(stored, context)
     const review = asMeasured(stored, costs)
-    // A model's answers show their sums, so the card beside them is rounded as they are.
-    const precision = writerOf(context) ? 'document' : 'chat'
     const lines = [
       headerFacts(review).join(' · '),
-      ...(hasSeveralServices(review) ? serviceRows : incidentLines)(review, costs, precision),
+      ...(hasSeveralServices(review) ? serviceRows : incidentLines)(review, costs, precisionFor(context)),
       joinedCauses(review) && causeText(review, 160),
       actionsLine(review),
       review.waiting.length > 0 &&

@@ -44,7 +44,7 @@ import {
   linesOfKind,
   type Review,
 } from '../record/review.ts'
-import { countedMinutesText, longDate, minutesText, sinceStartText, zoneLabel } from '../record/time-text.ts'
+import { longDate, minutesText, sinceStartText, zoneLabel } from '../record/time-text.ts'
 import { hasOwnImpact, isUndated, numbersText, reviewTitle } from '../wording/what-happened.ts'
 
 export interface Postmortem {
@@ -87,7 +87,7 @@ export const fileName = ({ incidents: [first], clock }: Review, kind: string): s
 export function headline(review: Review): string {
   const cause = linesOfKind(review, ...CAUSES)[0]?.text ?? incidentNotes(review)
   const why = cause && cause.length <= 60 ? ` (${cause.replace(/\.$/, '')})` : ''
-  return `${reviewTitle(review)}${review.title ? '' : ` for ${countedMinutesText(totalDowntime(review))}${why}`}`
+  return `${reviewTitle(review)}${review.title ? '' : ` for ${minutesText(totalDowntime(review))}${why}`}`
 }
 
 export function factsLine(review: Review): Block {
@@ -137,7 +137,7 @@ function phaseTable(review: Review, weighted?: (phase: Incident) => string): Blo
     [
       ...(isSeveral ? [phase.name] : []),
       ...(isDated ? edges(phase) : []),
-      countedMinutesText(incidentLength(phase, now.epochMilliseconds)),
+      minutesText(incidentLength(phase, now.epochMilliseconds)),
       phase.affected,
       ...(weighted ? [weighted(phase)] : []),
     ].map((cell) => spans(cell)),
@@ -178,7 +178,7 @@ export function impactBlocks(review: Review, more: readonly (string | Text)[]): 
   const phases = sortedPhases(review.incidents)
   const [first] = phases as [Incident]
   const soFar = phases.some(({ endsAt }) => endsAt === null) ? ' so far' : ''
-  const duration = `Duration: ${countedMinutesText(totalDowntime(review))}${soFar}`
+  const duration = `Duration: ${minutesText(totalDowntime(review))}${soFar}`
   // The team's own words may say that the service was only slow, so don't call it a full outage then.
   const whole = isShareOpen(first)
     ? 'nobody has said how many requests failed'

@@ -26,6 +26,7 @@ import { delegateTo } from '../../../replies/delegate.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { CAUSES, KINDS, kindOfLabel, LESSONS, type LineKind, lineTitle } from '../../../values/review/kinds.ts'
 import { DAY_MS } from '../../../values/time.ts'
+import { precisionFor } from '../../slo/amounts.ts'
 import { overAt } from '../../slo/cost.ts'
 import { WHICH } from '../../slo/edit.ts'
 import type { BudgetStatus } from '../../slo/ledger.ts'
@@ -163,11 +164,16 @@ const balanceAfter = (cost: Costs[number]): BudgetStatus =>
   'problem' in cost ? cost : { ...cost.end, ...omitUndefined({ isOneOfSeveral: cost.isOneOfSeveral }) }
 
 /** Describes a balance, and says as of when unless the incident ended less than a day ago. */
-function balanceSpans(balance: BudgetStatus, all: readonly BudgetStatus[], { incidents, clock }: Review): Text {
+function balanceSpans(
+  balance: BudgetStatus,
+  all: readonly BudgetStatus[],
+  { incidents, clock }: Review,
+  context: Context,
+): Text {
   const now = clock.now.epochMilliseconds
   const isRecent = incidents.length === 0 || now - overAt(incidents, now) < DAY_MS
   const asOf = isRecent ? '' : balance.period.to < now || all.length > 1 ? ' when it was over' : ' as of today'
-  const left = leftText(balance, 'chat', ' of error budget')
+  const left = leftText(balance, precisionFor(context), ' of error budget')
   return spans(' ', bold(left), `${asOf} (${namedObjectiveText(balance, all)}).`)
 }
 
@@ -185,10 +191,10 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
         : 'Paste its timeline, or tell me lines like “cause: …” and “action: …”.',
     ),
   ],
-  summary: (review, balances) => [
+  summary: (review, balances, context) => [
     text(
       `${storyText(review) || NO_OUTAGE}${detectionText(review)}`,
-      ...balances.flatMap((balance) => balanceSpans(balance, balances, review)),
+      ...balances.flatMap((balance) => balanceSpans(balance, balances, review, context)),
       `\n${causeText(review, 240)}\n${actionsText(review)}`,
     ),
   ],

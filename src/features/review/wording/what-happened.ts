@@ -16,7 +16,7 @@ import {
   type Review,
 } from '../record/review.ts'
 import { onlyService } from '../record/services.ts'
-import { countedMinutesText, fromToText, longDate, minutesText, zoneLabel } from '../record/time-text.ts'
+import { fromToText, longDate, minutesText, zoneLabel } from '../record/time-text.ts'
 
 /** Names the review's services, such as "api" or "api and web". */
 export const serviceNamesText = (review: Review): string =>
@@ -110,8 +110,7 @@ function serviceStory(review: Review, usual: string, knownDay?: string): string 
   }
   const time = (incident: Incident, label: string): string => {
     const { startsAt, endsAt, clocked, planned } = incident
-    const lengthText = endsAt === null ? minutesText : countedMinutesText
-    const took = `${lengthText(incidentLength(incident, now.epochMilliseconds))}${planned ? ', as planned' : ''}`
+    const took = `${minutesText(incidentLength(incident, now.epochMilliseconds), endsAt === null)}${planned ? ', as planned' : ''}`
     if (endsAt === null)
       return `since ${clockText(startsAt, zone)}${label} on ${longDate(startsAt, zone)} (${took} so far)`
     return clocked ? `from ${fromToText(startsAt, endsAt, zone)}${label} (${took})` : `for ${took}`
