@@ -38,7 +38,9 @@ const span: SpanRenderer<string> = {
   bold: ({ text }) => `**${literal(text)}**`,
   code: ({ text }) => inCode(text),
   link: ({ text, url }) =>
-    `[${literal(text)}](${url.replace(/[()\s]/g, (one) => `%${one.charCodeAt(0).toString(16).padStart(2, '0')}`)})`,
+    text === url && !/[\s<>|]/.test(url)
+      ? `<${url}>`
+      : `[${literal(text)}](${url.replace(/[()\s]/g, (one) => `%${one.charCodeAt(0).toString(16).padStart(2, '0')}`)})`,
   time: ({ at }) => plainTime(at),
   person: ({ name }) => literal(name),
 }

@@ -145,8 +145,10 @@ export function blocksOfModel(markdown: string, { originOf, mayMention }: Pointe
     switch (node.type) {
       case 'paragraph':
         return [text(...spansOf(node.children))]
-      case 'heading':
-        return [node.depth <= 2 ? heading(lineOf(node.children)) : text(...spansOf(node.children, true))]
+      case 'heading': {
+        const needsCode = addressesIn(charactersOf(node)).some((address) => originOf(address) === 'adapted')
+        return [node.depth > 2 || needsCode ? text(...spansOf(node.children, true)) : heading(lineOf(node.children))]
+      }
       case 'list':
         if (hasCodeBlock(node) || (node.start ?? 1) !== 1) return stepsOf(node)
         return [list(node.children.map(itemOf).filter(hasWords), node.ordered || undefined)]

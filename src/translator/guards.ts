@@ -234,6 +234,12 @@ export function needsPress({ raw }: Call, { changes, stakes, options }: Subcomma
   return stakes === 'corrects' ? isPasted : changes === true && stakes === undefined
 }
 
+/** The values that a message gives as an outage's time or share, outside a pasted log. "The disk is at 91%" has none. */
+export const outageValuesIn = (message: string): string[] =>
+  placeValues(message.replace(/```[\s\S]*?```/g, ' '), false).flatMap(({ role, value }) =>
+    role === 'aside' || role === 'doubt' ? [] : value.text,
+  )
+
 const callFigures = (calls: readonly Call[], clock: Clock): Figure[] =>
   calls.flatMap(({ raw }) => Object.values(raw).flatMap((value) => findFigures(withOffsetsApart(value), clock)))
 

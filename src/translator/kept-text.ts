@@ -11,8 +11,10 @@ import { actionsIn } from '../values/actions.ts'
 import { keywords } from '../values/review/keywords.ts'
 import { linesToKeep } from '../values/review/labels.ts'
 import { clausesAt, findExactly, isCause, mayMislead, statesDenied, stemsIn } from '../values/review/quoting.ts'
+import { findFigures } from './numbers.ts'
 import { isAboutLine } from './proposals.ts'
-import type { CheckedValue, Proposal, Sources } from './sources.ts'
+import { findQuote, mayMean } from './quotes.ts'
+import { type CheckedValue, isInMessage, type Proposal, type Sources } from './sources.ts'
 import { knownFigures } from './writing/figures.ts'
 
 const SEGMENTER = new Intl.Segmenter(undefined, { granularity: 'word' })
@@ -54,6 +56,19 @@ function isSplit(typed: string, kind: string, sources: Sources): boolean {
   return texts.filter((text) => labelledOriginal(text, kind, sources) === typed).length > 1
 }
 
+/** A line may spell a time of the message as its calls do, such as 07:00 for "7ish". */
+function isTimeOfMessage(text: string, sources: Sources): boolean {
+  const { clock, message, proposals = [] } = sources
+  const [figure, other] = findFigures(text, clock)
+  if (figure?.kind !== 'time' || other) return false
+  const quotes = proposals.flatMap(({ raw, quotedWords }) =>
+    Object.keys(raw).flatMap(
+      (name) => (name !== 'text' && raw[name]?.includes(text) && findQuote(quotedWords[name] ?? '', message)) || [],
+    ),
+  )
+  return isInMessage(figure, sources) || quotes.some((quote) => mayMean(quote, figure, [figure], clock))
+}
+
 /** Checks a line in the model's words against all that people have written. */
 function checkWording(value: string, sources: Sources): CheckedValue {
   const written = [sources.message, ...sources.messages, ...sources.offered, ...sources.lines.values()].join('\n')
@@ -65,6 +80,7 @@ function checkWording(value: string, sources: Sources): CheckedValue {
   const worded = { value, wording: 'model' } as const
   const figures = knownFigures(facts)
     .missingFrom(value)
+    .filter((text) => !isTimeOfMessage(text, sources))
     .map((figure) => quoted(figure))
   if (figures.length > 0) return { ...worded, doubt: `I can't find ${listText(figures)} in this thread.` }
   return overlap(value, written) > 0 ? worded : { ...worded, doubt: "I can't find these words in this thread." }

@@ -63,7 +63,10 @@ export function mayMean(quote: string, figure: Figure, whole: readonly Figure[],
   const isRounded = ({ value, of }: Figure): boolean =>
     of.kind === 'part' && Math.abs(Number(value) - Number(figure.value)) < 1
   if (rivals.some(isRounded)) return true
-  const read = scanFully(quote).filter(isBeyondDoubt)
+  // Our parsers read "half four" as a share.
+  const mayBeTime = ({ kind, text }: ScannedValue): boolean =>
+    figure.kind === 'time' && kind === 'part' && text.startsWith('half ')
+  const read = scanFully(quote).filter((each) => isBeyondDoubt(each) && !mayBeTime(each))
   if (!['day', 'month', 'year'].includes(figure.kind))
     return QUANTITY_WORD.test(blankOut(quote, read)) && !rivals.some(({ of }) => isBeyondDoubt(of))
   // Our parsers read "three weeks after the release" as a length, but it names a day, so lengths of days don't count as read.

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, defined, MOST_CALLS, sloCall, withArguments, withoutWording } from '../declarations/call.ts'
-import { type Candidate, isCalculation, type Subcommand } from '../declarations/command.ts'
+import { type Candidate, findSubcommand, isCalculation, type Subcommand } from '../declarations/command.ts'
 import type { Context, ReaderContext } from '../declarations/context.ts'
 import type { Model, Translation } from '../declarations/model.ts'
 import { confirmation, Refusal } from '../declarations/refusal.ts'
@@ -15,7 +15,15 @@ import { writeLine } from '../typed/command-line.ts'
 import { stemsIn } from '../values/review/quoting.ts'
 import type { Layout } from '../values/timeline/layout.ts'
 import { findTimeline } from '../values/timeline/timeline.ts'
-import { carriedOverValues, check, isInvented, needsPress, opensWithYes, unusedValues } from './guards.ts'
+import {
+  carriedOverValues,
+  check,
+  isInvented,
+  needsPress,
+  opensWithYes,
+  outageValuesIn,
+  unusedValues,
+} from './guards.ts'
 import { pickLines, pickPassages } from './picks.ts'
 import { CALLS, type Calls, type Catalogue, cachedCatalogue, describeSubcommand } from './prompt.ts'
 import { callName, isAboutLine, parseProposals } from './proposals.ts'
@@ -55,6 +63,8 @@ interface TranslationContext {
 interface Checked {
   readonly candidate?: Candidate
   readonly fault?: string
+  /** Why somebody has to confirm the call. */
+  readonly doubt?: string
 }
 
 /**
@@ -141,7 +151,7 @@ async function checkCall(
   const asked = await askIn(translationContext.readerContext.context)
   const askAgain = async (context: Context) => (await askIn(context)).candidate
   const candidate = asked.candidate && { ...asked.candidate, askAgain, readings, isDoubted: doubts.length > 0 }
-  return { fault: fault || (asked.fault ?? ''), ...(candidate && { candidate }) }
+  return { fault: fault || (asked.fault ?? ''), doubt: doubts.join(' '), ...(candidate && { candidate }) }
 }
 
 /**
@@ -160,7 +170,11 @@ function withNumbers(
   const last = candidates.findLastIndex(({ isFaulty }) => !isFaulty)
   const calls = [...proposals, ...candidates.map(({ call }) => call)]
   const questions = isAnswered ? sources.message.split(/(?<=[.!?])\s/).filter((each) => each.endsWith('?')) : []
-  const unread = unusedValues(calls, [shown, ...questions].join(' '), sources, calls.some(calculates))
+  const unused = unusedValues(calls, [shown, ...questions].join(' '), sources, calls.some(calculates))
+  // Symptoms are there for the answer, which sees the whole message, so they aren't ignored.
+  const onlyRecords = isAnswered && calls.every((call) => findSubcommand(readerContext.context.commands, call)?.changes)
+  const relevant = onlyRecords ? outageValuesIn(sources.message) : unused
+  const unread = unused.filter((text) => relevant.includes(text))
   return candidates.map((each, at) => ({
     ...each,
     carried: calculates(each.call) ? carriedOverValues(each.call, sources) : [],
@@ -253,14 +267,16 @@ async function checkAll(
   for (const [at, proposal] of proposals.entries()) {
     const subcommand = subcommands.get(callName(proposal))
     const earlier = proposals.slice(0, at)
-    const { fault, candidate } = areTooMany([...earlier, proposal])
+    const { fault, doubt, candidate } = areTooMany([...earlier, proposal])
       ? {}
       : await checkCall(proposal, subcommand, earlier, translationContext)
     // While it answers, the model can make a read-only call itself, so a faulty one isn't worth a repair or a question.
     const isLookup = isAnswered && !subcommand?.changes && !subcommand?.waits
     if (isLookup && (fault || candidate?.ask)) continue
-    if (fault && fault !== INVENTED)
-      repair ??= repairTurns(round, proposal, fault, 'Give all calls again.', translationContext)
+    // Whoever waits for an answer shouldn't be asked about a line that the model can mend.
+    const flaw = fault || (isAnswered && isAboutLine(proposal) && doubt && `${doubt} Keep to what people wrote.`)
+    if (flaw && flaw !== INVENTED)
+      repair ??= repairTurns(round, proposal, flaw, 'Give all calls again.', translationContext)
     const step = fault ? `asks back (${fault})` : candidate?.ask ? 'needs a press' : 'passed'
     model.explain(
       candidate

@@ -37,6 +37,45 @@ describe('an answer', () => {
     expect([await chat.spent('checkout'), model.requests.length]).toEqual([49, 2])
   })
 
+  test.each([
+    ['4ish', '16:00'],
+    ['half four', '16:30'],
+  ])('has one short line under it, and no word on symptoms or on how a line spells %s', async (said, time) => {
+    const line = `slo note kind=impact text="Search has failed since about ${time}"`
+    model.says(calls(`slo tell when="since ${time}"<${said}> service=search; ${line}; slo ask`), wrote('Yes.'))
+    const { text, labels } = await openChat({}, bot).say(
+      [`search failing since ${said}. disk at 91%.`, '```', 'pod q8x1m4zt', '```', 'seen this?'].join('\n'),
+    )
+
+    expect(text).toMatch(/^Yes\.\s+search is down since [^.]*\.\s+A language model wrote this answer\.$/)
+    expect(labels).toContain('Show lines')
+  })
+
+  test('still names a share that the record lacks', async () => {
+    model.says(calls('slo tell when="since 16:40"<16:40>; slo ask'), wrote('Yes.'))
+
+    expect((await openChat({}, bot).say('down since 16:40 for 30% of users. seen this?')).text).toContain('“30%”')
+  })
+
+  test('lets the model mend a doubted line, instead of asking about it', async () => {
+    const chat = await openReview()
+    const [wrong, right] = ['the pool had 17 slots', 'the pool ran dry'].map(
+      (text) => `slo note kind=cause text="${text}"; slo ask`,
+    )
+    model.says(calls(`${wrong}`), calls(`${right}`), wrote('Yes.'))
+
+    expect((await chat.say('the pool ran dry. seen this?')).text).toMatch(/^Yes\.\s+Kept [^?]*$/)
+  })
+
+  test.each([
+    ['slo tell when=?', /For the record: When was it\? For example [^\n]*\s+A language/],
+    ['slo tell when="since 16:31"<16:30>', /For the record: [^\n]*16:31[^\n]*\?\s+A language/],
+  ])('is followed by the bare question for %s', async (call, question) => {
+    model.says(calls(`${call}; slo ask`), wrote('Yes.'))
+
+    expect((await openChat({}, bot).say('search broke around 16:30. seen this?')).text).toMatch(question)
+  })
+
   test("doesn't ask for the SLO in mid-outage", async () => {
     model.says(calls('slo tell when="since 16:40"<16:40> service=search; slo ask'), wrote('Not that I know.'))
     const { text } = await openChat({}, bot).say('search is down since 16:40. seen this before?')

@@ -37,7 +37,7 @@ describe('a question', () => {
     const chat = await openReview()
     model.says(ASK, wrote('**The regex audit.** It removes what cost {= 34 / 43.2 as percent} of the budget.'))
     const { to, text, answer } = await chat.say('which action matters most?')
-    const words = 'The regex audit. It removes what cost 78.7% of the budget.'
+    const words = 'The regex audit. It removes what cost 79% of the budget.'
 
     expect([to, text, answer.words]).toEqual(['place', `${words}\n\n${MARK}`, words])
     expect(model.requests).toHaveLength(2)

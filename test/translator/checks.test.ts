@@ -106,12 +106,9 @@ describe("a model's Markdown", () => {
   })
 
   test.each([
-    ['[the runbook](https://wiki.example/a)', 'the runbook ([https://wiki.example/a](https://wiki.example/a))'],
+    ['[the runbook](https://wiki.example/a)', 'the runbook (<https://wiki.example/a>)'],
     ['[the runbook](https://wiki.example/a?secret=1)', 'the runbook ((link removed))'],
-    [
-      '[https://wiki.example/a](https://evil.example)',
-      '[https://wiki.example/a](https://wiki.example/a) ((link removed))',
-    ],
+    ['[https://wiki.example/a](https://evil.example)', '<https://wiki.example/a> ((link removed))'],
     ['see ![graph](https://wiki.example/a) here', 'see  here'],
     ['ht*tps://ev*il.example', '(link removed)'],
     ['&#104;ttps://evil.example and www.evil.example', '(link removed) and (link removed)'],

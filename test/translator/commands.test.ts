@@ -77,6 +77,7 @@ test.each([
   ['in a sentence', `Open ${FILLED} now.`, material],
   ['as a link', `Open [the queue](${FILLED}) now.`, material],
   ['in a command', fenced(`curl ${FILLED}`), material],
+  ['in a heading', `# ${FILLED}`, material],
   ['in a table', `| a |\n|-|\n| ${FILLED} |`, material],
   ['from an earlier answer', `Open ${FILLED} now.`, { replies: `Nines: curl ${FILLED}` }],
 ])('an address that was filled in is code on both platforms, also when shared: %s', async (_, text, given) => {
@@ -90,12 +91,39 @@ test.each([
   }
 })
 
-test("a heading can't hold an address that was filled in", () => {
-  expect(markdownReply(checked(`# ${FILLED}`, material))).toBe('## (link removed)')
+test.each([
+  'https://mq.shop.example.com',
+  'https://mq.shop.example.com/api/queues/<queue>/drain',
+  'https://mq.shop.example.com/_stats/_all?force=true',
+  'https://tern.orders.graphs.example',
+  'tern.graphs.example/orders_eu-7',
+])("a document's address stands whole as code in a sentence: %s", (address) => {
+  const more = `${documents}\n\nGET /_stats/_all, or look at <cluster>.<team>.graphs.example.`
+  const result = checked(`Open ${address}, and wait.`, { ...material, documents: more })
+
+  expect([markdownReply(result), result.faults]).toEqual([`Open \`${address}\`, and wait.`, []])
+})
+
+test('any other address in a sentence gets one more try', () => {
+  expect(checked('Open https://mq.shop.example.com/hunter2.', material).faults).toEqual([
+    expect.stringContaining('hunter2'),
+  ])
+})
+
+test.each(['I used `--cluster tern`.', 'Go to `Queues -> Drain`.', fenced('pool:\n  size: 3')])(
+  "code that is no command draws no warning if it has a document's words: %s",
+  (text) => {
+    expect(checked(text, material).warnings).toEqual([])
+  },
+)
+
+test.each(['Set `size: 30`.', 'Run `./wipe.sh all`.'])('other code gets a warning that makes sense: %s', (text) => {
+  expect(checked(text, material).warnings).toEqual([expect.stringMatching(/^(?:“size: 30”|Some of that code) isn't/)])
 })
 
 describe('a figure', () => {
-  const facts = 'Report of February 24, 2017. Seen again on 25/07/2024 at 10:05:12, for 3h 8m.'
+  const facts =
+    'Report of February 24, 2017. Seen again on 25/07/2024 at 10:05:12, for 3h 8m. https://tracker.example/issues/5928'
 
   test.each([
     'It happened in 2019, and again in March 2021.',
@@ -103,6 +131,7 @@ describe('a figure', () => {
     'It began at 10:05 and lasted 188 minutes.',
     'See #5928 and issue 703. Route 53 and Postgres 16 returned 503 errors on port 8443.',
     'Run it with `--timeout=90s --replicas 40`.',
+    'It took about three hours, says tracker.example/issues/5928.',
     'We had 9 such incidents.',
   ])('that is true, or no cost, draws no retry: %s', (text) => {
     expect(checked(text, { facts })).toMatchObject({ faults: [], unchecked: [] })

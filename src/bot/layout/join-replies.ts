@@ -2,7 +2,7 @@
 
 import { type Call, homeCall, printJson } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
-import { caveat, type Part, type Role, ranked } from '../../declarations/parts.ts'
+import { caveat, type Part, question, type Role, ranked } from '../../declarations/parts.ts'
 import { omitUndefined } from '../../declarations/question.ts'
 import { quoted } from '../../declarations/refusal.ts'
 import { type Button, buttons, compact, type Reply } from '../../declarations/reply.ts'
@@ -66,6 +66,14 @@ const partsOf = (answered: TurnResult): Part[] =>
 
 const wordsOf = (answered: TurnResult): Part[] => partsOf(answered).filter((part) => 'role' in part)
 
+/** Under a model's answer, a question says that it's about another matter, and does without hints on how to reply. */
+function wordsUnderAnswer(answered: TurnResult): Part[] {
+  const { reply } = answered.outcome
+  const { message } = reply.answer
+  if (!message || !answered.awaits) return wordsOf(answered)
+  return compact([question(`For the record: ${message}`), ...(reply.parts ?? []).filter((part) => 'role' in part)])
+}
+
 const buttonPartsOf = (answered: TurnResult): Part[] =>
   partsOf(answered).flatMap((part) => {
     if ('role' in part) return []
@@ -92,12 +100,13 @@ export function joinReplies({ shown: all }: CallResults, maker: ButtonMaker, con
   const isPublic = !isPersonal && all.some(({ outcome }) => outcome.to === 'place')
   const others = all.filter((each) => !isForDraft(each))
   const lead = others.findLast((each) => roleOf(each) === 'answer') ?? (isForDraft(last) ? undefined : last)
+  const hasWords = replies.some(({ answer }) => 'words' in answer)
   const firstChange = all.findIndex((each) => receiptsOf(each).length > 0)
   const receipts = joinedReceipts(all, context)
   const parts = [
     ...all.flatMap((each, at): Part[] => [
       ...(at === firstChange ? receipts : []),
-      ...wordsOf(each),
+      ...(hasWords ? wordsUnderAnswer : wordsOf)(each),
       { role: 'answer', blocks: buttons(draftButtons(each, isPublic, maker)) },
     ]),
     ranked('first', undo && maker.button('Undo', { act: 'call', call: undo })),

@@ -42,7 +42,7 @@ declare module '../../declarations/thread.ts' {
   }
 }
 
-const MOST = { named: 3, inSight: 4, title: 60, listed: 100, inMenu: 25 }
+const MOST = { named: 3, inSight: 4, title: 80, listed: 100, inMenu: 25 }
 
 /** A document's id and digest. */
 export const versionOf = ({ id, digest }: Pick<Document, 'id' | 'digest'>): string => `${id}:${digest}`

@@ -49,10 +49,11 @@ function atMost(text: string, most: number): string {
   return `${isOpen ? start.slice(0, last.index) : start}${last?.[1] ? '\n\n' : ''}…`
 }
 
-/** A command's first words, which have no address that a platform could link. */
+/** A command's first words, which have no address that a platform could link. Empty if it has none. */
 function commandName(command: string): string {
   const words = command.split(' ')
   const end = words.findIndex((word, at) => at > 3 || /[./@]/.test(word))
+  if (end === 0) return ''
   return quoted(end < 0 ? command : `${words.slice(0, end).join(' ')} …`, 60)
 }
 
@@ -64,9 +65,10 @@ function checkCommands(blocks: readonly Block[], originOf: (command: string) => 
     originOf,
   )
   const [first, second] = own.map(commandName)
-  const warning = second
-    ? `${first} and other code here aren't from your documents, so check them before you run them.`
-    : first && `${first} isn't from your documents, so check it before you run it.`
+  const warning =
+    first && second
+      ? `${first} and other code here aren't from your documents, so check them before you run them.`
+      : own[0] && `${first || 'Some of that code'} isn't from your documents, so check it before you run it.`
   return { isAdapted: adapted.length > 0, warning }
 }
 
@@ -127,7 +129,7 @@ export function checkRound(round: Round, evidence: Evidence, calendar: Calendar,
     ]),
     isAdapted,
     faults: [
-      ...(lostCommand
+      ...(madeUp.length > 0
         ? [`Nines can't show ${all(madeUp)}. Keep a document's address, and only fill in what people typed.`]
         : []),
       ...sums.flatMap(({ written, fault }) => (fault ? `Nines can't work out ${quoted(written, 120)}: ${fault}.` : [])),

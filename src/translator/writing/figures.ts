@@ -10,7 +10,8 @@ import { scan } from '../../values/scan/scan.ts'
 import { DAY } from '../../values/scan/times.ts'
 
 /** An address, or a name with a digit in it, such as "us-east-1", "SEV1" or "24/7". */
-const NAME = /\b[a-z][\w+.-]{0,20}:\/\/\S+|(?<![\p{L}\d-])\p{L}[\p{L}_-]{0,60}\d(?:[\w-]|\.(?=\w))*|\b24\/7\b/giu
+const NAME =
+  /(?:\b[a-z][\w+.-]{0,20}:\/|\.[a-z]{2,20})\/\S+|(?<![\p{L}\d-])\p{L}[\p{L}_-]{0,60}\d(?:[\w-]|\.(?=\w))*|\b24\/7\b/giu
 const WITH_SLASHES = /(?<![\d./])(?:(20\d\d)[/.](\d\d)[/.](\d\d)|(\d\d?)\/(\d\d?)\/(20\d\d))(?![\d/])/g
 const YEAR_OR_STATUS = /^(?:19\d\d|20\d\d|[23]0[0-4]|40\d|429|499|50[0-4])$/
 /** What stands before a number that names something. */
@@ -69,6 +70,8 @@ const lastNumeral = (text: string): string => text.match(NUMERAL)?.at(-1)?.repla
 function roundingMargin({ kind, text, value }: ScannedValue): number {
   const [numeral = '', second] = text.match(NUMERAL)?.map((each) => each.replaceAll(',', '')) ?? []
   if (second !== undefined) return kind === 'length' ? 30 : 0
+  // "Three hours" is rounded as "3 hours" is.
+  if (numeral === '' && kind === 'length') return value > 3600 && value % 3600 === 0 ? 1800 : 0
   const isAvailability = kind === 'percent' && value > 0.99 && value <= 1
   if (!Number(numeral) || isAvailability) return 0
   const [whole = '', places = ''] = numeral.split('.')

@@ -158,7 +158,7 @@ async function costLines(review: Review, context: Context): Promise<string[]> {
   const isTargetOnly = !review.slo && lines.length > 0
   return withTitle('What it cost, for each SLO and window. Budgets of different SLOs are never added up.', [
     ...lines,
-    ...(isTargetOnly ? ["That SLO isn't saved, so other incidents may have spent more of it."] : []),
+    ...(isTargetOnly ? ["That SLO isn't saved, so only the thread can say if other incidents spent more of it."] : []),
   ])
 }
 
@@ -172,7 +172,8 @@ async function budgetLines(review: Review, slos: readonly SloRow[], context: Con
   const { zone } = review.clock
   const inZone = { ...context, thread: {}, zones: { ...context.zones, get: async () => zone } }
   const found = await Promise.all(all.map((call) => lookUp(call, inZone, zone)))
-  return found.flatMap(({ facts }) => facts || [])
+  // These calls are our own, so a name such as "api2" needn't be blanked.
+  return found.flatMap(({ facts, text }) => (facts ? text : []))
 }
 
 function withReadableReplies(conversation: Conversation, corpus: Corpus): Conversation {
@@ -287,7 +288,7 @@ export async function loadMaterial(
     const record = take('\nTHE RECORD', all(head), SHARE.head)
     const each = (limit: number) => results.map((one) => textWithin(printedText(one), limit / results.length))
     const made = take(
-      '\nWHAT NINES REPLIED TO THE NEW MESSAGE. People see its changes above your text, and nothing else.',
+      '\nWHAT NINES REPLIED TO THE NEW MESSAGE. People see its changes below your text, and nothing else.',
       each,
       SHARE.results,
     )

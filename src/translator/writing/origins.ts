@@ -23,6 +23,9 @@ const WORD = /[\p{L}\p{N}]+/gu
 /** A run without spaces, apart from those in a blank such as "<your cluster>". */
 const RUN = /(?:<[^<>\n]{1,60}>|\{\{[^{}\n]{1,60}\}\}|[^\s"'`]){1,900}/g
 
+/** Code that can't be run by itself: one option, one setting of a YAML file, or a way through menus. */
+const FRAGMENT = /^(?:--?[\w-]+ \S+|(?:- )?[\w.-]+:(?: \S+)?|[\w ]+(?:(?:->|→)[\w ]+)+)$/
+
 const wordsIn = (text: string): string[] => text.toLowerCase().match(WORD) ?? []
 
 /** A command is the same if it's broken into lines differently. */
@@ -71,23 +74,30 @@ export function findOrigins({ facts, firstHand, documents = '', typed, today }: 
     return !first || !last || isTyped(piece.slice(first.index, last.index + last[0].length))
   }
 
-  const addresses = lazyTemplates(() => (documents.match(RUN) ?? []).filter((run) => /[/@]/.test(run)))
+  const addresses = lazyTemplates(() => (documents.match(RUN) ?? []).filter((run) => /[/@]|[\w>}]\.[a-z]/.test(run)))
   const commands = lazyTemplates(() => commandsIn(documents))
   const [linkable, known] = [clean(firstHand), oneLine(joinContinuedLines(facts))]
+  const knownWords = new Set(wordsIn(`${documents}\n${fillers}`))
 
   return {
     ofAddress(address: string): Origin {
       if (hasWhole(linkable, address)) return 'given'
       if (hasWhole(known, address)) return 'adapted'
-      const pieces = address.replace(/^https?:\/\//i, '').split(/[/?&=#@]/)
+      const bare = address.replace(/^https?:\/\//i, '').toLowerCase()
+      const used = wordsIn(bare)
+      const untyped = used.filter((word) => !isTyped(word))
+      // On a host that somebody typed, the path may come from one address and its options from another.
+      const isInAny = (word: string): boolean => addresses().some(({ words }) => words.has(word))
+      if (isTyped(bare.split(/[/?#]/)[0] || bare) && untyped.every(isInAny)) return 'adapted'
       const fits = ({ words }: { words: ReadonlySet<string> }): boolean =>
-        wordsIn(pieces.join(' ')).some((word) => words.has(word)) && pieces.every((piece) => isFilledIn(piece, words))
+        used.some((word) => words.has(word)) && untyped.every((word) => words.has(word))
       return addresses().some(fits) ? 'adapted' : 'new'
     },
 
     /** An adapted command keeps its template's program, and has no flag of its own. */
     ofCommand(command: string): Origin {
       if (hasWhole(known, command)) return 'given'
+      if (FRAGMENT.test(command) && wordsIn(command).every((word) => knownWords.has(word))) return 'adapted'
       const pieces = command.split(/[\s/?&=,"']+/)
       const [program, ...rest] = wordsIn(command)
       const flags = pieces.filter((piece) => piece.startsWith('-'))

@@ -195,6 +195,9 @@ function leftBehindText({ before, after }: Receipt): string {
   return hasLeftAnEdge ? "The outage's start and end stay as they are." : ''
 }
 
+const isObservation = ({ isNew, line }: ReviewChange): boolean =>
+  !!isNew && (line?.kind === 'timeline' || line?.kind === 'impact')
+
 function isSameReview({ after }: Receipt, { before }: Receipt): boolean {
   const logged = incidentKeys(after).map(({ place, number }) => `${place} ${number}`)
   const sharesIncident = incidentKeys(before).some(({ place, number }) => logged.includes(`${place} ${number}`))
@@ -229,7 +232,9 @@ export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipt
     const figures = figureLines(receipt, new Set([...stated, ...later]))
     // Nobody wants to be asked for that in place of their answer, and the card asks too.
     if (lacksTarget(receipt) && !hasAnswer) figures[0]?.push(" What's its SLO?")
-    const details = detailsText(receipt, receipt.changes, figures.length > 0)
+    // Under an answer, Show lines and the card are enough for what was observed along with the figures.
+    const named = hasAnswer && figures[0] ? receipt.changes.filter((each) => !isObservation(each)) : receipt.changes
+    const details = detailsText(receipt, named, figures.length > 0)
     return details ? [...figures, [details]] : figures
   })
   const remarks = sentences(...new Set(reviews.flatMap((receipt) => [...receipt.remarks, leftBehindText(receipt)])))
