@@ -56,7 +56,7 @@ function proposalText({ form, raw: { kind, wording, ...raw } }: Call, clock: Clo
 function proposalBlocks({ proposed }: Written, clock: Clock): Block[] {
   if (proposed.length === 0) return []
   const steps = proposed.map((call) => proposalText(call, clock))
-  return [text("Should I make the changes that it proposes? I haven't made any of them yet."), list(steps, true)]
+  return [text("Should I make these changes? I haven't made any yet."), list(steps, true)]
 }
 
 /** A proposal may quote the documents that the model was shown, so its call names them. */
