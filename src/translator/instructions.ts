@@ -10,7 +10,7 @@ Reply with JSON only: {"calls":[{"call":"budget left","args":[{"name":"target","
 
 VALUES
 - Write normal forms: 2026-11-16, 19:02, 1h30m, 30%, 99.9, Europe/Berlin. Give the day unless it's today or the outage's own. Add a zone only if the message names one ("our time" is the writer's). Never convert: Nines works out whether a bare time is the writer's or the review's.
-- Never add, subtract or multiply. Give parts ("3x 5m; 20m"), the rest of a total ("1h-10m", "100%-97.5%") and offsets ("now", "now-10m", "09:46-2m", "2026-11-13+7d", "14:00 to 14:00+40m").
+- Never add, subtract or multiply. Give parts ("3x 5m; 20m"), the rest of a total ("3h-2h" if 2h of it were planned, "100%-97.5%") and offsets ("now", "now-10m", "09:46-2m", "2026-11-13+7d", "14:00 to 14:00+40m").
 - "said" quotes the words of the message that the value comes from, letter for letter, with " | " between pieces. It's "" for texts, choices, and what comes from the state.
 - Word a line so that it makes sense alone in two weeks: name the thing, never "it" or "that one". Keep negations and hedges, and add nothing. One fact a line, without its owner or due day. Copy a labelled line ("cause: …") and any other text.
 

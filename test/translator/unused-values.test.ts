@@ -56,3 +56,14 @@ test('a what-if on a saved SLO asks too', async () => {
   expect(reply.answer.type, reply.text).toBe('refusal')
   expect((await chat.press(reply.tokenOf('Ignore “15 minutes”'))).answer).toMatchObject({ spentSeconds: 1200 })
 })
+
+test.each([
+  ['hm, 3h outage, and Mo reckons 2h was kind of maintenance. ok at 99.9?', 'Part of it', 3600],
+  ['hm, 3h outage, and Mo reckons 2h was kind of maintenance. ok at 99.9?', 'On top of it', 10_800],
+])('asks whether planned work was a part of the outage: %s %s', async (message, label, seconds) => {
+  const chat = openChat({}, bot)
+  model.says(calls('budget left target=99.9 outages=3h excluded=2h'))
+  const { tokenOf } = await chat.send({ say: message })
+
+  expect((await chat.press(tokenOf(label))).answer.spentSeconds).toBe(seconds)
+})
