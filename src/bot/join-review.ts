@@ -140,11 +140,12 @@ async function findReview(input: Input, asker: Asker, pressed: Call | undefined,
   }
 
   if (pressed?.form === 'in-review') {
-    const { card: id = '', text: say = '' } = pressed.raw
+    const { card: id = '', text: say = '', forwarded } = pressed.raw
+    const sender = { ...asker, ...(forwarded && { forwarded }) }
     const apart = conversation && { conversation: { id: conversation.id, isNewReview: true as const } }
-    if (id === ANOTHER) return { input: { say }, asker: { ...asker, ...apart } }
+    if (id === ANOTHER) return { input: { say }, asker: { ...sender, ...apart } }
     const picked = await findCards((cards) => cards.inChannel(workspace, place, { id }))
-    return picked ? { input: { say }, asker: await join(picked, asker, parts) } : unchanged
+    return picked ? { input: { say }, asker: await join(picked, sender, parts) } : unchanged
   }
   if (!('say' in input) || input.files?.length) return unchanged
   checkLength(input)
@@ -193,7 +194,10 @@ async function chooseAmong(
   const isStillAtIt = isLastChangeBy(card.lastChange, asker) && card.at > asker.now.epochMilliseconds - STILL_AT_IT_MS
   const isClear = relation === 'part' && !asker.conversation?.inChannel?.isInThread && (!reviews[1] || isStillAtIt)
   if (isClear) return { asker: await join(card, asker, parts), title }
-  const choice = (label: string, id: string) => ({ label, call: homeCall('in-review', { card: id, text: say }) })
+  const choice = (label: string, id: string) => ({
+    label,
+    call: homeCall('in-review', { card: id, text: say, forwarded: asker.forwarded }),
+  })
   return {
     choices: [...reviews.map((each) => choice(titleLabel(each.title), each.card.id)), choice('A new one', ANOTHER)],
   }

@@ -33,6 +33,7 @@ export interface HeldMessage {
   readonly by: string
   readonly link: string | undefined
   readonly isPasted: boolean
+  readonly forwarded?: string | undefined
 }
 
 export const heldMessageKey = ({ workspace, place }: Pick<Asker, 'workspace' | 'place'>, messageId: string) => ({

@@ -14,6 +14,8 @@ export interface AskedAbout {
   readonly zone?: string | undefined
   /** The call leaves words of the message out, so it may be a misreading. */
   readonly leavesOut?: boolean | undefined
+  /** It may hold words that weren't said to the bot, since the language model proposed it with an answer or it quotes a stranger. */
+  readonly isOfModel?: true
   /** It moves to the question's entry in the thread's list. */
   readonly proposal?: Proposal | undefined
 }
@@ -52,8 +54,6 @@ export type QuestionBack = (
   | { readonly kind: 'value'; readonly call: Call; readonly option: string }
 ) &
   AskedAbout & {
-    /** The language model proposed it with an answer, so it may hold words that were only overheard. */
-    readonly isOfModel?: true
     /** The later calls of the same message, which are made once it's answered. The store deletes this field by name with the asker's data. */
     readonly heldUp?: readonly HeldCall[] | undefined
   }

@@ -1,19 +1,22 @@
 // Reads a question about an alert that is pasted with it, or about the message that it stands under.
 //
-// An alert is a stranger's text. So it only becomes a search, and never reaches a reader that may write.
+// An alert is a stranger's text. So is anything forwarded. It mostly becomes a search, and never writes without a Yes.
 
 import { type Call, homeCall, sloCall } from '../../declarations/call.ts'
+import type { Candidate } from '../../declarations/command.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
-import { asksOfPast, asksToCount, asksWhatToDo, pointsAtMessage } from '../../english/about-alert.ts'
+import { asksForSteps, asksOfPast, asksToCount, asksWhatToDo, pointsAtMessage } from '../../english/about-alert.ts'
 import { LONGEST_TEXT } from '../../format/text.ts'
 import { writerOf } from '../../replies/model-words.ts'
+import { stateOfAlert } from '../../values/review/alert.ts'
 import { namesAndLinks, readAlert, searchableText } from '../../values/review/alert-names.ts'
 import { targetsIn } from '../../values/values.ts'
 import type { Input } from '../turn/input.ts'
 
 const LONGEST_REQUEST = 60
+const LONGEST_BULLET = 4
 const CLOCK_TIME = /(?<![\w.])\d\d?:\d\d(?!\d)/
 
 export interface PastedAlert {
@@ -22,28 +25,56 @@ export interface PastedAlert {
   readonly words: string
 }
 
+/** What somebody wrote above the message that they forward. */
+export function ownWords(message: string, forwarded: string): string {
+  const lines = message.trim().split('\n')
+  return lines.slice(0, -forwarded.trim().split('\n').length).join('\n').trim()
+}
+
+/**
+ * Whether a message may hold a stranger's words. The platform says so of a forward. A paste has no such mark, so it counts if it has
+ * an alert's title or name, or if its sender asks what to do about it.
+ */
+export function quotesStranger(message: string, { forwarded }: Asker): boolean {
+  if (forwarded) return true
+  if (message.startsWith('/')) return false
+  const { head = -1, names = [] } = readAlert(message) ?? {}
+  return head >= 0 || names.length > 0 || asksAboutPaste(message)
+}
+
+export function asksAboutPaste(message: string): boolean {
+  const [first, ...others] = message.split('\n')
+  const asks = (line = ''): boolean => line.endsWith('?') && asksWhatToDo(line) && pointsAtMessage(line)
+  return others.length > 0 && (asks(first) || asks(others.at(-1)))
+}
+
 /** Undefined if the message has no alert, or is a timeline that starts with one. */
-export function pastedAlert(message: string): PastedAlert | undefined {
+export function pastedAlert(message: string, forwarded = ''): PastedAlert | undefined {
+  const words = ownWords(message, forwarded)
+  if (forwarded && pointsAtMessage(words)) return { alert: searchableText(forwarded), words }
   const { head = -1, names = [] } = readAlert(message) ?? {}
   if (message.startsWith('/') || (head < 0 && names.length === 0)) return undefined
   const lines = message.split('\n')
   // No alert asks a question about a target, so that's somebody's own sum.
   if (message.endsWith('?') && targetsIn(lines.at(-1) ?? '').length > 0) return undefined
   const above = lines.slice(0, Math.max(head, 0)).join(' ').trim()
-  // After a title's labels, the question may stand on the same line.
-  const last = (lines.length > head + 1 ? lines.at(-1) : lines.at(-1)?.split(') ').slice(1).at(-1)) ?? ''
+  // After a title's labels or its full stop, the question may stand on the same line.
+  const last = (lines.length > head + 1 ? lines.at(-1) : lines.at(-1)?.split(/[).] /).slice(1).at(-1)) ?? ''
   const isRequest =
     last.length <= LONGEST_REQUEST && !/[\d=:]/.test(last) && (asksToCount(last) || pointsAtMessage(last))
   const below = above === '' && (last.endsWith('?') || isRequest) ? last.trim() : ''
   const startsWithTime = CLOCK_TIME.test(`${above} ${lines[Math.max(head, 0)]}`)
-  const isTimeline = startsWithTime && lines.filter((line) => CLOCK_TIME.test(line)).length > 1
+  const timed = lines.filter((line) => CLOCK_TIME.test(line))
+  // A timeline or a postmortem may name its alert in a label.
+  const onlyNamesAlert = head < 0 && timed.some((line) => line.search(CLOCK_TIME) <= LONGEST_BULLET)
+  const isTimeline = (startsWithTime || onlyNamesAlert) && timed.length > 1
   if (isTimeline && !pointsAtMessage(above || below)) return undefined
   const alert = lines.slice(Math.max(head, 0)).join('\n')
   return { alert: alert.slice(0, alert.length - ((below && last.length) || 0)).trim(), words: above || below }
 }
 
 export const isForLedger = ({ words }: PastedAlert): boolean =>
-  (asksToCount(words) || CLOCK_TIME.test(words)) && !asksWhatToDo(words)
+  (asksToCount(words) || CLOCK_TIME.test(words)) && !asksForSteps(words)
 
 /** A group of alerts may be longer than any message that the bot takes, so only its names and links are kept. */
 export function withAlertShortened(input: Input): Input {
@@ -81,8 +112,16 @@ function searchFor(text: string, words: string, mayShow: boolean, context: Conte
   return sloCall('ask', { question: words, search: namesAndLinks(alert).replaceAll(';', '%3B').slice(0, LONGEST_TEXT) })
 }
 
-export const callForPasted = ({ alert, words }: PastedAlert, context: Context): Call =>
-  searchFor(alert, words, true, context)
+/** Opens the form of Log as incident. */
+export const logCall = ({ alert, words }: PastedAlert, { asker }: Context): Call =>
+  sloCall('draft', { text: `${alert}\n${words}`.trim(), sent: String(asker.now.epochMilliseconds) })
+
+/** An alert that is over may just as well have been pasted to log it. */
+export function readPasted(pasted: PastedAlert, context: Context): Candidate {
+  const call = searchFor(pasted.alert, pasted.words, true, context)
+  if (stateOfAlert(pasted.alert) !== 'resolved' || context.asker.readOnly) return { call }
+  return { call, also: { question: 'Was it an outage?', label: 'Log as incident', call: logCall(pasted, context) } }
+}
 
 /** Undefined if the thread has a subject that fits better. Throws a Refusal if the message above can't be read. */
 export function callForMessageAbove(words: string, context: Context): Call | undefined {

@@ -18,10 +18,11 @@ import { readWholeValues } from '../../typed/whole-values.ts'
 import { missingOf } from '../../values/take-values.ts'
 import { ANY_TIME } from '../../values/time.ts'
 import { filledIn } from '../turn/form-fields.ts'
-import type { Input, Request } from '../turn/input.ts'
+import { type Input, type Request, readableFiles } from '../turn/input.ts'
 import type { Lookups } from '../turn/lookups.ts'
 import { findStoredCall } from '../turn/stored-calls.ts'
-import { callForMessageAbove, callForPasted, isForLedger, pastedAlert } from './alerts.ts'
+import type { CallRequest } from '../turn/turn.ts'
+import { callForMessageAbove, ownWords, quotesStranger } from './alerts.ts'
 import { clockFor } from './reader-context.ts'
 
 /** Throws a Refusal for input past the limit. An answer to only its first part could be wrong. */
@@ -65,7 +66,7 @@ export function parsePress(input: Exclude<Input, { say: string } | { command: st
 }
 
 /** Lets the rules fill in what a command leaves out, such as the target of a saved SLO. */
-async function completeCommand(typed: Candidate, context: Context, lookups: Lookups): Promise<Request> {
+async function completeCommand(typed: Candidate, context: Context, lookups: Lookups): Promise<CallRequest> {
   const subcommand = findSubcommand(context.commands, typed.call)
   if (typed.ask || !subcommand || missingOf(subcommand, typed.call.raw).length === 0)
     return { act: 'call', ...typed, call: withTeamTerms(typed.call, context.library) }
@@ -75,7 +76,7 @@ async function completeCommand(typed: Candidate, context: Context, lookups: Look
 
 /** Works out which call an input asks for. Throws a Refusal if the input can't be read. */
 export async function readInput(input: Input, context: Context, lookups: Lookups, prefix: string): Promise<Request> {
-  const { asker, commands, thread } = context
+  const { asker } = context
   if (!('say' in input || 'command' in input)) {
     const found = parsePress(input)
     const press: Press =
@@ -88,14 +89,27 @@ export async function readInput(input: Input, context: Context, lookups: Lookups
     return press.act === 'call' ? { ...press, ...(await completeCommand(press, context, lookups)) } : press
   }
   const line = clean('say' in input ? input.say : input.command).trim()
-  const pasted = pastedAlert(line)
-  if (pasted && isForLedger(pasted))
-    return {
-      act: 'call',
-      ...(await (await loadReader()).readToCount(line, `${pasted.alert}\n${pasted.words}`, context, lookups)),
-    }
-  const search = pasted ? callForPasted(pasted, context) : callForMessageAbove(line, context)
-  if (search) return { act: 'call', call: search }
+  const read = (inContext: Context) => readLine(line, input, inContext, lookups, prefix)
+  // A Yes couldn't carry files, so only the sender's own words say what becomes of them.
+  if (asker.forwarded && readableFiles(input).length > 0)
+    return readLine(ownWords(line, asker.forwarded), input, context, lookups, prefix)
+  if (quotesStranger(line, asker)) {
+    const { readWithStranger } = await import('./strangers.ts')
+    return readWithStranger(line, read, context, lookups)
+  }
+  const search = callForMessageAbove(line, context)
+  return search ? { act: 'call', call: search } : read(context)
+}
+
+/** Reads a line as a command, or else as a sentence. */
+async function readLine(
+  line: string,
+  input: Input,
+  context: Context,
+  lookups: Lookups,
+  prefix: string,
+): Promise<CallRequest> {
+  const { commands, thread } = context
   const typed = await orQuestionBack(async () => {
     const grammar = { commands, prefix }
     const clock = () => clockFor(line.replace(/^\/\S+/, ''), context)

@@ -1,11 +1,9 @@
 // Reads a message in plain words, and has the answer chosen among the sources.
 
-import { sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { analyse } from '../../english/analyse.ts'
-import { isWrite } from '../../english/is-write.ts'
 import { readMessage } from '../../english/read.ts'
 import { isUnanswered } from '../../english/readers/ask-back.ts'
 import { helpOnCommand } from '../../english/sources/help.ts'
@@ -44,20 +42,6 @@ export async function readGuess(text: string, context: Context, lookups: Lookups
   const help = !isOurs && (leadsNowhere || read.call.command === 'concept') && (await helpOnCommand(name))
   if (help) return { call: help }
   return leadsNowhere ? undefined : { ...read, message, readerContext }
-}
-
-/** Reads a request to count a pasted alert, without the model. The alert may hold any words, so a write becomes the form of Log as incident. */
-export async function readToCount(
-  line: string,
-  alert: string,
-  context: Context,
-  lookups: Lookups,
-): Promise<Understood> {
-  const readerContext = await loadReaderContext(line, context, lookups)
-  const message = analyse(line, readerContext)
-  const read = await readMessage(message, readerContext, false)
-  if (message.asks && !isWrite(read.call, context)) return { ...read, message, readerContext }
-  return { call: sloCall('draft', { text: alert, sent: String(context.asker.now.epochMilliseconds) }) }
 }
 
 export async function readSentence(

@@ -93,7 +93,7 @@ export async function typedPress(turn: Turn): Promise<Input | undefined> {
   const { input, context } = turn
   const { thread, asker } = context
   const couldBeLabel = 'say' in input && !input.edited && !input.files?.length && input.say.length <= LONGEST_LABEL
-  if (!couldBeLabel) return undefined
+  if (!couldBeLabel || asker.forwarded) return undefined
   const key = labelKey(input.say)
   const mine = thread.privateButtons?.waitsFor === asker.person ? thread.privateButtons : undefined
   const shown = [mine, thread.buttons].find((each) => each?.tokens[key])

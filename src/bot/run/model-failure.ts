@@ -53,11 +53,11 @@ export async function messageToRetry(
   if (request?.call.form !== 'retry' || event.outcome !== 'quiet') return undefined
   const message = await findHeldMessage(request.call.raw.id, context)
   if (!message) return undefined
-  const { id, at, say, messageId, link, isPasted } = message
+  const { id, at, say, messageId, link, isPasted, forwarded } = message
   const now = Temporal.Instant.fromEpochMilliseconds(at)
   return {
     input: { say, retries: id, ...(isPasted && { isPasted }) },
-    asker: { ...context.asker, now, messageId, link: async () => link },
+    asker: { ...context.asker, now, messageId, link: async () => link, ...(forwarded && { forwarded }) },
   }
 }
 
@@ -107,10 +107,10 @@ async function releaseEnded(remaining: readonly FailedMessage[], { context, look
 /** Stores the turn's message for a retry. Returns undefined if it isn't a message in a thread, or the store fails. */
 async function holdMessage(reply: Reply, { input, context, lookups }: Turn): Promise<FailedMessage | undefined> {
   const { asker } = context
-  const { messageId, conversation } = asker
+  const { messageId, conversation, forwarded } = asker
   if (!('say' in input) || !conversation || !messageId) return undefined
   const { say, isPasted = false } = input
-  const message: HeldMessage = { say, isPasted, by: mention(asker.person), link: await asker.link?.() }
+  const message: HeldMessage = { say, isPasted, forwarded, by: mention(asker.person), link: await asker.link?.() }
   const at = asker.now.epochMilliseconds
   return lookups.read(async ({ imports }) => {
     await imports.hold({ ...heldMessageKey(asker, messageId), at, text: JSON.stringify(message) }, RETRY_MS)

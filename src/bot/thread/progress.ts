@@ -66,6 +66,7 @@ export function createProgress(
     const isForeign =
       asker.readOnly !== undefined ||
       asker.isOutsider ||
+      asker.forwarded !== undefined ||
       'isPasted' in input ||
       hasForeignText(text) ||
       readAlert(text) !== undefined

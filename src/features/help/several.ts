@@ -36,6 +36,7 @@ export const inReview = subcommand({
   options: {
     card: needed(word, "The id of the review's card"),
     text: needed({ ...passage, mentions: true }, 'The message'),
+    forwarded: optional({ ...word, mentions: true }, 'The part of it that was forwarded'),
   },
   run() {
     throw badButton()

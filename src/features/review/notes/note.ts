@@ -1,6 +1,6 @@
 // Adds lines to a review: /slo note, labelled lines in a thread, and Add to review on a message.
 
-import { type Call, sloCall, withArguments } from '../../../declarations/call.ts'
+import { type Call, FORWARDED, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Effect, Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional, type ValueKind } from '../../../declarations/option.ts'
@@ -93,7 +93,8 @@ export const noteSubcommand = subcommand({
       name && `on ${name}`,
     ]).join(', ')
     const line = quoted(text, LONGEST_QUOTE)
-    const what = kind ? `keep ${line} as ${KINDS[kind].phrase}` : `add this to the review: ${line}`
+    const phrase = kind === 'timeline' && text.includes('\n') ? 'a timeline' : kind && KINDS[kind].phrase
+    const what = phrase ? `keep ${line} as ${phrase}` : `add this to the review: ${line}`
     const question = `Should I ${what}${details && ` (${details})`}?`
     return { question, ...(text.length > LONGEST_QUOTE && { isSummary: true }) }
   },
@@ -123,7 +124,8 @@ export const noteSubcommand = subcommand({
       time,
       ...action,
     }
-    return keepText(given, which, context, sloCall('note', raw))
+    const asker = raw.wording === FORWARDED ? { ...context.asker, forwarded: text } : context.asker
+    return keepText(given, which, { ...context, asker }, sloCall('note', raw))
   },
 })
 
@@ -187,7 +189,7 @@ function replacement({ replaces, kind, text }: LineToKeep, review: Review, isWor
 /** Adds a text to the review. If it isn't clear which incident is meant, it offers `call` for each one. */
 export async function keepText(given: TextToKeep, which: Which, context: Context, call: Call): Promise<Reply> {
   const { text: typed, kind, time, ...more } = given
-  const { wording } = call.raw
+  const wording = call.raw.wording === FORWARDED ? undefined : call.raw.wording
   const mayBePasted = wording !== 'model' && (!kind || kind === 'timeline')
   const postmortem = mayBePasted ? readPostmortem(typed) : undefined
   if (postmortem?.timeline) return keepPostmortem(postmortem, findTimeline(typed)?.request ?? '', which, context)
