@@ -79,6 +79,20 @@ describe('a runbook', () => {
     )
   })
 
+  test.each(['N.B.', '**NB:**', 'Note:'])('keeps a command with the %s that ends its section', (label) => {
+    const between = Array.from({ length: 4 }, () => filler(4))
+    const text = [filler(12), fenced('mq flush'), ...between, `${label} it empties all queues.`].join('\n\n')
+    const shown = pageFrom(outlineOf({ title: 'Broker', text }), 0).pieces.map((piece) => piece.text)
+
+    expect(shown.join()).toMatch(/mq flush[\s\S]*empties all queues/)
+  })
+
+  test('keeps all steps of a list with the N.B. under it', () => {
+    const text = `1. Add a rule.\n${`1. ${filler(6)}\n`.repeat(5)}\n**N.B** Its number is below 100.`
+
+    expect(pageFrom(outlineOf({ title: 'Firewall', text }), 0).next).toBeUndefined()
+  })
+
   test('leaves out sections that only describe, and none with a warning', async () => {
     const page = `# QueueIsFull\n\n## Meaning\n\nIt's full.\n\n## Background\n\n${filler(30)}\n\n## Impact\n\nDo not restart it.\n\n## Mitigation\n\n${fenced('mq grow')}`
     const { text } = await (await openArchive({ 'a.md': page })).chat.say('/nines search QueueIsFull')

@@ -48,13 +48,16 @@ export type Outline = readonly Piece[]
 /** In characters. A platform would split longer code than `code`, so that goes into a file. */
 export const LONGEST_PIECE = { prose: 1200, rows: 600, code: 2800, heading: 200 }
 const SIZE = { gap: 10, file: 200 }
-/** A warning this many pieces after a command is still about it. */
+/** A warning this many pieces after a command is still about it. One that starts with a label such as "N.B." reaches further. */
 const WARNING_REACH = 3
+const LABELLED_REACH = 8
 
 const warns =
   hasAnyOf(`warning, warn, caution, danger, dangerous, important, attention, careful, carefully, beware, never, do not, don t,
   must, irreversible, irreversibly, destructive, permanently, undone, data loss, for good, make sure, be sure, ensure, only do, only run,
-  only use, only if, only when, before you, before running, before starting, prerequisite, prerequisites, deprecated, outdated, note`)
+  only use, only if, only when, before you, before running, before starting, prerequisite, prerequisites, deprecated, outdated, note,
+  n b, nb`)
+const isLabel = hasAnyOf('n b, nb, note, warning, caution, danger, important')
 
 /** Whether a piece starts a numbered step, and isn't part of another. */
 export const isStep = ({ kind, text }: Piece): boolean => kind === 'prose' && /^\d{1,3}[.)](?:\s|$)/.test(text)
@@ -123,14 +126,24 @@ function tieOf(piece: Piece, previous: Piece | undefined, isInStep: boolean): nu
   return goesOn || piece.kind === 'code' || (isInStep && !isStep(piece)) ? TIE.step : TIE.paragraph
 }
 
+/** A note under a list may be about any of its steps. Returns the note's own index if it's under none, or the list goes on. */
+function firstStepAbove(pieces: Outline, index: number, { start, textEnd }: Section): number {
+  const goesOn = pieces.slice(index, Math.min(textEnd, index + LABELLED_REACH)).some(isStep)
+  const first = pieces.slice(Math.max(start, index - LABELLED_REACH), index).find(isStep)
+  return first && !goesOn ? first.index : index
+}
+
 /** Ties each warning to the commands right before and after it. */
 function tieWarnings(pieces: Outline): void {
   const tie = (from: number, to: number): void => {
     for (const piece of pieces.slice(from + 1, to + 1)) piece.tie = Math.max(piece.tie, TIE.warning)
   }
-  for (const { index, isWarning, kind, section } of pieces) {
+  for (const { index, isWarning, kind, section, text } of pieces) {
     if (!isWarning) continue
-    const before = pieces.slice(Math.max(0, index - WARNING_REACH), index).findLast(hasCommand)
+    const isLabelled = isLabel(wordsIn(text).slice(0, 2).join(' '))
+    if (isLabelled) tie(firstStepAbove(pieces, index, section), index)
+    const reach = isLabelled ? LABELLED_REACH : WARNING_REACH
+    const before = pieces.slice(Math.max(0, index - reach), index).findLast(hasCommand)
     const after = pieces.slice(index + 1, index + 1 + WARNING_REACH).find(hasCommand)
     const isSameStep = before && !pieces.slice(before.index + 1, index + 1).some(isStep)
     if (isSameStep && (before.section === section || kind === 'heading')) tie(before.index, index)
