@@ -142,6 +142,7 @@ export function createBot(options: BotOptions): Bot {
       thread,
       library: libraryFor(asker),
       termCache,
+      searches: new Map(),
       readsThreads,
       overhears,
       zones: lookups.zones,

@@ -104,7 +104,9 @@ function isAnsweringIncident(match: Match | undefined, query: Query): boolean {
 
 /** Throws if the store fails. */
 export async function documentsOffer(message: Message, corpus: Corpus, context: Context): Promise<Offer | undefined> {
-  const { documents, matches, query } = await searchInThread(message.text, corpus, context)
+  const found = await searchInThread(message.text, corpus, context)
+  context.searches.set(message.text, found)
+  const { documents, matches, query } = found
   const isInReview = isReview(context.thread)
   const hits = documents
     .filter((hit) => hit.proof || hit.isClose || hit.coverage >= COVERAGE.offered)

@@ -1,7 +1,7 @@
 // /nines search, /slo similar and "has this happened before?": the subcommands that search the team's documents and earlier incidents.
 
 import { z } from 'zod'
-import type { Asker, Context } from '../../../declarations/context.ts'
+import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { caveat, withParts } from '../../../declarations/parts.ts'
 import { bold, compact, type Reply, text } from '../../../declarations/reply.ts'
@@ -164,7 +164,7 @@ export const searchSubcommand = subcommand({
 })
 
 /** Searches for a question's words. "How did we fix it?" is about the document that was quoted last, or else about the review's cause. */
-async function search(words: string, corpus: Corpus, context: Context): Promise<HistoryMatches> {
+export async function searchInThread(words: string, corpus: Corpus, context: Context): Promise<HistoryMatches> {
   const hasStore = corpus.gap !== STORE_IS_DOWN && !context.store.isEmpty?.()
   const scope = { corpus, slos: hasStore ? await loadSlos(context) : [] }
   if (hasSubject(words)) return searchHistory(words, scope, context)
@@ -179,13 +179,11 @@ async function search(words: string, corpus: Corpus, context: Context): Promise<
   return searchHistory(`${words} ${reviewQuery(review, context)}`, { ...scope, except: review }, context)
 }
 
-/** The last search of each input. The offer and then the answer need the same one. */
-const searched = new WeakMap<Asker, { readonly words: string; readonly found: HistoryMatches }>()
-
-export async function searchInThread(words: string, corpus: Corpus, context: Context): Promise<HistoryMatches> {
-  const found = await search(words, corpus, context)
-  searched.set(context.asker, { words, found })
-  return found
+declare module '../../../declarations/context.ts' {
+  interface Context {
+    /** What this turn's offers have found, by the words, so that the answer needn't search again. */
+    readonly searches: Map<string, HistoryMatches>
+  }
 }
 
 const MEMBERS_ONLY =
@@ -233,9 +231,7 @@ async function replyToAlert(words: string, context: Context): Promise<Reply | un
 export async function searchReply(words: string, shows: 'best' | 'all', context: Context): Promise<Reply> {
   const ofAlert = shows === 'best' && (await replyToAlert(words, context))
   if (ofAlert) return ofAlert
-  const offered = searched.get(context.asker)
-  searched.delete(context.asker)
-  const found = offered?.words === words ? offered.found : await search(words, await loadCorpus(context), context)
+  const found = context.searches.get(words) ?? (await searchInThread(words, await loadCorpus(context), context))
   const hasIncidents = found.incidents.length > 0
   const clock = hasIncidents ? await clockOf(context) : { now: context.asker.now, zone: 'UTC' }
   const { incidents, documents } = foundToJson(found, clock)
