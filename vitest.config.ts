@@ -1,11 +1,19 @@
 import { globSync, readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import type { Reporter } from 'vitest/node'
+// The global setup runs in this process, and Node 24 has no Temporal.
+import './src/runtime/temporal.ts'
 
 const LONG = 'test/**/*.long.test.ts'
-/** The files of which `npm test` only runs a sample. */
-const sampled = (): string[] =>
-  globSync('test/**/*.test.ts').filter((file) => readFileSync(file, 'utf8').includes('support/sweeps.ts'))
+const importing = (helper: string): string[] =>
+  globSync('test/**/*.test.ts').filter((file) => readFileSync(file, 'utf8').includes(`support/${helper}`))
+
+function filesAndSettings(mode: string) {
+  // It also runs the files in full of which `npm test` only runs a sample.
+  if (mode === 'long') return { include: [LONG, ...importing('sweeps.ts')], env: { THOROUGH: '1' } }
+  if (mode === 'timed') return { include: importing('effort.ts'), env: { TIMED: '1' } }
+  return { include: ['test/**/*.test.ts'], exclude: [LONG], env: { QUICK: mode === 'quick' ? '1' : '' } }
+}
 
 const PROGRESS_EVERY_MS = 15_000
 
@@ -40,18 +48,24 @@ export default defineConfig(({ mode }) => ({
     },
   ],
   test: {
-    ...(mode === 'long'
-      ? { include: [LONG, ...sampled()], env: { THOROUGH: '1' } }
-      : { include: ['test/**/*.test.ts'], exclude: [LONG], env: { QUICK: mode === 'quick' ? '1' : '' } }),
-    // `npm test` is the quick mode, and `npm run check` skips nothing.
-    tags: [{ name: 'slow', ...(mode === 'quick' && { skip: true }) }],
+    ...filesAndSettings(mode),
+    // `npm test` is the quick mode, and `npm run check` only skips what `npm run bench:limits` measures.
+    tags: [
+      { name: 'slow', ...(mode === 'quick' && { skip: true }) },
+      { name: 'timed', ...(mode !== 'timed' && { skip: true }) },
+    ],
     // Besides the progress, only failures with what they printed, and the totals.
     reporters: ['minimal', progress()],
     silent: 'passed-only',
     // With more room for young objects, the workers collect garbage less often. The reader's patterns run too often to interpret them first.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--no-regexp-tier-up'],
     globalSetup: 'test/support/setup.ts',
-    setupFiles: ['test/support/seed.ts', 'test/support/no-faults.ts'],
+    setupFiles: [
+      'src/runtime/temporal.ts',
+      'test/support/seed.ts',
+      'test/support/no-faults.ts',
+      'test/support/compile-cache.ts',
+    ],
     // The files of a worker share what they import: reading the program and opening its library takes longer than most tests.
     isolate: false,
     // Node runs the sources as it does in production. Vite's transform and its wrapped imports cost a sixth more.
@@ -60,7 +74,7 @@ export default defineConfig(({ mode }) => ({
     maxWorkers: 3,
     chaiConfig: { truncateThreshold: 200 },
     // Only a stop for what hangs. No test is about how fast this machine is.
-    testTimeout: mode === 'long' ? 900_000 : 120_000,
+    testTimeout: ['long', 'timed'].includes(mode) ? 900_000 : 120_000,
     hookTimeout: mode === 'long' ? 900_000 : 120_000,
     expect: { poll: { timeout: 100_000 } },
   },

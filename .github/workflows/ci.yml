@@ -1,4 +1,4 @@
-# Runs the same checks as .ci/run on every change, and the long tests on main.
+# Runs the same checks as .ci/run on every change, the quick tests on Node 24, and the long tests on main and for a release.
 name: CI
 
 on:
@@ -6,6 +6,7 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -20,10 +21,28 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       # .ci/run can only install these as root.
       - run: sudo apt-get update -qq && sudo apt-get install -qq postgresql prometheus
       - run: .ci/run
       - run: npm run test:long
         if: github.event_name != 'pull_request'
+
+  oldest-node:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - name: Take the Node of the `node` package off the path of npm's scripts
+        run: |
+          rm node_modules/.bin/node
+          npm exec --call 'node --version' | grep '^v24\.'
+      - run: npm test

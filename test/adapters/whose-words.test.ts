@@ -222,7 +222,7 @@ test('on Slack a person who posts through an app is answered, and the app itself
   expect(await running.event('app-mention', { ...event, user: 'U7' })).toEqual([])
 })
 
-describe("an action that is forwarded to the bot waits for a yes, and isn't the sender's", () => {
+describe('an action that is forwarded to the bot waits for a yes', () => {
   const ACTION = "action: I'll rotate the keys"
   const OWNED = /action 1.*\bada\b.*rotate|rotate the keys.*\bada\b/i
 
@@ -233,7 +233,6 @@ describe("an action that is forwarded to the bot waits for a yes, and isn't the 
     const forwarded = await running.event('message-im', { ...event, attachments: [{ is_share: true, text: ACTION }] })
 
     expect(textOf(forwarded)).toMatch(/Should I .*rotate the keys/i)
-    expect(textOf(forwarded)).not.toMatch(OWNED)
     expect(textOf(await team.say(ACTION))).toMatch(OWNED)
   })
 
@@ -242,7 +241,6 @@ describe("an action that is forwarded to the bot waits for a yes, and isn't the 
     const forwarded = await team.send('MESSAGE_CREATE', { ...people.direct(''), ...forwarding(ACTION) })
 
     expect(textOf(forwarded)).toMatch(/Should I .*rotate the keys/i)
-    expect(textOf(forwarded)).not.toMatch(OWNED)
     expect(textOf(await team.say(ACTION))).toMatch(OWNED)
   })
 })

@@ -14,7 +14,6 @@ import { decode as decodeSlack } from '../../adapters/slack/markup.ts'
 import { render as renderSlack } from '../../adapters/slack/render.ts'
 import type { Bot } from '../../src/bot/bot.ts'
 import type { Input } from '../../src/bot/turn/input.ts'
-import type { Outcome } from '../../src/bot/turn/outcome.ts'
 import { commands } from '../../src/commands.ts'
 import { encodePress, LONGEST_TOKEN } from '../../src/declarations/buttons.ts'
 import { asCall, type Call } from '../../src/declarations/call.ts'
@@ -455,29 +454,21 @@ function checkAnswer(answer: Reply['answer']): void {
   expect([fits, fits || answer]).toEqual([true, true])
 }
 
-test(`answers ${RUNS} inputs without a bug, within every limit, injecting nothing, soon`, async () => {
-  let slow = 0
+test(`answers ${RUNS} inputs without a bug, within every limit, injecting nothing`, async () => {
   const seen = new Set<string>()
   await fc.assert(
     fc.asyncProperty(input, async (each) => {
       bugs.length = 0
-      const answering = Promise.withResolvers<Outcome>()
-      const work = await effort(async () => answering.resolve(await bot.answer(each, asker())), 1)
-      const { reply } = await answering.promise
+      const { reply } = await bot.answer(each, asker())
 
       expect(bugs).toEqual([])
       expect(reply.answer.type).not.toBe('bug')
       check(reply)
       checkAnswer(reply.answer)
       seen.add(reply.answer.type)
-      if (IS_DEEP && work > MOST) {
-        slow++
-        expect(await effort(() => bot.answer(each, asker()))).toBeLessThan(MOST)
-      }
     }),
     { numRuns: RUNS },
   )
-  expect(slow).toBeLessThan(RUNS / 20)
   // What is made up reaches the arithmetic, and not only its refusals.
   const missed = OFTEN.filter((type) => !seen.has(type))
   expect(missed.length, missed.join()).toBeLessThan(IS_DEEP ? 1 : OFTEN.length)
@@ -492,108 +483,115 @@ test('gives the same answer to the same input', { tags: 'slow' }, async () => {
   )
 })
 
-// This takes minutes, so only the long run does it.
-if (IS_DEEP)
-  test('takes time in proportion to the length of what is asked', async () => {
-    const shapes = [
-      'a ',
-      'cap ',
-      'vs ',
-      '<@',
-      'what is ',
-      '```',
-      '"',
-      'part=x ',
-      'split brain quorum failover ',
-      '- ',
-      'é',
-      '\u0301',
-      '((((',
-      '   ',
-      '\n',
-      'or ',
-      ', ',
-      'or? ',
-      'vs vs ',
-      '> ',
-      'compare ',
-      'the ',
-      'x=',
-      '1',
-      '9.',
-      '1 ',
-      '47m ',
-      '1h30m',
-      '12m;',
-      '99.9 ',
-      '99.9 > ',
-      '(99.9 || ',
-      '(',
-      '(1',
-      '14:02-14:49 ',
-      '2026-11-20 14:02 ',
-      '30% 5m, ',
-      '8300 of 12M ',
-      '1,',
-      '1,500,',
-      '3 nines ',
-      '5 rps ',
-      'a third of ',
-      'target=99.9 ',
-      'outages="12m" ',
-      'from 14:02 to ',
-      'and 5 ',
-      'x3 need 2 ',
-      'this month ',
-      '0.9',
-      '-',
-      'a > b; ',
-      'detected 14:02 resolved 14:49\n',
-      'mtbf 1h ',
-      'replica',
-      '12ms ',
-    ]
-    for (const shape of shapes) {
-      const filled = (length: number): string => shape.repeat(Math.ceil(length / shape.length)).slice(0, length)
-      const typed = (line: string) => (length: number) => ({ command: `${line} ${filled(length)}` })
-      const given = (command: string, form: string, option: string) => (length: number) => ({
-        call: { command, form, raw: { target: '99.9', [option]: filled(length) } },
-      })
-      const doors: Readonly<Record<string, (length: number) => Input>> = {
-        say: (length) => ({ say: filled(length) }),
-        asked: (length) => ({ say: `how much budget is left at 99.9 after ${filled(length)}` }),
-        explain: (length) => ({ explain: filled(length) }),
-        concept: typed('/concept'),
-        budget: typed('/budget'),
-        burn: typed('/budget burn 99.9'),
-        availability: typed('/availability'),
-        compose: typed('/availability compose'),
-        calc: typed('/calc'),
-        percentiles: typed('/calc percentiles'),
-        incidents: typed('/calc incidents'),
-        states: typed('/calc states'),
-        majority: typed('/calc majority'),
-        outages: given('budget', 'left', 'outages'),
-        window: given('budget', 'left', 'window'),
-        used: given('budget', 'left', 'used'),
-        system: given('availability', 'compose', 'system'),
-        pressed: (length) => ({ press: `1:budget.left?target=99.9&outages=${filled(length)}`, on: 'private' }),
-        form: (length) => ({ fill: '1:budget.left?target=99.9', values: { outages: filled(length) } }),
-      }
-      for (const [door, make] of Object.entries(doors)) {
-        // Every text is new, so none is cached. All end at the same point of the shape: what is cut off at another may be refused at once.
-        let shorter = 0
-        const work = (length: number): Promise<number> =>
-          effort(() => bot.answer(make(shape.length * (Math.floor(length / shape.length) - ++shorter)), asker()), 3)
-        // A quarter of the length is a quarter of the work, or a sixteenth if that grows with the square. Little work can't be measured.
-        const holds = async (): Promise<boolean> => {
-          const whole = await work(LONGEST_TEXT - 60)
-          return whole < LITTLE || (whole < MOST && whole < 10 * (await work(LONGEST_TEXT / 4)))
-        }
-        expect.soft([shape, door, (await holds()) || (await holds())]).toEqual([shape, door, true])
-      }
+test('answers any input soon', { tags: 'timed' }, async () => {
+  await fc.assert(
+    fc.asyncProperty(input, async (each) => {
+      expect(await effort(() => bot.answer(each, asker()))).toBeLessThan(MOST)
+    }),
+    { numRuns: RUNS },
+  )
+})
+
+test('takes time in proportion to the length of what is asked', { tags: 'timed', timeout: 1_200_000 }, async () => {
+  const shapes = [
+    'a ',
+    'cap ',
+    'vs ',
+    '<@',
+    'what is ',
+    '```',
+    '"',
+    'part=x ',
+    'split brain quorum failover ',
+    '- ',
+    'é',
+    '\u0301',
+    '((((',
+    '   ',
+    '\n',
+    'or ',
+    ', ',
+    'or? ',
+    'vs vs ',
+    '> ',
+    'compare ',
+    'the ',
+    'x=',
+    '1',
+    '9.',
+    '1 ',
+    '47m ',
+    '1h30m',
+    '12m;',
+    '99.9 ',
+    '99.9 > ',
+    '(99.9 || ',
+    '(',
+    '(1',
+    '14:02-14:49 ',
+    '2026-11-20 14:02 ',
+    '30% 5m, ',
+    '8300 of 12M ',
+    '1,',
+    '1,500,',
+    '3 nines ',
+    '5 rps ',
+    'a third of ',
+    'target=99.9 ',
+    'outages="12m" ',
+    'from 14:02 to ',
+    'and 5 ',
+    'x3 need 2 ',
+    'this month ',
+    '0.9',
+    '-',
+    'a > b; ',
+    'detected 14:02 resolved 14:49\n',
+    'mtbf 1h ',
+    'replica',
+    '12ms ',
+  ]
+  for (const shape of shapes) {
+    const filled = (length: number): string => shape.repeat(Math.ceil(length / shape.length)).slice(0, length)
+    const typed = (line: string) => (length: number) => ({ command: `${line} ${filled(length)}` })
+    const given = (command: string, form: string, option: string) => (length: number) => ({
+      call: { command, form, raw: { target: '99.9', [option]: filled(length) } },
+    })
+    const doors: Readonly<Record<string, (length: number) => Input>> = {
+      say: (length) => ({ say: filled(length) }),
+      asked: (length) => ({ say: `how much budget is left at 99.9 after ${filled(length)}` }),
+      explain: (length) => ({ explain: filled(length) }),
+      concept: typed('/concept'),
+      budget: typed('/budget'),
+      burn: typed('/budget burn 99.9'),
+      availability: typed('/availability'),
+      compose: typed('/availability compose'),
+      calc: typed('/calc'),
+      percentiles: typed('/calc percentiles'),
+      incidents: typed('/calc incidents'),
+      states: typed('/calc states'),
+      majority: typed('/calc majority'),
+      outages: given('budget', 'left', 'outages'),
+      window: given('budget', 'left', 'window'),
+      used: given('budget', 'left', 'used'),
+      system: given('availability', 'compose', 'system'),
+      pressed: (length) => ({ press: `1:budget.left?target=99.9&outages=${filled(length)}`, on: 'private' }),
+      form: (length) => ({ fill: '1:budget.left?target=99.9', values: { outages: filled(length) } }),
     }
-  }, 1_200_000)
+    for (const [door, make] of Object.entries(doors)) {
+      // Every text is new, so none is cached. All end at the same point of the shape: what is cut off at another may be refused at once.
+      let shorter = 0
+      const work = (length: number): Promise<number> =>
+        effort(() => bot.answer(make(shape.length * (Math.floor(length / shape.length) - ++shorter)), asker()), 3)
+      // A quarter of the length is a quarter of the work, or a sixteenth if that grows with the square. Little work can't be measured.
+      const holds = async (): Promise<boolean> => {
+        const whole = await work(LONGEST_TEXT - 60)
+        return whole < LITTLE || (whole < MOST && whole < 10 * (await work(LONGEST_TEXT / 4)))
+      }
+      expect.soft([shape, door, (await holds()) || (await holds())]).toEqual([shape, door, true])
+    }
+  }
+})
 
 test('reads any line of JSON lines, and says of a bad one what is wrong with it', () => {
   fc.assert(

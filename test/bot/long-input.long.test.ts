@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { longMessages, SHAPES } from '../../bench/long-messages.ts'
 import type { Input } from '../../src/bot/turn/input.ts'
 import { LONGEST_PASTE, LONGEST_TEXT } from '../../src/format/text.ts'
-import { effort } from '../support/effort.ts'
+import { effort, IS_TIMED } from '../support/effort.ts'
 import { asker, openBot } from '../support/world.ts'
 
 const bot = await openBot()
@@ -19,9 +19,10 @@ test.each(SHAPES)('no option is slow to read %j over and over', async (shape) =>
   // The first try may have to compile. The second is a little shorter, so that it isn't cached.
   const shorter = new Map(longMessages(shape, longest - shape.length))
   for (const [name, input] of longMessages(shape, longest)) {
-    const work = (each: Input) =>
-      effort(async () => expect((await bot.answer(each, who)).reply.answer.type, name).not.toBe('bug'), 1)
-    if ((await work(input)) > MOST && (await work(shorter.get(name) ?? input)) > MOST) slow.push(name)
+    const answer = async (each: Input) => expect((await bot.answer(each, who)).reply.answer.type, name).not.toBe('bug')
+    const isSlow = async (each: Input) => (await effort(() => answer(each), 1)) > MOST
+    if (!IS_TIMED) await answer(input)
+    else if ((await isSlow(input)) && (await isSlow(shorter.get(name) ?? input))) slow.push(name)
   }
   expect(slow).toEqual([])
 })

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import type { BlockOf, Reply } from '../../src/declarations/reply.ts'
 import { calc } from '../../src/features/calculators/command.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
-import { effort } from '../support/effort.ts'
+import { withinEffort } from '../support/effort.ts'
 import { asker, openBot, withWorking } from '../support/world.ts'
 
 const NAMES = [
@@ -390,12 +390,15 @@ test('pasted nonsense of full length is answered or refused, not chewed on', { t
   await replyTo('/calc quorum 3')
   for (const name of NAMES) {
     for (const piece of pieces) {
-      const work = await effort(async () => {
-        const { type } = await answerTo(`/calc ${name} ${piece.repeat(Math.floor(3900 / piece.length))}`)
-        expect([name, piece, type]).not.toContain('bug')
-      }, 1)
-      // Ten times what it takes.
-      expect([name, piece, work < 1000]).toEqual([name, piece, true])
+      // The limit is ten times what it takes.
+      await withinEffort(
+        1000,
+        async () => {
+          const { type } = await answerTo(`/calc ${name} ${piece.repeat(Math.floor(3900 / piece.length))}`)
+          expect([name, piece, type]).not.toContain('bug')
+        },
+        `${name} ${piece}`,
+      )
     }
   }
 })

@@ -18,7 +18,7 @@ import { slaCredit } from '../../src/features/calculators/sla-credit.ts'
 import { transfer } from '../../src/features/calculators/transfer.ts'
 import { usl } from '../../src/features/calculators/universal-scalability.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
-import { effort } from '../support/effort.ts'
+import { withinEffort } from '../support/effort.ts'
 import { asker, openBot } from '../support/world.ts'
 
 interface Case {
@@ -388,11 +388,10 @@ describe.each(CASES.map((each) => [each.calculator.name, each] as const))('%s', 
     '5ms '.repeat(200),
     '99.9:10 '.repeat(200),
   ])('answers or refuses a monstrous line, and soon', async (rest) => {
-    const work = await effort(async () => {
+    // It takes a tenth of this, and mostly less.
+    await withinEffort(1000, async () => {
       const { answer } = await typed(`/calc ${name} ${rest}`)
       expect([name, 'refusal']).toContain(answer.type)
-    }, 1)
-    // A tenth of this, and mostly less.
-    expect(work).toBeLessThan(1000)
+    })
   })
 })

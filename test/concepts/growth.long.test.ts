@@ -34,7 +34,7 @@ describe('with five hundred entries more', () => {
       ])
   })
 
-  test('a name, a sentence and its terms take little more work than without them', async () => {
+  test('a name, a sentence and its terms take little more work than without them', { tags: 'timed' }, async () => {
     const { names, sentences } = growth.grown
     const repeated = Array.from({ length: 20 }, () => names.slice(0, 500)).flat()
     expect(await ratio(repeated, (of, name) => of.look(name))).toBeLessThan(50)
@@ -42,7 +42,7 @@ describe('with five hundred entries more', () => {
     expect(await ratio(sentences, (of, sentence) => of.mentioned(sentence))).toBeLessThan(20)
   })
 
-  test('the second start takes a fraction of the first', () => {
+  test('the second start takes a fraction of the first', { tags: 'timed' }, () => {
     expect(growth.secondStart).toBeLessThan(growth.firstStart / 2)
   })
 })

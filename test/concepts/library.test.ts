@@ -340,7 +340,9 @@ describe('the terms of a message', () => {
     expect(alarms.length, alarms.join('\n')).toBeLessThanOrEqual(PROSE.length / 50)
   })
 
-  test('are found in a message of nothing but everyday names and unknown words with no more work than in each name alone', async () => {
+  test('are found in a message of nothing but everyday names and unknown words with no more work than in each name alone', {
+    tags: 'timed',
+  }, async () => {
     const names = library.concepts.flatMap(({ everyday }) => everyday)
     const unknown = Array.from({ length: 90 }, (_, at) => `q${'wxzkv'[at % 5]}${at.toString(36)}jq${'vbnmk'[at % 5]}x`)
     const all = await effort(() => library.mentioned(`${names.join(' ')} ${unknown.join(' ')}`))

@@ -6,6 +6,7 @@ import { afterAll, expect, test } from 'vitest'
 import { checkDocuments } from '../../src/cli/documents-doctor.ts'
 import { MASK, maskSecrets } from '../../src/format/secrets.ts'
 import { openChat } from '../support/chat.ts'
+import { effort } from '../support/effort.ts'
 import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
 import { documentRow } from '../support/stores.ts'
 import { openArchive, readToken } from './archive.ts'
@@ -81,20 +82,23 @@ test('masking twice changes nothing more', () => {
   )
 })
 
-test.each(['password=$', 'token ', 'a://b:', 'PRIVATE KEY-----\n', 'sk-', 'secret:"', ' -u a', 'pwd\t\t'])(
-  'ten times as much of %j takes far less than a hundred times as long',
-  { tags: 'slow' },
-  (piece) => {
-    function cpuTime(length: number): number {
-      const text = piece.repeat(length / piece.length)
-      const before = process.threadCpuUsage()
-      maskSecrets(text)
-      const { user, system } = process.threadCpuUsage(before)
-      return Math.max(5000, user + system)
-    }
-    expect(cpuTime(1_000_000) / cpuTime(100_000)).toBeLessThan(40)
-  },
-)
+test.each([
+  'password=$',
+  'token ',
+  'a://b:',
+  'PRIVATE KEY-----\n',
+  'sk-',
+  'secret:"',
+  ' -u a',
+  'mysql ',
+  'pass:',
+  '|password\n|-\n',
+  'pwd\t\t',
+])('ten times as much of %j takes far less than a hundred times as long', { tags: 'timed' }, async (piece) => {
+  const work = (length: number) => effort(() => maskSecrets(piece.repeat(length / piece.length)))
+  // Less than ten units can't be measured.
+  expect((await work(1_000_000)) / Math.max(10, await work(100_000))).toBeLessThan(40)
+})
 
 const RUNBOOK = `# Repair the gateway\n\nTo repair the gateway, run this.\n\n\`\`\`\nlogin --password=${WORD} && repair\n\`\`\``
 

@@ -1,5 +1,4 @@
 // Every sentence that the docs of a release have shown still does what they said, without a press and without a condition.
-// @module-tag slow
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,5 +1,4 @@
 // Every example of a plain form matches its own template and acts at once, and a template accounts for the whole message.
-// @module-tag slow
 
 import { describe, expect, test } from 'vitest'
 import { PLAIN_FORMS } from '../../src/english/plain-forms/table.ts'

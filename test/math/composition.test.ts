@@ -22,7 +22,7 @@ import {
   ZERO,
 } from '../../src/math/rational.ts'
 import { bounds, type Contribution, contributions } from '../../src/math/system.ts'
-import { effort } from '../support/effort.ts'
+import { effort, withinEffort } from '../support/effort.ts'
 import { share } from './arbitraries.ts'
 
 const leaf = (percent: string, name?: string): SystemPart => ({
@@ -362,7 +362,7 @@ describe('large trees', () => {
     ['16 of 31 groups of 16 of 32', copies(16, 31, copies(16, 32, '99.999'))],
     ['100 of 200 different ones', { kind: 'choose', need: 100, of: spread(200) }],
     ['500 copies of a row', copies(250, 500, row('99.95', '99.995'))],
-  ])('of %s take no time', async (_, part) => {
+  ])('of %s take no time', { tags: 'timed' }, async (_, part) => {
     const all = (): readonly [Ratio, unknown, Ratio, readonly Contribution[]] => [
       unavailability(part),
       bounds(part),
@@ -382,6 +382,6 @@ describe('large trees', () => {
     const { lower, upper } = bounds(deep)
     expect(compare(lower, available(deep)) <= 0 && compare(available(deep), upper) <= 0).toBe(true)
     expect(contributions(deep)).toHaveLength(897)
-    expect(await effort(() => commonCause(deep, decimal('0.1')))).toBeLessThan(1000)
+    await withinEffort(1000, () => commonCause(deep, decimal('0.1')))
   })
 })

@@ -161,7 +161,7 @@ describe('the real bank', () => {
     expect(new Set(asked.map(({ topic }) => topic))).toEqual(new Set(library.topics.map(({ id }) => id)))
   })
 
-  test('is chosen from with little work after three years', { tags: 'slow' }, async () => {
+  test('is chosen from with little work after three years', { tags: 'timed' }, async () => {
     const used = days(bank, 1000).map(({ id }, at) => ({ id, at: at * DAY }))
     const place = { asked: used, cards: new Map(), topics: [], seed: 's' }
     const work = await effort(() => {

@@ -1,5 +1,4 @@
 // The documentation says what the declarations say, and its examples work.
-// @module-tag slow
 
 import { randomUUID } from 'node:crypto'
 import { existsSync, globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
@@ -67,7 +66,7 @@ describe('the documentation', () => {
     expect(refused).toEqual([])
   })
 
-  test('shows shell commands that work', async () => {
+  test('shows shell commands that work', { tags: 'slow' }, async () => {
     const typed = /(?:npm start (?:--silent )?--|node src\/main\.ts|(?:`|^ {4,})nines) ([a-z][^`\n>#]*)/gm
     // The page of calls has "nines help", which is no shell command.
     const lines = new Set(

@@ -334,7 +334,7 @@ test("a transcript's names may be in bold", () => {
   ])
 })
 
-test('the work grows no faster than the number of headings', async () => {
+test('the work grows no faster than the number of headings', { tags: 'timed' }, async () => {
   const read = (count: number) => () => readPostmortem('# A step\n'.repeat(count), true)
   const [small, large] = [await effort(read(4000)), await effort(read(32_000), 1)]
 

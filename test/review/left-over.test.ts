@@ -268,7 +268,7 @@ test.each([
       `It was down at 9:${10 + (nth % 50)} on ${1 + (nth % 28)} Oct for ${nth}m, ${nth % 90}% of users. `,
   ],
   ['one endless sentence', (nth: number) => `${nth}% errors at 9:${10 + (nth % 50)} `],
-])('the check of %s takes time in step with their length', async (_, piece) => {
+])('the check of %s takes time in step with their length', { tags: 'timed' }, async (_, piece) => {
   function check(count: number): () => unknown {
     const lines = Array.from({ length: count }, (_, nth) => ({ at: 1.79e12 + nth * 60_000, text: piece(nth) }))
     const stretches = lines.filter((_, nth) => nth % 4 === 0).map(({ at }) => ({ from: at, to: at + 120_000 }))

@@ -191,7 +191,7 @@ test.each(['cpu', 'Disk usage'])('a column of percents under %j is no share to a
   expect(reply.text).toContain('30 minutes in all')
 })
 
-test('the check of a table takes time in step with its rows', { tags: 'slow' }, async () => {
+test('the check of a table takes time in step with its rows', { tags: 'timed' }, async () => {
   const minute = (nth: number) => new Date(Date.UTC(2026, 9, 1, 0, nth)).toISOString()
   const row = (nth: number) =>
     `api,${minute(5 * nth)},${minute(5 * nth + 2)},Fixed,db,CPU at ${nth % 90}% in run ${nth}`

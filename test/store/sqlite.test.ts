@@ -179,7 +179,7 @@ describe('another process', () => {
 })
 
 describe('a press', () => {
-  test('takes as much work among 200,000 answers as among few', { tags: 'slow' }, async () => {
+  test('takes as much work among 200,000 answers as among few', { tags: 'timed' }, async () => {
     const post = (await store.posts.claim(newPost({ workspace: 'W' })))?.id ?? ''
     let person = 0
     const presses = () =>

@@ -75,12 +75,24 @@ async function openTeam(config: StoreConfig, moreMs = USUAL_MS) {
   const parts = remembering({ store: config })
   const store = await parts.store()
   const notices: Reply[] = []
-  const bot = await openBot({ ...parts, tell: (_, __, reply) => void notices.push(reply) })
+  const problems: unknown[] = []
+  const bot = await openBot({
+    ...parts,
+    onEvent: ({ error }) => void problems.push(error),
+    tell: (_, __, reply) => void notices.push(reply),
+  })
   const chat = openChat({ conversation: undefined as never }, bot)
   const type = (command: string, person = 'U1') => chat.send({ command }, { person })
   await type('/slo set api 99.9')
   waitFor(moreMs)
-  return { store, chat, type, notices: () => notices.map(plainReply), [Symbol.asyncDispose]: () => parts.close() }
+  return {
+    store,
+    chat,
+    type,
+    problems,
+    notices: () => notices.map(plainReply),
+    [Symbol.asyncDispose]: () => parts.close(),
+  }
 }
 
 /** Waits for whatever was waiting for a lock. */
@@ -153,14 +165,13 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const config = await fresh()
     await using team = await openTeam(config)
     const unlock = await lock(config, 'incidents')
-    const began = performance.now()
     const reply = team.type('/slo log api 25m')
     await holdUp(config)
     stopWaitingForWrites()
 
     expect((await reply).answer).toMatchObject({ code: 'not-now' })
-    // Sooner than the database's own timeout.
-    expect(performance.now() - began).toBeLessThan(7000)
+    // It wasn't the database's own timeout.
+    expect(team.problems.join()).toContain('the process is stopping')
     await unlock()
     await untilIdle(config, team.store, 'incidents')
     expect(await count(config, 'incidents')).toBe(0)

@@ -1,5 +1,11 @@
-// How much work something is, whatever else this machine does and however fast it is: the time that this thread computes for it, in
+// How much work something is: the time that this thread computes for it, in
 // units of a fixed piece of work that is measured in the same run. A unit is about half a millisecond on a server of 2025.
+//
+// That still varies with the machine's load, so only `npm run bench:limits` measures it.
+
+import { expect } from 'vitest'
+
+export const IS_TIMED = process.env.TIMED === '1'
 
 /** The clock of a thread moves in steps of some milliseconds. */
 const busyMs = (): number => {
@@ -33,6 +39,7 @@ function measureUnit(): number {
 
 /** The least of some tries: the first compiles, and any may be disturbed. */
 export async function effort(work: () => unknown, tries = 2): Promise<number> {
+  if (!IS_TIMED) throw new Error("A test that measures time needs the tag 'timed'.")
   unit ??= measureUnit()
   let least = Number.POSITIVE_INFINITY
   for (let n = 0; n < tries; n++) {
@@ -41,4 +48,10 @@ export async function effort(work: () => unknown, tries = 2): Promise<number> {
     least = Math.min(least, busyMs() - began)
   }
   return least / unit
+}
+
+/** Does work that has checks of its own. Only the benchmark holds it to the limit. */
+export async function withinEffort(most: number, work: () => unknown, name?: string): Promise<void> {
+  if (IS_TIMED) expect(await effort(work, 1), name).toBeLessThan(most)
+  else await work()
 }

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { markdownReply } from '../../src/replies/markdown.ts'
 import { marked } from '../../src/replies/model-words.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
+import { withinEffort } from '../support/effort.ts'
 import { checked as checkedAgainst } from './checked.ts'
 
 const FACTS = 'took 22 and 18 minutes on v2.14.1, target 99.9%, see `https://wiki.example/a`'
@@ -60,12 +61,9 @@ test.each([
   ['emphasis', '*a_ '.repeat(5000)],
   ['sums', '{= 22+18} '.repeat(3000)],
   ['cells', `${'a|'.repeat(2000)}\n${'-|'.repeat(2000)}\n${'a\n'.repeat(2000)}`],
-])('a reply of nothing but %s is checked in a moment', (_, text) => {
-  const before = process.cpuUsage()
-  shown(text)
-
-  expect(process.cpuUsage(before).user / 1000).toBeLessThan(3000)
-})
+])('a reply of nothing but %s is checked in a moment', (_, text) =>
+  withinEffort(6000, () => expect(() => shown(text)).not.toThrow()),
+)
 
 test.each([
   ['now', 'See [https://wiki.example/a\\_(b)](https://wiki.example/a_%28b%29) now.'],

@@ -2,6 +2,7 @@
 // @module-tag slow
 
 import { describe, expect, test } from 'vitest'
+import { watchPauses } from '../../support/pauses.ts'
 import { mentioned, onSlack, type Running } from './run-bot.ts'
 import { ZONE } from './web-api.ts'
 
@@ -120,10 +121,10 @@ describe.concurrent('an answer that Slack turns away', () => {
     onSlack('http', async (slack) => {
       slack.slack.api.next('chat.postMessage', { status: 429, headers: { 'retry-after': '2' }, body: {} })
       for (let tries = 0; tries < 2; tries++) slack.slack.api.next('chat.postMessage', { status: 500, body: {} })
-      const began = performance.now()
+      const pauses = watchPauses()
 
       expect(await says(slack, 'quorum')).toHaveLength(1)
-      expect(performance.now() - began).toBeGreaterThan(2700)
+      expect(pauses()).toEqual([2000, 250, 500])
     }),
   )
 

@@ -55,7 +55,11 @@ const buttons = (blocks: readonly Fields[]): SeenButton[] =>
 
 const stamps = new WeakMap<object, string>()
 /** The id of a message for which Slack doesn't tell one. */
-const stampOf = (sent: object): string => stamps.getOrInsertComputed(sent, stamp)
+function stampOf(sent: object): string {
+  const known = stamps.get(sent) ?? stamp()
+  stamps.set(sent, known)
+  return known
+}
 
 type Where = Pick<Seen, 'to' | 'how'>
 

@@ -1,6 +1,7 @@
 // Socket Mode reconnects: Slack closes each socket after an hour or so.
 
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { watchPauses } from '../../support/pauses.ts'
 import { onSlack } from './run-bot.ts'
 
 test(
@@ -50,13 +51,13 @@ test(
     const failed = { status: 500, body: {} }
     const limited = { status: 429, headers: { 'retry-after': '1' }, body: {} }
     for (const answer of [limited, failed]) slack.slack.api.next('apps.connections.open', answer)
-    const began = Date.now()
+    const pauses = watchPauses()
     await slack.slack.socket.refresh()
 
     expect(await slack.command('/concept quorum')).toHaveLength(1)
     expect(slack.slack.calls('apps.connections.open')).toHaveLength(4)
     // Slack's 1 s in place of our first 0.5 s, then our own pause has grown to 1 s.
-    expect(Date.now() - began).toBeGreaterThanOrEqual(1900)
+    expect(pauses().filter((ms) => ms === 500 || ms === 1000)).toEqual([1000, 1000])
   }),
 )
 
