@@ -37,6 +37,8 @@ export const NAME = 'theservice'
 /** What a text says of outages. */
 export interface OutageReport {
   readonly outages: readonly Outage[]
+  /** How long the planned part of a partly planned outage was. `outages` only has the rest. */
+  readonly plannedSeconds?: number
   /** The same values as a change to an outage that is already known. */
   readonly change: OutageChange
   /** The words that give no value, as they were typed. */

@@ -70,6 +70,9 @@ export interface Calculation {
   readonly option?: string | undefined
 }
 
+/** An SLO, an incident or an action, as the options that name it. */
+export type ListedItem = { readonly name?: string; readonly incident?: string; readonly line?: string }
+
 /** A feature may add a part of its own with `declare module`. In an update, `undefined` clears a part. */
 export interface Thread {
   readonly subject?: Subject | undefined
@@ -92,8 +95,10 @@ export interface Thread {
   /** The last answer from the ledger, for "and last month?". */
   readonly about?: Call | undefined
 
-  /** The SLOs or incidents that the last list showed, in its order, for "the second one". */
-  readonly listed?: readonly { readonly name: string; readonly incident?: string }[] | undefined
+  /** What the last list showed, in its order, for "the second one". */
+  readonly listed?: readonly ListedItem[] | undefined
+  /** The incident that the last answer found or singled out, for "it". Any other answer clears it. */
+  readonly shown?: ListedItem | undefined
 
   /** What its service was called. Only threads from before `subject.service` have it. */
   readonly service?: string | undefined

@@ -23,7 +23,7 @@ import { OTHER_OBJECTIVE } from './rules/objectives.ts'
 import { ADDRESSED, REPLY_RULES, SILENCE_RULES } from './rules/silence.ts'
 import { MISSED_CHANGE, THREAD_RULES } from './rules/thread.ts'
 import { FREEZE, QUERY } from './slo/ask.ts'
-import { ACROSS } from './slo/history.ts'
+import { ACROSS, WHILE_AWAY } from './slo/history.ts'
 import { IMPORT } from './slo/import.ts'
 import { BURNS, DISCOVER } from './slo/measured.ts'
 import { REMOVE } from './slo/remove.ts'
@@ -33,7 +33,7 @@ import { SAVED_SLO_RULES } from './slo/saved-target.ts'
 import { WEEKLY } from './slo/weekly.ts'
 import { OTHER_TARGET, TELL_OUTAGE } from './slo/what-if.ts'
 import { TEAM_TERMS } from './team-terms.ts'
-import { LISTED } from './thread/listed.ts'
+import { LISTED, LISTED_ACTION } from './thread/listed.ts'
 import { ANSWER, UNDO } from './thread/pending.ts'
 
 /** By stage, and then in this order. The last one takes any message. */
@@ -46,6 +46,8 @@ export const INTENTS: readonly Intent[] = [
   PASTE,
   LABELLED,
   PLAIN_FORM,
+  LISTED_ACTION,
+  WHILE_AWAY,
   ACROSS,
   UNDO,
   RECALCULATE,

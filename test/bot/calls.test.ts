@@ -72,7 +72,7 @@ test.each(['slo once', 'nines quiet', 'slo nothing', 'nothing'])('JSON lines ref
 })
 
 test.each([
-  '/budget 99.9 30d a 20 minute maintenance window that ran 5 minutes over',
+  '/budget 99.9 30d a 20 minute maintenance window that slipped 5 minutes',
   '20% errors 09:00-09:20, then completely down until 09:50. slo 99.9 over 30 days',
   '2 hours down in a 744 hour month, what uptime is that',
   'the db was offline 2 hours out of 168. availability?',

@@ -73,10 +73,10 @@ describe('sentences from training/ that are not plain', () => {
 })
 
 describe('an outage in free words', () => {
-  const AWAY = `${SAVED} || /slo log 10m yesterday || ^I was away for 2 days, did checkout have any downtime?`
+  const VAGUE = `${SAVED} || /slo log 10m yesterday || ^checkout was in a bad way for 2 days, how much downtime is left?`
 
   test("is a condition, beside what's logged", async () => {
-    const { reply, chat } = await played(AWAY)
+    const { reply, chat } = await played(VAGUE)
 
     expect(reply.text).toMatch(
       /^If you mean an outage of 2 days, you're over budget by.*\n+Otherwise you have 33 minutes left/,

@@ -55,7 +55,7 @@ async function upload(text: string, say = 'here it is') {
 test('it brings its title, times, cause, lessons and actions, and says what it left out', async () => {
   const { chat, reply } = await upload(POSTMORTEM)
 
-  expect(reply.text).toMatch(/Down 10:05 to 10:35 UTC on 10 Nov[\s\S]*I didn't keep “Summary”/)
+  expect(reply.text).toMatch(/Disrupted 10:05 to 10:35 UTC on 10 Nov[\s\S]*I didn't keep “Summary”/)
   expect((await chat.say('show the review')).answer).toMatchObject({
     title: 'Logins failed',
     lines: [

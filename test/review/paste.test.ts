@@ -33,7 +33,7 @@ test.each([
   [`${NO_END} || the last line`, '14:02 to 14:40'],
   [`${NO_END} || it's still going on || it ended at 14:55`, '14:02 to 14:55'],
 ])('times can be typed: %j', async (said, range) => {
-  expect((await openChat().say(said)).text).toMatch(new RegExp(`(?:Down|down from) ${range}`))
+  expect((await openChat().say(said)).text).toMatch(new RegExp(`(?:Down|Disrupted|down from) ${range}`))
 })
 
 test('the start of something else changes nothing', async () => {
@@ -54,7 +54,7 @@ test("somebody else's time doesn't carry out a waiting write", async () => {
   const chat = openChat()
   await chat.say(`/slo set checkout 99.9 30d || ${NO_START}\nlog this on checkout`)
 
-  expect((await chat.say('11:45', { person: 'another' })).text).toContain('Down 11:45 to 12:30')
+  expect((await chat.say('11:45', { person: 'another' })).text).toContain('Disrupted 11:45 to 12:30')
   expect(await chat.spent('checkout')).toBe(0)
 })
 

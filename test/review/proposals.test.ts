@@ -116,7 +116,7 @@ describe('a reported outage', () => {
 describe('a verdict', () => {
   test('is plain if it holds with and without the proposal', async () => {
     const { reply } = await played(`${SAVED} || a bad deploy cost us ten minutes. what is left? || can we deploy?`)
-    expect(reply.text).toMatch(/^Yes, there's budget for it.*That's if the outage of 10 minutes/s)
+    expect(reply.text).toMatch(/^Yes, there's budget for it.*That's if you count the outage of 10 minutes/s)
   })
 
   test.each(['can we deploy?', 'did we breach the SLO?'])('otherwise says what it depends on: %s', async (question) => {
@@ -137,13 +137,13 @@ describe('a correction', () => {
 
   test.each([TIMELINE, '/slo log shop 10:05-10:35'])('counts in answers, and not in the record: %s', async (outage) => {
     const { reply, record } = await played(`${SAVED} || ${outage} || ${CORRECTED} || what did that cost us?`)
-    expect(reply.text).toMatch(/^If the correction holds \(20 minutes.*46%.*Otherwise you have 13 minutes left/s)
+    expect(reply.text).toMatch(/^If (?:it|#1) really was 20 minutes.*46%.*Otherwise you have 13 minutes left/s)
     expect((await record()).incidents).toMatchObject([{ seconds: 1800 }])
   })
 
   test('is named in the postmortem, and has to be settled before that is published', async () => {
     const { reply, chat, press } = await played(`${SAVED} || ${TIMELINE} || ${CORRECTED} || write the postmortem`)
-    expect(reply.answer.markdown).toMatch(/only holds if the correction holds.*Duration: 20 minutes/s)
+    expect(reply.answer.markdown).toMatch(/only holds if it really was.*Duration: 20 minutes/s)
     const card = await chat.say('show the card')
     const asked = await chat.press(card.tokenOf('Publish'))
     expect(asked.labels).toEqual(['Confirm it', "Don't count it"])
@@ -192,7 +192,7 @@ describe('for any report', { tags: 'slow' }, () => {
     length: fc.integer({ min: 6, max: 70 }),
     views: fc.shuffledSubarray(VIEWS, { minLength: 4, maxLength: 4 }),
   })
-  const NAMES_DOUBT = /^If (?:it's been|the outage|the correction)|That's if |nobody has confirmed|Not counted/
+  const NAMES_DOUBT = /^If (?:it's been|you count|\S+ really was)|That's if |nobody has confirmed|Not counted/
 
   test('every later view is the one after its yes or names the doubt, and nothing else changes', async () => {
     let conditional = 0

@@ -331,5 +331,5 @@ test('a typed time answers the question for the end, also if no line was offered
   const { reply } = await played(
     'review for the mysql thing. on Nov 6 at 22:52 UTC optics maintenance cut the link to the east DC for 43 seconds. alerts started firing 22:54. we ran degraded, stale data and no webhooks, until 23:03 the next day when we went green || 23:10 on Nov 7',
   )
-  expect(reply.text).toMatch(/Down .* to (?:7 Nov )?23:10/)
+  expect(reply.text).toMatch(/Disrupted .* to (?:7 Nov )?23:10/)
 })

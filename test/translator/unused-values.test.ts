@@ -67,3 +67,12 @@ test.each([
 
   expect((await chat.press(tokenOf(label))).answer.spentSeconds).toBe(seconds)
 })
+
+test.each(['3h', '1h'])('the planned part comes off once if the model gives %s as the outage', async (outages) => {
+  model.says(calls(`budget left target=99.9 outages=${outages} excluded=2h`))
+  const { answer } = await openChat({}, bot).send({
+    say: 'hm, down three hours of which two were planned. ok at 99.9?',
+  })
+
+  expect(answer.spentSeconds).toBe(3600)
+})

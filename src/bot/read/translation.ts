@@ -11,6 +11,7 @@ import { withUnusedAsked } from '../../english/numbers/left-by-model.ts'
 import { isLabelled, isPlain, isSure } from '../../english/plain.ts'
 import { PLAIN_FORM } from '../../english/plain-forms/table.ts'
 import { readMessage } from '../../english/read.ts'
+import { withExcludedChecked } from '../../english/rules/maintenance.ts'
 import { ADDRESSED } from '../../english/rules/silence.ts'
 import { QUIET } from '../../english/rules/weak-guess.ts'
 import type { Decision } from '../../english/understand.ts'
@@ -54,7 +55,9 @@ export async function understand(
   })
   if (!translation) return readAfterFailure(message, readerContext, isPasted)
   const leftOut = withDependents(translation.candidates, ({ isFaulty }) => isFaulty === true, readerContext.context)
-  const sound = translation.candidates.filter((each) => !leftOut.includes(each))
+  const sound = translation.candidates
+    .filter((each) => !leftOut.includes(each))
+    .map((each) => withExcludedChecked(each, message, loaded))
   if (sound.length === 0 && leftOut.length > 0) {
     model.overrule('guards')
     return readAfterFailure(message, readerContext, isPasted)

@@ -23,6 +23,15 @@ const carriesScenarioOn = ({ report }: Message, outages: readonly Outage[], scen
 const isDetour = ({ wanted, aside }: Question, { subject }: Thread, message: Message | undefined): boolean =>
   Boolean(wanted === 'allowed' && aside?.outages && subject?.target && message && triesTarget(message))
 
+/** In a review another target is a what-if too. Elsewhere it replaces the old one, unless it's supposed in so many words. */
+function onlyTriesSlo(question: Question, { subject }: Thread, message: Message): boolean {
+  const { target, window } = knownIn(question)
+  if (subject?.target === undefined || (target === subject.target && window === subject.window)) return false
+  return subject.review === undefined
+    ? message.mood === 'hypothetical' && subject.told.length > 0
+    : triesTarget(message)
+}
+
 /**
  * Returns the thread's changes for a question's outages. Outages that really happened become the thread's subject, and
  * imagined ones its scenario.
@@ -35,12 +44,7 @@ function withSubject(question: Question, context: Context, message: Message | un
   const isAboutSavedSlo = question.isSaved || isOnLedger(subject)
   const ignoresKnownOutages = outages.length === 0 && subject?.told[0] && !question.facts.outages
   if (isAboutSavedSlo || question.unsure || ignoresKnownOutages || isDetour(question, thread, message)) return {}
-  // In a review another target is a what-if too. Elsewhere it simply replaces the old one.
-  const isOtherSlo =
-    subject?.review !== undefined &&
-    subject.target !== undefined &&
-    (target !== subject.target || window !== subject.window)
-  if (isOtherSlo && message && triesTarget(message)) return { scenario: { outages } }
+  if (message && onlyTriesSlo(question, thread, message)) return { scenario: { outages } }
   const isChanged = !isDeepStrictEqual(outages, subject?.told ?? [])
   // A button or a typed line only calculates, and so does a sentence from somebody who may not write. A change to a
   // review's record would have to be announced and have an Undo.

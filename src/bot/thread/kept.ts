@@ -58,5 +58,11 @@ export function keptByThread(answered: TurnResult, input: Input, asker: Asker, b
   if (type === 'quiet') return { undo: undefined, ...changes }
   // Once the talk has moved on, "it" isn't the quoted document any more. A look at the record doesn't move it on.
   const leavesDocument = before.document !== undefined && type !== 'review'
-  return { undo: undefined, answered: type, ...(leavesDocument && { document: undefined }), ...changes }
+  return {
+    undo: undefined,
+    shown: undefined,
+    answered: type,
+    ...(leavesDocument && { document: undefined }),
+    ...changes,
+  }
 }

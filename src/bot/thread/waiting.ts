@@ -122,13 +122,21 @@ function isSettled(entry: WaitingEntry, effects: Effects): boolean {
   return keys.some((key) => newKeys.includes(key))
 }
 
+function leavesReview({ context: { thread }, changes }: Effects): boolean {
+  const review = thread.subject?.review
+  return review !== undefined && 'subject' in changes && changes.subject?.review !== review
+}
+
 /**
  * Whether a question that holds up other calls stays open. It does until its time is up or the thread turns to another
  * review.
  */
-function stillHoldsUp(question: OpenQuestion, { context: { asker, thread }, changes, isIdle }: Effects): boolean {
-  const review = thread.subject?.review
-  if (review !== undefined && 'subject' in changes && changes.subject?.review !== review) return false
+function stillHoldsUp(question: OpenQuestion, effects: Effects): boolean {
+  const {
+    context: { asker },
+    isIdle,
+  } = effects
+  if (leavesReview(effects)) return false
   return question.waitsFor !== asker.person || isIdle || !isExpired(question, asker.now)
 }
 
@@ -197,7 +205,9 @@ export function withWaiting(answered: TurnResult, turn: Turn): { answered: TurnR
   // A pressed No doesn't say what it declines. If no question is open any more, it declines the last offer.
   const declinesLast = isNo(answered.request?.call) && effects.answered.length === 0 && !before.at(-1)?.question
   const unsettled = (declinesLast ? before.slice(0, -1) : before).filter((entry) => !isSettled(entry, effects))
-  const earlier = unsettled.flatMap((entry) =>
+  // An offer belongs to its review. Only a proposal stays, because the budget still depends on it.
+  const relevant = leavesReview(effects) ? unsettled.filter(({ proposal }) => proposal) : unsettled
+  const earlier = relevant.flatMap((entry) =>
     !entry.question || leavesOpen || staysOpen(entry.question, entry, effects) ? entry : closeQuestion(entry),
   )
   const all = [...earlier, ...effects.asked]

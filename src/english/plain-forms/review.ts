@@ -48,7 +48,12 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Closes an action',
-    templates: ['(<action>|{number}) is done', 'mark <action> [as] done', 'close <action>'],
+    templates: [
+      '(<action>|{number}) is (done|finished|complete|completed) [now]',
+      'mark <action> [as] done',
+      'close <action>',
+      '[i|we] finished <action>',
+    ],
     examples: ['1 is done'],
     after: WITH_ACTION,
     async read(filled, message, readerContext) {

@@ -102,8 +102,8 @@ export const OVERLAP: Rule = {
   catches: 'flapping from 9:00 to 10:00, 20 minutes down altogether. what does that cost at 99.9?',
   leaves: 'down from 9:00 to 10:00, and 20 minutes later on. what does that cost at 99.9?',
   // The question about a maintenance window has already told the two apart.
-  apply: ({ call, ask }, message) =>
-    ask?.code === 'which-outage' && call.raw.excluded ? undefined : askWhichCounts(call, message),
+  apply: ({ call, ask }, message, { clock }) =>
+    ask?.code === 'which-outage' && call.raw.excluded ? undefined : askWhichCounts(call, message, clock),
 }
 
 /** After a message that may have been a change, every later answer could be wrong. So the next one is confirmed first. */

@@ -38,14 +38,19 @@ export function asksForMore(text: string, { roles }: Pick<OutageReport, 'roles'>
 }
 
 function budgetOf(
-  { outages, doubts, problem, aside }: OutageReport,
+  { outages, doubts, problem, aside, plannedSeconds }: OutageReport,
   target: string,
   window?: string,
 ): Candidate | undefined {
   if (!outages[0] || doubts[0] || problem || outages.some(({ running, written }) => running && written))
     return undefined
   const [planned, counted] = [outages.filter((each) => each.planned), outages.filter((each) => !each.planned)]
-  const raw = defined({ target, window, outages: outagesText(counted), excluded: outagesText(planned) })
+  const raw = defined({
+    target,
+    window,
+    outages: outagesText(counted),
+    excluded: plannedSeconds ? lengthText(plannedSeconds) : outagesText(planned),
+  })
   return { call: budgetCall('left', raw), unread: aside }
 }
 
@@ -59,7 +64,7 @@ export const unplacedIn = (doubts: readonly string[], outages: readonly Outage[]
 const ASKS_LEFT = /\bbudget\b[^.,]*\b(?:left|used|remain\w*)\b|\bwhat'?s left\b/i
 
 /** So long a length is rather a window than an outage. */
-const isWindow = ({ kind, value }: ScannedValue): boolean => kind === 'length' && value >= 7 * 86_400
+export const isSloWindow = ({ kind, value }: ScannedValue): boolean => kind === 'length' && value >= 7 * 86_400
 
 /** Undefined unless the SLO has a clause of its own, and rules place every other value. */
 export function budgetOfSentence(message: Message, { clock }: ReaderContext): Candidate | undefined {
@@ -71,7 +76,7 @@ export function budgetOfSentence(message: Message, { clock }: ReaderContext): Ca
   if (!target || other || !promise || !/\b(?:sl[oa]|target)\b/i.test(promise.text)) return undefined
   const rest = text.replace(promise.text, '')
   const [window, ...more] = scan(promise.text).filter((each) => each.text !== target.text)
-  if (more[0] || (window && !isWindow(window)) || /calendar/i.test(text) || periodIn(rest)) return undefined
+  if (more[0] || (window && !isSloWindow(window)) || /calendar/i.test(text) || periodIn(rest)) return undefined
   // Whether planned work counts, and what was spent before, is for the learned reader.
   if (/\b(?:counts?|already|before|had .{1,20} left)\b/i.test(rest)) return undefined
   if (clauses.flatMap(({ values }) => values).length < message.values.length) return undefined
@@ -100,7 +105,7 @@ export function budgetOfLine(values: string, clock: Clock): Candidate | undefine
     if (value.kind === 'period' || (value.kind === 'length' && Number.isNaN(value.value))) return true
     const isDoubtful =
       report.outages.length > 0 && (isTimed(value) || isShare(value)) && report.doubts.includes(value.text)
-    return isDoubtful && (isStory || (isWindow(value) && /\d/.test(value.text)))
+    return isDoubtful && (isStory || (isSloWindow(value) && /\d/.test(value.text)))
   }
   const unplaced = report.roles.flatMap(({ value }) => (isUnplaced(value) ? value.text : []))
   const raw = defined({ target, window, outages: outagesText(report.outages) })

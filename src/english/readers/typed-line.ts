@@ -24,7 +24,7 @@ import { isStop, terms, words } from '../../values/scan/words.ts'
 import { missingOf, withoutQuantities } from '../../values/take-values.ts'
 import { blankOut, CLOCK_SPELLINGS } from '../../values/values.ts'
 import { type Answerable, readQuestion, verdictOn } from '../numbers/question.ts'
-import { askAboutMaintenance } from '../rules/maintenance.ts'
+import { askAboutMaintenance, withPlannedPartOff } from '../rules/maintenance.ts'
 import { askWhichReading, comparisonIn, offer, offerLine } from './ask-back.ts'
 import { isBare, toCandidate } from './budget-question.ts'
 import { asksForMore, budgetOfLine } from './outage-budget.ts'
@@ -86,10 +86,14 @@ export function readTyped(text: string, clock: Clock, grammar: Grammar): Candida
     if (!(error instanceof Refusal) || !MISFITS.includes(error.code) || misnames(values, command, named)) throw error
     return withMaintenanceChecked(readRefusedLine(line, error), line)
   }
+  const divided = typed && withPlannedPartOff(typed.call, afterCommand, clock)
+  if (divided) return { call: divided }
   return typed && withMaintenanceChecked(checkAgainstWords(typed, line), line)
 }
 
 function withMaintenanceChecked(read: Candidate, { values, clock }: Line): Candidate {
+  const divided = withPlannedPartOff(read.call, values, clock)
+  if (divided) return { call: divided }
   askAboutMaintenance(read.call, values, clock)
   return read
 }

@@ -11,6 +11,7 @@ import { loadReview, threadReview } from '../../features/review/record/load.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { keywords } from '../../values/review/keywords.ts'
+import { words } from '../../values/scan/words.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
 import { zoneIn } from '../../values/timeline/stamps.ts'
 import { isShare, isTimed, typedTarget } from '../../values/values.ts'
@@ -139,6 +140,9 @@ export const TIMES: Intent = {
       return measureCall(message, readerContext, asked)
     const moment = want === 'when' && (/\b(?:did|was|were) ([^?]+)/i.exec(question)?.[1] ?? question)
     if (!moment) return undefined
+    // "When was that?" names no event, so it asks about the incident itself.
+    if (words(moment).every((word) => ['it', 'that', 'this', 'happen'].includes(word)))
+      return measureCall(message, readerContext, { what: 'when', to: 'start' })
     const zone = zoneNamed(zoneIn(moment) ?? '')
     return measureCall(message, readerContext, { what: 'when', to: moment.replace(/ in \S+(?: time)?$/, ''), zone })
   },

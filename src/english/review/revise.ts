@@ -18,11 +18,15 @@ import {
 } from '../../features/review/record/review.ts'
 import { editValues } from '../../features/slo/calls.ts'
 import type { Incident } from '../../store/slos.ts'
-import { applyChange } from '../../values/outage/change.ts'
+import { applyChange, changeTo } from '../../values/outage/change.ts'
 import { noteStart } from '../../values/outage/clauses.ts'
 import { readOutages } from '../../values/outage/options.ts'
+import { divide, partNamed } from '../../values/outage/partly-planned.ts'
+import { placeValues } from '../../values/outage/place.ts'
+import { plannedIn } from '../../values/outage/planned.ts'
 import { printChange, printOutages } from '../../values/outage/print.ts'
 import { BEGAN, readReport } from '../../values/outage/report.ts'
+import { saysFullyDown, sideOf } from '../../values/outage/share.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { inMinutes } from '../../values/slo-answers.ts'
@@ -111,18 +115,33 @@ function changeIn({ clauses }: Message, { thread, clock }: ReaderContext, propos
   // "It didn't start until 14:05" gives no end, and "no, 10:15" may correct any time.
   const isOpen = BEGAN.test(text) ? change.end && !change.start : change.start && !outages[0] && !IS_ABOUT_IT.test(text)
   const isWhole = !isOpen && !doubts[0] && !(aside[0] && !change.factor) && !outages[1] && !(problem && when === '')
+  const saysHit = saysFullyDown(text) || sideOf('', text) === 'bad'
   const isCorrection =
     corrects ||
     IS_ABOUT_IT.test(text) ||
     (ENDED.test(text) && !change.start) ||
-    (!hasTime(text) && /\d|planned|count/.test(text))
+    (!hasTime(text) && (/\d|planned|count/.test(text) || (change.percent === 100 && saysHit)))
   const isUsable = Object.keys(change).length > 0 && change.factor !== 0 && !(change.planned && change.seconds)
   return isWhole && isCorrection && isUsable ? change : undefined
 }
 
+/** "2 hours of that were planned" leaves the rest of the outage. */
+function unplannedRest({ masked, asks }: Message, outage: Outage, { clock }: ReaderContext): OutageChange | undefined {
+  const [by, other] = placeValues(masked)
+  if (!by || other || asks || hasOtherTopic(masked.replace(CORRECTS, ''))) return undefined
+  const isWindow = by.value.kind === 'range' && outage.from !== undefined && plannedIn(by.phrase) === true
+  const part = isWindow ? 'planned' : partNamed(by)
+  const [rest, more] = (part && divide(outage, { by, part }, clock)?.outages) ?? []
+  if (!rest || more) return undefined
+  // An incident keeps its clock time. Planned work mostly comes first, and the question shows the new start.
+  return rest.from === undefined && outage.from !== undefined
+    ? { startBy: outage.seconds - rest.seconds }
+    : changeTo(rest)
+}
+
 /** When the thread's incidents were, logged or not. */
 async function reviewedTimes(message: Message, readerContext: ReaderContext): Promise<Outage[]> {
-  const review = message.report.outages[0] && (await reviewFor(message, readerContext))
+  const review = message.values[0] && (await reviewFor(message, readerContext))
   return (review?.incidents ?? []).map(({ startsAt, endsAt, clocked }) => ({
     seconds: ((endsAt ?? startsAt) - startsAt) / 1000,
     ...(clocked && endsAt !== null && { from: startsAt }),
@@ -149,8 +168,10 @@ export async function correction(message: Message, readerContext: ReaderContext)
     const moves = incident && message.values.length === 0 && CORRECTS.test(masked) && !message.asks
     return moves ? sloCall('edit', { incident, move: other }) : undefined
   }
-  if (!isPointed && tellsFurther(message, await reviewedTimes(message, readerContext))) return undefined
-  const change = !hasTime(text.slice(noteStart(text))) && changeIn(message, readerContext)
+  const reviewed = isPointed ? [] : await reviewedTimes(message, readerContext)
+  const rest = reviewed[0] && !reviewed[1] ? unplannedRest(message, reviewed[0], readerContext) : undefined
+  if (!isPointed && !rest && tellsFurther(message, reviewed)) return undefined
+  const change = rest ?? (!hasTime(text.slice(noteStart(text))) && changeIn(message, readerContext))
   const which = change && (await whichIncident(message, change, readerContext))
   return change && which ? sloCall('edit', { ...which, ...changeOptions(change, 'when') }) : undefined
 }
@@ -181,10 +202,12 @@ export const AMEND: Intent = {
     const { masked } = message
     const proposed = mayAskToWrite(message) && !ORDERS_LOG.test(masked) && proposedOutages(readerContext)
     const last = proposed && !pointerIn(masked).incident && proposed.at(-1)
-    if (!last || tellsFurther(message, [last])) return undefined
+    if (!last) return undefined
+    const rest = unplannedRest(message, last, readerContext)
+    if (!rest && tellsFurther(message, [last])) return undefined
     const isOver = last.running && !message.asks && ENDED.test(masked) && !NOT_OVER.test(masked)
     const end = message.values.find(({ kind }) => kind === 'time')?.text ?? 'now'
-    const change = isOver ? { end } : changeIn(message, readerContext, last)
+    const change = isOver ? { end } : (rest ?? changeIn(message, readerContext, last))
     if (!change) return undefined
     const outage = applyChange(last, change, readerContext.clock)
     const outages = proposed.with(-1, outage)

@@ -1,6 +1,7 @@
-// Asks what counts if an outage overlaps a maintenance window, because teams differ on that.
+// Takes the planned part off a calculation's outage. Asks what counts if an outage overlaps a maintenance window, because teams differ on that.
 
 import { type Call, withArguments } from '../../declarations/call.ts'
+import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
@@ -12,11 +13,13 @@ import { outagesText } from '../../values/outage/print.ts'
 import { overlapInTime, readReport } from '../../values/outage/report.ts'
 import { parseListedOutages } from '../../values/outages.ts'
 import { words } from '../../values/scan/words.ts'
-import { valuesIn } from '../../values/values.ts'
+import { lengthText } from '../../values/time.ts'
+import { targetsIn, valuesIn } from '../../values/values.ts'
 import type { Rule } from '../intent.ts'
 import { inWords } from '../numbers/paraphrase.ts'
 import { knownIn } from '../numbers/thread.ts'
 import { inDoubt, offer } from '../readers/ask-back.ts'
+import { isSloWindow } from '../readers/outage-budget.ts'
 
 const EXAMPLE = '/budget 99.9 30d 14:00-15:00 excluded=14:30-15:30'
 
@@ -99,12 +102,44 @@ function askInsteadOfReadings(call: Call, message: Message, { clock, thread }: R
   throw offer([choice], EXAMPLE, thread.question && inDoubt(thread.question))
 }
 
+/**
+ * The calculation with only the unplanned part of the text's outage. Undefined unless that was partly planned.
+ * @param earlier the thread's outages, to which the text may add
+ */
+export function withPlannedPartOff(
+  call: Call,
+  text: string,
+  clock: Clock,
+  earlier: readonly Outage[] = [],
+): Call | undefined {
+  if (!['left', 'observed'].includes(call.form)) return undefined
+  const ofSlo = [...targetsIn(text), ...valuesIn(text).filter((each) => each.kind === 'period' || isSloWindow(each))]
+  const { outages, plannedSeconds, doubts, problem } = readReport(text, clock, ofSlo)
+  if (!plannedSeconds || doubts[0] || problem) return undefined
+  return withArguments(call, {
+    outages: outagesText(outagesAfter(text, outages, earlier)),
+    excluded: lengthText(plannedSeconds),
+  })
+}
+
+/** A model may give the whole outage and exclude its planned part. But an excluded length lies beside the outages, and takes nothing off. */
+export function withExcludedChecked(read: Candidate, { text }: Message, { clock }: ReaderContext): Candidate {
+  const { outages = '', excluded } = read.call.raw
+  const call = excluded && !outages.includes(';') && withPlannedPartOff(read.call, text, clock)
+  return call ? { ...read, call } : read
+}
+
 export const DURING_MAINTENANCE: Rule = {
   name: 'an outage overlaps a maintenance window',
   after: ['guess'],
   catches: 'planned maintenance was 02:00-04:00, we were down 03:30-04:30. slo 99.9, how much budget is left?',
   leaves: 'planned maintenance was 02:00-04:00, we were down 04:30-05:30. slo 99.9, how much budget is left?',
   apply({ call, ask }, message, readerContext) {
+    const { question } = readerContext.thread
+    const earlier = question && knownIn(question).outages
+    // Whether it adds to earlier outages is for the weights to say, as long as they're sure.
+    const divided = (ask || !earlier?.[0]) && withPlannedPartOff(call, message.text, readerContext.clock, earlier)
+    if (divided) return { call: divided, isCertain: true }
     if (!PLANNED.test(message.text)) return undefined
     if (!ask) return askAboutMaintenance(call, message.text, readerContext.clock)
     return ask.code === 'which' ? askInsteadOfReadings(call, message, readerContext) : undefined

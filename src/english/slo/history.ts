@@ -6,13 +6,18 @@ import { type Call, type Raw, sloCall } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { type Message, NAME } from '../../declarations/message.ts'
 import { quoted, Refusal } from '../../declarations/refusal.ts'
+import { isStandout } from '../../features/review/history/incidents.ts'
 import { periodBefore } from '../../features/review/history/periods.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { hasMention } from '../../format/mentions.ts'
 import { calendarUnit } from '../../values/calendar-unit.ts'
+import { placeValues } from '../../values/outage/place.ts'
+import { ABSENCE, TROUBLE } from '../../values/outage/roles.ts'
 import { isCommonWord, withoutValues } from '../../values/outage/vocabulary.ts'
 import { periodIn, readPeriod } from '../../values/period.ts'
+import { words } from '../../values/scan/words.ts'
 import { spanIn } from '../../values/span.ts'
+import { lengthText } from '../../values/time.ts'
 import { blankOut, valuesIn } from '../../values/values.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
@@ -147,8 +152,8 @@ function refuseCountByLead(rest: string, call: Call): void {
 
 /** Throws a Refusal that names what's left of the question. */
 function refuseLeftOver(rest: string, call: Call): void {
-  const numbers = valuesIn(rest.replace(/\d+(?:st|nd|rd|th)\b|#\d+/g, '')).flatMap(({ text }) =>
-    /\d|day/.test(text) ? text : [],
+  const numbers = valuesIn(rest.replace(/\d+(?:st|nd|rd|th)\b|#\d+/g, '')).flatMap(({ text, kind }) =>
+    kind === 'length' || /\d|day/.test(text) ? text : [],
   )
   const words = (SUBJECT.exec(withoutValues(rest))?.[0] ?? '').match(/\p{L}[\p{L}\d'-]*/gu) ?? []
   const isKnown = (word: string): boolean =>
@@ -184,6 +189,9 @@ export async function incidentsCall(
   const basePeriod = periods.find((each) => each !== other)?.period
   // In "for sev 2", the word after "for" only looks like a service.
   const isSeverityWord = known.name !== undefined && names.length === 0 && raw.severity?.startsWith(known.name)
+  const standout = words(rest)
+    .map((word) => (word === 'biggest' ? 'worst' : word))
+    .find(isStandout)
   const call = sloCall('incidents', {
     ...known,
     ...(isSeverityWord && { name: undefined }),
@@ -191,6 +199,7 @@ export async function incidentsCall(
     ...(basePeriod && !known.period && { period: basePeriod }),
     ...(other && { period: await comparedPeriod(basePeriod, other.period, readerContext) }),
     ...(compare && { compare, ...(/mttr|repair|recover/i.test(rest) && { figure: 'repair' }) }),
+    ...(standout && { figure: standout }),
     ...raw,
     ...(raw.about && { about: raw.about.replace(NAME, names.at(-1) ?? '') }),
   })
@@ -205,6 +214,36 @@ export async function incidentsCall(
   return call
 }
 
+export const WHILE_AWAY: Intent = {
+  name: 'the incidents during time off',
+  stage: 'label',
+  catches: '/slo set api 99.9 || I was away for 2 days, any downtime?',
+  leaves: '/slo set api 99.9 || I was away for 2 days, what is a quorum?',
+  propose(message) {
+    const { asks, values, names, text } = message
+    const [length, other] = values
+    if (!asks || length?.kind !== 'length' || other || placeValues(text)[0]?.rule !== ABSENCE) return undefined
+    const isOfIncidents =
+      TROUBLE.test(text) || words(text).some((word) => ['miss', 'break', 'happen', 'happened'].includes(word))
+    const period = lengthText(Math.ceil(length.value / 3600) * 3600)
+    return isOfIncidents ? { call: sloCall('incidents', { name: names[0], period }), isCertain: true } : undefined
+  },
+}
+
+/** "How many outages lasted over an hour?" picks incidents by a number, and reports none. */
+function picksByNumber(question: string): boolean {
+  const said = words(question)
+  const isWhich =
+    ['which', 'any', 'list'].includes(said[0] ?? '') &&
+    OF_MANY.test(question) &&
+    ['over', 'than'].some((word) => said.includes(word))
+  return (
+    (isWhich || BY_NUMBER.test(question)) &&
+    /\b(?:incidents|outages|down)\b/i.test(question) &&
+    valuesIn(question).length > 0
+  )
+}
+
 export const ACROSS: Intent = {
   name: 'a question across incidents',
   stage: 'label',
@@ -213,7 +252,8 @@ export const ACROSS: Intent = {
   async propose(message, readerContext) {
     const { masked: text, asks } = message
     const { slos, thread, context } = readerContext
-    if (slos.length === 0 || text.length > LONGEST_SENTENCE || text.includes('\n')) return undefined
+    if (text.length > LONGEST_SENTENCE || text.includes('\n')) return undefined
+    if (slos.length === 0 && (thread.question || !picksByNumber(text))) return undefined
     // One incident has no mean.
     if (thread.subject?.incidents.length === 1 && MEAN.test(text))
       return { call: await incidentsCall(message, readerContext, { figure: 'repair' }), isCertain: true }
@@ -223,7 +263,7 @@ export const ACROSS: Intent = {
     const { raw, rest } = splitQualifiers(undated)
     const isFollowUp = GOES_ON.test(text) && !OF_MANY.test(text.replace(new RegExp(LEVEL, 'i'), ''))
     const before = thread.about?.form === 'incidents' ? thread.about.raw : undefined
-    const isByNumber = BY_NUMBER.test(rest) && /\b(?:incidents|outages|down)\b/i.test(rest) && valuesIn(rest).length > 0
+    const isByNumber = picksByNumber(rest)
     const isAcross =
       OF_MANY.test(text) ||
       isByNumber ||

@@ -1,25 +1,89 @@
-// Reads "the second one" and "it" after a list of incidents or SLOs.
+// Reads "the second one" and "it" after a search, or a list of incidents, actions or SLOs.
 
 import { sloCall, withArguments } from '../../declarations/call.ts'
-import type { Thread } from '../../declarations/thread.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
+import type { ListedItem, Subject, Thread } from '../../declarations/thread.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { type Pointer, pointerIn } from '../../values/pointer.ts'
 import { words } from '../../values/scan/words.ts'
 import { analyse } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
+import { readPlainForm } from '../plain-forms/form.ts'
+import { REVIEW_FORMS } from '../plain-forms/review.ts'
 import { strangeIn } from '../review/asked.ts'
 import { OF_THE_BUDGET, TIMES } from '../review/numbers.ts'
 import { SHOW } from '../review/show.ts'
 import { wantOf } from '../review/wants.ts'
 
-/** The item that a message points at. "It" is the last incident, unless the thread has an outage of its own. */
-function itemMeant({ ordinal, incident, rest }: Pointer, { listed = [], subject, answered }: Thread) {
-  const isFresh = answered === 'incident-list' || answered === 'slos'
+const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
+
+/** A list may be longer than the three outages that a pointer counts to. */
+function listPointerIn(text: string): Pointer {
+  const ordinal = ORDINALS.findIndex((word) => text.includes(`${word} one`))
+  return ordinal < 0
+    ? pointerIn(text)
+    : { ...pointerIn(text.replace(`${ORDINALS[ordinal]} one`, 'first one')), ordinal }
+}
+
+/** The thread's own outage has just been compared with an earlier one, and is still the topic. */
+const isComparing = ({ subject, answered }: Thread): boolean => hasOutage(subject) && answered === 'similar-incidents'
+
+/** The item that a message points at. "It" is the incident that was just found, or else the last one of the list. */
+function itemMeant({ ordinal, incident, rest }: Pointer, message: Message, thread: Thread): ListedItem | undefined {
+  const { listed = [], shown, subject, answered } = thread
+  const isFresh = answered === 'incident-list' || answered === 'slos' || (shown !== undefined && !isComparing(thread))
   // Once an item is under review, people may still go on to another.
   const isOnItem = subject?.told.length === 0 && listed.some((item) => item.incident === subject.incidents.join())
   if (ordinal !== undefined) return isFresh || isOnItem ? listed[ordinal] : undefined
-  const isLast = incident === 'last' || (!hasOutage(subject) && !incident && words(rest).includes('it'))
-  return isFresh && isLast ? listed.findLast((item) => item.incident) : undefined
+  const last = isFresh || isOnItem ? listed.findLast((item) => item.incident) : undefined
+  // After a search, "our last outage" isn't its last result.
+  if (incident)
+    return incident === 'last' && (answered === 'incident-list' || message.text.includes('last one')) ? last : undefined
+  const said = words(rest)
+  const want = wantOf(message)
+  if (isComparing(thread))
+    return (want === 'notes' && said.includes('it')) || rest.includes('that one') ? shown : undefined
+  const pointsBack =
+    said.includes('it') || said.includes('that') || want === 'cause' || want === 'notes' || asksForDetails(rest)
+  return pointsBack && !said.includes('this') ? (shown ?? (hasOutage(subject) ? undefined : last)) : undefined
+}
+
+const ASKING = ['tell', 'show', 'give', 'me', 'us', 'the', 'about', 'on', 'of', 'it', 'that', 'one', 'please']
+
+/** "Tell me more", "details on it" */
+function asksForDetails(text: string): boolean {
+  const others = words(text).filter((word) => !ASKING.includes(word))
+  return others.length > 0 && others.every((word) => ['more', 'details', 'open'].includes(word))
+}
+
+export const LISTED_ACTION: Intent = {
+  name: 'an action of the last list',
+  stage: 'label',
+  catches: '/slo set api 99.9 || /slo log 5m || action: add fencing || ^/slo actions || the first one is done',
+  leaves: '/slo set api 99.9 || /slo log 5m || action: add fencing || ^/slo actions || the first one is hard',
+  async propose(message, readerContext) {
+    const { listed = [] } = readerContext.thread
+    if (!listed.some(({ line }) => line)) return undefined
+    const { ordinal, incident, rest } = listPointerIn(message.unquotedText)
+    const item = listed.at(ordinal ?? (incident === 'last' ? -1 : listed.length))
+    if (!item?.line) return undefined
+    const subject = item.incident ? { incidents: [Number(item.incident)], told: [] } : readerContext.thread.subject
+    const onItem = about(subject, readerContext)
+    const named = analyse(rest.replace('the it', 'it').replace(/\bit\b/, item.line), onItem)
+    const { call } = (await readPlainForm(REVIEW_FORMS, named, onItem)) ?? {}
+    if (call?.form === 'line') return { call: withArguments(call, item) }
+    const said = words(rest)
+    const asksOfAction =
+      asksForDetails(rest) || (message.asks && ['who', 'whose', 'due', 'done'].some((word) => said.includes(word)))
+    return asksOfAction ? { call: sloCall('review', { part: 'actions', incident: item.incident }) } : undefined
+  },
+}
+
+/** The reader's context as if the thread were about this subject. */
+function about(subject: Subject | undefined, readerContext: ReaderContext): ReaderContext {
+  const thread = { ...readerContext.thread, subject }
+  return { ...readerContext, thread, context: { ...readerContext.context, thread } }
 }
 
 export const LISTED: Intent = {
@@ -29,11 +93,11 @@ export const LISTED: Intent = {
     '/slo set api 99.9 || /slo log 5m yesterday || /slo log 9m || ^/slo incidents || what did the second one cost?',
   leaves: '/slo set api 99.9 || /slo log 5m yesterday || /slo log 9m || ^/slo incidents || remove the second one',
   async propose(message, readerContext) {
-    const { thread, context } = readerContext
+    const { thread } = readerContext
     if (!thread.listed || message.names[0]) return undefined
-    const pointer = pointerIn(message.unquotedText)
-    const [{ ordinal, rest }, item] = [pointer, itemMeant(pointer, thread)]
-    const asked = item && analyse(rest, readerContext)
+    const pointer = listPointerIn(message.unquotedText)
+    const [{ ordinal, rest }, item] = [pointer, itemMeant(pointer, message, thread)]
+    const asked = item?.name && analyse(rest.replace('that one', 'it'), readerContext)
     if (!asked || asked.values[0]) return undefined
     const { name, incident } = item
     // Nothing but the pointer asks to see the item.
@@ -42,14 +106,17 @@ export const LISTED: Intent = {
       return isBare && asked.mood !== 'order'
         ? { call: sloCall('show', { name, period: thread.about?.raw.period }) }
         : undefined
-    const inReview = { ...thread, subject: { slo: name, incidents: [Number(incident)], told: [] } }
-    const onItem = { ...readerContext, thread: inReview, context: { ...context, thread: inReview } }
+    const onItem = about({ slo: name, incidents: [Number(incident)], told: [] }, readerContext)
+    // A thread without an outage takes the item as its own. Any other has to remember it for the next "it".
+    const next = { shown: hasOutage(thread.subject) && !isComparing(thread) ? item : undefined }
+    if (asksForDetails(rest))
+      return { call: sloCall('review', { name, incident, part: isComparing(thread) ? 'summary' : undefined }), next }
     for (const { propose } of [TIMES, OF_THE_BUDGET, SHOW]) {
       const { call } = (await propose(asked, onItem)) ?? {}
       if (call && call.form !== 'remark')
-        return { call: withArguments(call, item), carried: [`#${incident} on ${name}`] }
+        return { call: withArguments(call, item), isCertain: true, carried: [`#${incident} on ${name}`], next }
     }
     const asksToSee = asked.mood !== 'order' || ['show', 'tell'].includes(words(rest)[0] ?? '')
-    return isBare && asksToSee ? { call: sloCall('review', item) } : undefined
+    return isBare && asksToSee ? { call: sloCall('review', { name, incident }) } : undefined
   },
 }

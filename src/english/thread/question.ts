@@ -36,10 +36,15 @@ export const SUPPOSES_ANEW =
 /** With one of these, a question stays with what was last supposed. */
 const GOES_ON = ['then', 'case', 'that']
 
-const leavesScenario = ({ text, values, mood, targets }: Message): boolean =>
+/** Without a "would", a question with one of these is about what really happened. */
+const OF_FACTS = ['left', 'remaining', 'did', 'used', 'cost', 'are']
+
+const leavesScenario = ({ text, values, mood, targets, asks }: Message): boolean =>
   mood === 'hypothetical'
     ? SUPPOSES_ANEW.test(text) && targets.length === 0
-    : values.length === 0 && (REAL_STATE.test(text) || (ASKS_DEPLOY.test(text) && !saysAny(text, GOES_ON)))
+    : values.length === 0 &&
+      (REAL_STATE.test(text) ||
+        ((ASKS_DEPLOY.test(text) || (asks && saysAny(text, OF_FACTS))) && !saysAny(text, GOES_ON)))
 
 const saysAny = (text: string, list: readonly string[]): boolean => words(text).some((word) => list.includes(word))
 

@@ -4,10 +4,11 @@ import { type Call, defined, type Raw, sloCall } from '../../declarations/call.t
 import type { OutageReport } from '../../declarations/message.ts'
 import type { Outage, OutageChange } from '../../declarations/outage.ts'
 import { omitUndefined } from '../../declarations/question.ts'
-import { confirmation } from '../../declarations/refusal.ts'
+import { confirmation, Refusal } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { printChange, printImpact, printOutages, printWhen } from '../../values/outage/print.ts'
 import { badWhen, doubtText } from '../../values/outage/report.ts'
+import { aroundWindow } from '../../values/outage/within.ts'
 import { incidentText } from './incident.ts'
 import { incidentsOfOutages } from './incident-time.ts'
 
@@ -41,6 +42,12 @@ export function logCall(name: string | undefined, report: Omit<OutageReport, 'ro
   if (doubts.length === 0 && !isDayOpen) return call
   const lead = doubts.length > 0 ? doubtText(doubts) : "I can't tell the day of each outage."
   if (!first) throw badWhen(`${lead} When was it, and how long?`).offering([], { call })
+  const choices = aroundWindow(outages, clock).map(({ label, outages: counted }) => ({
+    label,
+    call: onlyOnce(sloCall('log', { name, note, when: printOutages(counted) })),
+  }))
+  if (choices[0])
+    throw new Refusal('which-outage', `${lead} What should I log?`, '/slo log checkout 14:02-14:49').offering(choices)
   throw confirmation(`${lead} Should I log this: ${outagesInWords(outages, clock)}?`, onlyOnce(call))
 }
 

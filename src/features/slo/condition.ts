@@ -28,16 +28,15 @@ export function conditionText(proposed: readonly Incident[], clock: Clock, { uns
       // Leave out the day if the outage is only imagined, or if it's longer than a day.
       const isUndated = !each.clocked && (imagined || incidentLength(each, 0) > DAY_MS)
       const when = isUndated || each.endsAt === null ? '' : ` ${prepositionFor(each.startsAt, clock)}${start}`
-      return [length + when, ...details].join(', ')
+      return `${length}${when.replace(/ (?=\d\d:)/, ' at ')}${details[0] ? ` (${details.join(', ')})` : ''}`
     }),
   )
   const isInstead = proposed.some((each) => each.proposed?.instead[0])
   if (proposed.every(({ endsAt }) => endsAt === null)) return `it's been ${listed}`
   const outages = proposed[1] ? 'outages' : 'outage'
   if (unsure) return `you mean ${proposed[1] ? '' : 'an '}${outages} of ${listed}${isInstead ? ' instead' : ''}`
-  return isInstead
-    ? `the correction holds (${listed})`
-    : `the ${outages} of ${listed} ${proposed[1] ? 'count' : 'counts'}`
+  const corrected = proposed[0]?.number && !proposed[1] ? `#${proposed[0].number}` : 'it'
+  return isInstead ? `${corrected} really was ${listed}` : `you count the ${outages} of ${listed}`
 }
 
 /** The call that puts `outages` in place of a review's unlogged ones, unless those change before it's made. */

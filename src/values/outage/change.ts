@@ -5,7 +5,7 @@ import { omitUndefined } from '../../declarations/question.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { readDay } from '../day.ts'
 import { exact } from '../scan/numbers.ts'
-import { DAY_MS, dateTimeText, isAbsolute, lengthText, localOf, readRange, readTime } from '../time.ts'
+import { DAY_MS, dateTimeText, isAbsolute, lengthText, localOf, rangeText, readRange, readTime } from '../time.ts'
 import { valuesIn } from '../values.ts'
 
 /** The same outage so many times over. */
@@ -24,6 +24,12 @@ export const withDuration = ({ running, written, from, ...outage }: Outage, seco
     { ...outage, seconds: exact(seconds), ...(from !== undefined && seconds < 1e9 && { from }) },
     written !== undefined,
   )
+
+/** The change that gives another outage the times and the share of this one. */
+export const changeTo = ({ from, seconds, day, percent, of, planned }: Outage): OutageChange => ({
+  ...omitUndefined({ percent, of, planned }),
+  ...(from === undefined ? omitUndefined({ seconds, day }) : { start: rangeText({ from, to: from + 1000 * seconds }) }),
+})
 
 /** Throws a Refusal for a time that can't be read. The length of the result may be zero or less. */
 export function applyChange(outage: Outage, change: OutageChange, clock: Clock): Outage {

@@ -23,6 +23,7 @@ export function noteOf(written: string, text: string, used: readonly Placement[]
       const isAfter = isTyped || from > (used[0]?.value.from ?? 0)
       return isAfter && isSaid(phrase.replace(AFTER_VALUE, '')) ? written.slice(from, to) : ''
     }
+    if (last.role === 'deducted') return ''
     const head = text.slice(from, usedInRange[0]?.value.from)
     const direction = last.role === 'difference' ? DIRECTION.exec(text.slice(last.value.to, to))?.[0] : undefined
     const end = last.value.to + (direction?.length ?? 0)
@@ -30,9 +31,7 @@ export function noteOf(written: string, text: string, used: readonly Placement[]
     const tail = text.slice(start, to)
     // "30% of logins failed" is all one value.
     const isOfValue =
-      last.role === 'spared' ||
-      last.role === 'deducted' ||
-      (last.role === 'hit' && (!isTyped || (at > 0 && foreignWords(tail).length === 0)))
+      last.role === 'spared' || (last.role === 'hit' && (!isTyped || (at > 0 && foreignWords(tail).length === 0)))
     return `${isTyped && last.role !== 'spared' && foreignWords(head).length > 0 ? head : ''}${!isOfValue && isSaid(tail) ? ` ${written.slice(start, to)}` : ''}`
   })
   return parts

@@ -3,9 +3,11 @@
 import type { ScannedValue, TextRange } from '../../declarations/values.ts'
 import { minutesOf } from '../clock-time.ts'
 import { keywords } from '../review/keywords.ts'
+import { words } from '../scan/words.ts'
 import { isTimed, valuesIn } from '../values.ts'
 import { textBetween } from './build.ts'
 import { phrasesIn } from './clauses.ts'
+import { PLANNED } from './planned.ts'
 import { type Beside, type OutageRole, ROLE_RULES } from './roles.ts'
 import { isPlainReport } from './vocabulary.ts'
 
@@ -15,18 +17,34 @@ export interface Placement extends Beside {
   readonly rule: string
 }
 
+/** In seconds. Zero for a length with several units. */
+function unitOf({ text, value }: ScannedValue): number {
+  if (/^[\d.]+\D+$/.test(text)) return value / Number.parseFloat(text)
+  const [, unit, more] = text.split(' ')
+  return unit === 'hours' && !more ? 3600 : 0
+}
+
 /** "5, 7 and 12 minutes" and "60 minutes, 20 of them planned" name their unit once. */
 function withUnit(value: ScannedValue, lengths: readonly ScannedValue[], text: string): ScannedValue {
   if (value.kind !== 'number' || lengths.length === 0) return value
   const next = lengths.find(({ from }) => from > value.from)
   const around = `${text.slice(0, value.from)}#${text.slice(value.to)}`
-  const isListed = next && /^(?:, \d+)*,? (?:and|\+) $/.test(textBetween(text, value, next))
+  const gap = next ? textBetween(text, value, next) : ''
+  const isListed = /^(?:, \d+)*,? (?:and|\+) $/.test(gap) || (gap === ' of the ' && PLANNED.test(text))
   const goesOn = /# of (?:them|those|which)\b|\b(?:of which|another|plus) #(?:\W*$|,| (?:were|on|at|planned)\b)/i.test(
     around,
   )
-  const beside = isListed ? next : goesOn ? lengths.findLast(({ to }) => to < value.from) : undefined
-  const unit = beside && /^[\d.]+\D+$/.test(beside.text) ? beside.value / Number.parseFloat(beside.text) : 0
-  return unit === 60 || (isListed && unit > 0) ? { ...value, kind: 'length', value: value.value * unit } : value
+  // Planned work is told in the unit of its outage: "planned for 30 minutes but took 50".
+  const [word = ''] = words(text.slice(value.to).split(/[,;.?]/, 1)[0] ?? '').filter(
+    (each) => !['was', 'were'].includes(each),
+  )
+  const endsOverrun = word === '' && around.includes('took #')
+  const isOfPlan = PLANNED.test(text) && (goesOn || endsOverrun || ['planned', 'unplanned'].includes(word))
+  const beside = isListed ? next : goesOn || isOfPlan ? lengths.findLast(({ to }) => to < value.from) : undefined
+  const unit = beside ? unitOf(beside) : 0
+  return unit === 60 || ((isListed || isOfPlan) && unit > 0)
+    ? { ...value, kind: 'length', value: value.value * unit }
+    : value
 }
 
 const RECOVERS = /\b(?:recover\w+|(?<!roll\w* (?:it )?)back|fixed|resolved|restored|mitigated|over|ended|up again)\b/i

@@ -32,6 +32,15 @@ export const withAnsweredPlanned = (text: string, taken: readonly TextRange[]): 
     return OF_OUTAGE.test(withoutValues(before)) ? 'unplanned'.padStart(words.length) : words
   })
 
+/** The scanner takes no "one" for a number, but in "3 hours, one of them planned" it is. The text keeps its length. */
+export const withPlannedHour = (text: string): string =>
+  PLANNED.test(text)
+    ? ['hours, one of', 'hours of which one w', 'hours, of which one w'].reduce(
+        (each, said) => each.replace(said, said.replace('one', ' 1h')),
+        text,
+      )
+    : text
+
 /** In "postmortem scheduled" and "maintenance script crashed" the word belongs to something else. */
 export function plannedIn(phrase: string): boolean | 'doubt' | undefined {
   if (!/plan|schedul|maint|count|exclude/i.test(phrase)) return undefined
@@ -43,7 +52,7 @@ export function plannedIn(phrase: string): boolean | 'doubt' | undefined {
   if (word === undefined) return undefined
   const [before = '', after = ''] = withoutValues(phrase).split(word)
   if (!/planned/i.test(word) && foreignWords(after.trim().split(' ')[0] ?? '').length > 0) return undefined
-  if (OF_OUTAGE.test(before)) return NOT_QUITE.test(after) ? 'doubt' : true
+  if (OF_OUTAGE.test(before)) return NOT_QUITE.test(after) || before.includes('one of') ? 'doubt' : true
   return /maintenance|(?:planned|scheduled) (?:work|downtime|window)/i.test(phrase) && !/\bno\b/i.test(before)
     ? 'doubt'
     : undefined

@@ -10,15 +10,17 @@ import { listText } from '../../format/text.ts'
 import { exact } from '../scan/numbers.ts'
 import { matchesOf } from '../scan/patterns.ts'
 import { DAY_MS } from '../time.ts'
-import { blankOut, hasTime, valuesIn, withoutDenied } from '../values.ts'
+import { blankOut, hasTime, isTimed, valuesIn, withoutDenied } from '../values.ts'
 import { isDayOfAny, isEnd, JOINS, type PlacedOutage, type Share, textBetween } from './build.ts'
-import { withDuration } from './change.ts'
+import { changeTo } from './change.ts'
 import { noteStart, phrasesIn } from './clauses.ts'
 import { noteOf, valuesInNote } from './note.ts'
+import { divide, findDivision, withDivision } from './partly-planned.ts'
 import { type Placement, placeValues } from './place.ts'
-import { PLANNED, plannedIn, withAnsweredPlanned } from './planned.ts'
+import { PLANNED, plannedIn, withAnsweredPlanned, withPlannedHour } from './planned.ts'
+import { printWhen } from './print.ts'
 import type { OutageRole } from './roles.ts'
-import { badShare, EVERYBODY } from './share.ts'
+import { badShare, EVERYBODY, saysFullyDown } from './share.ts'
 import { readTimes } from './times.ts'
 import { minutesBesideHour, unclearPlace, unreadWords } from './unclear-word.ts'
 
@@ -101,6 +103,20 @@ function problemOf(
   return undefined
 }
 
+/** A reading without one of its times would count planned work, or excuse an outage. So none is offered. */
+const askForUnplanned = (dropped: readonly string[]): Refusal | undefined =>
+  dropped[0] ? badWhen(`${doubtText(dropped)} How long was it down outside the planned work?`) : undefined
+
+/** The times as they were written would include the planned part. */
+const ofUnplannedPart = (outages: readonly Outage[], plannedSeconds: number) => ({
+  plannedSeconds,
+  change: changeTo(outages[0] as Outage),
+  when: outages.map(printWhen).join(';'),
+})
+
+/** Beside a time, "fully down" may only be about one phase. */
+const hitsAll = (text: string): boolean => EVERYBODY.test(text) || (saysFullyDown(text) && !hasTime(text))
+
 /**
  * Never throws: what can't be read is the report's `problem`, or among its `doubts`.
  * @param taken places that are known to be something else, such as names and targets
@@ -114,11 +130,13 @@ export function readReport(
 ): OutageReport {
   if (valuesIn(written).length > 2 * MOST_OUTAGES)
     return { ...NOTHING, problem: badWhen(`I can only read ${MOST_OUTAGES} outages at once.`) }
-  const spelled = withAnsweredPlanned(written, taken)
+  const spelled = withAnsweredPlanned(withPlannedHour(written), taken)
   const colon = noteStart(spelled)
   const head = blankOut(spelled, taken).slice(0, colon)
   const text = isTyped ? head : withoutDenied(head)
-  const all = placeValues(text, isTyped)
+  const found = placeValues(text, isTyped)
+  const division = findDivision(found, text)
+  const all = withDivision(found, division)
   const playing = (...roles: readonly OutageRole[]): Placement[] => all.filter(({ role }) => roles.includes(role))
   const valuesOf = (role: OutageRole): ScannedValue[] => playing(role).map(({ value }) => value)
   const textOf = ({ from, to }: TextRange): string => written.slice(from, to).trim()
@@ -126,10 +144,12 @@ export function readReport(
   const roles = all.filter(({ value: { kind, value } }) => kind !== 'length' || value * 1000 <= 366 * DAY_MS)
   const line = { text, roles, shares, use: 'report' } as const
   const { placed, loose, times, isRunning } = readTimes(line, clock, written.slice(0, colon))
-  const phrases = readPhrases(text, placed, valuesOf('deducted'), isTyped)
-  const { outages, unused } = applyAdjustments(phrases.outages, playing('deducted', 'repeats'), text)
+  const divided = division && placed[0] && !placed[1] ? divide(placed[0].outage, division, clock) : undefined
+  const phrases = readPhrases(text, placed, divided !== undefined, isTyped)
+  const { outages, unused } = applyRepeats(divided?.outages ?? phrases.outages, playing('repeats'), text)
+  const unplaced = [...valuesOf('doubt'), ...(divided ? [] : valuesOf('deducted'))]
   const doubts: TextRange[] = [
-    ...valuesOf('doubt'),
+    ...unplaced,
     ...loose.slice(placed.length > 0 ? 0 : 1),
     ...unclear(placed, all, text, clock),
     // A typed line asks about a place in its own way.
@@ -149,18 +169,22 @@ export function readReport(
         : [],
     )
     .join(' ')
-  const problem = problemOf(placed, all, when, isTyped)
+  const isUndivided = !divided && (division !== undefined || phrases.planned === true)
+  const unended = isRunning || !placed[1] ? [] : placed.filter(({ outage }) => outage.running)
+  const dropped = isUndivided ? [...unplaced.filter(isTimed), ...unended].map(textOf) : []
+  const problem = problemOf(placed, all, when, isTyped) ?? askForUnplanned(dropped)
   const inWords = omitUndefined({
     planned: phrases.planned,
     factor: factorIn(text),
-    percent: !isTyped && EVERYBODY.test(text) ? 100 : undefined,
+    percent: !isTyped && hitsAll(text) ? 100 : undefined,
   })
   const used = all.filter(({ role }) => role !== 'aside' && role !== 'doubt')
   const note = noteOf(written, text, used, isTyped)
-  if (!isRunning && placed.length > 1) doubts.push(...placed.filter(({ outage }) => outage.running))
+  doubts.push(...unended)
+  const change = all.reduce<OutageChange>((sum, each) => Object.assign(sum, changeBy(each, text, sum)), inWords)
   return {
     outages: outages.filter(({ running }) => isRunning || !running),
-    change: all.reduce<OutageChange>((change, each) => Object.assign(change, changeBy(each, text, change)), inWords),
+    change,
     // A question at the end, such as "would you?", says nothing of the outage.
     note: [isTyped ? note : note.replace(/(?:^|[,.] )[^,.]*\?$/, ''), written.slice(colon + 1).trim()]
       .filter(Boolean)
@@ -169,15 +193,16 @@ export function readReport(
     aside: valuesOf('aside').map(textOf),
     doubts: [...new Set([...doubts.map(textOf), ...valuesInNote(written.slice(colon + 1))])],
     when,
+    ...(divided && !problem && ofUnplannedPart(outages, divided.plannedSeconds)),
     ...(problem && { problem }),
   }
 }
 
 /**
  * Marks the outages that a phrase calls planned. It's a doubt if an outage recurs ("every night"), or if it's unclear which was planned.
- * @param deducted lengths to take off. "Planned" in their phrase is about them, and not about the outage.
+ * @param isDivided "planned" is about a part that has been taken off
  */
-function readPhrases(text: string, placed: readonly PlacedOutage[], deducted: readonly TextRange[], isTyped: boolean) {
+function readPhrases(text: string, placed: readonly PlacedOutage[], isDivided: boolean, isTyped: boolean) {
   const doubts: TextRange[] = []
   let planned: boolean | undefined
   let outages = placed.map(({ outage }) => outage)
@@ -186,7 +211,7 @@ function readPhrases(text: string, placed: readonly PlacedOutage[], deducted: re
     const words = text.slice(phrase.from, phrase.to)
     const hasOutage = placed.some(isInPhrase)
     if (!isTyped && hasOutage && RECURS.test(words)) doubts.push(phrase)
-    const saysPlanned = deducted.some(isInPhrase) ? undefined : plannedIn(words)
+    const saysPlanned = isDivided ? undefined : plannedIn(words)
     if (saysPlanned === undefined) continue
     if (saysPlanned === 'doubt' || (saysPlanned && placed.length > 1 && !hasOutage))
       doubts.push({ ...phrase, from: phrase.from + Math.max(0, words.search(PLANNED)) })
@@ -197,23 +222,16 @@ function readPhrases(text: string, placed: readonly PlacedOutage[], deducted: re
   return { outages, planned, doubts }
 }
 
-/** Takes off lengths that don't count, and repeats an outage that happened several times. `unused` are the values that don't fit. */
-function applyAdjustments(given: readonly Outage[], adjustments: readonly Placement[], text: string) {
+/** Repeats an outage that happened several times. `unused` are the values that don't fit. */
+function applyRepeats(given: readonly Outage[], counts: readonly Placement[], text: string) {
   let outages = given
   const unused: TextRange[] = []
-  for (const each of adjustments) {
-    const adjusted = each.role === 'deducted' ? deduct(outages, each.value.value) : repeat(outages, each, text)
+  for (const each of counts) {
+    const adjusted = repeat(outages, each, text)
     if (adjusted) outages = adjusted
     else unused.push(each.value)
   }
   return { outages, unused }
-}
-
-/** Undefined unless there's one outage, and it's longer. It loses its clock time, since the text doesn't say which part is taken off. */
-function deduct([only, other]: readonly Outage[], seconds: number): readonly Outage[] | undefined {
-  if (!only || other || seconds >= only.seconds) return undefined
-  const { from, ...unclocked } = only
-  return [withDuration(unclocked, only.seconds - seconds)]
 }
 
 /** Undefined unless the count agrees with the outages, or clearly multiplies a single length. */

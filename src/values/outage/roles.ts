@@ -2,6 +2,7 @@
 // guess, and a typed line keeps its meaning from one release to the next. A value that no rule places is a doubt, and is asked about.
 
 import type { ScannedKind, ScannedValue } from '../../declarations/values.ts'
+import { words } from '../scan/words.ts'
 import { hasTime, isShare } from '../values.ts'
 import { CAUSE } from './clauses.ts'
 import { PLANNED } from './planned.ts'
@@ -15,7 +16,7 @@ export type OutageRole =
   /** The share that was hit, and the share that wasn't. */
   | 'hit'
   | 'spared'
-  /** Planned work inside the outage. */
+  /** It says which part was planned. `partly-planned.ts` gives this role. */
   | 'deducted'
   | 'repeats'
   /** "5 minutes longer" */
@@ -72,7 +73,7 @@ export const RESPONSE =
 export const METRIC = /\b(?:cpu|disk|mem(?:ory)?|heap|ram|utili[sz]\w+|usage|hit rate|pool|quota|load|latency)\b/i
 /** With these, a share may as well be what still worked. */
 const TWO_SIDED =
-  /\b(?:not?|never|except|but|up|back|left|remain\w*|still|could|able|serv\w+ing|served|online|availab\w+|uptime|sli|reachable|alive|running|normal|stable|green|recovered|restored|succe\w+|ok|okay|fine|good|healthy|work\w*|budget|more|(?:dropped|fell|down|dipped) (?:to|by))\b|n't\b/i
+  /\b(?:not?|never|except|but|up|back|left|remain\w*|still|could|able|serv\w+ing|served|online|availab\w+|uptime|sli|reachable|alive|running|normal|stable|green|recovered|restored|succe\w+|ok|okay|fine|good|healthy|work\w*|budget|more(?! like)|(?:dropped|fell|down|dipped) (?:to|by))\b|n't\b/i
 
 const TAKES_OFF: ReadonlySet<string> = new Set(['minus', 'less', 'except', 'excluding', 'without'])
 /** Whether the words between two lengths take the second off the first. */
@@ -81,6 +82,11 @@ export const takesOff = (gap: string): boolean => TAKES_OFF.has(gap.trim().toLow
 const nextWord = (after: string): string => /^\s*\S*/.exec(after)?.[0] ?? ''
 const isSaidOfOutage = ({ before, after }: Beside): boolean =>
   (isPlainReport(before) && isPlainReport(nextWord(after))) || TROUBLE.test(before.split(' ').slice(-4).join(' '))
+
+export const ABSENCE = "somebody's time off"
+const ON_LEAVE = ['vacation', 'holiday', 'leave', 'pto', 'ooo', 'sick', 'asleep', 'afk']
+/** These may be said of a service too. */
+const GONE = ['out', 'off', 'offline', 'gone', 'unavailable']
 
 /** The first rule that holds gives the role. */
 export const ROLE_RULES: readonly RoleRule[] = [
@@ -96,6 +102,23 @@ export const ROLE_RULES: readonly RoleRule[] = [
         METRIC.test(before + nextWord(after)) &&
         !/^ (?:of|errors)\b/i.test(after) &&
         !TROUBLE.test(before.slice(before.search(METRIC)))),
+  },
+  {
+    name: ABSENCE,
+    kinds: ['length'],
+    role: 'aside',
+    catches: 'I was away for 2 days',
+    leaves: 'it was out for 2 days',
+    holds({ before, typed }) {
+      const said = words(before).filter(
+        (word) => !['for', 'about', 'the', 'last', 'past', 'been', 'was', 'were', 'have', 've'].includes(word),
+      )
+      const [who, state = ''] = [said.at(-2), said.at(-1)]
+      return (
+        !typed &&
+        (ON_LEAVE.includes(state) || (state === 'away' && who !== 'went') || (who === 'i' && GONE.includes(state)))
+      )
+    },
   },
   {
     name: 'arithmetic on its length',
@@ -187,15 +210,6 @@ export const ROLE_RULES: readonly RoleRule[] = [
       /^(?: of (?:that|it|which))? (?:to|before) (?:\w+ )?(?:detect|notice|find|fix|roll|ack|page|diagnose|respond)/i.test(
         after,
       ),
-  },
-  {
-    name: 'planned work inside it',
-    kinds: ['length'],
-    role: 'deducted',
-    catches: '60 minutes, 20 of them planned',
-    leaves: '60 minutes, plus 20 minutes planned',
-    holds: ({ before, after, phrase, isLater }) =>
-      isLater && INSIDE.test(`${before}#${after}`) && PLANNED.test(phrase) && !/\bnot\b|n't|\bun|outside/i.test(phrase),
   },
   {
     name: 'a part of it',

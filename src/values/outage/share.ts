@@ -33,6 +33,21 @@ export function sideOf(before: string, after: string): 'good' | 'bad' | undefine
 export const EVERYBODY =
   /\b(?:eve?ry(?:one|body)|every (?:single )?(?:user|customer|request)|all (?:of )?(?:the |our )?(?:users|customers|traffic|requests)|(?:full|total|complete) outage)\b/i
 
+const FULLY = ['fully', 'completely', 'totally', 'entirely', 'hard', 'all']
+
+/** "It was fully down", but not "it wasn't fully down" or "it was almost fully down". */
+export function saysFullyDown(text: string): boolean {
+  const said = text
+    .toLowerCase()
+    .split(/[\s,.!]+/)
+    .filter((word) => !['actually', 'really'].includes(word))
+  return said.some((word, at) => {
+    const state = said.slice(at + 1, at + 3)
+    const isDown = state.some((each) => ['down', 'offline', 'unavailable', 'dead'].includes(each))
+    return ['was', 'were'].includes(word) && isDown && state.some((each) => FULLY.includes(each))
+  })
+}
+
 export const badShare = (
   question = 'What share of users did it hit? It has to be over 0% and at most 100%.',
   likely = ['50%', '100%'],

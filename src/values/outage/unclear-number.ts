@@ -8,6 +8,7 @@ import { lengthText, withReading } from '../time.ts'
 import { isTimed } from '../values.ts'
 import { isEnd, JOINS } from './build.ts'
 import { CAUSE, noteStart } from './clauses.ts'
+import { findDivision, withDivision } from './partly-planned.ts'
 import { type Placement, placeValues } from './place.ts'
 import { doubtText, MOST_OUTAGES } from './report.ts'
 import { METRIC, RESPONSE, TROUBLE, takesOff } from './roles.ts'
@@ -101,7 +102,8 @@ function unclearAside(text: string, time: ScannedValue, placement: Placement): U
 }
 
 export function unclearNumberIn(text: string): UnclearWord | undefined {
-  const roles = placeValues(text.slice(0, noteStart(text)), true)
+  const placed = placeValues(text.slice(0, noteStart(text)), true)
+  const roles = withDivision(placed, findDivision(placed, text))
   const time = roles.findLast(({ role }) => role === 'time')?.value
   return roles
     .values()

@@ -5,10 +5,13 @@ import { type Call, withArguments } from '../../declarations/call.ts'
 import type { Message, OutageReport } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { Refusal } from '../../declarations/refusal.ts'
+import type { Clock } from '../../declarations/values.ts'
 import { spanText } from '../../format/numbers.ts'
 import { ratio } from '../../math/rational.ts'
 import { JOINS } from './build.ts'
+import { outsideWindow } from './partly-planned.ts'
 import { outagesText, printOutages } from './print.ts'
+import { overlapInTime } from './report.ts'
 
 interface OutageChoice {
   readonly label: string
@@ -48,6 +51,17 @@ function ofRanges({ outages, doubts, roles }: OutageReport): readonly OutageChoi
   return [...each.toReversed(), { label: 'Both', outages }]
 }
 
+/** Some teams count an outage during a maintenance window, and some don't. */
+export function aroundWindow(outages: readonly Outage[], clock: Clock): readonly OutageChoice[] {
+  const [window, outage] = [outages.find(({ planned }) => planned), outages.find(({ planned }) => !planned)]
+  if (outages.length !== 2 || !window || !outage || !overlapInTime(window, outage)) return []
+  const outside = outsideWindow(outage, window, clock)
+  return [
+    { label: 'Only outside the window', outages: outside[0] ? outside : [{ ...outage, planned: true }] },
+    { label: 'The whole outage', outages: [outage] },
+  ]
+}
+
 /** The likeliest first. Empty if the message has no such value. */
 export const readingsOf = (text: string, report: OutageReport): readonly OutageChoice[] => [
   ...ofLength(text, report),
@@ -55,10 +69,12 @@ export const readingsOf = (text: string, report: OutageReport): readonly OutageC
 ]
 
 /** Throws the question as a Refusal, if the call would add the two up. */
-export function askWhichCounts(call: Call, { text, report }: Message): undefined {
+export function askWhichCounts(call: Call, { text, report }: Message, clock: Clock): undefined {
   const counted = call.raw.outages?.split(';') ?? []
   const print = call.command === 'slo' ? printOutages : outagesText
-  const choices = (counted[1] ? readingsOf(text, report) : []).map(({ label, outages }) => ({
+  const planned = call.command === 'slo' ? aroundWindow(report.outages, clock) : []
+  const readings = planned[0] ? planned : readingsOf(text, report)
+  const choices = (counted[1] ? readings : []).map(({ label, outages }) => ({
     label,
     call: withArguments(call, { outages: [...counted.slice(0, -2), print(outages)].join(';') }),
   }))

@@ -10,6 +10,7 @@ import { omitUndefined } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Block, bold, buttons, compact, list, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import type { Thread } from '../../../declarations/thread.ts'
 import { mention } from '../../../format/mentions.ts'
 import { plural } from '../../../format/numbers.ts'
 import { actionText, isOverdue } from '../../../replies/action-text.ts'
@@ -38,6 +39,15 @@ export const byDueDay = (a: ReviewLine, b: ReviewLine): number => String(a.due).
 
 const actionTitle = ({ incident, number }: ReviewLine, isInReview: boolean): string =>
   isInReview || !incident ? `Action ${number}` : `#${incident}, action ${number}`
+
+/** Keeps a list's order for "the second one". Another thread's action can't be named until its incident is logged. */
+export const threadAfterActions = (actions: readonly ReviewLine[], isInReview: boolean): Thread => ({
+  listed: actions
+    .slice(0, MOST_LISTED)
+    .map(({ incident, number }) =>
+      incident || isInReview ? { line: `action ${number}`, ...(incident && { incident: `${incident}` }) } : {},
+    ),
+})
 
 const cappedListBlocks = (items: readonly string[]): Block[] => [
   list(items.slice(0, MOST_LISTED).map((item) => spans(item))),
@@ -117,6 +127,7 @@ async function overdueReply(as: Format | undefined, which: Which, context: Conte
       ]),
     ],
     answer,
+    thread: threadAfterActions(late, review !== undefined),
   }
 }
 
@@ -172,6 +183,7 @@ export const actionsSubcommand = subcommand({
       ],
       parts,
       answer,
+      thread: threadAfterActions(open, review !== undefined),
     }
   },
 })
@@ -207,6 +219,8 @@ export const myActionsSubcommand = subcommand({
     const items = visible.map((action) => actionText({ ...action, owner: null }, clock))
     return {
       private: true,
+      // Others in the thread don't see this list, and its asker no longer means the one before.
+      thread: { listed: undefined },
       blocks:
         visible.length > 0
           ? [text(bold(`You have ${plural(visible.length, 'open action')}.`)), ...cappedListBlocks(items)]

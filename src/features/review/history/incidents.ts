@@ -6,6 +6,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { type Args, optional } from '../../../declarations/option.ts'
 import { type Block, bold, buttons, compact, list, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import type { ListedItem } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { countText, plural } from '../../../format/numbers.ts'
 import { listText, shortened } from '../../../format/text.ts'
@@ -133,14 +134,17 @@ const ACRONYMS = new Map<string, ResponseMetric>([
   ['mttd', 'detect'],
   ['mttr', 'repair'],
 ])
-const figure = oneOf('figure', TIMES, (given) => ACRONYMS.get(given.toLowerCase()))
+const STANDOUTS = ['worst', 'longest', 'shortest'] as const
+type Standout = (typeof STANDOUTS)[number]
+export const isStandout = (word: string | undefined): word is Standout => STANDOUTS.some((each) => each === word)
+const figure = oneOf('figure', [...TIMES, ...STANDOUTS], (given) => ACRONYMS.get(given.toLowerCase()))
 
 const OPTIONS = {
   name: optional(sloName, 'Which SLO'),
   period: optional(periodKind, 'Such as October, 90d or all'),
   ...FILTERS,
   compare: optional(yesOrNo, 'Whether to set it beside the period before'),
-  figure: optional(figure, 'The time that comes first: to detect (MTTD) or to repair (MTTR)'),
+  figure: optional(figure, 'What leads: detect (MTTD), repair (MTTR), worst, longest, shortest'),
 }
 
 /** The incidents that a call asks for, with their figures. */
@@ -156,6 +160,8 @@ interface Listing {
   readonly filtered: string
   /** The time (to detect or to repair) that was asked about. The answer starts with that time. */
   readonly mainTime: ResponseMetric | undefined
+  /** The one incident that was asked about. */
+  readonly standout: Standout | undefined
   /** The incidents that pass the filter, including planned work. */
   readonly rows: readonly PastIncident[]
   /** The unplanned incidents that began in the period, whether or not they pass the filter. */
@@ -166,7 +172,7 @@ interface Listing {
 }
 
 async function loadListing(args: Args<typeof OPTIONS>, context: Context): Promise<Listing> {
-  const { name, period: asked, compare, figure: mainTime, ...filter } = args
+  const { name, period: asked, compare, figure: leading, ...filter } = args
   const slos = await slosMeant(name, context)
   const first = slos[0] as SloRow
   const clock = await clockOf(context)
@@ -187,7 +193,8 @@ async function loadListing(args: Args<typeof OPTIONS>, context: Context): Promis
     periodName,
     filter,
     filtered: filterText(filter),
-    mainTime,
+    mainTime: isStandout(leading) ? undefined : leading,
+    standout: isStandout(leading) ? leading : undefined,
     rows,
     among: countedOnce(all.filter(({ startsAt, planned }) => startsAt >= period.from && !planned)),
     figures: periodFigures(rows, period, now),
@@ -222,11 +229,21 @@ function totalsText({ figures: { downtime }, before, filtered, among, rows }: Li
 
 const areAllNamed = ({ filtered, rows }: Listing): boolean => filtered !== '' && rows.length <= MOST_NAMED
 
+function standoutIncident({ standout, figures: { impacts }, clock }: Listing): PastIncident | undefined {
+  const now = clock.now.epochMilliseconds
+  if (standout === undefined) return undefined
+  if (standout === 'worst') return worstIncidents(impacts, now)[0]
+  return impacts.toSorted((a, b) => incidentLength(a, now) - incidentLength(b, now)).at(standout === 'longest' ? -1 : 0)
+}
+
+const listedItem = ({ owner, number }: PastIncident): ListedItem => ({ name: owner.name, incident: `${number}` })
+
 /** The incidents that the answer itself names: those that a filter picked, or else the worst and the latest. */
 function namedLines(listing: Listing): string[] {
   const { filtered, rows, figures, before, mainTime, clock } = listing
-  if (areAllNamed(listing)) return rows.map((each) => listedLine(each, listing))
-  if (filtered) return [numbersText(rows)]
+  const asked = standoutIncident(listing)
+  if (areAllNamed(listing) && !asked) return rows.map((each) => listedLine(each, listing))
+  if (filtered && !asked) return [numbersText(rows)]
   const { began, impacts } = figures
   const [worst, latest] = [worstIncidents(impacts, clock.now.epochMilliseconds)[0], began.at(-1)]
   if (before || mainTime || !worst || !latest) return []
@@ -235,6 +252,7 @@ function namedLines(listing: Listing): string[] {
     return others[0] ? outageLine([first, ...others], clock) : listedLine(first, listing)
   }
   if (began.length === 1) return [`It was ${withOtherServices(latest)}`]
+  if (asked) return [`The ${listing.standout} was ${withOtherServices(asked)}`]
   const isLatestWorst = (latest.outage ?? latest) === (worst.outage ?? worst)
   return compact([
     `The worst was ${withOtherServices(worst)}`,
@@ -324,7 +342,7 @@ export const incidents = subcommand({
   example: '/slo incidents this month',
   async run(args, context, raw): Promise<Reply> {
     // A postmortem only has a date, so it's no part of an answer that goes by anything else.
-    const { period: asked, ...narrowing } = args
+    const { period: asked, ...narrowing } = isStandout(args.figure) ? { ...args, figure: undefined } : args
     const isByPeriod = Object.values(narrowing).every((value) => value === undefined)
     const lacksSlo = isByPeriod && (await loadSlos(context)).length === 0
     const ofDocuments = lacksSlo && (await postmortemsReply(asked ?? 'all', context))
@@ -334,6 +352,7 @@ export const incidents = subcommand({
     const named = namedLines(listing)
     const connected = slos.find(({ indicator }) => indicator)
     const same = { ...raw, name: only?.name }
+    const standout = standoutIncident(listing)
     const reply: Reply = {
       blocks: [
         summaryBlock(listing, named, args.name),
@@ -349,9 +368,8 @@ export const incidents = subcommand({
       answer: listingAnswer(listing),
       thread: {
         ...threadAboutSlo(only, sloCall('incidents', same)),
-        listed: listing.rows
-          .slice(-MOST_SHOWN)
-          .map(({ owner, number }) => ({ name: owner.name, incident: `${number}` })),
+        listed: rows.slice(-MOST_SHOWN).map(listedItem),
+        shown: standout && listedItem(standout),
       },
     }
     if (!isByPeriod) return reply

@@ -43,7 +43,7 @@ function usualBasis(
   { thread, commands }: Context,
   clock: Clock,
 ): Basis | undefined {
-  const { told = [], corrected = [] } = thread.subject ?? {}
+  const { told = [], corrected = [], incidents: own = [] } = thread.subject ?? {}
   const unlogged = incidentsOfOutages(told, clock)
   if (isCalculation(commands, call)) {
     // A credit is for all downtime of the incident's month, so its call has no outage of its own.
@@ -60,7 +60,7 @@ function usualBasis(
   if (WITHOUT_FIGURES.includes(part) || answer.type === 'review-offer') return undefined
   const incidents = incident
     ? corrected.filter(({ number }) => incident.split(',').includes(`${number}`))
-    : [...corrected, ...unlogged]
+    : [...corrected.filter(({ number }) => !own[0] || own.includes(number)), ...unlogged]
   return { incidents, needsNoShare: !['measure', 'what-if'].includes(call.form) || OF_TIMES.includes(what) }
 }
 

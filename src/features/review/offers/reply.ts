@@ -5,6 +5,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { type Button, buttons, list, menu, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { LINE_KINDS } from '../../../values/review/kinds.ts'
 import { impliedTime } from '../editing/timed-line.ts'
+import { optionsToFindReview } from '../record/find.ts'
 import { utcText } from '../record/instants.ts'
 import type { Review } from '../record/review.ts'
 
@@ -30,6 +31,16 @@ function withCurrentTime(call: Call, review: Review): Call {
   return at ? withArguments(call, { time: utcText(at) }) : call
 }
 
+/** Names a logged review in a call that changes it, because the thread may be about another one when the button is pressed. */
+function withReviewNamed(call: Call, review: Review): Call {
+  if (isSeveral(call)) return allOf(callsIn(call.raw.calls ?? '').map((each) => withReviewNamed(each, review)))
+  const { incident, name, nth } = call.raw
+  const changesIt = ['note', 'line'].includes(call.form) || (call.form === 'edit' && review.incidents.length === 1)
+  return changesIt && !(incident ?? name ?? nth)
+    ? withArguments(call, { incident: optionsToFindReview(review).incident })
+    : call
+}
+
 export function offerReply(
   { question, steps = [], ...offer }: Offer,
   review: Review,
@@ -37,7 +48,7 @@ export function offerReply(
   last?: Button,
 ): Reply {
   const [likely = [], others = []] = [offer.likely, offer.others].map((all) =>
-    all.map(({ label, call }) => ({ label, call: withCurrentTime(call, review) })),
+    all.map(({ label, call }) => ({ label, call: withReviewNamed(withCurrentTime(call, review), review) })),
   )
   const button = ({ label, call }: Choice) => context.answerButton(label, call)
   return {

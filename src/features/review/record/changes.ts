@@ -319,7 +319,7 @@ function lineProposal(old: ReviewLine | undefined, next: ReviewLine | undefined,
   if (old?.kind !== next.kind)
     return `keep ${withDetails(next)} as ${KINDS[next.kind].phrase}${old ? ` instead of ${KINDS[old.kind].phrase}` : ''}`
   const [from, to] = [old.happenedAt ?? 0, next.happenedAt ?? 0]
-  const isReworded = old.text !== next.text || withDetails(old) !== withDetails(next)
+  const isReworded = old.text !== next.text || withDetails({ ...old, done: next.done }) !== withDetails(next)
   const steps = [
     isReworded && `change ${what} from ${withDetails(old)} to ${withDetails(next)}`,
     old.done !== next.done && `mark ${what} as ${next.done ? 'done' : 'open'} (${words(next)})`,

@@ -69,11 +69,14 @@ function foundToJson(
   }
 }
 
-/** The thread keeps which document was quoted, and none of its words. */
+/** The thread keeps which incidents were shown or which document was quoted, and none of their words. */
 function afterQuoting(best: Match, found: HistoryMatches): Pick<Reply, 'thread' | 'remembered'> {
-  if (found.documents.length === 0) return {}
+  const incidents = isIncident(best) ? [best, ...found.incidents.filter((each) => each !== best)] : []
+  const listed = incidents.map(({ slo, incident }) => ({ name: slo.name, incident: `${incident.number}` }))
+  const shown = listed[0] && { listed, shown: listed[0] }
+  if (found.documents.length === 0) return { thread: { ...shown } }
   return {
-    thread: { document: isIncident(best) || !isSure(best, found) ? undefined : best.item.id },
+    thread: { ...shown, document: isIncident(best) || !isSure(best, found) ? undefined : best.item.id },
     remembered: NOT_REMEMBERED,
   }
 }

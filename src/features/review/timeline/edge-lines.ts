@@ -7,8 +7,9 @@ import { chancesOf, type LinearModel } from '../../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../../runtime/paths.ts'
 import { openModels } from '../../../runtime/weights.ts'
 import { words } from '../../../values/scan/words.ts'
-import { cuesOf } from '../../../values/timeline/cues.ts'
+import { cuesOf, START } from '../../../values/timeline/cues.ts'
 import type { Roles, TimelineLine, UnclearEdge } from '../../../values/timeline/roles.ts'
+import { uncountedLines } from '../../../values/timeline/uncounted.ts'
 
 export const EDGE_WEIGHTS = join(REVIEW_TRAINING, 'timelines/weights.bin')
 /** The moments to find in a timeline. Each has its own learned model, which says how likely a line is to mark it. */
@@ -75,6 +76,11 @@ function findLikelierLine(
   return ranked.find(({ chance }) => chance > Math.max(least, RIVAL * takenChance))?.line
 }
 
+const endsRelapse = ({ at }: TimelineLine, { lines, stretches }: Roles): boolean =>
+  uncountedLines(lines, stretches).some(
+    ({ line, instead }) => cuesOf(line.text).start >= START.fault && instead?.some(({ to }) => to === at),
+  )
+
 /** The edges to ask about: those that the rules are unsure of, and those for which another line is much likelier. */
 export function doubtfulEdges(roles: Roles): readonly UnclearEdge[] {
   const { lines, stretches, doubt } = roles
@@ -92,7 +98,8 @@ export function doubtfulEdges(roles: Roles): readonly UnclearEdge[] {
         candidates.map(({ at }) => at),
         roles,
       )
-    if (rival) return { about, choices: [rival, ...candidates] }
+    // A later end would count the pause before a relapse. The check for what was left over offers both outages.
+    if (rival && !(about === 'end' && endsRelapse(rival, roles))) return { about, choices: [rival, ...candidates] }
     if (doubt?.about !== about) return []
     const ranked = about === 'end' ? rankEdgeLines(about, lines) : []
     const chanceOf = ({ at }: TimelineLine): number => ranked.find(({ line }) => line.at === at)?.chance ?? 0

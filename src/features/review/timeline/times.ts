@@ -10,6 +10,8 @@ import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { lineLabel } from '../../../values/timeline/timeline.ts'
+import { isShareOpen } from '../../slo/assumptions.ts'
+import { isFullOutage } from '../../slo/incident.ts'
 import { clockText, onDayText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { totalDowntime } from '../cost/impact.ts'
@@ -128,6 +130,7 @@ export function timesReply(
   const total = isSeveral
     ? totalDowntime(review)
     : incidents.reduce((sum, incident) => sum + incidentLength(incident, clock.now.epochMilliseconds), 0)
+  const state = incidents.every((each) => isFullOutage(each) && !isShareOpen(each)) ? 'Down' : 'Disrupted'
   const detection = timeToDetect(review, first)
   const logged = numbersText(review) && ` That's ${numbersText(review)}.`
   return {
@@ -135,7 +138,7 @@ export function timesReply(
     blocks: [
       text(
         bold(
-          `Down ${ranges.length > MOST_RANGES ? `${ranges.length} times, first ${ranges[0]} and last ${ranges.at(-1)}` : listText(ranges)}${isOneDay || !incidents[1] ? '' : ','} ${zoneLabel(zone)}`,
+          `${state} ${ranges.length > MOST_RANGES ? `${ranges.length} times, first ${ranges[0]} and last ${ranges.at(-1)}` : listText(ranges)}${isOneDay || !incidents[1] ? '' : ','} ${zoneLabel(zone)}`,
         ),
         `${isOneDay ? ` ${days[0]}` : ''} (${minutesText(total)}${incidents.length > 1 ? ' in total' : ''})${detection ? `, detected after ${minutesText(detection)}` : ''}.${logged}`,
         below && `${request ? ' ' : '\n'}${below}`,

@@ -31,7 +31,7 @@ import { overAt } from '../../slo/cost.ts'
 import { WHICH } from '../../slo/edit.ts'
 import type { BudgetStatus } from '../../slo/ledger.ts'
 import { balanceInSeconds, leftText, secondsAnswer } from '../../slo/status.ts'
-import type { actionsAnswer } from '../actions/actions.ts'
+import { type actionsAnswer, threadAfterActions } from '../actions/actions.ts'
 import { budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost/cost.ts'
 import { namedObjectiveText } from '../cost/cost-text.ts'
 import { asMeasured } from '../cost/impact.ts'
@@ -258,10 +258,10 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
 
 /** Lists the open actions of all incidents, which is the default outside a review. */
 async function allActions(name: string | undefined, context: Context): Promise<Reply> {
-  const { blocks, answer } = await delegateTo(sloCall('actions', { incident: 'all', name }), context)
+  const { blocks, answer, thread = {} } = await delegateTo(sloCall('actions', { incident: 'all', name }), context)
   const { actions: lines } = answer as z.infer<typeof actionsAnswer>
   const all: z.infer<typeof reviewAnswer> = { type: 'review', part: 'actions', incidents: [], lines, missing: [] }
-  return { blocks, answer: all }
+  return { blocks, answer: all, thread }
 }
 
 export const buildReviewAnswer = (
@@ -317,6 +317,8 @@ export const reviewSubcommand = subcommand({
             part === 'missing' && fillButton(review, context),
             part === CUSTOMERS && draftButton(CUSTOMERS, optionsToFindReview(review), context),
           ]
+    const topic =
+      part === 'start' ? threadAboutReview(review) : (part === 'summary' ? threadOfFacts : threadAfter)(review, context)
     return {
       blocks: [
         ...(part === 'start' ? [] : assumedText(review, which, context)),
@@ -325,10 +327,7 @@ export const reviewSubcommand = subcommand({
       ],
       parts: compact([caveat(unconfirmedLinesText(review, LISTED[part] ?? [], context.thread))]),
       answer,
-      thread:
-        part === 'start'
-          ? threadAboutReview(review)
-          : (part === 'summary' ? threadOfFacts : threadAfter)(review, context),
+      thread: { ...topic, ...(part === 'actions' && !which.incident && threadAfterActions(openActions(review), true)) },
     }
   },
 })
