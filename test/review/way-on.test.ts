@@ -25,7 +25,7 @@ describe('a story in prose', () => {
     )
     expect(reply.text).toContain('None of these has a share yet')
     expect(await chat.spent('checkout')).toBe(0)
-    expect((await press('Disrupted 10:15 to 13:05 (170 minutes)')).text).toContain('Down 10:15 to 13:05 UTC')
+    expect((await press('Down 10:15 to 13:05 (170 minutes)')).text).toContain('Disrupted 10:15 to 13:05 UTC')
     expect(await chat.spent('checkout')).toBe(0)
   })
 

@@ -12,6 +12,7 @@ test.each([
   ['09:00-12:00, 2 hours planned', 60],
   ['4 hours of which 3 were planned', 60],
   ['three hours, one of them planned', 120],
+  ['1h of which 2h planned || 40 minutes', 40],
   ['3h (2h planned)', 60],
   ['09:00-09:30 planned, overran until 09:50', 20],
   ['2h, of which 2h planned', 0],
@@ -41,6 +42,8 @@ test.each([
 })
 
 test.each([
+  '/slo log api 3h, partly planned',
+  'api was down 3 hours, most of it planned',
   '/slo log api 1h of which 2h planned',
   'api maintenance started at 10:00, was supposed to end at 10:30, and ended at 10:55',
 ])('no button drops a time of "%s"', async (message) => {

@@ -15,7 +15,7 @@ import { isDayOfAny, isEnd, JOINS, type PlacedOutage, type Share, textBetween } 
 import { changeTo } from './change.ts'
 import { noteStart, phrasesIn } from './clauses.ts'
 import { noteOf, valuesInNote } from './note.ts'
-import { divide, findDivision, withDivision } from './partly-planned.ts'
+import { divide, findDivision, vaguelyPlanned, withDivision } from './partly-planned.ts'
 import { type Placement, placeValues } from './place.ts'
 import { PLANNED, plannedIn, withAnsweredPlanned, withPlannedHour } from './planned.ts'
 import { printWhen } from './print.ts'
@@ -104,8 +104,17 @@ function problemOf(
 }
 
 /** A reading without one of its times would count planned work, or excuse an outage. So none is offered. */
-const askForUnplanned = (dropped: readonly string[]): Refusal | undefined =>
-  dropped[0] ? badWhen(`${doubtText(dropped)} How long was it down outside the planned work?`) : undefined
+function askingForUnplanned(report: OutageReport, dropped: readonly string[]): OutageReport {
+  if (!dropped[0] || !report.outages[0] || report.problem || report.plannedSeconds) return report
+  // The answer takes the place of the times, and mustn't be marked as planned.
+  const { planned, ...change } = report.change
+  return {
+    ...report,
+    change,
+    outages: report.outages.map(({ planned, ...outage }) => outage),
+    problem: badWhen(`${doubtText(dropped)} How long was it down outside the planned work?`),
+  }
+}
 
 /** The times as they were written would include the planned part. */
 const ofUnplannedPart = (outages: readonly Outage[], plannedSeconds: number) => ({
@@ -172,7 +181,7 @@ export function readReport(
   const isUndivided = !divided && (division !== undefined || phrases.planned === true)
   const unended = isRunning || !placed[1] ? [] : placed.filter(({ outage }) => outage.running)
   const dropped = isUndivided ? [...unplaced.filter(isTimed), ...unended].map(textOf) : []
-  const problem = problemOf(placed, all, when, isTyped) ?? askForUnplanned(dropped)
+  const problem = problemOf(placed, all, when, isTyped)
   const inWords = omitUndefined({
     planned: phrases.planned,
     factor: factorIn(text),
@@ -182,7 +191,7 @@ export function readReport(
   const note = noteOf(written, text, used, isTyped)
   doubts.push(...unended)
   const change = all.reduce<OutageChange>((sum, each) => Object.assign(sum, changeBy(each, text, sum)), inWords)
-  return {
+  const report: OutageReport = {
     outages: outages.filter(({ running }) => isRunning || !running),
     change,
     // A question at the end, such as "would you?", says nothing of the outage.
@@ -196,6 +205,7 @@ export function readReport(
     ...(divided && !problem && ofUnplannedPart(outages, divided.plannedSeconds)),
     ...(problem && { problem }),
   }
+  return askingForUnplanned(report, [...dropped, ...vaguelyPlanned(text)])
 }
 
 /**
