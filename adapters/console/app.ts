@@ -124,6 +124,8 @@ export async function runPrompt(
     else if (input.isTTY && reply.answer.type === 'quiet') say([textBlock(NO_ANSWER)])
     else show(reply)
     if (form && (opensAtOnce || 'press' in said)) await fillIn(form)
+    // A chat posts a review's card by itself and edits it, which a terminal can't. So it's shown when a review is opened.
+    if (Reflect.get(reply.answer, 'part') === 'start') await answer({ say: 'show the review' })
     showPosts()
   }
   const fillIn = async (form: BlockOf<'form'>): Promise<void> => {

@@ -38,11 +38,12 @@ test("it stores nothing, and doesn't read the operator's settings", () => {
   const { status, stdout } = spawnSync(process.execPath, [join(import.meta.dirname, '../../src/main.ts'), 'demo'], {
     cwd,
     env: { DATA_DIR: cwd, SLACK_BOT_TOKEN: 'not a token' },
-    input: '/slo set api 99.9',
+    input: '/slo review 3\n/slo set api 99.9',
     encoding: 'utf8',
   })
 
   expect(status).toBe(0)
   for (const shown of [...SUGGESTIONS, 'Saved: api']) expect(stdout).toContain(shown)
+  expect(stdout, "the review's card").toMatch(/Reviewing #3.*Edit.*Postmortem/s)
   expect(readdirSync(cwd)).toEqual([])
 })
