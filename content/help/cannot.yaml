@@ -97,8 +97,8 @@ no-self:
 no-hours:
   title: Business hours
   answer: >-
-    I can't read service hours such as weekdays from 8 to 18.
-    Add them up and give me the sum as the window, with the outages inside them, as in `/budget 99.5 window=220h 47m`.
+    I can't keep service hours for a saved SLO, leave out holidays, or tell which outages fell inside those hours.
+    Add the hours up and give me the sum as the window, with the outages inside them, as in `/budget 99.5 window=220h 47m`.
   buttons: ["What can I ask?"]
   asked: [do you support business hours slos, count only service hours, slo for weekdays during office hours,
     can you ignore nights and weekends]

@@ -101,6 +101,8 @@ export interface Candidate {
   readonly carried?: readonly string[]
   /** Sentences that say how the language model read what our parsers can't. Any reply shows them, a question back too. */
   readonly readings?: readonly string[]
+  /** Says how the window was worked out from the message. A saved SLO's window never replaces such a one. */
+  readonly windowNote?: string
   /** The language model gave it a value that nothing in the message backs. */
   readonly isDoubted?: boolean
   /** Why the language model didn't read this message, if the built-in reader's reading may lack something. */

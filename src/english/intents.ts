@@ -20,6 +20,8 @@ import { PICK_TIMES, RELATIVE } from './review/times.ts'
 import { DECIDING_WORD_RULES } from './rules/deciding-words.ts'
 import { DURING_MAINTENANCE } from './rules/maintenance.ts'
 import { OTHER_OBJECTIVE } from './rules/objectives.ts'
+import { STATED_PERIOD } from './rules/periods.ts'
+import { NO_ASSUMED_COPIES } from './rules/redundancy.ts'
 import { ADDRESSED, REPLY_RULES, SILENCE_RULES } from './rules/silence.ts'
 import { MISSED_CHANGE, THREAD_RULES } from './rules/thread.ts'
 import { FREEZE, QUERY } from './slo/ask.ts'
@@ -91,6 +93,8 @@ export const INTENTS: readonly Intent[] = [
 export const RULES: readonly Rule[] = [
   ...THREAD_RULES,
   ...DECIDING_WORD_RULES,
+  NO_ASSUMED_COPIES,
+  STATED_PERIOD,
   ...SILENCE_RULES,
   MISSED_CHANGE,
   IN_THREAD,

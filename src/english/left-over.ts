@@ -270,7 +270,7 @@ export function withTranslationChecked(
 
 /** The same candidate if nothing that matters is left over. */
 export function withLeftOverChecked(read: Candidate, message: Message, readerContext: ReaderContext): Candidate {
-  if (message.text.length > LONGEST_SENTENCE) return read
+  if (message.text.length > LONGEST_SENTENCE || read.windowNote) return read
   const checked = readerContext.slos.length > 0 ? checkQuestion(read, message, readerContext) : read
   return withIgnored(withSeverity(checked, message, readerContext), message, readerContext)
 }

@@ -172,6 +172,10 @@ export function extraNine(given: { readonly target: Ratio; readonly dependencies
   }
 }
 
+/** The unavailability that each of `count` equal parts in series may have: `1 − target^(1/count)`. A float, since few roots are rational. */
+export const allowedPerLink = (target: Ratio, count: number): number =>
+  -Math.expm1(Math.log1p(-toNumber(complement(target))) / count)
+
 // Availability out of how long it works and how long it takes to mend. MTBF is read here as most operators do, as the mean
 // uptime between two failures (what a purist calls MTTF); the strict reading counts the repair in.
 

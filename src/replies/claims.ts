@@ -40,12 +40,18 @@ function verdictOf({ field, value, rounding }: ClaimedFigure, actual: number): V
 export function checkClaims(
   claims: readonly ClaimedFigure[],
   answer: Answer,
-): { claim: ClaimedFigure; sentence: string } | undefined {
+): { claim: ClaimedFigure; sentence: string; meetsGoal?: boolean } | undefined {
   for (const claim of claims) {
     const actual: unknown = Reflect.get(answer, claim.field)
     if (typeof actual !== 'number') continue
     const { text, value, asks } = claim
-    if (asks === 'goal') return { claim, sentence: `That ${actual >= value - 1e-12 ? 'meets' : 'misses'} ${text}.` }
+    const meetsGoal = actual >= value - 1e-12
+    if (asks === 'goal')
+      return {
+        claim,
+        meetsGoal,
+        sentence: `That ${meetsGoal ? 'meets' : 'misses'} ${text}${/\d$/.test(text) && text !== `${value}` ? '%' : ''}:`,
+      }
     const verdict = verdictOf(claim, actual)
     if (verdict === undefined || (verdict === 'wrong' && claims.length > 1)) continue
     const lead = asks === 'open' || claims.length > 1 ? '' : verdict === 'wrong' ? 'No, ' : 'Yes, '

@@ -69,7 +69,7 @@ describe('a question', () => {
       '14:02 errors start\n14:10 alert fired\n14:49 resolved\nmttd and mttr?',
       { metrics: [480, 2820, 2340, 2820].map((meanSeconds) => ({ meanSeconds })) },
     ],
-    ['99.5 only applies during business hours, what did 50 min cost?', { type: 'cannot' }],
+    ['99.5 only applies during business hours, what did 50 min cost?', { asks: ['window'] }],
   ])('%s', ends)
 })
 

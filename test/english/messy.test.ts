@@ -44,7 +44,7 @@ describe('a figure to check', () => {
     ['we were down 50 min in 30 days, I get 99.88%. is that right?', 'Yes, 99.88% is about right.'],
     ['we were down 45 min in 30 days, I get 99.9%. is that right?', 'No, 99.9% is wrong.'],
     ['I calculated a burn rate of 1.44 for 1.44% errors at 99.9, correct?', 'No, 1.44 is wrong. Burn rate 14.4'],
-    ['our requirement is 99.9. in series: vm 99.9, sql 99.99. do we make it?', 'That misses 99.9.'],
+    ['our requirement is 99.9. in series: vm 99.9, sql 99.99. do we make it?', 'No. That misses 99.9%:'],
   ])('%s', async (text, start) => {
     const reply = await say(text)
     expect(reply.text.slice(0, start.length)).toBe(start)

@@ -3,18 +3,27 @@
 import type { Candidate } from '../../declarations/command.ts'
 import { aside, caveat, note, question, ranked, withParts } from '../../declarations/parts.ts'
 import { quoted } from '../../declarations/refusal.ts'
-import { buttons, type Reply, text } from '../../declarations/reply.ts'
+import { buttons, compact, type Reply, text } from '../../declarations/reply.ts'
+import { yesOrNo } from '../../english/yes-or-no/verdict.ts'
 import { listText } from '../../format/text.ts'
 import { checkClaims, withVerdict } from '../../replies/claims.ts'
 import type { MakeButton } from '../turn/stored-calls.ts'
+import type { CallRequest } from '../turn/turn.ts'
 
-/** Opens a reply with the verdict on a figure that the asker wanted checked, and names the values that were carried over or ignored. */
-export function withReadingNotes(reply: Reply, { carried = [], unread = [], claims = [] }: Candidate): Reply {
+/** Opens a reply with a yes or no, or the verdict on a figure to check, and names the values that were carried over or ignored. */
+export function withReadingNotes(reply: Reply, request: CallRequest): Reply {
+  const { carried = [], unread = [], claims = [], message } = request
   const verdict = checkClaims(claims, reply.answer)
   const ignored = unread.filter((word) => word !== verdict?.claim.text)
+  const mayAnswer = ignored.length === 0 && (!verdict || verdict.claim.asks === 'goal')
+  const lead = compact([
+    mayAnswer && message && yesOrNo(reply, request, message, verdict?.meetsGoal),
+    verdict?.sentence,
+  ]).join(' ')
   return withParts(
-    verdict ? withVerdict(reply, verdict.sentence) : reply,
+    lead ? withVerdict(reply, lead) : reply,
     ignored.length > 0 && caveat(`I ignored ${listText(ignored.map((word) => quoted(word)))}.`),
+    note(request.windowNote),
     carried.length > 0 && note(`From earlier: ${carried.join(', ')}.`),
   )
 }

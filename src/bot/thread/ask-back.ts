@@ -6,8 +6,6 @@ import type { Context } from '../../declarations/context.ts'
 import type { Question } from '../../declarations/question.ts'
 import type { QuestionBack } from '../../declarations/question-back.ts'
 import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
-import type { Join } from '../../english/numbers/joins.ts'
-import { systemText } from '../../english/numbers/system.ts'
 import { LENGTHS } from '../../english/readers/ask-back.ts'
 import { withoutText } from '../../english/readers/recalculate.ts'
 
@@ -69,16 +67,6 @@ export function withDetails(question: QuestionBack | undefined, { askedAbout }: 
  * @param inThread an answer can follow, so example tiers needn't stand in for those of the contract
  */
 export function askAwaited({ awaits, facts }: Question, { command, form, raw }: Call, inThread: boolean): void {
-  const count = facts.parts?.[1] ? facts.parts.length : (facts.copies ?? 0)
-  const saysHowManyAreNeeded = facts.need || facts.joined
-  if (form === 'compose' && count > 1 && !saysHowManyAreNeeded) {
-    const all = count === 2 ? 'both' : `all ${count}`
-    const as = (joined: Join): Call => ({ command, form, raw: { system: systemText({ ...facts, joined }) ?? '' } })
-    throw new Refusal('missing', `Do you need ${all}, or is one enough?`, `/availability ${raw.system}`).offering([
-      { label: `I need ${all}`, call: as('all') },
-      { label: 'One is enough', call: as('any') },
-    ])
-  }
   if (awaits === 'outages' && command === 'budget' && raw.target !== undefined)
     throw new Refusal(
       'missing',

@@ -22,13 +22,13 @@ const STATEMENTS: readonly (readonly [said: RegExp, join: Join])[] = [
 
 /** Words that go with redundancy. */
 const ANY =
-  /\b(?:either|(?:only|just) needs? one|needs? (?:only|just) one|any (?:one|single|of (?:them|which|the \w+))?\s*(?:is|can|will|may|suffices|serves?|does|carr|answers|works)|one (?:of them |alone )?(?:is|suffices|can|carries|would be) ?(?:enough|sufficient|needed|serve|carry)?|enough(?!\?)|suffic\w*|stand-?by|fail(?:s|ing)?[- ]?over|fall-?back|back-?up|redundan\w*|parallel|replicas?|mirror\w*|active[-/ ](?:active|passive)|(?<!require the )pair|spare|takes? over|at least one|secondary|dual|alternat\w+|independent\w*|copies)(?!\p{L})|\|\|/iu
+  /\b(?:either|(?:only|just) needs? one|needs? (?:only|just) one|any (?:one|single|of (?:them|which|the \w+))?\s*(?:is|can|will|may|suffices|serves?|does|carr|answers|works)|one (?:of them |alone )?(?:is|suffices|can|carries|would be) ?(?:enough|sufficient|needed|serve|carry)?|stand-?by|fail(?:s|ing)?[- ]?over|falls?[- ]?back|back-?up|redundan\w*|parallel|side by side|replicas?|mirror\w*|active[-/ ](?:active|passive)|(?<!require the )pair|spare|takes? over|at least one|secondary|dual|alternat\w+|copies)(?!\p{L})|\|\|/iu
 /** Says outright that all are needed. */
 const ALL_NEEDED =
   /\b(?:(?:both|all|each)(?: (?:of them|of these|parts|components|sides|two|three|four|five|\d+|are|is|being)){0,4} (?:needed|required|necessary|must|have to|critical)|(?:needs?|requires?) (?:both|all|the pair|every)|without (?:both|either|any))\b/i
 /** Words that go with a chain. */
 const ALL =
-  /\b(?:series|serial\w*|chain\w*|depends?|dependent|(?:none|no part) (?:is|may|can)|in a row|one after|sequen\w+|path|hops?|behind|in front|on top|calls|composite|multipl\w+)(?!\p{L})|(?:→|->|>)(?! ?9[\d.]+%? ?(?:ok|\?))/iu
+  /\b(?:series|serial\w*|chain\w*|depends?|dependent|rel(?:y|ies)|(?:none|no part) (?:is|may|can)|in a row|one after|sequen\w+|path|hops?|behind|in front|on top|calls|composite|multipl\w+)(?!\p{L})|(?:→|->|>)(?! ?9[\d.]+%? ?(?:ok|\?))/iu
 /** "No backup" is none. */
 const NOT_SO =
   /\b(?:no|without(?: an?)?|not|isn't|aren't|can't) (?:\w+ )?(?:back-?ups?|fail[- ]?over|fall-?back|redundan\w*|stand-?by|spare|replicas?|copies)\b/gi
@@ -52,11 +52,15 @@ export function joinsIn(text: string): Joins {
 
 /** What mostly stands in a row, and what mostly stands side by side. */
 const IN_A_ROW =
-  /\b(?:(?:micro-?)?(?:services?|svcs?)|steps?|hops?|stages?|components?|dep(?:endencie)?s|parts|pieces|items|backends|apis|touch(?:es)?|pass(?:es)?|through|essential|every (?:single )?(?:one|box|call|request|order)|in line)\b/i
+  /\b(?:(?:micro-?)?(?:services?|svcs?)|steps?|hops?|stages?|components?|dep(?:endencie)?s|parts|pieces|items|backends|upstreams|apis|touch(?:es)?|pass(?:es)?|through|essential|every (?:single )?(?:one|box|call|request|order)|in line)\b/i
 const SIDE_BY_SIDE =
-  /\b(?:regions?|zones?|azs?|isps?|links?|uplinks?|feeds?|power suppl\w+|clouds?|hosts?|servers?|nodes?|machines?|vms?|boxes|cdns?|pops?|lifts?|sites?|data ?cent(?:er|re)s?|survivor|side by side|fall back|whatever lives|healthy one|instead of)\b/i
+  /\b(?:regions?|zones?|azs?|isps?|links?|uplinks?|feeds?|power suppl\w+|clouds?|hosts?|servers?|nodes?|machines?|vms?|boxes|cdns?|pops?|lifts?|sites?|data ?cent(?:er|re)s?)\b/i
 
-/** How several of these things usually stand, where nothing else is said. */
+/** Servers or regions are copies if traffic is spread over them, or if one of them has done the job alone. */
+export const areInterchangeable = (text: string): boolean =>
+  SIDE_BY_SIDE.test(text) && /\b(?:balanc|behind|in front|single|second)/i.test(text)
+
+/** How several of these things usually stand. For copies, that's only the reading to offer. */
 export function usualJoin(text: string): Join | undefined {
   const [row, beside] = [IN_A_ROW.test(text), SIDE_BY_SIDE.test(text)]
   return row === beside ? undefined : row ? 'all' : 'any'

@@ -56,7 +56,8 @@ export function questionOf({ command, form, raw: given }: Call, clock: Clock): Q
   const system = form === 'compose' && !raw.shared ? systemIn(raw.system ?? '') : undefined
   if (system) return { wanted: 'together', facts: system }
   const wanted =
-    WANTED[`${command}.${form}`] && (raw.each ? 'afford' : raw.show ? 'recover' : WANTED[`${command}.${form}`])
+    WANTED[`${command}.${form}`] &&
+    (raw.each ? 'afford' : raw.show && form === 'left' ? 'recover' : WANTED[`${command}.${form}`])
   if (wanted === undefined) return undefined
   const { outages, ...others } = raw
   const spelled = outages && unlessRefused(() => inPlainSpelling(outages, clock))

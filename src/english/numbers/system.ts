@@ -16,7 +16,7 @@ const ANY_OF_ALL =
   /\b(?:either|any (?:one |of them |single one )?(?:can|is|will|may|does)|any (?:one|single)|one (?:is )?(?:enough|suffices)|at least one|parallel|whichever)\b|\|\|/i
 /** Before a number, these make it what the whole should reach, or what somebody got for it. */
 const OF_THE_WHOLE =
-  /\b(?:requirement|goal|objective|(?:our|the) target|quote|(?:can|could) we (?:\w+ )?(?:offer|promise|reach|hit)|(?:customers?|sales|boss|client) wants?|(?:total|overall|composite|result) (?:is )?really|I (?:get|got))(?: is| of)?[ :=]*$/i
+  /\b(?:requirement|goal|objective|(?:our|the) target|quote|(?:can|could) we (?:\w+ )?(?:offer|promise|reach|hit)|(?:customers?|sales|boss|client) wants?|(?:total|overall|composite|result) (?:is )?really|I (?:get|got))(?: is| of)?[ :=]*$|^ is (?:an? )?$/i
 const COMES_TO = /\b(?:that['’]?s|makes|gives|comes to|still|so|equals|together)(?: about| only)? $/i
 /** The system works without it. */
 export const OPTIONAL =

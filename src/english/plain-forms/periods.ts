@@ -54,6 +54,18 @@ export const PERIOD_FORMS: readonly PlainForm[] = [
     },
   },
   {
+    does: 'Says how much of the budget is there to spend today',
+    templates: [
+      '(how much downtime can we (have|afford|take)|how long can (we|{service}) be down) (today|tonight) [?]',
+    ],
+    examples: ['how much downtime can we have today?'],
+    after: LOGGED,
+    read({ service }, _, readerContext) {
+      const slo = sloOf(service, readerContext)
+      return slo && !readerContext.thread.subject?.told[0] ? sloCall('show', slo) : undefined
+    },
+  },
+  {
     does: 'Marks an incident as planned, by its day or its number',
     templates: [
       `mark ${INCIDENT} as (planned [maintenance|work]|maintenance)`,

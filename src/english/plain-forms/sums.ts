@@ -1,6 +1,6 @@
-// The plain forms for two everyday sums: when the budget runs out at the pace so far, and two targets side by side.
+// The plain forms for everyday sums that the learned weights have no question for.
 
-import { availabilityCall, budgetCall } from '../../declarations/call.ts'
+import { availabilityCall, budgetCall, defined } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { windowAsTyped } from '../../features/slo/ledger.ts'
@@ -21,6 +21,9 @@ const RUNS_OUT = `(when (is|does|do|will) ${IT} ([be] gone|run out)|how long (do
 
 const WHICH =
   "(should (we|I) (go (for|with)|aim (for|at)|pick|choose|promise|target|use)|compare|[what's|what is] [the] difference [in downtime] between|[how much] downtime [for|at|with])"
+
+const NINES = "(nines|9s|9's)"
+const TARGET = '{target} [uptime|availability]'
 
 /** The window of the SLO that a thread is about, or of the channel's only one. */
 function knownWindow({ thread, slos }: ReaderContext): string | undefined {
@@ -63,5 +66,26 @@ export const SUM_FORMS: readonly PlainForm[] = [
       if (hasOutage(subject) || (question && !question.isSaved && tellsCase(knownIn(question)))) return undefined
       return availabilityCall('compare', { target, versus, window: window ?? period ?? knownWindow(readerContext) })
     },
+  },
+  {
+    does: 'Counts the nines of a percentage, or the other way round',
+    templates: [
+      `(how many ${NINES} (is [that] [,|:]|are [in]|in|does|for) ${TARGET} [have|make]|${TARGET} [,] [is|that's|=|counts as|makes] (how many|in) ${NINES} [is that]) [?]`,
+      `(what (percent|percentage) is {target}|(what's|what is) ${TARGET} (in ${NINES}|(in|as a) (percent|percentage))) [?]`,
+    ],
+    examples: ['how many nines is 99.95?', 'what percentage is four nines?'],
+    read: ({ target }) => availabilityCall('table', { target, show: 'nines' }),
+  },
+  {
+    does: 'Says whether a target allows some downtime',
+    templates: ['(does|would) {target} allow [for|us] {length} [of downtime|down] [per|in|over] {window} [?]'],
+    examples: ['does 99.9 allow 50 minutes a month?'],
+    read: ({ target, length, window }) => budgetCall('left', { target, outages: length, window }),
+  },
+  {
+    does: 'Checks the downtime that somebody gives for a target',
+    templates: ['is {target} [about|really] {length} [of downtime] [per|in|over] {window} [?]'],
+    examples: ['is 99.9 about 43 minutes a month?'],
+    read: ({ target, length, window }) => availabilityCall('table', defined({ target, window, check: length })),
   },
 ]

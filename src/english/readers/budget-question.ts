@@ -12,11 +12,12 @@ import { readReport } from '../../values/outage/report.ts'
 import { nearestUnit } from '../../values/scan/lengths.ts'
 import { matchesOf } from '../../values/scan/patterns.ts'
 import { scan } from '../../values/scan/scan.ts'
+import { words } from '../../values/scan/words.ts'
 import { missingOf } from '../../values/take-values.ts'
 import { speechOf } from '../models/speech.ts'
 import { CHECKS } from '../numbers/claims.ts'
 import { weightedSeconds } from '../numbers/option-texts.ts'
-import { type Answerable, readQuestion, verdictOn, type WeighedReading } from '../numbers/question.ts'
+import { type Answerable, readQuestion, sameNumbers, verdictOn, type WeighedReading } from '../numbers/question.ts'
 import { markMissingLength } from '../numbers/untold.ts'
 import { askUntold, askWhichReading, askWindow, offerLine } from './ask-back.ts'
 import { ASKS_WHY, routeSentence } from './subcommands.ts'
@@ -98,7 +99,9 @@ function isConfirmedByRules(reading: WeighedReading, text: string, { clock }: Re
 
 function fromSureReading(sure: Answerable, text: string, readerContext: ReaderContext): Candidate {
   const other =
-    isBare(sure.facts) || DEPENDS.test(text) ? unlessRefused(() => routeSentence(text, readerContext)) : undefined
+    isBare(sure.facts) || (DEPENDS.test(text) && !sure.facts.parts)
+      ? unlessRefused(() => routeSentence(text, readerContext))
+      : undefined
   // "Will we make 99.9 this month?" has a target and a window, and no arithmetic answers it.
   if (other && (other.call.command === 'nines' || other.call.form === 'dependencies')) return other
   const read = withNames(toCandidate(sure), text, readerContext)
@@ -127,6 +130,8 @@ function fromUnsureReadings(
   const isStory = first.probability < 0.4 && hasManyWords(text) && !/9\d[.,%]\S|nines|budget|\bsl[oa]\b/i.test(text)
   if (isStory) return routedElsewhere(text, readerContext)
   askWindow(first)
+  const spending = asSpending(offered, text)
+  if (spending) return toCandidate(spending)
   // Readings to press help more than the router's "I don't know what 70 means".
   const other = unlessRefused(() => routeSentence(text, readerContext))
   if (!other) throw askWhichReading(offered)
@@ -144,9 +149,20 @@ function fromUnsureReadings(
   throw askWhichReading(offered)
 }
 
+/** "Can we afford 20 minutes?" is answered by what they'd leave, so there's no need to offer how many of them fit. */
+function asSpending(offered: readonly Answerable[], text: string): Answerable | undefined {
+  const whole = offered.filter(({ doubt, unused, missing }) => !doubt && unused.length + missing.length === 0)
+  const [spending, fitting] = ['budget', 'afford'].map((type) => whole.find(({ wanted }) => wanted === type))
+  if (!spending || !fitting || words(text).includes('how')) return undefined
+  const isSame = sameNumbers(spending) === sameNumbers(fitting) || isDeepStrictEqual(spending.facts, fitting.facts)
+  return isSame ? spending : undefined
+}
+
 /** Whether the router's call goes before the readings that could be offered. */
 function routerWins(call: Call, offered: readonly Answerable[], text: string, readerContext: ReaderContext): boolean {
   if (!isOurs(call)) return call.command !== 'concept'
+  // The router takes the availability of the dependencies for the target.
+  if (call.form === 'dependencies' && offered.some(({ facts }) => facts.parts)) return false
   // The router's question back would forget an outage that only the readings have found.
   const readingsKnowMore =
     call.form !== 'dependencies' && offered.some(({ missing, facts }) => (missing[0] ? facts.outages : !isBare(facts)))

@@ -10,7 +10,6 @@ import { isKnownSymptom, likelyEntries } from '../../features/concepts/answer.ts
 import { cacheRecent } from '../../runtime/recent.ts'
 import { SENTENCE_RULES, spellOut } from '../../typed/shorthand.ts'
 import { findMistypedValue } from '../../typed/typos.ts'
-import { NAMED_HOURS } from '../../values/business-hours.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
@@ -27,18 +26,12 @@ import { notUnderstood } from './ask-back.ts'
 import { isOurs, readAsked, readWithoutNumbers } from './budget-question.ts'
 import { readFollowUp } from './in-thread.ts'
 import { budgetOfSentence } from './outage-budget.ts'
+import { readServiceHours } from './service-hours.ts'
 import { ASKS_WHY, lookUp, ownSentence, routeSentence, routesIn, withAllNumbers } from './subcommands.ts'
 
 const HELP = /^[\s\p{P}]*help(?:\s+me)?[\s\p{P}]*$/iu
 const GREETING =
   /^[\s\p{P}]*(?:hi|hello|hey|yo|hallo|moin|good (?:morning|afternoon|evening)|thanks?|thank you|thx|ok|okay|\+1(?:00)?)?(?:\s+(?:nines|there|bot|all|team))?[\s\p{P}]*$/iu
-
-/** A budget over all hours would be the wrong answer to these. */
-/** The SLO is limited to them, or the message says when they are. */
-const SERVICE_HOURS = new RegExp(
-  String.raw`\b(?:only|applies|counts?|covers?|measured)\b[^.,?]{0,30}\b(?:${NAMED_HOURS}|weekdays|working days)\b|\b${NAMED_HOURS} (?:only|sl[ao]|are)\b|(?<!\w )\b${NAMED_HOURS}:? \d[\d:apm ]*[-–]`,
-  'i',
-)
 
 export const EXPLAIN =
   /^\D*\b(?:explain|define|eli5|stands? for|you mean by|is meant (?:by|with)|what(?: even| exactly)?(?: is|['’]?s) an?(?! good| sensible)|(?:word|term|name) for)\b\D*$/i
@@ -175,8 +168,8 @@ const INTENTS: readonly Omit<Intent, 'stage'>[] = [
     name: 'an SLO for service hours',
     catches: '99.9 counts only business hours, how much downtime?',
     leaves: 'down 20 minutes in business hours, slo 99.9',
-    propose: (message) =>
-      hasNumbers(message) && SERVICE_HOURS.test(sentenceOf(message)) ? { call: homeCall('no-hours') } : undefined,
+    propose: (message, readerContext) =>
+      isCalculation(message) ? readServiceHours(sentenceOf(message), readerContext) : undefined,
   },
   {
     name: 'what to do about the budget',

@@ -125,7 +125,7 @@ const FROM_LEDGER: Rule = {
   leaves: '/slo set api 99.9 || what does 99.99 allow per month?',
   async apply(candidate, message, readerContext) {
     const { call, next, ask, unread = [] } = candidate
-    const saved = isOurs(call) && savedSloOf(message, readerContext)
+    const saved = isOurs(call) && !candidate.windowNote && savedSloOf(message, readerContext)
     const { unquotedText, names, targets, asks } = message
     const { outages, target, window, ...others } = next?.question?.facts ?? {}
     if (!saved || (!saved.slo && (targets[0] || standsAlone(message)))) return undefined

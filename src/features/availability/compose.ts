@@ -99,11 +99,15 @@ export function composeSystem(
     blocks: [
       text(
         bold(`${availabilityText(complement(together ?? down))} available`),
-        ` with ${count > PARTS_SHOWN ? `these ${count} parts` : systemText(whole)}.\n`,
+        whole.kind === 'part'
+          ? ' at best.\n'
+          : ` with ${count > PARTS_SHOWN ? `these ${count} parts` : systemText(whole)}.\n`,
         `That's about ${aboutText(mul(together ?? down, YEAR))} down a year, if `,
         shared
           ? `${shareText(shared)} of failures have a shared cause (${availabilityText(availability)} if none do).`
-          : 'they fail independently.',
+          : whole.kind === 'part'
+            ? 'nothing else fails.'
+            : 'they fail independently.',
         worst?.name && ` The weakest part is ${worst.name}.`,
       ),
       worst &&
@@ -161,6 +165,7 @@ export const ifShared = (context: Context, system: string): Button | undefined =
 /** The system in words, so that people see which parts were taken as redundant. */
 function systemText(part: SystemPart, nested = false): string {
   if (part.kind === 'part') return `${part.name ? `${part.name} at ` : ''}${targetText(part.availability)}`
+  if (part.kind === 'repeat' && part.times === 1) return systemText(part.part, nested)
   const parts = listText(children(part).map((each) => systemText(each, true)))
   const count = part.kind === 'repeat' ? part.times : children(part).length
   const how =
@@ -179,4 +184,4 @@ const children = (part: SystemPart): readonly SystemPart[] =>
 const partsIn = (part: SystemPart): number =>
   part.kind === 'part' ? 1 : children(part).reduce((sum, each) => sum + partsIn(each), 0)
 const hasCopies = (part: SystemPart): boolean =>
-  part.kind === 'choose' || part.kind === 'repeat' || children(part).some(hasCopies)
+  part.kind === 'choose' || (part.kind === 'repeat' && part.need < part.times) || children(part).some(hasCopies)

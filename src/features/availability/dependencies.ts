@@ -1,20 +1,12 @@
-// The rule of the extra nine: what critical dependencies must give, and what is left for the service itself.
+// What each link of a chain needs for a target, and the rule of the extra nine, which leaves room for the service's own failures.
 
 import { z } from 'zod'
 import { needed } from '../../declarations/option.ts'
 import { bold, text } from '../../declarations/reply.ts'
-import {
-  aboutShare,
-  availabilityText,
-  durationText,
-  limitText,
-  plural,
-  spanText,
-  targetText,
-} from '../../format/numbers.ts'
-import { extraNine } from '../../math/availability.ts'
+import { aboutShare, availabilityText, durationText, limitText, spanText, targetText } from '../../format/numbers.ts'
+import { allowedPerLink, extraNine } from '../../math/availability.ts'
 import { budgetOf } from '../../math/error-budget.ts'
-import { complement, div, equal, mul, ONE, sign } from '../../math/rational.ts'
+import { complement, decimal, div, equal, mul, ONE, type Ratio, sign } from '../../math/rational.ts'
 import { calculation, outOfRange } from '../../replies/calculation.ts'
 import { wholeNumber } from '../../values/amount.ts'
 import { targetKind } from '../../values/target.ts'
@@ -37,11 +29,19 @@ const answer = z.strictObject({
   type: z.literal('dependencies'),
   target: z.number(),
   count: z.number(),
+  /** The exact root, and what the rule of thumb asks for. */
+  leastEach: z.number(),
   neededEach: z.number(),
   theirsSecondsPerYear: z.number(),
   ownSecondsPerYear: z.number(),
   availabilityAtTarget: z.number(),
 })
+
+/** To three digits. Rounding up would name an availability that just misses the target. */
+function roundedDown(unavailability: number): Ratio {
+  const [digits = '', exponent] = unavailability.toExponential(12).split('e')
+  return decimal(`${digits.slice(0, 4)}e${Number(exponent)}`)
+}
 
 export const dependencies = calculation({
   about: 'How available your critical dependencies need to be',
@@ -73,26 +73,29 @@ export const dependencies = calculation({
       leftForService,
       allAtTarget,
     } = extraNine({ target: target.ratio, dependencies: count })
+    const allowed = allowedPerLink(target.ratio, count)
+    const least = targetText(count === 1 ? target.ratio : complement(roundedDown(allowed)))
     return {
       blocks: [
         text(
-          bold(`Each dependency needs ${availabilityText(each)}`),
-          `, one more nine than your ${targetText(target.ratio)}.\n`,
-          `With ${plural(count, 'critical dependency', 'critical dependencies')}, that uses ${aboutShare(div(theirs, complement(target.ratio)))} of your error budget`,
+          bold(`Each needs at least ${least}`),
+          ` for ${targetText(target.ratio)} with ${count} in series, if nothing else fails.\n`,
+          `The rule of thumb is one more nine, ${availabilityText(each)}. That uses ${aboutShare(div(theirs, complement(target.ratio)))} of your error budget`,
           sign(leftForService) > 0
             ? ` and leaves you ${limitText(mul(leftForService, YEAR))} a year.`
             : ', so make some of them non-critical.',
         ),
       ],
       formula: [
-        `each: 1 − (1 − ${target.text}) / 10 = ${availabilityText(each)}`,
+        `at least: ${target.text}^(1/${count}) ≈ ${least}, rounded up`,
+        `rule of thumb: 1 − (1 − ${target.text}) / 10 = ${availabilityText(each)}`,
         `together: ${durationText(mul(theirs, YEAR))} of the ${durationText(budgetOf(target.ratio, YEAR))} allowed a year`,
         `if each only matched your SLO: ${target.text}^${count} = ${availabilityText(allAtTarget)}, before your own failures`,
       ],
       assumes: [
         'your service is down whenever a critical dependency is',
         'each dependency counts once, however often you call it',
-        'they never fail at the same time, which is the worst case',
+        'they fail independently, and for the rule of thumb never at the same time',
         `a year has ${spanText(YEAR)}`,
       ],
       sources: ['calculus'],
@@ -100,6 +103,7 @@ export const dependencies = calculation({
         type: 'dependencies' as const,
         target: target.ratio,
         count,
+        leastEach: 1 - allowed,
         neededEach: each,
         theirsSecondsPerYear: mul(theirs, YEAR),
         ownSecondsPerYear: mul(leftForService, YEAR),

@@ -21,6 +21,8 @@ import { complement, equal, ONE, type Ratio, ratio, toNumber } from '../../math/
 import { table } from '../../replies/blocks.ts'
 import { calculation, type ResultOf } from '../../replies/calculation.ts'
 import { windowClause, windowName } from '../../replies/window.ts'
+import { choice } from '../../values/choice.ts'
+import { byName } from '../../values/phrases.ts'
 import { type Target, target } from '../../values/target.ts'
 import { mayBeOutage, window } from '../../values/window.ts'
 
@@ -82,9 +84,13 @@ export const allowance = calculation({
   options: {
     target: needed(target, '99.95, 99.95%, 0.9995 or "three nines"', "What's your SLO?"),
     window: optional(window, 'A window of your own: 28d, this month, Q3'),
+    show: optional(
+      byName(choice('view', { nines: 'How many nines it is' }, '/availability 99.95')),
+      'To count its nines: show=nines',
+    ),
   },
   answers: [answer],
-  run({ target: given, window: over }, context, raw): ResultOf<typeof answer> {
+  run({ target: given, window: over, show }, context, raw): ResultOf<typeof answer> {
     const { ratio: goal, fractional } = given
     const missing = complement(goal)
     const seconds = over?.seconds ?? ratio(30 * DAY)
@@ -103,7 +109,8 @@ export const allowance = calculation({
         equal(goal, ONE)
           ? text(bold('100% allows no downtime at all'), ', so any failure breaks it.')
           : text(
-              `${capitalized(shown)} allows `,
+              ...(show && !fractional ? [bold(`${shown} is ${ninesText(missing)}`), '. It'] : [capitalized(shown)]),
+              ' allows ',
               bold(limitText(allowed)),
               ` of downtime in ${over ? windowName(over) : `30 days, or ${limitText(budgetOf(goal, YEAR))} a year`}.`,
               fractional &&

@@ -1,0 +1,117 @@
+// An everyday sum assumes no redundancy, uses the period that was said, and answers a yes-or-no question with yes or no.
+
+import { describe, expect, test } from 'vitest'
+import { played } from '../support/chat.ts'
+
+const HOUR = 3600
+const replyTo = async (...steps: Parameters<typeof played>) => (await played(...steps)).reply
+
+describe('several things are only copies if the message says so', () => {
+  test.each([
+    ['can we promise 99.95 if we rely on 4 vendors with 99.9 each?', 0.999 ** 4],
+    ["what's our availability with 8 dependencies at 99.95%?", 0.9995 ** 8],
+    ['3 independent services at 99.9, what do we get?', 0.999 ** 3],
+    ['5 microservices at 99.99 each, is 99.9 achievable?', 0.9999 ** 5],
+    ['we call 4 services at 99.9 each, is that enough for 99.95?', 0.999 ** 4],
+    ['two regions at 99.9 with failover, what do we get?', 1 - 0.001 ** 2],
+    ['load balancer 99.99, server 99.9. total?', 0.9999 * 0.999],
+  ])('%s', async (message, availability) => {
+    expect((await replyTo(message)).answer).toMatchObject({ availability: expect.closeTo(availability, 9) })
+  })
+
+  test.each([
+    "we have 3 servers at 99, what's the availability?",
+    'do 3 nodes of 99 give us 99.99',
+    '3 servers at 99 behind a load balancer, what do we get?',
+  ])('or Nines asks: %s', async (message) => {
+    expect((await replyTo(message)).answer.type).toBe('refusal')
+    for (const [label, typed, availability] of [
+      ['I need all 3', 'we need all of them', 0.99 ** 3],
+      ['One is enough', 'any one is enough', 0.999999],
+    ] as const)
+      for (const { answer } of [await replyTo(message, label), await replyTo(`${message} || ${typed}`)])
+        expect(answer).toMatchObject({ availability: expect.closeTo(availability, 9) })
+  })
+})
+
+test.each([
+  [99.9, 5, 99.98],
+  [99.99, 3, 99.99667],
+  [98.01, 2, 99],
+  [99.95, 1, 99.95],
+])('%s over %s links needs the root, rounded up, before the rule of thumb', async (target, count, least) => {
+  const { text, answer } = await replyTo(`/availability ${target} with ${count} dependencies`)
+  expect(text).toMatch(new RegExp(`^Each needs at least ${least}%.*rule of thumb`, 's'))
+  expect(answer).toMatchObject({ leastEach: expect.closeTo((target / 100) ** (1 / count), 12) })
+})
+
+test('the nines of a percentage come first', async () => {
+  expect((await replyTo('how many nines is 99.95?')).text).toMatch(/^99.95% is about 3.3 nines/)
+})
+
+describe('30 days never replace a period that was said', () => {
+  test.each([
+    ['how much downtime can we have today at 99.9?', 24],
+    ['how much downtime is allowed this weekend at 99.9?', 48],
+    ["what's the error budget next week at 99.9", 168],
+    ['how much downtime a week does 99.9 allow m-f?', 120],
+    ['99.9 in office hours only, 9-5 mon-fri. allowed downtime per week?', 40],
+    ['99.9 mon-fri 9-5, how much downtime a week?', 40],
+    ['how much downtime does 99.9 allow in October, weekdays 08:00-18:00?', 220],
+    ["down 10 minutes yesterday, what was yesterday's uptime?", 24],
+  ])('%s', async (message, hours) => {
+    expect((await replyTo(message)).answer).toMatchObject({ windowSeconds: hours * HOUR })
+  })
+
+  test('the month so far and its rest add up to the month', async () => {
+    const past = await replyTo("25 minutes of downtime since the start of the month, what's our uptime?")
+    const rest = await replyTo('how much downtime does 99.9 allow for the rest of the month?')
+    expect(Number(past.answer.windowSeconds) + Number(rest.answer.windowSeconds)).toBe(720 * HOUR)
+  })
+
+  test.each([
+    ['downtime allowed per sprint at 99.9', '14d', 336],
+    ['how much downtime does 99.9 allow during business hours?', '176h', 176],
+    ['we were down 20 minutes this week, are we ok on 99.9?', 'Over 7 days', 168],
+  ])('or Nines asks: %s', async (message, label, hours) => {
+    expect((await replyTo(message)).answer.type).toBe('refusal')
+    expect((await replyTo(message, label)).answer).toMatchObject({ windowSeconds: hours * HOUR })
+  })
+
+  test.each(['yesterday', 'during business hours', 'on the night shift'])(
+    'but %s only dates an outage',
+    async (when) => {
+      const { answer } = await replyTo(`we were down 30 minutes ${when}, slo 99.9, what's left?`)
+      expect(answer).toMatchObject({ windowSeconds: 720 * HOUR, spentSeconds: 1800 })
+    },
+  )
+})
+
+describe('a yes-or-no question', () => {
+  test.each([
+    ['did we meet it?', 'Yes', 'No'],
+    ['are we still within budget?', 'Yes', 'No'],
+    ['did we breach?', 'No', 'Yes'],
+    ['are we over budget?', 'No', 'Yes'],
+  ])('starts with its answer: %s', async (question, ifMet, ifMissed) => {
+    expect((await replyTo(`down 20 minutes, slo 99.9. ${question}`)).text).toMatch(new RegExp(`^${ifMet}\\. `))
+    expect((await replyTo(`down 50 minutes, slo 99.9. ${question}`)).text).toMatch(new RegExp(`^${ifMissed}\\. `))
+  })
+
+  test.each([
+    "didn't we breach it?",
+    'did we avoid a breach?',
+    'are we close to breaching the SLO?',
+    'are we within budget or over budget?',
+    'did we meet it? did we breach?',
+  ])('gets the figures alone if a yes could mislead: %s', async (question) => {
+    expect((await replyTo(`down 40 minutes, slo 99.9. ${question}`)).text).toMatch(/^3(\.2)? minutes left/)
+  })
+
+  test('is answered for a what-if, unless an open share decides it', async () => {
+    const review = '/slo set api 99.9 || 10:02 errors start\n10:10 paged\n10:55 recovered'
+    const sooner = (minutes: number) => `would we have met the SLO if we'd fixed it ${minutes} minutes sooner?`
+    expect((await replyTo(`${review} || ${sooner(15)}`)).text).toMatch(/^Yes\./)
+    expect((await replyTo(`${review} || ${sooner(5)}`)).text).toMatch(/^That depends on how many requests failed/)
+  })
+})
