@@ -67,7 +67,10 @@ function periodAt(value: ScannedValue, text: string, clock: Clock): StatedPeriod
 }
 
 export function statedPeriods(text: string, clock: Clock): StatedPeriod[] {
-  const known = scan(text).flatMap((value) => periodAt(value, text, clock) ?? [])
+  // People leave out the apostrophe of "yesterday's uptime".
+  const known = scan(text.replaceAll('todays', 'today ').replaceAll('yesterdays', 'yesterday ')).flatMap(
+    (value) => periodAt(value, text, clock) ?? [],
+  )
   const others = matchesOf(text, OF_UNKNOWN_LENGTH)
     .filter(({ index }) => !known.some(({ from, to }) => from <= index && index < to))
     .map(

@@ -139,3 +139,13 @@ test('a wordy question with a second percentage keeps its reading as a button', 
     'Sales wants to promise 99.99% but we only deliver 99.9% today. How much downtime a month would the new promise allow?'
   expect((await played(message)).reply.row).toContain('Allowed downtime: SLO 99.99% over 30 days')
 })
+
+test('planned work that may be a part of the outage is asked about', async () => {
+  const offered = await offeredFor("down 3 hours, 2 hours were planned. slo 99.9, what's left?")
+  expect(offered.map(({ spentSeconds }) => spentSeconds)).toEqual([3600, 10_800])
+})
+
+test('a day is the window without its apostrophe too', async () => {
+  const { reply } = await played('what was yesterdays uptime? we were down 10 minutes')
+  expect(reply.answer).toMatchObject({ windowSeconds: DAY })
+})

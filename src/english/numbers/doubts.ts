@@ -62,6 +62,8 @@ export function rivalsOf(before: Question, reading: WeighedReading, message: Sen
   )
   const [known, next] = [oneByOne(knownIn(before), text), knownIn(reading)]
   const followUp = { ...message, before, reading, masked, known, next }
+  // The other doubts are about the thread's own outages, and a saved SLO's come from its ledger.
+  if (before.isSaved) return windowIsInPassing(followUp)
   const rivals = newNumberIsUnused(followUp) ?? windowIsInPassing(followUp) ?? targetMayBeShare(followUp)
   if (rivals) return rivals
   const startsOver = ANEW.test(text) || quantities.some((each) => Number.parseFloat(each.text) === next.target)

@@ -1,18 +1,15 @@
 // Asks before a model's calculation that leaves out a value of the message, if that value could change the figure.
 
-import { type Call, withArguments } from '../../declarations/call.ts'
+import type { Call } from '../../declarations/call.ts'
 import { type Candidate, isCalculation } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { omitUndefined, type Question } from '../../declarations/question.ts'
 import { ITS_LINE, quoted, Refusal } from '../../declarations/refusal.ts'
-import { spanText } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
-import { fromNumber } from '../../math/rational.ts'
 import { doubtText } from '../../values/outage/report.ts'
 import { AUDIENCE, TROUBLE } from '../../values/outage/roles.ts'
-import { lengthText } from '../../values/time.ts'
-import { valuesIn } from '../../values/values.ts'
+import { askAboutPlanned } from '../rules/maintenance.ts'
 import { inWords } from './paraphrase.ts'
 import { COUNTED } from './parts.ts'
 import { type Answerable, readQuestion, sameNumbers, verdictOn } from './question.ts'
@@ -59,26 +56,6 @@ function askAbout(
   ]
   const ask = new Refusal('which', `${doubtText(open)} Which numbers should I use?`, ITS_LINE)
   return { ...candidate, unread: [], ask: ask.offering(choices, { call }) }
-}
-
-/**
- * An excluded length lies beside the outages, and takes nothing off. So this asks if the call counts the whole outage,
- * and the message leaves open whether the planned work was a part of that.
- */
-function askAboutPlanned(candidate: Candidate, { report }: Message): Candidate {
-  const { call } = candidate
-  const [counted, planned] = [call.raw.outages, call.raw.excluded].map((text = '') => {
-    const [only, other] = valuesIn(text)
-    return only?.kind === 'length' && !other ? only.value : undefined
-  })
-  const whole = report.roles.find(({ role }) => role === 'time')?.value.value
-  if (!counted || !planned || counted !== whole || planned >= counted || report.doubts.length === 0) return candidate
-  const choices = [
-    { label: 'Part of it', call: withArguments(call, { outages: lengthText(counted - planned) }) },
-    { label: 'On top of it', call },
-  ]
-  const question = `Was the planned work part of the ${spanText(fromNumber(counted))} of downtime, or on top of it?`
-  return { ...candidate, ask: new Refusal('which', question, ITS_LINE).offering(choices, { call }) }
 }
 
 /** The unused values are those of the whole message, so only its last calculation asks about them. */

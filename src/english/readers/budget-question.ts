@@ -19,6 +19,7 @@ import { CHECKS } from '../numbers/claims.ts'
 import { weightedSeconds } from '../numbers/option-texts.ts'
 import { type Answerable, readQuestion, sameNumbers, verdictOn, type WeighedReading } from '../numbers/question.ts'
 import { markMissingLength } from '../numbers/untold.ts'
+import { CORRECTS } from '../slo/subject.ts'
 import { askUntold, askWhichReading, askWindow, offerLine } from './ask-back.ts'
 import { ASKS_WHY, routeSentence } from './subcommands.ts'
 import { isSaidAgain } from './unplaced.ts'
@@ -130,8 +131,10 @@ function fromUnsureReadings(
   const isStory = first.probability < 0.4 && hasManyWords(text) && !/9\d[.,%]\S|nines|budget|\bsl[oa]\b/i.test(text)
   if (isStory) return routedElsewhere(text, readerContext)
   askWindow(first)
-  const spending = asSpending(offered, text)
-  if (spending) return toCandidate(spending)
+  // A correction that says its number again leaves nothing to ask.
+  const isRestated = first.unused[0] && !unreadOf(first)[0] && first.probability > 0.5 && CORRECTS.test(text)
+  const settled = isRestated ? first : asSpending(offered, text)
+  if (settled) return toCandidate(settled)
   // Readings to press help more than the router's "I don't know what 70 means".
   const other = unlessRefused(() => routeSentence(text, readerContext))
   if (!other) throw askWhichReading(offered)

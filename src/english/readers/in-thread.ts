@@ -121,7 +121,8 @@ function readByWeights(text: string, clock: Clock, before: Question): Candidate 
   // A what-if that changes nothing wasn't understood.
   if (SUPPOSES.test(text) && !/\d/.test(text) && /budget|credit/.test(sure.wanted) && changesNothing(sure))
     throw notUnderstood(text, before)
-  const rivals = before.isSaved ? undefined : rivalsOf(before, sure, { text, quantities: scan(text), ...clock })
+  const rivals = rivalsOf(before, sure, { text, quantities: scan(text), ...clock })
+  if (rivals && before.isSaved) return undefined
   const restsOnGuess = before.unsure && (sure.change === 'remove' || carriedOver(before, sure, text).length > 0)
   if (rivals || restsOnGuess)
     throw askWhichReading([sure, ...(rivals ?? []).flatMap((facts) => askedWith(sure, facts))], asGuess(before))

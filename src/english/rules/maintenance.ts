@@ -5,8 +5,10 @@ import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Outage } from '../../declarations/outage.ts'
-import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
+import { ITS_LINE, Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
+import { spanText } from '../../format/numbers.ts'
+import { fromNumber } from '../../math/rational.ts'
 import { phrasesIn } from '../../values/outage/clauses.ts'
 import { PLANNED, plannedIn } from '../../values/outage/planned.ts'
 import { outagesText } from '../../values/outage/print.ts'
@@ -129,18 +131,41 @@ export function withExcludedChecked(read: Candidate, { text }: Message, { clock 
   return call ? { ...read, call } : read
 }
 
+/**
+ * An excluded length lies beside the outages, and takes nothing off. So this asks if the call counts the whole outage,
+ * and the message leaves open whether the planned work was a part of that.
+ */
+export function askAboutPlanned(candidate: Candidate, { report }: Message): Candidate {
+  const { call } = candidate
+  const [counted, planned] = [call.raw.outages, call.raw.excluded].map((text = '') => {
+    const [only, other] = valuesIn(text)
+    return only?.kind === 'length' && !other ? only.value : undefined
+  })
+  const whole = report.roles.find(({ role }) => role === 'time')?.value.value
+  if (!counted || !planned || counted !== whole || planned >= counted || report.doubts.length === 0) return candidate
+  const choices = [
+    { label: 'Part of it', call: withArguments(call, { outages: lengthText(counted - planned) }) },
+    { label: 'On top of it', call },
+  ]
+  const question = `Was the planned work part of the ${spanText(fromNumber(counted))} of downtime, or on top of it?`
+  return { ...candidate, ask: new Refusal('which', question, ITS_LINE).offering(choices, { call }) }
+}
+
 export const DURING_MAINTENANCE: Rule = {
   name: 'an outage overlaps a maintenance window',
   after: ['guess'],
   catches: 'planned maintenance was 02:00-04:00, we were down 03:30-04:30. slo 99.9, how much budget is left?',
   leaves: 'planned maintenance was 02:00-04:00, we were down 04:30-05:30. slo 99.9, how much budget is left?',
-  apply({ call, ask }, message, readerContext) {
+  apply(candidate, message, readerContext) {
+    const { call, ask } = candidate
     const { question } = readerContext.thread
     const earlier = question && knownIn(question).outages
     // Whether it adds to earlier outages is for the weights to say, as long as they're sure.
     const divided = (ask || !earlier?.[0]) && withPlannedPartOff(call, message.text, readerContext.clock, earlier)
     if (divided) return { call: divided, isCertain: true }
     if (!PLANNED.test(message.text)) return undefined
+    const checked = ask ? candidate : askAboutPlanned(candidate, message)
+    if (checked !== candidate) return checked
     if (!ask) return askAboutMaintenance(call, message.text, readerContext.clock)
     return ask.code === 'which' ? askInsteadOfReadings(call, message, readerContext) : undefined
   },

@@ -117,18 +117,6 @@ describe.concurrent('an answer that Slack turns away', () => {
   )
 
   test(
-    'comes no sooner than Slack asks, even if it then fails twice',
-    onSlack('http', async (slack) => {
-      slack.slack.api.next('chat.postMessage', { status: 429, headers: { 'retry-after': '2' }, body: {} })
-      for (let tries = 0; tries < 2; tries++) slack.slack.api.next('chat.postMessage', { status: 500, body: {} })
-      const pauses = watchPauses()
-
-      expect(await says(slack, 'quorum')).toHaveLength(1)
-      expect(pauses()).toEqual([2000, 250, 500])
-    }),
-  )
-
-  test(
     'on the home tab comes a moment later, and so does the greeting',
     onSlack('http', async (slack) => {
       for (const method of ['views.publish', 'chat.postMessage'])
@@ -359,3 +347,16 @@ describe.concurrent('the time zone', () => {
     }),
   )
 })
+
+// It runs by itself, because its spy sees every pause of the process.
+test(
+  'an answer that Slack turns away comes no sooner than Slack asks, even if it then fails twice',
+  onSlack('http', async (slack) => {
+    slack.slack.api.next('chat.postMessage', { status: 429, headers: { 'retry-after': '2' }, body: {} })
+    for (let tries = 0; tries < 2; tries++) slack.slack.api.next('chat.postMessage', { status: 500, body: {} })
+    const pauses = watchPauses()
+
+    expect(await says(slack, 'quorum')).toHaveLength(1)
+    expect(pauses()).toEqual([2000, 250, 500])
+  }),
+)
