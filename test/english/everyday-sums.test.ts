@@ -22,6 +22,8 @@ describe('several things are only copies if the message says so', () => {
   test.each([
     "we have 3 servers at 99, what's the availability?",
     'do 3 nodes of 99 give us 99.99',
+    '3 replicas at 99% with no failover, availability?',
+    "3 nodes at 99% and failover doesn't work, availability?",
     '3 servers at 99 behind a load balancer, what do we get?',
   ])('or Nines asks: %s', async (message) => {
     expect((await replyTo(message)).answer.type).toBe('refusal')
@@ -71,11 +73,20 @@ describe('30 days never replace a period that was said', () => {
 
   test.each([
     ['downtime allowed per sprint at 99.9', '14d', 336],
+    ['We launch tomorrow. How much downtime does 99.9% allow?', 'Over 30 days', 720],
+    ['Today my boss asked how much downtime 99.9% allows', 'Over 30 days', 720],
+    ['For sprint planning, how much downtime does 99.9% allow?', '30d', 720],
+    ['I work Mon-Fri 9-5. How much downtime does 99.9% allow per week?', '7d', 168],
     ['how much downtime does 99.9 allow during business hours?', '176h', 176],
     ['we were down 20 minutes this week, are we ok on 99.9?', 'Over 7 days', 168],
   ])('or Nines asks: %s', async (message, label, hours) => {
     expect((await replyTo(message)).answer.type).toBe('refusal')
     expect((await replyTo(message, label)).answer).toMatchObject({ windowSeconds: hours * HOUR })
+  })
+
+  test.each(['outside', 'except', 'with maintenance'])("the hours after “%s” aren't the window", async (word) => {
+    const { text } = await replyTo(`99.9% ${word} Mon-Fri 2am-4am, how much downtime per week?`)
+    expect(text).toContain('give me the sum as the window')
   })
 
   test.each(['yesterday', 'during business hours', 'on the night shift'])(
@@ -104,6 +115,14 @@ describe('a yes-or-no question', () => {
     'are we close to breaching the SLO?',
     'are we within budget or over budget?',
     'did we meet it? did we breach?',
+    'did we fail to meet the SLO?',
+    'are we in SLA trouble?',
+    'is our downtime above the SLO?',
+    'is it safe to delete the database?',
+    'can we afford another one?',
+    'would we survive a second outage?',
+    'is most of the budget gone?',
+    'will we meet the SLO?',
   ])('gets the figures alone if a yes could mislead: %s', async (question) => {
     expect((await replyTo(`down 40 minutes, slo 99.9. ${question}`)).text).toMatch(/^3(\.2)? minutes left/)
   })

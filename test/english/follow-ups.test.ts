@@ -63,3 +63,10 @@ test.each(['', `${SAVED} || `])('a length that picks incidents is no outage: %s'
 
   expect(reply.text).toContain("I can't pick incidents by “an hour”")
 })
+
+test("an outage that a press has just counted isn't called unconfirmed", async () => {
+  const { reply } = await played('/slo set api 99.9 || api was down 20 minutes today. Are we ok?', 'Count it')
+
+  expect(reply.text).toContain('includes what you told me')
+  expect(reply.text).not.toContain('nobody has confirmed')
+})

@@ -125,7 +125,7 @@ describe('nothing is logged until it is settled what becomes of', () => {
     const { chat, press, spent } = await imported(
       document('Impact: from 08:20 to 08:40, 25% of requests failed, and before that everybody'),
     )
-    await press('Down 08:00 to 08:20 and 08:20 to 08:40 at 25% (40 minutes)')
+    await press('08:00 to 08:20 and 08:20 to 08:40 at 25% (40 minutes)')
 
     expect(await spent()).toBe(25)
     expect((await chat.say('/slo incidents')).text).toContain('One incident')
@@ -135,15 +135,13 @@ describe('nothing is logged until it is settled what becomes of', () => {
     const lines =
       '- 10:00 site down\n- 10:20 Queue drains, things look calm\n- 13:30 Brokers drop clients\n- 13:45 recovered'
 
-    expect((await imported(document('', lines))).reply.labels[0]).toBe(
-      'Down 10:00 to 10:20 and 13:30 to 13:45 (35 minutes)',
-    )
+    expect((await imported(document('', lines))).reply.labels[0]).toBe('10:00 to 10:20 and 13:30 to 13:45 (35 minutes)')
   })
 
   test('a duration that the lines do not give', async () => {
     const { reply } = await imported(document('Duration: 2 hours'))
 
-    expect(reply.labels).toEqual(['Down 08:00 to 08:40 (40 minutes)', 'Down 08:00 to 10:00 (120 minutes)', 'Edit'])
+    expect(reply.labels).toEqual(['08:00 to 08:40 (40 minutes)', '08:00 to 10:00 (120 minutes)', 'Edit'])
   })
 
   test('days of silence within an outage', async () => {
@@ -178,11 +176,7 @@ test('a count of failures is only asked about if the SLO counts events', async (
   await chat.say('/slo set name=api target=99.9 window=30d traffic="2M a day"')
   const reply = await chat.send({ say: 'import this', files: [{ name: 'a.md', text }] })
 
-  expect(reply.labels).toEqual([
-    'Down 08:00 to 08:40 (40 minutes, 171,400 failed)',
-    'Down 08:00 to 08:40 (40 minutes)',
-    'Edit',
-  ])
+  expect(reply.labels).toEqual(['08:00 to 08:40 (40 minutes, 171,400 failed)', '08:00 to 08:40 (40 minutes)', 'Edit'])
   await chat.press(reply.tokenOf(reply.labels[0] ?? ''))
   expect((await chat.say('^/slo api')).answer.badEvents).toBe(171_400)
   expect(await (await imported(text)).spent()).toBe(40)

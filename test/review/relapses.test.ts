@@ -25,3 +25,15 @@ test('what people do after the recovery is no relapse', async () => {
 test('a partial outage is not headed "Down"', async () => {
   expect((await played('09:00 some users get timeouts\n09:30 recovered')).reply.text).toMatch(/^Disrupted 09:00/)
 })
+
+test('nor do its buttons say "Down"', async () => {
+  const { reply } = await played('09:00 some users get timeouts\n09:10 recovered\n10:00 relapse\n10:05 fixed')
+
+  expect(reply.labels[0]).toBe('09:00 to 09:10 and 10:00 to 10:05 (15 minutes)')
+})
+
+test('a relapse in a sentence needs no unit of its own', async () => {
+  const { reply } = await played('/slo set api 99.9 || api was down 20 minutes, up for 10, then down again for 15')
+
+  expect(reply.answer.spentSeconds).toBe(35 * 60)
+})

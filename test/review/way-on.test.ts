@@ -25,7 +25,7 @@ describe('a story in prose', () => {
     )
     expect(reply.text).toContain('None of these has a share yet')
     expect(await chat.spent('checkout')).toBe(0)
-    expect((await press('Down 10:15 to 13:05 (170 minutes)')).text).toContain('Disrupted 10:15 to 13:05 UTC')
+    expect((await press('10:15 to 13:05 (170 minutes)')).text).toContain('Disrupted 10:15 to 13:05 UTC')
     expect(await chat.spent('checkout')).toBe(0)
   })
 
@@ -34,8 +34,8 @@ describe('a story in prose', () => {
       'So yesterday afternoon our primary database host lost its OS disk and pretty much the whole site went down at 16:24 UTC. We got alerted straight away, but the automatic failover never kicked in, so Lee started a manual failover at 16:41 and we were back two minutes later.',
     )
     expect(reply.text).toContain("I can't tell how “two minutes” fits in")
-    expect(reply.labels).toEqual(['Down 16:24 to 16:41 (17 minutes)', 'Down 16:24 to 16:43 (19 minutes)', 'Edit'])
-    expect((await press('Down 16:24 to 16:43 (19 minutes)')).text).toContain('(19 minutes)')
+    expect(reply.labels).toEqual(['16:24 to 16:41 (17 minutes)', '16:24 to 16:43 (19 minutes)', 'Edit'])
+    expect((await press('16:24 to 16:43 (19 minutes)')).text).toContain('(19 minutes)')
   })
 
   test("isn't logged as a full outage if it has a share", async () => {
@@ -43,7 +43,7 @@ describe('a story in prose', () => {
       `${SET} || Yesterday the errors started at 14:02 UTC, and soon 30% of requests were failing. The on-call engineer was paged at 14:10 and began to look at the database. After a rollback the service recovered at 14:49. Log it`,
     )
     expect(await chat.spent('checkout')).toBe(0)
-    await chat.press(reply.tokenOf('Down 14:02 to 14:49 (47 minutes, 30% of requests)'))
+    await chat.press(reply.tokenOf('14:02 to 14:49 (47 minutes, 30% of requests)'))
     await chat.say('log it')
     expect(await chat.spent('checkout')).toBeCloseTo(14.1)
   })

@@ -76,3 +76,14 @@ test.each(['3h', '1h'])('the planned part comes off once if the model gives %s a
 
   expect(answer.spentSeconds).toBe(3600)
 })
+
+test.each([
+  ['today', '', { windowSeconds: 86_400 }],
+  ['per sprint', '', { type: 'refusal' }],
+  ['per sprint of 10 days', ' window=10d', { windowSeconds: 864_000 }],
+])("30 days don't replace “%s” in a model's call", async (period, window, expected) => {
+  model.says(calls(`budget left target=99.9${window}`))
+  const { answer } = await openChat({}, bot).send({ say: `hm, how much wiggle room does 99.9 give us ${period}?` })
+
+  expect(answer).toMatchObject(expected)
+})

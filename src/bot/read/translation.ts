@@ -12,6 +12,7 @@ import { isLabelled, isPlain, isSure } from '../../english/plain.ts'
 import { PLAIN_FORM } from '../../english/plain-forms/table.ts'
 import { readMessage } from '../../english/read.ts'
 import { withExcludedChecked } from '../../english/rules/maintenance.ts'
+import { withPeriodChecked } from '../../english/rules/periods.ts'
 import { ADDRESSED } from '../../english/rules/silence.ts'
 import { QUIET } from '../../english/rules/weak-guess.ts'
 import type { Decision } from '../../english/understand.ts'
@@ -58,6 +59,8 @@ export async function understand(
   const sound = translation.candidates
     .filter((each) => !leftOut.includes(each))
     .map((each) => withExcludedChecked(each, message, loaded))
+    // Among several calls, the period may belong to another.
+    .map((each, _, all) => (all[1] ? each : withPeriodChecked(each, message, loaded)))
   if (sound.length === 0 && leftOut.length > 0) {
     model.overrule('guards')
     return readAfterFailure(message, readerContext, isPasted)

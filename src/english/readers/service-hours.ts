@@ -10,13 +10,16 @@ import { businessHoursIn, weeklyHours } from '../../values/business-hours.ts'
 import { absoluteWindowName, daysOf, windowSeconds } from '../../values/calendar-names.ts'
 import { DAYS } from '../../values/day.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
+import { words } from '../../values/scan/words.ts'
 import { statedPeriods } from '../../values/stated-period.ts'
 import { lengthText } from '../../values/time.ts'
 import { targetsIn } from '../../values/values.ts'
-import { askForWindow, overWindow, restsOnWindow } from '../rules/periods.ts'
+import { askForWindow, isRemark, overWindow, restsOnWindow } from '../rules/periods.ts'
 import { readAsked } from './budget-question.ts'
 
 const LIMITS_SLO = /\b(?:only|applies|counts?|covers?|measured)\b/i
+/** Beside one of these, the hours may be those that don't count. */
+const LEAVES_OUT = words('outside except excluding excluded apart minus not don doesn maintenance')
 
 /** How many of a window's days count. It's a fraction if that depends on the day on which a rolling window starts. */
 function countDays(open: readonly string[], window: string, clock: Clock): number {
@@ -43,15 +46,28 @@ export function readServiceHours(text: string, readerContext: ReaderContext): Ca
   if (mayBeWhen && read?.call.form !== 'table') return undefined
   const isSum = targetsIn(text)[0] ?? read?.next?.question ?? (isNamed && TROUBLE.test(text))
   if (!isSum) return undefined
-  if (!read || !restsOnWindow(read.call) || !isWhole || read.unread?.[0] || read.call.raw.outages?.includes(':'))
+  const besides = ownClauses.map((clause) => businessHoursIn(clause)?.rest ?? '')
+  const mayBeLeftOut = besides.flatMap(words).some((word) => LEAVES_OUT.includes(word))
+  if (
+    !read ||
+    mayBeLeftOut ||
+    !restsOnWindow(read.call) ||
+    !isWhole ||
+    read.unread?.[0] ||
+    read.call.raw.outages?.includes(':')
+  )
     return { call: homeCall('no-hours') }
-  const count = countDays(days ?? DAYS.slice(0, 5), read.call.raw.window ?? '30d', clock)
+  const { window = '30d' } = read.call.raw
+  const count = countDays(days ?? DAYS.slice(0, 5), window, clock)
   const perDay = hours ?? (isNamed ? 8 : 24)
   const sum = `${plural(Math.ceil(count), 'day')} of ${plural(perDay, 'hour')}`
   const total = Math.ceil(count) * perDay
   const hasOtherPeriod = statedPeriods(found.rest, clock).some(({ kind }) => kind !== 'whole' || !read.call.raw.window)
   const isGuess = !Number.isInteger(count) || (!days && count > 1) || (isNamed && !hours)
   if (hasOtherPeriod) throw askForWindow(read, 'How many hours count in all?', [`${perDay}h`])
-  if (isGuess) throw askForWindow(read, `How many hours count in all? With ${sum}, it's ${total}.`, [`${total}h`])
+  const isInPassing = !isLimited && besides.every((clause) => isRemark(clause) && !targetsIn(clause)[0])
+  const likely = isInPassing ? [`${total}h`, window] : [`${total}h`]
+  if (isGuess || isInPassing)
+    throw askForWindow(read, `How many hours count in all? With ${sum}, it's ${total}.`, likely)
   return overWindow(read, lengthText(Math.round(total * 3600)), `I took ${quoted(found.words)} as ${sum}.`)
 }

@@ -3,11 +3,14 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
 import { ITS_LINE, quoted, Refusal } from '../../declarations/refusal.ts'
 import type { Clock, ScannedValue } from '../../declarations/values.ts'
 import { aboutText } from '../../format/numbers.ts'
 import { fromNumber } from '../../math/rational.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
+import { withoutValues } from '../../values/outage/vocabulary.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { overlap } from '../../values/spots.ts'
@@ -56,6 +59,15 @@ function datesOutage(period: StatedPeriod, text: string): boolean {
   return scan(clause).some(isTimed) || TROUBLE.test(clause) || !isAsked
 }
 
+const OF_SUM = words('how what whats downtime down budget allow allows allowed uptime availability')
+const LINKS = words('for over during per in on at of and just only the a an our slo sla target please')
+
+/** Whether a clause, without its period or its hours, is about something else than the sum, as "we launch tomorrow" is. */
+export function isRemark(clause: string): boolean {
+  const said = words(withoutValues(clause)).filter((word) => !LINKS.includes(word) && Number.isNaN(Number(word)))
+  return said.length > 0 && !said.some((word) => OF_SUM.includes(word))
+}
+
 /** Whether the reader has already made the window of a value, which it can for a length and a whole calendar unit. */
 function isPlainWindow(value: ScannedValue, periods: readonly StatedPeriod[]): boolean {
   const isWindow =
@@ -81,10 +93,13 @@ function possibleWindows(call: Call, text: string, clock: Clock): { periods: Sta
 }
 
 /** Throws a Refusal if the period's length isn't known, or if 30 days may be meant anyway. */
-function overPeriod(candidate: Candidate, period: StatedPeriod, said: string, isAsked: boolean): Candidate {
+function overPeriod(candidate: Candidate, period: StatedPeriod, text: string, isAsked: boolean): Candidate {
   const { call, ask, next: { question } = {} } = candidate
   const { kind, seconds, ends } = period
-  const likely = isSpent(call) ? ['30d', '1d'] : ['8h', '14d']
+  const said = quoted(text.slice(period.from, period.to).replace(/'s$/, ''))
+  // A question inside a sentence is a clause of its own.
+  const isInPassing = isRemark(wordsAround(text.replaceAll(' how ', ';how '), period, /[,.:?!] |;/))
+  const likely = isSpent(call) ? ['30d', '1d'] : [isInPassing ? '30d' : '8h', '14d']
   if (!seconds) throw askForWindow(candidate, `How long a period should I take for ${said}?`, likely)
   // Outages on the clock only count inside their window, so it has to end when the period does.
   const window = ends && call.raw.outages?.includes(':') ? endingAt(lengthText(seconds), ends) : lengthText(seconds)
@@ -92,7 +107,8 @@ function overPeriod(candidate: Candidate, period: StatedPeriod, said: string, is
   const read = overWindow(candidate, window, `I took ${said} as ${length}.`)
   const isMonth = Math.abs(seconds / 86_400 - 30) <= 2
   const isItsUptime = call.form === 'observed' && (isAsked || kind === 'elapsed')
-  if (!isSpent(call) || isMonth || isItsUptime || (call.raw.window && !ask)) return read
+  const isMeant = isSpent(call) ? isItsUptime || ((call.raw.window ?? '30d') !== '30d' && !ask) : !isInPassing
+  if (isMeant || isMonth) return read
   const choices = [
     { label: 'Over 30 days', call: withArguments(call, { window: '30d' }) },
     { label: `Over ${length}`, call: read.call },
@@ -101,7 +117,7 @@ function overPeriod(candidate: Candidate, period: StatedPeriod, said: string, is
   throw which.offering(choices, { call, ...(question && { question }) })
 }
 
-export const STATED_PERIOD: Rule = {
+export const STATED_PERIOD = {
   name: 'a period that was said is the window',
   after: ['guess'],
   catches: 'how much downtime can we have today at 99.9?',
@@ -117,6 +133,17 @@ export const STATED_PERIOD: Rule = {
     const [period, other] = periods
     if (!period || (hasWindow && (call.form !== 'observed' || (!isAsked && period.kind === 'whole')))) return undefined
     if (other) throw askForWindow(candidate, 'Over how long a period?', ['2d', '30d'])
-    return overPeriod(candidate, period, quoted(text.slice(period.from, period.to).replace(/'s$/, '')), isAsked)
+    return overPeriod(candidate, period, text, isAsked)
   },
+} satisfies Rule
+
+/** Holds a model's calculation to the same rule, unless the model chose a window other than the default. */
+export function withPeriodChecked(read: Candidate, message: Message, readerContext: ReaderContext): Candidate {
+  if ((read.call.raw.window ?? '30d') !== '30d') return read
+  try {
+    return STATED_PERIOD.apply(read, message, readerContext) ?? read
+  } catch (error) {
+    if (error instanceof Refusal) return { ...read, ask: error }
+    throw error
+  }
 }

@@ -70,6 +70,18 @@ function isOpen({ form }: Call, { parts = [], copies = 1, need, joined }: Facts,
   return !joined || (joined === 'all' && copies > 1 && areInterchangeable(text) && !joinsIn(text).isStated)
 }
 
+const STANDS_IN = words('failover fallback redundancy redundant')
+
+/** Replicas "with no failover" may not stand in for each other. Among several parts, it may be another that has none. */
+const deniesFailover = (text: string, { parts = [] }: Facts): boolean =>
+  parts.length === 1 &&
+  words(text).some(
+    (word, at, all) =>
+      STANDS_IN.includes(word) &&
+      (['no', 'not', 'without', 'broken'].includes(all[at - 1] ?? '') ||
+        all.slice(at + 1, at + 3).some((next) => ['doesn', 'isn', 'not', 'never', 'broken'].includes(next))),
+  )
+
 export const NO_ASSUMED_COPIES: Rule = {
   name: 'redundancy is never assumed',
   after: ['guess'],
@@ -87,7 +99,8 @@ export const NO_ASSUMED_COPIES: Rule = {
     // "And with three?" goes on with copies that an earlier message has settled.
     const goesOn = known.parts && (candidate.carried?.length || ask)
     const { any, all } = joinsIn(text)
-    if (any || areInterchangeable(text) || (goesOn && !all)) return undefined
+    const areCopies = any || areInterchangeable(text) || (goesOn && !all)
+    if (areCopies && !deniesFailover(text, facts)) return undefined
     const isChain = usualJoin(text) === 'all' || (all && usualJoin(text) === undefined)
     const asksHowMany = call.form === 'redundancy' && !call.raw.count && (!all || words(text).includes('many'))
     if (asksHowMany && isChain && all)

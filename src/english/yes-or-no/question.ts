@@ -18,10 +18,20 @@ const SPOILERS =
   words(`not no never or without avoid avoided prevent prevented stop stopped save saved from close near nearly almost
   risk danger track likely by than twice before alone ever again always every need tell know show check you how what whether`)
 
+/** Beside its phrase, a question may only have these. Any other word may turn it around, as in "did we fail to meet it?". */
+const NEUTRAL = [
+  ...AUXILIARIES,
+  ...words(`we i they it its their that this there slo budget value uptime availability downtime down outage outages incident
+  incidents service customer customers stay stayed remain able going now right currently far yet really actually overall
+  each at in on for to per over against as all period more another maintenance rate pace`),
+]
+/** What follows one of these gives the facts. */
+const FACTS_FOLLOW = words('with after given despite using when')
+
 const pairs = (firsts: string, seconds: string): string[] =>
   words(firsts).flatMap((first) => words(seconds).map((second) => `${first} ${second}`))
 
-/** `slo` stands for a target too, `value` for any other number, and `end` for the end of the question. */
+/** `slo` stands for a target too, `period` for a day or a period, `value` for any other number, and `end` for the end of the question. */
 const PHRASES: readonly (readonly [Claim, readonly string[]])[] = [
   [
     'met',
@@ -29,7 +39,7 @@ const PHRASES: readonly (readonly [Claim, readonly string[]])[] = [
       ...pairs('meet met meeting make made hit keep kept hold reach achieve promise offer guarantee above give', 'slo'),
       ...pairs('within inside in fit', 'slo budget'),
       ...pairs('meet met make made within', 'it'),
-      ...pairs('we that it this value downtime outage', 'ok okay fine good safe acceptable enough'),
+      ...pairs('we that it this value period downtime outage', 'ok okay fine good safe acceptable enough'),
       ...pairs('slo', 'met allow achievable realistic possible feasible doable'),
       ...['under budget', 'budget left', 'have budget', 'enough for', 'afford', 'survive', 'we do slo', 'fit end'],
     ],
@@ -54,8 +64,11 @@ const PHRASES: readonly (readonly [Claim, readonly string[]])[] = [
 /** The words of each clause that opens like a yes-or-no question, up to its condition. */
 function questionsIn({ unquotedText: text, targets }: Message): string[][] {
   const masked = scan(text).reduceRight((rest, { kind, from, to, text: said }) => {
+    // "Another one" gives no length.
+    if (words(said).at(-1) === 'one' || said === 'another') return rest
     const isTarget = kind === 'nines' || targets.some((target) => target.text === said)
-    return `${rest.slice(0, from)} ${isTarget ? 'slo' : 'value'} ${rest.slice(to)}`
+    const mask = isTarget ? 'slo' : kind === 'period' || kind === 'day' ? 'period' : 'value'
+    return `${rest.slice(0, from)} ${mask} ${rest.slice(to)}`
   }, text)
   return masked
     .split(/[,.;:?!–—]| - |\bif\b/i)
@@ -65,6 +78,21 @@ function questionsIn({ unquotedText: text, targets }: Message): string[][] {
     .map((clause) => clause.map((word) => (NAMES_OF_SLO.includes(word) ? 'slo' : word)))
 }
 
+/** Whether the question asks nothing but what its phrases say. */
+function isPlain(question: readonly string[], phrases: readonly string[], { name = '', mood }: Message): boolean {
+  const factsAt = question.findIndex((word) => FACTS_FOLLOW.includes(word))
+  const asked = factsAt < 0 ? question : question.slice(0, factsAt)
+  const has = (list: string): boolean => words(list).some((word) => asked.includes(word))
+  // Being above a target is good for uptime, and bad for downtime.
+  if (has('above below hit reach') && has('budget downtime down outage value')) return false
+  // The balance says nothing of a further outage of unknown length, or of the rest of the window.
+  const looksAhead = has('another more afford survive will going') && !has('last run that it')
+  if ((looksAhead || has('another')) && !question.includes('value') && mood !== 'hypothetical') return false
+  const known = [...NEUTRAL, ...words(`${name} ${phrases.join(' ')}`)]
+  // A word after a number says what was counted, as in "3 nodes".
+  return asked.every((word, at) => known.includes(word) || (asked[at - 1] === 'value' && word.endsWith('s')))
+}
+
 /** Undefined unless the message has exactly one yes-or-no question, with one meaning. */
 export function claimAsked(message: Message): Claim | undefined {
   const [question, other] = questionsIn(message)
@@ -72,6 +100,9 @@ export function claimAsked(message: Message): Claim | undefined {
   // "Is half the budget left?" asks about an amount.
   const said = ` ${question.join(' ')} end `
   if (said.includes(' value budget ')) return undefined
-  const claims = PHRASES.filter(([, phrases]) => phrases.some((phrase) => said.includes(` ${phrase} `)))
-  return claims.length === 1 ? claims[0]?.[0] : undefined
+  const isSaid = (phrase: string): boolean => said.includes(` ${phrase} `)
+  const [found, rival] = PHRASES.filter(([, phrases]) => phrases.some(isSaid))
+  if (!found || rival) return undefined
+  const [claim, phrases] = found
+  return isPlain(question, phrases.filter(isSaid), message) ? claim : undefined
 }

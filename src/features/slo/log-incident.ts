@@ -3,13 +3,15 @@
 import type { Raw } from '../../declarations/call.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { omitUndefined } from '../../declarations/question.ts'
-import { quoted, unlessRefused } from '../../declarations/refusal.ts'
+import { ITS_LINE, quoted, Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import type { Details } from '../../store/schema.ts'
 import { detailsOf } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
+import { withDuration } from '../../values/outage/change.ts'
 import { readImpact, readOutages } from '../../values/outage/options.ts'
 import { readPhases } from '../../values/outage/phases.ts'
+import { printOutages } from '../../values/outage/print.ts'
 import { badWhen } from '../../values/outage/report.ts'
 import { localOf } from '../../values/time.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
@@ -38,7 +40,18 @@ function readParts(text: string, clock: Clock): readonly Outage[] {
     const day = valuesIn(part).some(namesDay) ? undefined : all.at(-1)?.day
     all.push(...readOutages(`${day ?? ''} ${part}`.trim(), clock))
   }
+  checkPlannedApart(all)
   return all
+}
+
+/** Throws a question if planned work has no time of day, and so may be a part of the outage before it. */
+function checkPlannedApart([whole, part, more]: readonly Outage[]): void {
+  if (!whole || whole.planned || !part?.planned || part.from !== undefined) return
+  if (part.day !== whole.day || part.seconds >= whole.seconds) return
+  const { from, ...unclocked } = whole
+  const rest = withDuration(unclocked, whole.seconds - part.seconds)
+  const likely = more ? [] : [rest, whole].map((outage) => printOutages([outage]))
+  throw new Refusal('bad-when', 'How long was it down outside the planned work?', ITS_LINE, likely, 'phases')
 }
 
 /**

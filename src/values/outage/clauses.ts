@@ -11,10 +11,16 @@ const PHRASE_START = new RegExp(
   'gi',
 )
 
+/** In "2 of which were planned", the amount stands before these words and belongs with them. */
+const AFTER_AMOUNT = ['was', 'were', 'planned', 'unplanned'].map((word) => ` of which ${word}`)
+const followsAmount = (text: string, at: number): boolean =>
+  text[at - 1] !== ',' && AFTER_AMOUNT.some((words) => text.startsWith(words, at))
+
 function split(text: string, starts: RegExp, values: readonly TextRange[]): readonly TextRange[] {
   const cuts = [...text.matchAll(starts)]
     .map(({ index }) => index)
     .filter((at) => at > 0 && at < text.length && !values.some(({ from, to }) => from < at && at < to))
+    .filter((at) => !followsAmount(text, at))
   return [0, ...cuts].map((from, at) => ({ from, to: cuts[at] ?? text.length }))
 }
 

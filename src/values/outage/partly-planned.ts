@@ -60,7 +60,12 @@ function overrunNamed({ value, before, after, phrase }: Beside, text: string): P
   return isExcess && value.kind === 'length' && !saysAny(before, ['to']) ? 'excess' : 'actual'
 }
 
-const SOME = ['partly', 'partially', 'mostly', 'part of it', 'some of it', 'most of it', 'some of which']
+const SOME = [
+  'partly',
+  'partially',
+  'mostly',
+  ...['part', 'some', 'most'].flatMap((some) => [`${some} of it`, `${some} of which`]),
+]
 
 /** The words that call a part planned without saying how much. */
 export const vaguelyPlanned = (text: string): string[] =>

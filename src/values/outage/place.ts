@@ -40,7 +40,12 @@ function withUnit(value: ScannedValue, lengths: readonly ScannedValue[], text: s
   )
   const endsOverrun = word === '' && around.includes('took #')
   const isOfPlan = PLANNED.test(text) && (goesOn || endsOverrun || ['planned', 'unplanned'].includes(word))
-  const beside = isListed ? next : goesOn || isOfPlan ? lengths.findLast(({ to }) => to < value.from) : undefined
+  const isRelapse = word === '' && around.includes('down again for #')
+  const beside = isListed
+    ? next
+    : goesOn || isRelapse || isOfPlan
+      ? lengths.findLast(({ to }) => to < value.from)
+      : undefined
   const unit = beside ? unitOf(beside) : 0
   return unit === 60 || ((isListed || isOfPlan) && unit > 0)
     ? { ...value, kind: 'length', value: value.value * unit }

@@ -153,7 +153,9 @@ export function readReport(
   const roles = all.filter(({ value: { kind, value } }) => kind !== 'length' || value * 1000 <= 366 * DAY_MS)
   const line = { text, roles, shares, use: 'report' } as const
   const { placed, loose, times, isRunning } = readTimes(line, clock, written.slice(0, colon))
-  const divided = division && placed[0] && !placed[1] ? divide(placed[0].outage, division, clock) : undefined
+  // In "3 outages of 10 minutes, 2 of them planned", the 2 aren't minutes.
+  const count = Math.max(placed.length, ...valuesOf('repeats').map(({ value }) => value))
+  const divided = division && placed[0] && count === 1 ? divide(placed[0].outage, division, clock) : undefined
   const phrases = readPhrases(text, placed, divided !== undefined, isTyped)
   const { outages, unused } = applyRepeats(divided?.outages ?? phrases.outages, playing('repeats'), text)
   const unplaced = [...valuesOf('doubt'), ...(divided ? [] : valuesOf('deducted'))]

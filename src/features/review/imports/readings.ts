@@ -88,7 +88,7 @@ function readingLabel({ stretches, share, failed }: OutageCount, zone: string): 
       `${isOneDay ? '' : `${dateText(from, zone)} `}${fromToText(from, to, zone)}${percent ? ` at ${printShare(roundPercent(percent))}` : ''}`,
   )
   const when = ranges.length > MOST_RANGES ? `${plural(ranges.length, 'part')} from ${ranges[0]} on` : listText(ranges)
-  return `Down ${when} (${[minutesText(length), share && printImpact({ ...share, percent: roundPercent(share.percent) }), failed && `${countText(failed)} failed`].filter(Boolean).join(', ')})`
+  return `${when} (${[minutesText(length), share && printImpact({ ...share, percent: roundPercent(share.percent) }), failed && `${countText(failed)} failed`].filter(Boolean).join(', ')})`
 }
 
 /**

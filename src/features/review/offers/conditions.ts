@@ -1,9 +1,11 @@
 // Says what an answer's figures assume, and offers the buttons that settle it. Every answer about a thread's outages passes through here.
 
+import { isDeepStrictEqual } from 'node:util'
 import { allOf, type Call, type Choice, sloCall } from '../../../declarations/call.ts'
 import { type Candidate, isCalculation } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
+import { answersTo, type WaitingEntry } from '../../../declarations/question-back.ts'
 import { compact, type Reply, spans, type Text, text } from '../../../declarations/reply.ts'
 import { UNSAID } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
@@ -27,6 +29,7 @@ import {
 import { conditionText } from '../../slo/condition.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
+import { isAlike } from '../../slo/log-incident.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
 import { uncountedLabels } from '../record/waiting.ts'
 
@@ -161,6 +164,15 @@ function proposalDoubt(
   }
 }
 
+/** The thread without the offer that this call takes up, which only leaves its list after the reply. */
+function stillWaiting(thread: Thread, call: Call, { incidents }: Basis, clock: Clock): Thread {
+  const isCounted = (offered: Incident): boolean => incidents.some((each) => isAlike(each, offered, clock.zone))
+  const isTakenUp = ({ question, proposal }: WaitingEntry): boolean | undefined =>
+    (question && answersTo(question).some((answer) => isDeepStrictEqual(answer, call))) ||
+    (call.raw.count !== undefined && proposal?.outages && incidentsOfOutages(proposal.outages, clock).every(isCounted))
+  return { ...thread, waiting: thread.waiting?.filter((entry) => !isTakenUp(entry)) }
+}
+
 export async function withConditions(reply: Reply, candidate: Candidate, context: Context): Promise<Reply> {
   const { thread, asker, commands } = context
   const { call } = candidate
@@ -173,7 +185,8 @@ export async function withConditions(reply: Reply, candidate: Candidate, context
   const isCalculated = isCalculation(commands, call) && thread.subject?.review === undefined
   const [proposal, share] = [proposalDoubt(basis, call, context, clock), shareDoubt(basis, isCalculated)]
   const isDocument = ['postmortem', 'write'].includes(call.form)
-  const uncounted = call.raw.unsure || isDocument ? [] : uncountedLabels(thread, asker.now, status)
+  const uncounted =
+    call.raw.unsure || isDocument ? [] : uncountedLabels(stillWaiting(thread, call, basis, clock), asker.now, status)
   const dismiss = (proposal && !call.raw.unsure) || uncounted[0]
   if (!proposal && !share && !dismiss) return reply
   const conditions = compact([proposal?.condition, share?.condition])

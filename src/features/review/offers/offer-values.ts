@@ -126,7 +126,9 @@ function firstOutageChoices(when: string, label: string, { text, review: { clock
   const shares = stated[1]
     ? stated.map((each) => printImpact(omitUndefined({ percent: percentHit(each), of: report.change.of })))
     : [printImpact(report.change)]
-  return [...new Set(shares)].map((share) => choice(`Down ${label}`, sloCall('tell', { when, share })))
+  return [...new Set(shares)].map((share) =>
+    choice(`${share && !share.startsWith('100%') ? 'Disrupted' : 'Down'} ${label}`, sloCall('tell', { when, share })),
+  )
 }
 
 /**
