@@ -84,8 +84,11 @@ export const SUM_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Checks the downtime that somebody gives for a target',
-    templates: ['is {target} [about|really] {length} [of downtime] [per|in|over] {window} [?]'],
-    examples: ['is 99.9 about 43 minutes a month?'],
+    templates: [
+      'is {target} [about|really] {length} [of downtime] [per|in|over] {window} [?]',
+      'is {length} (right|correct) for {target} [per|in|over] {window} [?]',
+    ],
+    examples: ['is 99.9 about 43 minutes a month?', 'is 10 minutes right for 99.9 a week?'],
     read: ({ target, length, window }) => availabilityCall('table', defined({ target, window, check: length })),
   },
 ]

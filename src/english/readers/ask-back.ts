@@ -101,9 +101,14 @@ export const OVERLAP: Rule = {
   after: ['ledger', 'guess'],
   catches: 'flapping from 9:00 to 10:00, 20 minutes down altogether. what does that cost at 99.9?',
   leaves: 'down from 9:00 to 10:00, and 20 minutes later on. what does that cost at 99.9?',
-  // The question about a maintenance window has already told the two apart.
-  apply: ({ call, ask }, message, { clock }) =>
-    ask?.code === 'which-outage' && call.raw.excluded ? undefined : askWhichCounts(call, message, clock),
+  apply({ call, ask }, message, { clock }) {
+    // The question about a maintenance window has already told the two apart.
+    if (ask?.code === 'which-outage' && call.raw.excluded) return undefined
+    // The reading that adds them up needn't be the likeliest.
+    const offered = ask?.code === 'which' ? ask.choices.map((choice) => choice.call) : []
+    for (const each of [call, ...offered]) askWhichCounts(each, message, clock)
+    return undefined
+  },
 }
 
 /** After a message that may have been a change, every later answer could be wrong. So the next one is confirmed first. */
