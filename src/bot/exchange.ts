@@ -154,7 +154,7 @@ export async function exchange(turn: Turn, parts: Parts, isAfterPaste: boolean, 
     await checkAccess(request, turn)
     const call = pinned instanceof Refusal ? request.call : pinned
     const known = knownTo(request, turn, copy)
-    const ofKnown = context.asker.conversation ? threadChanges({ ...request, call }, known, request.message) : {}
+    const ofKnown = context.asker.conversation ? threadChanges({ ...request, call }, known) : {}
     changes = withoutProposed(ofKnown, context.thread, known.thread)
     if (pinned instanceof Refusal) throw pinned
     await askFirst(request, pinned, changes, turn)

@@ -10,6 +10,7 @@ import { NONE } from './due-day.ts'
 import { leadingWords } from './leading.ts'
 import { traffic } from './rates.ts'
 import { readNumber } from './scan/numbers.ts'
+import { scan } from './scan/scan.ts'
 
 const DAY = 86_400
 /** In seconds, the shortest first. */
@@ -21,6 +22,26 @@ export const TRAFFIC_EXAMPLE = '/slo set name=api target=99.9 traffic="2M a day"
 export const TRAFFIC_ANNOTATION = 'nines/traffic'
 
 const [LEAST, MOST] = [ratio(1, DAY), ratio(1e9)]
+
+/** Rewrites "6M per 30d" as "6000000 a month". Undefined if no unit gives a whole count, since rounding would change the budget. */
+function perUnit(text: string): string | undefined {
+  const words = text.replace('/', ' per ').split(' ').filter(Boolean)
+  const at = words.findIndex((word) => ['per', 'in', 'every', 'over'].includes(word))
+  const [count, period] = [readNumber(words[0] ?? ''), words.slice(at + 1).join(' ')]
+  const [length] = scan(period)
+  const hasOnlyNoun = at === 1 || (at === 2 && ['requests', 'events'].includes(words[1] ?? ''))
+  if (
+    !count ||
+    !hasOnlyNoun ||
+    length?.kind !== 'length' ||
+    length.text !== period ||
+    !Number.isSafeInteger(length.value)
+  )
+    return undefined
+  const countIn = (seconds: number): Ratio => mul(count, ratio(seconds, length.value))
+  const unit = Object.entries(UNITS).findLast(([, seconds]) => seconds <= length.value && countIn(seconds).d === 1n)
+  return unit && `${countIn(unit[1]).n} a ${unit[0]}`
+}
 
 /** Reads "2M a day" as "2000000 a day", which is how an SLO stores it. "none" is the empty text. */
 export const usualTraffic: ValueKind<string> = {
@@ -34,7 +55,7 @@ export const usualTraffic: ValueKind<string> = {
       const likely = ['a day', 'a month', 'a second'].map((unit) => `${text} ${unit}`)
       throw new Refusal('bad-count', `Is that ${text} a day, or in which time?`, TRAFFIC_EXAMPLE, likely)
     }
-    const { perSecond, unit } = traffic.read(text, context)
+    const { perSecond, unit } = traffic.read(perUnit(text) ?? text, context)
     if (sign(perSecond) <= 0 || compare(perSecond, LEAST) < 0 || compare(perSecond, MOST) > 0)
       throw new Refusal(
         'bad-count',

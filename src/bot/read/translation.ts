@@ -19,6 +19,7 @@ import type { Decision } from '../../english/understand.ts'
 import { TimeoutError } from '../../runtime/timeout.ts'
 import { isStoreDown } from '../../store/errors.ts'
 import { withDependents, withOneQuestion } from '../run/one-question.ts'
+import { offerToLog } from './spent-earlier.ts'
 
 /** Small talk of up to this many characters needs no word on a failure. */
 const SHORT_TALK = 20
@@ -69,7 +70,8 @@ export async function understand(
     withUnusedAsked(isPasted ? sound : withTranslationChecked(sound, message, loaded), message, loaded),
     readerContext.context,
   )
-  const checked = { ...translation, candidates, leftOut }
+  const offers = isPasted ? [] : await offerToLog(sound, message, loaded)
+  const checked = { ...translation, candidates: [...candidates, ...offers], leftOut }
   const [first] = candidates
   if (first && sound.some(({ isDoubted }) => !isDoubted)) return { ...first, translation: checked }
   const builtIn = await readMessage(message, readerContext, true)

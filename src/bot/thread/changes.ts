@@ -14,6 +14,7 @@ import { markMissingLength } from '../../english/numbers/untold.ts'
 import { withoutText } from '../../english/readers/recalculate.ts'
 import { triesTarget } from '../../english/thread/question.ts'
 import { withAssumptions } from '../../values/outage/known.ts'
+import type { CallRequest } from '../turn/turn.ts'
 
 /** Whether a message has its outages from the last what-if. One that states them itself says that they happened. */
 const carriesScenarioOn = ({ report }: Message, outages: readonly Outage[], scenario: Scenario): boolean =>
@@ -36,7 +37,7 @@ function onlyTriesSlo(question: Question, { subject }: Thread, message: Message)
  * Returns the thread's changes for a question's outages. Outages that really happened become the thread's subject, and
  * imagined ones its scenario.
  */
-function withSubject(question: Question, context: Context, message: Message | undefined): Thread {
+function withSubject(question: Question, context: Context, { message, translation }: CallRequest): Thread {
   const { thread, asker } = context
   const { subject, scenario } = thread
   const { outages: given = [], target, window } = knownIn(question)
@@ -49,7 +50,9 @@ function withSubject(question: Question, context: Context, message: Message | un
   // A button or a typed line only calculates, and so does a sentence from somebody who may not write. A change to a
   // review's record would have to be announced and have an Undo.
   const isStoredReview = subject?.review !== undefined
-  if (isStoredReview && (!message || asker.readOnly) && (isChanged || target === undefined))
+  const onlyCalculates = (!message || asker.readOnly) && (isChanged || target === undefined)
+  // A language model has other calls for every change, so its sums don't even set the target.
+  if (isStoredReview && (onlyCalculates || (message && translation)))
     return { scenario: isChanged && target !== undefined ? { outages } : undefined }
   const isImagined =
     isChanged &&
@@ -86,8 +89,8 @@ function withProposedZone({ call, ask, isAnswer }: Candidate, context: Context, 
  * The parts of a thread that a candidate changes. A typed line or a button is read back into its question, so that follow-ups work on
  * those too.
  */
-export function threadChanges(candidate: Candidate, context: Context, message?: Message): Thread {
-  const { call, ask } = candidate
+export function threadChanges(candidate: CallRequest, context: Context): Thread {
+  const { call, ask, message } = candidate
   const { thread, asker, commands } = context
   const next = { ...withProposedZone(candidate, context, message), ...candidate.next }
   const fromWords = next.question
@@ -101,7 +104,7 @@ export function threadChanges(candidate: Candidate, context: Context, message?: 
   if (thread.question && question?.facts.outages?.some(({ written, from }) => written && from === undefined)) return {}
   if (question)
     return {
-      ...withSubject(question, context, message),
+      ...withSubject(question, context, candidate),
       ...(!question.isSaved && { about: undefined }),
       calculation: undefined,
       ...next,

@@ -37,6 +37,8 @@ export const WAIT_MS = 10 * 60_000
 const MOST_WAITING = 10
 const MOST_PROPOSALS = 40
 
+const CORRECTIONS: readonly Call['form'][] = ['edit', 'end', 'line', 'note']
+
 const isReport = ({ form }: CallOutline): boolean => ['would', 'log', 'once', 'tell', 'reading'].includes(form)
 
 /** The effects of a turn that matter to the waiting list. */
@@ -105,7 +107,10 @@ function isSettled(entry: WaitingEntry, effects: Effects): boolean {
   const { question, keys, proposal, calls } = entry
   if (proposal?.outages) return settlesReport(entry, proposal.outages, effects)
   // Whoever was asked about an outage mostly answers by telling it again.
-  const isRetold = recorded.length > 0 || asked.some((each) => each.calls.some(isReport))
+  // But a correction of the review's outage doesn't log another one.
+  const onlyCorrects =
+    calls[0]?.form === 'log' && written.length > 0 && written.every(({ form }) => CORRECTIONS.includes(form))
+  const isRetold = (recorded.length > 0 && !onlyCorrects) || asked.some((each) => each.calls.some(isReport))
   if (calls[0] && calls.every(isReport) && isRetold && !question?.heldUp) return true
   if (question && answered.includes(question)) return true
   if (question?.heldUp) return false

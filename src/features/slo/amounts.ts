@@ -58,6 +58,10 @@ export const isEstimated = ({ traffic, incidents }: SloPeriod): boolean =>
 export const isBounded = (status: Spending | SloStatus): boolean =>
   'slo' in status && !status.traffic && isUpperBound(status)
 
+/** What a figure in events assumes while a share is open, with a space before it. A figure in time says "at least" instead. */
+export const openShareText = (status: BudgetStatus): string =>
+  !('problem' in status) && status.traffic && isUpperBound(status) ? " That's if all requests failed." : ''
+
 const isShareOfBudget = (status: SloStatus): boolean =>
   !status.traffic && countsRequests(status) && sign(status.budget) > 0
 

@@ -15,7 +15,7 @@ import { clockOf } from '../../values/asker-zone.ts'
 import { readPeriod } from '../../values/period.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { valuesIn } from '../../values/values.ts'
-import { precisionFor } from './amounts.ts'
+import { openShareText, precisionFor } from './amounts.ts'
 import { loadBudgetStatusForPeriod } from './budget-status.ts'
 import { correctedNameText, loadSlos, slosMeant, withStore } from './command-context.ts'
 import { incidentFields, incidentText, incidentToJson, threadAboutSlo } from './incident.ts'
@@ -79,7 +79,7 @@ export const balanceText = (
 ): Text =>
   spans(
     bold(leftText(status, precisionFor(context))),
-    ` (${objective}).`,
+    ` (${objective}).${openShareText(status)}`,
     ...remarks.map((remark) => remark && ` ${remark.trim()}`),
   )
 

@@ -17,7 +17,9 @@ import { findReview } from '../../features/review/record/find.ts'
 import { threadReview } from '../../features/review/record/load.ts'
 import { joinedCauses, type Review } from '../../features/review/record/review.ts'
 import { isInScope, searchHistory } from '../../features/review/search/similar.ts'
+import { isShareOpen } from '../../features/slo/assumptions.ts'
 import { loadSlos, usualSlos } from '../../features/slo/command-context.ts'
+import { splitIntoPhases } from '../../features/slo/phases.ts'
 import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut, shortened } from '../../format/text.ts'
@@ -156,6 +158,9 @@ async function costLines(review: Review, context: Context): Promise<string[]> {
   const costs = costAnswers(await costsOfReview(review, context))
   const lines = costs.map((cost) => fieldsText(cost, review.clock.zone))
   const isTargetOnly = !review.slo && lines.length > 0
+  // The record only names smaller shares, so "at 100%" in a sum would have no source.
+  const phases = review.incidents.filter((each) => !isShareOpen(each) && !each.failed).flatMap(splitIntoPhases)
+  if (phases.some(({ share }) => share === '1/1')) lines.push('A full outage counts at 100%.')
   return withTitle('What it cost, for each SLO and window. Budgets of different SLOs are never added up.', [
     ...lines,
     ...(isTargetOnly ? ["That SLO isn't saved, so only the thread can say if other incidents spent more of it."] : []),

@@ -26,6 +26,25 @@ const RUN = /(?:<[^<>\n]{1,60}>|\{\{[^{}\n]{1,60}\}\}|[^\s"'`]){1,900}/g
 /** Code that can't be run by itself: one option, one setting of a YAML file, or a way through menus. */
 const FRAGMENT = /^(?:--?[\w-]+ \S+|(?:- )?[\w.-]+:(?: \S+)?|[\w ]+(?:(?:->|→)[\w ]+)+)$/
 
+/** Labels of Kubernetes look like addresses. No stranger can have a host under these domains, so they carry nothing out. */
+const LABEL_DOMAINS = [
+  'kubernetes.io',
+  'k8s.io',
+  'cloud.google.com',
+  'eks.amazonaws.com',
+  'kubernetes.azure.com',
+  'karpenter.sh',
+]
+const LABEL = /^(?:([\w.-]+)\/)?[\w.-]{1,63}(?:[!=]?=[\w.:$-]{0,80})?$/
+
+function isLabel(text: string): boolean {
+  const [label, prefix] = LABEL.exec(text) ?? []
+  return prefix ? LABEL_DOMAINS.some((domain) => `.${prefix}`.endsWith(`.${domain}`)) : !!label && !label.includes('.')
+}
+
+/** Such as "kubernetes.io/os=linux,tier=web". */
+const isSelector = (address: string): boolean => address.split(',').every(isLabel)
+
 const wordsIn = (text: string): string[] => text.toLowerCase().match(WORD) ?? []
 
 /** A command is the same if it's broken into lines differently. */
@@ -82,7 +101,7 @@ export function findOrigins({ facts, firstHand, documents = '', typed, today }: 
   return {
     ofAddress(address: string): Origin {
       if (hasWhole(linkable, address)) return 'given'
-      if (hasWhole(known, address)) return 'adapted'
+      if (hasWhole(known, address) || isSelector(address)) return 'adapted'
       const bare = address.replace(/^https?:\/\//i, '').toLowerCase()
       const used = wordsIn(bare)
       const untyped = used.filter((word) => !isTyped(word))

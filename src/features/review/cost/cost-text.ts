@@ -7,7 +7,15 @@ import { overlapOf } from '../../../prometheus/steps.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
-import { amountText, isBounded, isEstimated, leftText, type Precision, partText } from '../../slo/amounts.ts'
+import {
+  amountText,
+  isBounded,
+  isEstimated,
+  leftText,
+  openShareText,
+  type Precision,
+  partText,
+} from '../../slo/amounts.ts'
 import { atShare, isShareOpen, isUpperBound, mentionedShare, percentText } from '../../slo/assumptions.ts'
 import type { Cost } from '../../slo/cost.ts'
 import { isFullOutage } from '../../slo/incident.ts'
@@ -99,7 +107,7 @@ function formerObjectiveText(cost: Cost): string {
 
 /** Describes a cost for the card, such as "Took 23% of the budget. 34 minutes left after it." */
 export const cardCostText = (cost: Cost, all: Costs, precision: Precision = 'chat'): string =>
-  `Took ${shareOf(cost, budgetName(cost, all))}. ${leftText(cost.end, precision)} after it.${formerObjectiveText(cost)}${uncountedText(cost.slo, cost.incidents)}`
+  `Took ${shareOf(cost, budgetName(cost, all))}. ${leftText(cost.end, precision)} after it.${openShareText(cost.end)}${formerObjectiveText(cost)}${uncountedText(cost.slo, cost.incidents)}`
 
 /**
  * Explains that an incident cost less than its length because earlier incidents had already counted part of that time.

@@ -181,7 +181,12 @@ export async function logIncident(values: Raw, context: Context): Promise<Reply>
   const addsToReview = belongs && existingReview && (isNew || hasSeveralServices(existingReview))
   const record = addsToReview ? existingReview : empty
   const receipt = { before: record, after: recordAfter(record, moved), lead: isNew ? undefined : 'I already have' }
-  return withReceipt(figures, { ...receipt, remark: leftOutText(review, context) }, context)
+  const lacksOwn =
+    !belongs &&
+    existingReview &&
+    unloggedIncidents(existingReview).some((each) => figures.balances.has(affectedService(existingReview, each).name))
+  const remark = lacksOwn ? "That's without this thread's outage, which isn't logged." : leftOutText(review, context)
+  return withReceipt(figures, { ...receipt, remark }, context)
 }
 
 /** Returns the record with each newly logged incident in place of its unlogged version. */

@@ -4,9 +4,11 @@
 
 import type { BesideReceipts } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { type Part, ranked } from '../../../declarations/parts.ts'
+import { note, type Part, ranked } from '../../../declarations/parts.ts'
 import { compact, type Receipt, type Span, text } from '../../../declarations/reply.ts'
 import { capitalized, listText } from '../../../format/text.ts'
+import { CAUSES } from '../../../values/review/kinds.ts'
+import { isShareOpen } from '../../slo/assumptions.ts'
 import { incidentWords, isFullOutage, tookText } from '../../slo/incident.ts'
 import { dayText, timeText } from '../../slo/incident-time.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
@@ -198,6 +200,14 @@ function leftBehindText({ before, after }: Receipt): string {
 const isObservation = ({ isNew, line }: ReviewChange): boolean =>
   !!isNew && (line?.kind === 'timeline' || line?.kind === 'impact')
 
+/** A new cause or action has to be checked by its writer, and so has anything that was changed. */
+const isRoutine = ({ isNew, line }: ReviewChange): boolean =>
+  !!isNew && !!line && ![...CAUSES, 'action'].includes(line.kind)
+
+/** The services whose balance rests on a share that nobody has given. */
+const withOpenShare = ({ after }: Receipt): string[] =>
+  after.incidents.filter(isShareOpen).map((each) => affectedService(after, each).name)
+
 function isSameReview({ after }: Receipt, { before }: Receipt): boolean {
   const logged = incidentKeys(after).map(({ place, number }) => `${place} ${number}`)
   const sharesIncident = incidentKeys(before).some(({ place, number }) => logged.includes(`${place} ${number}`))
@@ -226,25 +236,33 @@ function byReview(receipts: readonly Receipt[]): Receipt[] {
 export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipts, context: Context): Part[] {
   const { stated, hasAnswer } = beside
   const reviews = byReview(receipts).map((each) => ({ ...each, changes: changesBetween(each.before, each.after) }))
-  const lines = reviews.flatMap((receipt, at) => {
+  const drawn = reviews.map((receipt, at) => {
     // Only the last balance of an SLO is still true.
     const later = reviews.slice(at + 1).flatMap(({ balances }) => [...balances.keys()])
-    const figures = figureLines(receipt, new Set([...stated, ...later]))
+    const figures = figureLines(receipt, new Set([...stated, ...later, ...(hasAnswer ? withOpenShare(receipt) : [])]))
     // Nobody wants to be asked for that in place of their answer, and the card asks too.
     if (lacksTarget(receipt) && !hasAnswer) figures[0]?.push(" What's its SLO?")
     // Under an answer, Show lines and the card are enough for what was observed along with the figures.
     const named = hasAnswer && figures[0] ? receipt.changes.filter((each) => !isObservation(each)) : receipt.changes
     const details = detailsText(receipt, named, figures.length > 0)
-    return details ? [...figures, [details]] : figures
+    if (hasAnswer && details === linesText(named.filter(isRoutine), receipt.before, receipt.after))
+      return { lines: figures, smallPrint: details }
+    return { lines: details ? [...figures, [details]] : figures }
   })
+  const lines = drawn.flatMap((each) => each.lines)
+  const smallPrint = sentences(...drawn.map((each) => each.smallPrint))
   const remarks = sentences(...new Set(reviews.flatMap((receipt) => [...receipt.remarks, leftBehindText(receipt)])))
-  if (lines.length === 0) lines.push(['The review already has that, so nothing changed.'])
+  if (lines.length === 0 && !smallPrint) lines.push(['The review already has that, so nothing changed.'])
   if (remarks) lines.push([remarks])
-  return [
-    { role: 'change', blocks: [text(...lines.flatMap((line, at) => [at > 0 && (hasAnswer ? ' ' : '\n'), ...line]))] },
+  return compact<Part>([
+    lines.length > 0 && {
+      role: 'change',
+      blocks: [text(...lines.flatMap((line, at) => [at > 0 && (hasAnswer ? ' ' : '\n'), ...line]))],
+    },
+    note(smallPrint),
     {
       ...ranked('last', ...reviews.map(({ changes, after }) => showLinesButton(changes, after, context))),
       isKept: true,
     },
-  ]
+  ])
 }

@@ -20,7 +20,7 @@ import { type LineRole, roleOf } from '../../../values/timeline/roles.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import type { LineDraft } from '../record/edits.ts'
-import { distanceTo, isRunning, type Review } from '../record/review.ts'
+import { distanceTo, incidentDetectedAt, isRunning, type Review } from '../record/review.ts'
 import { timelineEvents } from '../timeline/events.ts'
 
 /** Reads a time of day on the day of the incident. Throws a Refusal if the text has none. */
@@ -135,6 +135,15 @@ export function asGivenByModel(drafts: LineDraft[], text: string, wording: strin
   return [{ ...whole, isWorded: wording === 'model' ? 1 : null }]
 }
 
+/** Whether people were writing about the outage before this time. An alarm that they see later didn't detect it. */
+function wasKnownBefore(time: Ms, review: Review): boolean {
+  const incident = incidentDetectedAt(review.incidents, time)
+  // A line doesn't store when it was written. But whatever precedes a live update was known by then.
+  const isLive = review.clock.now.epochMilliseconds - time < 60_000
+  const known = review.lines.flatMap(({ at, happenedAt }) => (isLive && happenedAt) || at || [])
+  return incident !== undefined && known.some((at) => at > incident.startsAt && at <= time - 60_000)
+}
+
 /**
  * Turns a line into the drafts to store. A list of actions becomes several drafts, and a timeline line needs a time.
  * @param at when the line happened, unless its text begins with another time
@@ -164,5 +173,6 @@ export function lineToDrafts(
     at && stampsIn(text)[0]?.from !== 0 ? { at, text, zone: review.clock.zone } : timedLine(text, review, askerZone)
   if (timed.text === '')
     throw new Refusal('missing', 'What happened at that time?', '/slo note timeline: 14:22 rollback started')
-  return [timelineDraft(timed, timed.zone, roleOf(timed.text))]
+  const role = roleOf(timed.text)
+  return [timelineDraft(timed, timed.zone, role === 'detected' && wasKnownBefore(timed.at, review) ? null : role)]
 }
