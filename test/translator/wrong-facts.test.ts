@@ -117,6 +117,16 @@ describe('a running outage', () => {
 })
 
 describe('an answer', () => {
+  test('gets no second verdict from a change in the same message', async () => {
+    const chat = await afterOutage()
+    model.says(
+      calls('slo edit end=10:25<10:25>; budget left target=99.9 outages="25m; 30m"<30 min>; slo ask'),
+      wrote('No.'),
+    )
+
+    expect((await chat.say('it ran to 10:25, and 30 min were gone before. are we ok?')).text).not.toMatch(/^Yes\./m)
+  })
+
   test('names a kept observation in its small print', async () => {
     const chat = await afterOutage()
     model.says(calls('slo note kind=note text="the queue is long"; slo ask'), wrote('Wait.'))

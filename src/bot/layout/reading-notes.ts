@@ -15,7 +15,9 @@ export function withReadingNotes(reply: Reply, request: CallRequest): Reply {
   const { carried = [], unread = [], claims = [], message } = request
   const verdict = checkClaims(claims, reply.answer)
   const ignored = unread.filter((word) => word !== verdict?.claim.text)
-  const mayAnswer = ignored.length === 0 && (!verdict || verdict.claim.asks === 'goal')
+  // One change among several calls has only a part of the facts.
+  const isPartial = reply.receipts !== undefined && request.translation?.candidates[1] !== undefined
+  const mayAnswer = !isPartial && ignored.length === 0 && (!verdict || verdict.claim.asks === 'goal')
   const lead = compact([
     mayAnswer && message && yesOrNo(reply, request, message, verdict?.meetsGoal),
     verdict?.sentence,
