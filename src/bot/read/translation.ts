@@ -15,11 +15,11 @@ import { withExcludedChecked } from '../../english/rules/maintenance.ts'
 import { withPeriodChecked } from '../../english/rules/periods.ts'
 import { ADDRESSED } from '../../english/rules/silence.ts'
 import { QUIET } from '../../english/rules/weak-guess.ts'
+import { offerToLog } from '../../english/slo/spent-earlier.ts'
 import type { Decision } from '../../english/understand.ts'
 import { TimeoutError } from '../../runtime/timeout.ts'
 import { isStoreDown } from '../../store/errors.ts'
 import { withDependents, withOneQuestion } from '../run/one-question.ts'
-import { offerToLog } from './spent-earlier.ts'
 
 /** Small talk of up to this many characters needs no word on a failure. */
 const SHORT_TALK = 20

@@ -160,7 +160,7 @@ async function costLines(review: Review, context: Context): Promise<string[]> {
   const isTargetOnly = !review.slo && lines.length > 0
   // The record only names smaller shares, so "at 100%" in a sum would have no source.
   const phases = review.incidents.filter((each) => !isShareOpen(each) && !each.failed).flatMap(splitIntoPhases)
-  if (phases.some(({ share }) => share === '1/1')) lines.push('A full outage counts at 100%.')
+  if (phases.some(({ share }) => share === '1/1')) lines.unshift('A full outage counts at 100%.')
   return withTitle('What it cost, for each SLO and window. Budgets of different SLOs are never added up.', [
     ...lines,
     ...(isTargetOnly ? ["That SLO isn't saved, so only the thread can say if other incidents spent more of it."] : []),

@@ -8,13 +8,13 @@ import { quoted, Refusal } from '../../declarations/refusal.ts'
 import { UNSAID } from '../../declarations/subcommand.ts'
 import { isReview } from '../../declarations/thread.ts'
 import type { ScannedValue } from '../../declarations/values.ts'
-import { questionOf } from '../../english/numbers/recall.ts'
 import { loadReview } from '../../features/review/record/load.ts'
 import { affectedService, hasSeveralServices } from '../../features/review/record/review.ts'
 import { incidentLength } from '../../features/slo/ledger.ts'
 import { splitIntoPhases } from '../../features/slo/phases.ts'
 import { listText } from '../../format/text.ts'
 import { scan } from '../../values/scan/scan.ts'
+import { questionOf } from '../numbers/recall.ts'
 
 /** The lengths and the count of failures that a message states and its sum spends. */
 function spentIn(sum: Call, { clauses }: Message, { clock }: ReaderContext): ScannedValue[] {
