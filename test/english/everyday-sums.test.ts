@@ -54,6 +54,7 @@ test('the nines of a percentage come first', async () => {
 describe('30 days never replace a period that was said', () => {
   test.each([
     ['how much downtime can we have today at 99.9?', 24],
+    ['/availability 99.9 today', 24],
     ['how much downtime is allowed this weekend at 99.9?', 48],
     ["what's the error budget next week at 99.9", 168],
     ['how much downtime a week does 99.9 allow m-f?', 120],
@@ -72,6 +73,7 @@ describe('30 days never replace a period that was said', () => {
   })
 
   test.each([
+    ['availability for 30 minutes down over the weekend', 'Over 2 days', 48],
     ['downtime allowed per sprint at 99.9', '14d', 336],
     ['We launch tomorrow. How much downtime does 99.9% allow?', 'Over 30 days', 720],
     ['Today my boss asked how much downtime 99.9% allows', 'Over 30 days', 720],

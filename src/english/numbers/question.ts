@@ -18,7 +18,7 @@ import { isTelling, mayMatter, speaksAgainst } from './left-out.ts'
 import { matchCall } from './match-call.ts'
 import { weightedSeconds } from './option-texts.ts'
 import { readingWith } from './other-readings.ts'
-import { LabelledMessage, type LabelledQuantity, saysNothingSpent } from './parts.ts'
+import { LabelledMessage, type LabelledQuantity } from './parts.ts'
 import { featuresOfReadings } from './reading-features.ts'
 import { type ParsedQuestion, readingsOf } from './readings.ts'
 import { knownIn } from './thread.ts'
@@ -202,10 +202,6 @@ export function chanceOfChange(text: string, asked: QuestionContext & { readonly
   return (mayChange ? 0.25 : 0) + sumOf(changes) + unexplained
 }
 
-/** With nothing spent, what a target allows and its budget are one figure, so it doesn't matter which of them is said. */
-const mayStandFirst = ({ probability, wanted, facts }: Answerable, whole: number, before?: Question): boolean =>
-  probability >= FIRST * whole || (!before && wanted === 'allowed' && saysNothingSpent(facts))
-
 export function verdictOn(readings: readonly WeighedReading[], before?: Question): Verdict {
   const ours = readings.filter((each): each is Answerable => each.call !== undefined)
   const [best] = ours
@@ -213,7 +209,7 @@ export function verdictOn(readings: readonly WeighedReading[], before?: Question
   const other = readings.find(({ wanted }) => wanted === 'other')?.probability ?? 0
   const isAwaited = before?.awaits && before.awaits in best.facts && best.probability >= LEAST_AWAITED
   const whole = before ? 1 - (isAwaited ? 1 : TALK_DISCOUNT) * other : 1
-  if (mayStandFirst(best, whole, before) && !best.doubt) {
+  if (best.probability >= FIRST * whole && !best.doubt) {
     const bestNumbers = sameNumbers(best)
     const alike = sumOf(ours.filter((each) => sameNumbers(each) === bestNumbers))
     const changesNothing = before && best.unused.length === 0 && isDeepStrictEqual(knownIn(best), knownIn(before))

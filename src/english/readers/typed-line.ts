@@ -3,7 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Call } from '../../declarations/call.ts'
-import { HOME } from '../../declarations/call.ts'
+import { HOME, withArguments } from '../../declarations/call.ts'
 import { type Candidate, type Commands, findSubcommand } from '../../declarations/command.ts'
 import { ITS_LINE, quoted, Refusal } from '../../declarations/refusal.ts'
 import { UNSAID } from '../../declarations/subcommand.ts'
@@ -14,6 +14,7 @@ import { readLine } from '../../typed/command-line.ts'
 import { doubtsOf } from '../../typed/doubtful-order.ts'
 import { OUTAGE_RULES, spellOut } from '../../typed/shorthand.ts'
 import { expandAliases, misnames, subcommandNamed } from '../../typed/subcommand-names.ts'
+import { businessHoursIn } from '../../values/business-hours.ts'
 import { plannedIn } from '../../values/outage/planned.ts'
 import { hasOwnSpelling } from '../../values/outage/quantities.ts'
 import { doubtText } from '../../values/outage/report.ts'
@@ -21,10 +22,13 @@ import { quantitiesIn } from '../../values/quantity.ts'
 import { compile } from '../../values/scan/patterns.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { isStop, terms, words } from '../../values/scan/words.ts'
+import { statedPeriods } from '../../values/stated-period.ts'
 import { missingOf, withoutQuantities } from '../../values/take-values.ts'
+import { lengthText } from '../../values/time.ts'
 import { blankOut, CLOCK_SPELLINGS } from '../../values/values.ts'
 import { type Answerable, readQuestion, verdictOn } from '../numbers/question.ts'
 import { askAboutMaintenance, withPlannedPartOff } from '../rules/maintenance.ts'
+import { askForWindow, restsOnWindow } from '../rules/periods.ts'
 import { askWhichReading, comparisonIn, offer, offerLine } from './ask-back.ts'
 import { isBare, toCandidate } from './budget-question.ts'
 import { asksForMore, budgetOfLine } from './outage-budget.ts'
@@ -86,9 +90,26 @@ export function readTyped(text: string, clock: Clock, grammar: Grammar): Candida
     if (!(error instanceof Refusal) || !MISFITS.includes(error.code) || misnames(values, command, named)) throw error
     return withMaintenanceChecked(readRefusedLine(line, error), line)
   }
+  if (typed && dropsPeriod(typed.call, line)) return slash ? overOwnPeriod(typed, line) : undefined
   const divided = typed && withPlannedPartOff(typed.call, afterCommand, clock)
   if (divided) return { call: divided }
   return typed && withMaintenanceChecked(checkAgainstWords(typed, line), line)
+}
+
+/** Whether the line has a period that no option reads. Without a slash, it's then left to the reader of sentences. */
+function dropsPeriod(call: Call, { hasSlash, values, clock }: Line): boolean {
+  if (!restsOnWindow(call) || call.raw.window) return false
+  const { outages, target } = call.raw
+  // The m of "99.9 m-f" passes for minutes.
+  if (!hasSlash && !target && businessHoursIn(values) && !values.includes(':')) return true
+  const mayBeWindow = outages ? !hasSlash && call.form === 'observed' : target !== undefined
+  return mayBeWindow && statedPeriods(values, clock).length > 0
+}
+
+function overOwnPeriod(typed: Candidate, { values, clock }: Line): Candidate {
+  const [period, other] = statedPeriods(values, clock)
+  if (!period?.seconds || other) throw askForWindow(typed, 'Over how long a period?', ['1d', '30d'])
+  return { ...typed, call: withArguments(typed.call, { window: lengthText(period.seconds) }) }
 }
 
 function withMaintenanceChecked(read: Candidate, { values, clock }: Line): Candidate {

@@ -10,7 +10,6 @@ import { spanText } from '../../format/numbers.ts'
 import { ratio } from '../../math/rational.ts'
 import { JOINS } from './build.ts'
 import { outsideWindow } from './partly-planned.ts'
-import { PLANNED } from './planned.ts'
 import { outagesText, printOutages } from './print.ts'
 import { overlapInTime } from './report.ts'
 
@@ -75,14 +74,9 @@ export function askWhichCounts(call: Call, { text, report }: Message, clock: Clo
   const print = call.command === 'slo' ? printOutages : outagesText
   const planned = call.command === 'slo' ? aroundWindow(report.outages, clock) : []
   const readings = planned[0] ? planned : readingsOf(text, report)
-  // A reading may also have taken the range for planned work, although no word says so.
-  const setsAside = call.raw.excluded !== undefined && !PLANNED.test(text)
-  const choices = (counted[1] || setsAside ? readings : []).map(({ label, outages }) => ({
+  const choices = (counted[1] ? readings : []).map(({ label, outages }) => ({
     label,
-    call: withArguments(call, {
-      outages: [...counted.slice(0, -2), print(outages)].join(';'),
-      ...(setsAside && { excluded: '' }),
-    }),
+    call: withArguments(call, { outages: [...counted.slice(0, -2), print(outages)].join(';') }),
   }))
   const question = 'One of those may be a part of the other. What should I count?'
   if (choices[0]) throw new Refusal('which-outage', question, '/budget 99.9 30d 47m').offering(choices)
