@@ -50,9 +50,9 @@ function usualBasis(
   const unlogged = incidentsOfOutages(told, clock)
   if (isCalculation(commands, call)) {
     // A credit is for all downtime of the incident's month, so its call has no outage of its own.
+    if (call.form === 'sla-credit' && carried.length > 0) return { incidents: [...corrected, ...unlogged] }
     const lengths = next?.question?.facts.outages?.flatMap(({ seconds, percent }) => (percent ? [] : seconds)) ?? []
     const isUsed = (each: (typeof unlogged)[number]): boolean =>
-      (call.form === 'sla-credit' && carried.length > 0) ||
       each.reported.some(({ seconds }) => lengths.includes(seconds))
     const incidents = unlogged.filter(isUsed)
     return incidents[0] && { incidents }
