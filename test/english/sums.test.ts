@@ -149,3 +149,10 @@ test('a day is the window without its apostrophe too', async () => {
   const { reply } = await played('what was yesterdays uptime? we were down 10 minutes')
   expect(reply.answer).toMatchObject({ windowSeconds: DAY })
 })
+
+test('a success rate and its error rate are one reading', async () => {
+  const { reply } = await played(
+    'SLO 99.5 for 30 days. halfway through the period we are at 99.7. do we make it at this rate?',
+  )
+  expect(reply.answer).toMatchObject({ met: true })
+})

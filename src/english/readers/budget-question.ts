@@ -152,13 +152,18 @@ function fromUnsureReadings(
   throw askWhichReading(offered)
 }
 
-/** "Can we afford 20 minutes?" is answered by what they'd leave, so there's no need to offer how many of them fit. */
+/**
+ * The balance, if the other reading only looks at the same numbers in another way. "Can we afford 20 minutes?" needn't offer how many
+ * of them fit, nor "we're at 99.6, do we make it?" how fast 0.4% errors burn.
+ */
 function asSpending(offered: readonly Answerable[], text: string): Answerable | undefined {
   const whole = offered.filter(({ doubt, unused, missing }) => !doubt && unused.length + missing.length === 0)
-  const [spending, fitting] = ['budget', 'afford'].map((type) => whole.find(({ wanted }) => wanted === type))
-  if (!spending || !fitting || words(text).includes('how')) return undefined
-  const isSame = sameNumbers(spending) === sameNumbers(fitting) || isDeepStrictEqual(spending.facts, fitting.facts)
-  return isSame ? spending : undefined
+  const spending = whole.find(({ wanted }) => wanted === 'budget')
+  if (!spending || words(text).some((word) => ['how', 'when', 'burn'].includes(word))) return undefined
+  const isSame = (other: Answerable): boolean =>
+    (other.wanted === 'afford' || (other.wanted === 'runout' && other.facts.attained !== undefined)) &&
+    (sameNumbers(spending) === sameNumbers(other) || isDeepStrictEqual(spending.facts, other.facts))
+  return whole.some(isSame) ? spending : undefined
 }
 
 /** Whether the router's call goes before the readings that could be offered. */

@@ -44,7 +44,7 @@ export function readServiceHours(text: string, readerContext: ReaderContext): Ca
   // A range on the clock alone is an outage, unless the question is what a target allows.
   const mayBeWhen = isClockOnly || (!isLimited && ownClauses.every((clause) => TROUBLE.test(clause)))
   if (mayBeWhen && read?.call.form !== 'table') return undefined
-  const isSum = targetsIn(text)[0] ?? read?.next?.question ?? (isNamed && TROUBLE.test(text))
+  const isSum = targetsIn(found.rest)[0] ?? read?.next?.question ?? (isNamed && TROUBLE.test(text))
   if (!isSum) return undefined
   const besides = ownClauses.map((clause) => businessHoursIn(clause)?.rest ?? '')
   const mayBeLeftOut = besides.flatMap(words).some((word) => LEAVES_OUT.includes(word))
