@@ -98,9 +98,16 @@ function isConfirmedByRules(reading: WeighedReading, text: string, { clock }: Re
   return outages.some(({ percent }) => percent) && weightedSeconds(outages) === weightedSeconds(facts.outages ?? [])
 }
 
+/** "6 dependencies at 99.95" says how good they are, but in "99.95 with 6 dependencies" that's the target. */
+function ratesDependencies({ facts }: Question, text: string): boolean {
+  const [first, second, third] = scan(text)
+  const isTarget = !third && second?.value === facts.copies && text.slice(first?.to, second?.from).endsWith(' with ')
+  return facts.parts !== undefined && !isTarget
+}
+
 function fromSureReading(sure: Answerable, text: string, readerContext: ReaderContext): Candidate {
   const other =
-    isBare(sure.facts) || (DEPENDS.test(text) && !sure.facts.parts)
+    isBare(sure.facts) || (DEPENDS.test(text) && !ratesDependencies(sure, text))
       ? unlessRefused(() => routeSentence(text, readerContext))
       : undefined
   // "Will we make 99.9 this month?" has a target and a window, and no arithmetic answers it.
@@ -170,7 +177,7 @@ function asSpending(offered: readonly Answerable[], text: string): Answerable | 
 function routerWins(call: Call, offered: readonly Answerable[], text: string, readerContext: ReaderContext): boolean {
   if (!isOurs(call)) return call.command !== 'concept'
   // The router takes the availability of the dependencies for the target.
-  if (call.form === 'dependencies' && offered.some(({ facts }) => facts.parts)) return false
+  if (call.form === 'dependencies' && offered.some((each) => ratesDependencies(each, text))) return false
   // The router's question back would forget an outage that only the readings have found.
   const readingsKnowMore =
     call.form !== 'dependencies' && offered.some(({ missing, facts }) => (missing[0] ? facts.outages : !isBare(facts)))
