@@ -354,7 +354,7 @@ test(
   onSlack('http', async (slack) => {
     slack.slack.api.next('chat.postMessage', { status: 429, headers: { 'retry-after': '2' }, body: {} })
     for (let tries = 0; tries < 2; tries++) slack.slack.api.next('chat.postMessage', { status: 500, body: {} })
-    const pauses = watchPauses()
+    const pauses = watchPauses('platform/resend.ts')
 
     expect(await says(slack, 'quorum')).toHaveLength(1)
     expect(pauses()).toEqual([2000, 250, 500])
