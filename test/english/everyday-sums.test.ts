@@ -136,3 +136,16 @@ describe('a yes-or-no question', () => {
     expect((await replyTo(`${review} || ${sooner(5)}`)).text).toMatch(/^That depends on how many requests failed/)
   })
 })
+
+test.each(['a load balancer at 99.99 and a backup service at 99.9, total?', '/availability 99.9 m-f'])(
+  'a word with two meanings gets a question: %s',
+  async (message) => {
+    expect((await replyTo(message)).answer.type).toBe('refusal')
+  },
+)
+
+test('a question about a system is no what-if about the outage under review', async () => {
+  const review = '/slo set shop 99.9 || shop was down 10:00-10:30 today'
+  const { text } = await replyTo(`${review} || can we promise 99.95 if we rely on 3 vendors with 99.9 each?`)
+  expect(text).toMatch(/^No\..*99\.7% available/)
+})

@@ -51,7 +51,7 @@ function withSubject(question: Question, context: Context, { message, translatio
   // review's record would have to be announced and have an Undo.
   const isStoredReview = subject?.review !== undefined
   const onlyCalculates = (!message || asker.readOnly) && (isChanged || target === undefined)
-  // A language model has other calls for every change, so its sums don't even set the target.
+  // A model's calculation never changes the review or its target. The model has to make an edit for that.
   if (isStoredReview && (onlyCalculates || (message && translation)))
     return { scenario: isChanged && target !== undefined ? { outages } : undefined }
   const isImagined =

@@ -1,4 +1,4 @@
-// The plain forms for everyday sums that the learned weights have no question for.
+// The plain forms for everyday sums, such as counting nines or comparing two targets.
 
 import { availabilityCall, budgetCall, defined } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'

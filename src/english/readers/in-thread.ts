@@ -48,6 +48,8 @@ function isNoFollowUp(text: string): boolean {
 export function isWholeQuestion(text: string, clock: Clock, before: Question): boolean {
   if (before.awaits || before.open || scan(text).length === 0 || SUPPOSES.test(text)) return false
   const { sure } = verdictOn(readQuestion(text, clock))
+  // A system with its own parts, count and target needs nothing from a thread about something else.
+  if (sure?.facts.parts && sure.facts.target && sure.facts.copies && !knownIn(before).parts) return true
   if (!sure || sure.missing.length + sure.unused.length > 0) return false
   const [{ facts, wanted }, known] = [sure, knownIn(before)]
   const [{ change = wanted } = {}] = readQuestion(text, { ...clock, before })

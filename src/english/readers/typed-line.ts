@@ -14,7 +14,6 @@ import { readLine } from '../../typed/command-line.ts'
 import { doubtsOf } from '../../typed/doubtful-order.ts'
 import { OUTAGE_RULES, spellOut } from '../../typed/shorthand.ts'
 import { expandAliases, misnames, subcommandNamed } from '../../typed/subcommand-names.ts'
-import { businessHoursIn } from '../../values/business-hours.ts'
 import { plannedIn } from '../../values/outage/planned.ts'
 import { hasOwnSpelling } from '../../values/outage/quantities.ts'
 import { doubtText } from '../../values/outage/report.ts'
@@ -71,7 +70,11 @@ export function readTyped(text: string, clock: Clock, grammar: Grammar): Candida
   if (!first?.calculates || first.reads || text.length > LONGEST || text.startsWith(`${first.picks}:`, start.length))
     return readLine(text, commands, prefix)
 
-  const afterCommand = text.slice(start.length).trim()
+  // The m of "99.9 m-f" would pass for minutes.
+  const afterCommand = text
+    .slice(start.length)
+    .trim()
+    .replace(/ m-f\b/i, ' mon-fri')
   const budget = slash && first.name === 'budget' && budgetOfLine(afterCommand, clock)
   if (budget) return budget
   const { command, rest } = expandAliases(first, spellOut(afterCommand), commands)
@@ -100,8 +103,6 @@ export function readTyped(text: string, clock: Clock, grammar: Grammar): Candida
 function dropsPeriod(call: Call, { hasSlash, values, clock }: Line): boolean {
   if (!restsOnWindow(call) || call.raw.window) return false
   const { outages, target } = call.raw
-  // The m of "99.9 m-f" passes for minutes.
-  if (!hasSlash && !target && businessHoursIn(values) && !values.includes(':')) return true
   const mayBeWindow = outages ? !hasSlash && call.form === 'observed' : target !== undefined
   return mayBeWindow && statedPeriods(values, clock).length > 0
 }

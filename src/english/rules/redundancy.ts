@@ -67,6 +67,9 @@ function askHowJoined(question: Question, call: Call): Refusal {
 /** Whether the words have left it open, or have put servers in series only because they stand behind something. */
 function isOpen({ form }: Call, { parts = [], copies = 1, need, joined }: Facts, text: string): boolean {
   if (form !== 'compose' || need || (parts.length < 2 && copies < 2)) return false
+  // Services usually stand in series, and "backup" may only be the name of one.
+  const restsOnName = joinsIn(text).any && !joinsIn(text.toLowerCase().replaceAll('backup', '')).any
+  if (joined === 'any' && restsOnName && usualJoin(text) === 'all') return true
   return !joined || (joined === 'all' && copies > 1 && areInterchangeable(text) && !joinsIn(text).isStated)
 }
 
