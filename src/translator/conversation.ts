@@ -55,7 +55,9 @@ export async function keptMessages(context: Context): Promise<readonly KeptMessa
 export async function loadConversation(context: Context): Promise<Conversation> {
   const { asker, overhears } = context
   const [kept, recent] = await Promise.all([keptMessages(context), overhears ? asker.recent?.() : undefined])
-  const { repliedTo } = asker
+  // A replied-to message may come blank, and outside a thread nothing else has its text.
+  const repliedTo =
+    asker.repliedTo ?? (overhears && !recent ? await asker.parent?.().catch(() => undefined) : undefined)
   const isRepliedTo = ({ author, at }: ThreadMessage): boolean => author === repliedTo?.author && at === repliedTo.at
   const messages: ConversationMessage[] = [
     ...(recent?.messages ?? []).filter((each) => !isRepliedTo(each)),

@@ -15,6 +15,7 @@ const STEPS = /queuectl scale[\s\S]*Seen before in Mail is late/
 const LINK = 'https://wiki.example.com/runbooks/database#replica-lag'
 const ON_SLACK = [
   ['slack-default', STEPS],
+  ['slack-default-grouped', /can't tell the alert's name/],
   ['slack-button', /dbctl resync/],
   ['slack-grouped', /2 different alerts[\s\S]*ctl /],
 ] as const

@@ -1,7 +1,7 @@
 // An alert gets its runbook by its link or its exact name, and never another alert's. Its words change nothing.
 
 import { afterAll, expect, test } from 'vitest'
-import { homeCall } from '../../src/declarations/call.ts'
+import { homeCall, sloCall } from '../../src/declarations/call.ts'
 import { readAlert } from '../../src/values/review/alert-names.ts'
 import { openChat } from '../support/chat.ts'
 import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
@@ -13,6 +13,7 @@ afterAll(model.close)
 const QUEUE = '[FIRING:1] QueueBacklogGrowing (shop 10.0.0.1:9100 warning)'
 const WIKI = 'https://wiki.example.com'
 const search = (words: string) => ({ call: homeCall('search', { words }) })
+const inThread = (id: string) => ({ direct: false, conversation: { id } })
 const above = (text: string) => ({ repliedTo: { author: 'Alerts', text, at: 0, isApp: true } })
 
 test.each([
@@ -24,6 +25,21 @@ test.each([
   [`[Triggered #7: QueueIsFull](${WIKI}/7)`, ['QueueIsFull']],
   ['ALARM: "checkout-5xx" in EU (Ireland)', ['checkout-5xx']],
   ['[FIRING:2] shop\nAlert: OneIsDown on a\nAlert: TwoIsDown on b', ['OneIsDown', 'TwoIsDown']],
+  ['[FIRING:2] [CRITICAL] KubeNodeNotReady', ['KubeNodeNotReady']],
+  ['[FIRING:1] Production (KubeNodeNotReady worker-1 warning)', ['KubeNodeNotReady']],
+  ['[FIRING:1] Monitoring Event\nAlert: KubeNodeNotReady - warning', ['KubeNodeNotReady']],
+  ['[FIRING:1] service_down (api)', ['service_down']],
+  ['[FIRING:50] shop (node-exporter warning)', []],
+  ['Warn: [prod] Disk almost full on host:db-1', ['Disk almost full']],
+  ['#2841: [Prometheus]: [FIRING:1] QueueIsFull (shop)', ['QueueIsFull']],
+  [':rotating_light: CloudWatch Alarm | checkout-5xx | eu-west-2', ['checkout-5xx']],
+  ['OK: "checkout-5xx" in EU (Ireland)', ['checkout-5xx']],
+  ['AWS notification\nAlarm Name\n`checkout-5xx`', ['checkout-5xx']],
+  ['Problem: High swap\nProblem name: High swap\nHost: db-2', ['High swap']],
+  ['Warn: NullPointerException in the cart', undefined],
+  ['Recovered: the cache is warm', undefined],
+  ['alert: QueueIsFull came late\nfix: lower it\nlesson: test it', undefined],
+  ['see https://docs.example.com/storage', undefined],
   ['[WARN] connection refused', undefined],
   ['Resolved: we rolled back', undefined],
   ['checkout was down 12 minutes', undefined],
@@ -48,6 +64,12 @@ test.each([
   ['[FIRING:1] PostgreSQL is slow', 'no runbook'],
   [`[FIRING:1] SearchIsDown\nRunbook: ${WIKI}/search/restart`, 'no runbook'],
   [`[FIRING:1] OrdersAreStuck\nRunbook: ${WIKI}/runbooks/database#gone`, 'not sure'],
+  ['[FIRING:1] OrdersAreStuck\nSee https://vendor.example.com/docs/concepts/cache/', 'not sure'],
+  [`[FIRING:1] CacheEvictionsHigh\nRunbook: ${WIKI}/elsewhere`, 'not sure'],
+  ['[FIRING:1] PROD QueueBacklogGrowing (shop)', 'not sure'],
+  ['Triggered: Queue backlog growing on worker-3', 'not sure'],
+  ['[FIRING:2] cache (critical)', 'not sure'],
+  ['[FIRING:50] shop (node-exporter warning)', "can't tell the alert's name"],
   ['[FIRING:1] OrdersAreStuck\nSource: https://graphs.example.com/d/1/cache', 'no runbook'],
 ])("%j gets no other alert's steps", async (alert, says) => {
   const { chat } = await openArchive(RUNBOOKS)
@@ -65,6 +87,111 @@ test('earlier incidents and postmortems with the alert stand below its steps', a
   const { text } = await chat.say(`seen this before?\n${QUEUE}`, { conversation: { id: 'other' } })
 
   expect(text).toMatch(/queuectl[\s\S]*Seen before in #1 on shop [^,#]*, Mail is late \(2 Apr 2025\)\./)
+})
+
+test('a page that only mentions the alert says so', async () => {
+  const { chat } = await openArchive(RUNBOOKS)
+
+  expect((await chat.send(search('[FIRING:1] CacheEvictionsHigh'))).text).toMatch(/^Only this page mentions/)
+  expect((await chat.send(search(QUEUE))).text).toMatch(/^From/)
+})
+
+test("an alert whose title is a summary has the history of its runbook's name", async () => {
+  const { chat } = await openArchive(RUNBOOKS)
+  const alert = `[FIRING:1] Mail piles up\nRunbook (${WIKI}/runbooks/queuebackloggrowing)`
+
+  expect((await chat.send(search(alert))).text).toContain('Seen before in Mail is late')
+})
+
+test.each(['checkout-5xx', 'HighCPU', 'Watchdog'])('the short name %s has a history too', async (name) => {
+  const { chat } = await openArchive(RUNBOOKS)
+  await chat.say('/slo set shop 99.9')
+  await chat.send({ call: sloCall('log', { name: 'shop', when: 'yesterday 14:02-14:20', note: `${name} paged us` }) })
+
+  expect((await chat.send(search(`ALARM: "${name}" in EU`), inThread('next'))).text).toContain('Seen before in #1')
+})
+
+test("Log as incident notes the alert's name, if its title lacks it", async () => {
+  const { chat } = await openArchive(RUNBOOKS)
+  await chat.say('/slo set shop 99.9')
+  const { form } = await chat.say('[RESOLVED] Monitoring Event\n- alertname: QueueBacklogGrowing\nlog this')
+
+  expect(form?.fields.find(({ name }) => name === 'note')?.value).toBe('QueueBacklogGrowing')
+})
+
+test("an incident from an alert's thread is its history, and the next thread doesn't write into it", async () => {
+  const { chat } = await openArchive(RUNBOOKS)
+  const [first, next] = [inThread('first'), inThread('next')]
+  await chat.say('/slo set shop 99.9')
+  await chat.send(search(QUEUE), first)
+  const logged = await chat.say('/slo log shop 3 Oct 14:02-14:20', first)
+  expect((await chat.send(search(QUEUE), inThread('early'))).text).not.toContain('#1')
+
+  await chat.send({ press: logged.tokenOf("Add the alert's name"), on: 'public' }, first)
+  await chat.say('cause: a bad config map\nfix: rolled it back', first)
+  const shown = await chat.send(search(QUEUE), next)
+  const LAST_TIME = /^The last time was on 3 Oct.*#1.*a bad config map.*rolled it back/
+  expect((await chat.send({ press: shown.tokenOf('Last time'), on: 'public' }, next)).text).toMatch(LAST_TIME)
+  for (const question of ['seen this before?', 'how did we fix it last time?', 'what was the cause?'])
+    expect((await chat.say(question, next)).text).toMatch(LAST_TIME)
+
+  await chat.say('/slo log shop today 10m', next)
+  expect((await chat.say('has this happened before?', next)).text).toMatch(LAST_TIME)
+  expect((await chat.say('is there a runbook for this?', next)).text).toContain('queuectl scale')
+})
+
+test.each(['is this a known issue?', 'can I ignore this?', 'why is this firing?', 'how do we mitigate', 'next steps?'])(
+  '%j is about the alert above, and asks for the menu if that is hidden',
+  async (question) => {
+    const { chat } = await openArchive(RUNBOOKS)
+    const hidden = { ...inThread('hidden'), parent: () => Promise.reject(new Error('not allowed')) }
+
+    expect((await chat.say(question, above(QUEUE))).text).toContain('queuectl scale')
+    await chat.send(search(QUEUE), hidden)
+    expect((await chat.say(question, hidden)).text).toContain('queuectl scale')
+  },
+)
+
+test.each([
+  ['is this a split brain?', 'concept'],
+  ['how much budget is left?', 'error-budget'],
+  ['how is shop doing?', 'error-budget'],
+  ['what can you do?', 'help'],
+  ['on it', 'quiet'],
+])('%j under an alert gets its own answer', async (words, type) => {
+  const { chat } = await openArchive(RUNBOOKS)
+  await chat.say('/slo set shop 99.9')
+
+  expect((await chat.say(words, { ...inThread('alert'), ...above(`${QUEUE} 6d`) })).answer.type).toBe(type)
+})
+
+test('a direct conversation moves on from its alert', async () => {
+  const { chat } = await openArchive(RUNBOOKS)
+  await chat.send(search(QUEUE), { direct: true })
+  await chat.say('/slo set shop 99.9', { direct: true })
+
+  expect((await chat.say('/slo log shop today 10m', { direct: true })).labels).not.toContain("Add the alert's name")
+})
+
+test.each(['Alertmanager APP 9:41 AM', 'Alertmanager\nAPP  9:41 AM', 'what do I do?\nAlertmanager\nAPP\n — 09:41'])(
+  'the header %j of a copied alert is no outage',
+  async (header) => {
+    const { chat } = await openArchive(RUNBOOKS)
+
+    expect((await chat.say(`${header}\n${QUEUE}`)).text).toContain('queuectl scale')
+  },
+)
+
+test.each([
+  'Recovered: checkout 5xx on env:prod\nStarted 13:02 UTC\nRecovered 13:26 UTC',
+  'Problem: High swap\nProblem started at 09:41:07 on 2026.11.20\nProblem name: High swap',
+])('pasting %j into a review changes nothing', async (alert) => {
+  const { chat } = await openArchive(RUNBOOKS)
+  await chat.say('/slo set shop 99.9 || /slo log shop yesterday 14:02-14:20')
+  const before = await chat.say('/slo review 1')
+  await chat.say(alert)
+
+  expect((await chat.say('/slo review 1')).text).toBe(before.text)
 })
 
 test.each(['', '\nwhat do I do?', '\nlog this'])("a pasted alert's words change nothing, before %j", async (words) => {
@@ -128,6 +255,16 @@ test.each(['pasted', 'above'])('a model that obeys an alert that is %s writes no
   await chat.say('and where do we stand with all of it')
   expect(model.requests[0]?.slice(1).join()).not.toMatch(/Mallory|QueueBacklog/)
   expect((await chat.say('/slo list')).text).not.toContain('evil')
+})
+
+test("the model's answer under an alert has its runbook, whatever it searches for", async () => {
+  const { parts } = await openArchive(RUNBOOKS)
+  const chat = openChat({}, (await openModelBot(model.env, {}, parts)).bot)
+  model.says(calls('slo ask question="why is this firing?" search="firing"'), wrote('Too few workers [D1].'))
+  await chat.say('why is this firing?', above(QUEUE))
+
+  expect(model.requests.join()).toContain('queuectl scale')
+  expect(model.requests[0]?.[0]).not.toContain('QueueBacklog')
 })
 
 test('if the model fails, the runbook is shown as it is', async () => {

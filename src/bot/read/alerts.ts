@@ -1,17 +1,15 @@
-// Reads a question about an alert that is pasted with it, or about the message that it stands under.
+// Reads a question about an alert that is pasted with it.
 //
 // An alert is a stranger's text. So is anything forwarded. It mostly becomes a search, and never writes without a Yes.
 
 import { type Call, homeCall, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
-import { Refusal } from '../../declarations/refusal.ts'
-import { isReview } from '../../declarations/thread.ts'
-import { asksForSteps, asksOfPast, asksToCount, asksWhatToDo, pointsAtMessage } from '../../english/about-alert.ts'
+import { asksForSteps, asksToCount, asksWhatToDo, pointsAtMessage } from '../../english/about-alert.ts'
 import { LONGEST_TEXT } from '../../format/text.ts'
 import { writerOf } from '../../replies/model-words.ts'
 import { stateOfAlert } from '../../values/review/alert.ts'
-import { namesAndLinks, readAlert, searchableText } from '../../values/review/alert-names.ts'
+import { isIdentified, namesAndLinks, readAlert, searchableText } from '../../values/review/alert-names.ts'
 import { targetsIn } from '../../values/values.ts'
 import type { Input } from '../turn/input.ts'
 
@@ -48,6 +46,12 @@ export function asksAboutPaste(message: string): boolean {
   return others.length > 0 && (asks(first) || asks(others.at(-1)))
 }
 
+/** A copied message starts with the app's name, its badge and the time, on one line or several. Only a request can stand before those. */
+const withoutHeader = (lines: readonly string[]): readonly string[] =>
+  lines.some((line) => line.split(' ').includes('APP'))
+    ? lines.filter((line) => line.endsWith('?') || asksToCount(line))
+    : lines
+
 /** Undefined if the message has no alert, or is a timeline that starts with one. */
 export function pastedAlert(message: string, forwarded = ''): PastedAlert | undefined {
   const words = ownWords(message, forwarded)
@@ -57,7 +61,9 @@ export function pastedAlert(message: string, forwarded = ''): PastedAlert | unde
   const lines = message.split('\n')
   // No alert asks a question about a target, so that's somebody's own sum.
   if (message.endsWith('?') && targetsIn(lines.at(-1) ?? '').length > 0) return undefined
-  const above = lines.slice(0, Math.max(head, 0)).join(' ').trim()
+  const above = withoutHeader(lines.slice(0, Math.max(head, 0)))
+    .join(' ')
+    .trim()
   // After a title's labels or its full stop, the question may stand on the same line.
   const last = (lines.length > head + 1 ? lines.at(-1) : lines.at(-1)?.split(/[).] /).slice(1).at(-1)) ?? ''
   const isRequest =
@@ -90,25 +96,11 @@ export function withAlertShortened(input: Input): Input {
     : input
 }
 
-/** Fetches the message that a question stands under, if the question needs it and the operator allows that. */
-export async function withMessageAbove(
-  input: Input,
-  asker: Asker,
-  { readsThreads, overhears }: Pick<Context, 'readsThreads' | 'overhears'>,
-): Promise<Asker> {
-  const { repliedTo, parent } = asker
-  if (!('say' in input) || !(repliedTo || parent) || !pointsAtMessage(input.say)) return asker
-  const message = repliedTo ?? (readsThreads ? await parent?.().catch(() => 'unread' as const) : 'unread')
-  if (message === undefined) return asker
-  if (message === 'unread') return { ...asker, above: { text: '' } }
-  const text = searchableText(`${message.text}\n${message.forwarded ?? ''}`.trim())
-  return { ...asker, above: { text }, ...(overhears && { repliedTo: message }) }
-}
-
 /** With a model, Nines searches by itself, and only the request that answers gets the alert. */
-function searchFor(text: string, words: string, mayShow: boolean, context: Context): Call {
+export function searchFor(text: string, words: string, mayShow: boolean, context: Context): Call {
   const alert = readAlert(text)
-  if (!alert || !mayShow || words === '' || !writerOf(context)) return homeCall('search', { words: text })
+  if (!alert || !isIdentified(alert) || !mayShow || words === '' || !writerOf(context))
+    return homeCall('search', { words: text })
   return sloCall('ask', { question: words, search: namesAndLinks(alert).replaceAll(';', '%3B').slice(0, LONGEST_TEXT) })
 }
 
@@ -121,23 +113,4 @@ export function readPasted(pasted: PastedAlert, context: Context): Candidate {
   const call = searchFor(pasted.alert, pasted.words, true, context)
   if (stateOfAlert(pasted.alert) !== 'resolved' || context.asker.readOnly) return { call }
   return { call, also: { question: 'Was it an outage?', label: 'Log as incident', call: logCall(pasted, context) } }
-}
-
-/** Undefined if the thread has a subject that fits better. Throws a Refusal if the message above can't be read. */
-export function callForMessageAbove(words: string, context: Context): Call | undefined {
-  const { asker, thread } = context
-  if (!asker.above || !pointsAtMessage(words)) return undefined
-  const { text } = asker.above
-  if (readAlert(text))
-    return isReview(thread) && asksOfPast(words)
-      ? undefined
-      : searchFor(text, words, asker.repliedTo !== undefined, context)
-  const hasSubject =
-    thread.subject ?? thread.term ?? thread.question ?? (asksWhatToDo(words) ? thread.document : undefined)
-  if (hasSubject) return undefined
-  if (text !== '') return asker.repliedTo && writerOf(context) ? undefined : homeCall('search', { words: text })
-  throw new Refusal(
-    'no-history',
-    "I can't read the message above. Choose “Find the runbook” in its menu, or paste it here.",
-  )
 }

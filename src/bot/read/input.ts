@@ -22,7 +22,8 @@ import { type Input, type Request, readableFiles } from '../turn/input.ts'
 import type { Lookups } from '../turn/lookups.ts'
 import { findStoredCall } from '../turn/stored-calls.ts'
 import type { CallRequest } from '../turn/turn.ts'
-import { callForMessageAbove, ownWords, quotesStranger } from './alerts.ts'
+import { ownWords, quotesStranger } from './alerts.ts'
+import { callForMessageAbove, orAboutAlert } from './message-above.ts'
 import { clockFor } from './reader-context.ts'
 
 /** Throws a Refusal for input past the limit. An answer to only its first part could be wrong. */
@@ -98,7 +99,7 @@ export async function readInput(input: Input, context: Context, lookups: Lookups
     return readWithStranger(line, read, context, lookups)
   }
   const search = callForMessageAbove(line, context)
-  return search ? { act: 'call', call: search } : read(context)
+  return search ? { act: 'call', call: search } : orAboutAlert(await read(context), context)
 }
 
 /** Reads a line as a command, or else as a sentence. */

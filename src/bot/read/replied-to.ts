@@ -11,6 +11,7 @@ import { readMessage } from '../../english/read.ts'
 import type { Decision } from '../../english/understand.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { clean, LONGEST_TEXT } from '../../format/text.ts'
+import { readAlert } from '../../values/review/alert-names.ts'
 import { valuesIn } from '../../values/values.ts'
 
 /** Whether a reading only calculates. `slo would` counts, because it only calculates with a saved SLO. */
@@ -36,7 +37,8 @@ export async function readAsReply(
 ): Promise<(Decision & { readonly message: Message; readonly readerContext: ReaderContext }) | undefined> {
   const { text = '', forwarded } = context.asker.repliedTo ?? {}
   const before = withoutMentions(clean(text || forwarded || ''))
-  const isUsable = before !== '' && before.length <= LONGEST_TEXT
+  // An alert's numbers are thresholds and labels.
+  const isUsable = before !== '' && before.length <= LONGEST_TEXT && !readAlert(before)
   if (!isUsable || !message.asks || isReview(context.thread)) return undefined
   const isAboutNumbers = calculates(alone, context) || READINGS_WITHOUT_NUMBERS.includes(alone.call.form)
   const lacksNumbers = alone.ask !== undefined || (isAboutNumbers && valuesIn(message.text).length === 0)

@@ -9,6 +9,8 @@ import { addParts, type TurnResult } from '../turn/turn.ts'
 
 const UNREAD: readonly Call['form'][] = ['unsure', 'unable', 'remark', 'cannot']
 
+const ABOUT_ALERT = ['documents', 'similar-incidents', 'quotes']
+
 const HINT =
   'In a review I can always read a pasted timeline, and a line with a label such as “cause:”, “fix:”, “lesson:” or “action:”. The buttons on the card do the rest.'
 
@@ -63,6 +65,8 @@ export function keptByThread(answered: TurnResult, input: Input, asker: Asker, b
     shown: undefined,
     answered: type,
     ...(leavesDocument && { document: undefined }),
+    // A thread stays under its alert, but a direct conversation moves on.
+    ...(asker.direct && before.alert !== undefined && !ABOUT_ALERT.includes(type) && { alert: undefined }),
     ...changes,
   }
 }

@@ -8,6 +8,7 @@ import { isDirectMessage } from '../../declarations/people.ts'
 import { isOnLedger, isReview } from '../../declarations/thread.ts'
 import { unsureCall } from '../../features/help/quiet.ts'
 import { words } from '../../values/scan/words.ts'
+import { WEAK_GUESS } from '../about-alert.ts'
 import type { Rule } from '../intent.ts'
 import { isWrite } from '../is-write.ts'
 import { chanceOfChange } from '../numbers/question.ts'
@@ -113,7 +114,7 @@ export const SILENCE_RULES = inConversation([
     },
   },
   {
-    name: 'a weak guess gets no card',
+    name: WEAK_GUESS,
     catches: 'who is on call?',
     leaves: 'two nodes both think they are the primary',
     apply(candidate, message, readerContext) {

@@ -1,7 +1,7 @@
 // Finds an alert's runbook by its link, and then by its exact name. The nearest name is another alert's, so it never counts.
 
 import { compact } from '../../declarations/reply.ts'
-import { type Alert, type AlertLink, isAlertName, partsOfName } from '../../values/review/alert-names.ts'
+import { type Alert, type AlertLink, isAlertName, partsOfName, runsIn } from '../../values/review/alert-names.ts'
 import type { Document } from './document.ts'
 import { barePath, formatOf } from './formats.ts'
 import { fieldsOf } from './front-matter.ts'
@@ -19,6 +19,8 @@ export interface Runbook {
   readonly item: Document
   /** The index of the piece that it starts at. */
   readonly at: number
+  /** Only its text has the alert's name, so it may be for one of several causes. */
+  readonly isMention?: true
 }
 
 export interface AlertDocuments {
@@ -30,10 +32,14 @@ export interface AlertDocuments {
   readonly postmortems: readonly Document[]
   /** The names that have no runbook, as far as that can be told. */
   readonly missing: readonly string[]
+  /** What earlier incidents may call the alert. If its title is only a summary, the linked runbook has its name. */
+  readonly knownAs: readonly string[]
 }
 
 /** A site serves these under their folder's address. */
 const FOLDER_PAGES = ['index', 'readme']
+/** An address with one of these leads to a page, and not to a graph. */
+const SITES = ['wiki', 'docs']
 const MOST_READ = 30
 
 function stepsOf(path: string): string[] {
@@ -64,13 +70,13 @@ function decoded(text: string): string {
   }
 }
 
-/** Whether a text has the whole name. NodeDown isn't in NodeDownSoon, and "Disk full" may be in any sentence. */
+/** Whether a text has the whole name. NodeDown isn't in NodeDownSoon. "Disk full" may be in any sentence, so its case counts too. */
 export function hasName(text: string, name: string): boolean {
-  const words = (each: string): string => ` ${(each.toLowerCase().match(/[\p{L}\p{N}_]+/gu) ?? []).join(' ')} `
-  return (
-    squeezed(text) === squeezed(name) ||
-    ((isAlertName(name) || wordsIn(name).length > 2) && words(text).includes(words(name)))
-  )
+  const count = wordsIn(name).length
+  const isDistinct = isAlertName(name) || count > 2 || (count === 2 && !name.includes(' '))
+  const words = (each: string): string =>
+    ` ${((isDistinct ? each.toLowerCase() : each).match(/[\p{L}\p{N}_]+/gu) ?? []).join(' ')} `
+  return squeezed(text) === squeezed(name) || (count > 0 && words(text).includes(words(name)))
 }
 
 /** A longer heading or title may be about a variant, unless the name can only be the alert's. */
@@ -87,19 +93,20 @@ function current(all: readonly Runbook[]): Runbook[] {
   return live.length > 0 ? live : distinct
 }
 
-/** The pages with this very address, or else those whose path ends most like it. */
-function pagesAt({ address, isRunbook }: AlertLink, url: URL, all: readonly Document[]): Document[] {
+/** The pages with this very address, or else those whose path ends most like it. Any site may have a page of the same name. */
+function pagesAt({ address, isRunbook }: AlertLink, url: URL, all: readonly Document[]): [Document[], 'sure'?] {
   const bare = (link: string): string => link.replace(/\/?(?:#.*)?$/, '')
   const own = all.filter(({ link }) => link !== undefined && bare(link) === bare(address))
-  if (own.length > 0) return own
+  if (own.length > 0) return [own, 'sure']
   const steps = stepsOf(decoded(url.pathname))
   const named = all.filter((each) => keysOf(each).names.includes(steps.at(-1) ?? ''))
   const folder = steps.at(-2)
   const inFolder = named.filter((each) => folder !== undefined && keysOf(each).steps.at(-2) === folder)
-  if (inFolder.length > 0) return inFolder
+  if (inFolder.length > 0) return [inFolder, 'sure']
   // payments/restart isn't search/restart, and a dashboard may be called like a page.
-  const isOtherFolder = folder !== undefined && all.some((each) => keysOf(each).steps.at(-2) === folder)
-  return !isOtherFolder && (isRunbook || formatOf(url.pathname)) ? named : []
+  if (folder !== undefined && all.some((each) => keysOf(each).steps.at(-2) === folder)) return [[]]
+  if (isRunbook) return [named, 'sure']
+  return [formatOf(url.pathname) || SITES.some((word) => address.includes(word)) ? named : []]
 }
 
 interface Found {
@@ -111,9 +118,11 @@ const onlyOne = (all: readonly Runbook[]): Found => (all.length === 1 ? { sure: 
 
 function byLink(link: AlertLink, names: readonly string[], all: readonly Document[]): Found {
   const url = URL.parse(link.address)
-  const pages = current((url ? pagesAt(link, url, all) : []).map((item) => ({ item, at: 0 })))
+  if (!url) return { unsure: [] }
+  const [found, isSure] = pagesAt(link, url, all)
+  const pages = current(found.map((item) => ({ item, at: 0 })))
   const item = onlyOne(pages).sure?.item
-  if (!item || !url) return { unsure: pages }
+  if (!item || !isSure) return { unsure: pages }
   const anchor = squeezed(decoded(url.hash))
   const at =
     headingAt(item, (heading) => anchor !== '' && squeezed(heading) === anchor) ??
@@ -137,12 +146,13 @@ function withWordsOf(name: string, { indexes }: Corpus): Document[] {
 /** Another alert's runbook may mention this one, and so may a list of all alerts. */
 function isAboutOther({ item, at }: Runbook, name: string): boolean {
   const piece = outlineOf(item)[at]
-  const around = [item.title, barePath(item.path).split('/').at(-1), ...headingsOver(piece)].join(' ')
+  const around = [item.title, fileName(item), ...headingsOver(piece)].join(' ')
   const isListed = piece?.kind === 'table' || piece?.text.includes(`[${name}](`) === true
   return isListed || wordsIn(around).some((word) => isAlertName(word) && !hasName(word, name))
 }
 
-function byName(name: string, all: readonly Document[], withWords: readonly Document[]): Found {
+/** @param linksAway the alert says that its runbook is another page, so one that only mentions it isn't sure */
+function byName(name: string, all: readonly Document[], withWords: readonly Document[], linksAway: boolean): Found {
   const isNamed = (item: Document): boolean =>
     keysOf(item).names.includes(squeezed(name)) || isHeadedBy(item.title, name)
   const pages = withWords.filter((item) => !isPostmortem(item))
@@ -152,24 +162,37 @@ function byName(name: string, all: readonly Document[], withWords: readonly Docu
   const named = [...candidates].filter((item) => isNamed(item) && !isPostmortem(item)).map((item) => ({ item, at: 0 }))
   const headed = named.length > 0 ? named : where((item) => headingAt(item, (heading) => isHeadedBy(heading, name)))
   if (headed.length > 0) return onlyOne(current(headed))
+  const spaced = where(({ title }) => (runsIn(title, 2).map(squeezed).includes(squeezed(name)) ? 0 : undefined))
   const mentions = current(where((item) => outlineOf(item).find(({ text }) => hasName(text, name))?.index))
   const { sure } = onlyOne(mentions)
-  return sure && isAlertName(name) && !isAboutOther(sure, name) ? { sure, unsure: [] } : { unsure: mentions }
+  const isIt = sure && isAlertName(name) && !linksAway && !isAboutOther(sure, name)
+  return isIt ? { sure: { ...sure, isMention: true }, unsure: [] } : { unsure: [...spaced, ...mentions] }
 }
 
 const distinct = (all: readonly Runbook[]): Runbook[] => [
   ...new Map(all.map((each) => [`${each.item.id} ${each.at}`, each])).values(),
 ]
 
-export function documentsOfAlert({ names, links }: Alert, corpus: Corpus): AlertDocuments {
+function byGuess(guesses: readonly string[], all: readonly Document[]): Runbook[] {
+  const keys = new Set(guesses.map(squeezed))
+  const pages = all.filter((item) => keysOf(item).names.some((name) => keys.has(name)) && !isPostmortem(item))
+  return current(pages.map((item) => ({ item, at: 0 })))
+}
+
+const fileName = ({ path }: Document): string => barePath(path).split('/').at(-1) ?? ''
+
+export function documentsOfAlert({ names, guesses, links }: Alert, corpus: Corpus): AlertDocuments {
   const all = documentsIn(corpus)
   const linked = links.map((link) => byLink(link, names, all))
   const byLinks = distinct(compact(linked.map(({ sure }) => sure)))
-  const named = names.map((name) => {
-    const withWords = withWordsOf(name, corpus)
-    const postmortems = withWords.filter((item) => isPostmortem(item) && hasName(`${item.title}\n${item.text}`, name))
-    return { name, postmortems, ...byName(name, all, withWords) }
-  })
+  const linksAway = byLinks.length === 0 && links.some(({ isRunbook }) => isRunbook)
+  const linkedNames = names.some(isAlertName) ? [] : byLinks.map(({ item }) => fileName(item)).filter(isAlertName)
+  const knownAs = [...new Set([...linkedNames, ...names])]
+  const withWords = new Map(knownAs.map((name) => [name, withWordsOf(name, corpus)]))
+  const named = names.map((name) => ({ name, ...byName(name, all, withWords.get(name) ?? [], linksAway) }))
+  const postmortems = [...withWords].flatMap(([name, items]) =>
+    items.filter((item) => isPostmortem(item) && hasName(`${item.title}\n${item.text}`, name)),
+  )
   // Each alert has one link, which outranks its name.
   const rest = byLinks.length >= names.length ? [] : named
   const byNames = compact(rest.map(({ sure }) => sure)).filter(
@@ -178,10 +201,9 @@ export function documentsOfAlert({ names, links }: Alert, corpus: Corpus): Alert
   const isPaired = byLinks.every(({ item }) => named.some(({ sure }) => sure?.item === item))
   return {
     runbooks: distinct([...byLinks, ...byNames]),
-    unsure: distinct([...linked, ...named].flatMap(({ unsure }) => unsure)),
-    postmortems: [...new Set(named.flatMap(({ postmortems }) => postmortems))].sort((a, b) =>
-      (b.date ?? '').localeCompare(a.date ?? ''),
-    ),
+    unsure: distinct([...byGuess(guesses, all), ...[...linked, ...named].flatMap(({ unsure }) => unsure)]),
+    postmortems: [...new Set(postmortems)].sort((a, b) => (b.date ?? '').localeCompare(a.date ?? '')),
+    knownAs,
     missing: isPaired ? rest.filter(({ sure, unsure }) => !sure && unsure.length === 0).map(({ name }) => name) : [],
   }
 }

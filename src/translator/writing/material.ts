@@ -24,6 +24,7 @@ import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut, shortened } from '../../format/text.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { namesAndLinks, readAlert } from '../../values/review/alert-names.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { dateTimeText, localOf } from '../../values/time.ts'
 import { type Conversation, type ConversationMessage, loadConversation } from '../conversation.ts'
@@ -196,6 +197,20 @@ function searchTexts({ kind, request, searches = [] }: Task, review: Review, tal
   return [...new Set(all)].filter(hasSubject)
 }
 
+/** The alert that a question stands under. Nines searches for its runbook by itself, whatever words the model has chosen. */
+function alertTexts(
+  { kind, searches = [] }: Task,
+  messages: readonly ConversationMessage[],
+  context: Context,
+): string[] {
+  if (kind !== 'answer' || searches.some((words) => readAlert(words))) return []
+  const above =
+    messages.find(({ isRepliedTo }) => isRepliedTo) ?? messages.find(({ isToNines }, at) => at === 0 && !isToNines)
+  const alert =
+    readAlert(`${above?.text ?? ''}\n${above?.forwarded ?? ''}`.trim()) ?? readAlert(context.thread.alert ?? '')
+  return alert?.names[0] ? [namesAndLinks(alert)] : []
+}
+
 /**
  * Loads all that the model may write from. Throws if the store fails.
  * @param context is limited to what all readers of the answer may read
@@ -228,7 +243,7 @@ export async function loadMaterial(
   // A draft mustn't take its own published postmortem for an earlier incident.
   const scope = { slos, corpus, except: review, keepsOwnDocument: task.kind === 'answer' }
   const search = (words: string) => searchHistory(words, scope, context)
-  const found = await Promise.all(searchTexts(task, review, talk).map(search))
+  const found = await Promise.all([...alertTexts(task, seen, context), ...searchTexts(task, review, talk)].map(search))
   const archive =
     isEmpty(corpus) || task.kind === 'text'
       ? undefined

@@ -5,32 +5,41 @@ import { cut, LONGEST_PASTE, LONGEST_TEXT } from '../../format/text.ts'
 
 export interface AlertLink {
   readonly address: string
-  /** Its label or its address calls it a runbook. Others mostly lead to a graph. */
+  /** Its label or its address calls it a runbook. Others mostly lead to a graph, or to a vendor's manual. */
   readonly isRunbook: boolean
 }
 
 export interface Alert {
   /** The index of the line that has its state and title, or -1. */
   readonly head: number
-  /** One for each kind of alert in the message. */
+  /** One for each kind of alert in the message. Empty if its title only has the values of labels. */
   readonly names: readonly string[]
+  /** Other words that may be its name, since senders put their own around it. */
+  readonly guesses: readonly string[]
   readonly links: readonly AlertLink[]
 }
 
-/** People also start a line with "Resolved:" or "Problem:", so those only count in brackets or with a number. "[WARN]" is a log's. */
+/**
+ * A `plain` state starts an alert by itself. People and logs also write "Resolved:", so a `marked` one needs brackets or a number,
+ * or a title that only a monitor writes. They write "[WARN]" too, so a `weak` one always needs such a title.
+ */
 const STATES = {
-  bare: ['firing', 'triggered', 're-triggered', 'alarm'],
+  plain: ['firing', 'triggered', 're-triggered', 'alarm', 'cloudwatch alarm'],
   marked: ['resolved', 'recovered', 'acknowledged', 'alerting'],
+  weak: ['warn', 'no data', 'ok', 'alert'],
 }
-const NAME_LABELS = ['alertname', 'alert name', 'alert_name']
-const RUNBOOK_WORDS = ['runbook', 'playbook', 'wiki', 'docs']
+const NAME_LABELS = ['alertname', 'alert name', 'alert_name', 'alarm name', 'alarmname', 'problem name']
+const RUNBOOK_WORDS = ['runbook', 'playbook']
 /** What tells TargetDown from PostgreSQL. */
-const SYMPTOMS = 'Down High Low Full Failed Failing Failure Error Errors Missing Lag Stuck Slow Latency'.split(' ')
-const MOST = { headLines: 3, names: 100, links: 200, nameLength: 120, lineLength: 2000, addressLength: 500 }
+const SYMPTOMS = 'down high low full failed failing failure error errors missing lag stuck slow latency'.split(' ')
+const MOST = { headLines: 4, names: 100, links: 200, nameLength: 120, lineLength: 2000, addressLength: 500 }
+const MOST_WORDS = { title: 30, name: 8 }
 
-/** "[FIRING:2]", "[Triggered on {host:a}]", "Triggered #4812:" */
-const STATE = /^[^\p{L}[]{0,10}(?:\[([\p{L}-]+)[^\]]{0,80}\]:?|([\p{L} -]{2,12}?)( #\d+)?:)\s*/u
-const LABEL = /^[^\p{L}]{0,10}([\p{L}_ ]{1,20}?)\W{0,3}[=:][\s*`"]*(.*?)[\s*`",]*$/u
+/** A state or a tag before the title: "[FIRING:2]", "[Triggered on {host:a}]", "[prod]", "Triggered #4812:", "CloudWatch Alarm |" */
+const MARK = /^[^\p{L}[]{0,10}(?:\[([^\]]{1,100})\]:?|([\p{L} -]{2,16}?)( #\d+)?(?::| \|))\s*/u
+/** Datadog ends a title with its scope, as in "on host:a". CloudWatch quotes it, and adds the region. */
+const OF_A_MONITOR = / on \p{L}[\w.-]*:\S+$|^"[^"]+" in /u
+const LABEL = /^[^\p{L}]{0,10}([\p{L}_ ]{1,20}?)\W{0,3}(?:[=:]|$)[\s*`"]*(.*?)[\s*`",]*$/u
 const ADDRESS = /\b[a-z]{4,5}:\/\/[^\s<>|"]+/g
 const EMOJI = /(?<!\w):[a-z_]+:/g
 
@@ -40,13 +49,28 @@ const withoutAddresses = (line: string): string =>
     .replace(ADDRESS, '')
     .replace(/ ?\(\)?$|\*/g, '')
 
-/** What follows the states and a priority at the start of a line. Undefined if it has no state. */
-function titleIn(line: string): string | undefined {
-  const [start = '', bracketed, bare, number] = STATE.exec(line) ?? []
-  const state = (bracketed ?? bare ?? '').toLowerCase()
-  if (!STATES.bare.includes(state) && !(STATES.marked.includes(state) && (bracketed ?? number))) return undefined
-  const rest = line.slice(start.length).replace(/^\[P\d\] */, '')
-  return titleIn(rest) ?? rest
+interface Head {
+  /** What follows the states and tags. */
+  readonly title: string
+  /** It starts like Alertmanager's, so it may only have the values of labels. */
+  readonly isOfLabels: boolean
+}
+
+/** Undefined if the line has no state. */
+function readHead(line: string, hasBody: boolean): Head | undefined {
+  let [title, isSure, isPossible, isOfLabels] = [line, false, false, false]
+  for (let mark = MARK.exec(title); mark; mark = MARK.exec(title)) {
+    const [whole, bracketed, bare, number] = mark
+    const state = (bracketed?.split(/[:,]| [#\d]| on /)[0] ?? bare ?? '').toLowerCase()
+    const isState = Object.values(STATES).some((states) => states.includes(state))
+    if (bare && !isState) break
+    isSure ||= STATES.plain.includes(state) || (STATES.marked.includes(state) && (bracketed ?? number) !== undefined)
+    isPossible ||= isState
+    isOfLabels ||= bracketed !== undefined && ['firing', 'resolved'].includes(state)
+    title = title.slice(whole.length)
+  }
+  const isHead = isSure || (isPossible && (OF_A_MONITOR.test(title) || (hasBody && isAlertName(title))))
+  return isHead ? { title, isOfLabels } : undefined
 }
 
 export const partsOfName = (name: string): string[] =>
@@ -54,25 +78,44 @@ export const partsOfName = (name: string): string[] =>
 
 /** Whether a word can only be the name of an alert, such as KubeJobFailed or disk_almost_full. */
 export function isAlertName(word: string): boolean {
-  const parts = partsOfName(word)
-  return /^\w+$/.test(word) && (parts.length > 2 || (parts.length === 2 && SYMPTOMS.includes(parts[1] ?? '')))
+  const parts = partsOfName(word.length > MOST.nameLength ? '' : word)
+  const hasSymptom = parts.some((part) => SYMPTOMS.includes(part.toLowerCase()))
+  return /^\w+$/.test(word) && (parts.length > 2 || (parts.length === 2 && hasSymptom))
 }
 
-/** Alertmanager's title has the values of the labels that it groups by, and then the others in brackets. Datadog adds "on host:a". */
-function nameInTitle(title: string): string {
+const wordsOf = (text: string): string[] => text.match(/\w+/g) ?? []
+const isCamelCaseName = (word: string): boolean => /\p{Lu}/u.test(word) && isAlertName(word)
+
+/**
+ * Alertmanager's title has the values of the labels that it groups by, and then the other shared ones in brackets. The alert's name
+ * stands first in one of the two, unless the group has several names. Undefined then.
+ */
+function nameInTitle({ title, isOfLabels }: Head): string | undefined {
   const quoted = /^"(.+?)"/.exec(title)?.[1]
   const [phrase = ''] = title.split(/ \(|: | [-–|] | on \S+:/)
-  const words = title.split(/[\s():,]+/)
-  const isLabels = !/^\p{Lu}/u.test(phrase)
-  const named = (isLabels ? words.filter((word) => /\p{Lu}/u.test(word) || word === words[0]) : words.slice(0, 1)).find(
-    isAlertName,
-  )
-  return quoted ?? named ?? phrase.trim()
+  const [first = '', second] = phrase.trim().split(/[\s,]+/)
+  if (quoted || isAlertName(first)) return quoted ?? first
+  const isValues = isOfLabels && !/^\p{Lu}/u.test(phrase)
+  const [inBrackets = ''] = wordsOf(title.slice(phrase.length))
+  if (isValues) return wordsOf(title).find(isCamelCaseName)
+  return isOfLabels && !second && isCamelCaseName(inBrackets) ? inBrackets : phrase.trim()
 }
 
-function labelledName(line: string): string | undefined {
+/** The runs of `shortest` or more words in a title. */
+export function runsIn(title: string, shortest: number): string[] {
+  const words = wordsOf(title).slice(0, MOST_WORDS.title)
+  return words.flatMap((_, from) =>
+    words
+      .slice(from, from + MOST_WORDS.name)
+      .map((_, at) => words.slice(from, from + at + 1).join(' '))
+      .slice(shortest - 1),
+  )
+}
+
+/** A field of a message has its label on one line and its value on the next. */
+function labelledName(line: string, at: number, lines: readonly string[]): string | undefined {
   const [, label = '', value] = LABEL.exec(line) ?? []
-  return NAME_LABELS.includes(label.toLowerCase()) ? value : undefined
+  return NAME_LABELS.includes(label.toLowerCase()) ? value || lines[at + 1]?.replaceAll('`', '').trim() : undefined
 }
 
 function linksIn(line: string): AlertLink[] {
@@ -91,40 +134,51 @@ function linksIn(line: string): AlertLink[] {
   })
 }
 
+/** The names that start the lines under a title, which only has what the alerts of a group share. */
+const listedNames = (lines: readonly string[], isGroup: boolean): string[] =>
+  lines.flatMap((line) => {
+    const words = wordsOf(withoutAddresses(line)).slice(0, 3)
+    const candidates = isGroup ? words : words[0] === 'Alert' ? words.slice(1, 2) : []
+    return candidates.find(isCamelCaseName) ?? []
+  })
+
 /** Undefined unless the text starts like an alert, labels an alert's name, or links to a runbook. */
 export function readAlert(text: string): Alert | undefined {
   const lines = text.split('\n').map((line) => line.slice(0, MOST.lineLength))
-  const titles = lines.slice(0, MOST.headLines).map((line) => titleIn(withoutAddresses(line.replace(EMOJI, '')).trim()))
-  const head = titles.findIndex((title) => title !== undefined)
+  const heads = lines
+    .slice(0, MOST.headLines)
+    .map((line, at) => readHead(withoutAddresses(line.replace(EMOJI, '')).trim(), at === 0 && lines.length > 2))
+  const head = heads.findIndex((each) => each !== undefined)
   const labelled = compact(lines.map(labelledName))
   const links = lines.flatMap(linksIn).filter(({ address }) => address.length <= MOST.addressLength)
   if (head < 0 && labelled.length === 0 && !links.some(({ isRunbook }) => isRunbook)) return undefined
-  const titled = nameInTitle(titles[head] ?? '')
-  // A group's title only has what its alerts share, and then each has a line of its own.
-  const isGroup = /:(?!1\])\d+\]/.test(lines[head] ?? '') && !isAlertName(titled)
-  const listed = isGroup
-    ? compact(
-        lines.slice(head + 1).map((line) =>
-          withoutAddresses(line)
-            .split(/[^\w]+/)
-            .slice(0, 3)
-            .find((word) => /^\p{Ll}*\p{Lu}/u.test(word) && isAlertName(word)),
-        ),
-      )
-    : []
+  const { title = '', isOfLabels = false } = heads[head] ?? {}
+  const titled = nameInTitle({ title, isOfLabels })
+  const isGroup = /:(?!1\])\d+\]/.test(lines[head] ?? '')
+  const listed = head < 0 || isAlertName(titled ?? '') ? [] : listedNames(lines.slice(head + 1), isGroup)
   const names = [labelled, listed].find((each) => each.length > 0) ?? compact([titled])
+  const isCertain = labelled.length > 0 || names.some(isAlertName)
+  // One word is mostly a service, so it's only a guess if nothing else can be the name.
+  const guesses = isCertain
+    ? []
+    : [...runsIn(title, titled ? 2 : 1), ...wordsOf(withoutAddresses(lines.join(' '))).filter(isCamelCaseName)]
   const ranked = links.toSorted((a, b) => Number(b.isRunbook) - Number(a.isRunbook))
   return {
     head,
     names: [...new Set(names.map((name) => cut(name, MOST.nameLength)))].slice(0, MOST.names),
+    guesses,
     links: [...Map.groupBy(ranked, ({ address }) => address).values()]
       .flatMap(([first]) => first ?? [])
       .slice(0, MOST.links),
   }
 }
 
+/** Whether its names and links alone still read as an alert. */
+export const isIdentified = ({ names, links }: Alert): boolean =>
+  names.length > 0 || links.some(({ isRunbook }) => isRunbook)
+
 /** Only an alert's names and links, as a text that reads as the same alert. It has ten lines or more if it's long, like any paste. */
-export function namesAndLinks({ names, links }: Alert): string {
+export function namesAndLinks({ names, links }: Pick<Alert, 'names' | 'links'>): string {
   const lines = [
     ...names.map((name) => `alertname = ${name}`),
     ...links.map(({ address, isRunbook }) => (isRunbook ? `runbook ${address}` : address)),
@@ -138,5 +192,5 @@ export function namesAndLinks({ names, links }: Alert): string {
 export function searchableText(text: string): string {
   if (text.length <= LONGEST_TEXT) return text
   const alert = readAlert(text)
-  return (alert && namesAndLinks(alert)) || cut(text, LONGEST_TEXT)
+  return (alert && isIdentified(alert) && namesAndLinks(alert)) || cut(text, LONGEST_TEXT)
 }

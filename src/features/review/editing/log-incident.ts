@@ -2,6 +2,7 @@
 
 import { type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import { withParts } from '../../../declarations/parts.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import type { Subject } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -31,6 +32,7 @@ import {
   unloggedIncidents,
 } from '../record/review.ts'
 import { undoCall } from '../record/undo.ts'
+import { offerToNoteAlert } from '../search/alert-history.ts'
 import { withReceipt } from './reply.ts'
 
 /** The times to log on one SLO. */
@@ -186,7 +188,9 @@ export async function logIncident(values: Raw, context: Context): Promise<Reply>
     existingReview &&
     unloggedIncidents(existingReview).some((each) => figures.balances.has(affectedService(existingReview, each).name))
   const remark = lacksOwn ? "That's without this thread's outage, which isn't logged." : leftOutText(review, context)
-  return withReceipt(figures, { ...receipt, remark }, context)
+  const [first] = moved.logged
+  const offer = isNew && first && offerToNoteAlert(first.slo.name, first.incident, context)
+  return withParts(withReceipt(figures, { ...receipt, remark }, context), offer)
 }
 
 /** Returns the record with each newly logged incident in place of its unlogged version. */

@@ -2,62 +2,30 @@
 
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, type Part, ranked, withParts } from '../../../declarations/parts.ts'
-import { quoted } from '../../../declarations/refusal.ts'
-import { type Block, compact, list, menu, type Reply, spans, type Text, text } from '../../../declarations/reply.ts'
-import type { Clock } from '../../../declarations/values.ts'
-import { listText } from '../../../format/text.ts'
-import { type Alert, partsOfName } from '../../../values/review/alert-names.ts'
+import { type Block, compact, list, menu, type Reply, spans, text } from '../../../declarations/reply.ts'
+import { type Alert, namesAndLinks, partsOfName } from '../../../values/review/alert-names.ts'
 import { documentToJson, NOT_REMEMBERED, sourceText } from '../../documents/document.ts'
 import { isPostmortem } from '../../documents/genre.ts'
 import { outlineOf } from '../../documents/outline.ts'
 import { parseQuery } from '../../documents/query.ts'
 import { type Corpus, notSearchedText } from '../../documents/readable.ts'
-import { type AlertDocuments, hasName, type Runbook } from '../../documents/runbooks.ts'
+import type { AlertDocuments, Runbook } from '../../documents/runbooks.ts'
 import { COVERAGE, searchDocuments } from '../../documents/search.ts'
 import { answerButton, documentButton, showAnswer } from '../../documents/show.ts'
-import { onDayText } from '../../slo/incident-time.ts'
-import { type Scope, type Similar, searchHistory } from './similar.ts'
+import {
+  type AlertHistory,
+  historyBlock,
+  lastTimeButton,
+  MOST_NAMED,
+  namesText,
+  postmortemButton,
+} from './alert-history.ts'
 
-const MOST = { named: 3, inMenu: 25, nameLength: 80 }
-
-/** The logged incidents whose note or review has one of the alert's first names. */
-export async function incidentsOfAlert({ names }: Alert, scope: Scope, context: Context): Promise<Similar[]> {
-  const found: Similar[] = []
-  for (const name of names.slice(0, MOST.named)) {
-    const { incidents } = await searchHistory(name, { ...scope, corpus: { indexes: [] } }, context)
-    found.push(...incidents.filter((each) => hasName(each.text, name) || each.text.includes(`${name} (`)))
-  }
-  const distinct = new Map(found.map((each) => [`${each.slo.place} ${each.incident.number}`, each]))
-  return [...distinct.values()].sort((a, b) => b.incident.startsAt - a.incident.startsAt)
-}
-
-function namesText(names: readonly string[]): string {
-  const first = names.slice(0, MOST.named).map((name) => quoted(name, MOST.nameLength))
-  return listText(names.length > MOST.named ? [...first, `${names.length - MOST.named} more`] : first) || 'this alert'
-}
-
-function historyBlock(
-  { names }: Alert,
-  { postmortems }: AlertDocuments,
-  incidents: readonly Similar[],
-  clock: Clock,
-): Block | undefined {
-  if (names.length === 0) return undefined
-  const all: Text[] = [
-    ...incidents.map(({ slo, incident }) =>
-      spans(`#${incident.number} on ${slo.name} ${onDayText(incident.startsAt, clock)}`),
-    ),
-    ...postmortems.map(sourceText),
-  ]
-  const which =
-    names.length > MOST.named ? namesText(names.slice(0, MOST.named)) : names.length > 1 ? 'these alerts' : 'this alert'
-  if (all.length === 0) return text(`I found no earlier incident that names ${which}.`)
-  const named = all.slice(0, MOST.named).flatMap((each, at) => (at > 0 ? spans(', ', ...each) : each))
-  return text('Seen before in ', ...named, all.length > MOST.named ? ' and others.' : '.')
-}
+const MOST_IN_MENU = 25
 
 async function nearRunbooks({ names }: Alert, corpus: Corpus): Promise<Runbook[]> {
-  const query = parseQuery(partsOfName(names[0] ?? '').join(' '), corpus.indexes)
+  if (!names[0]) return []
+  const query = parseQuery(partsOfName(names[0]).join(' '), corpus.indexes)
   const hits = await searchDocuments(corpus, query, (document) => !isPostmortem(document))
   return hits.filter(({ coverage }) => coverage >= COVERAGE.close).map(({ item }) => ({ item, at: 0 }))
 }
@@ -75,13 +43,15 @@ async function withoutRunbook(
   corpus: Corpus,
   context: Context,
 ): Promise<Shown> {
-  const listed = (unsure.length > 0 ? unsure : await nearRunbooks(alert, corpus)).slice(0, MOST.named)
+  const listed = (unsure.length > 0 ? unsure : await nearRunbooks(alert, corpus)).slice(0, MOST_NAMED)
   const isLinked = alert.links.some(({ isRunbook }) => isRunbook)
   const lead =
     unsure.length > 0
       ? text(`I'm not sure which page is the runbook for ${namesText(alert.names)}. It may be here:`)
       : text(
-          `I found no runbook for ${namesText(alert.names)}.`,
+          alert.names.length > 0
+            ? `I found no runbook for ${namesText(alert.names)}.`
+            : "I can't tell the alert's name from this message. Send me the name, and I'll look for its runbook.",
           isLinked && " The page that it links to isn't among my documents, so open that link.",
           listed.length > 0 && ' These are near, but may be for other alerts:',
         )
@@ -95,14 +65,14 @@ async function withoutRunbook(
 
 async function withRunbook(first: Runbook, { names }: Alert, found: AlertDocuments, context: Context): Promise<Shown> {
   const shown = await showAnswer(first.item, first.at, context)
-  const others = found.runbooks.slice(1, MOST.inMenu + 1)
+  const others = found.runbooks.slice(1, MOST_IN_MENU + 1)
   const labelOf = ({ item, at }: Runbook) => (at > 0 ? outlineOf(item)[at]?.section.heading.slice(0, 50) : undefined)
   const choices = others.map((each) => documentButton(each.item, { at: each.at }, context, labelOf(each)))
-  const [postmortem] = found.postmortems
   return {
     blocks: [
       text(
         names.length > 1 && `This message has ${names.length} different alerts. `,
+        first.isMention && 'Only this page mentions the alert, so check that it fits your case. ',
         'From ',
         ...sourceText(first.item),
         ':',
@@ -114,16 +84,23 @@ async function withRunbook(first: Runbook, { names }: Alert, found: AlertDocumen
       ...shown.parts,
       found.missing.length > 0 && caveat(`I found no runbook for ${namesText(found.missing)}.`),
       ranked('first', others.length === 1 && choices[0]),
-      ranked('usual', ...shown.buttons, postmortem && answerButton({ item: postmortem, at: 0 }, context)),
+      ranked('usual', ...shown.buttons),
     ]),
     documents: [first, ...others],
   }
 }
 
+const keptAlert = ({ links }: Alert, { knownAs }: AlertDocuments): string | undefined =>
+  namesAndLinks({
+    names: knownAs.slice(0, MOST_NAMED),
+    links: links.filter(({ isRunbook }) => isRunbook).slice(0, MOST_NAMED),
+  }) || undefined
+
 export async function alertReply(
   alert: Alert,
   found: AlertDocuments,
-  { corpus, incidents, clock }: { corpus: Corpus; incidents: readonly Similar[]; clock: Clock },
+  history: AlertHistory,
+  corpus: Corpus,
   context: Context,
 ): Promise<Reply> {
   const [first] = found.runbooks
@@ -132,11 +109,16 @@ export async function alertReply(
     : withoutRunbook(alert, found, corpus, context))
   const documents = shown.documents.map(({ item, at }) => documentToJson(item, outlineOf(item)[at]?.text ?? ''))
   const reply: Reply = {
-    blocks: compact([...shown.blocks, historyBlock(alert, found, incidents, clock)]),
+    blocks: compact([...shown.blocks, historyBlock(history)]),
     answer: { type: 'documents', documents } as Reply['answer'],
-    thread: { document: first?.item.id },
+    thread: { document: first?.item.id, alert: keptAlert(alert, found) },
     // It has the alert's name, which is a stranger's text.
     remembered: NOT_REMEMBERED,
   }
-  return withParts(reply, ...shown.parts, caveat(notSearchedText(corpus, first !== undefined)))
+  return withParts(
+    reply,
+    ...shown.parts,
+    ranked('usual', lastTimeButton(history, context), postmortemButton(history, context)),
+    caveat(notSearchedText(corpus, first !== undefined)),
+  )
 }

@@ -3,8 +3,8 @@
 import { z } from 'zod'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
-import { caveat, withParts } from '../../../declarations/parts.ts'
-import { bold, compact, type Reply, text } from '../../../declarations/reply.ts'
+import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
+import { type Block, bold, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -13,7 +13,7 @@ import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { passage } from '../../../values/literals.ts'
 import { readPeriod } from '../../../values/period.ts'
-import { readAlert } from '../../../values/review/alert-names.ts'
+import { type Alert, readAlert } from '../../../values/review/alert-names.ts'
 import { documentsField, documentToJson, NOT_REMEMBERED, SEARCH_EXAMPLE } from '../../documents/document.ts'
 import { asksAspect, hasSubject, parseQuery } from '../../documents/query.ts'
 import {
@@ -33,7 +33,8 @@ import { period, yesOrNo } from '../../slo/options.ts'
 import { loadUnplannedIncidents, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { byService, joinedCauses, linesOfKind, loggedIncidents, type Review } from '../record/review.ts'
-import { alertReply, incidentsOfAlert } from './alert-reply.ts'
+import { alertInSight, historyBlock, loadAlertHistory, MOST_NAMED, postmortemButton } from './alert-history.ts'
+import { alertReply } from './alert-reply.ts'
 import { searchWords } from './incident-index.ts'
 import { allMatchesBlocks, bestMatchReply, isSure } from './search-reply.ts'
 import { type HistoryMatches, isIncident, type Match, type Scope, searchHistory, similarText } from './similar.ts'
@@ -118,6 +119,44 @@ async function searchWorthShowing(words: string, scope: Scope, context: Context)
   return { ...found, documents: found.documents.filter(isWorthIt), matches: found.matches.filter(isWorthIt) }
 }
 
+/** Answers "has this happened before?" under an alert. Undefined if it has no name, or if a review's cause may find more. */
+async function pastOfAlert(alert: Alert, context: Context): Promise<Reply | undefined> {
+  const corpus = await loadCorpus(context)
+  const history = await loadAlertHistory(documentsOfAlert(alert, corpus), corpus, context)
+  const { incidents, postmortems, clock } = history
+  const [last, ...earlier] = incidents
+  const others = historyBlock({ ...history, incidents: earlier })
+  if (!others || (!last && !postmortems[0] && isReview(context.thread))) return undefined
+  const documents = postmortems.slice(0, MOST_NAMED).map((item) => documentToJson(item, ''))
+  const reply: Reply = {
+    blocks: last
+      ? compact([
+          text(`The last time was ${similarText({ ...last, text: last.cause ?? last.text }, clock)}`),
+          (earlier[0] ?? postmortems[0]) && others,
+        ])
+      : [others],
+    answer: {
+      type: 'similar-incidents',
+      incidents: foundToJson({ incidents, documents: [] }, clock).incidents,
+      ...(documents.length > 0 && { documents }),
+    } as Reply['answer'],
+    thread: { document: last ? undefined : postmortems[0]?.id },
+    remembered: NOT_REMEMBERED,
+  }
+  const limit = !last && !postmortems[0] && (await limitText(corpus, context))
+  return withParts(reply, ranked('usual', postmortemButton(history, context)), caveat(limit))
+}
+
+const nothingSimilar = (review: Review, { slos, within, corpus }: Scope & { readonly corpus: Corpus }): Block =>
+  text(
+    bold(`Nothing similar is logged${within ? ` ${within.text}` : ''}`),
+    loggedIncidents(review).length > 0 ? ', apart from this incident,' : '',
+    slos.length > 0 ? ' in the notes, causes and timelines that this channel can read.' : ' in this channel.',
+    !isEmpty(corpus) &&
+      (corpus.gap ? ' No document that I read comes close either.' : ' None of your documents comes close either.'),
+    corpus.gap && ` ${corpus.gap}`,
+  )
+
 export const searchSubcommand = subcommand({
   about: 'Has this happened before? Searches notes, causes and timelines',
   options: {
@@ -132,6 +171,9 @@ export const searchSubcommand = subcommand({
     const isFollowUp = asksAspect(asked) && !hasSubject(asked)
     const hasWords = searchWords(asked, slos).length > 0
     const span = within === undefined ? undefined : await readPeriod(within, context, clock.zone)
+    const alert = hasWords ? readAlert(asked) : alertInSight(context)
+    const ofAlert = alert && !span && (await pastOfAlert(alert, context))
+    if (ofAlert) return ofAlert
     if (isFollowUp && context.thread.document) return searchReply(asked, 'best', context)
     const scope = { slos, except: review, within: span, corpus: await loadCorpus(context) }
     const byWords = await searchWorthShowing(hasWords ? asked : '', scope, context)
@@ -144,25 +186,14 @@ export const searchSubcommand = subcommand({
     const [best] = found.matches
     if (best)
       return { ...(await bestMatchReply(best, found, clock, context, 'verdict')), answer, ...afterQuoting(best, found) }
-    const hasDocuments = !isEmpty(scope.corpus)
-    if (hasDocuments && slos.length === 0 && !hasWords && found.query.text === '')
+    if (!isEmpty(scope.corpus) && slos.length === 0 && !hasWords && found.query.text === '')
       return {
         blocks: [text('What should I look for? Paste the error, or tell me the cause with “cause: …”.')],
         answer,
       }
     const lacksQuery = !hasWords && joinedCauses(review) === '' && slos.length > 0
     if (lacksQuery) return { blocks: [text(await previousIncidentText(review, slos, clock, context))], answer }
-    const nothing = text(
-      bold(`Nothing similar is logged${span ? ` ${span.text}` : ''}`),
-      loggedIncidents(review).length > 0 ? ', apart from this incident,' : '',
-      slos.length > 0 ? ' in the notes, causes and timelines that this channel can read.' : ' in this channel.',
-      hasDocuments &&
-        (scope.corpus.gap
-          ? ' No document that I read comes close either.'
-          : ' None of your documents comes close either.'),
-      scope.corpus.gap && ` ${scope.corpus.gap}`,
-    )
-    return { blocks: [nothing], answer }
+    return { blocks: [nothingSimilar(review, scope)], answer }
   },
 })
 
@@ -220,13 +251,10 @@ async function replyToAlert(words: string, context: Context): Promise<Reply | un
   if (!alert) return undefined
   const corpus = await loadCorpus(context)
   const found = documentsOfAlert(alert, corpus)
-  if (alert.names.length + found.runbooks.length === 0) return undefined
-  const hasStore = corpus.gap !== STORE_IS_DOWN && !context.store.isEmpty?.()
-  const except = hasStore && isReview(context.thread) ? await threadReview(context) : undefined
-  const incidents = await incidentsOfAlert(alert, { slos: hasStore ? await loadSlos(context) : [], except }, context)
-  const clock = incidents.length > 0 ? await clockOf(context) : { now: context.asker.now, zone: 'UTC' }
-  const reply = await alertReply(alert, found, { corpus, incidents, clock }, context)
-  const json = foundToJson({ incidents, documents: [] }, clock).incidents
+  if (alert.head < 0 && alert.names.length + found.runbooks.length === 0) return undefined
+  const history = await loadAlertHistory(found, corpus, context)
+  const reply = await alertReply(alert, found, history, corpus, context)
+  const json = foundToJson({ ...history, documents: [] }, history.clock).incidents
   const answer = { ...reply.answer, ...(json.length > 0 && { incidents: json }) }
   return withParts({ ...reply, answer }, caveat(found.runbooks.length === 0 && (await limitText(corpus, context))))
 }

@@ -26,6 +26,7 @@ export interface Similar extends Pick<IndexedIncident, 'text' | 'isClose' | 'sha
   readonly incident: Incident
   /** The incident's actions that are still open. */
   readonly open: readonly ReviewLine[]
+  readonly cause?: string | undefined
   /** What ended it, if the query asks for that. */
   readonly fix?: string | undefined
   readonly score: number
@@ -104,7 +105,10 @@ function loadSimilar(
     const fixLine = lines.find((line) => isShown(line, asker) && line.kind === 'fix')
     const fix = query.aspects.includes('fix') ? fixLine?.text : undefined
     const document = documents.find((hit) => hit.item.incident === item.id)
-    return [{ slo, incident, open, fix, document, score, text: item.text, isClose: item.isClose, shared: item.shared }]
+    const cause = lines.find((line) => isShown(line, asker) && line.kind === 'cause')?.text
+    return [
+      { slo, incident, open, cause, fix, document, score, text: item.text, isClose: item.isClose, shared: item.shared },
+    ]
   })
 }
 

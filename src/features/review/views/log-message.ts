@@ -18,6 +18,7 @@ import {
   timeOfAlert,
   titleOfAlert,
 } from '../../../values/review/alert.ts'
+import { readAlert } from '../../../values/review/alert-names.ts'
 import { findName, mentionsIn } from '../../../values/slo-names.ts'
 import { loadSlos, mayLog, SET_EXAMPLE, writableSlo } from '../../slo/command-context.ts'
 import { clockText } from '../../slo/incident-time.ts'
@@ -26,6 +27,13 @@ import { ended } from '../offers/still-down.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 
 export const draftAnswer = z.strictObject({ type: z.literal('incident-form') })
+
+/** The next firing finds this incident by the alert's name, and some titles lack it. */
+function noteFor(text: string): string {
+  const title = titleOfAlert(text)
+  const [name = ''] = readAlert(text)?.names ?? []
+  return title.includes(name) ? title : name
+}
 
 export const draft = subcommand({
   about: 'A form to log the incident that a message tells of',
@@ -82,7 +90,7 @@ export const draft = subcommand({
       field('name', 'SLO', slos.map(({ name }) => name).join(', '), found.name),
       field('when', 'When, or how long', '14:02-14:49, yesterday 47m, or since 14:02', found.when),
       { ...field('share', 'Share of users', '100%', found.share), optional: true },
-      { ...field('note', 'Note', 'database failover', cut(titleOfAlert(text), 100)), optional: true },
+      { ...field('note', 'Note', 'database failover', cut(noteFor(text), 100)), optional: true },
     ]
     const lead =
       isResolved && !found.when

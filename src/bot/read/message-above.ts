@@ -1,0 +1,92 @@
+// Takes a question without a subject of its own to be about the message that it stands under, or about its thread's alert.
+
+import { type Call, homeCall, sloCall } from '../../declarations/call.ts'
+import type { Asker, Context } from '../../declarations/context.ts'
+import { Refusal } from '../../declarations/refusal.ts'
+import { isReview } from '../../declarations/thread.ts'
+import {
+  asksForRunbook,
+  asksOfPast,
+  asksWhatToDo,
+  isInPastTense,
+  mayMeanAlert,
+  pointsAtMessage,
+  WEAK_GUESS,
+} from '../../english/about-alert.ts'
+import { writerOf } from '../../replies/model-words.ts'
+import { readAlert, searchableText } from '../../values/review/alert-names.ts'
+import type { Input } from '../turn/input.ts'
+import type { CallRequest } from '../turn/turn.ts'
+import { searchFor } from './alerts.ts'
+
+type Permissions = Pick<Context, 'readsThreads' | 'overhears'>
+
+async function loadMessageAbove(asker: Asker, { readsThreads, overhears }: Permissions): Promise<Asker> {
+  const { repliedTo, parent } = asker
+  if (!repliedTo && !parent) return asker
+  const message = repliedTo ?? (readsThreads ? await parent?.().catch(() => 'unread' as const) : 'unread')
+  if (message === undefined) return asker
+  if (message === 'unread') return { ...asker, above: { text: '' } }
+  const text = searchableText(`${message.text}\n${message.forwarded ?? ''}`.trim())
+  return { ...asker, above: { text }, ...(overhears && { repliedTo: message }) }
+}
+
+/** Fetches the message that a question stands under, if the question plainly needs it and the operator allows that. */
+export const withMessageAbove = async (input: Input, asker: Asker, permissions: Permissions): Promise<Asker> =>
+  'say' in input && pointsAtMessage(input.say) ? loadMessageAbove(asker, permissions) : asker
+
+/** Undefined if there's no alert above, and the thread has looked up none. */
+function callForAlert(words: string, isOfPast: boolean, context: Context): Call | undefined {
+  const { asker, thread } = context
+  const above = asker.above?.text ?? ''
+  const text = readAlert(above) ? above : thread.alert
+  if (!text) return undefined
+  const call = searchFor(text, words, text !== above || asker.repliedTo !== undefined, context)
+  // Whoever has seen the steps only wants the history.
+  const isShown = readAlert(thread.alert ?? '')?.names.includes(readAlert(text)?.names[0] ?? '')
+  const wantsHistory = (isOfPast || isInPastTense(words)) && !asksForRunbook(words)
+  return wantsHistory && isShown && call.form === 'search' ? sloCall('similar') : call
+}
+
+/** The same under any other message. Undefined if the thread has a subject that fits better. Throws a Refusal if it can't be read. */
+function callForOtherMessage(words: string, context: Context): Call | undefined {
+  const { asker, thread } = context
+  const hasSubject =
+    thread.subject ?? thread.term ?? thread.question ?? (asksWhatToDo(words) ? thread.document : undefined)
+  if (!asker.above || hasSubject) return undefined
+  const { text } = asker.above
+  if (text !== '') return asker.repliedTo && writerOf(context) ? undefined : homeCall('search', { words: text })
+  throw new Refusal(
+    'no-history',
+    "I can't read the message above. Choose “Find the runbook” in its menu, or paste it here.",
+  )
+}
+
+export function callForMessageAbove(words: string, context: Context): Call | undefined {
+  const { thread } = context
+  if (!pointsAtMessage(words)) return undefined
+  const isOfPast = asksOfPast(words)
+  // A review's search knows the alert too, and its cause besides.
+  if (isOfPast && isReview(thread)) return undefined
+  return callForAlert(words, isOfPast, context) ?? callForOtherMessage(words, context)
+}
+
+/**
+ * People ask about an alert in more ways than a list holds. So a question about "this" that the reader could only guess at is about the
+ * alert too. The message above is only fetched then, since a platform may allow one request a minute.
+ */
+export async function orAboutAlert(request: CallRequest, context: Context): Promise<CallRequest> {
+  const { call, message, steps = [], translation } = request
+  const { asker, thread, overhears } = context
+  const isGuess = translation
+    ? translation.candidates.length === 1 && call.form === 'ask' && !(overhears || asker.repliedTo || thread.alert)
+    : steps.some(({ name }) => name === WEAK_GUESS) || ['search', 'no-cause'].includes(call.form)
+  const isOfPast = call.form === 'similar'
+  if (!message || isReview(thread) || !(isGuess || isOfPast) || !mayMeanAlert(message)) return request
+  const located = { ...context, asker: await loadMessageAbove(asker, context) }
+  // Under any other message, only a first question that would have been searched for by its own words is taken that way.
+  const isLookUp = thread.answered === undefined && ['search', 'similar'].includes(call.form)
+  const above =
+    callForAlert(message.text, isOfPast, located) ?? (isLookUp && callForOtherMessage(message.text, located))
+  return above ? { act: 'call', call: above } : request
+}

@@ -1,0 +1,103 @@
+// An alert's history: the logged incidents and the postmortems that name it.
+
+import { sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { type Part, ranked } from '../../../declarations/parts.ts'
+import { quoted } from '../../../declarations/refusal.ts'
+import { type Block, type Button, spans, type Text, text } from '../../../declarations/reply.ts'
+import { isReview } from '../../../declarations/thread.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { listText } from '../../../format/text.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { type Alert, namesAndLinks, readAlert } from '../../../values/review/alert-names.ts'
+import { type Document, sourceText } from '../../documents/document.ts'
+import { type Corpus, STORE_IS_DOWN } from '../../documents/readable.ts'
+import { type AlertDocuments, hasName } from '../../documents/runbooks.ts'
+import { answerButton } from '../../documents/show.ts'
+import { loadSlos } from '../../slo/command-context.ts'
+import { onDayText } from '../../slo/incident-time.ts'
+import { threadReview } from '../record/load.ts'
+import { isInScope, type Similar, searchHistory } from './similar.ts'
+
+declare module '../../../declarations/thread.ts' {
+  interface Thread {
+    /** The first names and runbook links of the alert that was looked up here. They're a stranger's words, so no translation gets them. */
+    readonly alert?: string | undefined
+  }
+}
+
+export interface AlertHistory {
+  /** The names that were looked for. */
+  readonly names: readonly string[]
+  /** Both have the latest first. */
+  readonly incidents: readonly Similar[]
+  readonly postmortems: readonly Document[]
+  readonly clock: Clock
+}
+
+export const MOST_NAMED = 3
+const LONGEST_NAME = 80
+
+export function namesText(names: readonly string[]): string {
+  const first = names.slice(0, MOST_NAMED).map((name) => quoted(name, LONGEST_NAME))
+  return listText(names.length > MOST_NAMED ? [...first, `${names.length - MOST_NAMED} more`] : first) || 'this alert'
+}
+
+/** The alert that the question stands under, or else the one that its thread has looked up. */
+export const alertInSight = ({ asker, thread }: Context): Alert | undefined =>
+  readAlert(asker.above?.text ?? '') ?? readAlert(thread.alert ?? '')
+
+/** Leaves out the thread's own incident. */
+export async function loadAlertHistory(found: AlertDocuments, corpus: Corpus, context: Context): Promise<AlertHistory> {
+  const hasStore = corpus.gap !== STORE_IS_DOWN && !context.store.isEmpty?.()
+  const except = hasStore && isReview(context.thread) ? await threadReview(context) : undefined
+  const scope = { slos: hasStore ? await loadSlos(context) : [], except, corpus: { indexes: [] } }
+  const names = found.knownAs.slice(0, MOST_NAMED)
+  const all = new Map<string, Similar>()
+  for (const name of names) {
+    // The word "fix" isn't searched for, and brings each incident's fix.
+    const { incidents } = await searchHistory(`${name} fix`, scope, context)
+    for (const each of incidents)
+      if (hasName(each.text, name)) all.set(`${each.slo.place} ${each.incident.number}`, each)
+  }
+  return {
+    names,
+    incidents: [...all.values()].sort((a, b) => b.incident.startsAt - a.incident.startsAt),
+    postmortems: found.postmortems.filter((document) => isInScope(document, scope)),
+    clock: all.size > 0 ? await clockOf(context) : { now: context.asker.now, zone: 'UTC' },
+  }
+}
+
+/** Undefined if the alert has no name to look for. */
+export function historyBlock({ names, incidents, postmortems, clock }: AlertHistory): Block | undefined {
+  if (names.length === 0) return undefined
+  const all: Text[] = [
+    ...incidents.map(({ slo, incident }) =>
+      spans(`#${incident.number} on ${slo.name} ${onDayText(incident.startsAt, clock)}`),
+    ),
+    ...postmortems.map(sourceText),
+  ]
+  const quotes = names.map((name) => quoted(name, LONGEST_NAME))
+  if (all.length === 0) return text(`I found no earlier incident that names ${listText(quotes, 'or')}.`)
+  const named = all.slice(0, MOST_NAMED).flatMap((each, at) => (at > 0 ? spans(', ', ...each) : each))
+  return text('Seen before in ', ...named, all.length > MOST_NAMED ? ' and others.' : '.')
+}
+
+export const postmortemButton = ({ postmortems: [item] }: AlertHistory, context: Context): Button | undefined =>
+  item && answerButton({ item, at: 0 }, context)
+
+/** It doesn't open that incident's review, since the thread's next lines would then go into it. */
+export const lastTimeButton = ({ names, incidents }: AlertHistory, context: Context): Button | undefined =>
+  incidents[0] && context.button('Last time', sloCall('similar', { text: namesAndLinks({ names, links: [] }) }))
+
+/**
+ * Offers to keep the alert's name with an incident that is logged in its thread, since the next firing only finds it by that name.
+ * It's a button, because an alert's words write nothing by themselves.
+ */
+export function offerToNoteAlert(name: string, { number, note }: Incident, context: Context): Part | undefined {
+  const [alert] = readAlert(context.thread.alert ?? '')?.names ?? []
+  if (!alert || hasName(note, alert)) return undefined
+  const call = sloCall('note', { kind: 'note', text: `The alert was ${alert}.`, name, incident: `${number}` })
+  return ranked('first', context.button("Add the alert's name", call))
+}
