@@ -40,3 +40,17 @@ test('a reading without any number still has a label', async () => {
   const reply = await say('not sure abt this, do 429s count against an sli? if so how much did we lose')
   expect(buttonsOf(reply).map(({ label }) => label)).not.toContain('')
 })
+
+test.each([
+  ['We signed a 99.9% SLA last year. Is 2 hours a breach?', 'Over 30 days'],
+  ['99.9% slo, did we use up half the budget with 30 minutes?', '30 minutes down, SLO 99.9%'],
+])('%j may have a value that is no fact of the sum, so it offers %j', async (question, label) => {
+  expect(buttonsOf(await say(question)).map((button) => button.label)).toContain(label)
+})
+
+test.each([
+  'We promised 99.9% for last year. Is 2 hours a breach?',
+  'slo 99.9, half the budget is gone and then 30 minutes down, what is left?',
+])('%j is answered at once', async (question) => {
+  expect((await say(question)).answer.type).toBe('error-budget')
+})

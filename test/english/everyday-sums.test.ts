@@ -1,7 +1,7 @@
 // An everyday sum assumes no redundancy, uses the period that was said, and answers a yes-or-no question with yes or no.
 
 import { describe, expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { openChat, played } from '../support/chat.ts'
 
 const HOUR = 3600
 const replyTo = async (...steps: Parameters<typeof played>) => (await played(...steps)).reply
@@ -148,4 +148,12 @@ test('a question about a system is no what-if about the outage under review', as
   const review = '/slo set shop 99.9 || shop was down 10:00-10:30 today'
   const { text } = await replyTo(`${review} || can we promise 99.95 if we rely on 3 vendors with 99.9 each?`)
   expect(text).toMatch(/^No\..*99\.7% available/)
+})
+
+test.each([
+  ['how much downtime can checkout have this week?', 'error-budget'],
+  ['how much downtime is checkout allowed this month?', 'error-budget'],
+  ['how much downtime did checkout have this week?', 'incident-list'],
+])('with a saved SLO, %j gets an %s', async (question, type) => {
+  expect((await openChat().say(`/slo set checkout 99.9 || ${question}`)).answer.type).toBe(type)
 })

@@ -63,6 +63,8 @@ function withLength(value: ScannedValue, facts: Facts, message: LabelledMessage)
 
 function withValue(value: ScannedValue, facts: Facts, message: LabelledMessage): Facts | undefined {
   if (isCount(value)) return withCount(value, facts, message)
+  if (value.kind === 'period' && message.of('window').includes(value)) return without(facts, ['window'])
+  if (message.of('used').includes(value)) return without(facts, ['used'])
   if (value.kind === 'length') return withLength(value, facts, message)
   const [only, other] = facts.outages ?? []
   if (!only || other) return undefined

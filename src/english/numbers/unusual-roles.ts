@@ -10,7 +10,7 @@ import { isStop, words } from '../../values/scan/words.ts'
 import { mayPlay } from './cues.ts'
 import { joinsIn, usualJoin } from './joins.ts'
 import type { ReadingDoubt } from './left-out.ts'
-import { COUNTED, type LabelledMessage } from './parts.ts'
+import { COUNTED, type LabelledMessage, wordsAround } from './parts.ts'
 
 const LABELS = ['slo', 'sla', 'target']
 const OF_COPIES = 'many few number count copy instances each per apiece n x'.split(' ')
@@ -67,6 +67,32 @@ function isPartOfName(value: ScannedValue, message: LabelledMessage): boolean {
   return isWholeNumber && letters !== undefined && !LABELS.includes(letters) && !isStop(letters)
 }
 
+const BY_MEANS_OF = ['with', 'in', 'by', 'during', 'on']
+
+/** In "did we use half the budget with 30 minutes?", the half is what those minutes may have cost, and wasn't spent before them. */
+function shareOfTheOutage(message: LabelledMessage): ScannedValue | undefined {
+  return message.of('used').find((share) => {
+    const after = message.after(share)
+    const isBeforeOutage = message.of('outage').some(({ from }) => from === share.to + after.length)
+    return isBeforeOutage && !/[,.;?]/.test(after) && hasWord(after, BY_MEANS_OF)
+  })
+}
+
+/** Words that say when an SLO came about, and not what it's measured over. */
+const OF_AGREEMENT = 'signed agreed negotiated introduced adopted set raised lowered changed renewed promised'.split(
+  ' ',
+)
+
+/** In "we signed a 99.9% SLA last year", the year dates the contract. "For last year" would be its window. */
+function dateOfAgreement(message: LabelledMessage): ScannedValue | undefined {
+  return message.of('window').find((period) => {
+    const isItsWindow = ['for', 'over'].includes(words(message.before(period)).at(-1) ?? '')
+    return (
+      period.kind === 'period' && !isItsWindow && hasWord(wordsAround(message.text, period, /[,.;?] /), OF_AGREEMENT)
+    )
+  })
+}
+
 /** A role that the thread has given already needs no word. */
 export function unusualRole(message: LabelledMessage, { form }: Call): ReadingDoubt | undefined {
   const { known } = message
@@ -81,6 +107,10 @@ export function unusualRole(message: LabelledMessage, { form }: Call): ReadingDo
   if (gauge) return { name: 'a share that may be the reading of a gauge', value: gauge }
   const deducted = message.of('outage').find((value, at) => at > 0 && takesOff(message.before(value)))
   if (deducted) return { name: 'an outage that is to be taken off', value: deducted }
+  const share = shareOfTheOutage(message)
+  if (share) return { name: 'a share of the budget that may be the cost of the outage', value: share }
+  const agreed = dateOfAgreement(message)
+  if (agreed) return { name: 'a period that may date the agreement', value: agreed }
   const count = message.of('copies').find((value) => countsSomethingElse(value, message))
   if (count) return { name: 'a count of something else than its part', value: count }
   if (known.parts || known.copies || form === 'dependencies') return undefined

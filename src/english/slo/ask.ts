@@ -6,6 +6,7 @@ import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isOnLedger } from '../../declarations/thread.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
+import { words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Intent, Rule } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
@@ -102,6 +103,12 @@ function certainTopic({ message, readerContext, text, followed }: Query): Topic 
   return followed && (TOPIC_BY_SUBCOMMAND[followed.form] ?? 'left')
 }
 
+/** "How much downtime can we have this week?" is about the budget, though its words are those of "how much did we have?". */
+function asksAllowance(text: string): boolean {
+  const [, rest = ''] = text.toLowerCase().split('how much downtime ')
+  return words(rest).some((word) => ['can', 'may', 'allowed', 'afford'].includes(word))
+}
+
 /** The topic that the learned weights find likeliest, if it's likely enough. */
 function guessedTopic(query: Query): Topic | undefined {
   const { message, text } = query
@@ -109,7 +116,8 @@ function guessedTopic(query: Query): Topic | undefined {
     (a, b) => chanceOf(message, b) - chanceOf(message, a),
   )
   const isOnlyName = /^\W*theservice\W*$/.test(text)
-  return isOnlyName || chanceOf(message, best) >= leastChance(query) ? best : undefined
+  if (!isOnlyName && chanceOf(message, best) < leastChance(query)) return undefined
+  return best === 'list' && asksAllowance(text) ? 'left' : best
 }
 
 /** The more a message looks like a question about a saved SLO, the less likely a guess has to be. */

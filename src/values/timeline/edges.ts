@@ -123,8 +123,14 @@ const isWork = ({ end, causeFound }: Cues): boolean => end === END.fix || causeF
 const answers = (line: CuedLine, start: CuedLine): boolean =>
   line.start < START.fault && line.neutral.some((stem) => start.broken.includes(stem))
 
+/** As stems. */
+const OF_RECOVERY = ['back', 'again', 'onlin', 'normal', 'recove', 'restor']
+
+const namesNoPart = ({ end, stems }: CuedLine, start: CuedLine): boolean =>
+  end >= END.service && stems.every((stem) => start.stems.includes(stem) || OF_RECOVERY.includes(stem))
+
 /** The first line that says users are fine, unless a later one shows that it spoke too soon or only for some. */
-function findRecovery(open: readonly CuedLine[]): readonly CuedLine[] {
+function findRecovery(start: CuedLine, open: readonly CuedLine[]): readonly CuedLine[] {
   const well = open.filter(({ end }) => end >= END.works)
   const firstFix = open.find(({ end, text }) => end === END.fix || (end > END.fix && REMEDY.test(text)))
   // Before anything is fixed, "the dashboard looks fine" is a finding and "Ian is online" is no recovery.
@@ -139,7 +145,8 @@ function findRecovery(open: readonly CuedLine[]): readonly CuedLine[] {
   const rest = later.findLast(
     ({ text, closes }) => !closes && !CONFIRMS.test(text) && (THE_REST.test(text) || (isForSome && WHOLE.test(text))),
   )
-  if (rest && !WHOLE.test(first.text)) return [rest]
+  // "Back up" names no part, so it may speak for everybody too.
+  if (rest && !WHOLE.test(first.text)) return namesNoPart(first, start) ? [first, rest] : [rest]
   // "The limit is restored" is overtaken by a line about errors or users soon after.
   const measured = later.find(({ text, closes }) => SERVICE.test(text) && !closes && !CONFIRMS.test(text))
   const isOfAPart = !SERVICE.test(first.text) && REMEDY.test(first.text) && !/[,;.] \w| and /.test(first.text)
@@ -211,7 +218,10 @@ export function findEnd(start: CuedLine, after: readonly CuedLine[]): readonly C
   const broken = after.findLastIndex(({ still, relapse }, at) => (still || relapse) && (lastEnd < 0 || at < lastEnd))
   const open = after.slice(broken + 1)
   const closed = open.find(({ closes }) => closes)
-  const recovered = findRecovery(open.filter(({ at }) => !closed || at <= closed.at + SOON_MS))
+  const recovered = findRecovery(
+    start,
+    open.filter(({ at }) => !closed || at <= closed.at + SOON_MS),
+  )
   if (recovered.length > 0) return recovered
   // "Up, but slow" may be the end if the incident is closed only hours later.
   const eased = after[broken]
