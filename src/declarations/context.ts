@@ -95,7 +95,7 @@ export interface Asker {
   /** Fetches the message that it replies to, or that began its thread. Undefined if that's the bot's or for the bot. Rejects if it can't be read. */
   readonly parent?: () => Promise<ThreadMessage | undefined>
   /** That message, if the question is about it. Its text is empty if it couldn't be read. */
-  readonly above?: { readonly text: string }
+  readonly above?: { readonly text: string; readonly isApp?: boolean | undefined }
   /** Whether people of another company can read the place. True if that's unknown. */
   readonly hasOutsiders: () => Promise<boolean>
   /** Whether the person is only a guest of the workspace. True if that's unknown. */

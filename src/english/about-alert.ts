@@ -1,10 +1,8 @@
 // What people ask about an alert that they paste, or in a question under it.
 
 import type { Message } from '../declarations/message.ts'
-import { identifiersIn } from '../features/documents/identifiers.ts'
 import { isSubject } from '../features/documents/query.ts'
-import { hasAnyOf, termsOf, wordsIn } from '../features/documents/terms.ts'
-import { isAlertName } from '../values/review/alert-names.ts'
+import { hasAnyOf, termsOf } from '../features/documents/terms.ts'
 
 export const asksOfPast = hasAnyOf('before, last time, familiar, seen this, seen it, seen that')
 export const asksForRunbook = hasAnyOf('runbook, runbooks, playbook')
@@ -17,7 +15,7 @@ const asksWhatItIs = hasAnyOf('what is this, what s this, whats this')
 export const asksWhatToDo = (words: string): boolean => asksForSteps(words) || asksWhatItIs(words)
 /** These don't say what a question is about. */
 const FILLERS = termsOf(
-  'alert alarm page paged fire fired firing start mean help handle next first check last got just one hey',
+  'alert alarm page paged fire fired firing start mean help handle next first check last got just one hey root',
 )
 /** Somebody who writes one of these with an alert wants it counted, and not its runbook. */
 export const asksToCount = hasAnyOf(
@@ -25,29 +23,31 @@ export const asksToCount = hasAnyOf(
 )
 const LONGEST_QUESTION = 120
 
-const lacksSubject = (words: string): boolean =>
-  termsOf(words).every((term) => !isSubject(term) || FILLERS.includes(term))
+/** What people want to know of any alert. */
+const TRIAGE =
+  termsOf(`known issue problem ignore silence mute safe debug investigate diagnose troubleshoot serious urgent worry worried
+  impact impacting affect affected customer user wake escalate action trigger noise flaky false positive real normal expected ugh wtf`)
+
+const hasOnly = (known: readonly string[], words: string): boolean =>
+  termsOf(words).every((term) => !isSubject(term) || known.includes(term))
 
 /** Whether a question has no subject of its own, as in "seen this before?". */
 export const pointsAtMessage = (words: string): boolean =>
   words.length < LONGEST_QUESTION &&
   !words.startsWith('/') &&
   (asksOfPast(words) || asksWhatToDo(words)) &&
-  lacksSubject(words)
+  hasOnly(FILLERS, words)
 
-export const isInPastTense = hasAnyOf('was, were, did')
-const pointsBack = hasAnyOf('this, it, that, these')
+export const asksOfOldFix = hasAnyOf('was the cause, was the root cause, was the fix, did we fix, did we do')
 const addressesBot = hasAnyOf('you, your, nines, bot')
 
-/** Whether a question may be about an alert that it doesn't name, as "can I ignore this?" is. */
-export const mayMeanAlert = ({ text, asks, values }: Message): boolean =>
-  asks &&
+/** Whether a message names nothing, so that it may be about an alert, as "can I ignore this?" is. */
+export const mayMeanAlert = ({ text, asks, values, speech }: Message): boolean =>
+  (asks || speech.talk < 0.5) &&
   text.length < LONGEST_QUESTION &&
-  values.length + identifiersIn(text).length === 0 &&
-  !wordsIn(text).some(isAlertName) &&
+  values.length === 0 &&
   !addressesBot(text) &&
-  !asksToCount(text) &&
-  (pointsBack(text) || lacksSubject(text))
+  hasOnly([...FILLERS, ...TRIAGE], text)
 
 /** The rule that marks a reading as a weak guess. */
 export const WEAK_GUESS = 'a weak guess gets no card'

@@ -36,6 +36,10 @@ test.each([
   ['OK: "checkout-5xx" in EU (Ireland)', ['checkout-5xx']],
   ['AWS notification\nAlarm Name\n`checkout-5xx`', ['checkout-5xx']],
   ['Problem: High swap\nProblem name: High swap\nHost: db-2', ['High swap']],
+  ['Triggered: Redis: memory above 90% on host:a', ['Redis: memory above 90%']],
+  ['[WARN] ConnectionPoolTimeoutException\n  at a\n  at b', undefined],
+  ['[WARN] retrying on host:db-1', undefined],
+  ['[14:02] Triggered: QueueIsFull', undefined],
   ['Warn: NullPointerException in the cart', undefined],
   ['Recovered: the cache is warm', undefined],
   ['alert: QueueIsFull came late\nfix: lower it\nlesson: test it', undefined],
@@ -50,6 +54,7 @@ test.each([
   ['Triggered: Queue backlog growing on host:a', 'queuectl scale'],
   ['[FIRING:1] Disk almost full (db)', 'dbctl vacuum'],
   ['[FIRING:1] CacheEvictionsHigh', 'cachectl grow'],
+  ['alertname: QueueBacklogGrowing', 'queuectl scale'],
   [`${QUEUE}\nRunbook (${WIKI}/runbooks/database.html#replica-lag)`, 'dbctl resync'],
   [`Payments hang, see the runbook ${WIKI}/payments/restart/`, 'payctl restart'],
 ])('%j gets its steps', async (alert, command) => {
@@ -106,7 +111,7 @@ test("an alert whose title is a summary has the history of its runbook's name", 
 test.each(['checkout-5xx', 'HighCPU', 'Watchdog'])('the short name %s has a history too', async (name) => {
   const { chat } = await openArchive(RUNBOOKS)
   await chat.say('/slo set shop 99.9')
-  await chat.send({ call: sloCall('log', { name: 'shop', when: 'yesterday 14:02-14:20', note: `${name} paged us` }) })
+  await chat.send({ call: sloCall('log', { name: 'shop', when: 'yesterday 14:02-14:20', note: `"${name}" paged us` }) })
 
   expect((await chat.send(search(`ALARM: "${name}" in EU`), inThread('next'))).text).toContain('Seen before in #1')
 })
@@ -163,6 +168,77 @@ test.each([
   await chat.say('/slo set shop 99.9')
 
   expect((await chat.say(words, { ...inThread('alert'), ...above(`${QUEUE} 6d`) })).answer.type).toBe(type)
+})
+
+test.each(['payments hang, how do I restart it?', 'is there a runbook to restart these payments?'])(
+  '%j has its own subject, under an alert or an unread message',
+  async (question) => {
+    const { chat } = await openArchive(RUNBOOKS)
+    const hidden = { ...inThread('hidden'), parent: () => Promise.reject(new Error('not allowed')) }
+
+    for (const who of [{ ...inThread('alert'), ...above(QUEUE) }, hidden])
+      expect((await chat.say(question, who)).text).not.toMatch(/queuectl|message above/)
+  },
+)
+
+test("a service's name before an alert's isn't its history", async () => {
+  const { chat } = await openArchive(RUNBOOKS)
+  await chat.say('/slo set shop 99.9 || /slo log shop yesterday 14:02-14:20 Redis upgrade went wrong')
+
+  for (const alert of ['Triggered: Redis: memory is high on host:a', '[FIRING:1] Redis (warning)'])
+    expect((await chat.send(search(alert), inThread('next'))).text).toContain('no earlier incident')
+})
+
+test("another document or another app's message takes the place of the thread's alert", async () => {
+  const { chat } = await openArchive(RUNBOOKS)
+  await chat.send(search(QUEUE))
+  expect((await chat.say('what do I do?', above('TypeError in the cart'))).text).not.toContain('queuectl')
+
+  await chat.send(search(QUEUE))
+  await chat.send(search('restart payments'))
+  expect((await chat.say('how do I fix it?')).text).not.toContain('queuectl')
+})
+
+test.each([
+  [`[FIRING:1] Payments hang\nSee ${WIKI}/payments/restart`, 'payctl restart'],
+  ['[FIRING:1] PROD QueueBacklogGrowing (shop)', 'It may be here'],
+])('a follow-up on %j finds what the menu found', async (alert, says) => {
+  const { chat } = await openArchive(RUNBOOKS)
+  await chat.send(search(alert))
+
+  expect((await chat.say('what do I do?')).text).toContain(says)
+})
+
+test("a guest learns no file's name from the thread's alert", async () => {
+  const { chat } = await openArchive(RUNBOOKS)
+  await chat.send(search(`[FIRING:1] Mail piles up\nRunbook (${WIKI}/runbooks/queuebackloggrowing)`))
+
+  expect((await chat.say('seen this before?', { isRestricted: async () => true })).text).not.toMatch(/Queue|Mail is/)
+})
+
+test("in a review, the same cause comes before the alert's history", async () => {
+  const { chat } = await openArchive(RUNBOOKS)
+  await chat.say('/slo set shop 99.9 || /slo log shop 3 Oct 10m expired TLS certificate', inThread('old'))
+  await chat.send(search(QUEUE), inThread('new'))
+  await chat.say('/slo log shop today 10m || cause: expired TLS certificate', inThread('new'))
+
+  expect((await chat.say('has this happened before?', inThread('new'))).text).toContain('#1')
+})
+
+test.each([
+  `Dana 2:00 PM\nshop is down\nAlertmanager APP 2:02 PM\n${QUEUE}\nDana 2:20 PM\nrolled back, shop is back up`,
+  `Alertmanager APP 2:02 PM\n${QUEUE}\nDana 2:05 PM\nshop is down\nDana 2:20 PM\nshop is back up`,
+  'Incident summary\nAlarm name: shop-5xx\nDetected: 14:05\nResolved: 14:49\nRoot cause: bad deploy',
+])('%j is for a review', async (paste) => {
+  expect((await openChat().say(paste)).answer.type).not.toBe('documents')
+})
+
+test('a reply to a resolved notice uses its length', async () => {
+  const chat = openChat()
+  await chat.say('/slo set shop 99.9')
+  const notice = above('[Resolved] Shop outage. We were down for 47 minutes.')
+
+  expect((await chat.say('how much of our budget did that use?', notice)).text).toContain('over budget by 4 minutes')
 })
 
 test('a direct conversation moves on from its alert', async () => {

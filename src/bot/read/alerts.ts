@@ -15,6 +15,8 @@ import type { Input } from '../turn/input.ts'
 
 const LONGEST_REQUEST = 60
 const LONGEST_BULLET = 4
+/** No alert knows its cause, so these are somebody's notes. */
+const CAUSE_LABELS = ['cause', 'root cause']
 const CLOCK_TIME = /(?<![\w.])\d\d?:\d\d(?!\d)/
 
 export interface PastedAlert {
@@ -46,11 +48,20 @@ export function asksAboutPaste(message: string): boolean {
   return others.length > 0 && (asks(first) || asks(others.at(-1)))
 }
 
-/** A copied message starts with the app's name, its badge and the time, on one line or several. Only a request can stand before those. */
-const withoutHeader = (lines: readonly string[]): readonly string[] =>
-  lines.some((line) => line.split(' ').includes('APP'))
-    ? lines.filter((line) => line.endsWith('?') || asksToCount(line))
-    : lines
+/** A copied message starts with the app's name, its badge and the time, on one line or several. */
+function withoutHeader(lines: readonly string[]): readonly string[] {
+  const badge = lines.findLastIndex((line) => line.split(' ').includes('APP'))
+  return badge < 0 ? lines : lines.slice(0, Math.max(0, badge - (lines[badge]?.startsWith('APP') ? 1 : 0)))
+}
+
+/** Whether the lines are a timeline or a review's notes. Those may start with their alert, or name it in a label. */
+function isForReview(lines: readonly string[], head: number): boolean {
+  const startsWithTime = lines.slice(0, Math.max(head, 0) + 1).some((line) => CLOCK_TIME.test(line))
+  const timed = lines.filter((line) => CLOCK_TIME.test(line))
+  const onlyNamesAlert = head < 0 && timed.some((line) => line.search(CLOCK_TIME) <= LONGEST_BULLET)
+  const hasCause = head < 0 && lines.some((line) => CAUSE_LABELS.includes(line.toLowerCase().split(':')[0] ?? ''))
+  return hasCause || ((startsWithTime || onlyNamesAlert) && timed.length > 1)
+}
 
 /** Undefined if the message has no alert, or is a timeline that starts with one. */
 export function pastedAlert(message: string, forwarded = ''): PastedAlert | undefined {
@@ -69,12 +80,7 @@ export function pastedAlert(message: string, forwarded = ''): PastedAlert | unde
   const isRequest =
     last.length <= LONGEST_REQUEST && !/[\d=:]/.test(last) && (asksToCount(last) || pointsAtMessage(last))
   const below = above === '' && (last.endsWith('?') || isRequest) ? last.trim() : ''
-  const startsWithTime = CLOCK_TIME.test(`${above} ${lines[Math.max(head, 0)]}`)
-  const timed = lines.filter((line) => CLOCK_TIME.test(line))
-  // A timeline or a postmortem may name its alert in a label.
-  const onlyNamesAlert = head < 0 && timed.some((line) => line.search(CLOCK_TIME) <= LONGEST_BULLET)
-  const isTimeline = (startsWithTime || onlyNamesAlert) && timed.length > 1
-  if (isTimeline && !pointsAtMessage(above || below)) return undefined
+  if (isForReview(lines, head) && !pointsAtMessage(above || below)) return undefined
   const alert = lines.slice(Math.max(head, 0)).join('\n')
   return { alert: alert.slice(0, alert.length - ((below && last.length) || 0)).trim(), words: above || below }
 }

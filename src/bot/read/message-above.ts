@@ -6,9 +6,9 @@ import { Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import {
   asksForRunbook,
+  asksOfOldFix,
   asksOfPast,
   asksWhatToDo,
-  isInPastTense,
   mayMeanAlert,
   pointsAtMessage,
   WEAK_GUESS,
@@ -28,7 +28,7 @@ async function loadMessageAbove(asker: Asker, { readsThreads, overhears }: Permi
   if (message === undefined) return asker
   if (message === 'unread') return { ...asker, above: { text: '' } }
   const text = searchableText(`${message.text}\n${message.forwarded ?? ''}`.trim())
-  return { ...asker, above: { text }, ...(overhears && { repliedTo: message }) }
+  return { ...asker, above: { text, isApp: message.isApp }, ...(overhears && { repliedTo: message }) }
 }
 
 /** Fetches the message that a question stands under, if the question plainly needs it and the operator allows that. */
@@ -39,12 +39,13 @@ export const withMessageAbove = async (input: Input, asker: Asker, permissions: 
 function callForAlert(words: string, isOfPast: boolean, context: Context): Call | undefined {
   const { asker, thread } = context
   const above = asker.above?.text ?? ''
-  const text = readAlert(above) ? above : thread.alert
+  // An app's message in an unknown format may be another alert.
+  const text = readAlert(above) ? above : !asker.above?.isApp && thread.alert
   if (!text) return undefined
   const call = searchFor(text, words, text !== above || asker.repliedTo !== undefined, context)
   // Whoever has seen the steps only wants the history.
   const isShown = readAlert(thread.alert ?? '')?.names.includes(readAlert(text)?.names[0] ?? '')
-  const wantsHistory = (isOfPast || isInPastTense(words)) && !asksForRunbook(words)
+  const wantsHistory = (isOfPast || asksOfOldFix(words)) && !asksForRunbook(words)
   return wantsHistory && isShown && call.form === 'search' ? sloCall('similar') : call
 }
 
@@ -72,7 +73,7 @@ export function callForMessageAbove(words: string, context: Context): Call | und
 }
 
 /**
- * People ask about an alert in more ways than a list holds. So a question about "this" that the reader could only guess at is about the
+ * People ask about an alert in more ways than a list holds. So one that names nothing, and that the reader could only guess at, is about the
  * alert too. The message above is only fetched then, since a platform may allow one request a minute.
  */
 export async function orAboutAlert(request: CallRequest, context: Context): Promise<CallRequest> {
@@ -82,7 +83,8 @@ export async function orAboutAlert(request: CallRequest, context: Context): Prom
     ? translation.candidates.length === 1 && call.form === 'ask' && !(overhears || asker.repliedTo || thread.alert)
     : steps.some(({ name }) => name === WEAK_GUESS) || ['search', 'no-cause'].includes(call.form)
   const isOfPast = call.form === 'similar'
-  if (!message || isReview(thread) || !(isGuess || isOfPast) || !mayMeanAlert(message)) return request
+  if (!message || isReview(thread) || !(isGuess || isOfPast) || call.form === 'quiet' || !mayMeanAlert(message))
+    return request
   const located = { ...context, asker: await loadMessageAbove(asker, context) }
   // Under any other message, only a first question that would have been searched for by its own words is taken that way.
   const isLookUp = thread.answered === undefined && ['search', 'similar'].includes(call.form)

@@ -11,6 +11,7 @@ import { readMessage } from '../../english/read.ts'
 import type { Decision } from '../../english/understand.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { clean, LONGEST_TEXT } from '../../format/text.ts'
+import { stateOfAlert } from '../../values/review/alert.ts'
 import { readAlert } from '../../values/review/alert-names.ts'
 import { valuesIn } from '../../values/values.ts'
 
@@ -23,6 +24,9 @@ const calculates = ({ call }: Candidate, { commands }: Context): boolean =>
  * about money, and "are we within budget?" for one about the saved SLOs.
  */
 const READINGS_WITHOUT_NUMBERS = ['no-money', 'show', 'review']
+
+/** Its numbers are thresholds and labels. One that is over may say how long it took. */
+const isFiring = (text: string): boolean => (readAlert(text)?.head ?? -1) >= 0 && stateOfAlert(text) !== 'resolved'
 
 /**
  * Reads a question together with the message that it replies to. Returns undefined unless the question lacks numbers
@@ -37,8 +41,7 @@ export async function readAsReply(
 ): Promise<(Decision & { readonly message: Message; readonly readerContext: ReaderContext }) | undefined> {
   const { text = '', forwarded } = context.asker.repliedTo ?? {}
   const before = withoutMentions(clean(text || forwarded || ''))
-  // An alert's numbers are thresholds and labels.
-  const isUsable = before !== '' && before.length <= LONGEST_TEXT && !readAlert(before)
+  const isUsable = before !== '' && before.length <= LONGEST_TEXT && !isFiring(before)
   if (!isUsable || !message.asks || isReview(context.thread)) return undefined
   const isAboutNumbers = calculates(alone, context) || READINGS_WITHOUT_NUMBERS.includes(alone.call.form)
   const lacksNumbers = alone.ask !== undefined || (isAboutNumbers && valuesIn(message.text).length === 0)

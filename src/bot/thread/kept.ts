@@ -60,13 +60,15 @@ export function keptByThread(answered: TurnResult, input: Input, asker: Asker, b
   if (type === 'quiet') return { undo: undefined, ...changes }
   // Once the talk has moved on, "it" isn't the quoted document any more. A look at the record doesn't move it on.
   const leavesDocument = before.document !== undefined && type !== 'review'
+  // Another document takes the alert's place. Otherwise a thread stays under its alert, but a direct conversation moves on.
+  const isOtherDocument = type === 'documents' && (changes.document ?? '') !== before.document
+  const leavesAlert = before.alert !== undefined && (isOtherDocument || (asker.direct && !ABOUT_ALERT.includes(type)))
   return {
     undo: undefined,
     shown: undefined,
     answered: type,
     ...(leavesDocument && { document: undefined }),
-    // A thread stays under its alert, but a direct conversation moves on.
-    ...(asker.direct && before.alert !== undefined && !ABOUT_ALERT.includes(type) && { alert: undefined }),
+    ...(leavesAlert && { alert: undefined }),
     ...changes,
   }
 }

@@ -32,6 +32,8 @@ export interface AlertDocuments {
   readonly postmortems: readonly Document[]
   /** The names that have no runbook, as far as that can be told. */
   readonly missing: readonly string[]
+  /** The links that lead to one of the runbooks. */
+  readonly matchedLinks: readonly AlertLink[]
   /** What earlier incidents may call the alert. If its title is only a summary, the linked runbook has its name. */
   readonly knownAs: readonly string[]
 }
@@ -70,13 +72,18 @@ function decoded(text: string): string {
   }
 }
 
-/** Whether a text has the whole name. NodeDown isn't in NodeDownSoon. "Disk full" may be in any sentence, so its case counts too. */
+/**
+ * Whether a text has the whole name. NodeDown isn't in NodeDownSoon. "Disk full" may be in any sentence, so its case counts too. One
+ * plain word has to stand in quotes, or before an alert's labels.
+ */
 export function hasName(text: string, name: string): boolean {
-  const count = wordsIn(name).length
-  const isDistinct = isAlertName(name) || count > 2 || (count === 2 && !name.includes(' '))
+  if (squeezed(text) === squeezed(name)) return true
+  const count = wordsIn(name).flatMap(partsOfName).length
+  if (count < 2) return [`“${name}”`, `"${name}"`, `\`${name}\``, `${name} (`].some((each) => text.includes(each))
+  const isDistinct = count > 2 || !name.includes(' ')
   const words = (each: string): string =>
     ` ${((isDistinct ? each.toLowerCase() : each).match(/[\p{L}\p{N}_]+/gu) ?? []).join(' ')} `
-  return squeezed(text) === squeezed(name) || (count > 0 && words(text).includes(words(name)))
+  return words(text).includes(words(name))
 }
 
 /** A longer heading or title may be about a variant, unless the name can only be the alert's. */
@@ -203,6 +210,7 @@ export function documentsOfAlert({ names, guesses, links }: Alert, corpus: Corpu
     runbooks: distinct([...byLinks, ...byNames]),
     unsure: distinct([...byGuess(guesses, all), ...[...linked, ...named].flatMap(({ unsure }) => unsure)]),
     postmortems: [...new Set(postmortems)].sort((a, b) => (b.date ?? '').localeCompare(a.date ?? '')),
+    matchedLinks: links.filter((_, at) => linked[at]?.sure),
     knownAs,
     missing: isPaired ? rest.filter(({ sure, unsure }) => !sure && unsure.length === 0).map(({ name }) => name) : [],
   }

@@ -21,12 +21,12 @@ export interface Alert {
 
 /**
  * A `plain` state starts an alert by itself. People and logs also write "Resolved:", so a `marked` one needs brackets or a number,
- * or a title that only a monitor writes. They write "[WARN]" too, so a `weak` one always needs such a title.
+ * or a title that only a monitor writes. A `weak` one always needs such a title, and in brackets it's a log's.
  */
 const STATES = {
   plain: ['firing', 'triggered', 're-triggered', 'alarm', 'cloudwatch alarm'],
   marked: ['resolved', 'recovered', 'acknowledged', 'alerting'],
-  weak: ['warn', 'no data', 'ok', 'alert'],
+  weak: ['warn', 'no data', 'ok'],
 }
 const NAME_LABELS = ['alertname', 'alert name', 'alert_name', 'alarm name', 'alarmname', 'problem name']
 const RUNBOOK_WORDS = ['runbook', 'playbook']
@@ -36,7 +36,7 @@ const MOST = { headLines: 4, names: 100, links: 200, nameLength: 120, lineLength
 const MOST_WORDS = { title: 30, name: 8 }
 
 /** A state or a tag before the title: "[FIRING:2]", "[Triggered on {host:a}]", "[prod]", "Triggered #4812:", "CloudWatch Alarm |" */
-const MARK = /^[^\p{L}[]{0,10}(?:\[([^\]]{1,100})\]:?|([\p{L} -]{2,16}?)( #\d+)?(?::| \|))\s*/u
+const MARK = /^[^\p{L}[]{0,10}(?:\[(\p{L}[^\]]{0,100})\]:?|([\p{L} -]{2,16}?)( #\d+)?(?::| \|))\s*/u
 /** Datadog ends a title with its scope, as in "on host:a". CloudWatch quotes it, and adds the region. */
 const OF_A_MONITOR = / on \p{L}[\w.-]*:\S+$|^"[^"]+" in /u
 const LABEL = /^[^\p{L}]{0,10}([\p{L}_ ]{1,20}?)\W{0,3}(?:[=:]|$)[\s*`"]*(.*?)[\s*`",]*$/u
@@ -57,7 +57,7 @@ interface Head {
 }
 
 /** Undefined if the line has no state. */
-function readHead(line: string, hasBody: boolean): Head | undefined {
+function readHead(line: string): Head | undefined {
   let [title, isSure, isPossible, isOfLabels] = [line, false, false, false]
   for (let mark = MARK.exec(title); mark; mark = MARK.exec(title)) {
     const [whole, bracketed, bare, number] = mark
@@ -65,11 +65,11 @@ function readHead(line: string, hasBody: boolean): Head | undefined {
     const isState = Object.values(STATES).some((states) => states.includes(state))
     if (bare && !isState) break
     isSure ||= STATES.plain.includes(state) || (STATES.marked.includes(state) && (bracketed ?? number) !== undefined)
-    isPossible ||= isState
+    isPossible ||= isState && bare !== undefined
     isOfLabels ||= bracketed !== undefined && ['firing', 'resolved'].includes(state)
     title = title.slice(whole.length)
   }
-  const isHead = isSure || (isPossible && (OF_A_MONITOR.test(title) || (hasBody && isAlertName(title))))
+  const isHead = isSure || (isPossible && OF_A_MONITOR.test(title))
   return isHead ? { title, isOfLabels } : undefined
 }
 
@@ -92,8 +92,9 @@ const isCamelCaseName = (word: string): boolean => /\p{Lu}/u.test(word) && isAle
  */
 function nameInTitle({ title, isOfLabels }: Head): string | undefined {
   const quoted = /^"(.+?)"/.exec(title)?.[1]
-  const [phrase = ''] = title.split(/ \(|: | [-–|] | on \S+:/)
-  const [first = '', second] = phrase.trim().split(/[\s,]+/)
+  // What stands before a colon or a dash is often the service, so the name goes on after those.
+  const [phrase = ''] = title.split(/ \(| \| | on \S+:/)
+  const [first = '', second] = phrase.trim().split(/[\s,:]+/)
   if (quoted || isAlertName(first)) return quoted ?? first
   const isValues = isOfLabels && !/^\p{Lu}/u.test(phrase)
   const [inBrackets = ''] = wordsOf(title.slice(phrase.length))
@@ -145,9 +146,7 @@ const listedNames = (lines: readonly string[], isGroup: boolean): string[] =>
 /** Undefined unless the text starts like an alert, labels an alert's name, or links to a runbook. */
 export function readAlert(text: string): Alert | undefined {
   const lines = text.split('\n').map((line) => line.slice(0, MOST.lineLength))
-  const heads = lines
-    .slice(0, MOST.headLines)
-    .map((line, at) => readHead(withoutAddresses(line.replace(EMOJI, '')).trim(), at === 0 && lines.length > 2))
+  const heads = lines.slice(0, MOST.headLines).map((line) => readHead(withoutAddresses(line.replace(EMOJI, '')).trim()))
   const head = heads.findIndex((each) => each !== undefined)
   const labelled = compact(lines.map(labelledName))
   const links = lines.flatMap(linksIn).filter(({ address }) => address.length <= MOST.addressLength)
@@ -157,11 +156,14 @@ export function readAlert(text: string): Alert | undefined {
   const isGroup = /:(?!1\])\d+\]/.test(lines[head] ?? '')
   const listed = head < 0 || isAlertName(titled ?? '') ? [] : listedNames(lines.slice(head + 1), isGroup)
   const names = [labelled, listed].find((each) => each.length > 0) ?? compact([titled])
-  const isCertain = labelled.length > 0 || names.some(isAlertName)
+  const isCertain = names.some(isAlertName)
   // One word is mostly a service, so it's only a guess if nothing else can be the name.
   const guesses = isCertain
     ? []
-    : [...runsIn(title, titled ? 2 : 1), ...wordsOf(withoutAddresses(lines.join(' '))).filter(isCamelCaseName)]
+    : [
+        ...runsIn(names[0] ?? title, names[0] ? 2 : 1),
+        ...wordsOf(withoutAddresses(lines.join(' '))).filter(isCamelCaseName),
+      ]
   const ranked = links.toSorted((a, b) => Number(b.isRunbook) - Number(a.isRunbook))
   return {
     head,

@@ -10,7 +10,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import { listText } from '../../../format/text.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
-import { type Alert, namesAndLinks, readAlert } from '../../../values/review/alert-names.ts'
+import { type Alert, readAlert } from '../../../values/review/alert-names.ts'
 import { type Document, sourceText } from '../../documents/document.ts'
 import { type Corpus, STORE_IS_DOWN } from '../../documents/readable.ts'
 import { type AlertDocuments, hasName } from '../../documents/runbooks.ts'
@@ -22,7 +22,7 @@ import { isInScope, type Similar, searchHistory } from './similar.ts'
 
 declare module '../../../declarations/thread.ts' {
   interface Thread {
-    /** The first names and runbook links of the alert that was looked up here. They're a stranger's words, so no translation gets them. */
+    /** The first names, and the links to runbooks, of the alert that was looked up here. They're a stranger's words, so no translation gets them. */
     readonly alert?: string | undefined
   }
 }
@@ -46,7 +46,7 @@ export function namesText(names: readonly string[]): string {
 
 /** The alert that the question stands under, or else the one that its thread has looked up. */
 export const alertInSight = ({ asker, thread }: Context): Alert | undefined =>
-  readAlert(asker.above?.text ?? '') ?? readAlert(thread.alert ?? '')
+  readAlert(asker.above?.text ?? '') ?? (asker.above?.isApp ? undefined : readAlert(thread.alert ?? ''))
 
 /** Leaves out the thread's own incident. */
 export async function loadAlertHistory(found: AlertDocuments, corpus: Corpus, context: Context): Promise<AlertHistory> {
@@ -88,16 +88,19 @@ export const postmortemButton = ({ postmortems: [item] }: AlertHistory, context:
   item && answerButton({ item, at: 0 }, context)
 
 /** It doesn't open that incident's review, since the thread's next lines would then go into it. */
-export const lastTimeButton = ({ names, incidents }: AlertHistory, context: Context): Button | undefined =>
-  incidents[0] && context.button('Last time', sloCall('similar', { text: namesAndLinks({ names, links: [] }) }))
+export const lastTimeButton = (
+  alert: string | undefined,
+  { incidents }: AlertHistory,
+  context: Context,
+): Button | undefined => incidents[0] && context.button('Last time', sloCall('similar', { text: alert }))
 
 /**
  * Offers to keep the alert's name with an incident that is logged in its thread, since the next firing only finds it by that name.
  * It's a button, because an alert's words write nothing by themselves.
  */
 export function offerToNoteAlert(name: string, { number, note }: Incident, context: Context): Part | undefined {
-  const [alert] = readAlert(context.thread.alert ?? '')?.names ?? []
-  if (!alert || hasName(note, alert)) return undefined
-  const call = sloCall('note', { kind: 'note', text: `The alert was ${alert}.`, name, incident: `${number}` })
+  const [alert, other] = readAlert(context.thread.alert ?? '')?.names ?? []
+  if (!alert || other || hasName(note, alert)) return undefined
+  const call = sloCall('note', { kind: 'note', text: `The alert was “${alert}”.`, name, incident: `${number}` })
   return ranked('first', context.button("Add the alert's name", call))
 }

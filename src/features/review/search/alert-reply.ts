@@ -51,7 +51,7 @@ async function withoutRunbook(
       : text(
           alert.names.length > 0
             ? `I found no runbook for ${namesText(alert.names)}.`
-            : "I can't tell the alert's name from this message. Send me the name, and I'll look for its runbook.",
+            : "I can't tell the alert's name from this message. Tell me with “alertname: …”, and I'll look for its runbook.",
           isLinked && " The page that it links to isn't among my documents, so open that link.",
           listed.length > 0 && ' These are near, but may be for other alerts:',
         )
@@ -90,11 +90,11 @@ async function withRunbook(first: Runbook, { names }: Alert, found: AlertDocumen
   }
 }
 
-const keptAlert = ({ links }: Alert, { knownAs }: AlertDocuments): string | undefined =>
-  namesAndLinks({
-    names: knownAs.slice(0, MOST_NAMED),
-    links: links.filter(({ isRunbook }) => isRunbook).slice(0, MOST_NAMED),
-  }) || undefined
+/** Enough to find the same runbook again. It has nothing of the documents, since a guest may ask next. */
+function keptAlert({ names, links }: Alert, { matchedLinks }: AlertDocuments): string | undefined {
+  const kept = matchedLinks.length > 0 ? matchedLinks : links.filter(({ isRunbook }) => isRunbook)
+  return namesAndLinks({ names: names.slice(0, MOST_NAMED), links: kept.slice(0, MOST_NAMED) }) || undefined
+}
 
 export async function alertReply(
   alert: Alert,
@@ -108,17 +108,18 @@ export async function alertReply(
     ? withRunbook(first, alert, found, context)
     : withoutRunbook(alert, found, corpus, context))
   const documents = shown.documents.map(({ item, at }) => documentToJson(item, outlineOf(item)[at]?.text ?? ''))
+  const kept = keptAlert(alert, found)
   const reply: Reply = {
     blocks: compact([...shown.blocks, historyBlock(history)]),
     answer: { type: 'documents', documents } as Reply['answer'],
-    thread: { document: first?.item.id, alert: keptAlert(alert, found) },
+    thread: { document: first?.item.id, alert: kept },
     // It has the alert's name, which is a stranger's text.
     remembered: NOT_REMEMBERED,
   }
   return withParts(
     reply,
     ...shown.parts,
-    ranked('usual', lastTimeButton(history, context), postmortemButton(history, context)),
+    ranked('usual', lastTimeButton(kept, history, context), postmortemButton(history, context)),
     caveat(notSearchedText(corpus, first !== undefined)),
   )
 }

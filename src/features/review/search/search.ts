@@ -119,14 +119,14 @@ async function searchWorthShowing(words: string, scope: Scope, context: Context)
   return { ...found, documents: found.documents.filter(isWorthIt), matches: found.matches.filter(isWorthIt) }
 }
 
-/** Answers "has this happened before?" under an alert. Undefined if it has no name, or if a review's cause may find more. */
-async function pastOfAlert(alert: Alert, context: Context): Promise<Reply | undefined> {
+/** Answers "has this happened before?" under an alert. Undefined if it has no name, or has no history and there's `more` to say. */
+async function pastOfAlert(alert: Alert, more: boolean, context: Context): Promise<Reply | undefined> {
   const corpus = await loadCorpus(context)
   const history = await loadAlertHistory(documentsOfAlert(alert, corpus), corpus, context)
   const { incidents, postmortems, clock } = history
   const [last, ...earlier] = incidents
   const others = historyBlock({ ...history, incidents: earlier })
-  if (!others || (!last && !postmortems[0] && isReview(context.thread))) return undefined
+  if (!others || (!last && !postmortems[0] && more)) return undefined
   const documents = postmortems.slice(0, MOST_NAMED).map((item) => documentToJson(item, ''))
   const reply: Reply = {
     blocks: last
@@ -172,15 +172,19 @@ export const searchSubcommand = subcommand({
     const hasWords = searchWords(asked, slos).length > 0
     const span = within === undefined ? undefined : await readPeriod(within, context, clock.zone)
     const alert = hasWords ? readAlert(asked) : alertInSight(context)
-    const ofAlert = alert && !span && (await pastOfAlert(alert, context))
-    if (ofAlert) return ofAlert
-    if (isFollowUp && context.thread.document) return searchReply(asked, 'best', context)
+    if (isFollowUp && context.thread.document && !alert) return searchReply(asked, 'best', context)
     const scope = { slos, except: review, within: span, corpus: await loadCorpus(context) }
     const byWords = await searchWorthShowing(hasWords ? asked : '', scope, context)
     const triesCause = !hasCloseMatch(byWords) && (!hasWords || isLikeThis === 'yes')
     const cause = triesCause ? reviewQuery(review, context) : ''
     const byCause = await searchWorthShowing(cause && isFollowUp ? `${asked} ${cause}` : cause, scope, context)
     const found = byWords.matches.length === 0 || hasCloseMatch(byCause) ? byCause : byWords
+    // The same cause says more than the same alert.
+    const hasCause = joinedCauses(review) !== ''
+    const hasSameCause = hasCause && hasCloseMatch(byCause)
+    const ofAlert =
+      alert && !span && !hasSameCause && (await pastOfAlert(alert, hasCause || byCause.incidents.length > 0, context))
+    if (ofAlert) return ofAlert
     const { incidents, documents } = foundToJson(found, clock)
     const answer = { type: 'similar-incidents' as const, incidents, ...(found.documents.length > 0 && { documents }) }
     const [best] = found.matches
