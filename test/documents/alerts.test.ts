@@ -135,7 +135,7 @@ test("an incident from an alert's thread is its history, and the next thread doe
   await chat.send({ press: logged.tokenOf("Add the alert's name"), on: 'public' }, first)
   await chat.say('cause: a bad config map\nfix: rolled it back', first)
   const shown = await chat.send(search(QUEUE), next)
-  const LAST_TIME = /^The last time was on 3 Oct.*#1.*a bad config map.*rolled it back/
+  const LAST_TIME = /^The last logged one was on 3 Oct.*#1.*a bad config map.*rolled it back/
   expect((await chat.send({ press: shown.tokenOf('Last time'), on: 'public' }, next)).text).toMatch(LAST_TIME)
   for (const question of ['seen this before?', 'how did we fix it last time?', 'what was the cause?'])
     expect((await chat.say(question, next)).text).toMatch(LAST_TIME)

@@ -73,18 +73,19 @@ export function callForMessageAbove(words: string, context: Context): Call | und
 }
 
 /**
- * People ask about an alert in more ways than a list holds. So one that names nothing, and that the reader could only guess at, is about the
- * alert too. The message above is only fetched then, since a platform may allow one request a minute.
+ * People ask about an alert in more ways than a list holds. So a question is about it too if it names nothing, and the reader could
+ * only guess at it. The message above is only fetched then, since a platform may allow one request a minute.
  */
 export async function orAboutAlert(request: CallRequest, context: Context): Promise<CallRequest> {
   const { call, message, steps = [], translation } = request
   const { asker, thread, overhears } = context
+  if (!message || isReview(thread) || translation?.candidates[1] || call.form === 'quiet') return request
+  // A model that can't see the alert only guesses too.
   const isGuess = translation
-    ? translation.candidates.length === 1 && call.form === 'ask' && !(overhears || asker.repliedTo || thread.alert)
+    ? call.form === 'ask' && !(overhears || asker.repliedTo || thread.alert)
     : steps.some(({ name }) => name === WEAK_GUESS) || ['search', 'no-cause'].includes(call.form)
   const isOfPast = call.form === 'similar'
-  if (!message || isReview(thread) || !(isGuess || isOfPast) || call.form === 'quiet' || !mayMeanAlert(message))
-    return request
+  if (!(isGuess || isOfPast) || !mayMeanAlert(message)) return request
   const located = { ...context, asker: await loadMessageAbove(asker, context) }
   // Under any other message, only a first question that would have been searched for by its own words is taken that way.
   const isLookUp = thread.answered === undefined && ['search', 'similar'].includes(call.form)

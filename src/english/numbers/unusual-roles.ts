@@ -107,7 +107,7 @@ export function unusualRole(message: LabelledMessage, { form }: Call): ReadingDo
   if (gauge) return { name: 'a share that may be the reading of a gauge', value: gauge }
   const deducted = message.of('outage').find((value, at) => at > 0 && takesOff(message.before(value)))
   if (deducted) return { name: 'an outage that is to be taken off', value: deducted }
-  const share = shareOfTheOutage(message)
+  const share = form === 'left' && shareOfTheOutage(message)
   if (share) return { name: 'a share of the budget that may be the cost of the outage', value: share }
   const agreed = dateOfAgreement(message)
   if (agreed) return { name: 'a period that may date the agreement', value: agreed }

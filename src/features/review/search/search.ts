@@ -131,7 +131,7 @@ async function pastOfAlert(alert: Alert, more: boolean, context: Context): Promi
   const reply: Reply = {
     blocks: last
       ? compact([
-          text(`The last time was ${similarText({ ...last, text: last.cause ?? last.text }, clock)}`),
+          text(`The last logged one was ${similarText({ ...last, text: last.cause ?? last.text }, clock)}`),
           (earlier[0] ?? postmortems[0]) && others,
         ])
       : [others],
@@ -143,7 +143,7 @@ async function pastOfAlert(alert: Alert, more: boolean, context: Context): Promi
     thread: { document: last ? undefined : postmortems[0]?.id },
     remembered: NOT_REMEMBERED,
   }
-  const limit = !last && !postmortems[0] && (await limitText(corpus, context))
+  const limit = !last && !postmortems[0] && ((await limitText(corpus, context)) ?? corpus.gap)
   return withParts(reply, ranked('usual', postmortemButton(history, context)), caveat(limit))
 }
 
