@@ -49,5 +49,5 @@ export const mayMeanAlert = ({ text, asks, values, speech }: Message): boolean =
   !addressesBot(text) &&
   hasOnly([...FILLERS, ...TRIAGE], text)
 
-/** The rule that marks a reading as a weak guess. */
+/** The rule that marks a reading as a weak guess. Its name stands here, so that a typed command needn't load the reader's rules. */
 export const WEAK_GUESS = 'a weak guess gets no card'

@@ -241,6 +241,31 @@ test('a reply to a resolved notice uses its length', async () => {
   expect((await chat.say('how much of our budget did that use?', notice)).text).toContain('over budget by 4 minutes')
 })
 
+test('the last incident of an alert that fires often is the latest, however well the older ones match', async () => {
+  const { chat } = await openArchive(RUNBOOKS)
+  const log = (when: string, note: string) => chat.send({ call: sloCall('log', { name: 'shop', when, note }) })
+  await chat.say('/slo set shop 99.9')
+  await log('9 Oct 10m', 'QueueBacklogGrowing after the nightly export had filled every worker with old mail')
+  for (const day of [1, 2, 3, 4, 5]) await log(`${day} Oct 10m`, 'QueueBacklogGrowing')
+  await chat.send(search(QUEUE), inThread('next'))
+
+  expect((await chat.say('seen this before?', inThread('next'))).text).toMatch(/^The last logged one was on 9 Oct/)
+})
+
+test("a product's name is no alert's history", async () => {
+  const { chat } = await openArchive(RUNBOOKS)
+  await chat.say('/slo set shop 99.9 || /slo log shop yesterday 14:02-14:20 PostgreSQL upgrade went wrong')
+
+  expect((await chat.send(search('[FIRING:1] PostgreSQL (warning)'), inThread('next'))).text).toContain('no earlier')
+})
+
+test('if only a postmortem tells of the last time, it is shown', async () => {
+  const { chat } = await openArchive(RUNBOOKS)
+  await chat.send(search(QUEUE))
+
+  expect((await chat.say('what was the cause?')).text).toMatch(/Mail is late[\s\S]*A worker hung/)
+})
+
 test('a direct conversation moves on from its alert', async () => {
   const { chat } = await openArchive(RUNBOOKS)
   await chat.send(search(QUEUE), { direct: true })

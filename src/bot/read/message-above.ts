@@ -14,7 +14,7 @@ import {
   WEAK_GUESS,
 } from '../../english/about-alert.ts'
 import { writerOf } from '../../replies/model-words.ts'
-import { readAlert, searchableText } from '../../values/review/alert-names.ts'
+import { alertInSight, readAlert, searchableText } from '../../values/review/alert-names.ts'
 import type { Input } from '../turn/input.ts'
 import type { CallRequest } from '../turn/turn.ts'
 import { searchFor } from './alerts.ts'
@@ -38,11 +38,9 @@ export const withMessageAbove = async (input: Input, asker: Asker, permissions: 
 /** Undefined if there's no alert above, and the thread has looked up none. */
 function callForAlert(words: string, isOfPast: boolean, context: Context): Call | undefined {
   const { asker, thread } = context
-  const above = asker.above?.text ?? ''
-  // An app's message in an unknown format may be another alert.
-  const text = readAlert(above) ? above : !asker.above?.isApp && thread.alert
+  const text = alertInSight(asker.above, thread.alert)
   if (!text) return undefined
-  const call = searchFor(text, words, text !== above || asker.repliedTo !== undefined, context)
+  const call = searchFor(text, words, text !== asker.above?.text || asker.repliedTo !== undefined, context)
   // Whoever has seen the steps only wants the history.
   const isShown = readAlert(thread.alert ?? '')?.names.includes(readAlert(text)?.names[0] ?? '')
   const wantsHistory = (isOfPast || asksOfOldFix(words)) && !asksForRunbook(words)

@@ -74,12 +74,13 @@ function decoded(text: string): string {
 
 /**
  * Whether a text has the whole name. NodeDown isn't in NodeDownSoon. "Disk full" may be in any sentence, so its case counts too. One
- * plain word has to stand in quotes, or before an alert's labels.
+ * word that may be a product's name has to stand in quotes, or before an alert's labels.
  */
 export function hasName(text: string, name: string): boolean {
   if (squeezed(text) === squeezed(name)) return true
-  const count = wordsIn(name).flatMap(partsOfName).length
-  if (count < 2) return [`“${name}”`, `"${name}"`, `\`${name}\``, `${name} (`].some((each) => text.includes(each))
+  const count = wordsIn(name).length
+  if (count < 2 && !isAlertName(name))
+    return [`“${name}”`, `"${name}"`, `\`${name}\``, `${name} (`].some((each) => text.includes(each))
   const isDistinct = count > 2 || !name.includes(' ')
   const words = (each: string): string =>
     ` ${((isDistinct ? each.toLowerCase() : each).match(/[\p{L}\p{N}_]+/gu) ?? []).join(' ')} `
@@ -101,19 +102,23 @@ function current(all: readonly Runbook[]): Runbook[] {
 }
 
 /** The pages with this very address, or else those whose path ends most like it. Any site may have a page of the same name. */
-function pagesAt({ address, isRunbook }: AlertLink, url: URL, all: readonly Document[]): [Document[], 'sure'?] {
+function pagesAt(
+  { address, isRunbook }: AlertLink,
+  url: URL,
+  all: readonly Document[],
+): { pages: Document[]; isSure: boolean } {
   const bare = (link: string): string => link.replace(/\/?(?:#.*)?$/, '')
   const own = all.filter(({ link }) => link !== undefined && bare(link) === bare(address))
-  if (own.length > 0) return [own, 'sure']
+  if (own.length > 0) return { pages: own, isSure: true }
   const steps = stepsOf(decoded(url.pathname))
   const named = all.filter((each) => keysOf(each).names.includes(steps.at(-1) ?? ''))
   const folder = steps.at(-2)
   const inFolder = named.filter((each) => folder !== undefined && keysOf(each).steps.at(-2) === folder)
-  if (inFolder.length > 0) return [inFolder, 'sure']
+  if (inFolder.length > 0) return { pages: inFolder, isSure: true }
   // payments/restart isn't search/restart, and a dashboard may be called like a page.
-  if (folder !== undefined && all.some((each) => keysOf(each).steps.at(-2) === folder)) return [[]]
-  if (isRunbook) return [named, 'sure']
-  return [formatOf(url.pathname) || SITES.some((word) => address.includes(word)) ? named : []]
+  const isOtherFolder = folder !== undefined && all.some((each) => keysOf(each).steps.at(-2) === folder)
+  const isPage = isRunbook || formatOf(url.pathname) || SITES.some((word) => address.includes(word))
+  return { pages: isPage && !isOtherFolder ? named : [], isSure: isRunbook }
 }
 
 interface Found {
@@ -126,7 +131,7 @@ const onlyOne = (all: readonly Runbook[]): Found => (all.length === 1 ? { sure: 
 function byLink(link: AlertLink, names: readonly string[], all: readonly Document[]): Found {
   const url = URL.parse(link.address)
   if (!url) return { unsure: [] }
-  const [found, isSure] = pagesAt(link, url, all)
+  const { pages: found, isSure } = pagesAt(link, url, all)
   const pages = current(found.map((item) => ({ item, at: 0 })))
   const item = onlyOne(pages).sure?.item
   if (!item || !isSure) return { unsure: pages }

@@ -24,7 +24,7 @@ import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut, shortened } from '../../format/text.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { namesAndLinks, readAlert } from '../../values/review/alert-names.ts'
+import { alertInSight, namesAndLinks, readAlert } from '../../values/review/alert-names.ts'
 import { placeOf } from '../../values/slo-names.ts'
 import { dateTimeText, localOf } from '../../values/time.ts'
 import { type Conversation, type ConversationMessage, loadConversation } from '../conversation.ts'
@@ -206,8 +206,8 @@ function alertTexts(
   if (kind !== 'answer' || searches.some((words) => readAlert(words))) return []
   const above =
     messages.find(({ isRepliedTo }) => isRepliedTo) ?? messages.find(({ isToNines }, at) => at === 0 && !isToNines)
-  const alert =
-    readAlert(`${above?.text ?? ''}\n${above?.forwarded ?? ''}`.trim()) ?? readAlert(context.thread.alert ?? '')
+  const whole = above && { ...above, text: `${above.text}\n${above.forwarded ?? ''}`.trim() }
+  const alert = readAlert(alertInSight(whole, context.thread.alert))
   return alert?.names[0] ? [namesAndLinks(alert)] : []
 }
 

@@ -145,7 +145,7 @@ function findRecovery(start: CuedLine, open: readonly CuedLine[]): readonly Cued
   const rest = later.findLast(
     ({ text, closes }) => !closes && !CONFIRMS.test(text) && (THE_REST.test(text) || (isForSome && WHOLE.test(text))),
   )
-  // "Back up" names no part, so it may speak for everybody too.
+  // A plain "back up" may already mean the whole service, so both lines are offered.
   if (rest && !WHOLE.test(first.text)) return namesNoPart(first, start) ? [first, rest] : [rest]
   // "The limit is restored" is overtaken by a line about errors or users soon after.
   const measured = later.find(({ text, closes }) => SERVICE.test(text) && !closes && !CONFIRMS.test(text))

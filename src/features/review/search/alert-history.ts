@@ -10,7 +10,7 @@ import type { Clock } from '../../../declarations/values.ts'
 import { listText } from '../../../format/text.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
-import { type Alert, readAlert } from '../../../values/review/alert-names.ts'
+import { readAlert } from '../../../values/review/alert-names.ts'
 import { type Document, sourceText } from '../../documents/document.ts'
 import { type Corpus, STORE_IS_DOWN } from '../../documents/readable.ts'
 import { type AlertDocuments, hasName } from '../../documents/runbooks.ts'
@@ -18,7 +18,7 @@ import { answerButton } from '../../documents/show.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { onDayText } from '../../slo/incident-time.ts'
 import { threadReview } from '../record/load.ts'
-import { isInScope, type Similar, searchHistory } from './similar.ts'
+import { incidentsNaming, isInScope, type Similar } from './similar.ts'
 
 declare module '../../../declarations/thread.ts' {
   interface Thread {
@@ -44,23 +44,17 @@ export function namesText(names: readonly string[]): string {
   return listText(names.length > MOST_NAMED ? [...first, `${names.length - MOST_NAMED} more`] : first) || 'this alert'
 }
 
-/** The alert that the question stands under, or else the one that its thread has looked up. */
-export const alertInSight = ({ asker, thread }: Context): Alert | undefined =>
-  readAlert(asker.above?.text ?? '') ?? (asker.above?.isApp ? undefined : readAlert(thread.alert ?? ''))
-
 /** Leaves out the thread's own incident. */
 export async function loadAlertHistory(found: AlertDocuments, corpus: Corpus, context: Context): Promise<AlertHistory> {
   const hasStore = corpus.gap !== STORE_IS_DOWN && !context.store.isEmpty?.()
   const except = hasStore && isReview(context.thread) ? await threadReview(context) : undefined
-  const scope = { slos: hasStore ? await loadSlos(context) : [], except, corpus: { indexes: [] } }
+  const scope = { slos: hasStore ? await loadSlos(context) : [], except }
   const names = found.knownAs.slice(0, MOST_NAMED)
   const all = new Map<string, Similar>()
-  for (const name of names) {
-    // The word "fix" isn't searched for, and brings each incident's fix.
-    const { incidents } = await searchHistory(`${name} fix`, scope, context)
-    for (const each of incidents)
-      if (hasName(each.text, name)) all.set(`${each.slo.place} ${each.incident.number}`, each)
-  }
+  // One more than is named tells whether there are others.
+  for (const name of names)
+    for (const each of await incidentsNaming(name, MOST_NAMED + 1, scope, context))
+      all.set(`${each.slo.place} ${each.incident.number}`, each)
   return {
     names,
     incidents: [...all.values()].sort((a, b) => b.incident.startsAt - a.incident.startsAt),

@@ -13,8 +13,8 @@ import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { passage } from '../../../values/literals.ts'
 import { readPeriod } from '../../../values/period.ts'
-import { type Alert, readAlert } from '../../../values/review/alert-names.ts'
-import { documentsField, documentToJson, NOT_REMEMBERED, SEARCH_EXAMPLE } from '../../documents/document.ts'
+import { type Alert, alertInSight, readAlert } from '../../../values/review/alert-names.ts'
+import { documentsField, documentToJson, NOT_REMEMBERED, SEARCH_EXAMPLE, sourceText } from '../../documents/document.ts'
 import { asksAspect, hasSubject, parseQuery } from '../../documents/query.ts'
 import {
   type Corpus,
@@ -27,13 +27,14 @@ import {
 } from '../../documents/readable.ts'
 import { documentsOfAlert } from '../../documents/runbooks.ts'
 import { COVERAGE, searchWithin } from '../../documents/search.ts'
+import { showAnswer } from '../../documents/show.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { incidentFields, incidentToJson } from '../../slo/incident.ts'
 import { period, yesOrNo } from '../../slo/options.ts'
 import { loadUnplannedIncidents, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { byService, joinedCauses, linesOfKind, loggedIncidents, type Review } from '../record/review.ts'
-import { alertInSight, historyBlock, loadAlertHistory, MOST_NAMED, postmortemButton } from './alert-history.ts'
+import { historyBlock, loadAlertHistory, MOST_NAMED, postmortemButton } from './alert-history.ts'
 import { alertReply } from './alert-reply.ts'
 import { searchWords } from './incident-index.ts'
 import { allMatchesBlocks, bestMatchReply, isSure } from './search-reply.ts'
@@ -127,6 +128,8 @@ async function pastOfAlert(alert: Alert, more: boolean, context: Context): Promi
   const [last, ...earlier] = incidents
   const others = historyBlock({ ...history, incidents: earlier })
   if (!others || (!last && !postmortems[0] && more)) return undefined
+  // The latest postmortem tells the cause and the fix if no logged incident does.
+  const told = !last && postmortems[0] ? await showAnswer(postmortems[0], 0, context) : undefined
   const documents = postmortems.slice(0, MOST_NAMED).map((item) => documentToJson(item, ''))
   const reply: Reply = {
     blocks: last
@@ -134,7 +137,11 @@ async function pastOfAlert(alert: Alert, more: boolean, context: Context): Promi
           text(`The last logged one was ${similarText({ ...last, text: last.cause ?? last.text }, clock)}`),
           (earlier[0] ?? postmortems[0]) && others,
         ])
-      : [others],
+      : compact([
+          others,
+          postmortems[0] && postmortems[1] && text('From ', ...sourceText(postmortems[0]), ':'),
+          ...(told?.blocks ?? []),
+        ]),
     answer: {
       type: 'similar-incidents',
       incidents: foundToJson({ incidents, documents: [] }, clock).incidents,
@@ -144,7 +151,8 @@ async function pastOfAlert(alert: Alert, more: boolean, context: Context): Promi
     remembered: NOT_REMEMBERED,
   }
   const limit = !last && !postmortems[0] && ((await limitText(corpus, context)) ?? corpus.gap)
-  return withParts(reply, ranked('usual', postmortemButton(history, context)), caveat(limit))
+  const row = told?.buttons ?? [postmortemButton(history, context)]
+  return withParts(reply, ...(told?.parts ?? []), ranked('usual', ...row), caveat(limit))
 }
 
 const nothingSimilar = (review: Review, { slos, within, corpus }: Scope & { readonly corpus: Corpus }): Block =>
@@ -171,7 +179,7 @@ export const searchSubcommand = subcommand({
     const isFollowUp = asksAspect(asked) && !hasSubject(asked)
     const hasWords = searchWords(asked, slos).length > 0
     const span = within === undefined ? undefined : await readPeriod(within, context, clock.zone)
-    const alert = hasWords ? readAlert(asked) : alertInSight(context)
+    const alert = readAlert(hasWords ? asked : alertInSight(context.asker.above, context.thread.alert))
     if (isFollowUp && context.thread.document && !alert) return searchReply(asked, 'best', context)
     const scope = { slos, except: review, within: span, corpus: await loadCorpus(context) }
     const byWords = await searchWorthShowing(hasWords ? asked : '', scope, context)

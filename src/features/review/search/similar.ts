@@ -3,16 +3,18 @@
 import type { Context } from '../../../declarations/context.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { shortened, withStop } from '../../../format/text.ts'
+import { audienceOf } from '../../../store/audience.ts'
 import type { ReviewLine, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import type { Period } from '../../../values/period.ts'
-import { readAlert } from '../../../values/review/alert-names.ts'
+import { partsOfName, readAlert } from '../../../values/review/alert-names.ts'
 import type { Document } from '../../documents/document.ts'
 import { parseQuery, type Query, tellingLines } from '../../documents/query.ts'
 import { byScore, type Hit, rank } from '../../documents/rank.ts'
 import { type Corpus, loadCorpus } from '../../documents/readable.ts'
-import { hitsOfAlert } from '../../documents/runbooks.ts'
+import { hasName, hitsOfAlert } from '../../documents/runbooks.ts'
 import { type DocumentHit, searchDocuments } from '../../documents/search.ts'
+import { wordsIn } from '../../documents/terms.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
 import { onDayText } from '../../slo/incident-time.ts'
 import { exclusiveEnd, incidentLength } from '../../slo/ledger.ts'
@@ -59,7 +61,7 @@ export interface Scope {
   readonly within?: Period | undefined
 }
 
-const MOST_INCIDENTS = { ranked: 30, found: 3 }
+const MOST_INCIDENTS = { ranked: 30, found: 3, texts: 150 }
 const LONGEST_INCIDENT_QUERY = 2000
 
 async function incidentFilter({ slos, except, within }: Scope, context: Context): Promise<(id: string) => boolean> {
@@ -90,9 +92,9 @@ function bestIncidents(hits: readonly Hit<IndexedIncident>[]): Hit<IndexedIncide
 }
 
 function loadSimilar(
-  { item, score }: Hit<IndexedIncident>,
+  { item, score }: { readonly item: Omit<IndexedIncident, 'terms'>; readonly score: number },
   slos: readonly SloRow[],
-  { documents, query }: Pick<HistoryMatches, 'documents' | 'query'>,
+  { documents, wantsFix }: Pick<HistoryMatches, 'documents'> & { readonly wantsFix: boolean },
   context: Context,
 ): Promise<Similar[]> {
   const { asker } = context
@@ -103,13 +105,33 @@ function loadSimilar(
     const lines = await store.reviews.lines({ ...placeKey(asker), review: '' }, [item])
     const open = lines.filter((line) => isShown(line, asker) && line.kind === 'action' && !line.done)
     const fixLine = lines.find((line) => isShown(line, asker) && line.kind === 'fix')
-    const fix = query.aspects.includes('fix') ? fixLine?.text : undefined
+    const fix = wantsFix ? fixLine?.text : undefined
     const document = documents.find((hit) => hit.item.incident === item.id)
     const cause = lines.find((line) => isShown(line, asker) && line.kind === 'cause')?.text
     return [
       { slo, incident, open, cause, fix, document, score, text: item.text, isClose: item.isClose, shared: item.shared },
     ]
   })
+}
+
+/** The latest `most` incidents whose note has an alert's name, and as many whose lines do. A ranking would prefer short notes to late ones. */
+export async function incidentsNaming(name: string, most: number, scope: Scope, context: Context): Promise<Similar[]> {
+  const { slos } = scope
+  const parts = wordsIn(name).flatMap(partsOfName)
+  if (slos.length === 0 || parts.length === 0) return []
+  const isWanted = await incidentFilter(scope, context)
+  const texts = await withStore(context, ({ reviews }) =>
+    reviews.containing({ ...audienceOf(context.asker), slos }, [`%${parts.join('%')}%`], MOST_INCIDENTS.texts),
+  )
+  const naming = texts.filter((each) => hasName(each.text, name) && isWanted(incidentId(each)))
+  const latest = [...Map.groupBy(naming, ({ kind }) => kind === 'incident').values()].flatMap((ofKind) =>
+    [...Map.groupBy(ofKind, incidentId).values()].slice(0, most).flatMap(([first]) => first ?? []),
+  )
+  const loaded = latest.map((each) => {
+    const item = { ...each, id: incidentId(each), isClose: true, shared: parts.length }
+    return loadSimilar({ item, score: 0 }, slos, { documents: [], wantsFix: true }, context)
+  })
+  return (await Promise.all(loaded)).flat()
 }
 
 /** Finds the incidents and the documents that best fit a question, a few words or a log. */
@@ -130,7 +152,8 @@ export async function searchHistory(words: string, scope: Scope, context: Contex
     ? hitsOfAlert(alert, corpus).filter(({ item }) => isWanted(item))
     : await searchDocuments(corpus, query, isWanted)
   const hits = bestIncidents(await rank(index, query, { most: MOST_INCIDENTS.ranked }))
-  const incidents = (await Promise.all(hits.map((hit) => loadSimilar(hit, slos, { documents, query }, context)))).flat()
+  const wanted = { documents, wantsFix: query.aspects.includes('fix') }
+  const incidents = (await Promise.all(hits.map((hit) => loadSimilar(hit, slos, wanted, context)))).flat()
   const ranked = [...incidents, ...documents].sort(byScore)
   const matches = new Set(ranked.map((match) => (isIncident(match) && match.document) || match))
   return { query, corpus, incidents, documents, matches: [...matches] }
