@@ -11,7 +11,7 @@ const NAME_FIRST = new RegExp(String.raw`^(${NAME})(?: time\b)?`, 'i')
 const NAME_LAST = new RegExp(String.raw`(?<!\S)(${NAME}) $`, 'i')
 
 /** The zone that a text begins with, and its length with the comma or the brackets around it. */
-function leadingZone(text: string): { readonly name: string; readonly length: number } | undefined {
+export function leadingZone(text: string): { readonly name: string; readonly length: number } | undefined {
   const [lead] = LEAD.exec(text) ?? []
   if (lead === undefined) return undefined
   const rest = text.slice(lead.length)

@@ -31,7 +31,12 @@ export function scanRespelled(
     end = to
     shifts.push([whole.length, to - whole.length])
   }
-  const typedAt = (at: number): number => at + (shifts.findLast(([from]) => from <= at)?.[1] ?? 0)
+  let passed = 0
+  /** The values come in order, so each shift is passed once. */
+  function typedAt(at: number): number {
+    while ((shifts[passed]?.[0] ?? Number.POSITIVE_INFINITY) <= at) passed++
+    return at + (shifts[passed - 1]?.[1] ?? 0)
+  }
   return scanner(whole + text.slice(end)).map((each) => ({ ...each, from: typedAt(each.from), to: typedAt(each.to) }))
 }
 

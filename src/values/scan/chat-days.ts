@@ -1,0 +1,105 @@
+// Finds days and parts of days in chat: "yday", "last thurs", "two days ago", "saturday night", "over lunch".
+
+import { daysMeant } from '../day.ts'
+import {
+  type DayPart,
+  endsNumber,
+  type FoundValue,
+  isPlural,
+  wordSet,
+  wordsAfter,
+  wordsBefore,
+  wordsOf,
+} from './chat-words.ts'
+import { WORDS } from './numbers.ts'
+import { matchesOf } from './patterns.ts'
+import { OTHER_DAY } from './respell.ts'
+import { DAY, MONTH, WEEKDAY } from './times.ts'
+
+const PARTS: ReadonlyMap<string, DayPart> = new Map([
+  ['morning', 'morning'],
+  ['lunchtime', 'midday'],
+  ['lunch', 'midday'],
+  ['afternoon', 'afternoon'],
+  ['arvo', 'afternoon'],
+  ['evening', 'evening'],
+  ['night', 'night'],
+  ['nite', 'night'],
+  ['overnight', 'night'],
+  ['tonight', 'night'],
+])
+export const DAY_PART = `(?:${[...PARTS.keys()].join('|')})`
+export const dayPartIn = (text: string): DayPart | undefined =>
+  wordsOf(text).flatMap((word) => PARTS.get(word) ?? [])[0]
+
+const DAYS = new RegExp(
+  String.raw`(?<![\w/]|\d[.:]|[a-z]-)(?<day>${[
+    String.raw`(?:\d{1,3}|an?|${WORDS}) (?:day|week)s? (?:ago|back)`,
+    '(?:the )?day (?:before yesterday|after tomorrow)',
+    `(?<which>this|last) ${DAY_PART}`,
+    `next ${WEEKDAY}|${WEEKDAY},? (?:of )?(?:last|next) week|last week,? (?:on )?(?<weekday>${WEEKDAY})`,
+    String.raw`(?:${WEEKDAY},? )?(?:the )?\d\d?(?:st|nd|rd|th)(?! (?:of )?${MONTH})`,
+    String.raw`(?:${WEEKDAY},? )?the (?=\d\w* (?:of )?${MONTH})${DAY}`,
+    String.raw`(?<=\b(?:on|the) )(?<figures>\d\d?/\d\d?)(?!/)`,
+    String.raw`(?:the |${WEEKDAY}, )[0-3]?\d\.[01]\d\.`,
+    OTHER_DAY,
+    DAY,
+  ].join('|')})(?:['’]?s)?(?: (?:in the |at |early |late )?${DAY_PART}(?:['’]?s)?)?(?:T(?=\d)|(?!\w))`,
+  'gi',
+)
+
+/** In a leap year, so that every date exists. */
+const ANY_DAY = '2024-12-31'
+const BEFORE_DAY = wordSet('on last this since from until till to was not')
+const INCIDENTS = wordSet('outage incident around about between')
+const ORDINALS = wordSet('st nd rd th')
+const ALSO_WORDS = wordSet('sat sun wed')
+const REPEATS = wordSet('every each per')
+const AFTER_MAY = wordSet('be have not need')
+/** They move a day by an amount that `day.ts` doesn't read: "a week last Friday", "two Mondays ago". */
+const SHIFTS = wordSet('week weeks ago')
+
+/** "The 2nd attempt", "it sat at zero", "every Friday", "on 2/3 nodes" */
+function isLookAlike({ 0: whole, index, input, groups = {} }: RegExpExecArray): boolean {
+  const [before = ''] = wordsBefore(input, index)
+  const [after = '', second] = wordsAfter(input, index + whole.length)
+  const words = wordsOf(whole)
+  const last = words.at(-1) ?? ''
+  const isTimeNext = Number(after) > 0 && second !== undefined && [':', 'am', 'pm'].includes(second)
+  if (REPEATS.has(before) || SHIFTS.has(before) || after === 'ago' || (after === 'before' && second === 'last'))
+    return true
+  if (groups.figures) return after === 'of' || isPlural(after)
+  if (last === 'may') return AFTER_MAY.has(after)
+  if (ALSO_WORDS.has(whole)) return !BEFORE_DAY.has(before) && !isTimeNext && input.trim() !== whole
+  const [nth, suffix = ''] = words[0] === 'the' ? words.slice(1) : words
+  if (suffix !== last || !ORDINALS.has(suffix)) return false
+  return !(endsNumber(after) || isTimeNext || (Number(nth) > 4 && INCIDENTS.has(after)))
+}
+
+function spellDay({ day = '', which, weekday }: Record<string, string | undefined>): string {
+  const low = day.toLowerCase()
+  if (which) return low.startsWith('last') ? 'yesterday' : 'today'
+  if (weekday) return `${weekday.toLowerCase()} last week`
+  return low === 'tonight' ? 'today' : low.replace(' back', ' ago')
+}
+
+export function findDays(text: string): FoundValue[] {
+  return matchesOf(text, DAYS).flatMap((match) => {
+    const day = spellDay(match.groups ?? {})
+    const tense = day.includes('next') ? 'future' : 'past'
+    if (isLookAlike(match) || daysMeant(day, Temporal.PlainDate.from(ANY_DAY), tense).length === 0) return []
+    const part = dayPartIn(match[0])
+    return { kind: 'day', from: match.index, to: match.index + match[0].length, day, ...(part && { part }) }
+  })
+}
+
+const LONE_PARTS = new RegExp(
+  String.raw`\b(?:(?:(?:in|during|through) the(?: early| late)?|over|at|around|during|since|that|early|late|mid)[ -]${DAY_PART}|overnight|lunchtime|(?<=^|the )${DAY_PART}(?= (?:one|outage|incident|\d|¦)))\b`,
+  'gi',
+)
+
+export const findDayParts = (text: string): FoundValue[] =>
+  matchesOf(text, LONE_PARTS).flatMap(({ 0: whole, index }) => {
+    const part = dayPartIn(whole)
+    return part ? { kind: 'part', from: index, to: index + whole.length, part } : []
+  })

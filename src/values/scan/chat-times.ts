@@ -1,0 +1,241 @@
+// Finds clock times in chat: "9.15", "20h35", "1405", "at 9", "ten to five", "from 9 to half ten", ":45".
+//
+// One pattern finds whatever could be a time. The words beside it, or the other end of its range, decide whether it is one.
+
+import type { TextRange } from '../../declarations/values.ts'
+import { DAY_MINUTES, MERIDIEM, mayBePm, minutesOf } from '../clock-time.ts'
+import { leadingZone } from '../loose-zones.ts'
+import { ABBREVIATION, leadingPlace, ZONE_NAME, zonesMeant } from '../time-zones.ts'
+import { DAY_PART, dayPartIn } from './chat-days.ts'
+import {
+  type DayPart,
+  endsNumber,
+  type FoundValue,
+  isPlural,
+  MASK,
+  withoutHedges,
+  wordSet,
+  wordsAfter,
+  wordsBefore,
+  wordsOf,
+} from './chat-words.ts'
+import { UNIT, unitOf } from './lengths.ts'
+import { numberOf } from './numbers.ts'
+import { matchesOf } from './patterns.ts'
+import { AFTER_ZONE, LONGEST_ZONE } from './respell.ts'
+
+const NOON = DAY_MINUTES / 2
+const HOUR = 'one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve'
+const MINUTE = `(?:twenty|thirty|forty|fifty)(?:[- ](?:${HOUR}))?|fifteen|ten`
+/** "From ten to five" and "10 to 11" are ranges, but "at 10 to 5" and "from ten to five until six" aren't. */
+const TO_HOUR = String.raw`quarter|(?:(?<!from )|(?=\w+ to \w+ (?:to|till?|until) ))(?:five|ten|twenty(?:[- ]five)?)|(?<=(?:at|since|till?|until|by) )(?:5|10|20|25)`
+const SHIFT = String.raw`(?:a )?(?:(?<past>quarter|half|${MINUTE}|${HOUR}|[12]?\d)(?:(?: min(?:ute)?s?)? past|(?<=quarter) after)|(?<to>${TO_HOUR}) (?:to|(?<=quarter )(?:till?|before)))`
+const CLOCK = [
+  '(?:12 )?(?<named>noon|midday|midnight)',
+  String.raw`(?<hour>\d\d?)(?:(?<mark>[:.hu]| h | uhr |,(?=\d\dh)|)(?<minute>[0-5]\d)(?:(?<second>:[0-5]\d)(?:\.\d{1,9})?)?)?`,
+  `(?<hour>${HOUR})(?:[ -](?<spoken>${MINUTE}))?`,
+].join('|')
+const SUFFIX = String.raw`(?<ish>[ -]?ish)?(?:(?<oclock> ?o['’ ]?clock| uhr)|(?<hours> ?(?:h|hr?s)\b|(?:u|mn)\b))?(?<half>${MERIDIEM}|(?<=:\d\d)[ap]\b)?(?:[ -]?ish)?(?: ?(?<zone>${ZONE_NAME}))?(?<part> (?:in the|of the|of|at|that) ${DAY_PART})?`
+const TIMES = new RegExp(
+  String.raw`(?<![a-zà-ž\d#$€£/]|\d[.,:'’]|\b[a-z]{1,20}(?<!\b(?:noon|midnight|[ap]m|${ABBREVIATION}))[-_])(?:(?:${SHIFT} |(?<past>half)[ -]|(?!${SHIFT}\b))(?:${CLOCK})${SUFFIX}|${SHIFT}|(?:xx)?:(?<alone>[0-5]\d))(?![a-zà-ž\d%ª]|[.,:'’/]\d|(?<!\d{4}|[:.h]\d\d)-00(?!:)| and (?:a )?(?:half|quarter)(?! (?:past|to|${HOUR}|\d))|-${UNIT})`,
+  'gi',
+)
+
+type Groups = Readonly<Record<string, string | undefined>>
+
+interface Candidate extends TextRange {
+  readonly minutes: number
+  readonly mayBePm: boolean
+  readonly zone: string | undefined
+  readonly groups: Groups
+  /** `possible` is a time only at one end of a range. */
+  readonly verdict: 'sure' | 'possible' | 'no'
+  readonly edge?: 'from' | 'to'
+}
+
+function shiftOf({ past, to }: Groups): number {
+  const word = (past ?? to ?? '0').toLowerCase()
+  return (word === 'half' ? 30 : word === 'quarter' ? 15 : numberOf(word)) * (to ? -1 : 1)
+}
+
+/** "2 at night" is before dawn, and "11 at night" isn't. */
+function inDayPart(minutes: number, part: DayPart): number {
+  const early = minutes % NOON
+  const isLate = part === 'night' ? early >= NOON / 2 : part === 'midday' ? early < NOON / 2 : part !== 'morning'
+  return early + (isLate ? NOON : 0)
+}
+
+function readClock(groups: Groups): Pick<Candidate, 'minutes' | 'mayBePm'> {
+  const { hour = '', mark, minute, spoken, second = '', half = '', named, alone } = groups
+  if (!hour && !named) return { minutes: alone ? Number(alone) : (shiftOf(groups) + 60) % 60, mayBePm: false }
+  const figures = Number.isNaN(Number(hour)) ? numberOf(hour) : hour
+  const written = named ?? `${figures}:${spoken ? numberOf(spoken) : (minute ?? '00')}${second}${half}`
+  const part = dayPartIn(groups.part ?? '')
+  const minutes =
+    (part && mayBePm(written) ? inDayPart(minutesOf(written), part) : minutesOf(written)) + shiftOf(groups)
+  // Whoever writes "9h15" or "1040" uses the 24-hour clock.
+  const isOpen = mayBePm(written) && !part && mark?.trim() !== 'h' && !(mark === '' && hour.length === 2)
+  // "Ten to one" is 12:50.
+  return { minutes: isOpen && minutes < 60 ? minutes + NOON : (minutes + DAY_MINUTES) % DAY_MINUTES, mayBePm: isOpen }
+}
+
+const BEFORE_TIME = wordSet('at @ since until till til by before after')
+const EVENTS = wordSet(
+  'start started starting began begin broke died stopped ended end recovered resolved fixed back paged noticed alerted detected',
+  MASK,
+)
+const BEFORE_FIGURES = wordSet('from down up ok page alert')
+const BEFORE_LENGTH = wordSet('for lasted lasting took takes duration downtime total within after')
+const MEASURES = wordSet(
+  'peaked peaking capped sat sitting staying stood set rate cpu load lag latency depth count limit pool score factor ratio',
+  'version release build v port ticket pr postgres python node upgraded upgrade bumped scaled',
+)
+const CHANGES = wordSet('off divided divide multiply multiplied increased grew dropped one')
+const UNITS = wordSet('% percent pct procent k x times gb mb tb rps qps million thousand hundred nines € $')
+const AFTER_LENGTH = wordSet('ago later earlier long total into')
+
+/** "9.15 s", "4 of 6", "1 in 4" */
+function isAmount([next = '', second = '']: readonly string[]): boolean {
+  if (UNITS.has(next) || AFTER_LENGTH.has(next) || (next !== 'us' && unitOf(next))) return true
+  return next === 'of' || (next === 'out' && second === 'of') || (next === 'in' && numberOf(second) > 1)
+}
+
+interface Context {
+  /** The nearest word before it that isn't a hedge, and the one before that. */
+  readonly cue: string
+  readonly subject: string
+  readonly isAround: boolean
+  readonly next: string
+}
+
+/** "9", "nine", "9ish", "14h" */
+function isHour({ ish, hours, hour = '' }: Groups, { cue, subject, isAround, next }: Context): boolean {
+  if (MEASURES.has(subject) || (cue === 'by' && CHANGES.has(subject)) || hour === '0') return false
+  if (hours) return hours === 'h' && Number(hour) > 5 && ['at', 'until', 'till'].includes(cue)
+  if (ish) return Number.isNaN(Number(hour)) || Number(hour) <= 12 || BEFORE_TIME.has(cue)
+  return BEFORE_TIME.has(cue) || (isAround && (EVENTS.has(cue) || next === MASK)) || (cue === 'from' && next !== 'to')
+}
+
+/** "9.15", "20h35", "1405" */
+function isHourAndMinute({ hour = '', mark, ish, hours }: Groups, { cue, subject, isAround, next }: Context): boolean {
+  if (hour.length === 2 && hour.startsWith('0')) return cue !== 'the'
+  if (MEASURES.has(cue) || (MEASURES.has(subject) && Number(hour) < 13) || BEFORE_LENGTH.has(cue) || hour === '0')
+    return false
+  const isCued = BEFORE_TIME.has(cue) || EVENTS.has(cue)
+  if (mark === '.') return true
+  if (mark !== '') return isCued || Number(hour) > 5
+  const isAlone = (cue === '' || cue === '*') && next === '' && !isAround
+  return hour.length === 2 && (isCued || isAlone || BEFORE_FIGURES.has(cue) || Boolean(ish ?? hours))
+}
+
+function contextOf(text: string, { from, to }: TextRange): Context {
+  const before = wordsBefore(text, from)
+  const [cue = '', subject = ''] = withoutHedges(before)
+  const [next = ''] = wordsAfter(text, to)
+  return { cue: cue === 'of' && subject === 'as' ? 'at' : cue, subject, isAround: (before[0] ?? '') !== cue, next }
+}
+
+/** For a time without a colon or words that only a time has. */
+function judgeFigures(groups: Groups, context: Context): Candidate['verdict'] {
+  const { hour = '', mark, minute, zone, part } = groups
+  if (zone || part) return 'sure'
+  const isMilitary = minute && (hour.startsWith('0') || (BEFORE_TIME.has(context.cue) && EVENTS.has(context.next)))
+  if (!mark && !isMilitary && !endsNumber(context.next)) return 'no'
+  const isYear = mark === '' && hour === '20' && ['since', 'from'].includes(context.cue)
+  return !isYear && (minute ? isHourAndMinute : isHour)(groups, context) ? 'sure' : 'possible'
+}
+
+/** "It took 1:30", but not "planned for 1:30". */
+const isColonLength = ({ hours, second }: Groups, cue: string): boolean =>
+  cue === 'for' ? Boolean(hours ?? second) : cue !== 'after' && BEFORE_LENGTH.has(cue)
+
+function judge(groups: Groups, text: string, range: TextRange): Candidate['verdict'] {
+  const { hour, mark, half, oclock, named, past, to, spoken, alone } = groups
+  const context = contextOf(text, range)
+  const { cue, next } = context
+  if (half || oclock || named || alone) return 'sure'
+  if (mark === ':') return isColonLength(groups, cue) ? 'no' : 'sure'
+  if (isAmount(wordsAfter(text, range.to))) return 'no'
+  if (!(past || to || spoken)) return judgeFigures(groups, context)
+  const isTime = hour
+    ? BEFORE_TIME.has(cue) || !isPlural(next)
+    : endsNumber(next) && !['the', 'a', 'an', 'our'].includes(next)
+  return isTime ? 'sure' : 'no'
+}
+
+/** A zone in brackets, or a place: "9:15 (UTC)", "9:15 Berlin time". */
+function zoneBehind(text: string, at: number): { readonly name: string; readonly length: number } | undefined {
+  const rest = text.slice(at, at + LONGEST_ZONE)
+  const place = leadingPlace(rest)
+  return place && (place.isSure || AFTER_ZONE.test(rest.slice(place.length))) ? place : leadingZone(rest)
+}
+
+function toCandidate({ 0: whole, index: from, input: text, groups = {} }: RegExpExecArray): Candidate {
+  const clock = readClock(groups)
+  const end = from + whole.length
+  const behind = groups.zone ? undefined : zoneBehind(text, end)
+  // The zone may follow the day: "9:15 yesterday UTC".
+  const dayEnd = end + text.slice(end, end + LONGEST_ZONE).lastIndexOf(MASK) + 1
+  const afterDay = text[end + 1] === MASK ? zoneBehind(text, dayEnd) : undefined
+  const name = groups.zone ?? (behind ?? afterDay)?.name
+  const range = { from, to: end + (behind?.length ?? 0) }
+  const verdict = Number.isNaN(clock.minutes) ? 'no' : judge(groups, text, range)
+  return { ...range, ...clock, zone: name && zonesMeant(name)[0], groups, verdict }
+}
+
+const JOINS = wordSet('- – — -> → .. to till til until untill through thru bis')
+const BESIDE_JOIN = wordSet('on at right up , the a bit little after before', MASK)
+const MOVES = wordSet('change changed move moved correct')
+const hasHour = ({ groups }: Candidate): boolean => Boolean(groups.hour ?? groups.named)
+
+function isRange(first: Candidate, second: Candidate, text: string): boolean {
+  const before = withoutHedges(wordsBefore(text, first.from)).filter((word) => word !== MASK)
+  const [cue = '', subject = ''] = before
+  const gap = withoutHedges(wordsOf(text.slice(first.to, second.from))).filter((word) => !BESIDE_JOIN.has(word))
+  const isJoined = gap.length > 0 && gap.every((word) => JOINS.has(word) || (word === 'and' && cue === 'between'))
+  if (!isJoined || first.edge || before.slice(0, 4).some((word) => MOVES.has(word))) return false
+  // In "14:05-20", the 20 may be a minute.
+  if (first.groups.minute && second.to - second.from === 2 && second.from - first.to === 1) return false
+  if (first.verdict === 'sure' || second.verdict === 'sure') return true
+  if (MEASURES.has(subject) || first.groups.hours || second.groups.hours) return false
+  const lengths = [first, second].map(({ from, to, groups }) => (groups.mark === '' ? to - from : 0))
+  if (lengths.includes(3) || second.groups.hour === '00' || first.groups.hour === '0' || second.groups.hour === '0')
+    return false
+  const isBesideDay = text[first.from - 2] === MASK || text[second.to + 1] === MASK
+  return isBesideDay || lengths.every((length) => length === 4) || ['from', 'between', 'down', 'out'].includes(cue)
+}
+
+/** The ends of a range share their zone, and "2-3:30pm" starts in the afternoon. */
+function toRange(first: Candidate, second: Candidate): Candidate[] {
+  const takesHalf = first.mayBePm && (second.groups.half || second.groups.part) && second.from - first.to < 10
+  const length = (second.minutes - first.minutes + DAY_MINUTES) % NOON || NOON
+  const start = takesHalf ? { minutes: (second.minutes - length + DAY_MINUTES) % DAY_MINUTES, mayBePm: false } : {}
+  return [
+    { ...first, ...start, zone: first.zone ?? second.zone, verdict: 'sure', edge: 'from' },
+    { ...second, zone: second.zone ?? first.zone, verdict: 'sure', edge: 'to' },
+  ]
+}
+
+function toValue(candidate: Candidate): FoundValue {
+  const { from, to, minutes, zone, edge } = candidate
+  return hasHour(candidate)
+    ? { kind: 'time', from, to, minutes, mayBePm: candidate.mayBePm, ...(zone && { zone }), ...(edge && { edge }) }
+    : { kind: 'minute', from, to, minute: minutes }
+}
+
+/** "At 7 and 20" may be 7:20, or two times. */
+function isCutShort({ to, groups, edge }: Candidate, text: string): boolean {
+  const [next, second] = wordsAfter(text, to)
+  return !edge && text.endsWith(groups.hour ?? MASK, to) && !groups.minute && next === 'and' && Number(second) > 0
+}
+
+export function findTimes(text: string): FoundValue[] {
+  const found: Candidate[] = []
+  for (const each of matchesOf(text, TIMES).map(toCandidate)) {
+    const last = found.at(-1)
+    if (each.verdict === 'no' || (last && each.from < last.to)) continue
+    if (last && isRange(last, each, text)) found.splice(-1, 1, ...toRange(last, each))
+    else found.push(each)
+  }
+  return found.filter((each) => each.verdict === 'sure' && !isCutShort(each, text)).map(toValue)
+}

@@ -1,0 +1,36 @@
+// Finds times, days, lengths and shares as people type them in incident chat: "9ish", "half ten", "last thurs", "one call in five".
+//
+// It doesn't decide what a value is for. Days are found first, then times, and the scanner gets what they leave.
+
+import type { Clock } from '../../declarations/values.ts'
+import { dayOf, todayOf } from '../day.ts'
+import { findAmounts } from './chat-amounts.ts'
+import { findDayParts, findDays } from './chat-days.ts'
+import { findTimes } from './chat-times.ts'
+import { type ChatValue, maskRanges } from './chat-words.ts'
+import { matchesOf } from './patterns.ts'
+
+export type { ChatValue, DayPart } from './chat-words.ts'
+
+/** Links, mentions, emoji and long IDs hold no values. */
+const OPAQUE = /https?:\/\/\S+|<[@#!][^\s<>]+>|(?<!\S):[\w+-]+:(?!\w)|[\w.,]{40,}/g
+
+/** All values of a message, in order. None overlaps another. */
+export function chatValuesIn(text: string): readonly ChatValue[] {
+  const opaque = matchesOf(text, OPAQUE).map(({ index, 0: whole }) => ({ from: index, to: index + whole.length }))
+  let rest = maskRanges(text, opaque)
+  return [findDays, findTimes, findDayParts, findAmounts]
+    .flatMap((find) => {
+      const found = find(rest)
+      rest = maskRanges(rest, found)
+      return found
+    })
+    .map((value) => ({ ...value, text: text.slice(value.from, value.to) }))
+    .sort((a, b) => a.from - b.from)
+}
+
+/** The latest such day that isn't in the future. Undefined for "tomorrow", and for words that fit two days, such as "3/11". */
+export function pastDayOf(day: string, clock: Clock): Temporal.PlainDate | undefined {
+  const date = dayOf(day, clock)
+  return date && Temporal.PlainDate.compare(date, todayOf(clock)) <= 0 ? date : undefined
+}
