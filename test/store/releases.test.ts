@@ -18,6 +18,7 @@ const MAY_DIFFER: Readonly<Record<string, readonly string[]>> = {
   documents: ['documents', 'incidents'],
   postmortem: ['markdown', 'missing'],
   'quiz-question': ['question', 'topic', 'concept', 'difficulty', 'options'],
+  refusal: ['message', 'example'],
   review: ['missing'],
   'similar-incidents': ['incidents', 'documents'],
   'slo-export': ['text'],
@@ -29,6 +30,12 @@ function expectedAnswer({ answer }: Turn): object {
   const fields = (MAY_DIFFER[answer.type] ?? []).filter((field) => field in answer)
   return { ...answer, ...Object.fromEntries(fields.map((field) => [field, expect.anything()])) }
 }
+
+const readRecording = <Line>(name: string): Line[] =>
+  readFileSync(join(FOLDER, `${name}.jsonl`), 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line))
 
 /** The release's channel, in a fresh copy of its store. */
 async function openRelease(release: string) {
@@ -55,25 +62,34 @@ async function replay(chat: ReturnType<typeof openChat>, turn: Turn) {
   return reply
 }
 
+async function expectSameAnswers(release: string, turns: readonly Turn[]): Promise<void> {
+  const chat = await openRelease(release)
+  for (const turn of turns) {
+    const { answer } = await replay(chat, turn)
+    expect.soft(answer, 'say' in turn ? turn.say : turn.press).toMatchObject(expectedAnswer(turn))
+  }
+}
+
 describe.each(RELEASES)('version %s', (release) => {
-  const recorded: Turn[] = readFileSync(join(FOLDER, `${release}.jsonl`), 'utf8')
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line))
+  const recorded = readRecording<Turn>(release)
 
   test.each([
     ['buttons', 'press'],
     ['typed lines', 'say'],
   ])('its %s get the same answers', async (_, key) => {
-    const chat = await openRelease(release)
     const turns = recorded.filter((turn) => key in turn)
 
     expect(turns.length).toBeGreaterThan(10)
-    for (const turn of turns) {
-      const { answer } = await replay(chat, turn)
-      expect.soft(answer, 'say' in turn ? turn.say : turn.press).toMatchObject(expectedAnswer(turn))
-    }
+    await expectSameAnswers(release, turns)
   })
+})
+
+describe('a thread that 1.5.0 left open keeps its meaning', () => {
+  const cases = readRecording<{ name: string; turns: Turn[] }>('1.5.0-threads')
+
+  test.each(cases.map(({ name, turns }) => [name, turns] as const))('%s', (_, turns) =>
+    expectSameAnswers('1.5.0', turns),
+  )
 })
 
 test("a button of 1.4.0 with a document's text goes with that document", async () => {
