@@ -6,7 +6,9 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { SLO_WEIGHTS } from '../src/english/models/ledger.ts'
 import { weightsFile } from '../src/english/models/weights.ts'
 import { COMMAND_WEIGHTS } from '../src/english/readers/route.ts'
-import { PART_WEIGHTS } from '../src/english/suggest/parts.ts'
+import { GIST_WEIGHTS } from '../src/english/tagger/gist.ts'
+import { KIND_WEIGHTS, PART_WEIGHTS } from '../src/english/tagger/parts.ts'
+import { ROLE_WEIGHTS } from '../src/english/tagger/roles.ts'
 import { CAUSE_WEIGHTS } from '../src/features/review/search/failures.ts'
 import { EDGE_WEIGHTS } from '../src/features/review/timeline/edge-lines.ts'
 import { buildWeights, isStale, type TrainingData } from './learning/build.ts'
@@ -14,7 +16,15 @@ import { commandData } from './learning/commands.ts'
 import { refreshLibrarySample } from './learning/library-sample.ts'
 import { learnPassages } from './learning/passages.ts'
 import { measure, questionData } from './learning/questions.ts'
-import { causeData, labelledFailures, partData, timelineData } from './learning/reviews.ts'
+import {
+  causeData,
+  gistData,
+  kindData,
+  labelledFailures,
+  partData,
+  roleData,
+  timelineData,
+} from './learning/reviews.ts'
 import { sloData } from './learning/slos.ts'
 
 interface WeightsFile {
@@ -28,6 +38,9 @@ export const WEIGHTS_FILES: readonly WeightsFile[] = [
   { name: 'commands', path: COMMAND_WEIGHTS, readData: commandData },
   { name: 'slos', path: SLO_WEIGHTS, readData: sloData },
   { name: 'said', path: PART_WEIGHTS, readData: partData },
+  { name: 'kinds', path: KIND_WEIGHTS, readData: kindData },
+  { name: 'roles', path: ROLE_WEIGHTS, readData: roleData },
+  { name: 'gist', path: GIST_WEIGHTS, readData: gistData },
   { name: 'causes', path: CAUSE_WEIGHTS, readData: causeData },
   { name: 'timelines', path: EDGE_WEIGHTS, readData: timelineData },
 ]

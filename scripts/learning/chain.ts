@@ -1,6 +1,6 @@
 // Learns the weights of a linear-chain conditional random field, which tags each token of a message.
 
-import { mayFollow, scoresOf, TAGS, transitionFeature } from '../../src/english/suggest/parts.ts'
+import { mayFollow, scoresOf, TAGS, transitionFeature } from '../../src/english/tagger/parts.ts'
 import { tagChances } from '../../src/math/chain.ts'
 import { seededRandom, type Trained, type Training } from './train.ts'
 

@@ -3,13 +3,19 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Concept } from '../../src/content/entry.ts'
+import { gistFeatures } from '../../src/english/tagger/gist.ts'
+import { isOf } from '../../src/english/tagger/kinds.ts'
 import { readLibrary } from '../../src/features/concepts/read-library.ts'
 import { causeFeatures } from '../../src/features/review/search/failures.ts'
 import { EDGES, lineFeatures } from '../../src/features/review/timeline/edge-lines.ts'
 import { CONTENT, REVIEW_TRAINING } from '../../src/runtime/paths.ts'
 import type { TrainingData } from './build.ts'
 import { librarySample } from './library-sample.ts'
-import { partDatasets, readMarked } from './parts.ts'
+import { linesOf, SPEECH_LINES } from './lines.ts'
+import type { Marked } from './parts.ts'
+import { edgeDataset, kindDatasets, readMarked } from './parts.ts'
+import { roleDatasets } from './roles.ts'
+import type { Dataset } from './train.ts'
 
 export const textsIn = (folder: string): string[] =>
   globSync(join(REVIEW_TRAINING, folder, '*.txt'))
@@ -18,7 +24,8 @@ export const textsIn = (folder: string): string[] =>
 
 const linesIn = (folder: string): string[] => textsIn(folder).flatMap((text) => text.split('\n').filter(Boolean))
 
-export const partData = (): TrainingData => ({ datasets: partDatasets(linesIn('said').map(readMarked)) })
+export const partData = (): TrainingData => ({ datasets: [edgeDataset(linesIn('said').map(readMarked))] })
+export const kindData = (): TrainingData => ({ datasets: kindDatasets(linesIn('said').map(readMarked)) })
 
 /** The first id of a line counts twice. */
 export async function causeData(): Promise<TrainingData> {
@@ -67,4 +74,36 @@ export async function labelledFailures(): Promise<Map<string, Concept>> {
       return [id, entry]
     }),
   )
+}
+
+export function roleData(): TrainingData {
+  const threads = textsIn('said').flatMap((text) => text.split(text.includes('\n\n') ? /\n\n+/ : '\n'))
+  return { datasets: roleDatasets(threads.map((thread) => thread.split('\n').map(readMarked))) }
+}
+
+/** Most messages aren't in a review, so talk, questions and symptoms from elsewhere teach what doesn't open one. */
+export function gistData(): TrainingData {
+  const lines = linesIn('said')
+    .map(readMarked)
+    .map(({ text, marks }) => ({ features: gistFeatures(text), marks }))
+  const elsewhere = [...linesOf(SPEECH_LINES), ...librarySample('speech')]
+    .filter((line) => !line.startsWith('numbers'))
+    .map((line) => ({ features: gistFeatures(line.slice(line.indexOf('| ') + 2)), marks: [] }))
+  type Test = (mark: Marked['marks'][number]) => boolean
+  const dataset = (all: typeof lines, holds: Test): Dataset => ({
+    examples: all.map(({ features, marks }) => ({ features, label: Number(marks.some(holds)) })),
+    training: { classes: 2, least: 2, most: 20_000, rounds: 12, rate: 0.15, decay: 1e-3, dropout: 0.3 },
+  })
+  const having = (holds: Test): typeof lines => lines.filter(({ marks }) => marks.some(holds))
+  const opens: Test = ({ kind, detail }) => ['open', 'start', 'outage'].includes(kind) && detail !== 'corr'
+  return {
+    datasets: [
+      dataset([...lines, ...elsewhere], opens),
+      dataset(having(opens), ({ detail }) => detail === 'now'),
+      dataset(
+        having((mark) => isOf('fact', mark)),
+        ({ detail }) => detail === 'corr',
+      ),
+    ],
+  }
 }

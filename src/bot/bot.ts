@@ -45,7 +45,7 @@ import { withDigests } from './run/stale-buttons.ts'
 import { withWayBack } from './run/unlogged-review.ts'
 import { withoutQuestions } from './thread/answered-question.ts'
 import { loadThread, subjectWrite } from './thread/conversation.ts'
-import { keptByThread, withHint, withoutThread, withUnsavedWarning } from './thread/kept.ts'
+import { keptByThread, withoutThread, withUnsavedWarning } from './thread/kept.ts'
 import { createThreadOrder } from './thread/order.ts'
 import { createProgress } from './thread/progress.ts'
 import { withWaiting } from './thread/waiting.ts'
@@ -191,7 +191,7 @@ export function createBot(options: BotOptions): Bot {
     const { input, context, buttons, lookups } = turn
     const parts = { prefix, replies, onStoreProblem }
     const first = withOtherSources(await exchange(turn, parts, isAfterPaste), context)
-    const isAlone = !lookups.model && !first.request?.translation && !first.awaits && !context.thread.waiting
+    const isAlone = !lookups.model && !first.request?.following && !first.awaits && !context.thread.waiting
     if (isAlone) return first
     const made = await withOtherCalls(first, context, (request, after) =>
       exchange(createTurn(input, context.asker, after, lookups, turn), parts, isAfterPaste, request),
@@ -236,7 +236,7 @@ export function createBot(options: BotOptions): Bot {
     if (answered.event.code === UNCHANGED) return progress.finish({}, answered.outcome).then(() => answered)
     if (answered.rest) answered = await withWordsAfterPaste(answered, answered.rest, turn)
     if (lacksThread && 'say' in input) return withLayout(withoutThread(answered), input, turn)
-    answered = model ? await withModelFailure(answered, turn) : withHint(answered, thread)
+    if (model) answered = await withModelFailure(answered, turn)
     const listed = withWaiting(answered, turn)
     answered = await withWayBack(listed.answered, turn)
     answered = await withDigests(await withLayout(answered, input, turn), turn)

@@ -12,6 +12,9 @@ export interface Answer {
   /** The answer in a language model's words. */
   readonly words?: string | undefined
   readonly documents?: readonly object[] | number | undefined
+  /** What may still change a review's figures, and the facts of a review that has no incident yet. */
+  readonly doubts?: readonly object[] | undefined
+  readonly facts?: object | undefined
   /** Its figures are those of a what-if. */
   readonly hypothetical?: boolean | undefined
 }

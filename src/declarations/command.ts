@@ -109,6 +109,8 @@ export interface Candidate {
   readonly modelFailure?: string | undefined
   /** The language model's call didn't pass the checks. It isn't made, and the reply names it. */
   readonly isFaulty?: true
+  /** The further calls of the same message or button. A language model's are in its translation. */
+  readonly following?: readonly Candidate[]
   /** The parts of the thread that change. */
   readonly next?: Thread
   /** A part of the message that the call leaves undone, and the button that does it. */

@@ -102,10 +102,8 @@ export interface Thread {
 
   /** What its service was called. Only threads from before `subject.service` have it. */
   readonly service?: string | undefined
-  /** Takes back the write of the last exchange. Any other answer clears it. */
+  /** Takes back the last write. Any other answer clears it, except in an unlogged review. */
   readonly undo?: Call | undefined
-  /** The thread has had the hint on what Nines can read without a language model. */
-  readonly isHinted?: boolean | undefined
   /** The `type` of the last answer, which says what "that" is. */
   readonly answered?: string | undefined
 }

@@ -50,7 +50,7 @@ const ORDER =
 export const LONGEST_SENTENCE = 600
 
 /** "count" isn't a slip for an SLO called "mount". */
-const namesIn = (text: string, slos: readonly SloName[]): readonly TextRange[] =>
+export const namesIn = (text: string, slos: readonly SloName[]): readonly TextRange[] =>
   mentionsIn(text.slice(0, LONGEST_SENTENCE), slos).filter(({ from, to }) => {
     const word = text.slice(from, to)
     return !isCommonWord(word) || findName(word, slos)?.key === nameKey(word)

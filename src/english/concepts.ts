@@ -9,9 +9,8 @@ import { parseQuestion } from '../features/concepts/question.ts'
 import { answerCall } from '../replies/calls.ts'
 import type { Intent, Rule } from './intent.ts'
 import { ownSentence, routesIn } from './readers/subcommands.ts'
-import { hasCue } from './review/cues.ts'
-import { asksToDo, isRequest, wantOf } from './review/wants.ts'
 import { isOwnState } from './rules/weak-guess.ts'
+import { partsOf } from './tagger/parts.ts'
 
 export const LONGEST = 300
 /** The score that a passage needs to go before the ledger and the calculators: more if they may have an answer too. */
@@ -48,7 +47,7 @@ function isAnswered(message: Message, readerContext: ReaderContext): boolean {
   const isApplied = question.aspect === 'would-help' || question.aspect === 'is-this'
   if (!question.asks || (!isApplied && isOwnState(unquotedText))) return false
   // In a review, "could you check the backups?" hands out a task, and doesn't ask how it's done.
-  if (isReview(readerContext.thread) && asksToDo(message)) return false
+  if (isReview(readerContext.thread) && partsOf(message.text)[0]?.kind === 'other') return false
   if (speech.talk > MOST.talk || speech.live > MOST.live || speech.unknown > MOST.unknown) return false
   // A number that the written question doesn't have is probably there to be calculated with. Most sums end here, before the slow ranking.
   const figures = unquotedText.match(/\b\d+/g) ?? []
@@ -153,29 +152,5 @@ export const BEST_GUESS: Rule = {
     return {
       call: isForUs && !best ? answerCall({ query: unquotedText }) : homeCall('unsure', { terms: terms.join(' ') }),
     }
-  },
-}
-
-export const APPLIED: Intent = {
-  name: 'a term applied to the incident under review',
-  stage: 'follow-up',
-  catches: 'cause: a bad deploy || would a canary release have caught it?',
-  leaves: 'cause: a bad deploy || would a burn rate alert have caught it?',
-  propose(message, { thread, context: { library } }) {
-    // "It was fine at 1%" after the question only gives background.
-    const questionText = /^.*\?/s.exec(message.unquotedText)?.[0] ?? message.unquotedText
-    const values = message.values.filter(({ from }) => from < questionText.length)
-    if (!isReview(thread) || !isRequest(message) || wantOf(message) || values.some(({ kind }) => kind !== 'day'))
-      return undefined
-    if (/\b(?:how|why|what(?! we| happened)|which|budget)\b/i.test(questionText)) return undefined
-    const named = library.namesIn(questionText).flatMap(({ entry }) => library.concept(entry.id) ?? [])
-    const failure = named.find(({ kind }) => kind === 'failure')
-    if (failure && hasCue(questionText, 'isCase')) return { call: answerCall({ term: failure.id, aspect: 'is-this' }) }
-    const remedy = named.find(
-      ({ kind, id }) => ['pattern', 'mechanism', 'practice'].includes(kind) && id !== 'alerting',
-    )
-    return remedy && hasCue(questionText, 'helps')
-      ? { call: answerCall({ term: remedy.id, aspect: 'would-help' }) }
-      : undefined
   },
 }

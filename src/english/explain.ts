@@ -8,9 +8,8 @@ import type { SourceChoice } from '../declarations/offer.ts'
 import { printOutages } from '../values/outage/print.ts'
 import { INTENTS } from './intents.ts'
 import { orQuestionBack } from './readers/ask-back.ts'
-import { knowsOutage } from './review/asked.ts'
-import { wantOf } from './review/wants.ts'
 import { likeliestOf } from './rules/weak-guess.ts'
+import { partsOf } from './tagger/parts.ts'
 import type { Decision } from './understand.ts'
 
 const callText = ({ command, form, raw }: Call): string =>
@@ -76,8 +75,10 @@ export async function explanation(
       message.report.outages.map((each) => printOutages([each])),
     ),
     ...section(
-      'Review (src/english/review/wants.ts)',
-      knowsOutage(readerContext.thread) ? [wantOf(message) ?? 'nothing'] : [],
+      'Parts (src/english/tagger)',
+      partsOf(message.text).map(
+        ({ kind, detail, chance, text }) => `${kind}${detail && `.${detail}`} ${chance.toFixed(2)}: ${text}`,
+      ),
     ),
     ...section('Candidates, in the order they are heard (src/english/understand.ts)', candidates),
     ...section('Decided by (search src/ for the name)', decided),

@@ -1,7 +1,7 @@
 // Every intent and rule of the reader, in the order in which they're heard.
 
 import { ACTIONS } from './actions.ts'
-import { APPLIED, BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './concepts.ts'
+import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './concepts.ts'
 import { type Intent, type Rule, STAGES } from './intent.ts'
 import { PLAIN_FORM } from './plain-forms/table.ts'
 import { AMEND_TIME, EXPLAIN_QUESTION, PRACTISE, QUIZ_RULES, UNFAIR_QUESTION } from './quiz.ts'
@@ -9,13 +9,9 @@ import { OVERLAP, TOO_LONG, TOO_MANY, TWO_TARGETS } from './readers/ask-back.ts'
 import { GUESSES } from './readers/guesses.ts'
 import { RECALCULATE } from './readers/recalculate.ts'
 import { OUTAGE_WITHOUT_LENGTH } from './readers/without-length.ts'
-import { AFTER_DETOUR, DOUBTFUL_VALUE, OF_ANOTHER, OPENER, UNANSWERED } from './review/fallback.ts'
-import { IMAGINE } from './review/imagine.ts'
-import { LABELLED, LATE_REWORDING, PASTE, TO_KEEP } from './review/keep.ts'
-import { CREDIT, OF_THE_BUDGET, STANDING, TIMES } from './review/numbers.ts'
-import { FIRST_OUTAGE, OUTAGE_AND_HISTORY } from './review/opening.ts'
+import { CREDIT } from './review/credit.ts'
+import { LABELLED, LATE_REWORDING, PASTE } from './review/keep.ts'
 import { AMEND, CORRECT } from './review/revise.ts'
-import { HISTORY, SHOW, START_REVIEW } from './review/show.ts'
 import { PICK_TIMES, RELATIVE } from './review/times.ts'
 import { DECIDING_WORD_RULES } from './rules/deciding-words.ts'
 import { DURING_MAINTENANCE } from './rules/maintenance.ts'
@@ -27,9 +23,9 @@ import { MISSED_CHANGE, THREAD_RULES } from './rules/thread.ts'
 import { FREEZE, QUERY } from './slo/ask.ts'
 import { ACROSS, WHILE_AWAY } from './slo/history.ts'
 import { IMPORT } from './slo/import.ts'
+import { LOG } from './slo/log.ts'
 import { BURNS, DISCOVER } from './slo/measured.ts'
 import { REMOVE } from './slo/remove.ts'
-import { LOG, START_OR_END } from './slo/report.ts'
 import { SAVE } from './slo/save.ts'
 import { SAVED_SLO_RULES } from './slo/saved-target.ts'
 import { WEEKLY } from './slo/weekly.ts'
@@ -58,33 +54,21 @@ export const INTENTS: readonly Intent[] = [
   FOLLOW_UP,
   TERM_QUESTION,
   LATE_REWORDING,
-  TO_KEEP,
   PICK_TIMES,
   AMEND,
   AMEND_TIME,
-  IMAGINE,
   LISTED,
-  OUTAGE_AND_HISTORY,
-  HISTORY,
-  TIMES,
-  OF_THE_BUDGET,
-  SHOW,
-  START_REVIEW,
-  APPLIED,
   BURNS,
   DISCOVER,
   WEEKLY,
   SAVE,
   REMOVE,
   LOG,
-  START_OR_END,
-  FIRST_OUTAGE,
   CORRECT,
   TELL_OUTAGE,
   OTHER_TARGET,
   OUTAGE_WITHOUT_LENGTH,
   QUERY,
-  STANDING,
   EXPLAIN_QUESTION,
   UNFAIR_QUESTION,
   ...GUESSES,
@@ -104,11 +88,6 @@ export const RULES: readonly Rule[] = [
   FREEZE,
   CREDIT,
   TOO_LONG,
-  OPENER,
-  DOUBTFUL_VALUE,
-  OF_ANOTHER,
-  UNANSWERED,
-  AFTER_DETOUR,
   OTHER_OBJECTIVE,
   TOO_MANY,
   TWO_TARGETS,

@@ -1,10 +1,11 @@
 // Words the question before a write: all that it would do, and the clauses of the message that it leaves out.
 
-import { type Call, type Choice, sloCall, withArguments } from '../declarations/call.ts'
+import { allOf, type Call, type Choice, sloCall, withArguments } from '../declarations/call.ts'
 import { type Candidate, findSubcommand, type Subcommand } from '../declarations/command.ts'
-import type { ReaderContext } from '../declarations/context.ts'
+import type { Context, ReaderContext } from '../declarations/context.ts'
 import type { Message, OutageReport } from '../declarations/message.ts'
-import { quoted, Refusal } from '../declarations/refusal.ts'
+import { confirmation, quoted, Refusal } from '../declarations/refusal.ts'
+import { compact } from '../declarations/reply.ts'
 import { pinRaw, pinSome } from '../declarations/subcommand.ts'
 import type { TextRange } from '../declarations/values.ts'
 import { hasOutage } from '../features/review/record/review.ts'
@@ -26,6 +27,7 @@ import { findName, placeOf } from '../values/slo-names.ts'
 import { stampsIn } from '../values/timeline/stamps.ts'
 import { valuesIn, withoutDenied } from '../values/values.ts'
 import { LINK } from './analyse.ts'
+import { isWrite } from './is-write.ts'
 import { questionCandidate } from './readers/ask-back.ts'
 
 /** The clauses that say something and aren't used, as a sentence. */
@@ -154,3 +156,24 @@ export async function offerWrite(read: Candidate, message: Message, given: Reade
     throw new Refusal(code, lead + why, example, likely, option).offering(choices, { call })
   }
 }
+
+/** One question before all of a message's calls, for words that may not write by themselves. */
+export async function askBeforeAll(calls: readonly Call[], context: Context): Promise<Candidate> {
+  const effects = await Promise.all(
+    calls.map((call) => findSubcommand(context.commands, call)?.effect?.(call.raw, context)),
+  )
+  const call = allOf(calls)
+  return {
+    call,
+    ask: confirmation(
+      compact(effects)
+        .map(({ question }) => question)
+        .join('\n') || 'Should I keep that?',
+      call,
+    ),
+  }
+}
+
+/** The writes of a reading that need no question of their own. */
+export const writesOf = (read: Candidate, context: Context): Call[] =>
+  [read, ...(read.following ?? [])].flatMap(({ call, ask }) => (!ask && isWrite(call, context) ? call : []))

@@ -1,22 +1,27 @@
-// The built-in reader as a whole: it decides what a message means, and adds the suggestions of a review. Unless the message is plain, a
-// write then waits for a Yes, and an outage is only a condition.
+// The built-in reader as a whole. Exact things come first, then the tagger reads a review's sentences, and the other intents get the
+// rest. What those only guess waits for a Yes if it writes, and is only a condition if it's an outage.
 
 import { type Call, withArguments } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { isOnLedger, isReview } from '../declarations/thread.ts'
+import { threadReview } from '../features/review/record/load.ts'
+import type { Review } from '../features/review/record/review.ts'
 import { hasOutage } from '../features/review/record/review.ts'
 import { printOutages } from '../values/outage/print.ts'
+import { analyse } from './analyse.ts'
+import { STAGES } from './intent.ts'
 import { isWrite } from './is-write.ts'
 import { withLeftOverChecked } from './left-over.ts'
 import { knownIn } from './numbers/thread.ts'
 import { offerWrite } from './offer.ts'
 import { orQuestionBack } from './readers/ask-back.ts'
+import { asLeftover } from './review/leftovers.ts'
+import { exactInReview, readForReview, reviewGoingOn } from './review/read.ts'
 import { answeredByReview } from './review/unsaved-target.ts'
 import { APART_FROM_LEDGER } from './slo/saved-target.ts'
 import { toldOutages } from './slo/subject.ts'
-import { withSuggestion } from './suggest/suggest.ts'
 import { type Decision, decide } from './understand.ts'
 
 /** Whether its outages come from this message, or from a condition that it follows up. */
@@ -61,15 +66,13 @@ async function asProposal(read: Candidate, message: Message, readerContext: Read
   return offered ?? read
 }
 
-/** @param isPasted the words came with a paste, so they aren't checked for values that the call left out */
-export async function readMessage(
+/** A guess, checked for the values that it leaves out. */
+async function asGuess(
+  read: Decision,
   message: Message,
   readerContext: ReaderContext,
   isPasted: boolean,
 ): Promise<Decision> {
-  const decided = await decide(message, readerContext)
-  const read = await withSuggestion(decided, message, readerContext)
-  if (decided.isPlain) return { ...answeredByReview(read, message, readerContext), steps: read.steps, isPlain: true }
   const candidate = await asProposal(
     isPasted ? read : withLeftOverChecked(read, message, readerContext),
     message,
@@ -78,4 +81,56 @@ export async function readMessage(
   const isSame = candidate.call === read.call && candidate.ask === read.ask
   const steps = isSame ? read.steps : [...read.steps, { name: 'it is only proposed', candidate }]
   return { ...answeredByReview(candidate, message, readerContext), steps }
+}
+
+async function readByIntents(
+  message: Message,
+  readerContext: ReaderContext,
+  review: Review | undefined,
+  isPasted: boolean,
+): Promise<Decision> {
+  // The last intent takes any message.
+  const read = (await decide(message, readerContext, STAGES.slice(STAGES.indexOf('follow-up')))) as Decision
+  const candidate = review ? asLeftover(read, message, readerContext, review) : read
+  const steps =
+    candidate.call === read.call ? read.steps : [...read.steps, { name: 'it has no place in a review', candidate }]
+  return asGuess({ ...candidate, steps }, message, readerContext, isPasted)
+}
+
+export const BY_TAGGER = 'the parts of a review'
+
+/** A search of the past or of the lines still competes with the documents. Anything else that the tagger has read stands. */
+function asTagged(candidate: Candidate, isInReview: boolean, { context }: ReaderContext): Decision {
+  const { call, following } = candidate
+  const competes = !following && (isInReview ? ['similar', 'prevent'].includes(call.form) : !isWrite(call, context))
+  return { ...candidate, steps: [{ name: BY_TAGGER, candidate }], isPlain: !competes }
+}
+
+/** @param isPasted the words came with a paste, so they aren't checked for values that the call left out */
+export async function readMessage(
+  message: Message,
+  readerContext: ReaderContext,
+  isPasted: boolean,
+): Promise<Decision> {
+  async function readAlone(text: string): Promise<Candidate | undefined> {
+    const part = analyse(text, readerContext)
+    const { steps, ...read } = await readByIntents(part, readerContext, await threadReview(readerContext.context), true)
+    return read.call.form === 'quiet' ? undefined : read
+  }
+
+  const exact = await decide(message, readerContext, ['plain'])
+  if (exact) {
+    const inReview = await orQuestionBack(() => exactInReview(exact, message, readerContext, readAlone))
+    return inReview
+      ? asTagged(inReview, true, readerContext)
+      : { ...answeredByReview(exact, message, readerContext), steps: exact.steps, isPlain: true }
+  }
+  const pointing = await decide(message, readerContext, ['label'])
+  const review = await reviewGoingOn(readerContext)
+  if (pointing && !(review?.facts && pointing.call.form === 'times'))
+    return asGuess(pointing, message, readerContext, isPasted)
+  const tagged = await orQuestionBack(() => readForReview(message, readerContext, review, readAlone))
+  return tagged
+    ? asTagged(tagged, review !== undefined, readerContext)
+    : readByIntents(message, readerContext, review, isPasted)
 }

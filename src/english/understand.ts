@@ -3,7 +3,7 @@
 import type { Candidate } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
-import type { Rule } from './intent.ts'
+import type { Intent, Rule } from './intent.ts'
 import { INTENTS, RULES } from './intents.ts'
 import { orQuestionBack } from './readers/ask-back.ts'
 
@@ -14,13 +14,18 @@ export interface Decision extends Candidate {
   readonly isPlain?: boolean
 }
 
-/** The first intent that proposes something wins. The models' scores aren't comparable, so the order decides. */
-export async function decide(message: Message, readerContext: ReaderContext): Promise<Decision> {
+/** The first intent of these stages that proposes something wins. The models' scores aren't comparable, so the order decides. */
+export async function decide(
+  message: Message,
+  readerContext: ReaderContext,
+  stages: readonly Intent['stage'][],
+): Promise<Decision | undefined> {
   for (const { name, stage, propose } of INTENTS) {
+    if (!stages.includes(stage)) continue
     const candidate = await orQuestionBack(() => propose(message, readerContext))
     if (candidate) return check({ ...candidate, steps: [{ name, candidate }] }, stage, message, readerContext)
   }
-  throw new Error('no intent took the message')
+  return undefined
 }
 
 /** Lets each rule of that stage replace the candidate. */

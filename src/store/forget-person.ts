@@ -88,6 +88,7 @@ export async function forgetPerson(
   const actions = (await table(db, 'reviewLines').select(owned).execute()).length
   await markCards(db, workspace, mention(person))
   await removeFromDocuments(db, workspace, person)
+  await table(db, 'reviewLines').remove({ workspace, kind: 'unsorted', setBy: person })
   await removeId(db, workspace, person)
   await removeWishes(db, workspace, mention(person))
   await removeMentions(db, workspace, mention(person))
@@ -141,7 +142,7 @@ async function removeDirectMessages(db: Db, workspace: string, place: string) {
   return {
     slos: count(slos),
     incidents: count(incidents),
-    reviewLines: count(lines.filter(({ kind }) => kind !== 'zone')),
+    reviewLines: count(lines.filter(({ kind }) => kind !== 'zone' && kind !== 'facts')),
     documents: Number(documents.numDeletedRows),
   }
 }

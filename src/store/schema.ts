@@ -271,10 +271,13 @@ export interface ReviewLine extends InWorkspace, RevisedRow {
     | 'lesson'
     | 'note'
     | 'action'
+    // A statement whose kind nobody has picked. Only its own thread may read it.
+    | 'unsorted'
     // A review's own fields are rows too, so that each is changed, undone and logged like a line.
     | 'title'
     | 'zone'
     | 'detected'
+    | 'facts'
   /** Counts the review's lines of this kind. It stays the same if others are dropped. */
   readonly number: number
   readonly text: string

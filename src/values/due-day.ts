@@ -12,7 +12,7 @@ const LONGEST_DAY = 8
 const withoutFiller = (text: string): string =>
   text
     .replace(
-      /\b(?:(?:deadline|due date)(?: is)?|due|by|before|until|on|too|instead|eod(?= (?!mon|tue|wed|thu|fri|sat|sun)\w))\b|:|(?<!\d\.\d+)\.\s*$/gi,
+      /\b(?:(?:deadline|due date)(?: is)?|due|by|before|until|on|too|instead|cob(?= \w)|eod(?= (?!mon|tue|wed|thu|fri|sat|sun)\w))\b|:|(?<!\d\.\d+)\.\s*$/gi,
       ' ',
     )
     .replace(/^\s*(?:now|for .*|.*(?:morning|afternoon|evening|night|['’]s)(?<!tonight))\s*$/i, '')

@@ -10,7 +10,7 @@ import { readDay, weekdayNear } from './day.ts'
 import { exact } from './scan/numbers.ts'
 import { isLocal, readZone, seasonOf } from './time-zones.ts'
 
-const HOUR_MS = 3_600_000
+export const HOUR_MS = 3_600_000
 export const DAY_MS = 24 * HOUR_MS
 const EXAMPLE = '/budget 99.9 28d 14:02-14:49 UTC'
 /** Hours that an outage may run into the next day without a date. Beyond that, its ends are more likely the wrong way round. */

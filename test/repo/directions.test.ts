@@ -42,6 +42,7 @@ const REVIEW = 'src/features/review/'
 /** The parts of a review's code, from the record up. Each may import only those before it. */
 const REVIEW_PARTS = [
   'record',
+  'facts',
   'wording',
   'cost',
   'timeline',

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { readMarked } from '../../scripts/learning/parts.ts'
 import { textsIn } from '../../scripts/learning/reviews.ts'
-import { partsOf } from '../../src/english/suggest/parts.ts'
+import { partsOf } from '../../src/english/tagger/parts.ts'
 import { CAUSE_WEIGHTS } from '../../src/features/review/search/failures.ts'
 import { tagChances } from '../../src/math/chain.ts'
 import { openModels } from '../../src/runtime/weights.ts'

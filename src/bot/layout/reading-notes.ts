@@ -9,6 +9,7 @@ import { listText } from '../../format/text.ts'
 import { checkClaims, withVerdict } from '../../replies/claims.ts'
 import type { MakeButton } from '../turn/stored-calls.ts'
 import type { CallRequest } from '../turn/turn.ts'
+import { candidatesOf } from '../turn/turn.ts'
 
 /** Opens a reply with a yes or no, or the verdict on a figure to check, and names the values that were carried over or ignored. */
 export function withReadingNotes(reply: Reply, request: CallRequest): Reply {
@@ -16,7 +17,7 @@ export function withReadingNotes(reply: Reply, request: CallRequest): Reply {
   const verdict = checkClaims(claims, reply.answer)
   const ignored = unread.filter((word) => word !== verdict?.claim.text)
   // One change among several calls has only a part of the facts.
-  const isPartial = reply.receipts !== undefined && request.translation?.candidates[1] !== undefined
+  const isPartial = reply.receipts !== undefined && candidatesOf(request).length > 1
   const mayAnswer = !isPartial && ignored.length === 0 && (!verdict || verdict.claim.asks === 'goal')
   const lead = compact([
     mayAnswer && message && yesOrNo(reply, request, message, verdict?.meetsGoal),

@@ -10,6 +10,7 @@ import type { Context } from '../../declarations/context.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import type { Input, Meaning, Request } from '../turn/input.ts'
+import { candidatesOf } from '../turn/turn.ts'
 
 const NOT_USED =
   "I haven't used your edit, so my answer is still for the old text. Send me the correction as a new message."
@@ -32,7 +33,7 @@ const bareWords = (text: string): string =>
  */
 export function hashMeaning(say: string, request: Request): Meaning | undefined {
   if (!('call' in request) || isDeclined(request.call)) return undefined
-  const calls = (request.translation?.candidates ?? [request]).map(({ call: { command, form, raw }, ask }) => [
+  const calls = candidatesOf(request).map(({ call: { command, form, raw }, ask }) => [
     [command, form, ask?.code],
     Object.entries(raw)
       .map(([name, value]) => [name, bareWords(value)])

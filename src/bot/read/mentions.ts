@@ -5,6 +5,7 @@ import { type Commands, findSubcommand } from '../../declarations/command.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { hasMention, withoutMentions } from '../../format/mentions.ts'
 import type { Input, Request } from '../turn/input.ts'
+import { candidatesOf } from '../turn/turn.ts'
 
 /**
  * Reads an input, and reads it again without its @-mentions unless a call keeps one. "Quorum? cc @Mia" asks the same
@@ -29,7 +30,7 @@ export async function readMentioning(
   if (
     request &&
     'call' in request &&
-    [request, request.also ?? [], request.ask?.choices ?? []].flat().some(({ call }) => keeps(call))
+    [candidatesOf(request), request.also ?? [], request.ask?.choices ?? []].flat().some(({ call }) => keeps(call))
   )
     return request
   const rest = withoutMentions(words)

@@ -17,6 +17,7 @@ import { writerOf } from '../../replies/model-words.ts'
 import { alertInSight, readAlert, searchableText } from '../../values/review/alert-names.ts'
 import type { Input } from '../turn/input.ts'
 import type { CallRequest } from '../turn/turn.ts'
+import { candidatesOf } from '../turn/turn.ts'
 import { searchFor } from './alerts.ts'
 
 type Permissions = Pick<Context, 'readsThreads' | 'overhears'>
@@ -77,7 +78,7 @@ export function callForMessageAbove(words: string, context: Context): Call | und
 export async function orAboutAlert(request: CallRequest, context: Context): Promise<CallRequest> {
   const { call, message, steps = [], translation } = request
   const { asker, thread, overhears } = context
-  if (!message || isReview(thread) || translation?.candidates[1] || call.form === 'quiet') return request
+  if (!message || isReview(thread) || candidatesOf(request)[1] || call.form === 'quiet') return request
   // A model that can't see the alert only guesses too.
   const isGuess = translation
     ? call.form === 'ask' && !(overhears || asker.repliedTo || thread.alert)

@@ -8,7 +8,7 @@ import type { Context } from '../../declarations/context.ts'
 import { confirmation } from '../../declarations/refusal.ts'
 import { analyse } from '../../english/analyse.ts'
 import { isWrite } from '../../english/is-write.ts'
-import { offerWrite } from '../../english/offer.ts'
+import { askBeforeAll, offerWrite, writesOf } from '../../english/offer.ts'
 import { writerOf } from '../../replies/model-words.ts'
 import { searchableText } from '../../values/review/alert-names.ts'
 import { findTimeline } from '../../values/timeline/find.ts'
@@ -55,6 +55,9 @@ export async function readWithStranger(
   const writes = isWrite(request.call, context)
   if (pasted && (writes || !request.message?.asks)) return { act: 'call', call: logCall(pasted, context) }
   if (!writes) return request
-  const asked = request.ask ? request : await askBeforeWrite(request, context, lookups)
+  const { following, ...first } = request
+  const asked = first.ask
+    ? first
+    : await (following ? askBeforeAll(writesOf(request, context), context) : askBeforeWrite(first, context, lookups))
   return { act: 'call', ...asked, askedAbout: { ...asked.askedAbout, isOfModel: true } }
 }

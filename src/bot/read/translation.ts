@@ -1,5 +1,6 @@
 // Decides who reads a message in plain words: the language model if there is one, and else the built-in reader.
 
+import { allOf } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
@@ -8,6 +9,7 @@ import { confirmation } from '../../declarations/refusal.ts'
 import { isWrite } from '../../english/is-write.ts'
 import { withTranslationChecked } from '../../english/left-over.ts'
 import { withUnusedAsked } from '../../english/numbers/left-by-model.ts'
+import { writesOf } from '../../english/offer.ts'
 import { isLabelled, isPlain, isSure } from '../../english/plain.ts'
 import { PLAIN_FORM } from '../../english/plain-forms/table.ts'
 import { readMessage } from '../../english/read.ts'
@@ -35,7 +37,8 @@ async function readAfterFailure(message: Message, readerContext: ReaderContext, 
   const modelFailure = readerContext.context.model?.failure() ?? 'store'
   if (ask || !isWrite(call, readerContext.context)) return { ...read, modelFailure }
   const question = 'Should I keep what I can read by myself? I may miss some of it, so check the result.'
-  return { call, steps, modelFailure, ask: confirmation(question, call) }
+  const all = allOf(writesOf(read, readerContext.context))
+  return { call: all, steps, modelFailure, ask: confirmation(question, all) }
 }
 
 /**

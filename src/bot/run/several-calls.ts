@@ -15,7 +15,7 @@ import { isInterrupted, isNo, questionAnsweredBy, withoutQuestions } from '../th
 import { declineHeldCalls, dependsOn, hold, type QueuedCall, releaseHeldCalls } from '../thread/held-calls.ts'
 import { heldUpText, leftOutText } from '../thread/waiting-text.ts'
 import type { Request } from '../turn/input.ts'
-import { addParts, type CallRequest, type TurnResult, unlessBug } from '../turn/turn.ts'
+import { addParts, type CallRequest, candidatesOf, type TurnResult, unlessBug } from '../turn/turn.ts'
 import { withWords } from './answering.ts'
 import { withOneQuestion } from './one-question.ts'
 
@@ -33,7 +33,7 @@ export function unpackCalls(request: CallRequest): CallRequest {
   const calls =
     isSeveral(request.call) && !request.ask ? callsIn(request.call.raw.calls ?? '').slice(0, MOST_CALLS) : []
   const candidates = calls.map((call) => ({ call, isCommand: true as const }))
-  return candidates[0] ? { ...request, ...candidates[0], translation: { candidates } } : request
+  return candidates[0] ? { ...request, ...candidates[0], following: candidates.slice(1) } : request
 }
 
 /** Whether a subcommand refused one of the call's values, which the model may have written badly. */
@@ -176,7 +176,7 @@ export async function withOtherCalls(first: TurnResult, context: Context, make: 
   const { request } = first
   if (!request) return { all: [first], shown: [first], answered: [] }
   const { act, message, readerContext, translation } = request
-  const [firstCandidate = request, ...queue] = translation?.candidates ?? []
+  const [firstCandidate = request, ...queue] = candidatesOf(request)
   const run: Run = { context, queue, made: [], notMade: new Map(), obstacles: [], answered: [] }
   for (const each of translation?.leftOut ?? []) run.notMade.set(each, 'failure')
   let repair = translation?.repair
@@ -184,7 +184,9 @@ export async function withOtherCalls(first: TurnResult, context: Context, make: 
   // A held call is answered in the thread, where its message was. It doesn't get the current message, which says
   // nothing about it.
   const makeCall = (candidate: QueuedCall): Promise<TurnResult> => {
-    const source = candidate.wasHeld ? { act: 'answer' } : { act, message, readerContext, translation }
+    const source = candidate.wasHeld
+      ? { act: 'answer' }
+      : { act, message, readerContext, translation, following: request.following }
     return make(omitUndefined({ ...candidate, ...source }) as Request, run.context.thread)
   }
   async function repaired(made: TurnResult, { call, wasHeld }: QueuedCall): Promise<TurnResult> {

@@ -12,7 +12,7 @@ import { isAnswerTo } from '../thread/answered-question.ts'
 import { addParts, type Turn, type TurnResult } from '../turn/turn.ts'
 
 /** These subcommands are meant to give the thread another review. */
-const CHANGE_THE_REVIEW = ['start-over', 'bring-back', 'go-back', 'paste']
+const CHANGE_THE_REVIEW = ['start-over', 'bring-back', 'go-back', 'paste', 'move-on', 'same-incident']
 
 /** Makes a call. If it's the button of another review, the thread stays with its own. */
 export async function stayingWithReview(
@@ -43,7 +43,12 @@ export async function withWayBack(answered: TurnResult, { context, lookups, butt
   const { asker, thread } = context
   if (!thread.subject) return answered
   const { told, saved, toldOfOthers, round, review, ...scope } = thread.subject
-  if (review === undefined || !leaves(review, answered)) return answered
+  if (
+    review === undefined ||
+    !leaves(review, answered) ||
+    (answered.changes?.earlier && answered.request?.call.form !== 'go-back')
+  )
+    return answered
   const key = { workspace: asker.workspace, place: placeOf(asker), review }
   const rows = (await lookups.read(({ reviews }) => reviews.lines(key, []))) ?? []
   const unlogged = rows.filter(({ removed, incident, kind }) => !removed && incident === null && !FIELDS.includes(kind))

@@ -18,7 +18,7 @@ const isOneOf = ({ command, form }: Call, ...subcommands: string[]): boolean =>
   command === 'slo' && subcommands.includes(form)
 
 const isAboutLines = (call: Call): boolean =>
-  isOneOf(call, 'note', 'line') || (isOneOf(call, 'paste') && 'stated' in call.raw)
+  isOneOf(call, 'note', 'line', 'keep-unsorted') || (isOneOf(call, 'paste') && 'stated' in call.raw)
 
 /** No other change needs these options of `slo edit`. */
 const DETAILS = ['detected', 'severity', 'lead', 'title']
@@ -27,7 +27,7 @@ const DETAILS = ['detected', 'severity', 'lead', 'title']
 function picksReview(call: Call, thread: Thread): boolean {
   const { when, phases, incident } = call.raw
   if (isOneOf(call, 'log', 'once', 'log-first', 'tell')) return (when ?? phases) !== undefined || !isReview(thread)
-  if (isOneOf(call, 'start-over', 'start-review', 'review')) return true
+  if (isOneOf(call, 'start-over', 'move-on', 'start-review', 'review')) return true
   const isOtherIncident = incident !== undefined && !thread.subject?.incidents.includes(Number(incident))
   return isOtherIncident && call.command === 'slo' && !isOneOf(call, 'remove', 'line', 'ask')
 }

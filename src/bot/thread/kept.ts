@@ -1,26 +1,12 @@
 // Works out what a thread keeps of a turn, and says so if the thread couldn't be loaded or saved.
 
-import type { Call } from '../../declarations/call.ts'
 import type { Asker } from '../../declarations/context.ts'
-import { caveat, note } from '../../declarations/parts.ts'
+import { caveat } from '../../declarations/parts.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
 import type { Input } from '../turn/input.ts'
 import { addParts, type TurnResult } from '../turn/turn.ts'
 
-const UNREAD: readonly Call['form'][] = ['unsure', 'unable', 'remark', 'cannot']
-
 const ABOUT_ALERT = ['documents', 'similar-incidents', 'quotes']
-
-const HINT =
-  'In a review I can always read a pasted timeline, and a line with a label such as “cause:”, “fix:”, “lesson:” or “action:”. The buttons on the card do the rest.'
-
-/** Without a language model, the first message in a review that isn't understood gets a hint on what always works. */
-export function withHint(answered: TurnResult, thread: Thread): TurnResult {
-  const { request, changes } = answered
-  const isUnread = request?.message !== undefined && UNREAD.includes(request.call.form)
-  if (!isUnread || !isReview(thread) || thread.isHinted) return answered
-  return { ...addParts(answered, note(HINT)), changes: { ...changes, isHinted: true } }
-}
 
 /** Adds a note that the thread couldn't be loaded, because a follow-up may have been taken for a whole question. */
 export const withoutThread = (answered: TurnResult): TurnResult =>
@@ -57,18 +43,24 @@ export function keptByThread(answered: TurnResult, input: Input, asker: Asker, b
     const { question, about, scenario, ...others } = changes
     return calculates ? {} : others
   }
-  if (type === 'quiet') return { undo: undefined, ...changes }
+  // A review is written without a yes, so its last change can still be undone after a few questions.
+  const isDraft = before.subject?.review !== undefined && before.subject.incidents.length === 0
+  const undo = changes.undo ?? (isDraft && !answered.writes ? before.undo : undefined)
+  if (type === 'quiet') return { ...changes, undo }
   // Once the talk has moved on, "it" isn't the quoted document any more. A look at the record doesn't move it on.
   const leavesDocument = before.document !== undefined && type !== 'review'
   // Another document takes the alert's place. Otherwise a thread stays under its alert, but a direct conversation moves on.
   const isOtherDocument = type === 'documents' && (changes.document ?? '') !== before.document
   const leavesAlert = before.alert !== undefined && (isOtherDocument || (asker.direct && !ABOUT_ALERT.includes(type)))
   return {
-    undo: undefined,
     shown: undefined,
     answered: type,
     ...(leavesDocument && { document: undefined }),
     ...(leavesAlert && { alert: undefined }),
     ...changes,
+    undo,
+    ...(asker.direct &&
+      isReview({ ...before, ...changes }) &&
+      (answered.writes || changes.subject) && { changedAt: asker.now.epochMilliseconds }),
   }
 }

@@ -50,7 +50,7 @@ export type Request =
         /** How the source of the answer was chosen, and what the others have. */
         readonly choice?: SourceChoice
         readonly alternatives?: Alternatives
-        /** Set if the call is one of several that the language model made of a message, or that one button makes. */
+        /** Set if the language model has read the message. */
         readonly translation?: Translation
         /** The call comes from an earlier message, and has waited until the bot's question was answered. */
         readonly wasHeld?: true

@@ -2,6 +2,7 @@
 
 import type { Event } from '../../declarations/adapter.ts'
 import type { Call } from '../../declarations/call.ts'
+import type { Candidate } from '../../declarations/command.ts'
 import type { Asker, Context } from '../../declarations/context.ts'
 import type { Result } from '../../declarations/model.ts'
 import { type Part, withParts } from '../../declarations/parts.ts'
@@ -89,3 +90,7 @@ export interface Progress {
   /** Saves the remaining changes. Resolves to false if the store failed. */
   finish(changes: Thread, outcome: Outcome): Promise<boolean>
 }
+
+/** All calls of a request, whoever has read it. */
+export const candidatesOf = (request: CallRequest): readonly Candidate[] =>
+  request.following ? [request, ...request.following] : (request.translation?.candidates ?? [request])

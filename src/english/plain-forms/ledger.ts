@@ -10,8 +10,8 @@ import { scan } from '../../values/scan/scan.ts'
 import { hasTime, targetsIn, typedTarget } from '../../values/values.ts'
 import { correction } from '../review/revise.ts'
 import { pickTimes } from '../review/times.ts'
+import { hasRunningIncident, isCertainOutage, isDuringReviewed, logTold } from '../slo/log.ts'
 import { removalCall } from '../slo/remove.ts'
-import { isCertainOutage, isDuringReviewed, isRunning, logTold } from '../slo/report.ts'
 import { windowText } from '../slo/save.ts'
 import { withOwnSlo } from '../slo/saved-target.ts'
 import { ANOTHER, hasOwnTarget, inZoneOf, onlyThreadSlo, threadSlo } from '../slo/subject.ts'
@@ -98,7 +98,7 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     examples: ['checkout is back', 'checkout recovered at 14:49'],
     after: `${SAVED} || checkout went down at 14:02`,
     async read({ service, time }, message, readerContext) {
-      if (!(await isRunning(service, readerContext)))
+      if (!(await hasRunningIncident(service, readerContext)))
         return time && service ? correction(message, readerContext) : undefined
       return sloCall('end', { name: service ?? onlyThreadSlo(readerContext.thread), when: time })
     },

@@ -7,6 +7,7 @@ import { type PlainForm, readPlainForm } from './form.ts'
 import { HISTORY_FORMS } from './history.ts'
 import { LEARNING_FORMS } from './learning.ts'
 import { LEDGER_FORMS } from './ledger.ts'
+import { QUESTION_FORMS } from './questions.ts'
 import { RECORD_FORMS } from './record.ts'
 import { REVIEW_FORMS } from './review.ts'
 import { SUM_FORMS } from './sums.ts'
@@ -15,6 +16,7 @@ export const PLAIN_FORMS: readonly PlainForm[] = [
   ...RECORD_FORMS,
   ...LEDGER_FORMS,
   ...REVIEW_FORMS,
+  ...QUESTION_FORMS,
   ...HISTORY_FORMS,
   ...SUM_FORMS,
   ...CHANNEL_FORMS,

@@ -1,4 +1,4 @@
-// Plain words that add to a review: a pasted timeline, a labelled line, the time of an event, or a fact that may be worth keeping.
+// Plain words that add to a review: a pasted timeline, a labelled line, or new words for one.
 
 import { sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
@@ -11,12 +11,11 @@ import { keywords } from '../../values/review/keywords.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { findTimeline } from '../../values/timeline/find.ts'
 import type { Layout } from '../../values/timeline/layout.ts'
-import { hasTime, isShare, isTimed, valuesIn } from '../../values/values.ts'
+import { isShare, isTimed, valuesIn } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { rewordCall } from '../plain-forms/review.ts'
 import { matchWhole } from '../plain-forms/template.ts'
 import { knowsOutage } from './asked.ts'
-import { hasCue } from './cues.ts'
 
 /** A list of events, or a story of several sentences. One sentence with times in it is no paste. */
 function isPasted({ isProse, entries, request }: Layout, text: string): boolean {
@@ -95,26 +94,5 @@ export const LATE_REWORDING: Intent = {
       message.text.includes(':') && matchWhole('{term} [{term}] [,|.|!] <reword> : {text}', message, readerContext)
     const call = filled && rewordCall(filled, message, readerContext)
     return call ? { call } : undefined
-  },
-}
-
-export const TO_KEEP: Intent = {
-  name: 'a sentence that asks for a line to be kept',
-  stage: 'label',
-  catches: 'cause: dns || please add a note that the vendor was slow',
-  leaves: 'cause: dns || put a follow-up in our calendars for next week',
-  propose(message, readerContext) {
-    const { text, unquotedText } = message
-    if (timelineIn(text)) return { call: sloCall('note', { text, kind: 'timeline' }) }
-    const isMeant = isReview(readerContext.thread) || /:|\b(?:add|note|keep|record|todo|action)\b/i.test(text)
-    const movesLine = REWORDS.test(text) && hasTime(text)
-    const kept =
-      isMeant && !movesLine && !hasCue(unquotedText, 'elsewhere')
-        ? keepLinesCandidate(message, readerContext)
-        : undefined
-    const [line, second] = linesToKeep(text)
-    // A remark would lose its time or its owner.
-    if (!kept || line?.kind === 'timeline' || line?.owner) return kept
-    return { call: sloCall('remark', second ? { text } : { text: line?.text, kind: line?.kind }) }
   },
 }

@@ -13,7 +13,7 @@ import { valuesIn } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
 import { pointedAt, reviewFor } from '../review/asked.ts'
-import { mayAskToWrite } from './report.ts'
+import { mayAskToWrite } from './log.ts'
 import { isSameSlo, threadIncident, threadSlo } from './subject.ts'
 
 const REMOVES =

@@ -4,7 +4,7 @@ import type { Message } from '../../declarations/message.ts'
 import type { About } from '../../declarations/offer.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
 import { isStop, stem, words } from '../../values/scan/words.ts'
-import { wantOf } from '../review/wants.ts'
+import { partsOf } from '../tagger/parts.ts'
 
 const NAMES_THE_BOT = ['you', 'your', 'u', 'bot', 'this thing', 'this tool', 'does nines', 'can nines', 'is nines']
 const POINTS_AT_THE_BOT = ['is this', 'does this', 'does that', 'does it', 'can it', 'will it', 'use this', 'here']
@@ -52,7 +52,8 @@ export const asksAboutUse = (message: Message): boolean =>
   hasAny([...NAMES_THE_BOT, ...ASKS_HOW, ...ASKS_WHETHER], message)
 export const isRequest = (message: Message): boolean =>
   message.mood === 'order' || hasAny(WISHES, message) || asksAboutUse(message)
-export const asksOfPast = (message: Message): boolean => wantOf(message) === 'history'
+export const asksOfPast = (message: Message): boolean =>
+  partsOf(message.text).some(({ kind, chance }) => kind === 'history' && chance >= LIKELY)
 
 const hasOurSubject = ({ unquotedText }: Message): boolean =>
   words(unquotedText).some((word) => OUR_SUBJECTS.has(stem(word)))

@@ -12,9 +12,9 @@ import type { Intent } from '../intent.ts'
 import { readPlainForm } from '../plain-forms/form.ts'
 import { REVIEW_FORMS } from '../plain-forms/review.ts'
 import { strangeIn } from '../review/asked.ts'
-import { OF_THE_BUDGET, TIMES } from '../review/numbers.ts'
-import { SHOW } from '../review/show.ts'
-import { wantOf } from '../review/wants.ts'
+import { tagMessage } from '../review/read.ts'
+import { requestCall } from '../review/requests.ts'
+import { LIKELY, partsOf } from '../tagger/parts.ts'
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
 
@@ -41,11 +41,11 @@ function itemMeant({ ordinal, incident, rest }: Pointer, message: Message, threa
   if (incident)
     return incident === 'last' && (answered === 'incident-list' || message.text.includes('last one')) ? last : undefined
   const said = words(rest)
-  const want = wantOf(message)
+  const want = partsOf(message.text).find(({ kind }) => kind === 'recall')?.detail
   if (isComparing(thread))
-    return (want === 'notes' && said.includes('it')) || rest.includes('that one') ? shown : undefined
+    return (want === 'fix' && said.includes('it')) || rest.includes('that one') ? shown : undefined
   const pointsBack =
-    said.includes('it') || said.includes('that') || want === 'cause' || want === 'notes' || asksForDetails(rest)
+    said.includes('it') || said.includes('that') || want === 'cause' || want === 'fix' || asksForDetails(rest)
   return pointsBack && !said.includes('this') ? (shown ?? (hasOutage(subject) ? undefined : last)) : undefined
 }
 
@@ -86,6 +86,8 @@ function about(subject: Subject | undefined, readerContext: ReaderContext): Read
   return { ...readerContext, thread, context: { ...readerContext.context, thread } }
 }
 
+const OF_AN_INCIDENT = ['measure', 'review', 'recall', 'postmortem']
+
 export const LISTED: Intent = {
   name: 'an item of the last list',
   stage: 'label',
@@ -100,22 +102,25 @@ export const LISTED: Intent = {
     const asked = item?.name && analyse(rest.replace('that one', 'it'), readerContext)
     if (!asked || asked.values[0]) return undefined
     const { name, incident } = item
+    const tagged = await tagMessage(
+      asked,
+      about({ slo: name, incidents: incident ? [Number(incident)] : [], told: [] }, readerContext),
+    )
+    const [call] = tagged.parts
+      .flatMap((part) => (part.chance >= LIKELY && requestCall(part, tagged)) || [])
+      .filter(({ form }) => OF_AN_INCIDENT.includes(form))
     // Nothing but the pointer asks to see the item.
-    const isBare = ordinal !== undefined && !strangeIn(rest)[0] && !wantOf(asked) && words(rest).length < 6
+    const isBare = ordinal !== undefined && !strangeIn(rest)[0] && !call && words(rest).length < 6
     if (incident === undefined)
       return isBare && asked.mood !== 'order'
         ? { call: sloCall('show', { name, period: thread.about?.raw.period }) }
         : undefined
-    const onItem = about({ slo: name, incidents: [Number(incident)], told: [] }, readerContext)
+
     // A thread without an outage takes the item as its own. Any other has to remember it for the next "it".
     const next = { shown: hasOutage(thread.subject) && !isComparing(thread) ? item : undefined }
     if (asksForDetails(rest))
       return { call: sloCall('review', { name, incident, part: isComparing(thread) ? 'summary' : undefined }), next }
-    for (const { propose } of [TIMES, OF_THE_BUDGET, SHOW]) {
-      const { call } = (await propose(asked, onItem)) ?? {}
-      if (call && call.form !== 'remark')
-        return { call: withArguments(call, item), isCertain: true, carried: [`#${incident} on ${name}`], next }
-    }
+    if (call) return { call: withArguments(call, item), isCertain: true, carried: [`#${incident} on ${name}`], next }
     const asksToSee = asked.mood !== 'order' || ['show', 'tell'].includes(words(rest)[0] ?? '')
     return isBare && asksToSee ? { call: sloCall('review', { name, incident }) } : undefined
   },

@@ -12,16 +12,18 @@ import { keepReview } from './actions/expiry.ts'
 import { remindersAnswer, remindersSubcommand } from './actions/reminders.ts'
 import { balanceSubcommand } from './cost/unsaved-budget.ts'
 import { workingSubcommand, writeSubcommand } from './drafts/write.ts'
-import { bringBack, goBack } from './editing/bring-back.ts'
+import { bringBack, goBack, sameIncident } from './editing/bring-back.ts'
 import { editIncident, joinIncidents, removeOutage } from './editing/edit-incident.ts'
 import { editLine, moveLines } from './editing/edit-line.ts'
 import { end } from './editing/end.ts'
 import { showLines } from './editing/kept-lines.ts'
 import { askForShare, logFirst, logOnce, logOutage, logReview } from './editing/log.ts'
+import { moveOn } from './editing/move-on.ts'
 import { drawReceipts } from './editing/receipt.ts'
 import { recordFormSubcommand } from './editing/record-form.ts'
 import { replaceOutages } from './editing/replace-outages.ts'
 import { recorded } from './editing/save-form.ts'
+import { setFacts } from './editing/set-facts.ts'
 import { shareLines } from './editing/share-lines.ts'
 import { startOver } from './editing/start-over.ts'
 import { tell } from './editing/tell.ts'
@@ -40,7 +42,7 @@ import { catchUpAnswer, chooseQuotes, keepQuotes } from './imports/preview.ts'
 import { readFile } from './imports/read-file.ts'
 import { pickedReading } from './imports/readings.ts'
 import { addAnswer, addedMessage, addMessage } from './notes/add-message.ts'
-import { noteSubcommand } from './notes/note.ts'
+import { keepUnsorted, noteSubcommand } from './notes/note.ts'
 import { cannot, cannotAnswer } from './offers/cannot.ts'
 import { dismiss } from './offers/dismiss.ts'
 import { offerAnswer, offerLine } from './offers/offer.ts'
@@ -53,6 +55,7 @@ import { measureSubcommand } from './questions/measure.ts'
 import { measureAnswer } from './questions/measure-budget.ts'
 import { nameIt, prevent } from './questions/prevent.ts'
 import { askSubcommand, quotesAnswer } from './questions/quote.ts'
+import { recall } from './questions/recall.ts'
 import { whatIf } from './questions/what-if.ts'
 import { wouldInReview } from './questions/would.ts'
 import { linesAnswer } from './record/json.ts'
@@ -92,6 +95,11 @@ export const sloWithReviews = command({
     join: joinIncidents,
     remove: removeOutage,
     tell,
+    facts: setFacts,
+    'keep-unsorted': keepUnsorted,
+    'move-on': moveOn,
+    'same-incident': sameIncident,
+    recall,
     'replace-outages': replaceOutages,
     would: wouldInReview,
     'what-if': whatIf,

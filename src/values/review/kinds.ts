@@ -82,14 +82,18 @@ export const KINDS: Readonly<Record<LineKind, Naming>> = {
     title: 'Notes',
     singular: 'Note',
   },
+  unsorted: { labels: '(?!)', phrase: 'an unsorted note', title: 'Unsorted note' },
+  facts: { labels: '(?!)', phrase: 'what I had read of the outage', title: 'Facts' },
   title: { labels: 'title', phrase: 'the title', title: 'Title' },
   zone: { labels: '(?!)', phrase: 'the time zone', title: 'Time zone' },
   detected: { labels: '(?!)', phrase: 'the detection', title: 'Detected' },
 }
 
 /** A review has one of each, apart from its lines. */
-export const FIELDS: readonly LineKind[] = ['title', 'zone', 'detected']
-export const LINE_KINDS = (Object.keys(KINDS) as LineKind[]).filter((kind) => !FIELDS.includes(kind))
+export const FIELDS: readonly LineKind[] = ['title', 'zone', 'detected', 'facts']
+export const LINE_KINDS = (Object.keys(KINDS) as LineKind[]).filter(
+  (kind) => !FIELDS.includes(kind) && kind !== 'unsorted',
+)
 
 /** What one line of a kind is called: "Lesson", though its section is "Lessons". */
 export const lineTitle = (kind: LineKind): string => KINDS[kind].singular ?? KINDS[kind].title
@@ -104,7 +108,7 @@ const PATTERNS = Object.entries(KINDS).map(
 )
 
 export const kindOfLabel = (label: string): LineKind | undefined =>
-  PATTERNS.find(([kind, pattern]) => kind !== 'zone' && kind !== 'detected' && pattern.test(label))?.[0]
+  PATTERNS.find(([kind, pattern]) => (kind === 'title' || LINE_KINDS.includes(kind)) && pattern.test(label))?.[0]
 
 /** Everyday words, which are labels only if they stand alone before a colon. Keep, Problem and Try are the columns of a retrospective. */
 export const BARE_LABELS: ReadonlyMap<string, LineKind> = new Map(

@@ -15,16 +15,19 @@ import type { ReviewKey } from '../../../store/reviews.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { readUnlogged, revisedUnlogged, unloggedWrites } from '../../../values/review/unlogged.ts'
-import { placeKey, withStore } from '../../slo/command-context.ts'
+import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
 import { nextRevisionColumns } from '../../slo/history.ts'
-import { changedSince } from '../record/edits.ts'
+import { isUnderReview, otherService } from '../facts/plan.ts'
+import type { Edit } from '../record/edits.ts'
+import { addLine, changedSince } from '../record/edits.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
-import { NO_SUBJECT } from '../record/review.ts'
+import { affectedService, loggedIncidents, NO_SUBJECT } from '../record/review.ts'
 import { threadAboutReview } from '../record/thread.ts'
 import { parseRevisions, scopeSchema } from '../record/undo.ts'
-import { linesReply } from './reply.ts'
+import { withEarlier } from './move-on.ts'
+import { editReply, linesReply } from './reply.ts'
 import { clearedThread, countsText, lossText, planRemoval } from './start-over.ts'
 
 const OPTIONS = {
@@ -94,10 +97,18 @@ export const goBack = subcommand({
     const subject = subjectToRestore(values, context)
     if (!subject) throw new Refusal('changed-since', "We're back in that review already.", '/slo review')
     const review = await loadReview(subject, context)
-    if (review.lines.every(({ incident }) => incident !== null))
-      throw new Refusal('changed-since', 'That review was logged or removed, or it has expired.', '/slo incidents')
-    const message = `We're back in the earlier review, with its ${countsText(review.incidents, review.lines)}.`
-    return linesReply(message, 'none', [], threadAboutReview(review), context)
+    if (!review.facts && review.lines.length + review.incidents.length === 0)
+      throw new Refusal('changed-since', 'That review was removed, or it has expired.', '/slo incidents')
+    const counts = countsText(review.incidents, review.lines)
+    const left = await threadReview(context)
+    const earlier = isUnderReview(left, context.thread) && { earlier: withEarlier(left, context.thread) }
+    return linesReply(
+      `We're back in the earlier review${counts && `, with its ${counts}`}.`,
+      'none',
+      [],
+      { ...threadAboutReview(review), ...earlier },
+      context,
+    )
   },
 })
 
@@ -142,5 +153,33 @@ export const bringBack = subcommand({
     }
     const reply = linesReply(`${removal?.said ?? ''} I brought back ${what}.`.trim(), 'undone', lines, changes, context)
     return { ...reply, changed: { by: asker.person, what: `brought back ${what}`, isMajor: true, undo: removal?.undo } }
+  },
+})
+
+export const sameIncident = subcommand({
+  about: "Make this thread's review a part of the one before it",
+  hidden: 'plumbing',
+  changes: true,
+  options: goBack.options,
+  async run(values, context): Promise<Reply> {
+    const subject = subjectToRestore(values, context)
+    const current = await threadReview(context)
+    const isLast = context.thread.earlier?.at(-1)?.call.raw.review === values.review
+    if (!subject || !isLast || loggedIncidents(current)[0]) throw changedSince()
+    const [review, slos] = await Promise.all([loadReview(subject, context), loadSlos(context)])
+    const edits = [
+      ...current.incidents.map((incident): Edit => {
+        const service = otherService(affectedService(current, incident).name || undefined, review, slos)
+        return { op: 'add-incident', incident: { ...incident, service }, hasShare: true }
+      }),
+      ...current.lines.map(({ kind, text, happenedAt, zone, role, done, owner, due, ticket, author, link, isWorded }) =>
+        addLine({ kind, text, happenedAt, zone, role, done, owner, due, ticket, author, link, isWorded }),
+      ),
+    ]
+    const removal = await planRemoval(context)
+    const back = { ...context, thread: { ...context.thread, subject } }
+    const reply = await editReply(review, edits, back, { remark: "We're back in the earlier review." })
+    await withStore(context, ({ reviews }) => reviews.commit(removal))
+    return reply
   },
 })

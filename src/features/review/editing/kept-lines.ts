@@ -7,7 +7,7 @@ import { needed } from '../../../declarations/option.ts'
 import { type Button, compact, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
-import { listText } from '../../../format/text.ts'
+import { listText, shortened } from '../../../format/text.ts'
 import { actionDetails, actionText } from '../../../replies/action-text.ts'
 import { listOrFile } from '../../../replies/blocks.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
@@ -22,6 +22,7 @@ import { zoneLabel } from '../record/time-text.ts'
 
 /** A reply names at most this many new lines of one kind, and spells out at most this many edited lines. */
 const MOST_NAMED = 4
+const LONGEST_SHOWN = 200
 
 /**
  * Formats a line's time, such as "14:22". The day is added if it differs from the incident's, and the zone if it
@@ -76,20 +77,30 @@ function namesOfKind(kind: LineKind, lines: readonly ReviewLine[], before: Snaps
 const titleOf = ({ kind, number }: ReviewLine): string => (kind === 'action' ? `Action ${number}` : lineTitle(kind))
 
 /**
- * Sums up the changes to lines, such as "Kept the cause and action 1 (Mia, due Fri 27 Nov)." For an edited or dropped
+ * Shows a few new lines with their kinds, and counts many. For an edited or dropped
  * line, the text also says what was there before.
  */
 export function linesText(changes: readonly ReviewChange[], before: Snapshot, after: Snapshot): string {
   const added = changes.flatMap(({ isNew, line }) => (isNew && line) || [])
-  const names = [...Map.groupBy(added, ({ kind }) => kind)].flatMap((kind) => namesOfKind(...kind, before, after))
+  const shown = added.length <= MOST_NAMED ? added.filter(({ isWorded }) => !isWorded) : []
+  const names = [
+    ...Map.groupBy(
+      added.filter((line) => !shown.includes(line)),
+      ({ kind }) => kind,
+    ),
+  ].flatMap((kind) => namesOfKind(...kind, before, after))
   const changed = changes.filter(({ topic, isNew }) => topic === 'line' && !isNew)
   const { dropped = [], others = [] } = Object.groupBy(changed, ({ removes }) => (removes ? 'dropped' : 'others'))
   const rest = others.slice(MOST_NAMED)
-  const summary = compact([
+  const counted = compact([
     names.length > 0 && `Kept ${listText(names)}.`,
     ...[...dropped, ...others.slice(0, MOST_NAMED)].map(({ sentence, brief = sentence }) => brief),
     rest.length > 0 && `I also changed ${listText(rest.map(({ what }) => what))}.`,
   ]).join(' ')
+  const summary = compact([
+    ...shown.map((line) => wholeText({ ...line, text: shortened(line.text, LONGEST_SHOWN) }, after)),
+    counted,
+  ]).join('\n')
   // Nobody has seen these words yet. A wrong cause or action matters most, and so does a line that has lost its old words.
   const worded = changes.flatMap(({ line, isNew, brief }) => {
     const matters = line && (isNew ? [...CAUSES, 'action'].includes(line.kind) || dropped.length > 0 : brief)
@@ -105,7 +116,15 @@ export function showLinesButton(
   { button }: Pick<Context, 'button'>,
 ): Button | undefined {
   const lines = changes.flatMap(({ line }) => line ?? [])
-  const isNeeded = lines.length > MOST_NAMED || changes.some(({ isNew, line, brief }) => line && (isNew || brief))
+  const isNeeded =
+    lines.length > MOST_NAMED ||
+    changes.some(
+      ({ isNew, line, brief }) =>
+        line &&
+        (isNew
+          ? line.isWorded || line.kind === 'timeline' || line.kind === 'impact' || line.text.length > LONGEST_SHOWN
+          : brief),
+    )
   const ids = lines.map(({ id }) => id).join()
   return isNeeded ? button('Show lines', sloCall('show-lines', { ids, ...pointerTo(after) })) : undefined
 }

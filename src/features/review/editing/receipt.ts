@@ -1,6 +1,6 @@
 // Words the reply to a message that changed a review, from the record before it and the record after it.
 //
-// Changed figures come first, with each budget once. New lines are named by kind and not read back, since their writer has just typed them.
+// Changed figures come first, with each budget once. New lines are read back with their kind, so that a misreading shows.
 
 import type { BesideReceipts } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -43,6 +43,8 @@ declare module '../../../declarations/reply.ts' {
     readonly isDetour: boolean
     /** Such as "Joined". With it, the reply says how the incidents stand, and not what differs. */
     readonly lead?: string | undefined
+    /** What a call has set of the review's facts. These sentences take the place of the incidents' figures. */
+    readonly slots?: { readonly news: string; readonly cost: string; readonly question: string } | undefined
   }
 }
 
@@ -200,6 +202,9 @@ function leftBehindText({ before, after }: Receipt): string {
 const isObservation = ({ isNew, line }: ReviewChange): boolean =>
   !!isNew && (line?.kind === 'timeline' || line?.kind === 'impact')
 
+const isMovedAlong = ({ topic, isNew, line }: ReviewChange): boolean =>
+  topic === 'objective' || (!isNew && line?.kind === 'timeline')
+
 /** A new cause or action has to be checked by its writer, and so has anything that was changed. */
 const isRoutine = ({ isNew, line }: ReviewChange): boolean =>
   !!isNew && !!line && ![...CAUSES, 'action'].includes(line.kind)
@@ -226,6 +231,10 @@ function byReview(receipts: readonly Receipt[]): Receipt[] {
         ...earlier,
         after: next.after,
         lead: earlier.lead ?? next.lead,
+        slots:
+          earlier.slots && next.slots
+            ? { ...next.slots, news: sentences(earlier.slots.news, next.slots.news) }
+            : (earlier.slots ?? next.slots),
         balances: new Map([...earlier.balances, ...next.balances]),
         remarks: [...earlier.remarks, ...next.remarks],
       }
@@ -239,11 +248,19 @@ export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipt
   const drawn = reviews.map((receipt, at) => {
     // Only the last balance of an SLO is still true.
     const later = reviews.slice(at + 1).flatMap(({ balances }) => [...balances.keys()])
-    const figures = figureLines(receipt, new Set([...stated, ...later, ...(hasAnswer ? withOpenShare(receipt) : [])]))
+    const { slots } = receipt
+    const figures = slots
+      ? compact([sentences(slots.news, !hasAnswer && slots.cost, !hasAnswer && slots.question)]).map(
+          (line): (string | Span)[] => [line],
+        )
+      : figureLines(receipt, new Set([...stated, ...later, ...(hasAnswer ? withOpenShare(receipt) : [])]))
     // Nobody wants to be asked for that in place of their answer, and the card asks too.
-    if (lacksTarget(receipt) && !hasAnswer) figures[0]?.push(" What's its SLO?")
+    if (lacksTarget(receipt) && !hasAnswer && !slots) figures[0]?.push(" What's its SLO?")
     // Under an answer, Show lines and the card are enough for what was observed along with the figures.
-    const named = hasAnswer && figures[0] ? receipt.changes.filter((each) => !isObservation(each)) : receipt.changes
+    const named =
+      (hasAnswer || slots) && figures[0]
+        ? receipt.changes.filter((each) => !isObservation(each) && !(slots && isMovedAlong(each)))
+        : receipt.changes
     const details = detailsText(receipt, named, figures.length > 0)
     if (hasAnswer && details === linesText(named.filter(isRoutine), receipt.before, receipt.after))
       return { lines: figures, smallPrint: details }

@@ -211,7 +211,11 @@ export function linesReply(
   next?: Button,
 ): Reply {
   const { undo } = thread
-  const answer: z.infer<typeof linesAnswer> = { type: 'review-lines', change, lines: lines.map(fieldsOfLine) }
+  const answer: z.infer<typeof linesAnswer> = {
+    type: 'review-lines',
+    change,
+    lines: lines.filter(({ kind }) => kind !== 'facts').map(fieldsOfLine),
+  }
   return {
     public: true,
     blocks: [...compact([message && text(message)]), ...buttons([next, undo && context.button('Undo', undo)])],

@@ -179,7 +179,7 @@ async function undoReply(
     return { ...reply, withoutFigures: `I took back a change to the outage. ${remark}`.trim() }
   }
   const isOutageBack = lines.length === 0 && unlogged.some(({ removed }) => !removed)
-  const message = `Undone. I ${isOutageBack ? 'restored the outage' : linesText(lines)}.`
+  const message = `Undone. I ${isOutageBack ? 'restored the outage' : linesText(lines.some(isWritten) ? lines.filter(isWritten) : lines.slice(0, 1))}.`
   const reply = linesReply(message, 'undone', lines, review ? threadAboutReview(review) : {}, context)
   return { ...reply, withoutFigures: hasOutages ? message : undefined }
 }

@@ -4,10 +4,12 @@ import { type Call, FORWARDED, sloCall, withArguments } from '../../../declarati
 import type { Effect, Overwrite } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional, type ValueKind } from '../../../declarations/option.ts'
+import { ranked, withParts } from '../../../declarations/parts.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import { maskSecrets } from '../../../format/secrets.ts'
 import { actionDetails } from '../../../replies/action-text.ts'
 import { beginsWithVerb } from '../../../values/actions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -15,7 +17,7 @@ import { dueDay } from '../../../values/due-day.ts'
 import { leadingWords } from '../../../values/leading.ts'
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
 import { readPostmortem } from '../../../values/review/document.ts'
-import { CAUSES, KINDS, kindOfLabel, type LineKind } from '../../../values/review/kinds.ts'
+import { CAUSES, KINDS, kindOfLabel, LINE_KINDS, type LineKind } from '../../../values/review/kinds.ts'
 import { BULLET, type LineToKeep, linesToKeep } from '../../../values/review/labels.ts'
 import { JUST_NOW, meansNow } from '../../../values/review/words.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
@@ -37,6 +39,7 @@ import { keepPaste, keepPostmortem } from '../imports/paste.ts'
 import { addLine, type Edit, type LineDraft } from '../record/edits.ts'
 import { ACTION_FIELDS, fieldOptions } from '../record/fields.ts'
 import { findReview, pointerTo, type Which } from '../record/find.ts'
+import { threadReview } from '../record/load.ts'
 import { freeText, lineKind, NOTE_EXAMPLE, prose } from '../record/options.ts'
 import { distanceTo, linesOfKind, type Review } from '../record/review.ts'
 import { type SavedReview, saveEdits } from '../record/save.ts'
@@ -247,3 +250,20 @@ function keptReply(saved: SavedReview, remark: string, context: Context): Reply 
     : undefined
   return addedReply(saved, context, { remark, thread: term, next: assign })
 }
+
+export const keepUnsorted = subcommand({
+  about: "Keep a statement whose kind isn't clear, for this thread only",
+  hidden: 'plumbing',
+  changes: true,
+  stakes: 'adds',
+  options: { text: needed(prose, 'The statement'), kinds: needed(freeText, 'The kinds that it most likely is') },
+  effect: ({ text }): Effect => ({ question: `Should I keep ${quoted(text, LONGEST_QUOTE)} as an unsorted note?` }),
+  async run({ text, kinds }, context): Promise<Reply> {
+    const saved = await saveEdits(await threadReview(context), [addLine({ kind: 'unsorted', text })], context)
+    const likely = kinds.split(' ').flatMap((name) => LINE_KINDS.find((kind) => kind === name) ?? [])
+    const row = likely.map((kind) =>
+      context.answerButton(`It's ${KINDS[kind].phrase}`, sloCall('note', { kind, text: maskSecrets(text) })),
+    )
+    return withParts(addedReply(saved, context), ranked('first', ...row))
+  },
+})

@@ -15,6 +15,7 @@ import { sign, sub, toNumber } from '../../../math/rational.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { printImpact } from '../../../values/outage/print.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 import { leftText } from '../../slo/amounts.ts'
 import {
   atShare,
@@ -31,6 +32,8 @@ import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
 import { isAlike } from '../../slo/log-incident.ts'
 import { balanceInSeconds } from '../../slo/status.ts'
+import { withBasis } from '../facts/doubts.ts'
+import { threadReview } from '../record/load.ts'
 import { uncountedLabels } from '../record/waiting.ts'
 
 type Basis = NonNullable<Reply['restsOn']>
@@ -173,7 +176,7 @@ function stillWaiting(thread: Thread, call: Call, { incidents }: Basis, clock: C
   return { ...thread, waiting: thread.waiting?.filter((entry) => !isTakenUp(entry)) }
 }
 
-export async function withConditions(reply: Reply, candidate: Candidate, context: Context): Promise<Reply> {
+async function withAssumed(reply: Reply, candidate: Candidate, context: Context): Promise<Reply> {
   const { thread, asker, commands } = context
   const { call } = candidate
   const mayDoubt = reply.restsOn ?? thread.subject
@@ -213,4 +216,26 @@ export async function withConditions(reply: Reply, candidate: Candidate, context
   const answer = { ...reply.answer, ...(confirmed && { without: { spentSeconds, remainingSeconds } }) }
   const settling = choices.map(({ label, call }) => context.answerButton(label, call))
   return withParts({ ...reply, blocks, answer }, caveat(caveats.join(' ')), ranked('first', ...settling))
+}
+
+/** What a reply does with the outage of the thread's review. Undefined if it has no figure of it. */
+function useOf({ answer }: Reply, { command, form, raw }: Call): Parameters<typeof withBasis>[2] | undefined {
+  if (command !== 'slo' || raw.unsure) return undefined
+  if (['postmortem', 'write'].includes(form)) return 'document'
+  if (answer.hypothetical || raw.part === 'summary' || raw.what === 'length') return 'what-if'
+  return ['measure', 'would', 'balance'].includes(form) && !OF_TIMES.includes(raw.what ?? '') ? 'figure' : undefined
+}
+
+export async function withConditions(reply: Reply, candidate: Candidate, context: Context): Promise<Reply> {
+  const { subject } = context.thread
+  const { incident = subject?.incidents.join(), name } = candidate.call.raw
+  const isOwn =
+    incident === subject?.incidents.join() &&
+    (!name || subject?.hasOthers || nameKey(name) === nameKey(subject?.slo ?? ''))
+  const use = subject?.review !== undefined && isOwn && useOf(reply, candidate.call)
+  return withAssumed(
+    use ? await withBasis(reply, await threadReview(context), use, context) : reply,
+    candidate,
+    context,
+  )
 }

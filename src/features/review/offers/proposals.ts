@@ -261,6 +261,7 @@ const READS_COPY: readonly string[] = [
   'postmortem',
   'write',
   'ask',
+  'recall',
 ]
 
 /** The card is drawn from the record alone, because it stays up and is only redrawn after a change. */

@@ -31,7 +31,8 @@ import { balanceInSeconds, statusReply } from '../../slo/status.ts'
 import type { RequestedObjective } from '../cost/cost.ts'
 import { costsOfReview, knownCosts } from '../cost/cost.ts'
 import { asMeasured, totalDowntime } from '../cost/impact.ts'
-import { findReview, NTH, noOutage } from '../record/find.ts'
+import { noTimesYet } from '../facts/doubts.ts'
+import { findReview, NTH } from '../record/find.ts'
 import { utcText } from '../record/instants.ts'
 import { freeText, oneOf } from '../record/options.ts'
 import {
@@ -257,7 +258,7 @@ async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context:
   const picked = whole.incidents.length > 1 ? meant : undefined
   // A question such as "from the end of the first to the start of the second" needs both outages.
   const review = picked && pointerIn(to).ordinal === undefined ? onlyWith(picked, whole) : whole
-  if (review.incidents.length === 0 && !['between', 'step', 'when'].includes(asked)) throw noOutage()
+  if (review.incidents.length === 0 && !['between', 'step', 'when'].includes(asked)) throw noTimesYet(review)
   const percent = target && targetToPercent(target)
   const withTarget = threadWithFirstTarget(whole, { target: percent, period }, context)
   if (isByCalculator(asked))

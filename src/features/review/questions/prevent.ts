@@ -4,6 +4,7 @@ import type { Concept } from '../../../content/entry.ts'
 import { type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
+import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
 import { type Button, buttons, menu, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { answerCall } from '../../../replies/calls.ts'
@@ -31,6 +32,21 @@ const pickOne = (question: string, offered: readonly Button[]): Reply => ({
   answer: { type: 'review-offer' },
 })
 
+/** The reply says that it's a guess and has the next two on buttons, so it may lead with less than an even chance. */
+const WORTH_A_GUESS = 0.25
+
+async function guessedReply(
+  { id }: Concept,
+  asked: Raw,
+  isGuess: boolean,
+  others: readonly Button[],
+  context: Context,
+): Promise<Reply> {
+  const thread = { ...context.thread, term: { ids: [id], shown: [], isGuess } }
+  const reply = await delegateTo(answerCall(asked), { ...context, thread })
+  return withParts(reply, ranked('first', ...others.slice(0, 2)))
+}
+
 export const prevent = subcommand({
   about: "How to prevent this review's incident",
   hidden: 'askable',
@@ -54,18 +70,11 @@ export const prevent = subcommand({
     // A failure that the thread has just talked about is ranked right after the best match.
     const isTopic = ({ entry }: { entry: Concept }): boolean => !!context.thread.term?.ids.includes(entry.id)
     const all = rank(questionNamesFailure ? question : descriptions.join(' '))
-    const ranked = [...new Set([...all.slice(0, 1), ...all.filter(isTopic), ...all])]
-    const offered = buttonsFor(ranked, { aspect: 'prevent' }, context)
-    const [best] = ranked
-    const isLikely = best && best.score >= LIKELY
-    if ((questionNamesFailure || cause) && isLikely) {
-      const term = { ids: [best.entry.id], shown: [], isGuess: !questionNamesFailure }
-      const reply = await delegateTo(answerCall({ aspect: 'prevent' }), {
-        ...context,
-        thread: { ...context.thread, term },
-      })
-      return { ...reply, blocks: [...reply.blocks, ...menu(ANOTHER, offered.slice(1))] }
-    }
+    const failures = [...new Set([...all.slice(0, 1), ...all.filter(isTopic), ...all])]
+    const offered = buttonsFor(failures, { aspect: 'prevent' }, context)
+    const [best] = failures
+    if ((questionNamesFailure || cause) && best && best.score >= WORTH_A_GUESS)
+      return guessedReply(best.entry, { aspect: 'prevent' }, !questionNamesFailure, offered.slice(1), context)
     return pickOne(
       `Which kind of failure was it? These are the nearest to ${cause ? 'your cause' : 'the timeline'}.`,
       offered,
@@ -77,9 +86,13 @@ export const nameIt = subcommand({
   about: 'The failures that are nearest to a description',
   hidden: 'plumbing',
   options: { text: needed(freeText, 'The description') },
-  run: ({ text: description }, context) =>
-    pickOne(
-      "I'm not sure what that's called. These failures are the nearest.",
-      buttonsFor(rankFailures(description, context), {}, context),
-    ),
+  async run({ text: description }, context): Promise<Reply> {
+    const failures = rankFailures(description, context)
+    const [best] = failures
+    const offered = buttonsFor(failures, {}, context)
+    if (!best || best.score < WORTH_A_GUESS)
+      return pickOne("I'm not sure what that's called. These failures are the nearest.", offered)
+    const reply = await guessedReply(best.entry, { term: best.entry.id }, true, offered.slice(1), context)
+    return withParts(reply, caveat("That's my guess from what you've told me."))
+  },
 })

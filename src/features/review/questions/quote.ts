@@ -73,7 +73,7 @@ async function linesPicked(
   return picked?.answer.flatMap((at) => review.lines[at] ?? [])
 }
 
-function quote(line: ReviewLine, review: Review): Text {
+export function quoteLine(line: ReviewLine, review: Review): Text {
   const sentence = `“${shortened(line.text, MOST.quote)}”`
   const whole =
     line.kind === 'action'
@@ -124,7 +124,7 @@ async function quotesReply(
   }
   const lead = chosen ? 'From the review' : 'These lines of the review have words of your question'
   const more = all.length > lines.length ? ` (${lines.length} of ${all.length} lines)` : ''
-  const quotes = lines.map((line) => quote(line, review))
+  const quotes = lines.map((line) => quoteLine(line, review))
   return { blocks: [...assumed, text(`${lead}${more}:`), list(quotes)], answer, thread }
 }
 

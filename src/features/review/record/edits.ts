@@ -5,6 +5,7 @@ import { omitUndefined } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { countText } from '../../../format/numbers.ts'
+import { maskSecrets } from '../../../format/secrets.ts'
 import { compare } from '../../../math/rational.ts'
 import type { Detail, Phase, ReviewLine } from '../../../store/schema.ts'
 import { detailsOf } from '../../../store/schema.ts'
@@ -15,9 +16,11 @@ import { leftOverIn } from '../../../values/timeline/left-over.ts'
 import { wholeNote } from '../../slo/edit.ts'
 import { FIRST_REVISION } from '../../slo/history.ts'
 import { isFullOutage } from '../../slo/incident.ts'
-import { incidentToOutages } from '../../slo/incident-time.ts'
+import { incidentToOutages, outageToIncident } from '../../slo/incident-time.ts'
 import { overlaid, shareAsRatio, splitIntoPhases, withPhases } from '../../slo/phases.ts'
+import { placeFacts } from './facts.ts'
 import { NOTE_EXAMPLE } from './options.ts'
+import type { ServiceFacts } from './review.ts'
 import {
   byService,
   hasSeveralServices,
@@ -49,7 +52,9 @@ export type LineDraft = Pick<ReviewLine, 'kind' | 'text'> &
  */
 export type Edit =
   | { readonly op: 'set'; readonly set: ReviewFields }
-  | { readonly op: 'add-incident'; readonly incident: Omit<ReviewedIncident, 'id'> }
+  | { readonly op: 'set-facts'; readonly facts: ServiceFacts }
+  /** Unless it `hasShare`, the review's facts and timeline decide that. */
+  | { readonly op: 'add-incident'; readonly incident: Omit<ReviewedIncident, 'id'>; readonly hasShare?: true }
   | { readonly op: 'change-incident'; readonly id: number; readonly set: IncidentChange }
   | { readonly op: 'drop-incident'; readonly id: number }
   | { readonly op: 'join-incidents'; readonly ids: readonly number[] }
@@ -78,10 +83,13 @@ export function applyEdits(before: Review, edits: readonly Edit[]): Review {
   const after = edits.reduce(applyEdit, before)
   if (after.lines.length > Math.max(MOST_LINES, before.lines.length))
     throw new Refusal('too-long', `A review can have ${MOST_LINES} lines. Drop some first.`, '/slo review timeline')
+  const hasShare = edits.some((edit) => 'hasShare' in edit)
   // Phases are only checked now, because one edit may make room for another.
   const incidents = after.incidents
     .map((incident) =>
-      before.incidents.some(({ id }) => id === incident.id) ? incident : withTimelineShare(incident, after),
+      hasShare || before.incidents.some(({ id }) => id === incident.id)
+        ? incident
+        : withKnownShare(incident, before, after),
     )
     .map((incident) => (before.incidents.includes(incident) ? incident : normalizeIncident(incident, before)))
     .sort((a, b) => a.startsAt - b.startsAt)
@@ -97,6 +105,16 @@ export function applyEdits(before: Review, edits: readonly Edit[]): Review {
     ...(after.service !== before.service && { service: after.service ?? undefined, slo: undefined }),
   }
   return { ...after, incidents, subject, clock: after.zone === before.zone ? before.clock : reviewClock(after) }
+}
+
+/** A share that was told before any times belongs to the review's first incident. */
+function withKnownShare(incident: ReviewedIncident, before: Review, after: Review): ReviewedIncident {
+  const facts = before.incidents[0] ? undefined : before.facts?.find(({ service }) => service === '')
+  const hasOwn = !isFullOutage(incident) || incident.reported?.some(({ percent }) => percent !== undefined)
+  if (!facts?.share || facts.origins?.share || hasOwn || placeFacts(facts)) return withTimelineShare(incident, after)
+  const { share, shareOf } = outageToIncident({ seconds: 1, ...facts.share }, after.clock)
+  const phases = splitIntoPhases(incident).map((phase) => omitUndefined({ ...phase, share, shareOf }))
+  return { ...withPhases(incident, phases), openShare: undefined, reported: undefined }
 }
 
 /** Leaves a new incident's share open if it comes from a timeline that doesn't say that everything was down. */
@@ -130,6 +148,11 @@ function applyEdit(review: Review, edit: Edit): Review {
   switch (edit.op) {
     case 'set':
       return withFields(review, edit.set)
+    case 'set-facts':
+      return {
+        ...review,
+        facts: [...(review.facts ?? []).filter(({ service }) => service !== edit.facts.service), edit.facts],
+      }
     case 'add-incident':
       return withSharedDetails(
         { ...review, incidents: [...incidents, { ...edit.incident, number: 0, id: unusedId(incidents) }] },
@@ -159,15 +182,25 @@ function applyEdit(review: Review, edit: Edit): Review {
     case 'drop-phase':
       return withPhasesOf(edit.id, (phases) => phases.filter((each) => each !== phaseAt(phases, edit.index)))
     case 'add-line':
-      return lines.some((line) => isRepeat(edit.line, line))
-        ? review
-        : { ...review, lines: [...lines, newLine(edit.line, review)] }
+      return withLine(review, { ...edit.line, text: maskSecrets(edit.line.text) })
     case 'change-line':
       checkLength(edit.set.text)
-      return { ...review, lines: replaceById(lines, edit.id, (old) => [{ ...old, ...edit.set }]) }
+      return {
+        ...review,
+        lines: replaceById(lines, edit.id, (old) => [
+          { ...old, ...edit.set, ...(edit.set.text && { text: maskSecrets(edit.set.text) }) },
+        ]),
+      }
     case 'drop-line':
       return { ...review, lines: replaceById(lines, edit.id, () => []) }
   }
+}
+
+/** An unsorted note goes once its words are kept as another kind. */
+function withLine(review: Review, draft: LineDraft): Review {
+  if (review.lines.some((line) => isRepeat(draft, line))) return review
+  const others = review.lines.filter(({ kind, text }) => kind !== 'unsorted' || text !== draft.text)
+  return { ...review, lines: [...others, newLine(draft, review)] }
 }
 
 /** Copies a severity or a lead to all incidents of a review with several services, because they're one outage. */
@@ -291,7 +324,7 @@ const isRepeat = ({ kind, text, happenedAt, owner }: LineDraft, line: ReviewLine
  * number if a dropped line has used that number.
  */
 export function newLine(draft: LineDraft, { key, lines }: Review): ReviewLine {
-  checkLength(draft.text)
+  if (draft.kind !== 'facts') checkLength(draft.text)
   const number = Math.max(0, ...lines.map((line) => (line.kind === draft.kind ? line.number : 0))) + 1
   const blank = {
     happenedAt: null,

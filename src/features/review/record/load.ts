@@ -165,7 +165,7 @@ export const UNKNOWN = 'none'
 export function assembleRecord<T extends Row>(
   incidents: readonly (Incident & Partial<ReviewedIncident>)[],
   rows: readonly T[],
-): Pick<Review, 'incidents' | 'title' | 'zone'> & { readonly lines: readonly T[] } {
+): Pick<Review, 'incidents' | 'title' | 'zone' | 'facts'> & { readonly lines: readonly T[] } {
   const sorted = incidents.toSorted((a, b) => a.startsAt - b.startsAt)
   const reviewed = sorted.map((incident): ReviewedIncident => {
     const row = detectionRow(rows, sorted, incident)
@@ -176,6 +176,7 @@ export function assembleRecord<T extends Row>(
     lines: rows.filter(({ kind }) => !FIELDS.includes(kind)),
     title: fieldRow(rows, 'title')?.text,
     zone: fieldRow(rows, 'zone')?.text,
+    facts: JSON.parse(fieldRow(rows, 'facts')?.text || 'null') ?? undefined,
   }
 }
 

@@ -12,6 +12,7 @@ import type { Incident } from '../../../store/slos.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { CAUSES, type LineKind } from '../../../values/review/kinds.ts'
 import { nameKey } from '../../../values/slo-names.ts'
+import type { Facts } from './facts.ts'
 
 /** The service that an incident affected. */
 export interface Service {
@@ -47,6 +48,8 @@ export interface ReviewFields {
   readonly target?: string | null | undefined
 }
 
+export type ServiceFacts = Facts & { readonly service: string }
+
 export interface Review extends ReviewFields {
   readonly key: ReviewKey
   /** What the thread stores to find this review again. */
@@ -54,6 +57,8 @@ export interface Review extends ReviewFields {
   readonly slo: SloRow | undefined
   /** The incidents, sorted by start. An incident that isn't logged has the number 0. */
   readonly incidents: readonly ReviewedIncident[]
+  /** What people have told of each service's outage. The first service's key is empty. Use `toldOutageOf`, which checks them against the incidents. */
+  readonly facts?: readonly ServiceFacts[] | undefined
   /** The lines that this channel may read, the oldest first. */
   readonly lines: readonly ReviewLine[]
   /** Descriptions of the changes that the bot offered and nobody has confirmed. None of them is in the record. */

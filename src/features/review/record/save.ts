@@ -166,7 +166,7 @@ function unloggedAfter(rows: Rows, before: Review, after: Review): UnloggedIncid
   return all
 }
 
-/** The rows for the title, the zone and the times of detection as they should be after the edits. */
+/** The rows for the title, the zone, the facts and the times of detection as they should be after the edits. */
 function fieldRows(shown: readonly ReviewLine[], before: Review, after: Review): ReviewLine[] {
   const rowFor = (old: ReviewLine | undefined, draft: LineDraft): ReviewLine => {
     const next = old && { ...old, ...draft }
@@ -174,8 +174,8 @@ function fieldRows(shown: readonly ReviewLine[], before: Review, after: Review):
     const staysAsShared = next && old.place !== after.key.place && changedColumns(old, next, LINE_COLUMNS).length > 0
     return next && !staysAsShared ? next : newLine(draft, after)
   }
-  const fields = (['title', 'zone'] as const).flatMap((kind): ReviewLine | ReviewLine[] => {
-    const [old, text] = [fieldRow(shown, kind), after[kind]]
+  const fields = (['title', 'zone', 'facts'] as const).flatMap((kind): ReviewLine | ReviewLine[] => {
+    const [old, text] = [fieldRow(shown, kind), kind === 'facts' ? JSON.stringify(after.facts) : after[kind]]
     if (text) return rowFor(old, { kind, text })
     return shown.filter((row) => row.kind === kind).map((row) => ({ ...row, removed: 1 }))
   })
@@ -238,7 +238,7 @@ function lineWrites(rows: Rows, before: Review, after: Review, edits: readonly E
         ? { incidentPlace: slo.place, incident: incident.number }
         : { at: asker.now.epochMilliseconds }),
       number: Math.max(0, ...numbered.map(({ kind, number }) => (kind === line.kind ? number : 0))) + 1,
-      privateTo: privateTo(audienceOf(asker)),
+      privateTo: privateTo({ ...audienceOf(asker), ...(line.kind === 'unsorted' && { isPrivate: true }) }),
       setBy: asker.person,
     })
   }

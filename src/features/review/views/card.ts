@@ -26,6 +26,9 @@ import { type Costs, costsOfReview } from '../cost/cost.ts'
 import { cardCostText, serviceCostText } from '../cost/cost-text.ts'
 import { asMeasured } from '../cost/impact.ts'
 import { shareChoice } from '../editing/share-lines.ts'
+import { withBasis } from '../facts/doubts.ts'
+import { knownFactsText } from '../facts/facts-text.ts'
+import { toldOutageOf } from '../facts/plan.ts'
 import { phaseText } from '../record/changes.ts'
 import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
@@ -203,11 +206,12 @@ export const card = subcommand({
   async run({ again, ...pointer }, context): Promise<Reply> {
     const stored = await pointedReview(pointer, context)
     const [first] = stored.incidents
-    if (!first && stored.lines.length === 0) throw noOutage()
+    if (!first && stored.lines.length === 0 && !stored.facts) throw noOutage()
     const costs = await costsOfReview(stored, context)
     const review = asMeasured(stored, costs)
     const lines = [
       headerFacts(review).join(' · '),
+      !first && knownFactsText(toldOutageOf(review).facts, review.clock),
       ...(hasSeveralServices(review) ? serviceRows : incidentLines)(review, costs, precisionFor(context)),
       joinedCauses(review) && causeText(review, 160),
       actionsLine(review),
@@ -247,8 +251,15 @@ export async function withCard(reply: Reply, context: Context): Promise<Reply> {
   if (subject.isBurn && !subject.review) return reply
   const review = await loadReview(subject, context)
   if (review.incidents.length + review.lines.length === 0) return reply
+  // Logging is where a misreading does harm.
+  const hasLogged = reply.receipts?.some(
+    ({ before, after }) => loggedIncidents(after).length > loggedIncidents(before).length,
+  )
   return {
-    ...withParts(reply, caveat(await reminderCaveat(reply, review.clock, context))),
+    ...withParts(
+      hasLogged ? await withBasis(reply, review, 'document', context) : reply,
+      caveat(await reminderCaveat(reply, review.clock, context)),
+    ),
     card: buildCard(review, await cardChoices(review, context)),
     // The card shows its latest change, so only pass on a change that was made to this review.
     changed: isAbout(reply, review) ? reply.changed : undefined,

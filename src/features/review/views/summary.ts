@@ -35,6 +35,7 @@ import { type actionsAnswer, threadAfterActions } from '../actions/actions.ts'
 import { budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost/cost.ts'
 import { namedObjectiveText } from '../cost/cost-text.ts'
 import { asMeasured } from '../cost/impact.ts'
+import { pendingFacts } from '../facts/plan.ts'
 import { measureSubcommand } from '../questions/measure.ts'
 import { findReview, optionsToFindReview, pointerTo } from '../record/find.ts'
 import { findGaps } from '../record/gaps.ts'
@@ -275,6 +276,7 @@ export const buildReviewAnswer = (
   ...omitUndefined({ title: review.title ?? undefined }),
   zone: review.clock.zone,
   incidents: incidentAnswers(review),
+  ...pendingFacts(review),
   lines: review.lines.map(fieldsOfLine),
   missing: findGaps(review).map(({ what }) => what),
   ...(budget && { budget: balanceInSeconds(budget) }),

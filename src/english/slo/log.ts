@@ -1,4 +1,4 @@
-// Free words that report an incident: "can you put those 47 minutes on the books?", "search fell over at two", "search works again".
+// Free words that ask to log an incident: "can you put those 47 minutes on the books?"
 
 import { sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
@@ -13,33 +13,21 @@ import type { Incident } from '../../store/slos.ts'
 import { applyChange } from '../../values/outage/change.ts'
 import { otherServiceIn } from '../../values/outage/extent.ts'
 import { printOutages } from '../../values/outage/print.ts'
-import { isOfThePast } from '../../values/outage/report.ts'
 import { foreignWords, isPlainReport } from '../../values/outage/vocabulary.ts'
 import { periodIn } from '../../values/period.ts'
 import { findName } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
-import { hasTime, isTimed, valuesIn } from '../../values/values.ts'
+import { hasTime, isTimed } from '../../values/values.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
 import { reviewFor } from '../review/asked.ts'
-import {
-  CORRECTS,
-  ENDED,
-  inZoneOf,
-  isSameSlo,
-  onlyThreadSlo,
-  threadIncident,
-  threadSlo,
-  toldOutages,
-} from './subject.ts'
+import { inZoneOf, isSameSlo, threadIncident, threadSlo, toldOutages } from './subject.ts'
 
 const LOGS = /\b(?:log|logging|record|register|book|books|track|note|add|enter|file|save|charge|put|write|ledger)\b/i
 export const ORDERS_LOG =
   /^\W*(?:(?!we |i |the )\w+,? ){0,2}(?:log|record)\b|\b(?:log|record|book) (?:it|that|this|them)\b|(?:books|ledger)\b/i
-const STARTED =
-  /\b(?:down|dark|offline|outage|incident|dead|died|unavailable|unreachable|broken?|failing|degraded|erroring|crashed|fell over|not (?:working|responding)|stopped|started|began)\b/i
 /** "Back, but slow" and "not back yet" aren't over. */
 export const NOT_OVER = /\b(?:part(?:ial)?ly|still|not|but|should|for now|down again|back in|errors are)\b|n't\b/i
 
@@ -127,7 +115,7 @@ export const LOG: Intent = {
 }
 
 /** Whether that SLO has an incident without an end, in the ledger or in the thread. Without a name, any SLO may. */
-export async function isRunning(name: string | undefined, readerContext: ReaderContext): Promise<boolean> {
+export async function hasRunningIncident(name: string | undefined, readerContext: ReaderContext): Promise<boolean> {
   const { slos, context, clock } = readerContext
   if (toldOutages(name, readerContext).some(({ running }) => running)) return true
   const now = clock.now.epochMilliseconds
@@ -145,86 +133,4 @@ export async function isDuringReviewed(message: Message, readerContext: ReaderCo
   const isNear = ({ startsAt, endsAt, clocked }: Incident) =>
     at && clocked && at < (endsAt ?? Number.POSITIVE_INFINITY) && startsAt - at < DAY_MS / 24
   return review?.incidents.some(isNear) === true
-}
-
-/** Each time belongs to the nearest word before it that says "down" or "back". */
-function edgesIn({ masked }: Message): { readonly start?: string; readonly end?: string } {
-  const edges = valuesIn(masked).flatMap(({ kind, from, text }) => {
-    const before = masked.slice(0, from).split(' ')
-    const tails = before.map((_, at) => before.slice(at).join(' '))
-    const cue = tails.findLast((tail) => STARTED.test(tail) || ENDED.test(tail)) ?? masked
-    return kind === 'time' ? [[ENDED.test(cue) ? 'end' : 'start', text]] : []
-  })
-  return Object.fromEntries(edges)
-}
-
-export const START_OR_END: Intent = {
-  name: 'an incident has begun, or is over',
-  stage: 'write',
-  catches: '/slo set api 99.9 || ugh, api fell over 10 minutes ago',
-  leaves: '/slo set api 99.9 || is api down?',
-  async propose(message, readerContext) {
-    const { thread, slos } = readerContext
-    const { masked, names, report, asks } = message
-    const state = reportedState(message)
-    if (!slos[0] || !(state.isDown || state.isOver) || !mayAskToWrite(message) || message.targets[0]) return undefined
-    if (!isAboutSavedSlo(message, readerContext)) return undefined
-    const name = sloReported(message, readerContext)
-    if (await isRunning(names[0], readerContext)) {
-      const { start, end } = edgesIn(message)
-      const when = end ?? (report.change.seconds && !start ? report.when : undefined)
-      return state.isOver ? { call: sloCall('end', { name: names[0] ?? onlyThreadSlo(thread), when }) } : undefined
-    }
-    const isCorrection = threadIncident(thread) !== undefined && (CORRECTS.test(masked) || !names[0])
-    if (asks || isCorrection || message.period || (await isDuringReviewed(message, readerContext))) return undefined
-    const incident = newIncident(message, state, readerContext)
-    return incident && { call: logCall(name, incident, readerContext.clock) }
-  },
-}
-
-/** What the statements of a message say of a service. It may be both down and over: "down at 2, back at 3". */
-interface State {
-  readonly statements: string
-  readonly isDown: boolean
-  readonly isOver: boolean
-}
-
-function reportedState({ clauses }: Message): State {
-  // "Rolled back" doesn't say that the service is back.
-  const statements = clauses.map(({ masked }) => masked.replace(/\broll\w* back/i, '')).join(' ')
-  return { statements, isDown: STARTED.test(statements), isOver: ENDED.test(statements) && !NOT_OVER.test(statements) }
-}
-
-/** Whether what went down or came back is a saved SLO's service, by its plain words or else by the learned weights. */
-function isAboutSavedSlo(message: Message, { thread }: ReaderContext): boolean {
-  const [name] = message.names
-  const cued = message.clauses.filter(({ masked }) => STARTED.test(masked) || ENDED.test(masked))
-  if (
-    (name ?? threadIncident(thread) ?? thread.subject?.told.find(({ running }) => running)) &&
-    cued.some(({ masked }) => isPlainReport(masked))
-  )
-    return true
-  return chanceOf(message, 'started', 'ended') >= (name ? 0.3 : 0.5)
-}
-
-/** When an incident began whose message gives no clock time for that: "it's been down for 10 minutes", "api is down". */
-function impliedStart({ report, names }: Message, { statements }: State): string | undefined {
-  const { seconds, day } = report.change
-  if (seconds && !day && /\bbeen\b/i.test(statements)) return `${report.when} ago`
-  const isNow = report.when === '' && names[0] && !NOT_OVER.test(statements) && !/\b(?:was|had)\b/i.test(statements)
-  return isNow ? 'now' : undefined
-}
-
-/** The report to log if no incident is running. Undefined if the message doesn't say when it began. */
-function newIncident(message: Message, state: State, { clock }: ReaderContext): OutageReport | undefined {
-  const { report } = message
-  const { start, end } = edgesIn(message)
-  const [outage] = report.outages
-  if (outage && !outage.running && start) return report
-  const since = start ? [report.change.day, start].join(' ').trim() : impliedStart(message, state)
-  if (!state.isDown || !since) return undefined
-  if (state.isOver)
-    return since === 'now' ? undefined : { ...report, outages: [], when: `from ${since} until ${end ?? 'now'}` }
-  const when = `since ${since}`
-  return isOfThePast(message.text, when, clock) ? undefined : { ...report, outages: [], when, doubts: [] }
 }

@@ -1,21 +1,24 @@
-// What the parts of a message would do to a review's actions: add one with its owner and due day, or change one that it has.
+// What the parts of a message do to a review's actions: add one with its owner and due day, or change one that it has.
 
-import { type Call, type Choice, defined, sloCall } from '../../declarations/call.ts'
-import { linesOfKind } from '../../features/review/record/review.ts'
+import { type Call, defined, printJson, sloCall } from '../../declarations/call.ts'
+import type { Clock } from '../../declarations/values.ts'
+import type { Suggestion } from '../../features/review/offers/suggestion.ts'
+import { openActions } from '../../features/review/record/review.ts'
 import { sharedWords } from '../../features/review/timeline/events.ts'
-import { hasMention, mention } from '../../format/mentions.ts'
+import { hasMention, mention, withoutMentions } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
-import { actionText } from '../../replies/action-text.ts'
 import type { ReviewLine } from '../../store/schema.ts'
 import { actionsIn, asOrder } from '../../values/actions.ts'
-import { dueDayIn, dueText } from '../../values/due-day.ts'
+import { daysMeant, todayOf } from '../../values/day.ts'
+import { dueDayIn } from '../../values/due-day.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { keywords } from '../../values/review/keywords.ts'
 import { readLineName } from '../../values/review/line-name.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { valuesIn, withoutDenied } from '../../values/values.ts'
-import type { MessagePart } from './parts.ts'
-import type { AssignedPart, Step, SuggestionContext } from './setting.ts'
+import type { MessagePart } from '../tagger/parts.ts'
+import type { AssignedPart, Tagged } from './tagged.ts'
 
 const SENTENCE = 10
 
@@ -25,7 +28,7 @@ const isDetail = ({ kind }: MessagePart): boolean => kind === 'who' || kind === 
 function gapOf(a: MessagePart, b: MessagePart, text: string): number {
   const between = text.slice(Math.min(a.to, b.to), Math.max(a.from, b.from))
   const count = (marks: string): number => [...between].filter((each) => marks.includes(each)).length
-  return SENTENCE * (10 * count('\n') + count('.!?;')) + count(',') + between.length / 100
+  return SENTENCE * (10 * count('\n') + count('.!?;)')) + count(',') + between.length / 100
 }
 
 /** An action goes on to the end of its clause, or to the next part. The weights may stop at what looks like its end. */
@@ -84,8 +87,8 @@ const BEFORE_DUE = [' by', ' before', ' until', ' due']
 const SPEAKER = new Set(['i', 'ill', 'im', 'me', 'my', 'mine', 'myself'])
 const NOBODY = new Set(['we', 'us', 'you', 'someone', 'somebody', 'anyone'])
 
-function ownerOf({ who, to }: AssignedPart, { context, message }: SuggestionContext): string | undefined {
-  const [word = ''] = who?.text.toLowerCase().split(/['’]/) ?? []
+function ownerOf({ who, to }: AssignedPart, { context, message }: Tagged): string | undefined {
+  const [word = ''] = who?.text.toLowerCase().split(/['’]| \(/) ?? []
   if (!who || NOBODY.has(word) || message.text.includes(`:${who.text}:`)) return undefined
   if (SPEAKER.has(word)) return mention(context.asker.person)
   // A small word is the action's own last one, unless it's set apart.
@@ -94,87 +97,101 @@ function ownerOf({ who, to }: AssignedPart, { context, message }: SuggestionCont
   return isWord ? undefined : who.text.split(/['’]s$/, 1)[0]
 }
 
+/** Nobody sets a deadline further ahead than this with a date such as 12/4. */
+const NEAR_DAYS = 60
+
+/** The receipt shows the day, so a date that can be read both ways is taken as the near one. */
+function dueDayOf(text: string, clock: Clock): string | undefined {
+  const today = todayOf(clock)
+  const [near, other] = daysMeant(text, today, 'deadline').filter(
+    (day) => today.until(day).days >= 0 && today.until(day).days < NEAR_DAYS,
+  )
+  const [value, more] = chatValuesIn(text)
+  const isAhead =
+    value?.kind === 'length' && value.seconds >= 86_400 && !value.relation && (!more || more.text === 'today')
+  return (
+    dueDayIn(text, clock) ??
+    (other ? undefined : near?.toString()) ??
+    (isAhead ? dueDayIn(`in ${value.text}`, clock) : undefined)
+  )
+}
+
 /** The new action's text, owner and due day. */
-function actionOf(
-  part: AssignedPart,
-  setting: SuggestionContext,
-): { text: string; owner: string | null; due: string | null } {
-  const { message, review, context } = setting
+function actionOf(part: AssignedPart, tagged: Tagged): { text: string; owner: string | null; due: string | null } {
+  const { message, review, context } = tagged
   const { who, due: day } = part
-  const due = day && dueDayIn(day.text, review.clock)
+  const due = day && dueDayOf(day.text, review.clock)
   // A verb that we don't know keeps its subject. And a day that can't be read stays in the text.
   const wording = who?.to === part.from - 1 ? (asOrder(part.text) ?? message.text.slice(who.from, part.to)) : part.text
   const last = day?.from === part.to + 1 && BEFORE_DUE.find((word) => wording.endsWith(word))
   const text = `${last ? wording.slice(0, -last.length) : wording}${day && !due ? ` (${day.text})` : ''}`
   const [read, second] = actionsIn(text, context.asker.person, review.clock)
   const one = read && !second ? read : { text, owner: null, due: null }
-  return { text: one.text, owner: ownerOf(part, setting) ?? one.owner, due: due ?? one.due }
+  return { text: one.text, owner: ownerOf(part, tagged) ?? one.owner, due: due ?? one.due }
 }
 
-export function newAction(part: AssignedPart, setting: SuggestionContext): Step {
-  const action = actionOf(part, setting)
-  const { text, owner, due } = action
-  const ownedBy = (who: string | null): Call =>
-    sloCall('note', { text, kind: 'action', owner: who ?? undefined, due: due ?? undefined })
-  const speaker = mention(setting.context.asker.person)
-  return {
-    said: `Action: ${actionText({ ...action, done: 0 }, setting.review.clock)}`,
-    label: 'Action',
-    call: ownedBy(owner),
-    others: owner === speaker ? [] : [{ label: 'My action', call: ownedBy(speaker) }],
-  }
+export function newAction(part: AssignedPart, tagged: Tagged): Call {
+  const { text, owner, due } = actionOf(part, tagged)
+  return sloCall('note', { text, kind: 'action', owner: owner ?? undefined, due: due ?? undefined })
 }
 
-/** The open actions, first the one that a part points at: by its number, its words or its owner, or else the last. */
-function actionsMeant(
-  { text, kind }: MessagePart,
-  { message, review, context }: SuggestionContext,
-): readonly ReviewLine[] {
+/** The open actions that a part points at best, by number, words or owner. One that it doesn't point at is never among them. */
+function actionsMeant({ text, kind }: MessagePart, { review, context }: Tagged): readonly ReviewLine[] {
   const { numbers } = readLineName(text)
-  const isMine = words(text).some((word) => SPEAKER.has(word))
-  const score = ({ number, text: lineText, owner }: ReviewLine): number =>
-    (numbers.includes(number) && (kind === 'task' || sharedWords(lineText, text) < 2) ? 10 : 0) +
-    2 * sharedWords(lineText, text) +
-    sharedWords(lineText, message.unquotedText) +
-    (owner && (isMine ? owner === mention(context.asker.person) : text.includes(owner)) ? 3 : 0)
-  return linesOfKind(review, 'action')
-    .filter(({ done }) => !done)
-    .toReversed()
-    .sort((a, b) => score(b) - score(a))
+  const said = words(text)
+  const open = openActions(review)
+  const isOwner = ({ owner }: ReviewLine): boolean =>
+    !!owner &&
+    (said.some((word) => SPEAKER.has(word))
+      ? owner === mention(context.asker.person)
+      : text.toLowerCase().includes(owner.toLowerCase()))
+  const scores = open.map((action) => {
+    const shared = sharedWords(action.text, text)
+    return (
+      (numbers.includes(action.number) && (kind === 'task' || shared < 2) ? 10 : 0) +
+      2 * shared +
+      Number(isOwner(action))
+    )
+  })
+  const best = open.filter((_, at) => scores[at] === Math.max(1, ...scores))
+  // "Mia finished the timeout one" may be a mistake if that's Tom's, and Mia has another.
+  const rivals = kind === 'done' && !best.some(isOwner) ? open.filter(isOwner) : []
+  const isLatest = kind === 'task' && keywords(text).length === 0
+  return best[0] ? [...best, ...rivals] : isLatest ? open.slice(-1) : []
 }
 
-const MOST_ACTIONS = 6
+const MOST_ACTIONS = 3
 
-/** Another owner or due day for an action, or that it's done. */
-export function changedAction(part: AssignedPart, setting: SuggestionContext): Step | undefined {
-  const { clock } = setting.review
-  const [action, ...others] = actionsMeant(part, setting).slice(0, MOST_ACTIONS)
+/** Another owner or due day for an action, or that it's done. If it isn't clear which action is meant, the call asks. */
+export function changedAction(part: AssignedPart, tagged: Tagged): Call | undefined {
+  const { review, message } = tagged
+  const { clock } = review
+  const meant = actionsMeant(part, tagged)
+  const [action, other] = meant
   // "Push it by a week" counts from the day that it has.
   const isPushed =
-    part.due && setting.message.text.includes(` by ${part.due.text}`) && valuesIn(part.due.text)[0]?.kind === 'length'
+    part.due && message.text.includes(` by ${part.due.text}`) && valuesIn(part.due.text)[0]?.kind === 'length'
   const now =
     isPushed && action?.due ? Temporal.PlainDate.from(action.due).toZonedDateTime(clock.zone).toInstant() : clock.now
-  const [owner, due] = [ownerOf(part, setting), part.due && dueDayIn(part.due.text, { ...clock, now })]
-  const change = part.kind === 'done' ? { to: 'done' } : defined({ owner, due })
+  const change =
+    part.kind === 'done'
+      ? { to: 'done' }
+      : defined({ owner: ownerOf(part, tagged), due: part.due && dueDayOf(part.due.text, { ...clock, now }) })
   if (Object.keys(change).length === 0) return undefined
-  const what = (whose: string | undefined): string =>
-    change.to
-      ? 'is done'
-      : [whose && `goes to ${whose}`, due && `is due ${dueText(due, clock)}`].filter(Boolean).join(' and ')
-  const choiceOf = ({ id, number }: ReviewLine): Choice => ({
-    label: `Action ${number} ${what(owner === mention(setting.context.asker.person) ? 'me' : owner && hasMention(owner) ? 'that person' : owner)}`,
-    call: sloCall('line', { line: `id${id}`, ...change }),
-  })
-  const isWork = part.kind === 'task' && keywords(part.text).length > (action ? 1 : 0) && !/\d/.test(part.text)
-  const fresh = isWork ? newAction(part, setting) : undefined
   // "Raj owns the migration to Envoy" is a new action, unless the review has one like it.
-  if (fresh && sharedWords(action?.text ?? '', part.text) === 0)
-    return { ...fresh, others: [action ?? [], others].flat().map(choiceOf) }
-  return (
-    action && {
-      ...choiceOf(action),
-      said: `Action ${action.number} ${what(owner)} (${shortened(action.text, 80)})`,
-      others: [...(fresh ? [{ ...fresh, label: 'A new action' }] : []), ...others.map(choiceOf)],
-    }
-  )
+  if (!action && part.kind === 'task' && keywords(part.text).length > 1) return newAction(part, tagged)
+  const callFor = ({ id }: ReviewLine): Call => sloCall('line', { line: `id${id}`, ...change })
+  // A name or a day by itself is only about an action right after it.
+  const isSure = part.text !== '' || review.lines.at(-1) === action
+  if (action && !other && isSure) return callFor(action)
+  const likely = (action ? meant : openActions(review))
+    .slice(-MOST_ACTIONS)
+    .map((each) => ({ label: shortened(withoutMentions(`${each.number}: ${each.text}`), 70), call: callFor(each) }))
+  const offer: Suggestion = {
+    question: change.to ? 'Which action is done?' : 'Which action is that about?',
+    steps: [],
+    likely,
+    others: [],
+  }
+  return likely[0] && part.text !== '' ? sloCall('suggestion', { offer: printJson(offer) }) : undefined
 }

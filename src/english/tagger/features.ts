@@ -1,6 +1,7 @@
 // What the learned weights look at to find the parts of a message. After a change, run `npm run learn -- said`.
 
 import { MENTION } from '../../format/mentions.ts'
+import { cacheRecent } from '../../runtime/recent.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { LINK } from '../analyse.ts'
 import { EDGE, hashOf, kindOf, mix } from '../models/tokens.ts'
@@ -26,7 +27,7 @@ const TOKEN = new RegExp(
 )
 export const QUESTION_MARK = hashOf('?')
 
-export function tokensOf(text: string): readonly Token[] {
+export const tokensOf = cacheRecent((text): readonly Token[] => {
   const values = scan(text)
   let [clause, sentence] = [0, 0]
   return [...text.matchAll(TOKEN)].map(({ 0: typed, index: from }) => {
@@ -44,7 +45,7 @@ export function tokensOf(text: string): readonly Token[] {
     if (isMark) clause++
     return { ...token, shape: value ? kindOf(value) : hashOf(capitals) }
   })
-}
+})
 
 /** The feature of a word by itself. One that has no weights is rare, as names are. */
 export const wordFeature = ({ word }: Token): number => mix(1, word)

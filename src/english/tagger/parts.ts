@@ -7,6 +7,7 @@ import { MENTION } from '../../format/mentions.ts'
 import { tagChances } from '../../math/chain.ts'
 import { addScores, chancesOf, type LinearModel } from '../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../runtime/paths.ts'
+import { cacheRecent } from '../../runtime/recent.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { kindOfLabel } from '../../values/review/kinds.ts'
 import { matchesOf } from '../../values/scan/patterns.ts'
@@ -20,23 +21,9 @@ import {
   tokensOf,
   wordFeature,
 } from './features.ts'
+import type { PartKind } from './kinds.ts'
+import { detailFeatures, detailsOfKind, GROUPS, isOf, PART_KINDS } from './kinds.ts'
 
-/** Parts of one group have their edges in the same places. */
-export const GROUPS = {
-  statement: ['cause', 'factor', 'fix', 'impact', 'lesson', 'well', 'badly', 'lucky', 'note', 'title'],
-  action: ['action'],
-  who: ['who'],
-  due: ['due'],
-  task: ['task'],
-  fact: ['start', 'end', 'detected', 'event', 'outage', 'day', 'share', 'slo', 'done'],
-  request: [
-    ...['log', 'postmortem', 'summary', 'customers', 'cost', 'availability', 'deploy', 'credit', 'whatif'],
-    ...['between', 'prevent', 'history', 'term', 'actions', 'timeline', 'missing', 'change', 'other'],
-  ],
-} as const
-
-export type PartKind = (typeof GROUPS)[keyof typeof GROUPS][number] | 'talk'
-export const PART_KINDS: readonly PartKind[] = ['talk', ...Object.values(GROUPS).flat()]
 const GROUPED: readonly (readonly PartKind[])[] = Object.values(GROUPS)
 
 /** 0 is outside every part. Each group has a tag for the first token of a part, which is odd, and the next one for the rest. */
@@ -53,18 +40,19 @@ export interface MessagePart {
   readonly to: number
   readonly chance: number
   /** Every kind, the likeliest first. */
-  readonly ranked: readonly PartKind[]
+  readonly ranked: readonly { readonly kind: PartKind; readonly chance: number }[]
+  /** Empty if it has none. */
+  readonly detail: string
 }
 
-export const isOf = (group: keyof typeof GROUPS, { kind }: MessagePart): boolean =>
-  GROUPS[group].some((each) => each === kind)
-
-/** The chance from which a part counts against what the built-in reader made of its message. */
+/** The chance from which a part counts outside a review. */
 export const SURE = 0.9
-/** The chance from which a part is offered in place of silence. */
+/** The chance from which a part is kept as its kind. */
 export const LIKELY = 0.5
 
 export const PART_WEIGHTS = join(REVIEW_TRAINING, 'said/weights.bin')
+
+export const KIND_WEIGHTS = join(REVIEW_TRAINING, 'said/kinds.bin')
 
 export function scoresOf(model: LinearModel, features: readonly number[]): Float64Array {
   const scores = new Float64Array(TAGS)
@@ -155,7 +143,9 @@ export function spansOf(tags: readonly number[]): TokenSpan[] {
 /** How much likelier a kind is for being of the group that the edges were found for. */
 const OF_ITS_GROUP = 5
 const SURELY_INSIDE = 0.8
-const MOST_TOKENS = 300
+/** How much is left of the chance of a part that only the regression takes for one. */
+const FOUND_BY_KIND = 0.56
+export const MOST_TOKENS = 300
 
 /** One explanation that was cut into doubtful pieces, or into sentences of one kind. */
 function isFragmented(parts: readonly MessagePart[], text: string): boolean {
@@ -172,7 +162,8 @@ function isFragmented(parts: readonly MessagePart[], text: string): boolean {
 }
 
 function findParts(text: string): readonly MessagePart[] {
-  const [edges, kinds] = openModels(PART_WEIGHTS).models as [LinearModel, LinearModel]
+  const [edges] = openModels(PART_WEIGHTS).models as [LinearModel]
+  const [kinds, details] = openModels(KIND_WEIGHTS).models as [LinearModel, LinearModel]
   const tokens = tokensOf(text)
   if (tokens.length > MOST_TOKENS) return []
   const chances = chancesIn(tokens, edges)
@@ -189,13 +180,19 @@ function findParts(text: string): readonly MessagePart[] {
     const total = weighed.reduce((sum, { chance }) => sum + chance, 0)
     const [{ kind, chance } = { kind: 'talk' as const, chance: 0 }] = weighed.sort((a, b) => b.chance - a.chance)
     const [from = 0, to = 0] = [tokens[span[1]]?.from, tokens[span[2] - 1]?.to]
+    const scale = Math.max(FOUND_BY_KIND, Math.min(1, inside / SURELY_INSIDE)) / total
+    const possible = detailsOfKind(kind)
+    const ofDetails = possible[1]
+      ? chancesOf(details, detailFeatures(kind, tokens, span)).slice(0, possible.length)
+      : [1]
     return {
       kind,
       text: text.slice(from, to),
       from,
       to,
-      chance: (chance / total) * Math.min(1, inside / SURELY_INSIDE),
-      ranked: weighed.map((each) => each.kind),
+      chance: chance * scale,
+      ranked: weighed.map((each) => ({ ...each, chance: each.chance * scale })),
+      detail: possible[ofDetails.indexOf(Math.max(...ofDetails))] ?? '',
     }
   }
   const found = spansOf(tags)
@@ -206,7 +203,16 @@ function findParts(text: string): readonly MessagePart[] {
   const isWhole =
     first && last && parts[1] && parts.some((part) => isOf('statement', part)) && isFragmented(parts, text)
   const whole = isWhole && partAt([first[0], first[1], last[2], last[3]], firstTagOf('cause'))
-  return whole && isOf('statement', whole) ? [whole] : parts
+  if (whole && isOf('statement', whole)) return [whole]
+  // A sentence without any part gets a second opinion.
+  const missed = [...Map.groupBy(tokens.keys(), (at) => tokens[at]?.sentence).values()].flatMap((sentence) => {
+    const [from = 0, to = 0] = [sentence[0], sentence.findLast((at) => !tokens[at]?.isMark)]
+    const part = to - from > 3 && sentence.every((at) => tags[at] === 0) && partAt([from, from, to + 1, to + 1])
+    return part && part.kind !== 'talk' && !SHORT.includes(firstTagOf(part.kind)) && part.chance > 0.6 * FOUND_BY_KIND
+      ? part
+      : []
+  })
+  return [...parts, ...missed]
 }
 
 /** The weights have learned that a mention is an owner, which would cut "a regex that @Sam merged" in two. So it's tried as a name first. */
@@ -227,12 +233,14 @@ function labelledSentences(text: string, found: readonly MessagePart[]): Message
     const [from, to] = [tokens[verb + 1]?.from, tokens.findLast(({ isMark }) => !isMark)?.to]
     if (!kind || !from || !to || said.length < verb + 4 || said.includes('?')) return []
     const isFound = found.some((part) => part.from < to && from < part.to)
-    return isFound ? [] : { kind, text: text.slice(from, to), from, to, chance: SURE, ranked: [kind] }
+    return isFound
+      ? []
+      : { kind, text: text.slice(from, to), from, to, chance: SURE, ranked: [{ kind, chance: SURE }], detail: '' }
   })
 }
 
 /** In the order of the text. Talk has none. */
-export function partsOf(text: string): readonly MessagePart[] {
+export const partsOf = cacheRecent((text): readonly MessagePart[] => {
   const found = findPartsWithMentions(text)
   return [...found, ...labelledSentences(text, found)].sort((a, b) => a.from - b.from)
-}
+})

@@ -1,0 +1,144 @@
+// Decides whether a message begins a review, goes on with one, or has nothing to do with any.
+
+import type { Call } from '../../declarations/call.ts'
+import { sloCall } from '../../declarations/call.ts'
+import type { Context } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
+import { compact } from '../../declarations/reply.ts'
+import type { Thread } from '../../declarations/thread.ts'
+import type { Clock } from '../../declarations/values.ts'
+import { toldOutageOf } from '../../features/review/facts/plan.ts'
+import { dateOf } from '../../features/review/record/facts.ts'
+import { loadUnplannedIncidents } from '../../features/review/record/load.ts'
+import type { Review } from '../../features/review/record/review.ts'
+import { isRunning } from '../../features/review/record/review.ts'
+import { pointerIn } from '../../values/pointer.ts'
+import { chatValuesIn, pastDayOf } from '../../values/scan/chat.ts'
+import { findName } from '../../values/slo-names.ts'
+import { DAY_MS, HOUR_MS } from '../../values/time.ts'
+import { ANOTHER } from '../slo/subject.ts'
+import { gistOf } from '../tagger/gist.ts'
+import type { PartKind } from '../tagger/kinds.ts'
+import { isOf } from '../tagger/kinds.ts'
+import type { MessagePart } from '../tagger/parts.ts'
+import { LIKELY, SURE } from '../tagger/parts.ts'
+import type { Tagged } from './tagged.ts'
+import { isAsked } from './tagged.ts'
+
+/** After this long without a change, an outage in a direct chat is another incident. */
+const QUIET_MS = 12 * HOUR_MS
+export const OPENS = 0.7
+/** These tell more of an outage than a sum needs. */
+const TELLS_MORE: readonly PartKind[] = ['cause', 'fix', 'detected', 'action', 'lesson', 'factor', 'impact']
+
+const chanceOfAny = ({ ranked }: MessagePart, kinds: readonly PartKind[]): number =>
+  ranked.reduce((sum, { kind, chance }) => sum + (kinds.includes(kind) ? chance : 0), 0)
+
+/** How likely a message tells of the team's own outage, by its parts and as a whole. */
+export const chanceOfOutage = (parts: readonly MessagePart[], text: string): number =>
+  0.4 * Math.max(0, ...parts.map((part) => chanceOfAny(part, ['open', 'start', 'outage']))) + 0.6 * gistOf(text).opens
+
+export const isLive = (parts: readonly MessagePart[], text: string): boolean =>
+  gistOf(text).isLive + (parts.some(({ detail }) => detail === 'now') ? 0.25 : -0.1) >= LIKELY
+
+/** Whether somebody announces a review, or tells of an outage with its day, its time or more than its length, or as going on now. */
+export function tellsOfOutage(parts: readonly MessagePart[], message: Message): boolean {
+  const { text, names } = message
+  // The name of a saved SLO says that the outage is the team's own.
+  if (chanceOfOutage(parts, text) < (names[0] ? 0.4 : 0.55)) return false
+  const values = chatValuesIn(text)
+  const isPlaced = values.some(
+    (value) => value.kind === 'time' || value.kind === 'day' || (value.kind === 'length' && value.relation === 'ago'),
+  )
+  const isAnnounced = parts.some(({ kind }) => kind === 'open') && !values.some(({ kind }) => kind === 'length')
+  const isStated = parts[0] ? parts.some((part) => isOf('fact', part) && !isAsked(part, text)) : !message.asks
+  return isAnnounced || (isStated && (isPlaced || isLive(parts, text) || tellsMore(parts, message)))
+}
+
+/** A message with its own target, or one that goes on with a calculation, is a sum. So is a question about a length alone. */
+export function isSum(parts: readonly MessagePart[], message: Message, { question, calculation }: Thread): boolean {
+  const has = (...kinds: readonly PartKind[]): boolean =>
+    parts.some(({ kind, chance }) => kinds.includes(kind) && chance >= LIKELY)
+  const asksFigure =
+    has('cost', 'availability', 'deploy', 'credit', 'whatif', 'sum') ||
+    (message.text.includes('?') && !has('history', 'open', 'other', 'nines', 'guess'))
+  const isAnnounced = parts.some(
+    ({ kind, text }) => kind === 'open' && !chatValuesIn(text).some((value) => value.kind === 'length'),
+  )
+  if (has('sum', 'whatif', 'planned') || (asksFigure && message.targets[0])) return true
+  if (isAnnounced || (has(...TELLS_MORE) && !asksFigure)) return false
+  const hasClock =
+    chatValuesIn(message.text).some(({ kind }) => kind === 'time') || parts.some(({ detail }) => detail === 'now')
+  const goesOn = (question?.facts.outages ?? calculation) !== undefined || question?.open !== undefined
+  return (
+    message.targets.length > 0 ||
+    asksFigure ||
+    (goesOn &&
+      (!hasClock ||
+        ANOTHER.test(message.masked) ||
+        question?.open !== undefined ||
+        parts.some(({ detail }) => detail === 'corr')))
+  )
+}
+
+export const tellsMore = (parts: readonly MessagePart[], { text }: Message): boolean =>
+  parts.some((part) => TELLS_MORE.includes(part.kind) && part.chance >= SURE && !isAsked(part, text))
+
+export function hasBeenQuiet(review: Review, { thread, asker }: Context): boolean {
+  const last =
+    thread.changedAt ??
+    Math.max(0, ...review.lines.map(({ at }) => at ?? 0), ...review.incidents.map(({ endsAt }) => endsAt ?? 0))
+  return asker.direct && !isRunning(review) && asker.now.epochMilliseconds - last >= QUIET_MS
+}
+
+export function dayNamed(text: string, clock: Clock): string | undefined {
+  const days = chatValuesIn(text).flatMap(
+    (value) => (value.kind === 'day' && pastDayOf(value.day, clock)?.toString()) || [],
+  )
+  return days.sort()[0]
+}
+
+/** Whether an outage in a direct chat is another one than its review's: it says so, it's on another day, or the chat has been quiet. */
+export function isAnotherIncident({ parts, message, review, context }: Tagged): boolean {
+  if (!context.asker.direct || !tellsOfOutage(parts, message) || parts.some(({ detail }) => detail === 'corr'))
+    return false
+  if (parts.some(({ detail }) => detail === 'new')) return true
+  const { facts, incident } = toldOutageOf(review)
+  const day = dayNamed(message.text, review.clock)
+  const days = compact([facts.day, incident && `${dateOf(incident.startsAt, facts.zone)}`])
+  if (day && days.includes(day)) return false
+  const isNow = isLive(parts, message.text)
+  const isLongOver = !!incident?.endsAt && context.asker.now.epochMilliseconds - incident.endsAt > QUIET_MS
+  if ((day && facts.day && incident) || (isNow && isLongOver)) return true
+  return hasBeenQuiet(review, context) && (incident !== undefined || day !== undefined || isNow)
+}
+
+/** The call that leads to a review that exists already: an earlier one of this chat, or a logged incident of that day. */
+export async function existingReview({
+  message,
+  parts,
+  slos,
+  thread,
+  context,
+  review: { clock },
+}: Tagged): Promise<Call | undefined> {
+  const isAnnounced = parts.every(
+    ({ kind, detail }) => ['open', 'day'].includes(kind) && detail !== 'now' && detail !== 'new',
+  )
+  if (!isAnnounced) return undefined
+  const [name] = message.names
+  const { incident: pointed } = pointerIn(message.masked)
+  if (slos[0] && pointed && (Number(pointed) || pointed === 'last'))
+    return sloCall('review', { name, incident: pointed })
+  const day = dayNamed(message.text, clock)
+  const earlier = thread.earlier?.findLast((each) => each.day === day)
+  if (!day || earlier) return earlier?.call
+  const from = Temporal.PlainDate.from(day).toZonedDateTime(clock.zone).epochMilliseconds
+  const logged = await loadUnplannedIncidents(
+    name ? compact([findName(name, slos)]) : slos,
+    from,
+    from + DAY_MS,
+    context,
+  )
+  return logged[0] && sloCall('review', { name, incident: day })
+}

@@ -1,0 +1,37 @@
+// A message with its parts, and the review that it's read against.
+
+import type { ReaderContext } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
+import type { TextRange } from '../../declarations/values.ts'
+import type { Review } from '../../features/review/record/review.ts'
+import { byService } from '../../features/review/record/review.ts'
+import { findName, nameKey } from '../../values/slo-names.ts'
+import { namesIn } from '../analyse.ts'
+import { QUESTION_MARK, tokensOf } from '../tagger/features.ts'
+import type { MessagePart } from '../tagger/parts.ts'
+
+/** An action or a task has the parts that say whose it is and when it's due. */
+export interface AssignedPart extends MessagePart {
+  readonly who?: MessagePart | undefined
+  readonly due?: MessagePart | undefined
+}
+
+export interface Tagged extends ReaderContext {
+  readonly message: Message
+  readonly parts: readonly AssignedPart[]
+  readonly review: Review
+}
+
+/** The saved SLOs and the review's services that a text names. */
+export function servicesIn(text: string, { slos, review }: Pick<Tagged, 'slos' | 'review'>): string[] {
+  const unsaved = byService(review).flatMap(({ name, slo }) => (name && !slo ? { name, key: nameKey(name) } : []))
+  const known = [...slos, ...unsaved]
+  return [...new Set(namesIn(text, known).flatMap(({ from, to }) => findName(text.slice(from, to), known)?.name ?? []))]
+}
+
+/** Whether the sentence that a part ends in has a question mark. */
+export function isAsked({ to }: TextRange, text: string): boolean {
+  const tokens = tokensOf(text)
+  const last = tokens.findLast((token) => token.to <= to)
+  return tokens.findLast(({ sentence }) => sentence === last?.sentence)?.word === QUESTION_MARK
+}

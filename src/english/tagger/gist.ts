@@ -1,0 +1,37 @@
+// Judges a message as a whole, for the three decisions that mustn't hang on where the tagger cuts it.
+
+import { join } from 'node:path'
+import { chancesOf } from '../../math/regression.ts'
+import { REVIEW_TRAINING } from '../../runtime/paths.ts'
+import { cacheRecent } from '../../runtime/recent.ts'
+import { openModels } from '../../runtime/weights.ts'
+import { EDGE, mix } from '../models/tokens.ts'
+import { tokensOf } from './features.ts'
+import { MOST_TOKENS } from './parts.ts'
+
+/** It tells of the team's own outage, that outage is going on now, and it corrects an earlier value. */
+export const GISTS = ['opens', 'isLive', 'corrects'] as const
+
+export const GIST_WEIGHTS = join(REVIEW_TRAINING, 'said/gist.bin')
+
+export function gistFeatures(text: string): number[] {
+  const tokens = tokensOf(text).slice(0, MOST_TOKENS)
+  const word = (at: number): number => tokens[at]?.word ?? EDGE
+  const ofTokens = tokens.flatMap(({ stem, shape }, at) => [
+    mix(1, stem),
+    mix(2, word(at)),
+    mix(3, word(at - 1), word(at)),
+    mix(4, word(at - 1), shape),
+    mix(5, shape),
+  ])
+  return [...new Set([mix(6, Math.round(Math.log2(1 + tokens.length))), mix(7, word(tokens.length - 1)), ...ofTokens])]
+}
+
+/** The chance of each. */
+export const gistOf = cacheRecent((text): Readonly<Record<(typeof GISTS)[number], number>> => {
+  const features = gistFeatures(text)
+  const [opens = 0, isLive = 0, corrects = 0] = openModels(GIST_WEIGHTS).models.map(
+    (model) => chancesOf(model, features)[1],
+  )
+  return { opens, isLive, corrects }
+})

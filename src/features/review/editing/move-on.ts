@@ -1,0 +1,73 @@
+// Begins another review in a direct chat, which is one endless thread. The earlier one is kept, and the two can be joined.
+
+import type { Call, Raw } from '../../../declarations/call.ts'
+import { defined, printJson, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { optional } from '../../../declarations/option.ts'
+import { ranked, withParts } from '../../../declarations/parts.ts'
+import type { Reply } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
+import type { Subject, Thread } from '../../../declarations/thread.ts'
+import { yesOrNo } from '../../slo/options.ts'
+import { isUnderReview, toldOutageOf } from '../facts/plan.ts'
+import { dateOf } from '../record/facts.ts'
+import { threadReview } from '../record/load.ts'
+import type { Review } from '../record/review.ts'
+import { NO_SUBJECT } from '../record/review.ts'
+import { linesReply } from './reply.ts'
+import { clearedThread } from './start-over.ts'
+
+declare module '../../../declarations/thread.ts' {
+  interface Thread {
+    /** The reviews that the thread has moved on from, each with its day and the call that leads back. */
+    readonly earlier?: readonly { readonly day: string; readonly call: Call }[] | undefined
+    /** When its review was last changed, in epoch milliseconds. Only a direct chat has it. */
+    readonly changedAt?: number | undefined
+  }
+}
+
+const MOST_EARLIER = 20
+
+/** A subject whose review can't find the rows of an earlier one. */
+export const freshSubject = ({ thread, asker }: Context): Subject => ({
+  ...NO_SUBJECT,
+  round: Math.max(asker.now.epochMilliseconds, (thread.subject?.round ?? 0) + 1),
+})
+
+function wayBackTo({ subject: { told, saved, toldOfOthers, round, review, ...scope } }: Review): Raw {
+  return defined({ review, subject: printJson(scope) })
+}
+
+/** The thread's earlier reviews, with this one among them. */
+export function withEarlier(review: Review, { earlier = [] }: Thread): Thread['earlier'] {
+  const { facts, incident } = toldOutageOf(review)
+  const day = facts.day ?? `${dateOf(incident?.startsAt ?? facts.toldAt, facts.zone)}`
+  const others = earlier.filter(({ call }) => call.raw.review !== review.key.review)
+  return [...others, { day, call: sloCall('go-back', wayBackTo(review)) }].slice(-MOST_EARLIER)
+}
+
+export const moveOn = subcommand({
+  about: 'Begin a new conversation, and keep the review of this one',
+  hidden: 'plumbing',
+  changes: true,
+  stakes: 'adds',
+  options: { guessed: optional(yesOrNo, 'Whether a message only seems to be about another incident') },
+  async run({ guessed }, context): Promise<Reply> {
+    const { thread } = context
+    const review = await threadReview(context)
+    const isKept = isUnderReview(review, thread)
+    const changes = {
+      ...clearedThread(thread),
+      subject: freshSubject(context),
+      earlier: isKept ? withEarlier(review, thread) : thread.earlier,
+    }
+    const message = guessed
+      ? "That's a new review, and I've kept the earlier one."
+      : `OK, new conversation.${isKept ? " I've kept the earlier review." : ''}`
+    const button = context.answerButton(
+      guessed ? 'Same incident' : 'Go back to it',
+      sloCall(guessed ? 'same-incident' : 'go-back', wayBackTo(review)),
+    )
+    return withParts(linesReply(message, 'none', [], changes, context), isKept && ranked('extra', button))
+  },
+})

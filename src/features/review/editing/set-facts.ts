@@ -1,0 +1,247 @@
+// slo facts: sets any of a review's slots, in any order, and asks for the next one that a figure needs.
+
+import { isDeepStrictEqual } from 'node:util'
+import { z } from 'zod'
+import type { Call, Raw } from '../../../declarations/call.ts'
+import { parseJsonAs, sloCall, withArguments } from '../../../declarations/call.ts'
+import type { Effect } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import type { Args } from '../../../declarations/option.ts'
+import { optional } from '../../../declarations/option.ts'
+import { withParts } from '../../../declarations/parts.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
+import { confirmation, Refusal } from '../../../declarations/refusal.ts'
+import type { Receipt, Reply } from '../../../declarations/reply.ts'
+import { compact } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
+import { capitalized } from '../../../format/text.ts'
+import { printImpact, printOutages } from '../../../values/outage/print.ts'
+import { badWhen } from '../../../values/outage/report.ts'
+import { findName } from '../../../values/slo-names.ts'
+import { targetKind } from '../../../values/target.ts'
+import { clockForTimes } from '../../slo/ask-zone.ts'
+import { isShareOpen } from '../../slo/assumptions.ts'
+import { loadSlos } from '../../slo/command-context.ts'
+import { incidentToOutages } from '../../slo/incident-time.ts'
+import { sloName, window as windowKind, yesOrNo } from '../../slo/options.ts'
+import { haveSamePhases } from '../../slo/phases.ts'
+import { targetToPercent } from '../../slo/set.ts'
+import { costsOfReview } from '../cost/cost.ts'
+import { sharesText } from '../cost/cost-text.ts'
+import { doubtButtons, doubtOfValue } from '../facts/doubts.ts'
+import { changeTexts, slotQuestion } from '../facts/facts-text.ts'
+import type { ToldOutage } from '../facts/plan.ts'
+import { editsForFacts, otherService, pendingFacts, toldOutageOf } from '../facts/plan.ts'
+import { RUNNING, SLOT_OPTIONS, withSlots } from '../facts/slots.ts'
+import type { Edit } from '../record/edits.ts'
+import { applyEdits, changedSince } from '../record/edits.ts'
+import type { Facts } from '../record/facts.ts'
+import { dateOf, missingSlots, placeFacts, placeSpells, SLOTS } from '../record/facts.ts'
+import { NTH, optionsToFindOutage, whichOutage } from '../record/find.ts'
+import { utcText } from '../record/instants.ts'
+import { loadReview, threadReview } from '../record/load.ts'
+import { freeText } from '../record/options.ts'
+import type { Review, ReviewedIncident } from '../record/review.ts'
+import { affectedService } from '../record/review.ts'
+import { serviceNamed } from '../record/services.ts'
+import { describeEffect, editReply } from './reply.ts'
+
+const OPTIONS = {
+  ...SLOT_OPTIONS,
+  name: optional(sloName, 'The service'),
+  nth: NTH,
+  target: optional(targetKind('target'), 'The target, if no SLO is saved'),
+  window: optional(windowKind, "That target's window"),
+  phases: optional(freeText, 'Further relapses and changes of the share, as a JSON list of these options'),
+  doubts: optional(freeText, 'Values that may belong in a slot, as a JSON list of these options'),
+  settled: optional(yesOrNo, "Whether it's right as it is, so that no doubt is left"),
+  review: optional(freeText, 'The review that a button belongs to'),
+}
+type Values = Args<typeof OPTIONS>
+
+const MOST_DOUBTS = 4
+const listSchema = z.array(z.record(z.string(), z.string().max(100))).max(20)
+const listIn = (json: string | undefined): readonly Raw[] => parseJsonAs(listSchema, json ?? '') ?? []
+
+/** The thread's review, with the name and the target that the call gives its first service. */
+async function findToldOutage(values: Values, call: Call, context: Context): Promise<ToldOutage> {
+  const { name, nth, target, window } = values
+  const [current, slos] = await Promise.all([threadReview(context), loadSlos(context)])
+  if (values.review !== undefined && values.review !== current.key.review) throw changedSince()
+  const meant = current.incidents[Number(nth) - 1]
+  const service = meant ? meant.service : otherService(name, current, slos)
+  const slo = service ? current.slo : name === undefined ? current.slo : findName(name, slos)
+  const unsaved = { service: service ? undefined : name, target: target && Number(targetToPercent(target)), window }
+  const subject = { ...current.subject, slo: slo?.name, ...(!slo && omitUndefined(unsaved)) }
+  const review = await loadReview(subject, context)
+  const isOfOne = SLOTS.some((slot) => slot in call.raw && slot !== 'name' && slot !== 'detected')
+  const candidates = name === undefined ? review.incidents : (serviceNamed(name, review)?.incidents ?? [])
+  if (isOfOne && !meant && candidates.length > 1) {
+    const { code, message, example, choices } = whichOutage(review, call)
+    const offered = candidates.slice(-choices.length)
+    throw new Refusal(code, message, example).offering(
+      choices.map(({ label }, at) => ({
+        label,
+        call: withArguments(call, { nth: `${review.incidents.indexOf(offered[at] as ReviewedIncident) + 1}` }),
+      })),
+    )
+  }
+  return toldOutageOf(review, service, review.incidents[Number(nth) - 1])
+}
+
+/** Drops the doubts, and the phases that never got their times. */
+function withoutDoubts(facts: Facts): Facts {
+  const spells = placeSpells(facts)
+  return {
+    ...facts,
+    doubts: [],
+    origins: {},
+    shifts: facts.shifts?.filter(({ since }) => since),
+    relapses: facts.relapses?.filter((_, at) => spells[at + 1]?.from && (spells[at + 1]?.to ?? facts.isRunning)),
+  }
+}
+
+function factsAfter({ facts: before, review, service }: ToldOutage, values: Values): Facts {
+  // Another service's outage is on the review's day, unless somebody says otherwise.
+  const first = service && !before.day && toldOutageOf(review).facts
+  const from = first && placeSpells(first)[0].from
+  const start = first
+    ? { ...before, day: first.day ?? (from ? `${dateOf(from, first.zone)}` : undefined), part: first.part }
+    : before
+  const facts = [values, ...listIn(values.phases)].reduce<Facts>(
+    (all, each) => withSlots(all, each, review.clock),
+    start,
+  )
+  if (values.settled === 'yes') return withoutDoubts(facts)
+  const added = listIn(values.doubts)
+  const kept = (facts.doubts ?? []).filter((old) => !added.some((each) => isDeepStrictEqual(each, old)))
+  return { ...facts, doubts: [...kept, ...added].slice(-MOST_DOUBTS) }
+}
+
+/** Throws the question before a logged incident changes. Its Yes is a plain `slo edit`, so it counts as a proposal until then. */
+function askIfLogged({ incident, review }: ToldOutage, edits: readonly Edit[]): void {
+  if (!incident?.number || !edits.some(({ op }) => op === 'set-phases' || op.endsWith('-incident'))) return
+  const next = applyEdits(review, edits).incidents.find(({ id }) => id === incident.id)
+  if (!next) throw badWhen('When did it start and end?')
+  const outages = incidentToOutages(next, review.clock)
+  const times = next.clocked
+    ? {
+        start: next.startsAt === incident.startsAt && incident.clocked ? undefined : utcText(next.startsAt),
+        end:
+          next.endsAt === incident.endsAt && incident.clocked
+            ? undefined
+            : next.endsAt
+              ? utcText(next.endsAt)
+              : RUNNING,
+      }
+    : {
+        when:
+          next.startsAt === incident.startsAt && next.endsAt === incident.endsAt ? undefined : printOutages(outages),
+      }
+  const figures =
+    (next.phases ?? incident.phases)
+      ? { phases: haveSamePhases(next, incident) ? undefined : printOutages(outages) }
+      : { ...times, share: next.share === incident.share ? undefined : printImpact({ percent: 100, ...outages[0] }) }
+  const detected = next.detected && next.detected !== incident.detected ? utcText(next.detected) : undefined
+  const call = sloCall('edit', { ...optionsToFindOutage(incident, review), ...figures, detected })
+  throw confirmation(describeEffect(review, edits, call)?.question ?? 'Should I change the incident?', call)
+}
+
+async function costClause(outage: ToldOutage, after: Review, context: Context): Promise<string> {
+  const { incident } = toldOutageOf(after, outage.service)
+  const isSame =
+    outage.incident && incident && haveSamePhases(outage.incident, incident) && !isShareOpen(outage.incident)
+  const hadTarget =
+    context.thread.subject?.target === after.subject.target && context.thread.subject?.slo === after.subject.slo
+  if (!incident?.endsAt || isShareOpen(incident) || (isSame && hadTarget)) return ''
+  const shares = sharesText(await costsOfReview(after, context))
+  const isWhole = toldOutageOf(after, outage.service).facts.origins?.share === 'derived' && !incident.phases
+  return shares && `${isWhole ? "As a full outage, that's" : "That's"} ${shares}.`
+}
+
+function receiptText(
+  outage: ToldOutage,
+  facts: Facts,
+  { target, window }: Values,
+  { thread: { subject } }: Context,
+): string {
+  const { review, service } = outage
+  const { name, slo } = affectedService(review, { service })
+  const isNamed = service !== undefined || (name !== '' && name !== (subject?.slo ?? subject?.service))
+  const objective =
+    target &&
+    (slo
+      ? `I count against the saved SLO of ${slo.target}%`
+      : `SLO ${targetToPercent(target)}%${window ? ` over ${window}` : ''}`)
+  const changes = compact([...changeTexts(outage.facts, facts, review.clock), objective]).join(', ')
+  return isNamed ? `${compact([name, changes]).join(', ')}.` : changes && `${capitalized(changes)}.`
+}
+
+async function saveFacts(values: Values, call: Call, context: Context): Promise<Reply> {
+  const outage = await findToldOutage(values, call, context)
+  const { review } = outage
+  const slos = await loadSlos(context)
+  const times = compact([values.start, values.end, values.detected, values.relapse]).filter(
+    (each) => !each.endsWith('Z'),
+  )
+  // Times that may be logged are never read in a zone that's only assumed.
+  if (review.clock.isAssumed && slos[0] && times.some((each) => each.includes(':')))
+    await clockForTimes(times.join(' '), call, context)
+  const told = factsAfter(outage, values)
+  const lacksName = slos.length > 1 && affectedService(review, outage).name === '' && !review.target
+  const [missing] = [...missingSlots(told), ...(lacksName ? (['name'] as const) : [])]
+  const asked = missing && !told.asked?.includes(missing) && !outage.incident?.number ? missing : undefined
+  const facts = { ...told, asked: compact([...(told.asked ?? []), asked]) }
+  const edits = editsForFacts(outage, facts)
+  askIfLogged(outage, edits)
+  const check = (stored: Review): void => {
+    if (!isDeepStrictEqual(stored.facts, review.facts)) throw new Overtaken()
+  }
+  const { service, slo, target } = context.thread.subject ?? {}
+  const oldObjective = { service: service ?? slo, target: target?.toString() }
+  const reply = await editReply(review, edits, context, {
+    check,
+    ...(placeFacts(facts) && !outage.incident?.number && { oldObjective }),
+  })
+  const [receipt] = reply.receipts as [Receipt]
+  const after = { ...receipt.after, waiting: [] }
+  const doubts = listIn(values.doubts).flatMap((raw) => doubtOfValue(raw, toldOutageOf(after, outage.service)) ?? [])
+  const news = compact([receiptText(outage, facts, values, context), ...doubts.map((each) => each.text)]).join(' ')
+  const otherwise = values.settled
+    ? 'OK, it stays as it is.'
+    : review.facts || review.incidents[0]
+      ? ''
+      : "I've started a review."
+  const slots = {
+    news: news || otherwise,
+    cost: doubts[0] ? '' : await costClause(outage, after, context),
+    question: asked ? slotQuestion(asked, facts) : '',
+  }
+  const answer = { ...reply.answer, ...pendingFacts(after) }
+  return withParts({ ...reply, answer, receipts: [{ ...receipt, slots }] }, doubtButtons(doubts, review, context))
+}
+
+/** Somebody else's facts were saved first, so ours have to be laid over theirs. */
+class Overtaken extends Error {}
+
+export const setFacts = subcommand({
+  about: "Set what's known so far of this thread's outage",
+  hidden: 'plumbing',
+  changes: true,
+  stakes: 'adds',
+  options: OPTIONS,
+  async effect(values, context, raw): Promise<Effect> {
+    const outage = await findToldOutage(values, sloCall('facts', raw), context)
+    const news = receiptText(outage, factsAfter(outage, values), values, context).slice(0, -1)
+    return { question: news ? `Should I put this into the review: ${news}?` : 'Should I start a review?' }
+  },
+  async run(values, context, raw): Promise<Reply> {
+    for (;;) {
+      try {
+        return await saveFacts(values, sloCall('facts', raw), context)
+      } catch (error) {
+        if (!(error instanceof Overtaken)) throw error
+      }
+    }
+  },
+})

@@ -1,0 +1,155 @@
+// What a review's figures rest on, and what may still change them: a value that wasn't used, a guessed time, or an open question.
+
+import { z } from 'zod'
+import type { Choice, Raw } from '../../../declarations/call.ts'
+import { sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import type { Part } from '../../../declarations/parts.ts'
+import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
+import { quoted, Refusal, unlessRefused } from '../../../declarations/refusal.ts'
+import type { Reply } from '../../../declarations/reply.ts'
+import { compact } from '../../../declarations/reply.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { plural } from '../../../format/numbers.ts'
+import { capitalized, listText, shortened } from '../../../format/text.ts'
+import { toNumber } from '../../../math/rational.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { isShareOpen } from '../../slo/assumptions.ts'
+import { loadSlos } from '../../slo/command-context.ts'
+import { incidentLength } from '../../slo/ledger.ts'
+import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
+import { missingSlots, SLOTS } from '../record/facts.ts'
+import { noOutage, pointerTo } from '../record/find.ts'
+import type { Review } from '../record/review.ts'
+import { affectedService, hasSeveralServices, linesOfKind } from '../record/review.ts'
+import { minutesText } from '../record/time-text.ts'
+import { basisText, changeTexts, describeSlots, isDayAssumed, knownFactsText, slotQuestion } from './facts-text.ts'
+import type { ToldOutage } from './plan.ts'
+import { incidentWith, isUnderReview, toldOutageOf, toldOutagesOf } from './plan.ts'
+import { withSlots } from './slots.ts'
+
+export const doubtFields = z.strictObject({
+  slot: z.string(),
+  text: z.string(),
+  /** What the outage would count if the doubt is right: its length, weighted by its share. */
+  seconds: z.number().optional(),
+})
+
+export type FactDoubt = z.infer<typeof doubtFields> & { readonly choice?: Choice }
+
+const weightedMs = (incident: Incident, { now }: Clock): Ms =>
+  splitIntoPhases(incident).reduce(
+    (sum, phase) => sum + incidentLength(phase, now.epochMilliseconds) * toNumber(shareAsRatio(phase)),
+    0,
+  )
+
+/** What Nines can't place, by the name that a doubt has in place of a slot. */
+const UNPLACED: Readonly<Record<string, string>> = {
+  second: "Another service was hit too, which I haven't counted. Tell me its name with its times.",
+  planned: "Some of it may have been planned work, but I've counted all of it.",
+}
+
+/** Undefined if the value would change nothing. */
+export function doubtOfValue(raw: Raw, outage: ToldOutage): FactDoubt | undefined {
+  const { facts, incident, service, review } = outage
+  const { clock } = review
+  const { unplaced, value } = raw
+  if (unplaced) return { slot: unplaced, text: UNPLACED[unplaced] ?? `I haven't used ${quoted(value ?? '')}.` }
+  const other = unlessRefused(() => withSlots(facts, raw, clock))
+  const changes = other
+    ? changeTexts(facts, other, clock)
+        .filter((each) => !each.startsWith('so '))
+        .join(', ')
+    : ''
+  if (!changes) return undefined
+  const made = incidentWith(outage, raw)
+  const [before, after] = [incident, made].map((each) => each && weightedMs(each, clock))
+  const effect =
+    before && after && before !== after
+      ? `, which would count ${minutesText(after)} instead of ${minutesText(before)}`
+      : ''
+  return {
+    slot: SLOTS.find((slot) => slot in raw) ?? '',
+    text: `Not counted: ${changes}${effect}.`,
+    ...(after && { seconds: after / 1000 }),
+    choice: {
+      label: shortened(capitalized(changes), 70),
+      call: sloCall('facts', { ...raw, name: service?.name, review: review.key.review }),
+    },
+  }
+}
+
+function doubtsOf(outage: ToldOutage): FactDoubt[] {
+  const { facts, review, service, incident } = outage
+  const known = describeSlots(facts, review.clock)
+  const assumed = (['start', 'end', 'length', 'share'] as const).filter(
+    (slot) => facts.origins?.[slot] === 'assumed' && known[slot],
+  )
+  // An unknown share makes the figure an upper bound, which says so itself.
+  const missing = missingSlots(facts).filter((slot) => slot !== 'share' && (incident ?? service))
+  return [
+    ...(facts.doubts ?? []).flatMap((raw) => ('detected' in raw ? [] : (doubtOfValue(raw, outage) ?? []))),
+    ...assumed.map((slot) => ({ slot, text: `The ${slot} (${known[slot]}) is only my guess.` })),
+    ...missing.slice(0, 1).map((slot) => ({
+      slot,
+      text: `${service ? service.name : 'A part'} isn't counted yet. ${slotQuestion(slot, facts)}`,
+    })),
+  ]
+}
+
+export const doubtButtons = (doubts: readonly FactDoubt[], review: Review, context: Context): Part =>
+  ranked(
+    'first',
+    ...doubts.slice(-2).map(({ choice }) => choice && context.answerButton(choice.label, choice.call)),
+    doubts[0] &&
+      context.answerButton("It's right as it is", sloCall('facts', { settled: 'yes', review: review.key.review })),
+  )
+
+const MOST_NAMED = 3
+
+/** Adds the times and the share that a reply's figures rest on, and their doubts. A document also gets the cause, and **Edit**. */
+export async function withBasis(
+  reply: Reply,
+  review: Review,
+  use: 'figure' | 'what-if' | 'document',
+  context: Context,
+): Promise<Reply> {
+  const { incidents, clock } = review
+  if (!isUnderReview(review, context.thread) || !incidents[0] || (use === 'document' && !review.facts)) return reply
+  const outages = toldOutagesOf(review, await loadSlos(context))
+  const doubts = outages.flatMap(doubtsOf)
+  const bases = incidents.map((incident) => {
+    const isAssumed = outages.some((each) => each.incident === incident && isDayAssumed(each.facts))
+    return `${hasSeveralServices(review) ? `${affectedService(review, incident).name} on ` : ''}${basisText(incident, clock, isAssumed)}`
+  })
+  const basis = bases.length > MOST_NAMED ? plural(bases.length, 'outage') : bases.join('; ')
+  const cause = linesOfKind(review, 'cause').map((line) => quoted(line.text, 120))
+  const unsorted = linesOfKind(review, 'unsorted').length
+  const sentences = {
+    // Prometheus has counted the failures, so the share that people gave decides nothing.
+    figure: review.slo?.indicator ? '' : `The outage: ${basis}.`,
+    'what-if': '',
+    document: `Check what I read: ${basis}.${cause[0] ? ` Cause: ${listText(cause)}.` : ''}${unsorted ? ` I left out ${plural(unsorted, 'unsorted note')}.` : ''}`,
+  }
+  const open = incidents.some(isShareOpen) ? [{ slot: 'share', text: 'Nobody has said how many requests failed.' }] : []
+  const listed = [...doubts.map(({ choice, ...fields }) => fields), ...open]
+  return withParts(
+    listed[0] ? { ...reply, answer: { ...reply.answer, doubts: listed } } : reply,
+    caveat(compact([sentences[use], ...doubts.map((doubt) => doubt.text)]).join(' ')),
+    doubtButtons(doubts, review, context),
+    use === 'document' && ranked('first', context.button('Edit', sloCall('record', pointerTo(review)))),
+  )
+}
+
+/** The question for what a figure lacks, if the review's facts make no incident yet. */
+export function noTimesYet(review: Review): Refusal {
+  if (!review.facts) return noOutage()
+  const { facts } = toldOutageOf(review)
+  const known = knownFactsText(facts, review.clock)
+  const asked = slotQuestion(missingSlots(facts)[0] ?? 'start', facts)
+  return new Refusal(
+    'no-incident',
+    `I can't work that out yet. ${asked}${known && ` So far I have: ${known}.`}`,
+  ).offering([{ label: 'Fill in the times', call: sloCall('record', pointerTo(review)) }])
+}

@@ -1,0 +1,129 @@
+// Words a review's facts: what has just changed, what a figure rests on, and the question for a missing slot.
+
+import { compact } from '../../../declarations/reply.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { capitalized, listText } from '../../../format/text.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { dueText } from '../../../values/due-day.ts'
+import { isShareOpen, percentText } from '../../slo/assumptions.ts'
+import { isFullOutage } from '../../slo/incident.ts'
+import { clockText, incidentToOutage } from '../../slo/incident-time.ts'
+import { splitIntoPhases } from '../../slo/phases.ts'
+import type { Facts, PlacedSpell, Slot } from '../record/facts.ts'
+import { dateOf, placeMoment, placeSpells } from '../record/facts.ts'
+import { fromToText, minutesText } from '../record/time-text.ts'
+
+export const weekdayOf = (date: Temporal.PlainDate | string, clock: Clock): string => dueText(`${date}`, clock)
+
+function rangeText({ from, to }: PlacedSpell, isRunning: boolean, zone: string): string {
+  if (from && to) return `${fromToText(from, to, zone)} (${minutesText(to - from)})`
+  if (from) return `${isRunning ? 'ongoing since' : 'started at'} ${clockText(from, zone)}`
+  return to ? `over at ${clockText(to, zone)}` : ''
+}
+
+/** Each slot's value in words. An empty slot has none. */
+export function describeSlots(facts: Facts, clock: Clock) {
+  const [{ from, to }] = placeSpells(facts)
+  const time = (at: Ms | undefined): string | undefined => (at === undefined ? undefined : clockText(at, clock.zone))
+  const day = from === undefined ? facts.day : dateOf(from, clock.zone)
+  const length = from && to ? to - from : facts.seconds && 1000 * facts.seconds
+  return {
+    day: day && weekdayOf(day, clock),
+    start: time(from),
+    end: time(to),
+    length: length ? minutesText(length) : undefined,
+    share: facts.share && percentText(facts.share.percent ?? 100),
+    detected: time(facts.detected && placeMoment(facts.detected, facts)),
+  }
+}
+
+function phaseTexts(facts: Facts, { zone }: Clock): string[] {
+  const relapses = placeSpells(facts)
+    .slice(1)
+    .map(
+      ({ from, to }) =>
+        `down again${from ? ` ${to ? fromToText(from, to, zone) : `at ${clockText(from, zone)}`}` : ''}`,
+    )
+  const shifts = (facts.shifts ?? []).map(({ since, share }) => {
+    const at = since && placeMoment(since, facts)
+    return `${percentText(share.percent ?? 100)} ${at ? `from ${clockText(at, zone)}` : 'later on'}`
+  })
+  return [...relapses, ...shifts]
+}
+
+/** Whether the outage is only on its day because that's the latest that fits. */
+export const isDayAssumed = (facts: Facts): boolean =>
+  !facts.day && !facts.isRunning && compact([facts.start, facts.end]).every((moment) => !('at' in moment))
+
+const LABELS = { day: 'day', start: 'start', end: 'end', share: 'share', detected: 'detection' } as const
+
+/** Such as "14:05 to 14:41 (36 minutes)" and "share 33% → 50%". None if nothing has changed. */
+export function changeTexts(before: Facts, after: Facts, clock: Clock): string[] {
+  const [old, next] = [describeSlots(before, clock), describeSlots(after, clock)]
+  const isNew = (slot: keyof typeof next): boolean => !old[slot] && !!next[slot]
+  const differs = (slot: keyof typeof next): boolean => !!old[slot] && !!next[slot] && old[slot] !== next[slot]
+  const isRunning = !!after.isRunning && !after.relapses?.[0]
+  const hasRange = isNew('start') || isNew('end') || (isRunning && !before.isRunning)
+  const hasShare = after.origins?.share !== 'derived' && (isNew('share') || before.origins?.share === 'derived')
+  const replaced = (Object.keys(LABELS) as (keyof typeof LABELS)[]).filter(
+    (slot) => differs(slot) && !(slot === 'share' && hasShare),
+  )
+  const isGuess = (['start', 'end'] as const).find((slot) => isNew(slot) && after.origins?.[slot] === 'assumed')
+  const knownPhases = phaseTexts(before, clock)
+  return compact([
+    (isNew('day') || (!before.day && after.day && !differs('day'))) &&
+      `${next.day}${isDayAssumed(after) ? ' (I assume)' : ''}`,
+    ...replaced.map((slot) => `${LABELS[slot]} ${old[slot]} → ${next[slot]}`),
+    hasRange && rangeText(placeSpells(after)[0], isRunning, clock.zone),
+    isGuess && `assuming that's when it ${isGuess === 'end' ? 'ended' : 'began'}`,
+    !hasRange && differs('length') && `${replaced[0] ? 'so' : 'length'} ${old.length} → ${next.length}`,
+    !hasRange && isNew('length') && !hasShare && next.length,
+    hasShare &&
+      (next.length && !hasRange && !knownPhases[0]
+        ? `${next.length} at ${next.share}`
+        : `${next.share} of ${after.share?.of ?? 'requests'}`),
+    isNew('detected') && `detected at ${next.detected}`,
+    ...phaseTexts(after, clock).filter((each) => !knownPhases.includes(each)),
+  ])
+}
+
+/** All that is known, for a review whose facts make no incident yet. */
+export const knownFactsText = (facts: Facts, clock: Clock): string =>
+  capitalized(changeTexts({ toldAt: facts.toldAt, zone: facts.zone }, facts, clock).join(', '))
+
+export function slotQuestion(slot: Slot, facts: Facts): string {
+  const questions: Partial<Record<Slot, string>> = {
+    start: facts.end || facts.seconds || facts.isRunning ? 'When did it start?' : 'When did it start and end?',
+    end: placeSpells(facts)[0].to
+      ? 'When did the relapse end?'
+      : facts.relapses?.[0]
+        ? 'When did it first recover?'
+        : 'When did it end?',
+    relapse: 'When did it fail again?',
+    since: 'When did the share change?',
+    share: `What share of requests ${facts.isRunning ? 'is failing' : 'failed'}${facts.shifts?.[0] ? ' at first' : ''}?`,
+    name: 'Which service was it?',
+  }
+  return questions[slot] ?? ''
+}
+
+const MOST_PHASES = 4
+
+/** Such as "Mon 28 Dec, 14:05 to 14:41 at 50%". */
+export function basisText(incident: Incident, clock: Clock, isAssumed = false): string {
+  const { zone } = clock
+  const phases = splitIntoPhases(incident).map((phase) => {
+    const { startsAt, endsAt, clocked } = phase
+    const time =
+      endsAt === null
+        ? `${clockText(startsAt, zone)} until now`
+        : clocked
+          ? fromToText(startsAt, endsAt, zone)
+          : minutesText(endsAt - startsAt)
+    const share = percentText(incidentToOutage(phase, clock).percent ?? 100)
+    return incident.failed ? time : `${time} at ${isShareOpen(incident) && isFullOutage(phase) ? 'up to ' : ''}${share}`
+  })
+  const shown = phases.length > MOST_PHASES ? [...phases.slice(0, 2), `${phases.length - 2} more phases`] : phases
+  return `${weekdayOf(dateOf(incident.startsAt, zone), clock)}${isAssumed ? ' (assumed)' : ''}, ${listText(shown)}`
+}

@@ -1,0 +1,230 @@
+// What people have said of an outage so far, and the times that follow from it.
+//
+// Facts are kept as they were told: "4:10" has no day and no half of the day until `placeFacts` works them out. So the order in which
+// they arrive doesn't matter, and a corrected day moves everything.
+
+import type { Raw } from '../../../declarations/call.ts'
+import type { Outage } from '../../../declarations/outage.ts'
+import { omitUndefined } from '../../../declarations/question.ts'
+import { compact } from '../../../declarations/reply.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { atMinutes } from '../../../values/clock-time.ts'
+import type { DayPart } from '../../../values/scan/chat-words.ts'
+import { HOUR_MS, localOf } from '../../../values/time.ts'
+import { isShareOpen } from '../../slo/assumptions.ts'
+import { incidentToOutage, outageToIncident } from '../../slo/incident-time.ts'
+import { splitIntoPhases, withPhases } from '../../slo/phases.ts'
+
+/** An instant, a time on the clock in minutes since midnight, or so many seconds after the start. */
+export type Moment = { readonly at: Ms } | ClockMoment | { readonly after: number }
+
+export interface ClockMoment {
+  readonly minutes: number
+  readonly mayBePm?: boolean | undefined
+  readonly zone?: string | undefined
+  /** 'YYYY-MM-DD', if it was told with a day of its own. */
+  readonly day?: string | undefined
+}
+
+export type Share = Pick<Outage, 'percent' | 'of'>
+
+/** A time without a recovery in it. Any two of its values give the third. */
+export interface Spell {
+  readonly start?: Moment | undefined
+  readonly end?: Moment | undefined
+  readonly seconds?: number | undefined
+}
+
+export const SLOTS = ['day', 'start', 'end', 'length', 'share', 'detected', 'relapse', 'since', 'name'] as const
+export type Slot = (typeof SLOTS)[number]
+
+export interface Facts extends Spell {
+  /** When the first time was told. Without a day, the outage is the latest that fits before then. */
+  readonly toldAt: Ms
+  /** The zone of the times that name none. */
+  readonly zone: string
+  readonly day?: string | undefined
+  readonly part?: DayPart | undefined
+  readonly share?: Share | undefined
+  readonly detected?: Moment | undefined
+  /** The last spell hasn't ended. Without this, a missing end is only unknown. */
+  readonly isRunning?: boolean | undefined
+  readonly relapses?: readonly Spell[] | undefined
+  /** Changes of the share. Each lasts until the next one, or until its spell ends. */
+  readonly shifts?: readonly { readonly since?: Moment | undefined; readonly share: Share }[] | undefined
+  /** The slots whose value nobody has stated. A `derived` one follows from words such as "it's back", and an `assumed` one is a guess. */
+  readonly origins?: Partial<Record<Slot, 'derived' | 'assumed' | undefined>> | undefined
+  /** Values that don't count but may belong here, each as the arguments of `slo facts` that would make it count. */
+  readonly doubts?: readonly Raw[] | undefined
+  readonly asked?: readonly Slot[] | undefined
+  /** The slot that was set last, which "no, 14:10" corrects. */
+  readonly last?: Slot | undefined
+}
+
+const MINUTE_MS = 60_000
+const HALF_DAY = 720
+/** People round up, and clocks differ. */
+const LEEWAY_MS = 5 * MINUTE_MS
+/** A deploy or a warning may come this long before the start. */
+const LEAD_MS = 4 * HOUR_MS
+const RECENT_MS = 5 * HOUR_MS
+
+/** The middle of each part, in hours since midnight. A night belongs to the day on which it begins. */
+const MIDDLES: Readonly<Record<DayPart, number>> = { morning: 7, midday: 12.5, afternoon: 15, evening: 20, night: 24.5 }
+const MIDDLE_OF_OFFICE_HOURS = 12.9
+
+export const dateOf = (at: Ms, zone: string): Temporal.PlainDate => localOf(at, zone).toPlainDate()
+
+/** Each instant that a time may mean on these days, the earliest first. */
+function instantsOf(moment: ClockMoment, days: readonly Temporal.PlainDate[], usualZone: string): Ms[] {
+  const { minutes, mayBePm, zone = usualZone, day } = moment
+  const times = mayBePm ? [minutes % HALF_DAY, (minutes % HALF_DAY) + HALF_DAY] : [minutes]
+  return (day ? [Temporal.PlainDate.from(day)] : days).flatMap((date) =>
+    times.map((time) => atMinutes(date, time).toZonedDateTime(zone).epochMilliseconds),
+  )
+}
+
+const daysAround = (at: Ms, zone: string): Temporal.PlainDate[] =>
+  [-1, 0, 1].map((days) => dateOf(at, zone).add({ days }))
+
+const nearest = (instants: readonly Ms[], to: Ms): Ms =>
+  instants.reduce((best, each) => (Math.abs(each - to) < Math.abs(best - to) ? each : best))
+
+/** Whether a time leaves no doubt about its half of the day. */
+const isExact = (moment: Moment): boolean => 'at' in moment || ('minutes' in moment && !moment.mayBePm)
+
+/** Places a time by the day and its part alone. Failing those, it goes by office hours, or is the latest that has passed. */
+function placeAlone(moment: Moment, { day, part, zone, toldAt, isRunning }: Facts): Ms | undefined {
+  if (!('minutes' in moment)) return 'at' in moment ? moment.at : undefined
+  const date = day ? Temporal.PlainDate.from(day) : undefined
+  const days = date ? [date, ...(part === 'night' ? [date.add({ days: 1 })] : [])] : daysAround(toldAt, zone)
+  const all = instantsOf(moment, days, zone)
+  const passed = all.filter((at) => at <= toldAt + LEEWAY_MS)
+  const possible = passed[0] ? passed : all
+  const middle = 60 * (part ? MIDDLES[part] : MIDDLE_OF_OFFICE_HOURS)
+  if (date && !isRunning) return nearest(possible, atMinutes(date, middle).toZonedDateTime(zone).epochMilliseconds)
+  const fitsPart = (at: Ms): boolean => Math.cos((Math.PI * (60 * localOf(at, zone).hour - middle)) / HALF_DAY) > 0
+  const latest = possible.at(-1) as Ms
+  const isRecent = !part && (isRunning || toldAt - latest < RECENT_MS)
+  return isRecent ? latest : (possible.findLast(fitsPart) ?? latest)
+}
+
+/** The first instant from `earliest` on that a time may mean. */
+function placeFrom(moment: Moment, earliest: Ms, start: Ms, zone: string): Ms {
+  if (!('minutes' in moment)) return 'at' in moment ? moment.at : start + 1000 * moment.after
+  const all = instantsOf(moment, daysAround(earliest, zone), zone)
+  return all.find((at) => at >= earliest) ?? nearest(all, earliest)
+}
+
+function placeStart(facts: Facts): Ms | undefined {
+  const { start, end, detected, seconds, part, zone } = facts
+  if (!start) {
+    const endsAt = end && placeAlone(end, facts)
+    return endsAt && seconds ? endsAt - 1000 * seconds : undefined
+  }
+  const guide = compact([detected, end]).find(isExact)
+  const guideAt = guide && !part && !isExact(start) && placeAlone(guide, facts)
+  if (!guideAt || !('minutes' in start)) return placeAlone(start, facts)
+  // The other time only says which half of the day it was, since it may lie after midnight.
+  const near = localOf(placeFrom(start, guideAt - 11 * HOUR_MS, guideAt, zone), start.zone ?? zone)
+  return placeAlone(
+    { ...start, minutes: (start.minutes % HALF_DAY) + (near.hour < 12 ? 0 : HALF_DAY), mayBePm: false },
+    facts,
+  )
+}
+
+/** When a step of the outage happened. Undefined if it counts from a start that isn't known. */
+export function placeMoment(moment: Moment, facts: Facts): Ms | undefined {
+  const start = placeStart(facts)
+  return start === undefined ? placeAlone(moment, facts) : placeFrom(moment, start - LEAD_MS, start, facts.zone)
+}
+
+export interface PlacedSpell {
+  readonly from: Ms | undefined
+  readonly to: Ms | undefined
+}
+
+/** The first spell, and then each relapse. */
+export function placeSpells(facts: Facts): [PlacedSpell, ...PlacedSpell[]] {
+  function place({ end, seconds }: Spell, from: Ms | undefined): PlacedSpell {
+    if (from === undefined) return { from, to: end && placeMoment(end, facts) }
+    // An end shortly before the start is a mistake to ask about, and not a time on the next day.
+    if (end) return { from, to: placeFrom(end, from - 2 * HOUR_MS, from, facts.zone) }
+    return { from, to: seconds && from + 1000 * seconds }
+  }
+  const relapses = (facts.relapses ?? []).map((each) => place(each, each.start && placeMoment(each.start, facts)))
+  return [place(facts, placeStart(facts)), ...relapses]
+}
+
+/** The incident that the facts make, without the relapses and shifts that still lack a time. Throws a Refusal if its times contradict each other. */
+export function placeFacts(facts: Facts): Incident | undefined {
+  const { seconds, share, zone, toldAt, day, shifts = [] } = facts
+  const clock = { now: Temporal.Instant.fromEpochMilliseconds(toldAt), zone }
+  const spells = placeSpells(facts)
+  const assumptions = share ? {} : { openShare: {} }
+  if (spells[0].from === undefined)
+    return seconds ? outageToIncident(omitUndefined({ seconds, day, ...share, ...assumptions }), clock) : undefined
+  const changes = shifts
+    .map((each) => ({ at: (each.since && placeMoment(each.since, facts)) ?? 0, share: each.share }))
+    .sort((a, b) => a.at - b.at)
+  const ofSpells = spells.map(({ from, to }, nth) => {
+    if (from === undefined || (to === undefined && !(facts.isRunning && nth === spells.length - 1))) return []
+    const inside = changes.filter(({ at }) => from <= at && at < (to ?? Number.POSITIVE_INFINITY))
+    const steps = inside[0]?.at === from ? inside : [{ at: from, share }, ...inside]
+    return steps.map((step, index) => ({
+      ...outageToIncident({ seconds: 1, from: step.at, ...step.share }, clock),
+      endsAt: steps[index + 1]?.at ?? to ?? null,
+    }))
+  })
+  const first = ofSpells[0]?.[0]
+  return first && withPhases({ ...first, ...assumptions }, ofSpells.flat())
+}
+
+/** The facts of an incident that a paste, a form or a command has made or changed. */
+export function factsOfIncident(
+  incident: Incident & { readonly reported?: readonly Outage[] | undefined },
+  clock: Clock,
+): Facts {
+  const { zone } = clock
+  const shareOf = (phase: Incident): Share => {
+    const { percent = 100, of } = incidentToOutage(phase, clock)
+    return omitUndefined({ percent, of })
+  }
+  const phases = splitIntoPhases(incident)
+  const share = shareOf(phases[0] ?? incident)
+  const isUndated = !incident.clocked && incident.reported?.every(({ day }) => !day)
+  const known: Facts = {
+    toldAt: clock.now.epochMilliseconds,
+    zone,
+    day: isUndated ? undefined : `${dateOf(incident.startsAt, zone)}`,
+    share: isShareOpen(incident) ? undefined : share,
+    // An incident doesn't say whether its day and a full outage were stated.
+    origins: { day: 'derived', ...(share.percent === 100 && { share: 'derived' }) },
+  }
+  if (!incident.clocked) return { ...known, seconds: incidentToOutage(incident, clock).seconds }
+  const spells: Spell[] = []
+  const shifts: { since: Moment; share: Share }[] = []
+  for (const [nth, phase] of phases.entries()) {
+    const since = { at: phase.startsAt }
+    const goesOn = phases[nth - 1]?.endsAt === phase.startsAt
+    spells.push({ start: goesOn ? spells.pop()?.start : since, end: phase.endsAt ? { at: phase.endsAt } : undefined })
+    if (goesOn || phase.share !== phases[0]?.share) shifts.push({ since, share: shareOf(phase) })
+  }
+  return { ...known, ...spells[0], relapses: spells.slice(1), shifts, isRunning: incident.endsAt === null }
+}
+
+/** The slots that a figure still needs, in the order in which to ask for them. */
+export function missingSlots(facts: Facts): Slot[] {
+  const spells = placeSpells(facts)
+  const lacksEnd = spells.some(({ from, to }, nth) => from && !to && !(facts.isRunning && nth === spells.length - 1))
+  const needsClock = !facts.seconds || spells.length > 1 || facts.shifts?.[0] !== undefined
+  return compact<Slot>([
+    !spells[0].from && needsClock && 'start',
+    lacksEnd && 'end',
+    spells.slice(1).some(({ from }) => !from) && 'relapse',
+    facts.shifts?.some(({ since }) => !since) && 'since',
+    !facts.share && 'share',
+  ])
+}
