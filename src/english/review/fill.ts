@@ -14,7 +14,7 @@ import type { Ms } from '../../store/schema.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import type { Claim } from './claims.ts'
-import { instantOption, slotTime } from './claims.ts'
+import { instantOption, slotTime } from './slot-options.ts'
 
 /** The arguments of one `slo facts`, and the facts as they'll be after it. */
 export interface Filling {

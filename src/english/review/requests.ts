@@ -26,8 +26,9 @@ import type { PartKind } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { SUPPOSES_ANEW } from '../thread/question.ts'
 import { pointedAt, whichIn } from './asked.ts'
-import { clockOption, lengthOption, meansEverybody, shareOption } from './claims.ts'
+import { meansEverybody } from './claims.ts'
 import { changeOptions, isAfterWhatIf } from './revise.ts'
+import { clockOption, lengthOption, shareOption } from './slot-options.ts'
 import type { Tagged } from './tagged.ts'
 
 type ToCall = (part: MessagePart, tagged: Tagged) => Call | undefined

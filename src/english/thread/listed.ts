@@ -12,8 +12,8 @@ import type { Intent } from '../intent.ts'
 import { readPlainForm } from '../plain-forms/form.ts'
 import { REVIEW_FORMS } from '../plain-forms/review.ts'
 import { strangeIn } from '../review/asked.ts'
-import { tagMessage } from '../review/read.ts'
 import { requestCall } from '../review/requests.ts'
+import { tagMessage } from '../review/tag.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']

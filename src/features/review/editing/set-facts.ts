@@ -55,6 +55,7 @@ const OPTIONS = {
   phases: optional(freeText, 'Further relapses and changes of the share, as a JSON list of these options'),
   doubts: optional(freeText, 'Values that may belong in a slot, as a JSON list of these options'),
   settled: optional(yesOrNo, "Whether it's right as it is, so that no doubt is left"),
+  ask: optional(yesOrNo, 'Whether to ask for the next missing slot'),
   review: optional(freeText, 'The review that a button belongs to'),
 }
 type Values = Args<typeof OPTIONS>
@@ -190,7 +191,8 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
   const told = factsAfter(outage, values)
   const lacksName = slos.length > 1 && affectedService(review, outage).name === '' && !review.target
   const [missing] = [...missingSlots(told), ...(lacksName ? (['name'] as const) : [])]
-  const asked = missing && !told.asked?.includes(missing) && !outage.incident?.number ? missing : undefined
+  const asked =
+    missing && values.ask !== 'no' && !told.asked?.includes(missing) && !outage.incident?.number ? missing : undefined
   const facts = { ...told, asked: compact([...(told.asked ?? []), asked]) }
   const edits = editsForFacts(outage, facts)
   askIfLogged(outage, edits)

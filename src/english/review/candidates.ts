@@ -1,0 +1,109 @@
+// Puts the calls for a message's parts in order: its facts, its lines, its requests, and last any question back.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Call } from '../../declarations/call.ts'
+import { sloCall, withArguments } from '../../declarations/call.ts'
+import type { Candidate } from '../../declarations/command.ts'
+import { confirmation, unlessRefused } from '../../declarations/refusal.ts'
+import { compact } from '../../declarations/reply.ts'
+import { isUnderReview, otherService } from '../../features/review/facts/plan.ts'
+import { placeFacts } from '../../features/review/record/facts.ts'
+import { loggedIncidents, unloggedIncidents } from '../../features/review/record/review.ts'
+import { serviceNamed } from '../../features/review/record/services.ts'
+import { findName } from '../../values/slo-names.ts'
+import { askBeforeAll, offerWrite } from '../offer.ts'
+import type { PartKind } from '../tagger/kinds.ts'
+import { isOf } from '../tagger/kinds.ts'
+import type { MessagePart } from '../tagger/parts.ts'
+import { LIKELY, SURE } from '../tagger/parts.ts'
+import { OPENS } from './begin.ts'
+import { requestCall } from './requests.ts'
+import { factCalls, lineCalls } from './statements.ts'
+import type { Tagged } from './tagged.ts'
+
+export const OF_THE_BUDGET: readonly PartKind[] = ['cost', 'availability', 'deploy', 'whatif']
+/** A wrong guess at a question costs less than one at a fact, since it changes nothing. */
+const ASKED = 0.4
+
+export function inOrder(all: readonly Candidate[]): Candidate | undefined {
+  const [first, ...following] = all.filter(
+    ({ call }, at) => all.findIndex((each) => isDeepStrictEqual(each.call, call)) === at,
+  )
+  return first && { ...first, ...(following[0] && { following }) }
+}
+
+/** A request for another service's budget, or for the budget before any outage is known, is the ledger's. */
+function isForLedger(part: MessagePart, tagged: Tagged): boolean {
+  const { review, slos, message } = tagged
+  const isOfOther = message.names.some((name) => otherService(name, review, slos) && !serviceNamed(name, review))
+  return (
+    OF_THE_BUDGET.includes(part.kind) &&
+    (isOfOther || !(review.facts ?? review.incidents[0] ?? tagged.parts.find((each) => isOf('fact', each))))
+  )
+}
+
+async function requestCandidates(tagged: Tagged, hasStatements: boolean, readAlone: ReadAlone): Promise<Candidate[]> {
+  const { parts, review } = tagged
+  const isImagined = parts.some(({ kind }) => kind === 'whatif')
+  const asked = parts.filter(
+    (part) =>
+      isOf('request', part) &&
+      part.chance >= ASKED &&
+      !(isImagined && part.kind !== 'whatif' && OF_THE_BUDGET.includes(part.kind)),
+  )
+  const calls = asked.map((part) => (isForLedger(part, tagged) ? undefined : requestCall(part, tagged)))
+  if (!hasStatements && calls.every((call) => !call) && !asked.some(({ kind }) => kind === 'log')) return []
+  const candidates = asked.map(async (part, at): Promise<Candidate | undefined> => {
+    const call = calls[at]
+    // The cost says what's left too.
+    if (call?.raw.what === 'left' && calls.some((each) => each?.raw.what === 'cost')) return undefined
+    if (call) return { call }
+    if (part.kind !== 'log') return part.chance >= LIKELY ? readAlone(part.text) : undefined
+    return loggedIncidents(review)[0] && !unloggedIncidents(review)[0]
+      ? undefined
+      : offerToLog(tagged.message.names[0] ?? review.slo?.name)
+  })
+  // Nothing else has to wait for a question.
+  return compact(await Promise.all(candidates)).sort((a, b) => Number(!!a.ask) - Number(!!b.ask))
+}
+
+function offerToLog(name: string | undefined): Candidate {
+  const call = sloCall('log', { name })
+  return { call, ask: confirmation(`Should I log this${name ? ` on ${name}` : ''}?`, call) }
+}
+
+/** A guest's words wait for a yes, and so does a change to a logged incident. `slo facts` asks about that itself. */
+async function asWrites(calls: readonly Call[], tagged: Tagged): Promise<Candidate[]> {
+  const { context, review, message } = tagged
+  const { asker } = context
+  if (calls[0] && (asker.isOutsider || (await asker.isRestricted()))) return [await askBeforeAll(calls, context)]
+  const isOnLedger = ({ form }: Call): boolean => form === 'edit' && loggedIncidents(review).length > 0
+  return Promise.all(
+    calls.map((call) =>
+      isOnLedger(call) ? offerWrite({ call }, message, tagged) : { call, isCommand: true as const },
+    ),
+  )
+}
+
+/** Reads a request that the table leaves to the other intents. */
+export type ReadAlone = (text: string) => Promise<Candidate | undefined>
+
+export async function readParts(tagged: Tagged, readAlone: ReadAlone, isCorrection = false): Promise<Candidate[]> {
+  const { parts, review, slos } = tagged
+  // Whatever stands beside a what-if or a sum may be a part of it.
+  const isImagined = parts.some(({ kind, chance }) => (kind === 'whatif' || kind === 'sum') && chance >= LIKELY)
+  const told = factCalls(tagged, isCorrection)
+  const ofFacts = isImagined && !parts.some((part) => isOf('fact', part) && part.chance >= SURE) ? [] : told.calls
+  const lines = parts.flatMap((part) =>
+    parts.some((each) => isOf('request', each)) && part.chance < OPENS ? [] : lineCalls(part, told, tagged),
+  )
+  const writes = await asWrites([...ofFacts, ...lines], tagged)
+  const requests = await requestCandidates(tagged, writes.length > 0, readAlone)
+  const slo = findName(ofFacts[0]?.raw.name ?? '', slos) ?? review.slo
+  const [first, ...rest] = writes
+  const isFirstReport = ofFacts[0] && !isUnderReview(review, tagged.thread) && !review.incidents[0]
+  const mayLog = slo && isFirstReport && !requests[0] && unlessRefused(() => placeFacts(told.facts))?.clocked
+  if (!mayLog || !first || first.ask) return [...writes, ...requests]
+  // A reply asks one question, so that a "yes" can only mean one thing.
+  return [{ ...first, call: withArguments(first.call, { ask: 'no' }) }, ...rest, offerToLog(slo.name)]
+}

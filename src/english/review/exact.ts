@@ -1,0 +1,80 @@
+// Decides what a paste or a plain form means where a review is told in words. Each function gives undefined if the exact reading stands.
+
+import type { Call } from '../../declarations/call.ts'
+import type { Candidate } from '../../declarations/command.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
+import type { Review } from '../../features/review/record/review.ts'
+import { hasOutage, loggedIncidents } from '../../features/review/record/review.ts'
+import { findTimeline } from '../../values/timeline/find.ts'
+import { ANOTHER } from '../slo/subject.ts'
+import { hasBeenQuiet, isAnotherIncident } from './begin.ts'
+import { inOrder, type ReadAlone, readParts } from './candidates.ts'
+import { asNewReview, readOpening } from './outside.ts'
+import { readForReview, reviewGoingOn } from './read.ts'
+import { tagMessage } from './tag.ts'
+import type { Tagged } from './tagged.ts'
+
+const MOST_TIMES_IN_A_SENTENCE = 5
+
+type Timeline = NonNullable<ReturnType<typeof findTimeline>>
+
+/** A short story in prose is read like any sentence. A real paste stays one, but may begin another review. */
+async function rereadPaste(
+  call: Call,
+  { isProse, entries }: Timeline,
+  message: Message,
+  readerContext: ReaderContext,
+  readAlone: ReadAlone,
+): Promise<Candidate | undefined> {
+  const { thread, context } = readerContext
+  const review = await reviewGoingOn(readerContext)
+  const isSentence = isProse && !message.text.includes('\n') && entries.length <= MOST_TIMES_IN_A_SENTENCE
+  const beginsWithTime = !entries[0]?.stamp.from
+  if (isSentence && (review || !beginsWithTime)) return readForReview(message, readerContext, review, readAlone)
+  if (!(review ? context.asker.direct : hasOutage(thread.subject))) return undefined
+  const tagged = await tagMessage(message, readerContext)
+  const isNew =
+    !review || (!isProse && isAnotherIncident(tagged)) || (hasBeenQuiet(review, context) && review.incidents[0])
+  return isNew ? asNewReview([{ call }], tagged) : undefined
+}
+
+const setsSlot = ({ form, raw }: Call): boolean =>
+  ['edit', 'end', 'tell', 'would'].includes(form) ||
+  (form === 'log' && raw.when?.startsWith('since') === true) ||
+  (form === 'note' && raw.time !== undefined)
+
+/** Whether nothing is logged, and no paste or command has made the outage. */
+const isToldInWords = (review: Review): boolean =>
+  !loggedIncidents(review)[0] && (review.facts !== undefined || !review.incidents[0])
+
+/** A plain correction goes to the slots, unless the tagger makes less of it. */
+async function rereadCorrection(call: Call, tagged: Tagged, readAlone: ReadAlone): Promise<Candidate | undefined> {
+  if (call.raw.phase || !isToldInWords(tagged.review)) return undefined
+  const read = inOrder(await readParts(tagged, readAlone, true))
+  return read?.call.form === 'facts' && !read.call.raw.doubts ? read : undefined
+}
+
+/** A plain report such as "checkout went down at 14:02" fills the slots, unless it's of another incident or a further outage. */
+async function rereadReport(call: Call, tagged: Tagged, readAlone: ReadAlone): Promise<Candidate | undefined> {
+  if (isAnotherIncident(tagged))
+    return call.form === 'log' ? asNewReview([{ call }], tagged) : readOpening(tagged, readAlone)
+  const isFurther = call.form === 'would' && ANOTHER.test(tagged.message.masked)
+  if (isFurther || !isToldInWords(tagged.review)) return undefined
+  const read = inOrder(await readParts(tagged, readAlone))
+  return read?.call.form === 'facts' ? read : undefined
+}
+
+export async function exactInReview(
+  { call, isAnswer }: Candidate,
+  message: Message,
+  readerContext: ReaderContext,
+  readAlone: ReadAlone,
+): Promise<Candidate | undefined> {
+  if (isAnswer || !readerContext.context.asker.conversation) return undefined
+  const timeline = call.form === 'note' && call.raw.kind === 'timeline' && findTimeline(message.text)
+  if (timeline) return rereadPaste(call, timeline, message, readerContext, readAlone)
+  if (!setsSlot(call) || message.mood === 'hypothetical' || !(await reviewGoingOn(readerContext))) return undefined
+  const reread = call.form === 'edit' ? rereadCorrection : rereadReport
+  return reread(call, await tagMessage(message, readerContext), readAlone)
+}

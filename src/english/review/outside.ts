@@ -1,0 +1,105 @@
+// Reads a sentence that belongs to no review yet. It may begin one, end a logged incident, or ask about one.
+
+import { sloCall } from '../../declarations/call.ts'
+import type { Candidate } from '../../declarations/command.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
+import type { Message } from '../../declarations/message.ts'
+import { isReview } from '../../declarations/thread.ts'
+import { freshSubject } from '../../features/review/editing/move-on.ts'
+import { isUnderReview } from '../../features/review/facts/plan.ts'
+import { hasOutage } from '../../features/review/record/review.ts'
+import { pointerIn } from '../../values/pointer.ts'
+import { valuesIn } from '../../values/values.ts'
+import { offerWrite } from '../offer.ts'
+import { hasRunningIncident, ORDERS_LOG } from '../slo/log.ts'
+import type { PartKind } from '../tagger/kinds.ts'
+import type { MessagePart } from '../tagger/parts.ts'
+import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
+import { existingReview, isSum, tellsMore, tellsOfOutage } from './begin.ts'
+import { inOrder, OF_THE_BUDGET, type ReadAlone, readParts } from './candidates.ts'
+import { requestCall } from './requests.ts'
+import { tagAnew, tagMessage } from './tag.ts'
+import type { Tagged } from './tagged.ts'
+import { isAsked } from './tagged.ts'
+
+/** Outside a review, only these requests are about an incident, and only if the tagger is sure. */
+const ASKED_ANYWHERE: readonly PartKind[] = ['history', 'postmortem', 'customers', 'actions', 'summary']
+const OF_A_SUM: readonly PartKind[] = [...ASKED_ANYWHERE, 'missing', 'between']
+
+/** Neither an earlier sum nor an earlier review enters the new one. */
+export function asNewReview(
+  [first, ...rest]: readonly Candidate[],
+  { review, thread, context }: Tagged,
+): Candidate | undefined {
+  if (!first) return undefined
+  if (isUnderReview(review, thread)) return inOrder([{ call: sloCall('move-on', { guessed: 'yes' }) }, first, ...rest])
+  const next = { subject: freshSubject(context), question: undefined, scenario: undefined, waiting: undefined }
+  return inOrder([hasOutage(thread.subject) ? { ...first, next } : first, ...rest])
+}
+
+export async function readOpening(tagged: Tagged, readAlone: ReadAlone): Promise<Candidate | undefined> {
+  const existing = await existingReview(tagged)
+  if (existing) return { call: existing }
+  const isFresh = !hasOutage(tagged.thread.subject) && !isUnderReview(tagged.review, tagged.thread)
+  return asNewReview(await readParts(isFresh ? tagged : await tagAnew(tagged), readAlone), tagged)
+}
+
+/** "Search works again" ends an incident that was logged in another thread. */
+async function endOfLogged(
+  parts: readonly MessagePart[],
+  message: Message,
+  readerContext: ReaderContext,
+): Promise<Candidate | undefined> {
+  const end = parts.find((part) => part.kind === 'end' && part.chance >= LIKELY && !isAsked(part, message.text))
+  const [name] = message.names
+  if (!end || !readerContext.slos[0] || !(await hasRunningIncident(name, readerContext))) return undefined
+  const when = valuesIn(end.text).find(({ kind }) => kind === 'time')?.text
+  return offerWrite({ call: sloCall('end', { name, when }) }, message, readerContext)
+}
+
+export async function readOutsideReview(
+  message: Message,
+  readerContext: ReaderContext,
+  readAlone: ReadAlone,
+): Promise<Candidate | undefined> {
+  const { thread, context } = readerContext
+  const parts = partsOf(message.text)
+  const tag = (): Promise<Tagged> => tagMessage(message, readerContext)
+  const isForLedger =
+    parts.some(({ kind, chance }) => (kind === 'log' || kind === 'ledger') && chance >= LIKELY) ||
+    ORDERS_LOG.test(message.masked)
+  if (isForLedger) return undefined
+  const ended = await endOfLogged(parts, message, readerContext)
+  if (ended) return ended
+  if (context.asker.conversation && !isSum(parts, message, thread)) {
+    if (tellsOfOutage(parts, message)) return readOpening(await tag(), readAlone)
+    if (hasOutage(thread.subject) && tellsMore(parts, message)) return inOrder(await readParts(await tag(), readAlone))
+  }
+  return loneRequest(parts, message, readerContext)
+}
+
+/** A message that only asks about an incident: the thread's own, one that it points at, or those of the past. */
+async function loneRequest(
+  [part, other]: readonly MessagePart[],
+  message: Message,
+  readerContext: ReaderContext,
+): Promise<Candidate | undefined> {
+  const { thread } = readerContext
+  const isPointed = readerContext.slos[0] && pointerIn(message.masked).incident !== undefined
+  const kinds = hasOutage(thread.subject) ? OF_A_SUM : ASKED_ANYWHERE
+  if (
+    !part ||
+    other ||
+    part.chance < (isReview(thread) ? LIKELY : SURE) ||
+    !(isReview(thread) || isPointed || kinds.includes(part.kind))
+  )
+    return undefined
+  const call = requestCall(part, await tagMessage(message, readerContext))
+  // A sum has follow-ups of its own.
+  const isFollowUp =
+    ['left', 'deploy', 'recovery'].includes(call?.raw.what ?? '') ||
+    call?.form === 'remark' ||
+    call?.raw.another ||
+    (!isPointed && message.names[0] && OF_THE_BUDGET.includes(part.kind))
+  return call && !isFollowUp ? { call } : undefined
+}

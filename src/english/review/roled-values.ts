@@ -1,0 +1,102 @@
+// Gives the values of a message their roles in a review. A bare answer and a named old value are surer than what the models say.
+
+import { isStated } from '../../features/review/facts/slots.ts'
+import type { Facts } from '../../features/review/record/facts.ts'
+import { missingSlots, placeMoment, placeSpells, SLOTS } from '../../features/review/record/facts.ts'
+import { MILESTONES } from '../../features/review/record/instants.ts'
+import { fromNumber, toNumber } from '../../math/rational.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
+import type { ChatValue } from '../../values/scan/chat-words.ts'
+import { words } from '../../values/scan/words.ts'
+import { localOf } from '../../values/time.ts'
+import { zonesIn } from '../../values/timeline/stamps.ts'
+import { blankOut } from '../../values/values.ts'
+import { isOf } from '../tagger/kinds.ts'
+import type { MessagePart } from '../tagger/parts.ts'
+import type { RoledValue, Told, ValueRole } from '../tagger/roles.ts'
+import { isClockValue, isWithin, roleInPart, rolesOf } from '../tagger/roles.ts'
+import { slotTime } from './slot-options.ts'
+import type { Tagged } from './tagged.ts'
+
+function toldOf(facts: Facts): Told {
+  const spells = placeSpells(facts)
+  const [start, end] = [spells[0].from, spells.at(-1)?.to].map((at) => {
+    const local = at === undefined ? undefined : localOf(at, facts.zone)
+    return local && 60 * local.hour + local.minute
+  })
+  return {
+    filled: SLOTS.filter((slot) => isStated(slot, facts)),
+    start,
+    end,
+    isRunning: facts.isRunning,
+    last: facts.last,
+  }
+}
+
+export const TIME_ROLES: readonly ValueRole[] = ['start', 'end', 'detected', 'relapse', 'since', 'step']
+const HEDGES = ['about', 'around', 'roughly', 'maybe', 'like', 'at', 'ish', 'or', 'so', 'i', 'think', 'it', 'was']
+
+/** A value with no other words answers the question for the first slot of its kind that's missing. */
+function asAnswer(values: readonly RoledValue[], text: string, facts: Facts): readonly RoledValue[] {
+  const [only, other] = values
+  if (!only || other || !words(blankOut(text, [only.value])).every((word) => HEDGES.includes(word))) return values
+  const missing = missingSlots(facts)
+  const { value } = only
+  const isTime = isClockValue(value) || (value.kind === 'length' && value.relation)
+  const time =
+    TIME_ROLES.find((each) => missing.some((slot) => slot === each)) ?? (facts.origins?.start === 'assumed' && 'start')
+  const role = isTime
+    ? time
+    : value.kind === 'share'
+      ? !isStated('share', facts) && 'share'
+      : value.kind === 'length'
+        ? time && 'length'
+        : 'day'
+  return role ? [{ ...only, role, chance: 1, sense: 'plain', part: undefined }] : values
+}
+
+/** A zone that stands apart, as in "the logs are in UTC", is that of all times. */
+function withZone(values: readonly RoledValue[], text: string): readonly RoledValue[] {
+  const [named, other] = values.some(({ value }) => value.kind === 'time') ? zonesIn(text) : []
+  const zone = other ? undefined : named
+  return values.map((each) => (zone && each.value.kind === 'time' ? { ...each, value: { zone, ...each.value } } : each))
+}
+
+/** "It's 35, not 40" corrects the slot that has 40, whatever its other words are. */
+function byOldValue(text: string, parts: readonly MessagePart[], facts: Facts): RoledValue[] | undefined {
+  const values = chatValuesIn(text)
+  const old = values.find(({ from }) => words(text.slice(0, from)).at(-1) === 'not')
+  const next = values.find((each) => each !== old)
+  const part = next && parts.find((each) => isWithin(next, each))
+  if (!old || !next || values[2] || text.includes('?') || (part && !isOf('fact', part))) return undefined
+  const numberOf = (value: ChatValue): number | undefined =>
+    value.kind === 'number' ? value.value : value.kind === 'share' ? 100 * toNumber(value.share) : undefined
+  const percent = numberOf(next)
+  const isShare = percent !== undefined && percent <= 100 && facts.share && numberOf(old) === facts.share.percent
+  const slot = MILESTONES.find((each) => {
+    const at = slotTime(each, facts)
+    return at && old.kind === 'time' && next.kind === 'time' && placeMoment(old, facts) === at
+  })
+  const role = isShare ? 'share' : slot
+  const value: ChatValue = isShare ? { ...next, kind: 'share', share: fromNumber(percent / 100) } : next
+  return (
+    role && [
+      { value, part, role, chance: 1, sense: 'plain' },
+      { value: old, part, role, chance: 1, sense: 'old' },
+    ]
+  )
+}
+
+/** The values of a message with their roles. Those of another service are an outage's, whatever the regression says. */
+export function roledValues({ message: { text }, parts }: Tagged, facts: Facts): readonly RoledValue[] {
+  const all = withZone(rolesOf(text, parts, toldOf(facts)), text).map((each, _, others) => {
+    const { value, role } = each
+    // "It began at 4:15 and went on for an hour" has no second start.
+    if (role === 'start' && value.kind === 'length' && !value.relation && each.part?.detail !== 'now')
+      return { ...each, role: 'length' as const }
+    if (each.part?.kind !== 'second') return each
+    const values = others.flatMap(({ part, value }) => (part === each.part ? value : []))
+    return { ...each, role: roleInPart('outage', each.value, values), chance: each.part.chance }
+  })
+  return byOldValue(text, parts, facts) ?? asAnswer(all, text, facts)
+}
