@@ -3,6 +3,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Concept } from '../../src/content/entry.ts'
+import { LINES } from '../../src/english/models/weights.ts'
 import { gistFeatures } from '../../src/english/tagger/gist.ts'
 import { isOf } from '../../src/english/tagger/kinds.ts'
 import { readLibrary } from '../../src/features/concepts/read-library.ts'
@@ -11,7 +12,7 @@ import { EDGES, lineFeatures } from '../../src/features/review/timeline/edge-lin
 import { CONTENT, REVIEW_TRAINING } from '../../src/runtime/paths.ts'
 import type { TrainingData } from './build.ts'
 import { librarySample } from './library-sample.ts'
-import { linesOf, SPEECH_LINES } from './lines.ts'
+import { linesOf, oneIn, SPEECH_LINES } from './lines.ts'
 import type { Marked } from './parts.ts'
 import { edgeDataset, kindDatasets, readMarked } from './parts.ts'
 import { roleDatasets } from './roles.ts'
@@ -24,8 +25,17 @@ export const textsIn = (folder: string): string[] =>
 
 const linesIn = (folder: string): string[] => textsIn(folder).flatMap((text) => text.split('\n').filter(Boolean))
 
-export const partData = (): TrainingData => ({ datasets: [edgeDataset(linesIn('said').map(readMarked))] })
-export const kindData = (): TrainingData => ({ datasets: kindDatasets(linesIn('said').map(readMarked)) })
+/** A calculator and the quiz may be asked for in a review too, so some of their lines are borrowed. */
+function saidLines(): Marked[] {
+  const borrowed = (file: string, kind: string): string[] =>
+    linesOf(join(LINES, 'commands', file))
+      .filter((line) => oneIn(4)(line) && /^\w[^{}|]+ /.test(line))
+      .map((line) => `{${kind}:${line}}`)
+  return [...linesIn('said'), ...borrowed('calc.txt', 'sum'), ...borrowed('quiz.txt', 'nines')].map(readMarked)
+}
+
+export const partData = (): TrainingData => ({ datasets: [edgeDataset(saidLines())] })
+export const kindData = (): TrainingData => ({ datasets: kindDatasets(saidLines()) })
 
 /** The first id of a line counts twice. */
 export async function causeData(): Promise<TrainingData> {
@@ -81,13 +91,11 @@ export function roleData(): TrainingData {
   return { datasets: roleDatasets(threads.map((thread) => thread.split('\n').map(readMarked))) }
 }
 
-/** Most messages aren't in a review, so talk, questions and symptoms from elsewhere teach what doesn't open one. */
+/** Most messages aren't in a review, so questions and symptoms from elsewhere teach what doesn't open one. */
 export function gistData(): TrainingData {
-  const lines = linesIn('said')
-    .map(readMarked)
-    .map(({ text, marks }) => ({ features: gistFeatures(text), marks }))
+  const lines = saidLines().map(({ text, marks }) => ({ features: gistFeatures(text), marks }))
   const elsewhere = [...linesOf(SPEECH_LINES), ...librarySample('speech')]
-    .filter((line) => !line.startsWith('numbers'))
+    .filter((line) => line.startsWith('term') || line.startsWith('unknown'))
     .map((line) => ({ features: gistFeatures(line.slice(line.indexOf('| ') + 2)), marks: [] }))
   type Test = (mark: Marked['marks'][number]) => boolean
   const dataset = (all: typeof lines, holds: Test): Dataset => ({

@@ -107,21 +107,17 @@ describe('an outage that has just begun, where no SLO is saved', () => {
     ['the api is down again', '17:00'],
     ['checkout is down, started about 20 min ago', '16:40'],
     ['search is down since 10 minutes ago', '16:50'],
-  ])('starts a review after a yes: %s', async (message, start) => {
+  ])('starts a review at once: %s', async (message, start) => {
     const chat = openChat()
-    const asked = await chat.say(message)
-    expect(asked.answer.code).toBe('confirm')
-    expect(asked.text).toContain(start)
-    expect(asked.text).not.toContain('leaves out')
-    expect((await chat.say('yes', { now: FRIDAY.now.add({ minutes: 3 }) })).text).toContain(`down since today ${start}`)
+    expect((await chat.say(message)).text).toContain(`ongoing since ${start}`)
     const later = { now: FRIDAY.now.add({ minutes: 5 }) }
-    expect((await chat.say("ok it's back up now", later)).text).toMatch(/^Back at .*, after \d*5 minutes/)
+    expect((await chat.say("ok it's back up now", later)).text).toContain(`${start} to 17:05`)
   })
 
   test.each(['is checkout down?', 'latency is down 20%', 'calm down', "I'm down for lunch", 'checkout is not down'])(
     'is not: %s',
     async (message) => {
-      expect((await openChat().say(message)).answer.code).not.toBe('confirm')
+      expect((await openChat().say(`${message} || /slo review card`)).answer.code).toBe('no-incident')
     },
   )
 

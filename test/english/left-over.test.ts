@@ -123,8 +123,8 @@ test.each([
 test('a severity beside an outage is logged with it', async () => {
   const chat = await ledger()
 
-  expect((await chat.say('^api is down since 15:30, sev 3')).text).toContain('SEV3?')
-  expect((await chat.say('yes')).text).toContain('Severity: SEV3')
+  expect((await chat.say('^api is down since 15:30, sev 3')).text).toContain('SEV3')
+  expect((await chat.say('yes')).answer).toMatchObject({ type: 'incident', severity: 'SEV3' })
 })
 
 test('of two shares for one outage, each is offered', async () => {

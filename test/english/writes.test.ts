@@ -7,7 +7,7 @@ const SET = '/slo set checkout 99.9 30d'
 const later = (minutes: number) => ({ now: FRIDAY.now.add({ minutes }) })
 
 describe('an open question', () => {
-  const ASKED = `${SET} || log 47 minutes on checkout yesterday 14:02 || 57 minutes`
+  const ASKED = `${SET} || log 47 minutes on checkout yesterday 14:02 || my bad, make that 57 minutes`
 
   test.each(['yes', 'sure', 'correct', 'ok', 'yep', 'do it', 'go ahead', 'yes please'])(
     'takes %j from the asker',
@@ -27,7 +27,7 @@ describe('an open question', () => {
     ['after another question', 'what is a quorum? || yes', {}],
   ])('takes no yes %s', async (_, messages, more) => {
     const chat = openChat()
-    expect((await chat.say(ASKED)).answer).toMatchObject({ type: 'review-offer' })
+    expect((await chat.say(ASKED)).answer).toMatchObject({ code: 'confirm' })
     await chat.say(messages, more)
 
     expect(await chat.spent('checkout')).toBe(47)

@@ -14,6 +14,7 @@ import type { Review } from '../../features/review/record/review.ts'
 import { isRunning } from '../../features/review/record/review.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { chatValuesIn, pastDayOf } from '../../values/scan/chat.ts'
+import { words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import { ANOTHER } from '../slo/subject.ts'
@@ -28,16 +29,29 @@ import { isAsked } from './tagged.ts'
 /** After this long without a change, an outage in a direct chat is another incident. */
 const QUIET_MS = 12 * HOUR_MS
 export const OPENS = 0.7
+const OPENS_IF_NAMED = 0.4
+/** In words. Nobody needs more to give a length and a share. */
+const LONGEST_SUM = 20
 /** These tell more of an outage than a sum needs. */
 const TELLS_MORE: readonly PartKind[] = ['cause', 'fix', 'detected', 'action', 'lesson', 'factor', 'impact']
 
 const chanceOfAny = ({ ranked }: MessagePart, kinds: readonly PartKind[]): number =>
   ranked.reduce((sum, { kind, chance }) => sum + (kinds.includes(kind) ? chance : 0), 0)
 
-/** How likely a message tells of the team's own outage, by its parts and as a whole. */
-export const chanceOfOutage = (parts: readonly MessagePart[], text: string): number =>
-  0.4 * Math.max(0, ...parts.map((part) => chanceOfAny(part, ['open', 'start', 'outage']))) + 0.6 * gistOf(text).opens
+/** How likely a message tells of the team's own outage. Its parts and its gist count alike. */
+function chanceOfOutage(parts: readonly MessagePart[], text: string): number {
+  const ofParts = Math.max(0, ...parts.map((part) => chanceOfAny(part, ['open', 'start', 'outage'])))
+  return (ofParts + gistOf(text).opens) / 2
+}
 
+const hasPart = (parts: readonly MessagePart[], ...kinds: readonly PartKind[]): boolean =>
+  parts.some(({ kind, chance }) => kinds.includes(kind) && chance >= LIKELY)
+
+/** "We had a 20 minute outage" is the start of a sum, and no announcement. */
+const isAnnounced = (parts: readonly MessagePart[]): boolean =>
+  parts.some(({ kind, text }) => kind === 'open' && !chatValuesIn(text).some((value) => value.kind === 'length'))
+
+/** Whether the outage is going on now. A part that says so tips the gist. */
 export const isLive = (parts: readonly MessagePart[], text: string): boolean =>
   gistOf(text).isLive + (parts.some(({ detail }) => detail === 'now') ? 0.25 : -0.1) >= LIKELY
 
@@ -45,40 +59,34 @@ export const isLive = (parts: readonly MessagePart[], text: string): boolean =>
 export function tellsOfOutage(parts: readonly MessagePart[], message: Message): boolean {
   const { text, names } = message
   // The name of a saved SLO says that the outage is the team's own.
-  if (chanceOfOutage(parts, text) < (names[0] ? 0.4 : 0.55)) return false
-  const values = chatValuesIn(text)
-  const isPlaced = values.some(
+  if (chanceOfOutage(parts, text) < (names[0] ? OPENS_IF_NAMED : LIKELY)) return false
+  const isPlaced = chatValuesIn(text).some(
     (value) => value.kind === 'time' || value.kind === 'day' || (value.kind === 'length' && value.relation === 'ago'),
   )
-  const isAnnounced = parts.some(({ kind }) => kind === 'open') && !values.some(({ kind }) => kind === 'length')
   const isStated = parts[0] ? parts.some((part) => isOf('fact', part) && !isAsked(part, text)) : !message.asks
-  return isAnnounced || (isStated && (isPlaced || isLive(parts, text) || tellsMore(parts, message)))
+  const isStory = words(text).length > LONGEST_SUM || tellsMore(parts, message)
+  return isAnnounced(parts) || (isStated && (isPlaced || isLive(parts, text) || isStory))
 }
 
-/** A message with its own target, or one that goes on with a calculation, is a sum. So is a question about a length alone. */
-export function isSum(parts: readonly MessagePart[], message: Message, { question, calculation }: Thread): boolean {
-  const has = (...kinds: readonly PartKind[]): boolean =>
-    parts.some(({ kind, chance }) => kinds.includes(kind) && chance >= LIKELY)
+/** Whether a message adds to or corrects the thread's calculation, and doesn't tell a whole outage of its own. */
+function followsUpSum(parts: readonly MessagePart[], message: Message, { question, calculation }: Thread): boolean {
+  if (question?.open) return true
+  if (!question?.facts.outages && !calculation) return false
+  const times = chatValuesIn(message.text).filter(({ kind }) => kind === 'time').length
+  const hasOwnTimes = times > (question?.facts.outages?.some(({ from }) => from) ? 1 : 0)
+  const isWhole = hasOwnTimes || parts.some(({ detail }) => detail === 'now')
+  return !isWhole || ANOTHER.test(message.masked) || parts.some(({ detail }) => detail === 'corr')
+}
+
+/** A message with its own target is a sum, and so is one that asks for a figure or goes on with a calculation. An announcement isn't. */
+export function isSum(parts: readonly MessagePart[], message: Message, thread: Thread): boolean {
   const asksFigure =
-    has('cost', 'availability', 'deploy', 'credit', 'whatif', 'sum') ||
-    (message.text.includes('?') && !has('history', 'open', 'other', 'nines', 'guess'))
-  const isAnnounced = parts.some(
-    ({ kind, text }) => kind === 'open' && !chatValuesIn(text).some((value) => value.kind === 'length'),
-  )
-  if (has('sum', 'whatif', 'planned') || (asksFigure && message.targets[0])) return true
-  if (isAnnounced || (has(...TELLS_MORE) && !asksFigure)) return false
-  const hasClock =
-    chatValuesIn(message.text).some(({ kind }) => kind === 'time') || parts.some(({ detail }) => detail === 'now')
-  const goesOn = (question?.facts.outages ?? calculation) !== undefined || question?.open !== undefined
-  return (
-    message.targets.length > 0 ||
-    asksFigure ||
-    (goesOn &&
-      (!hasClock ||
-        ANOTHER.test(message.masked) ||
-        question?.open !== undefined ||
-        parts.some(({ detail }) => detail === 'corr')))
-  )
+    hasPart(parts, 'cost', 'availability', 'deploy', 'credit') ||
+    (message.text.includes('?') &&
+      !hasPart(parts, 'history', 'open', 'other', 'nines', 'guess', 'prevent', 'postmortem', 'howto'))
+  if (hasPart(parts, 'sum', 'whatif', 'planned') || (asksFigure && message.targets[0])) return true
+  if (isAnnounced(parts) || (hasPart(parts, ...TELLS_MORE) && !asksFigure)) return false
+  return message.targets.length > 0 || asksFigure || followsUpSum(parts, message, thread)
 }
 
 export const tellsMore = (parts: readonly MessagePart[], { text }: Message): boolean =>
@@ -122,10 +130,10 @@ export async function existingReview({
   context,
   review: { clock },
 }: Tagged): Promise<Call | undefined> {
-  const isAnnounced = parts.every(
+  const isOnlyAnnounced = parts.every(
     ({ kind, detail }) => ['open', 'day'].includes(kind) && detail !== 'now' && detail !== 'new',
   )
-  if (!isAnnounced) return undefined
+  if (!isOnlyAnnounced || isLive(parts, message.text)) return undefined
   const [name] = message.names
   const { incident: pointed } = pointerIn(message.masked)
   if (slos[0] && pointed && (Number(pointed) || pointed === 'last'))

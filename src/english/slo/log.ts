@@ -27,7 +27,7 @@ import { inZoneOf, isSameSlo, threadIncident, threadSlo, toldOutages } from './s
 
 const LOGS = /\b(?:log|logging|record|register|book|books|track|note|add|enter|file|save|charge|put|write|ledger)\b/i
 export const ORDERS_LOG =
-  /^\W*(?:(?!we |i |the )\w+,? ){0,2}(?:log|record)\b|\b(?:log|record|book) (?:it|that|this|them)\b|(?:books|ledger)\b/i
+  /^\W*(?:(?!we |i |the )\w+,? ){0,2}(?:log|record)\b|\b(?:log|record|book) (?:it|that|this|them)\b|\b(?:books|ledger)\b/i
 /** "Back, but slow" and "not back yet" aren't over. */
 export const NOT_OVER = /\b(?:part(?:ial)?ly|still|not|but|should|for now|down again|back in|errors are)\b|n't\b/i
 
