@@ -42,7 +42,7 @@ const outages = fc
       share: `${percent}%`,
       detected: time(start + 3),
     }
-    const calls = Object.entries(slots).flatMap(([slot, text]) => (slot === unsaid ? [] : { [slot]: text }))
+    const calls = Object.entries(slots).flatMap(([slot, text]) => (slot === unsaid ? [] : [{ [slot]: text }]))
     const at = (minutes: number) => `${Temporal.Instant.fromEpochMilliseconds(Date.UTC(2026, 10, day, -1, minutes))}`
     const incident = { from: at(start), to: at(start + length), detected: at(start + 3), share: percent / 100 }
     return fc.record({
