@@ -136,13 +136,13 @@ const lookUpShared = ({ client }: Delivery, place: string): Promise<boolean | un
   ifAnswered(
     client.conversations
       .info({ channel: place })
-      .then(({ channel }) => channel?.is_ext_shared === true || channel?.is_pending_ext_shared === true),
+      .then(({ channel }) => channel && (channel.is_ext_shared === true || channel.is_pending_ext_shared === true)),
   )
 
-/** Only events say whether their channel is shared, and they don't tell of an invitation. */
+/** Only events say whether their channel is shared, and they don't tell of an invitation. So only Slack's answer can clear a channel. */
 async function mayBeShared(delivery: Delivery, place: string): Promise<boolean> {
   const said = (delivery.body as Body).is_ext_shared_channel
-  return said || ((await lookUpShared(delivery, place)) ?? said ?? true)
+  return said || ((await lookUpShared(delivery, place)) ?? true)
 }
 
 /** If Slack doesn't answer, somebody from another workspace counts as an outsider. Outsiders can't use slash commands. */

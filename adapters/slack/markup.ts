@@ -56,7 +56,18 @@ const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? v
 const lines = (texts: readonly string[]): string => texts.filter((text) => text.trim() !== '').join('\n')
 
 /** What people can read in a block or an attachment, from top to bottom. Its other texts are ids and colours. */
-const READABLE_FIELDS = ['pretext', 'title', 'text', 'value', 'fields', 'elements', 'blocks']
+const READABLE_FIELDS = [
+  'pretext',
+  'title',
+  'subtitle',
+  'text',
+  'body',
+  'value',
+  'fields',
+  'elements',
+  'blocks',
+  'child_blocks',
+]
 
 /** Where an alert has the address of its runbook, besides its text. */
 const LINKING_FIELDS = ['title_link', 'accessory', 'actions', 'footer']

@@ -62,7 +62,7 @@ export const postTo = (client: webApi.WebClient, channel: string, thread?: strin
   client.chat.postMessage({ channel, ...inThread(thread), ...message, ...NO_UNFURL })
 
 export const updateIn = (client: webApi.WebClient, channel: string, ts: string) => (message: MessageArguments) =>
-  client.chat.update({ channel, ts, ...message, text: cut(message.text, LIMITS.updatedText) })
+  client.chat.update({ channel, ts, ...message, text: cut(message.text, LIMITS.updatedText), parse: NO_UNFURL.parse })
 
 export const postReply = (client: webApi.WebClient, channel: string, reply: Reply, thread?: string) =>
   send(render(reply), postTo(client, channel, thread))

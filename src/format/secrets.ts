@@ -183,13 +183,36 @@ const AFTER_USER = /( (?:-u|--user) ["']?[\w.@-]{1,100}:)([^\s"'`]{1,200})/g
 const AWS_KEY = /\bA[KS]IA[A-Z\d]{16}\b(?:[\s,:|]{1,5}[\w+/]{40}(?![\w+/=]))?/g
 const PREFIXED_KEY = new RegExp(`(?<![\\w.-])(?:${KEY_PREFIXES.join('|')})[\\w-]{20,}(?:\\.[\\w-]{10,}){0,2}`, 'g')
 
-/** To MySQL's clients, a word after "-p " is the database. After sshpass's own options, -p is the port of ssh. */
-const AFTER_P =
-  /((?<![\w-])(?:(?:mysql|mariadb)[a-z-]{0,12}(?=\s)(?:[^\n|;&`]|(?<=\\)\n){0,300}?\s-p|sshpass(?: -v)? {1,9}-p {0,9}))(?:'([^'\n]{1,200})'|"([^"\n]{1,200})"|([^\s"'`;|)]{1,200}))/g
+/** The rest of a command, which may go on over several lines. */
+const ARGUMENTS = /(?=\s)(?:[^\n|;&`]|(?<=\\)\n){0,300}?/.source
+const FLAG_VALUE = /(?:'([^'\n]{1,200})'|"([^"\n]{1,200})"|([^\s"'`;|)]{1,200}))/.source
+const APART = '(?: {1,9}|=)'
+
+/** The flags after which each tool takes a password. `gap` stands before the password, and `between` before the flag. */
+const PASSWORD_FLAGS: readonly { tools: string; flags: string; gap?: string; between?: string }[] = [
+  // A word after "-p " is the database.
+  { tools: '(?:mysql|mariadb)[a-z-]{0,12}', flags: '-p', gap: '' },
+  // After its own options, -p is the port of ssh.
+  { tools: 'sshpass', flags: '-p', gap: ' {0,9}', between: '(?: -v)? {0,8}' },
+  { tools: '(?:redis|valkey|keydb)-(?:cli|benchmark)', flags: '-a|--pass' },
+  { tools: '(?:docker|podman|nerdctl|buildah|skopeo|oras|registry|oc|az|acr|cf) login', flags: '-p|--password' },
+  { tools: 'mongo(?:sh|dump|restore|export|import|stat|top)|cqlsh|rabbitmqadmin|cypher-shell', flags: '-p|--password' },
+  // Without a user, it's rather the name of a container.
+  { tools: 'mongo(?=.{0,300} --?u)', flags: '-p|--password' },
+  { tools: 'sqlcmd|bcp|ipmitool|mosquitto_[ps]ub', flags: '-P', gap: ' {0,9}' },
+  { tools: 'ldap(?:search|add|modify|delete|passwd|whoami)', flags: '-w' },
+  { tools: 'nodetool', flags: '-pw' },
+  { tools: 'keytool', flags: '-storepass' },
+  { tools: 'keytool', flags: '-keypass' },
+]
+const AFTER_FLAG = PASSWORD_FLAGS.map(
+  ({ tools, flags, gap = APART, between = ARGUMENTS }) =>
+    new RegExp(`((?<![\\w-])(?:${tools})${between}\\s(?:${flags})${gap})${FLAG_VALUE}`, 'g'),
+)
 /** "mysql" may also name a container or a folder, and then these are the options of docker, find or kubectl. */
 const OTHER_OPTION = /^(?:[\d.]+:[\d:]+(?:\/tcp)?|rint[f0]?|rune|erm|ath|=.*)$/
 
-function maskAfterP(whole: string, start: string, single?: string, double?: string, bare = ''): string {
+function maskAfterFlag(whole: string, start: string, single?: string, double?: string, bare = ''): string {
   const password = single ?? double ?? bare
   if (isPlaceholder(password) || OTHER_OPTION.test(password)) return whole
   return start + whole.slice(start.length).replace(password, MASK)
@@ -223,7 +246,7 @@ function maskColumns(text: string): string {
 }
 
 export function maskSecrets(text: string): string {
-  const masked = text
+  const masked = AFTER_FLAG.reduce((rest, flag) => rest.replace(flag, maskAfterFlag), text)
     .replace(PRIVATE_KEY, (body) =>
       (body.match(/[a-z\d+/]{20,}/gi) ?? []).some(looksRandom)
         ? `${/^\s*/.exec(body)?.[0]}${MASK}${body.slice(body.trimEnd().length)}`
@@ -235,7 +258,6 @@ export function maskSecrets(text: string): string {
     .replace(AFTER_USER, (whole, user, password) =>
       isMixed(password) && !isPlaceholder(password) ? user + MASK : whole,
     )
-    .replace(AFTER_P, maskAfterP)
     .replace(AWS_KEY, (key) => (isMadeUp(key) ? key : MASK))
     .replace(PREFIXED_KEY, (key) => (looksRandom(key) && !isMadeUp(key) ? MASK : key))
   return maskLabelled(maskColumns(masked))

@@ -67,3 +67,9 @@ test("an alert's blocks are read beside its text, titles first and times by thei
     'Incident\nSince: 2026-12-25T09:13:00Z\nErrors\nFiring',
   )
 })
+
+test("an alert's cards and containers are read whole", () => {
+  const [title, subtitle, body] = ['Firing', 'checkout', 'Disk full'].map((text) => ({ type: 'mrkdwn', text }))
+  const blocks = [{ type: 'container', title, child_blocks: [{ type: 'card', body, subtitle }] }]
+  expect(decodeMessage({ text: '', blocks })).toBe('Firing\ncheckout\nDisk full')
+})

@@ -70,6 +70,7 @@ test("on Slack, an edit's text is cut to what chat.update takes, and its blocks 
   for (const nth of range(3))
     await team.say(`/slo note kind=action text="fence ${nth}" ticket=${`https://t.example/?${nth}`.padEnd(300, '&')}`)
   const { body } = running.slack.calls('chat.update').at(-1) ?? {}
+  expect(body?.parse).toBe('none')
   expect(String(body?.text)).toHaveLength(LIMITS.updatedText)
   expect(JSON.stringify(body?.blocks)).toMatch(/Action 3.*Last change/s)
 })

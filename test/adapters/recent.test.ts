@@ -126,6 +126,10 @@ describe('on Slack', () => {
     expect([await inChannel(true), await inChannel(false), await inChannel()]).toEqual([true, false, false])
     thread.api.next('conversations.info', { body: { ok: true, channel: { is_pending_ext_shared: true } } })
     expect(await inChannel(false)).toBe(true)
+    for (const body of [{ ok: false, error: 'internal_error' }, { ok: true }]) {
+      thread.api.next('conversations.info', { body })
+      expect(await inChannel(false)).toBe(true)
+    }
 
     await thread.slack.command('/concept quorum')
     thread.api.next('conversations.info', { body: { ok: false, error: 'missing_scope' } })

@@ -1,5 +1,6 @@
 // Whatever the format, a command is shown as a reader of the page would copy it, with its labels and the numbers of its steps.
 
+import fc from 'fast-check'
 import JSZip from 'jszip'
 import { describe, expect, test } from 'vitest'
 import { outlineOf } from '../../src/features/documents/outline.ts'
@@ -199,4 +200,116 @@ describe('other formats', { tags: 'slow' }, () => {
     expect((await chat.say('/nines search 日本')).text).toContain("I couldn't read some files")
     expect(warnings.join()).toContain("can't decode one of its fonts")
   })
+})
+
+describe('a page keeps its meaning', () => {
+  test.each([
+    [
+      'a.html',
+      '<ol><li><span style="text-decoration: line-through;">Wipe it</span></li></ol>',
+      '1. (struck out: Wipe it)',
+    ],
+    [
+      'a.html',
+      '<ol><li style="TEXT-DECORATION:LINE-THROUGH">Wipe</li><li>Go</li></ol>',
+      '1. (struck out: Wipe)\n2. Go',
+    ],
+    [
+      'a.html',
+      '<style>.c1{color:red}.c2{text-decoration:line-through}</style><p><i class="c2">Wipe</i> <i class="c1">Go</i>',
+      '(struck out: Wipe) Go',
+    ],
+    ['a.html', '<del><p>Run</p><pre>wipe</pre></del>', '(struck out: Run)\n«(struck out: wipe)»'],
+    [
+      'a.html',
+      '<pre>rm <s>-rf</s> a</pre><p><code>rm <s>-f</s></code>',
+      '«rm (struck out: -rf) a»\nrm (struck out: -f)',
+    ],
+    [
+      'a.md',
+      'Do <span style="text-decoration: line-through">`wipe` <b>all</b></span>, ~~run `x`~~',
+      'Do (struck out: wipe all), (struck out: run x)',
+    ],
+    ['a.adoc', '[.line-through]#Run `wipe`# Go', '(struck out: Run wipe) Go'],
+    ['a.html', '<p>10<sup>6</sup>, 2<sup>n+1</sup>, the 1<sup>st</sup>', '10^6, 2^(n+1), the 1st'],
+    ['a.md', 'Set 10<sup>6</sup>', 'Set 10^6'],
+    [
+      'a.html',
+      '<ul><li><input type="checkbox" checked> Stop<li><input type="checkbox">Go</ul>',
+      '• [x] Stop\n• [ ] Go',
+    ],
+    ['a.html', '<ul class="inline-task-list"><li class="checked">Stop<li>Go</ul>', '• [x] Stop\n• [ ] Go'],
+    [
+      'a.html',
+      '<ac:task-list><ac:task><ac:task-status>complete</ac:task-status><ac:task-body>Stop</ac:task-body></ac:task><ac:task><ac:task-status>incomplete</ac:task-status><ac:task-body>Go</ac:task-body></ac:task></ac:task-list>',
+      '• [x] Stop\n• [ ] Go',
+    ],
+    [
+      'a.html',
+      '<table><tr><th>On<th>Run<tr><td rowspan="2">live<td><pre>a</pre><tr><td><pre>b</pre></table>',
+      'On: live\n\nRun:\n«a»\nOn: live\n\nRun:\n«b»',
+    ],
+    [
+      'a.html',
+      '<p>From <time datetime="2026-03-01" /> to <time datetime="2026-03-02">2 March</time>.',
+      'From 2026-03-01 to 2 March.',
+    ],
+    ['a.html', '<p>See <ac:link><ri:page ri:content-title="Failover" /></ac:link> first.', 'See Failover first.'],
+    [
+      'a.html',
+      '<p>See <ac:link><ri:page ri:content-title="Failover" /><ac:plain-text-link-body><![CDATA[this]]></ac:plain-text-link-body></ac:link> first.',
+      'See this (Failover) first.',
+    ],
+    ['a.html', '<a id="main-content"></a><p>Go', 'Go'],
+    ['a.html', '<base href="/"><p>See <a href="b.html">more</a>', 'See more'],
+    [
+      'a.adoc',
+      ':ns: shop\n\nRun `get -n {ns} {backend}` or `+a_*b*_{ns}+`.',
+      'Run get -n shop {backend} or a_*b*_{ns}.',
+    ],
+    ['a.adoc', 'Run `rm /var/*/a\n/var/*/b`.', 'Run rm /var/*/a /var/*/b.'],
+    [
+      'a.adoc',
+      '----\nstop\ninclude::wipe.sh[tag=a]\n----',
+      '«stop\n(A part of this page is in another file: wipe.sh.)»',
+    ],
+  ])('%s: %s', async (path, source, expected) => expect(await shown(path, source)).toBe(expected))
+
+  test.each([
+    ['a.adoc', '---\nstatus: deprecated\n---\n= Wipe\n:owner: Mia\n\nGo.'],
+    ['a.md', '---\n# settings\nstatus: deprecated\nowner: Mia\n---\n# Wipe\n\nGo.'],
+    ['a.md', '<!-- generated -->\n---\nstatus: deprecated\nowner: Mia\n---\n# Wipe\n\nGo.'],
+  ])('the front matter of %s: %j', async (path, source) => {
+    expect(await parseDocument(path, source)).toMatchObject({
+      title: 'Wipe',
+      frontMatter: { status: 'deprecated', owner: 'Mia' },
+    })
+  })
+
+  const escaped = (code: string): string => code.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
+  const pieces = [
+    ...'*_~^#+\\|<>&"\'[]()$%=/;!',
+    ...'a,b c, -- ,->,...,(C),{x},{sp},**,__,~~,<b>,</b>,&lt;,{{ a }},{% a %},<<a>>,a@b.io,http://a.io'.split(','),
+  ]
+  const commands = fc
+    .array(fc.constantFrom(...pieces), { maxLength: 10 })
+    .map((each) => `run ${each.join('')}`.replace(/ +/g, ' ').trim())
+
+  test.each<[string, (code: string) => string]>([
+    ['a.md', (code) => `Try \`${code}\` or \`${code}\` now.\n\n\`\`\`\n${code}\n\`\`\``],
+    ['a.txt', (code) => `Try ${code} or ${code} now.\n\n\`\`\`\n${code}\n\`\`\``],
+    ['a.rst', (code) => `Try \`\`${code}\`\` or \`\`${code}\`\` now.\n\n.. code-block:: sh\n\n   ${code}`],
+    ['a.adoc', (code) => `Try \`${code}\` or \`${code}\` now.\n\n----\n${code}\n----`],
+    [
+      'a.html',
+      (code) => `<p>Try <code>${escaped(code)}</code> or <tt>${escaped(code)}</tt> now.</p><pre>${escaped(code)}</pre>`,
+    ],
+  ])('any code comes out of %s as it went in', { tags: 'slow' }, (path, page) =>
+    fc.assert(
+      fc.asyncProperty(commands, async (code) => {
+        expect(await shown(path, page(code))).toBe(`Try ${code} or ${code} now.\n«${code}»`)
+      }),
+      { numRuns: 300 },
+    ),
+  )
 })

@@ -14,25 +14,6 @@ const MOST_RESIDENT_BYTES = 800e6
 /** More than any document may have, and little enough to send to the bot. */
 const MOST_SENT = 3_000_000
 
-const ATTRIBUTES = ['owner', 'status', 'keywords', 'tags', 'page-aliases', 'deprecated', 'archived']
-
-async function asciidocToMarkdown(source: string): Promise<string> {
-  const { load } = await import('@asciidoctor/core')
-  // In secure mode, a page can't include a file or an address.
-  const page = await load(source, { safe: 'secure', attributes: { showtitle: true } })
-  const given = [...ATTRIBUTES, 'revdate'].filter((name) => page.hasAttribute(name))
-  const fields = given.map((name) => [name.replace('page-', '').replace('rev', ''), page.getAttribute(name) || 'true'])
-  // Asciidoctor makes typography of these, even in a command.
-  const html = String(await page.convert())
-    .replaceAll('&#8201;&#8212;&#8201;', ' -- ')
-    .replaceAll('&#8212;&#8203;', '--')
-    .replaceAll('&#8230;&#8203;', '...')
-    .replaceAll('&#8594;', '-&gt;')
-    .replaceAll('&#8658;', '=&gt;')
-    .replaceAll('&#8656;', '&lt;=')
-  return withFrontMatter(Object.fromEntries(fields), htmlToMarkdown(html))
-}
-
 async function pdfToText(buffer: Buffer): Promise<string> {
   const { extractText, getDocumentProxy } = await import('unpdf')
   let lacksFont = false
@@ -49,7 +30,7 @@ async function pdfToText(buffer: Buffer): Promise<string> {
 
 async function run({ format, source }: Conversion): Promise<string> {
   if (format === 'html') return htmlToMarkdown(String(source))
-  if (format === 'asciidoc') return asciidocToMarkdown(String(source))
+  if (format === 'asciidoc') return (await import('./asciidoc.ts')).asciidocToMarkdown(String(source))
   if (format === 'pdf') return pdfToText(Buffer.from(source))
   const { docxToHtml } = await import('./word.ts')
   return htmlToMarkdown(await docxToHtml(Buffer.from(source)))

@@ -2,6 +2,7 @@
 
 import { capitalized } from '../../format/text.ts'
 import { convert } from './convert.ts'
+import { includedText } from './markup.ts'
 import { BOX_KINDS, closesFence, FENCE, indentOf, LIST_ITEM, outdent, TAB_HEADING } from './paragraphs.ts'
 
 const words = (list: string): ReadonlySet<string> => new Set(list.split(' '))
@@ -80,9 +81,6 @@ function openBox(syntax: Syntax, name: string, rest: string): (Pick<Box, 'shows'
 
 /** Longer than any fence inside it. */
 const CODE_FENCE = '`'.repeat(8)
-
-const includedText = (file: string): string =>
-  `(A part of this page is in another file${file && `: ${file.split(' ')[0]}`}.)`
 
 /** These only stand for a file, so nothing closes them. */
 const hasBody = ({ syntax, name }: Box): boolean =>

@@ -5,7 +5,9 @@ import { maskSecrets } from '../../format/secrets.ts'
 /** By their names in lower case. A list's items are joined by commas. A converter says in `unread` why a part of the text is missing. */
 export type FrontMatter = Readonly<Record<string, string>>
 
-const BLOCK = /^\s*(---|\+\+\+)[ \t]*\n(?=\s*[\w-]+ ?[:=])([\s\S]{0,10000}?)\n\1[ \t]*(?:\n|$)/
+/** Comments may stand above it and before its first field. A blank line before "# …" makes that a heading under a rule. */
+const BLOCK =
+  /^\s*(?:(?:<!--(?:(?!-->)[\s\S]){0,2000}-->|\/\/.*\n)\s*){0,20}(---|\+\+\+)[ \t]*\n(?=(?:#.*\n){0,20}\s*[\w-]+ ?[:=])([\s\S]{0,10000}?)\n\1[ \t]*(?:\n|$)/
 const FIELD = /^([\w-]+) ?[:=](.*(?:\n[ \t-].*)*)/gm
 
 const unquoted = (value: string): string => value.trim().replace(/^(["'])(.*)\1$/s, '$2')

@@ -6,7 +6,7 @@ import { gfmTableToMarkdown } from 'mdast-util-gfm-table'
 import { toMarkdown } from 'mdast-util-to-markdown'
 import { capitalized, oneLine } from '../../format/text.ts'
 import { withFrontMatter } from './front-matter.ts'
-import { inlineCode, struckText } from './markup.ts'
+import { inlineCode, isStruck, raisedText, struckText } from './markup.ts'
 import { BOX_KINDS } from './paragraphs.ts'
 
 type Root = ReturnType<typeof fromHtml>
@@ -58,15 +58,19 @@ function isLineNumbers(node: Element): boolean {
   return isMarked && /^[\d\s]*$/.test(textOf(node))
 }
 
-const UNSEEN = ['img', 'nav', 'footer', 'ac:parameter', 'ac:task-id', 'ac:task-status', 'ac:placeholder']
+const UNSEEN = ['img', 'nav', 'footer', 'ac:parameter', 'ac:task-id', 'ac:task-uuid', 'ac:placeholder']
 
 function isUnseen(node: Element, isInCode: boolean): boolean {
   const isCopyButton = node.tagName === 'button' && (isInCode || classesOf(node).join().toLowerCase().includes('copy'))
+  // Links can't be resolved against a relative base.
+  if (node.tagName === 'base') return !URL.canParse(String(node.properties.href))
   return UNSEEN.includes(node.tagName) || isCopyButton || isLineNumbers(node)
 }
 
+const BOX_TAGS = ['div', 'aside', 'ac:structured-macro']
+
 const boxKind = (node: Element): string | undefined =>
-  [...classesOf(node), String(node.properties['ac:name'] ?? '')]
+  (BOX_TAGS.includes(node.tagName) ? [...classesOf(node), String(node.properties['ac:name'] ?? '')] : [])
     .map((name) => name.split('-').at(-1)?.replace('information', 'info') ?? '')
     .find((name) => BOX_KINDS.has(name))
 
@@ -81,6 +85,7 @@ function tableAsBlocks(table: Element): Node[] {
   const head = rows.length > 1 && rows[0]?.every(({ tagName }) => tagName === 'th') ? rows.shift() : []
   return rows.flatMap((cells) =>
     cells.flatMap((cell, at) => {
+      if (cell.children.length === 0) return []
       const name = head?.[at] && oneLine(textOf(head[at]))
       const isLine = byTag(cell, 'pre', 'table', 'ul', 'ol').length === 0 && byTag(cell, 'p').length <= 1
       const words = isLine ? (byTag(cell, 'p')[0] ?? cell).children : []
@@ -100,15 +105,86 @@ const codeLines = (node: Element): Node[] =>
       ...(line.trim() ? [element('code', textNode(line))] : []),
     ])
 
+const MOST_COLUMNS = 100
+
+/** Gives each row its own copy of a cell that spans several, since a row may be shown alone. */
+function repeatSpannedCells(table: Element): void {
+  let above: Element[] = []
+  for (const row of byTag(table, 'tr')) {
+    const cells = byTag(row, 'td', 'th').flatMap((cell) => {
+      const { colSpan, ...properties } = cell.properties
+      const length = Math.min(Number(colSpan) || 1, MOST_COLUMNS)
+      return Array.from({ length }, (_, at) => ({ ...cell, properties, children: at === 0 ? cell.children : [] }))
+    })
+    for (const [column, cell] of above.entries()) {
+      const rowSpan = Number(cell.properties.rowSpan) - 1
+      if (rowSpan > 0) cells.splice(column, 0, { ...structuredClone(cell), properties: { rowSpan } })
+    }
+    above = cells
+    row.children = cells.map((cell) => ({ ...cell, properties: { ...cell.properties, rowSpan: undefined } }))
+  }
+}
+
+const checkbox = (isChecked: boolean): string => (isChecked ? '[x] ' : '[ ] ')
+
+/** Confluence names the page or the attachment in an attribute. */
+function pageLinkText(link: Element): string {
+  const [{ properties } = link] = byTag(link, 'ri:page', 'ri:blog-post', 'ri:attachment')
+  const target = String(properties['ri:content-title'] ?? properties['ri:filename'] ?? properties['ac:anchor'] ?? '')
+  const label = oneLine(textOf(link))
+  return label && target && label !== target ? `${label} (${target})` : label || target
+}
+
+/** The words for an element whose meaning isn't in its text alone. */
+function spelledOut(node: Element): string | undefined {
+  const { tagName, properties } = node
+  if (tagName === 'sup') return raisedText(oneLine(textOf(node)))
+  if (tagName === 'time') return textOf(node).trim() ? undefined : String(properties.dateTime ?? '')
+  if (tagName === 'ac:link') return pageLinkText(node)
+  if (tagName === 'ac:task-status') return checkbox(textOf(node).trim() === 'complete')
+  if (tagName === 'input' && properties.type === 'checkbox') return checkbox(properties.checked === true)
+  return undefined
+}
+
+/** Google Docs strikes text out by a class in the page's style sheet. */
+const struckClasses = (page: Root): string[] =>
+  byTag(page, 'style')
+    .flatMap((sheet) => textOf(sheet).split('}'))
+    .filter((rule) => isStruck('', rule))
+    .flatMap((rule) => rule.split('{', 1).join('').split(','))
+    .flatMap((selector) => /^\w*\.([\w-]+)$/.exec(selector.trim())?.[1] ?? [])
+
+/** Each block gets a mark of its own, since it may be shown alone. */
+function strikeOut(node: Node): Node {
+  if (textOf(node).trim() === '') return node
+  if (node.type !== 'element') return textNode(struckText(textOf(node)))
+  const [open = '', close = ''] = struckText('\0').split('\0')
+  const hasBlocks = byTag(node, ...LINE_TAGS, 'td', 'th').length > 0
+  node.children = hasBlocks ? node.children.map(strikeOut) : [textNode(open), ...node.children, textNode(close)]
+  if (isStruck(node.tagName, '')) node.tagName = hasBlocks ? 'div' : 'span'
+  return node
+}
+
+function markStruck(page: Root): void {
+  const classes = struckClasses(page)
+  const isMarked = (node: Element): boolean =>
+    isStruck(node.tagName, `${node.properties.style} ${classesOf(node)}`) || hasClass(node, ...classes)
+  for (const node of findAll(page, isMarked)) strikeOut(node)
+}
+
 /** What takes an element's place, once its children are tidy. */
 function tidied(node: Element, isInCell: boolean): Node[] {
   const { tagName, children } = node
   if (tagName === 'pre')
     return [element('pre', textNode(textOf(node).replace(/[ \t]*(?:#|\/\/|;;)? ?(?:\0 ?)+$/gm, '')))]
   if (tagName === 'code' && byTag(node, 'br').length > 0) return codeLines(node)
-  if (hasClass(node, 'include') && tagName === 'a')
-    return [textNode(`(A part of this page is in another file: ${textOf(node)}.)`)]
+  if (tagName === 'ac:task-list') return [element('ul', ...children)]
+  if (tagName === 'ac:task') return [element('li', ...children)]
+  if (tagName === 'ac:task-body') return children
+  if (hasClass(node, 'inline-task-list'))
+    for (const item of byTag(node, 'li')) item.children.unshift(textNode(checkbox(hasClass(item, 'checked'))))
   if (tagName === 'table') {
+    repeatSpannedCells(node)
     const caption = byTag(node, 'caption').map((each) => element('p', ...each.children))
     const lines = findAll(node, (cell) => cell.tagName === 'td' && hasClass(cell, 'code', 'blob-code', 'hljs-ln-code'))
     if (lines.length > 0 && byTag(node, 'pre').length === 0)
@@ -131,10 +207,12 @@ function tidy(parent: Root | Element, place = { isInCode: false, isInCell: false
     // AsciiDoc's numbered marks are left as a null, so that the comment sign before them goes too.
     if (place.isInCode && hasClass(node, 'conum')) return [textNode('\0')]
     if (isUnseen(node, place.isInCode)) return []
+    const words = spelledOut(node)
+    if (words !== undefined) return [textNode(words)]
     const title = macroTitle(node)
-    const kind = ['div', 'aside', 'ac:structured-macro'].includes(tagName) && !place.isInCode && boxKind(node)
+    const kind = boxKind(node)
     const isInCode = place.isInCode || tagName === 'pre'
-    tidy(node, { isInCode, isInCell: !isInCode && (place.isInCell || tagName === 'td' || tagName === 'th') })
+    tidy(node, { isInCode, isInCell: !isInCode && (place.isInCell || ['td', 'th'].includes(tagName)) })
     if (place.isInCode) return [node]
     if (!kind) return title ? [labelLine(`${title}:`), element('div', ...node.children)] : tidied(node, place.isInCell)
     const isLabelled = textOf(node).trimStart().toLowerCase().startsWith(kind)
@@ -176,7 +254,9 @@ function withoutXml(html: string): string {
   return [start, ...escaped]
     .join('')
     .replaceAll('ac:plain-text-body>', 'pre>')
-    .replace(/<(\w+:[\w-]+)([^<>]*)\/>/g, '<$1$2></$1>')
+    .replace(/<([\w:-]+)(\s[^<>]*)?\/>/g, (tag, name, attributes = '') =>
+      name.includes(':') || name === 'time' ? `<${name}${attributes}></${name}>` : tag,
+    )
 }
 
 /** Word's bookmarks, and the ¶ or # that links to a heading, aren't text. */
@@ -196,8 +276,10 @@ const withoutSpareBreaks = (markdown: string): string =>
 export function htmlToMarkdown(html: string): string {
   const page = fromHtml(withoutXml(html))
   const [title] = byTag(page, 'title')
-  // Confluence has the page's own text in #main-content.
-  const body = findAll(page, ({ properties }) => properties.id === 'main-content')[0] ?? byTag(page, 'main')[0] ?? page
+  markStruck(page)
+  // Confluence has the page's own text in #main-content. Elsewhere, that's only where a skip link leads.
+  const mains = [...findAll(page, ({ properties }) => properties.id === 'main-content'), ...byTag(page, 'main')]
+  const body = mains.find((main) => !/^(?:a|h\d)$/.test(main.tagName) && textOf(main).trim() !== '') ?? page
   labelTabs(body)
   tidy(body)
   const markdown = toMarkdown(toMdast(body), {

@@ -42,13 +42,36 @@ const INNERMOST_ELEMENT = /<([a-z]{1,6})((?: [^<>]{0,1000})?)>((?:[^<]|<br ?\/?>
 function elementText(whole: string, name: string, attributes: string, inner: string): string {
   const url = attributes.split(' href=')[1]?.split(/["'\s]/)[1]
   if (name === 'a' && url) return `[${inner}](${decoded(url)})`
-  if (['del', 's', 'strike'].includes(name)) return struckText(inner)
+  if (name === 'sup') return raisedText(inner)
   if (!['code', 'tt', 'samp'].includes(name)) return whole
   return inner
     .split(/<br ?\/?>/)
     .map((line) => inlineCode(decoded(line)))
     .join('<br>')
 }
+
+/** @param marks the element's style and classes */
+export const isStruck = (tag: string, marks: string): boolean =>
+  ['del', 's', 'strike'].includes(tag) || marks.toLowerCase().includes('line-through')
+
+/** Marks what is struck out, which may hold code and other elements. Code outside it is skipped by the same pattern. */
+const withStruckMarked = (prose: string): string =>
+  prose.replace(
+    /``[^\n]{1,1000}?``|`[^`]{1,1000}`|~~(?=\S)((?:`[^`]{1,1000}`|[^~`]){1,1000})~~|<(\w{1,6})((?: [^<>]{0,1000})?)>(.{1,1000}?)<\/\2>/gs,
+    (whole, words?: string, tag?: string, attributes = '', inner = '') => {
+      if (!tag) return words ? struckText(words) : whole
+      return isStruck(tag, attributes) ? struckText(inner) : `<${tag}${attributes}>${withStruckMarked(inner)}</${tag}>`
+    },
+  )
+
+/** A superscript, so that 10⁶ doesn't become 106. An ordinal's ending, a sign and a footnote's "[1]" need no mark. */
+export function raisedText(words: string): string {
+  if (/^(?:st|nd|rd|th|\W*|\[.*)$/.test(words)) return words
+  return /^[-−]?[\w.]+$/.test(words) ? `^${words}` : `^(${words})`
+}
+
+export const includedText = (file: string): string =>
+  `(A part of this page is in another file${file && `: ${file.split(' ')[0]}`}.)`
 
 export const struckText = (words: string): string => `(struck out: ${words})`
 export const inlineCode = (words: string): string => (words.includes('`') ? `\`\` ${words} \`\`` : `\`${words}\``)
@@ -81,11 +104,10 @@ function cleanProse(given: string, page: Page): string {
     splitAtCode(prose)
       .map((part, at) => (at % 2 === 1 ? part : change(part)))
       .join('')
-  const converted = outsideCode(given.replace(DEFINITION, ''), (part) =>
+  const converted = outsideCode(withStruckMarked(given.replace(DEFINITION, '')), (part) =>
     UNSEEN.reduce((rest, markup) => rest.replace(markup, ''), part)
       .replace(INNERMOST_ELEMENT, elementText)
-      .replace(INNERMOST_ELEMENT, elementText)
-      .replace(/~~(?=\S)([^~]{1,1000})~~/g, (_, words) => struckText(words)),
+      .replace(INNERMOST_ELEMENT, elementText),
   )
   const cleaned = outsideCode(converted, (part) =>
     withoutTags(part, isTable, page)
