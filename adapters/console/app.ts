@@ -4,6 +4,7 @@ import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
 import type { Bot } from '../../src/bot/bot.ts'
 import type { Input } from '../../src/bot/turn/input.ts'
+import type { Outcome } from '../../src/bot/turn/outcome.ts'
 import { asCall } from '../../src/declarations/call.ts'
 import { findCommand } from '../../src/declarations/command.ts'
 import {
@@ -11,8 +12,10 @@ import {
   type BlockOf,
   type Button,
   compact,
+  type Field,
   formOf,
   type Reply,
+  START_FORM,
   text as textBlock,
 } from '../../src/declarations/reply.ts'
 import { promptFor, typedValue } from './forms.ts'
@@ -112,11 +115,11 @@ export async function runPrompt(
     for (const { reply } of posts) show(reply)
     return posts.length > 0
   }
-  const answer = async (said: Input): Promise<void> => {
-    const { reply } = await bot.answer(said, {
-      ...operator(Temporal.Now.instant()),
-      conversation: { id: PROMPT_THREAD },
-    })
+  const send = (said: Input): Promise<Outcome> =>
+    bot.answer(said, { ...operator(Temporal.Now.instant()), conversation: { id: PROMPT_THREAD } })
+  const showCard = (): Promise<void> => answer({ say: 'show the review' })
+  const answer = async (said: Input, outcome?: Outcome): Promise<void> => {
+    const { reply } = outcome ?? (await send(said))
     const form = formOf(reply)
     // A chat can only open a form after a press. Here, a reply that is nothing but a form opens at once.
     const opensAtOnce = form && input.isTTY && reply.blocks.length === 1
@@ -125,22 +128,43 @@ export async function runPrompt(
     else show(reply)
     if (form && (opensAtOnce || 'press' in said)) await fillIn(form)
     // A chat posts a review's card by itself and edits it, which a terminal can't. So it's shown when a review is opened.
-    if (Reflect.get(reply.answer, 'part') === 'start') await answer({ say: 'show the review' })
+    if (Reflect.get(reply.answer, 'part') === 'start') await showCard()
     showPosts()
+  }
+  /** Undefined if the form is given up. */
+  const askFor = async (field: Field): Promise<string | undefined> => {
+    const [above, asked] = promptFor(field)
+    output.write(above)
+    promptWith(asked)
+    const typed = await readLine()
+    // Whoever has asked to start a review may paste its timeline next.
+    if (field.long || !typed?.trim().includes('\n')) return typed
+    await answer({ say: typed })
+    return undefined
   }
   const fillIn = async (form: BlockOf<'form'>): Promise<void> => {
     const values: Record<string, string> = {}
     for (const field of form.fields) {
-      const [above, asked] = promptFor(field)
-      output.write(above)
-      promptWith(asked)
-      const typed = await readLine()
+      const typed = await askFor(field)
       if (typed === undefined) return
-      // Whoever has asked to start a review may paste its timeline next.
-      if (!field.long && typed.trim().includes('\n')) return answer({ say: typed })
       values[field.name] = typedValue(field, typed)
     }
-    if (Object.values(values).some((value) => value.trim() !== '')) await answer({ fill: form.submit, values })
+    if (Object.values(values).some((value) => value.trim() !== '')) await submit(form, values)
+  }
+  const submit = async (form: BlockOf<'form'>, values: Record<string, string>): Promise<void> => {
+    const filled = { fill: form.submit, values }
+    const outcome = await send(filled)
+    const { wrong } = outcome
+    // A script's next line isn't meant for the field.
+    const field = input.isTTY && form.fields.find(({ name }) => name === wrong?.field)
+    if (!wrong || !field) {
+      await answer(filled, outcome)
+      if (form.title === START_FORM && outcome.reply.answer.type !== 'refusal') await showCard()
+      return
+    }
+    say([textBlock(wrong.message, ' Enter cancels.')])
+    const typed = await askFor({ ...field, value: '' })
+    if (typed?.trim()) await submit(form, { ...values, [field.name]: typedValue(field, typed) })
   }
   if (input.isTTY) say([...greeting, textBlock(KEYS)])
   let busy = false

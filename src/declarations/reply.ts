@@ -232,3 +232,6 @@ export function buttons(row: readonly Maybe<Button>[]): Block[] {
 /** The same as a menu with this label. */
 export const menu = (label: string, row: readonly Maybe<Button>[]): Block[] =>
   buttons(row).map((block) => ({ ...block, menu: label }))
+
+/** The title of the form that promises a review's card. */
+export const START_FORM = 'Start a review'

@@ -54,3 +54,16 @@ test('the greeting and a postmortem fit a narrow terminal', async () => {
       .filter((line) => line.length > 60),
   ).toEqual([])
 })
+
+test('a bad field is asked for again, and the promised card is shown', async () => {
+  const { shown } = await typed('start a review\rshop\ryesterday 14:02-14:49\r\r120\r99.9\r')
+
+  expect(shown).toMatch(/over 100%.*47 minutes.*Edit/s)
+  expect(shown).toMatch(/missing/i)
+})
+
+test('Enter gives up on a bad field', async () => {
+  expect((await typed('start a review\rshop\rbananas\r\r\r\r/concept cap\r')).shown).toMatch(
+    /Enter cancels.*CAP theorem/s,
+  )
+})

@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../../declarations/call.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
-import { compact, type Field, type Reply } from '../../../declarations/reply.ts'
+import { compact, type Field, type Reply, START_FORM } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import { loadSlos } from '../../slo/command-context.ts'
@@ -30,7 +30,7 @@ export const startReview = subcommand({
     const about = `I'll post a card for the review, where you can add the rest. ${times}`
     return {
       private: true,
-      blocks: [context.form('Start a review', about, fields, sloCall('tell'), sloCall('start-review'))],
+      blocks: [context.form(START_FORM, about, fields, sloCall('tell'), sloCall('start-review'))],
       answer: { type: 'review-form' },
     }
   },
