@@ -9,6 +9,7 @@ import { todayOf } from './day.ts'
 import { lastDayIn, NONE } from './due-day.ts'
 import { leadingPerson } from './leading.ts'
 import { isCommonWord } from './outage/vocabulary.ts'
+import { nameKey } from './slo-names.ts'
 
 export interface Action {
   readonly text: string
@@ -45,6 +46,12 @@ export const owner: ValueKind<string> = {
     if (person === SOMEBODY) return ''
     return person || (ownerOf(text, asker.person) ?? '')
   },
+}
+
+/** Whether the wanted name is this person's. "Tom" also matches "Tom Baker", and an empty name matches nobody but itself. */
+export function isSamePerson(person: string, wanted: string): boolean {
+  const [own = '', name = ''] = [person, wanted].map((each) => nameKey(each).replace(/^@/, ''))
+  return own === name || (name !== '' && own.startsWith(`${name} `))
 }
 
 const VERBS =

@@ -4,12 +4,23 @@ import { asCall, type Call, homeCall, type SubcommandName, sloCall } from '../..
 import { type Command, isAskable, type Subcommand } from '../../declarations/command.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
+import { hasMention } from '../../format/mentions.ts'
 import { clean } from '../../format/text.ts'
 import { noPlaceFor, readNamedOptions } from '../../typed/named-options.ts'
 import { type Label, labelsIn } from '../../typed/tokenize.ts'
+import { kindOfLabel } from '../../values/review/kinds.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
-import { nameKey, type SloName } from '../../values/slo-names.ts'
-import { COMMAND_WORDS, LEDGER_READERS, leadingName, loggingOnce, type Readers, whichIncident } from '../slo/typed.ts'
+import { findName, nameKey, type SloName } from '../../values/slo-names.ts'
+import {
+  COMMAND_WORDS,
+  ENDED_WORDS,
+  LEDGER_READERS,
+  leadingName,
+  loggingOnce,
+  type Readers,
+  takeWord,
+  whichIncident,
+} from '../slo/typed.ts'
 import { ACTION_FIELDS } from './record/fields.ts'
 import { isPart } from './views/summary.ts'
 
@@ -44,13 +55,17 @@ const READERS: Readers = {
     )
     return sloCall('review', { ...whichIncident({ ...words, text: other.join(' ') }), part: part[0] })
   },
-  actions(words) {
+  actions(all) {
+    const [, words] = takeWord(takeWord(all, ['open'])[1], ['for', 'of'])
     if (/^(?:mine|me)$/i.test(words.text)) return sloCall('my-actions')
     const [format = '', as] = /(?:\bas )?\b(csv|checklist)\b/i.exec(words.text) ?? []
     const [late = ''] = /\boverdue\b/i.exec(words.text) ?? []
     const text = words.text.replace(format, '').replace(late, '').trim()
-    const which = text === 'all' ? { incident: text } : whichIncident({ ...words, text })
-    return sloCall('actions', { ...which, as, overdue: late && 'yes' })
+    const which: ReturnType<typeof whichIncident> =
+      text === 'all' ? { incident: text } : whichIncident({ ...words, text })
+    const isPerson =
+      hasMention(text) || (!/\d/.test(text) && (which.name ? !findName(which.name, words.slos) : text.startsWith('@')))
+    return sloCall('actions', { ...(isPerson ? { owner: text } : which), as, overdue: late && 'yes' })
   },
   'my-actions': () => sloCall('my-actions'),
   reminders: ({ text }) => sloCall('reminders', { turn: text }),
@@ -60,8 +75,24 @@ const READERS: Readers = {
 /** For these subcommands, the words that belong to no named option are free text, which may be pasted from anywhere. */
 const TAKE_TEXT = ['note', 'line', 'write', 'similar', 'policy', 'import']
 
-/** Unlike `COMMAND_WORDS`, these may be the name of an SLO too. */
-const GUESSES_FOR_SET = ['create', 'new', 'define', 'setup']
+/** What a verb or a label stands for. Unlike `COMMAND_WORDS`, these may be the name of an SLO too. */
+function guessSubcommand(word: string, rest: string): readonly [string, string] | undefined {
+  if (['create', 'new', 'define', 'setup'].includes(word)) return ['set', rest]
+  const isOfAction = rest.toLowerCase().startsWith('action ')
+  if (ENDED_WORDS.includes(word)) return isOfAction ? ['line', `${rest} done`] : ['end', rest]
+  if (word === 'reopen') return isOfAction ? ['line', `${rest} open`] : ['edit', `${rest} reopen`.trim()]
+  const label = word.replace(/:$/, '')
+  const kind = kindOfLabel(label)
+  if (!kind) return undefined
+  const { incident, rest: text } = incidentFirst(rest)
+  const which = incident ? `#${incident} ` : ''
+  if (kind === 'action' && ['', 'list', 'items'].includes(text)) return ['actions', which.trim()]
+  if (kind === 'action' && /^\d+(?![\w.])/.test(text)) return ['line', `${which}action ${text}`]
+  // One word rather says which incident to show.
+  if (!text.includes(' ') && label === word && kind !== 'action')
+    return ['review', `${rest} ${isPart(label) ? label : ''}`.trim()]
+  return ['note', `${which}${label}: ${text}`]
+}
 
 /** The subcommand that a line names, and the rest of the line. An SLO wins over a subcommand of its name, unless options follow. */
 function pickSubcommand(
@@ -75,8 +106,7 @@ function pickSubcommand(
   if (Object.hasOwn(COMMAND_WORDS, word)) return [COMMAND_WORDS[word] as string, rest]
   const subcommand = Object.hasOwn(subcommands, word) ? subcommands[word] : undefined
   const isSlo = slos.some(({ key }) => `${nameKey(line)} `.startsWith(`${key} `))
-  if (!isSlo && GUESSES_FOR_SET.includes(word)) return ['set', rest]
-  if (!subcommand || !isAskable(subcommand)) return ['show', line]
+  if (!subcommand || !isAskable(subcommand)) return (!isSlo && guessSubcommand(word, rest)) || ['show', line]
   const hasOptions = labelsIn(rest).some(({ name }) => Object.hasOwn(subcommand.options, name))
   // A subcommand that has no reader in `READERS` can only be typed with named options.
   return hasOptions || (!isSlo && Object.hasOwn(READERS, word)) ? [word, rest] : ['show', line]

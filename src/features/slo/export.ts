@@ -2,7 +2,7 @@
 
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
-import { sloCall } from '../../declarations/call.ts'
+import { type Raw, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { optional } from '../../declarations/option.ts'
 import { loadMentionReplacer } from '../../declarations/people.ts'
@@ -17,7 +17,9 @@ import { readAlertQuery } from '../../prometheus/alert-query.ts'
 import { errorRatioQuery, type Indicator, inBothSpellings } from '../../prometheus/indicator.ts'
 import { DETAILS, detailsOf, type SloRow } from '../../store/schema.ts'
 import type { Incident } from '../../store/slos.ts'
+import { clockOf } from '../../values/asker-zone.ts'
 import { printPhases } from '../../values/outage/phases.ts'
+import { isAllTime, readPeriod } from '../../values/period.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import { lengthText } from '../../values/time.ts'
 import { TRAFFIC_ANNOTATION } from '../../values/traffic.ts'
@@ -26,7 +28,7 @@ import { type Cells, writeCsv } from './csv.ts'
 import { incidentToOutages, isoText } from './incident-time.ts'
 import { incidentLength, isCalendar, meanShare, targetAsRatio, windowDays } from './ledger.ts'
 import { parseIndicator } from './measured.ts'
-import { fileFormat, incidentNumber, query, sloName, yesOrNo } from './options.ts'
+import { fileFormat, incidentNumber, period as periodKind, query, sloName, yesOrNo } from './options.ts'
 
 export const exportAnswer = z.strictObject({
   type: z.literal('slo-export'),
@@ -183,12 +185,17 @@ async function prometheusRules(
 /** The most characters of CSV on one page, so that it fits both a message and the form of /slo import. */
 const PAGE = 2800
 
-/** All incidents of these SLOs, the latest first. */
-async function incidentCells(slos: readonly SloRow[], context: Context): Promise<readonly Cells[]> {
+/** The incidents of these SLOs that touch the period, or all of them, the latest first. */
+async function incidentCells(slos: readonly SloRow[], period: string, context: Context): Promise<readonly Cells[]> {
+  const [first] = slos
+  const zone = first && isCalendar(first.window) ? first.zone : (await clockOf(context)).zone
+  const { from, to } = isAllTime(period)
+    ? { from: 0, to: Number.MAX_SAFE_INTEGER }
+    : await readPeriod(period, context, zone)
   const all = await withStore(context, (store) =>
     Promise.all(
       slos.map(async ({ workspace, place, key, name }) =>
-        (await store.slos.incidents(workspace, place, key, 0, Number.MAX_SAFE_INTEGER)).map((row) => ({ row, name })),
+        (await store.slos.incidents(workspace, place, key, from, to)).map((row) => ({ row, name })),
       ),
     ),
   )
@@ -203,14 +210,14 @@ async function incidentCells(slos: readonly SloRow[], context: Context): Promise
     .map(({ row, name }) => csvCells(row, name, clock, named))
 }
 
-function csvPage(rows: readonly Cells[], skip: number, name: string | undefined, context: Context): Block[] {
+function csvPage(rows: readonly Cells[], skip: number, raw: Raw, context: Context): Block[] {
   let end = skip
   while (end < rows.length && writeCsv(rows.slice(skip, end + 1)).length <= PAGE) end++
   const which =
     skip === 0 && end === rows.length ? 'Your incidents' : `Incidents ${skip + 1} to ${end} of ${rows.length}`
   const more =
     end < rows.length
-      ? context.button('Earlier ones', sloCall('export', { as: 'csv', name, skip: String(end) }))
+      ? context.button('Earlier ones', sloCall('export', { ...raw, as: 'csv', skip: String(end) }))
       : undefined
   return [
     text(`${which} as CSV, the latest first.`),
@@ -227,9 +234,14 @@ export const exported = subcommand({
     query: optional(query, 'PromQL for the error ratio, with [5m]'),
     skip: optional(incidentNumber, 'How many incidents to skip'),
     anyway: optional(yesOrNo, 'Use a query that looks wrong'),
+    period: optional(periodKind, 'Only its incidents'),
   },
   example: '/slo export csv',
-  async run({ as, name, query: errors, skip, anyway }, context): Promise<Reply<z.infer<typeof exportAnswer>>> {
+  async run(
+    { as, name, query: errors, skip, anyway, period = 'all' },
+    context,
+    raw,
+  ): Promise<Reply<z.infer<typeof exportAnswer>>> {
     const slos = await slosMeant(name, context)
     const type = 'slo-export'
     if (as === 'prometheus') {
@@ -243,8 +255,8 @@ export const exported = subcommand({
         answer: { type, format: as, text: rules },
       }
     }
-    const rows = as === 'openslo' ? [] : await incidentCells(slos, context)
-    const page = csvPage(rows, Math.max(0, Math.min(Number(skip) | 0, rows.length - 1)), name, context)
+    const rows = as === 'openslo' ? [] : await incidentCells(slos, period, context)
+    const page = csvPage(rows, Math.max(0, Math.min(Number(skip) | 0, rows.length - 1)), raw, context)
     const csv: Block[] =
       skip === undefined ? [{ kind: 'file', name: 'incidents.csv', text: writeCsv(rows), instead: page }] : page
     if (as === 'csv') return { blocks: csv, answer: { type, format: as, text: writeCsv(rows) } }

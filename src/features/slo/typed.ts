@@ -4,7 +4,7 @@
 import { type Call, defined, type SubcommandName, sloCall, withArguments } from '../../declarations/call.ts'
 import type { OutageReport } from '../../declarations/message.ts'
 import type { LeadingValue } from '../../declarations/option.ts'
-import { Refusal, unlessRefused } from '../../declarations/refusal.ts'
+import { quoted, Refusal, unlessRefused } from '../../declarations/refusal.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { noPlaceFor, type UnnamedWords } from '../../typed/named-options.ts'
 import { businessHoursIn } from '../../values/business-hours.ts'
@@ -14,10 +14,17 @@ import { badWhen, doubtText, readReport } from '../../values/outage/report.ts'
 import { unclearNumberIn } from '../../values/outage/unclear-number.ts'
 import { unclearWordIn } from '../../values/outage/unclear-word.ts'
 import { isAllTime } from '../../values/period.ts'
-import { readSeverity, severitiesIn } from '../../values/review/severity.ts'
+import {
+  bareSeverity,
+  prioritiesIn,
+  readSeverity,
+  SEVERITY_LABELS,
+  severitiesIn,
+} from '../../values/review/severity.ts'
+import { meansRunning } from '../../values/review/words.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { isStop } from '../../values/scan/words.ts'
-import { findName, type SloName } from '../../values/slo-names.ts'
+import { findName, nameKey, type SloName } from '../../values/slo-names.ts'
 import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
 import { editValues, logCall, onlyOnce } from './calls.ts'
 
@@ -51,6 +58,10 @@ export const COMMAND_WORDS: Readonly<Record<string, SubcommandName<'slo'>>> = {
   import: 'import',
 }
 
+const FORMATS = ['csv', 'openslo', 'prometheus']
+const RUNNING_WORDS = ['open', 'running', 'ongoing', 'active', 'unresolved']
+export const ENDED_WORDS = ['close', 'closed', 'resolve', 'resolved', 'end', 'ended']
+
 export const isCommandWord = (word: string): boolean => Object.hasOwn(COMMAND_WORDS, word.toLowerCase())
 
 export type Readers = { readonly [F in SubcommandName<'slo'>]?: (words: Words) => Call }
@@ -60,10 +71,12 @@ export const LEDGER_READERS: Readers = {
   burns: (words) => sloCall('burns', nameAndPeriod(words)),
   report: (words) => sloCall('report', nameAndPeriod(words)),
   incidents(all) {
-    const [severity, words] = takeSeverity(all)
+    const [severity, rest] = takeSeverity(all)
+    const [state, words] = takeWord(rest, [...RUNNING_WORDS, ...ENDED_WORDS])
+    const running = state && (RUNNING_WORDS.includes(state) ? 'yes' : 'no')
     const text = words.text.replace(COMPARE, '').trim()
     const compare = text === words.text ? '' : 'yes'
-    return sloCall('incidents', { ...nameAndPeriod({ ...words, text }), compare, severity })
+    return sloCall('incidents', { ...nameAndPeriod({ ...words, text }), compare, severity, running })
   },
   set: readSet,
   log: withSeverity((words) => {
@@ -87,8 +100,13 @@ export const LEDGER_READERS: Readers = {
   weekly: ({ text }) => sloCall('weekly', { when: text }),
   export(words) {
     if (findName(words.text, words.slos)) return sloCall('export', { name: words.text })
-    const [as = ''] = words.given.as ? [] : words.text.split(/\s/, 1)
-    const [name, query] = nameFirst({ ...words, text: words.text.slice(as.length).trim() })
+    const [first = ''] = words.text.split(/\s/, 1)
+    const isName = !FORMATS.includes(first.toLowerCase()) && savedName(words.text, words.slos)
+    const as = words.given.as || isName || isPeriod(words.text) ? '' : first
+    const rest = { ...words, text: words.text.slice(as.length).trim() }
+    if (['', 'csv'].includes((words.given.as ?? as).toLowerCase()))
+      return sloCall('export', { as, ...nameAndPeriod(rest) })
+    const [name, query] = nameFirst(rest)
     return sloCall('export', { as, name, query })
   },
   connect: (words) => sloCall('connect', onlyName(words)),
@@ -98,17 +116,28 @@ export const LEDGER_READERS: Readers = {
   deploy: (words) => sloCall('deploy', onlyName(words)),
 }
 
+/** Splits off one of these words, unless it's a part of a saved SLO's name. */
+export function takeWord(words: Words, known: readonly string[]): readonly [word: string | undefined, rest: Words] {
+  const all = words.text.split(/\s+/)
+  const isInName = (word: string): boolean =>
+    words.slos.some(({ key }) => key.split(' ').includes(word) && nameKey(words.text).includes(key))
+  const at = all.findIndex((each) => known.includes(each.toLowerCase()) && !isInName(each.toLowerCase()))
+  return at < 0 ? [undefined, words] : [all[at]?.toLowerCase(), { ...words, text: all.toSpliced(at, 1).join(' ') }]
+}
+
 /** Splits off a severity that stands by itself. In "not a sev1" and after the colon, it's a part of the note. */
 function takeSeverity(words: Words): readonly [severity: string | undefined, rest: Words] {
   const { text, given, slos } = words
-  const [range, other] = severitiesIn(text.slice(0, noteStart(text)))
+  const values = text.slice(0, noteStart(text))
+  const [range, other] = [...severitiesIn(values), ...prioritiesIn(values)]
   if (!range || other || given.severity) return [undefined, words]
   const [before, after] = [text.slice(0, range.from), text.slice(range.to)]
   const isOwnWord = /(?:^|[^:] )$/.test(before) && /^(?:$|[ ,:])/.test(after)
   const isInPhrase = isStop(/(\S+) $/.exec(before)?.[1]?.toLowerCase() ?? '') && !before.endsWith('last ')
   const isInName = (savedName(text, slos)?.[0]?.length ?? 0) > range.from
   if (!isOwnWord || isInPhrase || isInName) return [undefined, words]
-  const rest = `${before.replace(/,? $/, '')}${after}`.trim()
+  const rest =
+    `${before.replace(/,? $/, '').replace(/ (\w+)$/, (word, label) => (SEVERITY_LABELS.includes(label) ? '' : word))}${after}`.trim()
   return [readSeverity(text.slice(range.from, range.to)), { ...words, text: rest }]
 }
 
@@ -195,12 +224,33 @@ function readEdit({ text, given, isTail, slos, clock }: Words): Call {
   const [incident = ''] = (!isDay && INCIDENT.exec(rest)) || []
   const words = rest.slice(incident.length).trim()
   const which = { name: sloName, incident }
+  const meant = knownChange(words, which)
+  if (meant) return meant
   const change = withCallInRefusals(sloCall('edit', which), () => withDifference(words))
   // The values come first, and any number after a word is a part of the note.
   if (startsWithValue(change)) return readValues(change, clock, (report) => editCall(which, report, change))
   // The words are only a new note if the incident is known. Otherwise they may be a mistyped "last", so they name the incident.
   const isNote = incident !== '' || isTail || given.incident !== undefined
   return sloCall('edit', isNote ? { ...which, note: words } : { name: sloName, incident: rest })
+}
+
+/** The call for words that are only a severity or a verb. Throws a Refusal that asks before it ends or removes the incident. */
+function knownChange(
+  words: string,
+  which: { readonly name: string | undefined; readonly incident: string },
+): Call | undefined {
+  const [verb, severity] = [words.toLowerCase().replace(/ it$|-/g, ''), bareSeverity(words)]
+  if (severity) return sloCall('edit', { ...which, severity })
+  if (['reopen', 'reopened', ...RUNNING_WORDS].includes(verb) || meansRunning(verb))
+    return sloCall('edit', { ...which, end: 'running' })
+  const choice = [...ENDED_WORDS, 'done', 'fixed', 'over', 'back'].includes(verb)
+    ? { label: 'End it now', call: sloCall('edit', { ...which, end: 'now' }) }
+    : COMMAND_WORDS[verb] === 'remove' && { label: 'Remove it', call: sloCall('remove', which) }
+  if (!choice) return undefined
+  throw new Refusal('which', `What do you mean by ${quoted(words)}?`, '/slo edit last end=14:49').offering([
+    choice,
+    { label: "It's the note", call: sloCall('edit', { ...which, note: words }) },
+  ])
 }
 
 /** Runs `read`. If that asks a question back, the question keeps `call`, so that its answer completes the call. */

@@ -32,3 +32,19 @@ export function severityIn(text: string): string | undefined {
   const [only, other] = new Set(severitiesIn(text).map(({ from, to }) => readSeverity(text.slice(from, to))))
   return other ? undefined : only
 }
+
+/** Where a typed line names a priority. In small letters it has to end its clause, since "p2 pods" may be a note. */
+export const prioritiesIn = (text: string): readonly TextRange[] =>
+  matchesOf(text, /\b(?:P[0-5]\b|p[0-5](?=$|[,:]))/g).map(({ index }) => ({ from: index, to: index + 2 }))
+
+export const SEVERITY_LABELS = ['severity', 'sev', 'priority']
+const WORDS = ['critical', 'major', 'minor', 'high', 'medium', 'low']
+
+/** The severity of a text that says nothing else: "major", "S2", "high priority". */
+export function bareSeverity(text: string): string | undefined {
+  const word = text
+    .split(/:? /)
+    .filter((each) => !SEVERITY_LABELS.includes(each.toLowerCase()))
+    .join(' ')
+  return WORDS.includes(word.toLowerCase()) || /^[ps]\d$/i.test(word) ? readSeverity(word) : undefined
+}

@@ -5,7 +5,7 @@ const NAMES = {
   slo: 'slo, slo name, service, service name, services, affected service, affected services, impacted service, impacted services, component, components, affected components, monitor, monitor name, check, check name, system, application, app, product, affected products, products, business service, dienst, servicio',
   start:
     'impact started, impact start, impact began, start of impact, time of impact, disruption start, customer impact start, scheduled for, from, timefrom, start, started, starts, begin, began, down, down since, went down, occurred, beginn, von, debut, inicio, detected, triggered, opened, reported, declared, created, timestamp, date time, datetime, time, when, uhrzeit, date, date of outage, date of incident, day, datum, fecha',
-  end: 'impact ended, impact end, end of impact, disruption end, service restored, customer impact end, scheduled until, to, timeto, end, ended, ends, until, stop, finish, finished, up, back up, mitigated, recovered, recovery, restored, fixed, resolved, resolution date, ende, bis, fin, closed',
+  end: 'impact ended, impact end, end of impact, disruption end, service restored, customer impact end, scheduled until, to, timeto, end, ended, ends, until, stop, finish, finished, up, back up, mitigated, mitigation time, mitigation date, recovered, recovery, restored, restoration time, stable, stabilized, stabilised, remediated, back online, back to normal, fixed, resolved, resolution date, ende, bis, fin, closed',
   /**
    * This column only gives the incident's end if nobody edited the record afterwards, so the import asks before using
    * it.
@@ -87,6 +87,13 @@ const normalizedName = (name: string): string =>
 const LONGEST_NAME = 80
 const LAST_RANK = 999
 
+/** "Service recovered" and "Impact mitigated" are ends, as their verbs are. */
+function endOfSubject(words: string) {
+  const [subject = '', ...rest] = words.split(' ')
+  const known = ['service', 'impact', 'system', 'fully'].includes(subject) ? KNOWN.get(rest.join(' ')) : undefined
+  return known?.role === 'end' && words.endsWith('ed') ? known : undefined
+}
+
 export function recogniseColumn(name: string, index: number): Column {
   if (name.length > LONGEST_NAME) return { name, index, role: undefined, rank: 0, unit: undefined }
   const unit = UNIT.exec(normalizedName(name))?.[1]
@@ -97,7 +104,10 @@ export function recogniseColumn(name: string, index: number): Column {
     .trim()
   // "Minutes" and "Minutes down" are lengths, although "Time" and "Down" are starts.
   const isLength = unit !== undefined && !name.includes(':') && /^(?:|down|outage|of downtime|total|lost)$/.test(words)
-  const known = KNOWN.get(isLength ? 'downtime' : words) ?? KNOWN.get(words.replace(FILLER, ''))
+  const known =
+    KNOWN.get(isLength ? 'downtime' : words) ??
+    KNOWN.get(words.replace(FILLER, '')) ??
+    endOfSubject(words.replace(FILLER, ''))
   // A survey's export begins with "Timestamp", which is when the answer was sent, so any other start column wins.
   const rank = index === 0 && name === 'Timestamp' ? LAST_RANK : (known?.rank ?? 0)
   return { name, words, index, role: known?.role, rank, unit }

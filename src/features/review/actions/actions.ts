@@ -3,27 +3,28 @@
 import { z } from 'zod'
 import { type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { optional } from '../../../declarations/option.ts'
+import { type Args, optional } from '../../../declarations/option.ts'
 import { caveat } from '../../../declarations/parts.ts'
 import { loadMentionReplacer } from '../../../declarations/people.ts'
-import { omitUndefined } from '../../../declarations/question.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { type Block, bold, buttons, compact, list, type Reply, spans, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { mention } from '../../../format/mentions.ts'
 import { plural } from '../../../format/numbers.ts'
+import { listText } from '../../../format/text.ts'
 import { actionText, isOverdue } from '../../../replies/action-text.ts'
 import { literal } from '../../../replies/markdown.ts'
 import { ifAnswered } from '../../../runtime/timeout.ts'
 import { audienceOf } from '../../../store/audience.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
+import { isSamePerson, owner as ownerKind } from '../../../values/actions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { slosMeant, withStore } from '../../slo/command-context.ts'
 import { rowsToCsv } from '../../slo/csv.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { yesOrNo } from '../../slo/options.ts'
-import { findReview, optionsToFindReview, type Which } from '../record/find.ts'
+import { findReview, optionsToFindReview } from '../record/find.ts'
 import { fieldsOfLine, lineFields } from '../record/json.ts'
 import { oneOf } from '../record/options.ts'
 import { hasOutage, linesOfKind } from '../record/review.ts'
@@ -99,49 +100,83 @@ export async function openHere(name: string | undefined, context: Context): Prom
   )
 }
 
-/** Lists overdue actions. Unless an incident is named, they're those of the whole channel, even in a review's thread. */
-async function overdueReply(as: Format | undefined, which: Which, context: Context, raw: Raw): Promise<Reply> {
+/** A typed name also finds an owner who was mentioned. */
+export async function ownedBy(
+  wanted: string,
+  actions: readonly ReviewLine[],
+  { asker }: Context,
+): Promise<ReviewLine[]> {
+  const named = await loadMentionReplacer(
+    asker,
+    actions.map(({ owner }) => owner ?? ''),
+  )
+  return actions.filter(({ owner }) => owner === wanted || isSamePerson(named(owner ?? ''), wanted))
+}
+
+const OPTIONS = {
+  as: optional(oneOf<Format>('format', ['csv', 'checklist']), 'To export them'),
+  ...WHICH,
+  overdue: optional(yesOrNo, "Only those past their due day, from all the channel's reviews"),
+  owner: optional(ownerKind, "Only this person's"),
+}
+
+/** Lists overdue actions, or one person's. Unless an incident is named, they're those of the whole channel, even in a review's thread. */
+async function filteredReply(
+  { as, overdue, owner, ...which }: Args<typeof OPTIONS>,
+  context: Context,
+  raw: Raw,
+): Promise<Reply> {
   const isAll = which.incident === undefined || which.incident === 'all'
   const review = isAll ? undefined : await findReview(which, context, sloCall('actions', raw))
   const open = review ? linesOfKind(review, 'action').filter(({ done }) => !done) : await openHere(which.name, context)
   const clock = await clockOf(context)
-  const late = open.filter((action) => isOverdue(action, clock)).sort(byDueDay)
-  const undated = open.filter(({ due }) => !due).length
-  const scope = review ? ' in this review' : which.name ? ` on ${which.name}` : ''
+  const owned = owner === undefined ? open : await ownedBy(owner, open, context)
+  const state = overdue === 'yes' ? 'overdue' : 'open'
+  const picked = owned.filter((action) => state === 'open' || isOverdue(action, clock)).sort(byDueDay)
+  const undated = owned.filter(({ due }) => !due).length
+  const owners = [...new Set(open.flatMap((action) => action.owner ?? []))].slice(0, MOST_LISTED)
+  const scope = compact([
+    state,
+    owner && `for ${owner}`,
+    owner === '' && 'without an owner',
+    review ? 'in this review' : which.name && `on ${which.name}`,
+  ])
   const summary = text(
-    bold(`${late.length > 0 ? plural(late.length, 'action is', 'actions are') : 'No actions are'} overdue${scope}`),
-    open.length > late.length ? `, of ${plural(open.length, 'open one')}.` : '.',
-    undated > 0 && ` ${plural(undated, 'has', 'have')} no due day.`,
+    bold(
+      `${picked.length > 0 ? plural(picked.length, 'action is', 'actions are') : 'No actions are'} ${scope.join(' ')}`,
+    ),
+    owned.length > picked.length ? `, of ${plural(owned.length, 'open one')}.` : '.',
+    state === 'overdue' && undated > 0 && ` ${plural(undated, 'has', 'have')} no due day.`,
+    owned.length === 0 && owners.length > 0 && ` I have some for ${listText(owners)}.`,
   )
-  const answer = { type: 'actions' as const, actions: late.map(fieldsOfLine) }
-  if (as && late.length > 0) return { blocks: [summary, await exportActions(late, as, context)], answer }
-  const items = late.map((action) => `${actionTitle(action, review !== undefined)}: ${actionText(action, clock)}`)
+  const answer = { type: 'actions' as const, actions: picked.map(fieldsOfLine) }
+  if (as && picked.length > 0) return { blocks: [summary, await exportActions(picked, as, context)], answer }
+  const items = picked.map((action) => `${actionTitle(action, review !== undefined)}: ${actionText(action, clock)}`)
   return {
     blocks: [
       summary,
-      ...(late.length > 0 ? cappedListBlocks(items) : []),
+      ...(picked.length > 0 ? cappedListBlocks(items) : []),
       ...buttons([
-        open.length > late.length &&
-          context.button('All open actions', sloCall('actions', { incident: 'all', ...omitUndefined(which) })),
-        late.length > 0 && context.button('CSV', sloCall('actions', { ...raw, as: 'csv' })),
+        open.length > picked.length &&
+          context.button('All open actions', sloCall('actions', { ...which, incident: which.incident ?? 'all' })),
+        picked.length > 0 && context.button('CSV', sloCall('actions', { ...raw, as: 'csv' })),
       ]),
     ],
     answer,
-    thread: threadAfterActions(late, review !== undefined),
+    thread: threadAfterActions(picked, review !== undefined),
   }
 }
 
 export const actionsSubcommand = subcommand({
   about: 'Who owns which action, and when it is due',
-  options: {
-    as: optional(oneOf('format', ['csv', 'checklist']), 'To export them'),
-    ...WHICH,
-    overdue: optional(yesOrNo, "Only those past their due day, from all the channel's reviews"),
-  },
+  options: OPTIONS,
   example: '/slo actions csv',
-  async run({ as, overdue, ...which }, context, raw): Promise<Reply> {
-    if (overdue === 'yes') return overdueReply(as, which, context, raw)
+  async run(args, context, raw): Promise<Reply> {
+    const { as, overdue, owner, ...which } = args
     const { thread } = context
+    // On a typed line, the service of an unlogged review looks like a person.
+    const isOfPerson = owner !== undefined && owner !== thread.subject?.service
+    if (overdue === 'yes' || isOfPerson) return filteredReply(args, context, raw)
     const isAll = which.incident === 'all' || !(which.incident ?? (hasOutage(thread.subject) || thread.subject?.review))
     const review = isAll ? undefined : await findReview(which, context, sloCall('actions', raw))
     const all = review ? linesOfKind(review, 'action') : await openHere(which.name, context)

@@ -29,7 +29,7 @@ import { freeText, lineKind, prose } from '../record/options.ts'
 import { linesOfKind, type Review } from '../record/review.ts'
 import { bestMatches } from '../timeline/events.ts'
 import { describeEffect, describeOverwrite, editReply } from './reply.ts'
-import { asGivenByModel, checkTimesAreClear, lineToDrafts, timedLine } from './timed-line.ts'
+import { asGivenByModel, checkTimesAreClear, lineToDrafts, refuseFutureLines, timedLine } from './timed-line.ts'
 import { clockForOptions } from './zones.ts'
 
 const EXAMPLE = '/slo line action 1 done'
@@ -238,6 +238,7 @@ async function planEdits(args: Args<typeof OPTIONS>, context: Context, raw: Raw)
     checkTimesAreClear([values.time], call, { ...review, clock })
     return lineEdits(line, { ...values, owner, due, ticket, wording: raw.wording }, review, context, clock)
   })
+  refuseFutureLines(edits, review)
   return { review, edits, call, remark }
 }
 

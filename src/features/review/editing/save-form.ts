@@ -34,7 +34,7 @@ import { incidentEdits } from './incident-edits.ts'
 import { allFields, fieldSuffix, hashFieldValue, NEW_LINES, UNTOUCHED } from './record-form.ts'
 import { editReply } from './reply.ts'
 import { askIfStale } from './stale-form.ts'
-import { lineToDrafts } from './timed-line.ts'
+import { lineToDrafts, refuseFutureLines } from './timed-line.ts'
 
 type ChangedFields = ReadonlyMap<string, string>
 
@@ -190,6 +190,7 @@ export const recorded: Subcommand<typeof RECORDED_OPTIONS> = {
       ...review.lines.flatMap((line) => lineChanges(line, changed, review, context)),
       ...newLines.map(addLine),
     ]
+    blameField('timeline', () => refuseFutureLines(edits, review))
     function check(stored: Review): void {
       const fields = allFields({ ...stored, clock: review.clock })
       const zoneNow = stored.zone === found.zone ? found.clock.zone : (stored.zone ?? '')

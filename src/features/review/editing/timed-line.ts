@@ -19,7 +19,7 @@ import { openQuestions } from '../../../values/timeline/questions.ts'
 import { type LineRole, roleOf } from '../../../values/timeline/roles.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { clockText } from '../../slo/incident-time.ts'
-import type { LineDraft } from '../record/edits.ts'
+import type { Edit, LineDraft } from '../record/edits.ts'
 import { distanceTo, incidentDetectedAt, isRunning, type Review } from '../record/review.ts'
 import { timelineEvents } from '../timeline/events.ts'
 
@@ -175,4 +175,23 @@ export function lineToDrafts(
     throw new Refusal('missing', 'What happened at that time?', '/slo note timeline: 14:22 rollback started')
   const role = roleOf(timed.text)
   return [timelineDraft(timed, timed.zone, role === 'detected' && wasKnownBefore(timed.at, review) ? null : role)]
+}
+
+/** How far ahead of the clock a line may be. If nobody has set a zone, the writer's may be 14 hours ahead. */
+const LEEWAY_MS = { known: 5 * 60_000, assumed: 14 * 3_600_000 }
+
+/** Throws a Refusal if an edit would put a line of the timeline in the future. */
+export function refuseFutureLines(edits: readonly Edit[], { clock }: Review): void {
+  const latest = clock.now.epochMilliseconds + LEEWAY_MS[clock.isAssumed ? 'assumed' : 'known']
+  const lines = edits.flatMap((edit) =>
+    edit.op === 'add-line' ? edit.line : edit.op === 'change-line' ? edit.set : [],
+  )
+  if (lines.some(({ happenedAt }) => (happenedAt ?? 0) > latest))
+    throw new Refusal(
+      'bad-when',
+      "That's in the future. When did it happen?",
+      '/slo note 14:22 rollback started',
+      [],
+      'time',
+    )
 }

@@ -6,11 +6,11 @@ import { compact } from '../../../declarations/reply.ts'
 import { hasMention } from '../../../format/mentions.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
-import { owner } from '../../../values/actions.ts'
+import { isSamePerson, owner } from '../../../values/actions.ts'
 import { NO_SEVERITY, severities, type Topic, topic } from '../../../values/review/filters.ts'
 import { keywords } from '../../../values/review/keywords.ts'
 import { CAUSES, kindOfLabel, LESSONS, type LineKind } from '../../../values/review/kinds.ts'
-import { nameKey } from '../../../values/slo-names.ts'
+import { yesOrNo } from '../../slo/options.ts'
 import { oneOf } from '../record/options.ts'
 import { lineTexts, type PastIncident } from './load.ts'
 
@@ -33,6 +33,7 @@ export const FILTERS = {
   about: optional(topic, 'Only those with these words in their cause or note'),
   missing: optional({ ...gap, example: '/slo incidents missing=cause' }, 'Only those whose review lacks this'),
   lead: optional(owner, 'Only those that this person led'),
+  running: optional(yesOrNo, 'Whether they still run'),
 }
 export type Filter = Args<typeof FILTERS>
 
@@ -49,25 +50,20 @@ function mentions(incident: PastIncident, { choices }: Topic): boolean {
 const hasSeverity = ({ severity }: PastIncident, wanted: readonly string[]): boolean =>
   wanted.some((each) => each.toLowerCase() === (severity ?? NO_SEVERITY).toLowerCase())
 
-/**
- * Whether the wanted person led the incident. "Tom" also matches "Tom Baker", and an empty name matches incidents
- * without a lead.
- */
-function hasLead({ lead }: PastIncident, wanted: string): boolean {
-  const [leadName = '', name = ''] = [lead ?? '', wanted].map((each) => nameKey(each).replace(/^@/, ''))
-  return leadName === name || (name !== '' && leadName.startsWith(`${name} `))
-}
+const hasLead = ({ lead }: PastIncident, wanted: string): boolean => isSamePerson(lead ?? '', wanted)
 
-export const passes = (incident: PastIncident, { severity, about, missing, lead }: Filter): boolean =>
+export const passes = (incident: PastIncident, { severity, about, missing, lead, running }: Filter): boolean =>
+  (!running || (incident.endsAt === null) === (running === 'yes')) &&
   (lead === undefined || hasLead(incident, lead)) &&
   (!severity || hasSeverity(incident, severity)) &&
   (!missing || lacks(incident, missing)) &&
   (!about || mentions(incident, about))
 
 /** Describes the filter, as in "with severity SEV1 and without a cause". Empty if there's no filter. */
-export const filterText = ({ severity, about, missing, lead }: Filter): string =>
+export const filterText = ({ severity, about, missing, lead, running }: Filter): string =>
   listText(
     compact([
+      running && (running === 'yes' ? 'still running' : 'that ended'),
       severity &&
         (severity.join() === NO_SEVERITY ? 'without a severity' : `with severity ${listText(severity, 'or')}`),
       lead !== undefined && (lead ? `led by ${lead}` : 'without a lead'),

@@ -58,6 +58,7 @@ export const incidentsAnswer = figuresAnswer.extend({
       about: z.string().optional(),
       missing: z.string().optional(),
       lead: z.string().optional(),
+      running: z.boolean().optional(),
       among: z.number(),
     })
     .optional(),
@@ -178,8 +179,9 @@ async function loadListing(args: Args<typeof OPTIONS>, context: Context): Promis
   const clock = await clockOf(context)
   const now = clock.now.epochMilliseconds
   const window = slos.every((slo) => slo.window === first.window) ? first.window : '30d'
-  // A missing review is still owed after its incident has left the SLO's window, so that filter looks at all time.
-  const periodName = asked ?? (filter.missing && compare !== 'yes' ? 'all' : windowAsTyped({ window }))
+  // A missing review or a running incident may be older than the SLO's window, so those filters look at all time.
+  const periodName =
+    asked ?? ((filter.missing || filter.running === 'yes') && compare !== 'yes' ? 'all' : windowAsTyped({ window }))
   const zone = isCalendar(window) && !/day|night/i.test(periodName) ? first.zone : clock.zone
   const period = await readPeriod(periodName, context, zone)
   const earlier = compare === 'yes' ? periodBefore(period, zone) : undefined
@@ -312,6 +314,7 @@ function listingAnswer(listing: Listing): z.infer<typeof incidentsAnswer> {
         ...(filter.about && { about: filter.about.text }),
         ...(filter.missing && { missing: filter.missing }),
         ...(filter.lead && { lead: filter.lead }),
+        ...(filter.running && { running: filter.running === 'yes' }),
         among: among.length,
       },
     }),

@@ -31,6 +31,7 @@ import {
   checkTimesAreClear,
   impliedTime,
   lineToDrafts,
+  refuseFutureLines,
   timedLine,
   timeOfLine,
 } from '../editing/timed-line.ts'
@@ -235,7 +236,9 @@ export async function keepText(given: TextToKeep, which: Which, context: Context
       addLine({ ...draft, ...source, ...actionFields, ...reviewZone }),
     )
   }
-  const saved = await saveEdits(review, lines.flatMap(editsForLine), context)
+  const edits = lines.flatMap(editsForLine)
+  refuseFutureLines(edits, review)
+  const saved = await saveEdits(review, edits, context)
   const timeless = lines.some(isTimeless) && 'A line without a time is a note, and not in the timeline.'
   return keptReply(saved, compact([remark, timeless]).join(' '), context)
 }

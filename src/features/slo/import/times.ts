@@ -192,6 +192,14 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     withRole(columns, role).find((column) => rows.some((row) => cellText(row, column)))
   const usual = { start: bestFilled('start'), end: bestFilled('end') }
 
+  /** Says which of several ends counts, since a ticket is often closed days after the recovery. */
+  function noteEndColumn(row: Row): void {
+    const [first, ...others] = sheet.cells(row, 'end').map(({ column }) => column)
+    const unused = others.findLast((column) => !sheet.used.has(column))
+    if (first && first === usual.end && unused)
+      sheet.assumptions.add(`I took ${quoted(first.name)} as the end, not ${quoted(unused.name)}.`)
+  }
+
   /**
    * Tells the asker if a lower-ranked column stands in for an empty start or end. That matters because a ticket's own
    * times, for example, are later than the outage's.
@@ -228,6 +236,7 @@ export function createTimeReader(sheet: Sheet, clock: Clock): (row: Row) => Time
     for (const role of ['start', 'end'] as const) noteStandIn(row, role)
     if (!start || (start.at ?? start.day) === undefined) throw badFile('It has no start date.')
     const end = start.until ?? readRowTimestamp(row, endRole)
+    noteEndColumn(row)
     const clocked = isTimed(start) && !sheet.cells(row, 'start')[0]?.text.endsWith(' day')
     const { from, between } = readSpan(row, start, end)
     const duration = readDuration(row, between)
