@@ -28,6 +28,7 @@ import { stampsIn } from '../values/timeline/stamps.ts'
 import { valuesIn, withoutDenied } from '../values/values.ts'
 import { LINK } from './analyse.ts'
 import { isWrite } from './is-write.ts'
+import { isScheduleChange } from './quiz.ts'
 import { questionCandidate } from './readers/ask-back.ts'
 
 /** The clauses that say something and aren't used, as a sentence. */
@@ -139,7 +140,7 @@ export async function offerWrite(read: Candidate, message: Message, given: Reade
     const offer = [call, ...choices.map((each) => each.call)].map(callWords).join(' ')
     const leftOut = unread[0]
       ? ` That leaves out ${listText(unread.map((words) => quoted(words)))}.`
-      : leftOutText(message, (clause) => isInOffer(offer, clause, message, call))
+      : leftOutText(message, (clause) => isScheduleChange(call) || isInOffer(offer, clause, message, call))
     const [first = { label: '', call }] = choices
     const asked = questionCandidate(
       new Refusal(code, question + leftOut, `/${call.command}`, [], code === 'confirm' ? undefined : 'name').offering(

@@ -1,22 +1,27 @@
-// Plain words about the quiz: a request to be tested, why an answer is right, a complaint, and what the router leaves open in a change of the schedule.
+// Plain words about the quiz: a request to be tested, why an answer is right, a complaint, and a change of the schedule.
 
-import { asCall, type Call, defined, quizCall, type Raw, withArguments } from '../declarations/call.ts'
-import type { Services } from '../declarations/context.ts'
+import { asCall, type Call, quizCall, type Raw } from '../declarations/call.ts'
+import type { Context, Services } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { optional } from '../declarations/option.ts'
 import { answersTo, openQuestion } from '../declarations/question-back.ts'
+import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Thread } from '../declarations/thread.ts'
-import { change, pause } from '../features/quiz/command-daily.ts'
+import { withQuiz } from '../features/quiz/command-context.ts'
+import { pause } from '../features/quiz/command-daily.ts'
 import { whyCall } from '../features/quiz/command-why.ts'
+import { getSchedule } from '../features/quiz/daily-schedule.ts'
 import { levelNamed } from '../features/quiz/levels.ts'
 import { topicNamed } from '../features/quiz/topics.ts'
+import { listText } from '../format/text.ts'
 import { limitIn } from '../values/dates.ts'
 import { DAY } from '../values/scan/times.ts'
 import { isStop, words } from '../values/scan/words.ts'
-import { days } from '../values/schedule.ts'
+import { days, writeDays } from '../values/schedule.ts'
 import { takeSpots } from '../values/take-values.ts'
+import { LONGEST_SENTENCE } from './analyse.ts'
 import type { Intent, Rule } from './intent.ts'
-import { matchWhole } from './plain-forms/template.ts'
+import { RECURRING, readSchedule, type ScheduleWords } from './quiz-schedule.ts'
 import { isUnanswered } from './readers/ask-back.ts'
 
 /** A day other than today, as in "yesterday's question", points to the daily quiz. */
@@ -63,11 +68,8 @@ function topicsSaid(text: string, library: Services['library']): { names: string
   return { names, left: text.replace(names, '') }
 }
 
-const TOPIC_OPTIONS: Readonly<Record<string, string>> = { daily: 'topics', now: 'topic', practice: 'topics' }
+const TOPIC_OPTIONS: Readonly<Record<string, string>> = { now: 'topic', practice: 'topics' }
 const NAMED_DAY = new RegExp(String.raw`\b(?:next |day after )?${DAY}`, 'i')
-
-/** "On Fridays" and "every Friday" come back each week, and "on Friday" is one date. */
-const RECURRING = /days\b|weekends|\b(?:every|each) /i
 
 const NEGATIVE = /\b(?:no|not|never|stop|drop|remove|skip|cancel|exclude|out|off)\b|n['’]t\b/i
 
@@ -91,37 +93,63 @@ function byItsDates(call: Call, said: string): RefinedCall | undefined {
   const period = takeSpots(pause.options, said, 'sentence')
   if (Object.keys(period.raw).length > 0) return as('pause', period.raw, period.left)
   const { raw, left } = takeSpots({ days: optional(days, '') }, said, 'sentence')
-  if (raw.days && RECURRING.test(said)) return as('change', { days: withoutDays(raw.days) }, left)
+  if (raw.days && RECURRING.test(said)) return as('change', {}, left)
   return day ? as('omit', { day }, said.replace(day, '')) : undefined
 }
 
-const withoutDays = (said: string): string => `except ${said.replace(/^(?:no|not|without|skipping) /i, '')}`
-
 /** Adds to the call of a sentence about the quiz what its options can't find alone. `said` is the sentence without its values. */
 export function refineQuiz(call: Call, said: string, library: Services['library']): RefinedCall {
-  const dated = byItsDates(call, said)
-  if (dated) return dated
+  // A typed line sets the whole schedule, but a sentence changes only what it names. A rule reads that.
+  if (call.form === 'daily')
+    return { call: { ...call, form: Object.keys(call.raw)[0] ? 'change' : 'move' }, left: said }
   const option = TOPIC_OPTIONS[call.form]
-  const limit = option && call.form !== 'daily' ? undefined : limitIn(said)
-  const rest = limit ? said.replace(limit, '') : said
-  const { names, left } = option ? topicsSaid(rest, library) : { names: '', left: said }
-  const raw = option && names ? { ...call.raw, [option]: names } : call.raw
-  if (call.form !== 'daily') return { call: { ...call, raw }, left, limit }
-  // A typed line sets the whole schedule, but a sentence changes only what it names.
-  const form = Object.keys(raw).length > 0 ? 'change' : 'move'
-  // "No quiz on weekends" names the days to leave out.
-  const isNegative = raw.days && Object.keys(raw).length === 1 && NEGATIVE.test(left)
-  return { call: { ...call, form, raw: isNegative ? { days: withoutDays(raw.days ?? '') } : raw }, left, limit }
+  if (!option) return byItsDates(call, said) ?? { call, left: said, limit: limitIn(said) }
+  const { names, left } = topicsSaid(said, library)
+  return { call: names ? { ...call, raw: { ...call.raw, [option]: names } } : call, left }
 }
 
-/** A request that no subcommand has claimed, as the change that its values amount to. */
-function byItsValues(said: string, library: Services['library']): RefinedCall | undefined {
-  if (/^\W*(?:how|why|is|was|when|what|did|does)\b/i.test(said)) return undefined
-  const { raw, left } = takeSpots(change.options, said, 'sentence')
-  if (raw.days || ((raw.time || raw.zone) && !NEGATIVE.test(said)))
-    return refineQuiz(quizCall('daily', raw), left, library)
-  return /\bno quiz\b/i.test(said) ? byItsDates(quizCall('skip'), said) : undefined
+export const isScheduleChange = ({ command, form }: Call): boolean =>
+  command === 'quiz' && ['change', 'move'].includes(form)
+
+/** The values of the schedule that waits for an answer. Those that its buttons differ in are still open. */
+export function offeredSchedule(context: Context): Raw | undefined {
+  const asked = openQuestion(context)
+  const [first, ...others] = (asked ? answersTo(asked) : []).filter(isScheduleChange)
+  return (
+    first &&
+    Object.fromEntries(
+      Object.entries(first.raw).filter(([name, value]) => others.every(({ raw }) => raw[name] === value)),
+    )
+  )
 }
+
+/** What a message changes, on top of the schedule that was just offered or else the channel's. */
+async function scheduleIn({ unquotedText }: Message, context: Context): Promise<ScheduleWords & { call: Call }> {
+  const { asker } = context
+  const offered = offeredSchedule(context)
+  const saved = await withQuiz(context, ({ store }) => getSchedule(store, asker, asker.now))
+  const known = {
+    ...(saved && { time: saved.time, days: writeDays(saved.days), topics: saved.topics.join(', ') }),
+    ...offered,
+  }
+  const read = await readSchedule(unquotedText, { known, isOffered: offered !== undefined, context })
+  const raw = { ...offered, ...read.raw }
+  const asksForTime = read.lacksTime || Object.keys(read.raw).length === 0
+  return { ...read, call: asksForTime ? quizCall('move', { ...raw, time: undefined }) : quizCall('change', raw) }
+}
+
+function unreadSchedule(unread: readonly string[]): Refusal {
+  if (unread[0]?.endsWith('board'))
+    return new Refusal(
+      'left-over',
+      `I can only post questions on a schedule, not the ${quoted(unread[0])}.`,
+      '/quiz board',
+    )
+  const message = `I can't fit ${listText(unread.map((each) => quoted(each)))} into a schedule, so I haven't changed anything. When should I post the daily question? Say it like “quiz at 9am Berlin time on weekdays”.`
+  return new Refusal('left-over', message, '/quiz daily 09:00 Europe/Berlin weekdays')
+}
+
+const ASKS_ABOUT = /^\W*(?:how|why|is|was|when|what|did|does)\b/i
 
 /** It names the quiz, and isn't only about the speaker, the past or an idea. */
 export const wantsQuiz = ({ unquotedText, mood, asks }: Message): boolean =>
@@ -168,6 +196,33 @@ function subjectsAmong(said: readonly string[], library: Services['library']): s
 
 export const QUIZ_RULES: readonly Rule[] = [
   {
+    name: 'a schedule is read whole, or asked about',
+    after: ['guess'],
+    catches: 'post the quiz at 9 unless it rains',
+    leaves: 'can we pause the quiz next week?',
+    async apply(candidate, message, { context }) {
+      const { call } = candidate
+      const isUnclaimed =
+        (wantsQuiz(message) || offeredSchedule(context)) &&
+        !ASKS_ABOUT.test(message.unquotedText) &&
+        (call.command === 'concept' || isUnanswered(candidate))
+      const isMoved =
+        call.command === 'quiz' &&
+        ['pause', 'skip', 'off', 'resume', 'now'].includes(call.form) &&
+        Object.keys(call.raw).length === 0
+      if (!(isScheduleChange(call) || isUnclaimed || isMoved) || message.text.length > LONGEST_SENTENCE)
+        return undefined
+      const { raw, unread, call: change } = await scheduleIn(message, context)
+      const has = (...cues: string[]): boolean => words(message.unquotedText).some((word) => cues.includes(word))
+      const isShifted = has('later', 'earlier', 'move', 'push', 'shift') && !has('pause', 'stop', 'skip', 'resume')
+      if (!(isScheduleChange(call) || isShifted || (isUnclaimed && (raw.time ?? raw.zone ?? raw.days))))
+        return undefined
+      if (raw.days) days.read(raw.days, context)
+      if (unread.length > 0) throw unreadSchedule(unread)
+      return { call: change }
+    },
+  },
+  {
     name: 'a request about the quiz gets a reply',
     after: ['guess'],
     catches: 'add our own question to the quiz',
@@ -176,7 +231,8 @@ export const QUIZ_RULES: readonly Rule[] = [
       const isLookUp =
         !candidate.ask && candidate.call.command === 'concept' && !context.library.isName(message.unquotedText)
       if (!wantsQuiz(message) || !(isLookUp || isUnanswered(candidate))) return undefined
-      const meant = byItsValues(message.unquotedText, context.library)
+      const said = message.unquotedText
+      const meant = /\bno quiz\b/i.test(said) && !ASKS_ABOUT.test(said) && byItsDates(quizCall('skip'), said)
       if (meant) return { call: meant.call, unread: meant.limit ? [meant.limit] : [] }
       const [, about] = message.unquotedText.toLowerCase().split('quiz us ')
       if (about) return { call: quizCall('now', { topic: topicsSaid(about, context.library).names }) }
@@ -188,23 +244,25 @@ export const QUIZ_RULES: readonly Rule[] = [
   },
 ]
 
-const OTHER_TIME = '[<sorry>|wait [,]] [make (it|that)|I meant] [at] {hour} [{zone}] [instead|[,] not {text}]'
-/** It can't start with "no", since "no weekends" names the days to leave out. */
-const OTHER_DAYS = '[(sorry|oops|actually|wait) [,]] [make (it|that)|I meant] [only|just] [on] {days} [only|instead]'
-
 export const AMEND_TIME: Intent = {
-  name: 'another time or other days for the quiz that was just offered or set',
+  name: 'a schedule for the quiz, or a change of the one that was just shown',
   stage: 'label',
   catches: 'post the quiz every day at 9 || actually make it 10',
   leaves: 'down 9 minutes, slo 99.9 || actually make it 10',
-  propose(message, readerContext) {
-    const asked = openQuestion(readerContext.context)
-    const offered = asked && answersTo(asked).find(({ command, raw }) => command === 'quiz' && raw.time)
-    if (!offered && readerContext.thread.answered !== 'quiz-schedule') return undefined
-    const { hour, zone, days } =
-      matchWhole(OTHER_TIME, message, readerContext) ?? matchWhole(OTHER_DAYS, message, readerContext) ?? {}
-    if (!hour && !days) return undefined
-    return { call: withArguments(offered ?? quizCall('change'), defined({ time: hour, zone, days })) }
+  async propose(message, { context, thread }) {
+    const said = words(message.unquotedText)
+    const isShown = offeredSchedule(context) !== undefined || thread.answered === 'quiz-schedule'
+    const has = (...cues: string[]): boolean => said.some((word) => cues.includes(word))
+    const namesQuiz =
+      has('quiz', 'quizzes') || (has('question', 'questions') && has('daily', 'day', 'every', 'each', 'post'))
+    if (!(isShown || namesQuiz) || message.text.length > LONGEST_SENTENCE) return undefined
+    // "Do we have a quiz on Fridays?" only asks.
+    if (message.asks && ['do', 'are'].includes(said[0] ?? '')) return undefined
+    const { raw, unread, call } = await scheduleIn(message, context)
+    // "A quiz on security" may be for now.
+    const isLasting = (isShown && !namesQuiz) || has('daily', 'only', 'topic', 'topics', 'add')
+    const isChange = raw.time ?? raw.zone ?? raw.days ?? (isLasting && (raw.topics ?? raw.level))
+    return isChange && unread.length === 0 ? { call } : undefined
   },
 }
 

@@ -13,6 +13,7 @@ import { spotOfMatch } from './spots.ts'
 import {
   ABBREVIATION,
   isCity,
+  leadingPlace,
   REGION_ZONES,
   readOffset,
   UTC_OFFSET,
@@ -133,6 +134,9 @@ export const zoneBeside: ValueKind<string> = {
     )
     for (const [at, match] of words.entries()) {
       const [{ 0: word, index }, next] = [match, words[at + 1]]
+      // On a line, the "time" of "Berlin time" would be left as a topic.
+      const place = origin === 'line' ? leadingPlace(` ${text.slice(index)}`) : undefined
+      if (place?.isSure) return [{ from: index, to: index + place.length - 1, text: place.zone }]
       const two = next ? text.slice(index, next.index + next[0].length) : ''
       if (/^\S+[ _]\S+$/.test(two) && isCity(two)) return [{ from: index, to: index + two.length, text: two }]
       // What looks like a zone and is none is said to be none.

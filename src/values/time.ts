@@ -89,7 +89,7 @@ function localTime(written: string, where: Zone, clock: Clock, hints: Hints): Lo
 }
 
 /** The hours that a part of the day adds to a time: 12 for "last night 11:10", and 24 for "Tuesday night 2:00", which is on Wednesday. */
-function hoursImplied(day: string, written: string, hour: number): number {
+export function hoursImplied(day: string, written: string, hour: number): number {
   const isLate = /night/i.test(day) ? hour >= 7 : /afternoon|evening/i.test(day) && hour < 12
   if (isLate && mayBePm(written)) return 12
   const isNextDay = /last night/i.test(day) ? hour < 12 : /day night/i.test(day) && hour < 7

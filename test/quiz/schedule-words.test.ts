@@ -1,7 +1,12 @@
 // A schedule never drops a word: what limits it is done, or named as what can't be done. Today is Monday, 16 November 2026.
 
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { timeOfDayText } from '../../src/values/clock-time.ts'
 import { readPeriod } from '../../src/values/dates.ts'
+import { DAYS } from '../../src/values/day.ts'
+import { zoneNames } from '../../src/values/time-zones.ts'
+import { library } from '../support/world.ts'
 import { at, openQuizWorld } from './world.ts'
 
 const world = await openQuizWorld()
@@ -40,12 +45,30 @@ test.each([
   ['post the quiz on all days other than Saturday', { days: 'mon,tue,wed,thu,fri,sun' }],
   ['no quiz next week', paused('2026-11-22', '2026-11-29')],
   ['stop the quiz until January 4', { paused: true, pausedUntil: '2027-01-03T23:00:00Z' }],
+  ['set up a daily quiz at 9am new york time', { zone: 'America/New_York' }],
+  ['/quiz daily 9am tokyo time weekdays', { zone: 'Asia/Tokyo', topics: [] }],
+  ['push the quiz back an hour', { time: '10:00' }],
+  ['post the quiz a bit later || 10:30', { time: '10:30' }],
+  ['daily quiz at 9 in the evening', { time: '21:00' }],
+  ['quiz us every morning at 6', { time: '06:00', days: 'daily' }],
+  ['can you post the quiz at half past ten, UK time?', { time: '10:30', zone: 'Europe/London' }],
+  ['post the quiz an hour later', { time: '10:00' }],
+  ['move the quiz 30 minutes earlier', { time: '08:30' }],
+  ['quiz us mon, wed and fri at 4pm', { time: '16:00', days: 'mon,wed,fri' }],
+  ['daily quiz at 8:00 Europe/Paris, skip weekends', { time: '08:00', zone: 'Europe/Paris' }],
+  ['quiz every day at 10 PST, Sundays off', { time: '10:00', zone: 'America/Los_Angeles', days: 'mon-sat' }],
+  ['move the quiz from Monday to Saturday', { days: 'tue-sat' }],
+  ['post the quiz at 11 instead of 9', { time: '11:00' }],
+  ['post the quiz at 10 || no, Tokyo time', { time: '10:00', zone: 'Asia/Tokyo' }],
+  ['post the quiz at 10 || half an hour later', { time: '10:30' }],
+  ['post the quiz mon, wed and sat || skip Wednesdays', { days: 'mon,sat' }],
+  ['post the quiz at 10 || only security || add availability', { time: '10:00', topics: ['security', 'availability'] }],
   ['make the quiz harder', { level: 'harder' }],
   ['the quiz is too easy', { level: 'harder' }],
   ['can we get easier questions?', { level: 'easier' }],
 ])('%s', async (text, changed) => {
   const { say, shown } = await channel()
-  expect((await say(text)).text).not.toContain("can't")
+  for (const each of text.split(' || ')) expect((await say(each)).text).not.toMatch(/can't|leaves out/)
   await say('yes')
   expect(await shown()).toMatchObject({ schedule: { time: '09:00', days: 'weekdays', paused: false, ...changed } })
 })
@@ -59,7 +82,9 @@ test.each([
   ['post the quiz at 10 starting next Monday', 'starting next Monday'],
   ['post the quiz every weekday but not on holidays', 'but not on holidays'],
   ['skip the next three quizzes', 'the next three quizzes'],
-  ['post the quiz at 9 on Mondays and at 14:00 on Fridays', 'at 9'],
+  ['post the quiz at 9 on Mondays and at 14:00 on Fridays', 'and at 14:00'],
+  ['post the quiz leaderboard every Sunday at 18:00', 'leaderboard'],
+  ['post the quiz at 9 Gondor time', 'Gondor'],
   ['pause the quiz over Christmas', 'over Christmas'],
   ['post the quiz daily at 9 UTC+5:30', 'UTC+5:30'],
   ['/quiz pause from 5 Jan to 2 Jan', 'from 5 Jan to 2 Jan'],
@@ -120,4 +145,36 @@ test.each([
 ])('on 26 December, %s', (text, from, until) => {
   const found = readPeriod(text, Temporal.PlainDate.from('2026-12-26'))
   expect([found?.from.toString(), found?.until?.toString()]).toEqual([from, until])
+})
+
+test('a follow-up that is only partly read gets a question', async () => {
+  const { say } = await channel()
+  await say('post the quiz at 10')
+  expect((await say('Tokyo time in spring')).text).toContain('“spring”')
+})
+
+test('the next quiz has its date', async () => {
+  expect((await (await channel()).say('when is the next quiz?')).text).toContain('Tue 17 Nov')
+})
+
+test('a schedule that is printed reads back as the same one', { tags: 'slow' }, async () => {
+  const schedules = fc.record({
+    time: fc.nat(1439).map(timeOfDayText),
+    zone: fc.constantFrom(...zoneNames()),
+    days: fc.subarray([...DAYS], { minLength: 1 }),
+    topics: fc.subarray(library.topics.map(({ id }) => id)),
+    level: fc.constantFrom('easier', 'mixed', 'harder'),
+  })
+  const printed = ({ text }: { text: string }) => /One .*?, from [^.]+\./s.exec(text)?.[0] ?? text
+  await fc.assert(
+    fc.asyncProperty(schedules, async ({ time, zone, days, topics, level }) => {
+      const first = await channel(`/quiz daily time=${time} zone=${zone} days=${days} topics=${topics.join() || 'all'}`)
+      const sentence = printed(await first.say(`/quiz level ${level}`))
+      expect(sentence).toContain(`at ${time}`)
+      const second = await channel('/quiz daily 07:07 Asia/Tokyo tue security')
+      await second.say(`set the quiz to: ${sentence}`)
+      await second.say('yes')
+      expect(printed(await second.say('/quiz'))).toBe(sentence)
+    }),
+  )
 })

@@ -6,6 +6,7 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { confirmation } from '../../declarations/refusal.ts'
 import { topicNamed } from '../../features/quiz/topics.ts'
+import { offeredSchedule } from '../quiz.ts'
 import { proposeTerm } from '../team-terms.ts'
 import type { PlainForm } from './form.ts'
 
@@ -49,7 +50,8 @@ export const CHANNEL_FORMS: readonly PlainForm[] = [
     ],
     examples: ['no more CAP questions in the quiz', 'drop security from the quiz'],
     after: DAILY,
-    read: ({ topic = '' }, _, readerContext) => withoutTopic(topic, readerContext),
+    read: ({ topic = '' }, _, readerContext) =>
+      offeredSchedule(readerContext.context) ? undefined : withoutTopic(topic, readerContext),
   },
   {
     does: "Saves a team's term",

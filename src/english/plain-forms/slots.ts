@@ -53,7 +53,20 @@ const isName = (text: string): boolean => /^[\p{L}\d_./& -]+$/u.test(text) && !t
 const isSaved = (text: string, { slos }: ReaderContext): boolean => slos.some(({ key }) => key === nameKey(text))
 const NAME_OR_TEAM = /^(?:me|\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)?|(?:the )?\S+ team)$/u
 
-const SMALL_NUMBERS = ['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
+const SMALL_NUMBERS = [
+  'one',
+  'two',
+  'three',
+  'four',
+  'five',
+  'six',
+  'seven',
+  'eight',
+  'nine',
+  'ten',
+  'eleven',
+  'twelve',
+]
 const POINTERS = ['that', 'this', 'it', 'them', 'these', 'those', 'that topic', 'this topic', 'what i just read']
 
 export const countIn = (text: string): number | undefined =>

@@ -101,6 +101,7 @@ function scheduleSubcommand<const O extends Options>(
   })
 }
 
+const LEVEL = namedChoice('level', LEVELS, '/quiz level harder')
 const OPTIONS = {
   time: needed(
     onlyIfMentioned(timeOfDay, /\b(?:quiz|questions?|trivia|ask(?:ing)? us)\b/i),
@@ -115,11 +116,12 @@ const CHANGES = {
   zone: optional(zoneBeside, 'A time zone such as Europe/Berlin'),
   days: optional(days, 'Such as weekdays or mon,wed,fri. "except fri" and "plus sat" change the current days'),
   topics: optional(topics, 'Topics, separated by commas, or "all"'),
+  level: optional(LEVEL, 'easier, harder or mixed'),
 }
 
 /** Takes what isn't given from `old`. Whoever set the schedule first stays its owner. */
 async function withValues(
-  args: Args<typeof CHANGES>,
+  args: Partial<Args<typeof CHANGES>>,
   old: Partial<ScheduleInput> = {},
   context: Context,
 ): Promise<ScheduleInput> {
@@ -136,7 +138,7 @@ async function withValues(
   if (about.length > 0 && !about.some((id) => bank.byTopic(id).length > 0))
     throw new Refusal('no-question', "I don't have any questions on those topics yet.", EXAMPLE)
   const { level = 'mixed', pause, setBy } = old
-  return { time, zone, days: on, topics: about, level, pause, setBy: setBy || asker.person }
+  return { time, zone, days: on, topics: about, level: args.level?.name ?? level, pause, setBy: setBy || asker.person }
 }
 
 export const daily = scheduleSubcommand(
@@ -147,7 +149,12 @@ export const daily = scheduleSubcommand(
     withValues(args, old && { level: old.level, setBy: old.setBy, pause: old.pause?.from && old.pause }, context),
 )
 
-const changeNamed: Plan<typeof CHANGES> = (args, old, context, raw) => {
+function changeNamed(
+  args: Partial<Args<typeof CHANGES>>,
+  old: DailySchedule | undefined,
+  context: Context,
+  raw: Raw,
+): Promise<ScheduleInput> {
   // Few teams want their quiz at night.
   const early = /^[1-6](?:[:.]\d\d)?(?=(?: ?o'clock)?$)/i.exec(raw.time ?? '')?.[0]
   if (early)
@@ -158,7 +165,15 @@ const changeNamed: Plan<typeof CHANGES> = (args, old, context, raw) => {
 const CHANGE = { about: 'Changes the daily question here, and keeps what you leave out', example: EXAMPLE }
 export const change = scheduleSubcommand({ ...CHANGE, hidden: 'askable', options: CHANGES }, 'set', changeNamed)
 /** "Change the quiz time" names no value, so the time is asked for. */
-export const move = scheduleSubcommand({ ...CHANGE, hidden: 'plumbing', options: OPTIONS }, 'set', changeNamed)
+export const move = scheduleSubcommand(
+  {
+    ...CHANGE,
+    hidden: 'plumbing',
+    options: { ...CHANGES, time: needed(OPTIONS.time.kind, OPTIONS.time.about, 'At what time of day?') },
+  },
+  'set',
+  changeNamed,
+)
 
 export const leaveOut = scheduleSubcommand(
   {
@@ -174,7 +189,7 @@ export const leaveOut = scheduleSubcommand(
     // An empty list stands for all topics.
     const left = unwanted.length > 0 ? before.filter((id) => !unwanted.includes(id)) : []
     if (left.length === 0) throw new Refusal('no-question', 'That leaves no topic for a question.', '/quiz pause')
-    return withValues({ time: undefined, zone: undefined, days: undefined, topics: left }, old, context)
+    return withValues({ topics: left }, old, context)
   },
 )
 
@@ -184,7 +199,7 @@ export const level = scheduleSubcommand(
     options: {
       level: needed(
         {
-          ...namedChoice('level', LEVELS, '/quiz level harder'),
+          ...LEVEL,
           answer: bareAnswer,
           likely: LEVELS.map(({ name }) => name),
         },
@@ -207,9 +222,14 @@ export const show = subcommand({
     const schedule = await withQuiz(context, ({ store }) => getSchedule(store, asker, asker.now))
     if (!schedule) return noScheduleReply('show', context)
     const names = await namesOf(asker, schedule.setBy === '' ? [] : [schedule.setBy])
+    const [next] = schedule.next
     const by = names.get(schedule.setBy)
     return scheduleReply('show', schedule, context, [
-      text(summary(schedule, context), ...(by === undefined ? [] : [' Set by ', person(by), '.'])),
+      text(
+        next && `The next one is on ${dateText(next.date)}. `,
+        summary(schedule, context),
+        ...(by === undefined ? [] : [' Set by ', person(by), '.']),
+      ),
     ])
   },
 })

@@ -62,7 +62,7 @@ export function readSubjects(text: string, library: Services['library']): QuizSu
     throw new Refusal('too-many', 'That\'s too many topics. Name a few, or say "all".', EXAMPLE)
   const whole = subjectNamed(bare, library)
   if (whole) return [whole]
-  const parts = bare.split(/\s*(?:[,;&]|\band\b)\s*/i).filter((part) => part !== '')
+  const parts = bare.split(/ *(?:[,;&]|\band\s) */i).filter((part) => part !== '')
   return parts.flatMap((part) => subjectsIn(part, library))
 }
 
