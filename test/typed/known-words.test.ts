@@ -9,6 +9,10 @@ const OCTOBER = '^/slo log api 2026-10-03 10:00-10:20 note=cold cache'
 
 test.each([
   ['/slo edit 1 P1', /Severity.*P1/, /Note/],
+  ['/slo edit 1 to P2', /Severity.*P2/, /Note/],
+  ['/slo close #1', /End it now/, /can't/],
+  ['/slo impact this month', /can't tell/, /Kept/],
+  ['/slo actions done', /only list open/, /for done/],
   ['/slo edit last critical', /Severity.*critical/, /Note/],
   ['/slo edit 1 severity major', /Severity.*major/, /Note/],
   ['^/slo log api 15:00-15:10 P2 || /slo incidents p2', /One incident with severity P2/, /disk/],

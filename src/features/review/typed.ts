@@ -61,6 +61,12 @@ const READERS: Readers = {
     const [format = '', as] = /(?:\bas )?\b(csv|checklist)\b/i.exec(words.text) ?? []
     const [late = ''] = /\boverdue\b/i.exec(words.text) ?? []
     const text = words.text.replace(format, '').replace(late, '').trim()
+    if (['done', ...ENDED_WORDS].includes(text) && !findName(text, words.slos))
+      throw new Refusal(
+        'left-over',
+        "I only list open actions. A review's CSV has those that are done too.",
+        '/slo actions csv',
+      )
     const which: ReturnType<typeof whichIncident> =
       text === 'all' ? { incident: text } : whichIncident({ ...words, text })
     const isPerson =
@@ -79,6 +85,7 @@ const TAKE_TEXT = ['note', 'line', 'write', 'similar', 'policy', 'import']
 function guessSubcommand(word: string, rest: string): readonly [string, string] | undefined {
   if (['create', 'new', 'define', 'setup'].includes(word)) return ['set', rest]
   const isOfAction = rest.toLowerCase().startsWith('action ')
+  if (ENDED_WORDS.includes(word) && /^#?\d+$/.test(rest)) return ['edit', `${rest} ${word}`]
   if (ENDED_WORDS.includes(word)) return isOfAction ? ['line', `${rest} done`] : ['end', rest]
   if (word === 'reopen') return isOfAction ? ['line', `${rest} open`] : ['edit', `${rest} reopen`.trim()]
   const label = word.replace(/:$/, '')
@@ -88,9 +95,8 @@ function guessSubcommand(word: string, rest: string): readonly [string, string] 
   const which = incident ? `#${incident} ` : ''
   if (kind === 'action' && ['', 'list', 'items'].includes(text)) return ['actions', which.trim()]
   if (kind === 'action' && /^\d+(?![\w.])/.test(text)) return ['line', `${which}action ${text}`]
-  // One word rather says which incident to show.
-  if (!text.includes(' ') && label === word && kind !== 'action')
-    return ['review', `${rest} ${isPart(label) ? label : ''}`.trim()]
+  // Without its colon, a label such as "impact" or "timeline" may ask for something.
+  if (text === '' || (label === word && !['action', 'todo', 'cause', 'fix', 'lesson'].includes(word))) return undefined
   return ['note', `${which}${label}: ${text}`]
 }
 

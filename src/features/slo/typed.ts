@@ -247,10 +247,11 @@ function knownChange(
     ? { label: 'End it now', call: sloCall('edit', { ...which, end: 'now' }) }
     : COMMAND_WORDS[verb] === 'remove' && { label: 'Remove it', call: sloCall('remove', which) }
   if (!choice) return undefined
-  throw new Refusal('which', `What do you mean by ${quoted(words)}?`, '/slo edit last end=14:49').offering([
-    choice,
-    { label: "It's the note", call: sloCall('edit', { ...which, note: words }) },
-  ])
+  throw new Refusal(
+    'which',
+    `Should I ${choice.label.toLowerCase()}, or is ${quoted(words)} its new note?`,
+    '/slo edit last end=14:49',
+  ).offering([choice, { label: "It's the note", call: sloCall('edit', { ...which, note: words }) }])
 }
 
 /** Runs `read`. If that asks a question back, the question keeps `call`, so that its answer completes the call. */

@@ -44,7 +44,7 @@ const WORDS = ['critical', 'major', 'minor', 'high', 'medium', 'low']
 export function bareSeverity(text: string): string | undefined {
   const word = text
     .split(/:? /)
-    .filter((each) => !SEVERITY_LABELS.includes(each.toLowerCase()))
+    .filter((each) => ![...SEVERITY_LABELS, 'to', 'as', 'is', 'a'].includes(each.toLowerCase()))
     .join(' ')
   return WORDS.includes(word.toLowerCase()) || /^[ps]\d$/i.test(word) ? readSeverity(word) : undefined
 }
