@@ -1,10 +1,16 @@
 // The plain forms for questions across incidents.
 
 import { homeCall, sloCall, withArguments } from '../../declarations/call.ts'
+import { unlessRefused } from '../../declarations/refusal.ts'
 import { hasSubject } from '../../features/documents/query.ts'
+import { mentions } from '../../features/review/history/filter.ts'
+import { loadHistory } from '../../features/review/history/load.ts'
+import { periodBefore } from '../../features/review/history/periods.ts'
 import { loadPostmortems } from '../../features/review/history/postmortems.ts'
 import { writerOf } from '../../replies/model-words.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
+import { type Period, periodIn, readPeriod } from '../../values/period.ts'
+import { topic } from '../../values/review/filters.ts'
 import { spanIn } from '../../values/span.ts'
 import { incidentsCall } from '../slo/history.ts'
 import { LOGGED, type PlainForm } from './form.ts'
@@ -102,6 +108,37 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
     },
   },
   {
+    does: 'The same, for a word that is in a cause or a note',
+    templates: [
+      '(did we [ever] have|have we [ever] had|were there|have there been) any {name} (incidents|outages) [?]',
+    ],
+    examples: ['did we have any certificate incidents?'],
+    after: `${LOGGED} expired certificate`,
+    async read({ name = '' }, { names }, { slos, context }) {
+      const about = slos[0] && !names[0] ? unlessRefused(() => topic.read(name, context)) : undefined
+      if (!about) return undefined
+      const all = await loadHistory(slos, await readPeriod('all', context, 'UTC'), context)
+      return all.some((each) => mentions(each, about))
+        ? sloCall('incidents', { about: name, period: 'all' })
+        : undefined
+    },
+  },
+  {
+    does: 'Compares a period with the one before it',
+    templates: ['(was|is) {period} (worse|better) than {term} [?]'],
+    examples: ['is this month worse than last month?'],
+    after: LOGGED,
+    async read({ period = '', term = '' }, _, { slos, context, clock: { zone } }) {
+      const other = periodIn(term)
+      if (!slos[0] || other?.from !== 0 || other.to !== term.length) return undefined
+      const [first, second] = await Promise.all([readPeriod(period, context, zone), readPeriod(term, context, zone)])
+      const follows = (later: Period, earlier: Period): boolean =>
+        later.from === earlier.to && periodBefore(later, zone).from === earlier.from
+      const later = follows(first, second) ? period : follows(second, first) && term
+      return later ? sloCall('incidents', { period: later, compare: 'yes' }) : undefined
+    },
+  },
+  {
     does: 'Lists all logged incidents with their severities',
     templates: [
       '(list|show [me]) [all] [our|the] (incidents|outages|postmortems) (by|with [their]) (severity|severities) [?]',
@@ -153,7 +190,7 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
     does: 'Lists the documents that can be searched here',
     templates: [
       '(list|show [me]) [all] [our|the|your] (documents|docs|runbooks|postmortems) [?]',
-      '(which|what|how many) (documents|docs) do (you|we) have [?]',
+      '(which|what|how many) (documents|docs|runbooks) do (you|we) have [?]',
     ],
     examples: ['which documents do you have?'],
     read: () => homeCall('documents'),

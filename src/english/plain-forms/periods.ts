@@ -66,6 +66,25 @@ export const PERIOD_FORMS: readonly PlainForm[] = [
     },
   },
   {
+    does: 'Lists the budgets, the tightest first',
+    templates: [
+      '(which|what) (service|SLO|budget) (is (closest to (breaching|a breach|running out)|[the] most at risk)|has the least [error] [budget] left) [?]',
+    ],
+    examples: ['which service is closest to breaching?'],
+    after: LOGGED,
+    read: (_, __, { slos }) => slos[0] && sloCall('show'),
+  },
+  {
+    does: 'Shows the budgets behind a verdict on a deploy',
+    templates: ['(why [not|is that]|how come) [?]'],
+    examples: ['why?'],
+    after: `${LOGGED} || can we deploy?`,
+    read: (_, __, { thread: { about, answered } }) =>
+      about?.form === 'deploy' && (answered === 'slos' || answered === 'error-budget')
+        ? sloCall('show', { name: about.raw.name })
+        : undefined,
+  },
+  {
     does: 'Marks an incident as planned, by its day or its number',
     templates: [
       `mark ${INCIDENT} as (planned [maintenance|work]|maintenance)`,

@@ -1,15 +1,17 @@
 // The plain forms for the lines of a review.
 
-import { type Call, sloCall } from '../../declarations/call.ts'
+import { allOf, type Call, sloCall } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isReview } from '../../declarations/thread.ts'
+import { ownedBy } from '../../features/review/actions/actions.ts'
 import { findLines } from '../../features/review/editing/edit-line.ts'
 import { timedLine } from '../../features/review/editing/timed-line.ts'
 import { offerSwaps } from '../../features/review/offers/offer-lines.ts'
 import { utcText } from '../../features/review/record/instants.ts'
 import { threadReview } from '../../features/review/record/load.ts'
 import { distanceTo, linesOfKind } from '../../features/review/record/review.ts'
+import { mention } from '../../format/mentions.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
@@ -71,7 +73,19 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
     read: (filled, message) => sloCall('line', { line: actionNamed(filled, message), to: 'open' }),
   },
   {
-    does: 'Gives it an owner or a due day',
+    does: "Hands all of somebody's open actions in the review to another owner",
+    templates: ['(reassign|assign|give|move|hand [over]) [all [of]] {term} (actions|action items) [over] to {person}'],
+    examples: ["reassign all of Mia's actions to Ana"],
+    after: `${WITH_ACTION} || assign action 1 to Mia`,
+    async read({ term = '', person: owner }, _, { context }) {
+      const open = linesOfKind(await threadReview(context), 'action').filter(({ done }) => !done)
+      const from = term.toLowerCase() === 'my' ? mention(context.asker.person) : term.replace(/['’]s$/, '')
+      const calls = (await ownedBy(from, open, context)).map(({ id }) => sloCall('line', { line: `id${id}`, owner }))
+      return calls[0] && allOf(calls)
+    },
+  },
+  {
+    does: 'Gives an action an owner or a due day',
     templates: ['(assign|give) <action> to {person}', '<action> is due [on|by] {due} [actually]'],
     examples: ['assign action 1 to Mia', 'action 1 is due 3 Dec'],
     after: WITH_ACTION,
@@ -136,7 +150,9 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
   },
   {
     does: "Forgets the thread's numbers",
-    templates: ["[let's] (start (over|again|fresh)|forget (everything|all [of] that))"],
+    templates: [
+      "[let's] (start (over|again|fresh)|[start a] new (conversation|chat)|forget (everything|all [of] that))",
+    ],
     examples: ['start over'],
     after: 'down 47m, slo 99.9',
     read: (_, __, { thread }) => (thread.question ?? thread.subject) && sloCall('start-over'),

@@ -29,6 +29,15 @@ const STATES = {
   weak: ['warn', 'no data', 'ok'],
 }
 const NAME_LABELS = ['alertname', 'alert name', 'alert_name', 'alarm name', 'alarmname', 'problem name']
+/** Sentry's title is only the error, so its fields tell that it's an alert. */
+const TRACKER_FIELDS = [
+  'Short ID:',
+  'First Seen:',
+  'State: New',
+  'State: Regressed',
+  'State: Ongoing',
+  'State: Escalating',
+]
 const RUNBOOK_WORDS = ['runbook', 'playbook']
 /** What tells TargetDown from PostgreSQL. */
 const SYMPTOMS = 'down high low full failed failing failure error errors missing lag stuck slow latency'.split(' ')
@@ -147,11 +156,13 @@ const listedNames = (lines: readonly string[], isGroup: boolean): string[] =>
 export function readAlert(text: string): Alert | undefined {
   const lines = text.split('\n').map((line) => line.slice(0, MOST.lineLength))
   const heads = lines.slice(0, MOST.headLines).map((line) => readHead(withoutAddresses(line.replace(EMOJI, '')).trim()))
-  const head = heads.findIndex((each) => each !== undefined)
+  const stated = heads.findIndex((each) => each !== undefined)
+  const isOfTracker = TRACKER_FIELDS.filter((field) => text.includes(field)).length > 1
+  const head = stated < 0 && isOfTracker ? lines.findIndex((line) => line.trim() !== '' && !line.endsWith('?')) : stated
   const labelled = compact(lines.map(labelledName))
   const links = lines.flatMap(linksIn).filter(({ address }) => address.length <= MOST.addressLength)
   if (head < 0 && labelled.length === 0 && !links.some(({ isRunbook }) => isRunbook)) return undefined
-  const { title = '', isOfLabels = false } = heads[head] ?? {}
+  const { title = withoutAddresses(lines[head] ?? ''), isOfLabels = false } = heads[head] ?? {}
   const titled = nameInTitle({ title, isOfLabels })
   const isGroup = /:(?!1\])\d+\]/.test(lines[head] ?? '')
   const listed = head < 0 || isAlertName(titled ?? '') ? [] : listedNames(lines.slice(head + 1), isGroup)

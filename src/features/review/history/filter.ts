@@ -42,7 +42,7 @@ export const lacks = (incident: PastIncident, missing: Gap): boolean =>
 
 const causesAndNote = (incident: PastIncident): string[] => compact([...lineTexts(incident, CAUSES), incident.note])
 
-function mentions(incident: PastIncident, { choices }: Topic): boolean {
+export function mentions(incident: PastIncident, { choices }: Topic): boolean {
   const words = new Set(causesAndNote(incident).flatMap(keywords))
   return choices.some((wanted) => wanted.every((word) => words.has(word)))
 }
