@@ -1,6 +1,6 @@
 // Plain words about the quiz: a request to be tested, why an answer is right, a complaint, and a change of the schedule.
 
-import { asCall, type Call, quizCall, type Raw } from '../declarations/call.ts'
+import { asCall, type Call, homeCall, quizCall, type Raw } from '../declarations/call.ts'
 import type { Context, Services } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { optional } from '../declarations/option.ts'
@@ -217,6 +217,9 @@ export const QUIZ_RULES: readonly Rule[] = [
       const isShifted = has('later', 'earlier', 'move', 'push', 'shift') && !has('pause', 'stop', 'skip', 'resume')
       if (!(isScheduleChange(call) || isShifted || (isUnclaimed && (raw.time ?? raw.zone ?? raw.days))))
         return undefined
+      // Other things are posted at a time too.
+      if (unread[0] && !isUnclaimed && !has('quiz', 'quizzes', 'question', 'questions', 'trivia'))
+        return { call: homeCall('unsure') }
       if (raw.days) days.read(raw.days, context)
       if (unread.length > 0) throw unreadSchedule(unread)
       return { call: change }
