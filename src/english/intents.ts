@@ -4,7 +4,7 @@ import { ACTIONS } from './actions.ts'
 import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './concepts.ts'
 import { type Intent, type Rule, STAGES } from './intent.ts'
 import { PLAIN_FORM } from './plain-forms/table.ts'
-import { AMEND_TIME, EXPLAIN_QUESTION, PRACTISE, QUIZ_RULES, UNFAIR_QUESTION } from './quiz.ts'
+import { EXPLAIN_QUESTION, PRACTISE, QUIZ_RULES, QUIZ_SCHEDULE, UNFAIR_QUESTION } from './quiz.ts'
 import { OVERLAP, TOO_LONG, TOO_MANY, TWO_TARGETS } from './readers/ask-back.ts'
 import { GUESSES } from './readers/guesses.ts'
 import { RECALCULATE } from './readers/recalculate.ts'
@@ -56,7 +56,7 @@ export const INTENTS: readonly Intent[] = [
   LATE_REWORDING,
   PICK_TIMES,
   AMEND,
-  AMEND_TIME,
+  QUIZ_SCHEDULE,
   LISTED,
   BURNS,
   DISCOVER,

@@ -247,7 +247,7 @@ export const QUIZ_RULES: readonly Rule[] = [
   },
 ]
 
-export const AMEND_TIME: Intent = {
+export const QUIZ_SCHEDULE: Intent = {
   name: 'a schedule for the quiz, or a change of the one that was just shown',
   stage: 'label',
   catches: 'post the quiz every day at 9 || actually make it 10',

@@ -16,7 +16,7 @@ test.each([
   ['what caused this?', "I don't know what caused it"],
   ['what caused our outage?', "I don't know what caused it"],
   [`${SAVED} || what caused this?`, "I don't know what caused it"],
-  [`${SAVED} || api was down for a while`, 'How long was it down?'],
+  [`${SAVED} || api was down for a while`, 'When did it start'],
 ])('a message that no figure answers gets none: %s', async (messages, words) => {
   expect((await played(messages)).reply.text).toContain(words)
 })
