@@ -10,6 +10,7 @@ import { GUESSES } from './readers/guesses.ts'
 import { RECALCULATE } from './readers/recalculate.ts'
 import { OUTAGE_WITHOUT_LENGTH } from './readers/without-length.ts'
 import { CREDIT } from './review/credit.ts'
+import { DONE_ELSEWHERE, PASTED_ERROR } from './review/elsewhere.ts'
 import { LABELLED, LATE_REWORDING, PASTE } from './review/keep.ts'
 import { AMEND, CORRECT } from './review/revise.ts'
 import { PICK_TIMES, RELATIVE } from './review/times.ts'
@@ -58,6 +59,8 @@ export const INTENTS: readonly Intent[] = [
   AMEND,
   QUIZ_SCHEDULE,
   LISTED,
+  DONE_ELSEWHERE,
+  PASTED_ERROR,
   BURNS,
   DISCOVER,
   WEEKLY,

@@ -4,7 +4,11 @@ import type { Answer } from '../declarations/answer.ts'
 import { ranked } from '../declarations/parts.ts'
 import { type Button, type Reply, text } from '../declarations/reply.ts'
 
-export const DONT_KNOW = "Sorry, I don't know that one. Maybe this helps:"
+export const DONT_KNOW = "Sorry, I don't know that one."
+
+/** It only promises help if there's a guess to show. */
+export const dontKnowText = (guesses: readonly unknown[]): string =>
+  guesses.some(Boolean) ? `${DONT_KNOW} Maybe this helps:` : DONT_KNOW
 
 export const isDontKnow = ({ type, code }: Answer): boolean => type === 'unknown' || code === 'not-known'
 
@@ -16,6 +20,6 @@ export const dontKnow = (
   guesses: readonly (Button | undefined)[],
   wayOn: readonly (Button | undefined)[],
 ): Pick<Reply, 'blocks' | 'parts'> => ({
-  blocks: [text(DONT_KNOW)],
+  blocks: [text(dontKnowText(guesses))],
   parts: [ranked('usual', ...guesses), ranked('spare', ...wayOn)],
 })

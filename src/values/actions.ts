@@ -143,6 +143,16 @@ export function withoutDueDay(text: string, due: string, { zone }: Clock): strin
   return text
 }
 
+/** The text of an action without this owner in front: "Jon to add a test" is "add a test". */
+export function withoutOwner(text: string, name: string): string {
+  const [first = '', ...others] = text.slice(name.length).trimStart().split(' ')
+  const isLed = [' ', ':'].some((gap) => text.toLowerCase().startsWith(name.toLowerCase() + gap))
+  if (!isLed || !others[0]) return text
+  if ([':', 'to', 'will', 'must', 'should'].includes(first)) return others.join(' ')
+  const order = asOrder([first, ...others].join(' '))
+  return order && beginsWithVerb(order) ? order : text
+}
+
 function actionOf(whole: string, speaker: string, clock: Clock): Action {
   const dated = withoutDue(whole, clock)
   const last = AT_THE_END.exec(dated.text) ?? (dated.due ? NAMED_LAST.exec(dated.text) : null)

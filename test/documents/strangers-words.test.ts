@@ -113,7 +113,7 @@ test("after the Yes, a forwarded action isn't its sender's", async () => {
   const asked = await chat.say(action, { forwarded: action })
   const { text } = await chat.press(asked.tokenOf('Yes'))
 
-  expect(text).toContain('Kept action 1 (no owner)')
+  expect(text).toBe('Action 1: rotate the keys')
   expect((await openChat().say(action)).text).toContain('Ada')
 })
 

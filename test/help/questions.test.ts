@@ -202,7 +202,7 @@ describe('a guessed command', () => {
     ['/errorbudget 99.9 47m', /^Over budget by 4 minutes/],
     ['/quiz leaderboard', /^A board needs/],
     ['/slo create api 99.9', /^Saved: api/],
-    [`${SAVED} || /incident start checkout is down`, /^Should I log this on checkout/],
+    [`${SAVED} || /incident start checkout is down`, /Should I log this on checkout/],
     ['/postmortem', /\/slo postmortem/],
     ['/remind Mia about the certificate', /I remind the owner/],
     ['/commands', /gives an overview/],

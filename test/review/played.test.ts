@@ -25,7 +25,7 @@ describe('a question that waits for somebody else', () => {
   test.each(['ok log it', 'yes, log it'])("doesn't take %j for its answer", async (message) => {
     const { chat, asked } = await askedAboutAction()
     expect((await chat.tell(message, 'slo log', 'U2')).text).toContain('Logged #1 on api')
-    expect((await chat.press(asked.tokenOf('Yes'))).text).toContain('Kept action 1')
+    expect((await chat.press(asked.tokenOf('Yes'))).text).toContain('Action 1: ')
   })
 
   test.each(['ok', 'yes please', 'go ahead', 'do it', 'sounds good'])('still refuses a bare %j', async (message) => {

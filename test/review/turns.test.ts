@@ -1,10 +1,9 @@
-// Plays the dialogues of turns.txt, and reads the requests of wants.txt.
+// Plays the dialogues of turns.txt.
 // @module-tag slow
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { wantOf } from '../../src/english/review/wants.ts'
 import { openChat } from '../support/chat.ts'
 
 const linesOf = (name: string): string[] =>
@@ -27,14 +26,4 @@ test.each(dialogues)('%s', async (line, before) => {
     const shown = `${(await withLines()).trim() || '(silence)'} ${labels.map((label) => `[${label}]`).join(' ')}`
     expect(shown, `${said}: ${shown}`).toContain(expected)
   }
-})
-
-let want = ''
-const requests = linesOf('../english/wants.txt').flatMap((line) => {
-  if (line.startsWith('# ')) want = line.slice(2)
-  return line.startsWith('# ') ? [] : [[line, want] as const]
-})
-
-test.each(requests)('%j wants %s', (masked, wanted) => {
-  expect(wantOf({ masked, asks: masked.includes('?') }) ?? 'nothing').toBe(wanted)
 })

@@ -31,7 +31,7 @@ test.each([
 })
 
 test.each([
-  ['Monday || yes', 'add fencing (Mia, due Mon 23 Nov)'],
+  ['Monday', 'add fencing (Mia, due Mon 23 Nov)'],
   ['Priya', 'add fencing (Priya, due Wed 25 Nov)'],
   ['test the fencing', 'Action 1: test the fencing'],
 ])('an action that is changed to %j keeps the rest', async (to, reply) => {

@@ -72,7 +72,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(replies.map(({ reply }) => reply.answer.type)).toEqual(lines.map(() => 'review-lines'))
     const postmortem = JSON.stringify((await say('write the postmortem')).reply)
     for (const line of lines) expect(postmortem).toContain(line.slice(-7))
-    const numbers = replies.flatMap(({ reply }) => /Kept action (\d+)/.exec(plainReply(reply))?.[1] ?? [])
+    const numbers = replies.flatMap(({ reply }) => /Action (\d+)/.exec(plainReply(reply))?.[1] ?? [])
     expect(numbers.toSorted()).toEqual([...'12345678'])
   })
 

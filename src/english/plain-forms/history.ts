@@ -43,6 +43,13 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
       readerContext.slos.length > 0 ? incidentsCall(message, readerContext) : undefined,
   },
   {
+    does: "Lists a period's incidents",
+    templates: ['is (this|that) the (first|second|third|fourth) (time|outage|incident) {period} [?]'],
+    examples: ['is this the second time this month?'],
+    after: LOGGED,
+    read: ({ period }, _, { slos, thread }) => slos[0] && sloCall('incidents', { name: thread.subject?.slo, period }),
+  },
+  {
     does: "Lists the channel's overdue actions",
     templates: [
       "(which|what|how many) (actions|action items) are [still] <late> [<on>] [?]|(what's|what is|[is] anything) overdue [?]",

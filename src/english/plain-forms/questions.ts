@@ -38,6 +38,12 @@ const QUESTIONS: readonly (readonly [string, string, string, Call])[] = [
     sloCall('measure', { what: 'between', to: 'detected' }),
   ],
   [
+    'Gives its times to detect and recover',
+    "what ('s|is|was|are|were) the (MTTD|MTTR) [and (MTTD|MTTR)]",
+    "what's the MTTD and MTTR?",
+    sloCall('measure', { what: 'metrics' }),
+  ],
+  [
     'Checks the alerts',
     'would an alert have paged',
     'would an alert have paged?',
@@ -67,9 +73,40 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
       after: AFTER,
       // After a list or a search, "it" may be one of its items.
       read: (_, __, { thread }) =>
-        (call.raw.part === 'card' ? knowsOutage(thread) : isReview(thread)) && !thread.shown ? call : undefined,
+        (['card', 'summary'].includes(call.raw.part ?? '') || call.raw.what === 'metrics'
+          ? knowsOutage(thread)
+          : isReview(thread)) && !thread.shown
+          ? call
+          : undefined,
     }),
   ),
+  {
+    does: 'Says when it was',
+    templates: ['when was (that|it|this) [?]'],
+    examples: ['when was that?'],
+    after: LOGGED,
+    read(_, { text }, { thread }) {
+      const isOfIncident = thread.shown ?? (isReview(thread) && !thread.document)
+      return isOfIncident
+        ? sloCall('recall', { what: 'day', question: text, name: thread.shown?.name, incident: thread.shown?.incident })
+        : undefined
+    },
+  },
+  {
+    does: 'Checks it against another target',
+    templates: ['did we breach {target} this calendar month [?]'],
+    examples: ['did we breach 99.95 this calendar month?'],
+    after: LOGGED,
+    read: ({ target }, _, { thread }) =>
+      isReview(thread) ? sloCall('measure', { what: 'breach', target, period: 'month' }) : undefined,
+  },
+  {
+    does: 'Gives the reason for the last verdict',
+    templates: ['(why [not|is that]|how come) [?]'],
+    examples: ['why not?'],
+    after: `${LOGGED} || can we deploy?`,
+    read: (_, __, { thread }) => thread.verdict && sloCall('why'),
+  },
   {
     does: 'Opens the review of a logged incident',
     templates: ['[incident] # {number} [?]'],

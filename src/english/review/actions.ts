@@ -8,7 +8,7 @@ import { sharedWords } from '../../features/review/timeline/events.ts'
 import { hasMention, mention, withoutMentions } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
 import type { ReviewLine } from '../../store/schema.ts'
-import { actionsIn, asOrder } from '../../values/actions.ts'
+import { actionsIn, asOrder, withoutOwner } from '../../values/actions.ts'
 import { daysMeant, todayOf } from '../../values/day.ts'
 import { dueDayIn } from '../../values/due-day.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
@@ -87,10 +87,16 @@ const BEFORE_DUE = [' by', ' before', ' until', ' due']
 const SPEAKER = new Set(['i', 'ill', 'im', 'me', 'my', 'mine', 'myself'])
 const NOBODY = new Set(['we', 'us', 'you', 'someone', 'somebody', 'anyone'])
 
-function ownerOf({ who, to }: AssignedPart, { context, message }: Tagged): string | undefined {
-  const [word = ''] = who?.text.toLowerCase().split(/['’]| \(/) ?? []
-  if (!who || NOBODY.has(word) || message.text.includes(`:${who.text}:`)) return undefined
-  if (SPEAKER.has(word)) return mention(context.asker.person)
+const ownerWord = ({ who }: AssignedPart): string => who?.text.toLowerCase().split(/['’]| \(/)[0] ?? ''
+
+const ownerOf = (part: AssignedPart, { context, message }: Tagged): string | undefined =>
+  SPEAKER.has(ownerWord(part)) ? mention(context.asker.person) : namedOwner(part, message.text)
+
+/** An action's owner, unless that's the speaker or nobody in particular. */
+export function namedOwner(part: AssignedPart, text: string): string | undefined {
+  const { who, to } = part
+  const word = ownerWord(part)
+  if (!who || NOBODY.has(word) || SPEAKER.has(word) || text.includes(`:${who.text}:`)) return undefined
   // A small word is the action's own last one, unless it's set apart.
   const isWord =
     who.text.startsWith(word) && !hasMention(word) && (word.length < 2 || isCommonWord(word) || who.from === to + 1)
@@ -135,23 +141,26 @@ export function newAction(part: AssignedPart, tagged: Tagged): Call {
   return sloCall('note', { text, kind: 'action', owner: owner ?? undefined, due: due ?? undefined })
 }
 
-/** The open actions that a part points at best, by number, words or owner. One that it doesn't point at is never among them. */
-function actionsMeant({ text, kind }: MessagePart, { review, context }: Tagged): readonly ReviewLine[] {
-  const { numbers } = readLineName(text)
+function namesOwner(text: string, { owner }: ReviewLine, speaker: string): boolean {
   const said = words(text)
-  const open = openActions(review)
-  const isOwner = ({ owner }: ReviewLine): boolean =>
-    !!owner &&
-    (said.some((word) => SPEAKER.has(word))
-      ? owner === mention(context.asker.person)
-      : text.toLowerCase().includes(owner.toLowerCase()))
+  if (!owner) return false
+  if (hasMention(owner))
+    return text.includes(owner) || (owner === mention(speaker) && said.some((word) => SPEAKER.has(word)))
+  return words(owner).every((word) => said.includes(word) || said.includes(`${word}s`))
+}
+
+/** The open actions that a part points at best, by number, words or owner. One that it doesn't point at is never among them. */
+export function actionsMeant(
+  { text, kind }: MessagePart,
+  open: readonly ReviewLine[],
+  speaker: string,
+): readonly ReviewLine[] {
+  const { numbers } = readLineName(text)
+  const isOwner = (action: ReviewLine): boolean => namesOwner(text, action, speaker)
   const scores = open.map((action) => {
-    const shared = sharedWords(action.text, text)
-    return (
-      (numbers.includes(action.number) && (kind === 'task' || shared < 2) ? 10 : 0) +
-      2 * shared +
-      Number(isOwner(action))
-    )
+    const shared = wordsOfWork(action, text)
+    const isNumbered = numbers.includes(action.number) && (kind === 'task' || shared < 2)
+    return 10 * Number(isNumbered) + 2 * shared + Number(isOwner(action))
   })
   const best = open.filter((_, at) => scores[at] === Math.max(1, ...scores))
   // "Mia finished the timeout one" may be a mistake if that's Tom's, and Mia has another.
@@ -160,13 +169,32 @@ function actionsMeant({ text, kind }: MessagePart, { review, context }: Tagged):
   return best[0] ? [...best, ...rivals] : isLatest ? open.slice(-1) : []
 }
 
+/** How many words a text shares with an action, apart from its owner's name. */
+export const wordsOfWork = ({ text: work, owner }: ReviewLine, text: string): number =>
+  sharedWords(owner ? withoutOwner(work, owner) : work, text)
+
+/** Its owner alone doesn't say what was finished, and somebody else's name in front may mean other work. */
+function isSurelyDone(action: ReviewLine, { text }: MessagePart, { review, context }: Tagged): boolean {
+  const { person } = context.asker
+  if (readLineName(text).numbers.includes(action.number)) return true
+  if (wordsOfWork(action, text) === 0) return false
+  const [first = ''] = text.split(' ')
+  const isName = first !== first.toLowerCase() && keywords(first)[0] && !context.library.search.knows(first)
+  const namesSomebody = isName || hasMention(first) || review.lines.some((line) => namesOwner(text, line, person))
+  return !action.owner || !namesSomebody || namesOwner(text, action, person)
+}
+
+/** With its owner, so that nobody closes somebody else's by mistake. */
+export const actionLabel = (title: string, { text, owner }: ReviewLine): string =>
+  shortened(withoutMentions(`${title}${owner && !hasMention(owner) ? ` (${owner})` : ''}: ${text}`), 70)
+
 const MOST_ACTIONS = 3
 
 /** Another owner or due day for an action, or that it's done. If it isn't clear which action is meant, the call asks. */
 export function changedAction(part: AssignedPart, tagged: Tagged): Call | undefined {
   const { review, message } = tagged
   const { clock } = review
-  const meant = actionsMeant(part, tagged)
+  const meant = actionsMeant(part, openActions(review), tagged.context.asker.person)
   const [action, other] = meant
   // "Push it by a week" counts from the day that it has.
   const isPushed =
@@ -183,10 +211,11 @@ export function changedAction(part: AssignedPart, tagged: Tagged): Call | undefi
   const callFor = ({ id }: ReviewLine): Call => sloCall('line', { line: `id${id}`, ...change })
   // A name or a day by itself is only about an action right after it.
   const isSure = part.text !== '' || review.lines.at(-1) === action
-  if (action && !other && isSure) return callFor(action)
-  const likely = (action ? meant : openActions(review))
-    .slice(-MOST_ACTIONS)
-    .map((each) => ({ label: shortened(withoutMentions(`${each.number}: ${each.text}`), 70), call: callFor(each) }))
+  if (action && !other && isSure && (part.kind !== 'done' || isSurelyDone(action, part, tagged))) return callFor(action)
+  const likely = (action ? meant.slice(0, MOST_ACTIONS) : openActions(review).slice(-MOST_ACTIONS)).map((each) => ({
+    label: actionLabel(`${each.number}`, each),
+    call: callFor(each),
+  }))
   const offer: Suggestion = {
     question: change.to ? 'Which action is done?' : 'Which action is that about?',
     steps: [],

@@ -6,10 +6,17 @@ import { isReview, type Thread } from '../../declarations/thread.ts'
 import type { Which } from '../../features/review/record/find.ts'
 import { loadReview } from '../../features/review/record/load.ts'
 import type { ReviewedIncident } from '../../features/review/record/review.ts'
-import { hasOutage, loggedIncidents, type Review, unloggedIncidents } from '../../features/review/record/review.ts'
+import {
+  affectedService,
+  hasOutage,
+  loggedIncidents,
+  type Review,
+  unloggedIncidents,
+} from '../../features/review/record/review.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { keywords } from '../../values/review/keywords.ts'
+import { words } from '../../values/scan/words.ts'
 import { localOf } from '../../values/time.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import { isSameSlo } from '../slo/subject.ts'
@@ -76,3 +83,20 @@ export const strangeIn = (text: string, ...known: readonly ReadonlySet<string>[]
     .filter((word) => !isCommonWord(word) && !word.endsWith("n't"))
     .flatMap(keywords)
     .filter((word) => !known.some((each) => each.has(word)))
+
+const POINTS_AT_INCIDENT = ['this', 'that', 'it', 'budget', 'outage']
+
+/** Whether a question has a subject of its own that the review doesn't know, as in "did we breach the latency SLO?". */
+export function isAboutSomethingElse(
+  text: string,
+  { review, slos, context: { library } }: ReaderContext & { readonly review: Review },
+): boolean {
+  if (words(text).some((word) => POINTS_AT_INCIDENT.includes(word))) return false
+  const known = [affectedService(review), ...slos].map(({ name }) => name).concat(review.lines.map((line) => line.text))
+  const strange = strangeIn(text, new Set(keywords(known.join(' '))))
+  const terms = library
+    .namesIn(text)
+    .flatMap(({ entry }) => (library.concept(entry.id)?.topic === 'service-levels' ? [] : entry.title))
+  const subjects = [...terms, ...library.answers().productsIn(text)].flatMap(keywords)
+  return subjects.some((word) => strange.includes(word))
+}

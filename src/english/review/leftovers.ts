@@ -1,18 +1,25 @@
 // What becomes of a message in a review that the table has no call for. The other intents may answer it, but not with just anything.
 
-import { homeCall, sloCall } from '../../declarations/call.ts'
+import { type Call, homeCall, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import { isCalculation } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
+import { findAnswer, toldIn } from '../../features/concepts/answer.ts'
+import { parseQuestion } from '../../features/concepts/question.ts'
 import { matchingLines } from '../../features/review/questions/recall.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { answerCall } from '../../replies/calls.ts'
 import { words } from '../../values/scan/words.ts'
+import { analyse } from '../analyse.ts'
 import { isUnanswered } from '../readers/ask-back.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { isOf } from '../tagger/kinds.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
+import { isAboutSomethingElse } from './asked.ts'
+
+/** A longer message without a question is no follow-up on a term. */
+const FEW_WORDS = 8
 
 const hasKind = (message: Message, ...kinds: readonly PartKind[]): boolean =>
   partsOf(message.text).some(({ ranked }) => ranked.some(({ kind, chance }) => kinds.includes(kind) && chance >= 0.3))
@@ -32,7 +39,7 @@ function isWelcome({ call, ask }: Candidate, message: Message, { context, thread
   if (call.command === 'concept')
     return (
       asks ||
-      thread.answered === 'concept' ||
+      (thread.answered === 'concept' && words(message.text).length < FEW_WORDS) ||
       library.isNearName(message.unquotedText) ||
       library.isName(message.unquotedText) ||
       call.form.startsWith('term-')
@@ -46,21 +53,53 @@ function isWelcome({ call, ask }: Candidate, message: Message, { context, thread
   )
 }
 
+/** Whether the library would only say that it doesn't know. */
+function isEmptyLookUp({ call }: Candidate, { context }: ReaderContext): boolean {
+  const { query } = call.raw
+  if (call.command !== 'concept' || !query || context.library.isNearName(query)) return false
+  const { best, topic } = findAnswer({ question: parseQuestion(query), told: toldIn(context) }, context.library)
+  return !best && !topic
+}
+
+/** A term that the message names, or else the review's lines that have its words. */
+function secondTry(message: Message, { context }: ReaderContext, review: Review): Call | undefined {
+  const { unquotedText: text, asks } = message
+  // "Iker says that it's idempotent. What does that mean?" has its term outside the question.
+  const [term, other] = hasKind(message, 'term') ? context.library.mentioned(text) : []
+  if (term && !other) return answerCall({ term })
+  const isRecall = asks && matchingLines(text, review)[0] && !hasKind(message, 'howto', 'nines')
+  return isRecall && !context.library.asksMeaning(text) ? sloCall('recall', { question: text }) : undefined
+}
+
+/** What a message lacks that gets no answer. Undefined for talk. */
+function unmetKind(message: Message, readerContext: ReaderContext): string | undefined {
+  const { unquotedText: text, mood } = message
+  const asks = message.asks || analyse(text.slice(text.lastIndexOf(',') + 1).trim(), readerContext).asks
+  if (hasKind(message, 'change')) return 'guess'
+  if (asks && hasKind(message, 'action')) return 'do'
+  // A long statement may open like a question, as in "when the cache filled up, …".
+  if (asks && !text.includes('?') && words(text).length > 2 * FEW_WORDS) return 'place'
+  if (asks) return hasKind(message, 'howto') || parseQuestion(text).aspect === 'check' ? 'steps' : 'know'
+  const isRequest = partsOf(message.text).some((part) => isOf('request', part) && part.chance >= LIKELY)
+  return isRequest || mood === 'order' ? 'do' : undefined
+}
+
 /** A question that nothing answers goes to the review's lines, an order is told that it can't be met, and talk gets no reply. */
 export function asLeftover(read: Candidate, message: Message, readerContext: ReaderContext, review: Review): Candidate {
-  const { unquotedText: text, asks, mood } = message
-  if (isWelcome(read, message, readerContext)) {
+  const { unquotedText: text } = message
+  const isBalance = read.call.command === 'slo' && ['would', 'balance', 'show'].includes(read.call.form)
+  const isOffTopic =
+    isBalance &&
+    !message.values[0] &&
+    (parseQuestion(text).isSymptom || isAboutSomethingElse(text, { ...readerContext, review }))
+  if (isWelcome(read, message, readerContext) && !isOffTopic) {
+    const better = isEmptyLookUp(read, readerContext) && secondTry(message, readerContext, review)
+    if (better) return { call: better }
     // A sum's numbers never enter the review.
     const isOwnSum = hasKind(message, 'sum') && isCalculation(readerContext.context.commands, read.call)
     return isOwnSum ? { ...read, next: { ...read.next, subject: readerContext.thread.subject } } : read
   }
-  // "Iker says that it's idempotent. What does that mean?" has its term outside the question.
-  const [term, other] = hasKind(message, 'term') ? readerContext.context.library.mentioned(text) : []
-  if (term && !other) return { call: answerCall({ term }) }
-  if (asks && matchingLines(text, review)[0] && !hasKind(message, 'howto', 'nines'))
-    return { call: sloCall('recall', { question: text }) }
-  const isRequest = partsOf(message.text).some((part) => isOf('request', part) && part.chance >= LIKELY)
-  if (asks || isRequest || mood === 'order')
-    return { call: sloCall('cannot', { what: asks && !hasKind(message, 'change') ? 'know' : 'do', text }) }
-  return { call: homeCall('quiet') }
+  const what = unmetKind(message, readerContext)
+  const unmet = what ? sloCall('cannot', { what, text }) : homeCall('quiet')
+  return { call: secondTry(message, readerContext, review) ?? unmet }
 }

@@ -23,7 +23,7 @@ function callForServices(message: Message, { raw: { target, show } }: Call): Cal
 }
 
 /** "What's left?" is about the incident's own window, but "what's left right now?" is about today's. */
-function todaysBalance({ form, raw }: Call, message: Message, subject: Subject): Call | undefined {
+export function todaysBalance({ form, raw }: Call, message: Message, subject: Subject): Call | undefined {
   const { target, window, told, hasOthers } = subject
   const isPlainBalance = form === 'measure' && raw.what === 'left' && Object.keys(raw).length === 1
   return isPlainBalance && target !== undefined && !hasOthers && asksAboutToday(message)

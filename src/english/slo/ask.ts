@@ -29,11 +29,11 @@ const OF_LEDGER = /\b(?:incidents?|outages?|down\w*|times?|often|mtt\w|worst|lon
 const ASKS_ADVICE =
   /\b(?:should|shall|do|can|must) (?:we|i) (?:\w+ ){0,2}(?:(?:roll|fail|fall|switch|scale) ?(?:\w+ )?(?:back|over)|back (?:off|up|out)|revert)\b/i
 const ASKS_REST = /\b(?:left|leaves?|stays?|remain\w*|room|afford|allow\w*|fits?|spare|can we have)\b/i
-const ASKS_WHEN = /\b(?:when|how (?:long|many days) (?:until|till|before)|how soon)\b(?! (?:did|was|were)\b)/i
+export const ASKS_WHEN = /\b(?:when|how (?:long|many days) (?:until|till|before)|how soon)\b(?! (?:did|was|were)\b)/i
 const RECOVERS =
   /\b(?:recover|reset|refill|replenish|renew)\w*|\b(?:(?:com|get)\w* )?back(?: (?:with)?in| inside| under)?\b|\b(?:roll|drop|fall|age)s? (?:off|out)\b|\b(?:deploy|ship|release|green|met|ok|slo|budget) again\b/i
 /** "When will it be back up?" asks about the service, unless the budget is named. */
-const SERVICE_RETURNS =
+export const SERVICE_RETURNS =
   /^(?!.*\b(?:budgets?|sl[oa]s?|target|minutes|green|back (?:within|inside|under))\b).*\b(?:back (?:up|on ?line|to normal)|(?:be|(?:is|are) (?:the )?\w+|theservice(?: is| com\w+)?) back)\b/i
 
 /** Undefined if it asks nothing of the ledger, or has numbers that the answer wouldn't use. */

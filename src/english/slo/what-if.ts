@@ -14,6 +14,7 @@ import { hasDoubts } from '../../values/outage/extent.ts'
 import { printChange, printImpact, printOutages } from '../../values/outage/print.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
+import { words } from '../../values/scan/words.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
 import { PARTIAL } from '../../values/timeline/words.ts'
 import { isTimed, namesDay, typedTarget } from '../../values/values.ts'
@@ -22,6 +23,7 @@ import type { Intent } from '../intent.ts'
 import { questionCandidate } from '../readers/ask-back.ts'
 import { isWholeQuestion } from '../readers/in-thread.ts'
 import { asksForMore, unplacedIn } from '../readers/outage-budget.ts'
+import { LIKELY, partsOf } from '../tagger/parts.ts'
 import { SUPPOSES_ANEW, standsAlone } from '../thread/question.ts'
 import {
   ANOTHER,
@@ -118,6 +120,8 @@ export const TELL_OUTAGE: Intent = {
     const { report } = message
     const repeat = repeatCall(start.name, message, readerContext)
     if (repeat) return { call: repeat }
+    const maintenance = maintenanceCall(start.name, message, readerContext)
+    if (maintenance) return { call: maintenance }
     if (!givesOutage(message, readerContext)) return undefined
     const isPlan = PLANS.test(message.masked)
     // What is planned for a day is charged to today's budget.
@@ -134,6 +138,18 @@ export const TELL_OUTAGE: Intent = {
     if (!hasDoubts(message) || isPlan) return { call, unread: report.aside }
     return questionCandidate(unplacedIn(report.doubts, outages, call))
   },
+}
+
+/** Maintenance that lies ahead is a what-if, so nobody has to confirm that it happened. */
+function maintenanceCall(named: string | undefined, message: Message, { slos }: ReaderContext): Call | undefined {
+  const { text, asks, values } = message
+  const name = named ?? (slos[1] ? undefined : slos[0]?.name)
+  const [length, other] = values.filter(({ kind }) => kind !== 'day')
+  if (!name || !asks || length?.kind !== 'length' || other || !words(text).includes('maintenance')) return undefined
+  const isAhead = partsOf(text).some(({ detail, chance }) => detail === 'extra' && chance >= LIKELY)
+  const [outage, second] = message.report.outages
+  const isOnce = outage?.seconds === length.value && !outage.times && !second && !outage.percent
+  return isAhead && isOnce ? sloCall('what-if', { name, another: `${length.value}s` }) : undefined
 }
 
 /** A what-if, or planned work. */

@@ -23,6 +23,7 @@ import { termsOf } from '../../features/documents/terms.ts'
 import { searchInThread } from '../../features/review/search/search.ts'
 import { isIncident, type Match } from '../../features/review/search/similar.ts'
 import { writerOf } from '../../replies/model-words.ts'
+import { partsOf } from '../tagger/parts.ts'
 import { asksAboutUse, asksHow, asksOfPast, hasAny, isTechnical, namesTeam } from './about.ts'
 
 const LIKELY = 0.5
@@ -49,6 +50,9 @@ export function isSearchable(message: Message, { thread }: Context): boolean {
 
 /** In a review, a statement may be meant for the record, and "did we restart it?" mustn't be answered from another incident. */
 function isForReview({ proof, literal, item }: DocumentHit, message: Message): boolean {
+  // "Can someone check the dashboard?" hands out a task.
+  if (!asksHow(message) && partsOf(message.text).some(({ kind, chance }) => kind === 'action' && chance > LIKELY))
+    return true
   if ((proof && literal) || asksHow(message) || (message.asks && (asksOfPast(message) || asksForSteps(message.text))))
     return false
   const isNamed =
@@ -58,7 +62,9 @@ function isForReview({ proof, literal, item }: DocumentHit, message: Message): b
 
 /** The library knows nothing of what this team did, or of its own way of doing something. */
 function beatsAdvice(hit: DocumentHit, query: Query, message: Message): boolean {
-  if (asksHow(message)) return isNear(hit, query)
+  // A runbook's title needn't name the service, as long as its steps do.
+  const isRunbook = !isPostmortem(hit.item) && hit.coverage === 1 && coverageOf(termLine(hit.item.title), query) > 0
+  if (asksHow(message)) return isNear(hit, query) || (isRunbook && message.names.length > 0)
   return query.wants === 'story' && namesTeam(message) && isPostmortem(hit.item) && hit.coverage >= COVERAGE.close
 }
 

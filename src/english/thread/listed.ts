@@ -4,9 +4,11 @@ import { sloCall, withArguments } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { ListedItem, Subject, Thread } from '../../declarations/thread.ts'
+import { loadUnplannedIncidents } from '../../features/review/record/load.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { type Pointer, pointerIn } from '../../values/pointer.ts'
 import { words } from '../../values/scan/words.ts'
+import { findName } from '../../values/slo-names.ts'
 import { analyse } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 import { readPlainForm } from '../plain-forms/form.ts'
@@ -47,6 +49,17 @@ function itemMeant({ ordinal, incident, rest }: Pointer, message: Message, threa
   const pointsBack =
     said.includes('it') || said.includes('that') || want === 'cause' || want === 'fix' || asksForDetails(rest)
   return pointsBack && !said.includes('this') ? (shown ?? (hasOutage(subject) ? undefined : last)) : undefined
+}
+
+/** In a question, "our latest outage" is the one that happened last, which needn't be the one that was logged last. */
+async function latestIncident(
+  { masked, names: [name], asks }: Message,
+  { thread, slos, clock, context }: ReaderContext,
+): Promise<ListedItem | undefined> {
+  if (!asks || !slos[0] || hasOutage(thread.subject) || pointerIn(masked).incident !== 'last') return undefined
+  const meant = slos.filter((slo) => !name || slo === findName(name, slos))
+  const last = (await loadUnplannedIncidents(meant, 0, clock.now.epochMilliseconds + 1, context)).at(-1)
+  return last && { name: last.slo.name, incident: `${last.incident.number}` }
 }
 
 const ASKING = ['tell', 'show', 'give', 'me', 'us', 'the', 'about', 'on', 'of', 'it', 'that', 'one', 'please']
@@ -96,9 +109,9 @@ export const LISTED: Intent = {
   leaves: '/slo set api 99.9 || /slo log 5m yesterday || /slo log 9m || ^/slo incidents || remove the second one',
   async propose(message, readerContext) {
     const { thread } = readerContext
-    if (!thread.listed || message.names[0]) return undefined
     const pointer = listPointerIn(message.unquotedText)
-    const [{ ordinal, rest }, item] = [pointer, itemMeant(pointer, message, thread)]
+    const listed = thread.listed && !message.names[0] ? itemMeant(pointer, message, thread) : undefined
+    const [{ ordinal, rest }, item] = [pointer, listed ?? (await latestIncident(message, readerContext))]
     const asked = item?.name && analyse(rest.replace('that one', 'it'), readerContext)
     if (!asked || asked.values[0]) return undefined
     const { name, incident } = item

@@ -8,7 +8,7 @@ import { note, ranked, withParts } from '../../declarations/parts.ts'
 import { type Button, code, compact, type Reply, text } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import { defineCall, opens } from '../../replies/calls.ts'
-import { DONT_KNOW } from '../../replies/dont-know.ts'
+import { dontKnowText } from '../../replies/dont-know.ts'
 import { HELP_BUTTONS } from '../../replies/help-buttons.ts'
 import { passage } from '../../values/literals.ts'
 
@@ -71,7 +71,7 @@ export const quietSubcommands = {
     run({ name, terms = '' }, context) {
       const named = terms.split(' ').flatMap((id) => context.library.entry(id) ?? [])
       const define = name === undefined ? undefined : context.button('Define it', defineCall(name))
-      return withWayOn(privateRefusalReply('not-known', DONT_KNOW, context), context, [
+      return withWayOn(privateRefusalReply('not-known', dontKnowText(named), context), context, [
         ...opens(named, context),
         define,
       ])

@@ -57,6 +57,7 @@ import { nameIt, prevent } from './questions/prevent.ts'
 import { askSubcommand, quotesAnswer } from './questions/quote.ts'
 import { recall } from './questions/recall.ts'
 import { whatIf } from './questions/what-if.ts'
+import { why } from './questions/why.ts'
 import { wouldInReview } from './questions/would.ts'
 import { linesAnswer } from './record/json.ts'
 import { searchAnswer, searchSubcommand } from './search/search.ts'
@@ -100,6 +101,7 @@ export const sloWithReviews = command({
     'move-on': moveOn,
     'same-incident': sameIncident,
     recall,
+    why,
     'replace-outages': replaceOutages,
     would: wouldInReview,
     'what-if': whatIf,

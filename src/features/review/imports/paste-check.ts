@@ -3,6 +3,7 @@
 
 import type { Clock } from '../../../declarations/values.ts'
 import { groupBySize } from '../../../replies/plain-text.ts'
+import { actionsIn } from '../../../values/actions.ts'
 import { findMentions, isStatedShare } from '../../../values/mentions.ts'
 import type { Postmortem } from '../../../values/review/document.ts'
 import type { Layout } from '../../../values/timeline/layout.ts'
@@ -37,8 +38,14 @@ const LONGEST_HEADER = 6
 
 const wordsIn = (text: string): string[] => text.match(/\p{L}{2,}/gu) ?? []
 
+/** An action's due day says nothing of when the outage was. */
+function withoutDeadline(row: string, clock: Clock | undefined): string {
+  const [action, other] = clock ? actionsIn(row, '', clock) : []
+  return action?.due && !other ? action.text : row
+}
+
 /** Returns the rows of a paste above and below its list of timed lines. They count as its summary. */
-function passagesAround(story: string, { entries }: Layout): Passage[] {
+function passagesAround(story: string, { entries }: Layout, clock?: Clock): Passage[] {
   const rows = story.split('\n')
   const listed = Map.groupBy(
     entries.filter(({ isRecalled }) => !isRecalled),
@@ -61,7 +68,9 @@ function passagesAround(story: string, { entries }: Layout): Passage[] {
     .slice(-MOST_RECALLED)
     .map(({ text }) => text)
     .join('\n')
-  return [...above, ...below.filter((row) => !ends.includes(row.trim()))].map((text) => ({ text, isSummary: true }))
+  return [...above, ...below.filter((row) => !ends.includes(row.trim()))]
+    .map((row) => withoutDeadline(row, clock))
+    .map((text) => ({ text, isSummary: true }))
 }
 
 /** The most characters of a summary to keep, because every button of a question carries it. */
@@ -119,7 +128,7 @@ export function checkPaste(
     const left = leftOverInStory(story, timeline, clock)
     return { share: undefined, left, mustAsk: isGuessed || left.length > 0 }
   }
-  const passages = postmortem?.passages ?? passagesAround(story, layout)
+  const passages = postmortem?.passages ?? passagesAround(story, layout, clock)
   const { share, left: all } = checkOutage(timeline, passages, postmortem !== undefined, clock)
   const hasOwnShare = findMentions(layout.request).some(isStatedShare)
   // If the lines only name weekdays, the date above them has already been used to work out their days.

@@ -7,12 +7,14 @@ import { compact, type Maybe, type Reply } from '../../../declarations/reply.ts'
 import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { printImpact, printOutages } from '../../../values/outage/print.ts'
+import { KINDS } from '../../../values/review/kinds.ts'
 import type { Timeline } from '../../../values/timeline/timeline.ts'
 import { targetsIn } from '../../../values/values.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { clockText } from '../../slo/incident-time.ts'
 import { addedReply, withChanged } from '../editing/reply.ts'
+import type { LineDraft } from '../record/edits.ts'
 import { reviewArguments } from '../record/find.ts'
 import { logButton } from '../record/log-choice.ts'
 import { loggedIncidents, type Review } from '../record/review.ts'
@@ -31,6 +33,8 @@ import { withStretchTimes } from './stretches.ts'
 
 export interface Kept {
   readonly saved: Awaited<ReturnType<typeof saveEdits>>
+  /** The cause, the fix and the actions that were read from lines without a label. */
+  readonly found: readonly LineDraft[]
   readonly severity: string | undefined
   /** The severity if it was found in a plain paste and not in a postmortem. The reply mentions such a severity. */
   readonly named: string | undefined
@@ -50,15 +54,17 @@ export function skippedText(skipped: readonly string[]): string {
 const unreadText = ({ unread }: Timeline): string =>
   unread > 0 ? ` I left out ${plural(unread, 'line')} whose time I can't read.` : ''
 
-function keptText({ before, timeline }: Plan, { saved, service, skipped }: Kept): string {
-  const added = saved.lines
+function keptText({ before, timeline }: Plan, { saved, found, service, skipped }: Kept): string {
+  const read = saved.lines.filter((line) => found.some(({ kind, text }) => kind === line.kind && text === line.text))
+  const added = saved.lines.filter((line) => !read.includes(line))
+  const readings = read.slice(0, MOST_NAMED).map(({ kind, text }) => `${quoted(text, 80)} as ${KINDS[kind].phrase}`)
   const expires = before.lines.length === 0 && loggedIncidents(before).length === 0
   const ofLines =
     added.length === 0
       ? 'I already had those lines.'
       : `I kept ${plural(added.length, 'line')} with the review${expires ? ", for 30 days unless it's logged" : ''}.`
   const kept = service ? `Service: ${service}. ${ofLines}` : ofLines
-  return `${kept}${unreadText(timeline)}${skippedText(skipped)}`
+  return `${kept}${read[0] ? ` I took ${listText(readings)}.` : ''}${unreadText(timeline)}${skippedText(skipped)}`
 }
 
 /** Returns the request to answer once the outage is known, if there is one. */

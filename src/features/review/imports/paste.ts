@@ -24,6 +24,7 @@ import { overwrittenValues } from '../record/overwritten.ts'
 import { documentLink, type Review, unloggedIncidents } from '../record/review.ts'
 import { type SavedReview, saveEdits } from '../record/save.ts'
 import { isSameMinute } from '../timeline/events.ts'
+import { findingDrafts } from './findings.ts'
 import { askAboutPaste, type Kept, pastedLinesReply, pasteReply, skippedText } from './paste-reply.ts'
 import { type Extras, type Paste, type Plan, planPaste } from './paste-times.ts'
 import { stretchEdits } from './stretches.ts'
@@ -132,7 +133,7 @@ function lineEdits(drafts: readonly LineDraft[], { stated }: Paste, { lines, clo
 function filledFields(
   { layout, postmortem, ...names }: Paste,
   { before, apart, doubt, story }: Plan,
-): Omit<Kept, 'saved'> {
+): Omit<Kept, 'saved' | 'found'> {
   const { severity, lead: led } = ((apart.length > 0 || doubt) && postmortem) || {}
   const named = apart.length > 0 && !postmortem && !layout.isProse ? severityIn(story) : undefined
   const service = before.slo || before.service ? undefined : names.service
@@ -165,7 +166,9 @@ export async function keepPaste(
   const plan = await planPaste(paste, context)
   const { before, timeline, further, checked, isOnItsClock } = plan
   const link = await context.asker.link?.()
-  const drafts = draftsFromPaste(paste, plan, context).map((draft) => ({ ...draft, link }))
+  const written = draftsFromPaste(paste, plan, context)
+  const found = findingDrafts(paste, plan, written, context).flatMap(inParts)
+  const drafts = [...written, ...found].map((draft) => ({ ...draft, link }))
   const fields = filledFields(paste, plan)
   const { severity, lead, service } = fields
   const saved = await saveEdits(
@@ -178,7 +181,7 @@ export async function keepPaste(
     context,
   )
   if (paste.postmortem) await linkDocument(paste.postmortem, saved.review, context)
-  const kept = { ...fields, saved }
+  const kept = { ...fields, saved, found }
   if (plan.isAsked) return askAboutPaste(paste, plan, kept, context)
   const addsOnlyLines = paste.stated && further.length === 0
   return addsOnlyLines ? pastedLinesReply(plan, kept, context) : pasteReply(paste, plan, kept, context)

@@ -1,11 +1,11 @@
-// How to prevent the incident under review, or what to call it. People pick among the library's failures that are nearest to their words.
+// How to prevent the incident under review, or what to call it. It leads with the library's failure that is nearest to the cause.
 
 import type { Concept } from '../../../content/entry.ts'
 import { type Raw, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
-import { type Button, buttons, menu, type Reply, text } from '../../../declarations/reply.ts'
+import { type Button, buttons, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { answerCall } from '../../../replies/calls.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
@@ -16,11 +16,11 @@ import { joinedCauses, linesOfKind } from '../record/review.ts'
 import { LIKELY, rankFailures } from '../search/failures.ts'
 import { searchWords } from '../search/incident-index.ts'
 
-const [MOST_BUTTONS, MOST_OFFERED] = [3, 12]
+const MOST_OFFERED = 3
 /** A question with fewer search words than this doesn't describe a failure, as in "how do we prevent this?". */
 const FEWEST_WORDS = 3
 
-const ANOTHER = 'Another failure'
+const NO_CAUSE = "That depends on the cause, which I don't know yet. Tell me with “cause: …”."
 
 const buttonsFor = (failures: readonly { readonly entry: Concept }[], asked: Raw, context: Context): Button[] =>
   failures
@@ -28,7 +28,7 @@ const buttonsFor = (failures: readonly { readonly entry: Concept }[], asked: Raw
     .flatMap(({ entry }) => context.answerButton(entry.title, answerCall({ term: entry.id, ...asked })) ?? [])
 
 const pickOne = (question: string, offered: readonly Button[]): Reply => ({
-  blocks: [text(question), ...buttons(offered.slice(0, MOST_BUTTONS)), ...menu(ANOTHER, offered.slice(MOST_BUTTONS))],
+  blocks: [text(question), ...buttons(offered)],
   answer: { type: 'review-offer' },
 })
 
@@ -58,10 +58,7 @@ export const prevent = subcommand({
     const descriptions = [searchWords(question, []).length < FEWEST_WORDS ? '' : question, cause || timeline.join('. ')]
     if (!descriptions.some(Boolean))
       return {
-        blocks: [
-          text("That depends on the cause, which I don't know yet. Tell me with “cause: …”."),
-          ...buttons([context.button('Add the cause', sloCall('add', pointerTo(review)))]),
-        ],
+        blocks: [text(NO_CAUSE), ...buttons([context.button('Add the cause', sloCall('add', pointerTo(review)))])],
         answer: { type: 'review-offer' },
       }
     const rank = (text = '') => rankFailures(text, context).filter(({ entry }) => entry.prevent.length > 0)
@@ -87,12 +84,15 @@ export const nameIt = subcommand({
   hidden: 'plumbing',
   options: { text: needed(freeText, 'The description') },
   async run({ text: description }, context): Promise<Reply> {
+    if (searchWords(description, []).length < 2 && !joinedCauses(await threadReview(context)))
+      return pickOne(NO_CAUSE, [])
     const failures = rankFailures(description, context)
     const [best] = failures
     const offered = buttonsFor(failures, {}, context)
     if (!best || best.score < WORTH_A_GUESS)
       return pickOne("I'm not sure what that's called. These failures are the nearest.", offered)
     const reply = await guessedReply(best.entry, { term: best.entry.id }, true, offered.slice(1), context)
-    return withParts(reply, caveat("That's my guess from what you've told me."))
+    const thread = { ...reply.thread, term: { ids: [best.entry.id], shown: [], ...reply.thread?.term, isGuess: true } }
+    return withParts({ ...reply, thread }, caveat("That's my guess from what you've told me."))
   },
 })

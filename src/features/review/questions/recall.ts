@@ -5,22 +5,23 @@ import type { z } from 'zod'
 import { sloCall } from '../../../declarations/call.ts'
 import { needed, optional } from '../../../declarations/option.ts'
 import type { Reply } from '../../../declarations/reply.ts'
-import { text } from '../../../declarations/reply.ts'
+import { compact, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { keywords } from '../../../values/review/keywords.ts'
+import { namedEventIn } from '../../../values/review/named-event.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { basisText, describeSlots, isDayAssumed } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/plan.ts'
-import { detectedAt } from '../record/detection.ts'
 import { findReview } from '../record/find.ts'
 import { fieldsOfLine } from '../record/json.ts'
 import { oneOf, prose } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import { linesOfKind } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
-import { bestMatches } from '../timeline/events.ts'
+import { timelineEvents } from '../timeline/events.ts'
 import { hiddenText } from '../wording/caveats.ts'
+import { storyText } from '../wording/what-happened.ts'
 import { quoteLine, type quotesAnswer } from './quote.ts'
 
 const OF_FACTS = {
@@ -30,23 +31,22 @@ const OF_FACTS = {
   day: 'which day it was',
   share: 'how many requests failed',
 }
-const OF_LINES = {
-  fix: ['fix', 'what fixed it'],
-  ruledout: ['ruled-out', 'of anything that was ruled out'],
-  owner: ['action', 'of any action'],
-} as const
 
 const MOST_QUOTES = 3
 
-/** The lines that have at least half of a question's words, the best first. */
-export function matchingLines(question: string, { lines }: Pick<Review, 'lines'>): readonly ReviewLine[] {
+/** The lines that have at least this share of a question's words, the best first. */
+export function matchingLines(question: string, { lines }: Pick<Review, 'lines'>, share = 0.5): readonly ReviewLine[] {
   const index = new MiniSearch<ReviewLine>({ fields: ['text', 'owner'], tokenize: (words) => [...keywords(words)] })
   index.addAll(lines)
   const hits = index.search(question)
-  const least = Math.max(keywords(question).length / 2, hits[0]?.queryTerms.length ?? 0)
-  return hits.flatMap(
+  const least = Math.max(keywords(question).length * share, hits[0]?.queryTerms.length ?? 0)
+  const found = hits.flatMap(
     ({ id, queryTerms }) => (queryTerms.length >= least && lines.find((line) => line.id === id)) || [],
   )
+  // A paste's cause or fix is a part of its line in the timeline.
+  const isPartOf = (part: ReviewLine, whole: ReviewLine): boolean =>
+    part.kind !== 'timeline' && whole.kind === 'timeline' && whole.text.includes(part.text)
+  return found.filter((line) => !found.some((other) => isPartOf(line, other)))
 }
 
 function factText(what: keyof typeof OF_FACTS, review: Review): string | undefined {
@@ -55,6 +55,7 @@ function factText(what: keyof typeof OF_FACTS, review: Review): string | undefin
   if (what === 'end' && facts.isRunning) return "It isn't over yet, as far as I know."
   if (what !== 'detected' && (review.incidents[1] || incident?.phases))
     return `${review.incidents.map((each) => basisText(each, review.clock)).join('; ')}.`
+  if (what === 'day' && incident && !isDayAssumed(facts)) return `${basisText(incident, review.clock)}.`
   const sentences = {
     start: `It started at ${known.start}`,
     end: `It ended at ${known.end}`,
@@ -66,37 +67,96 @@ function factText(what: keyof typeof OF_FACTS, review: Review): string | undefin
   return known[what] && `${sentences[what]}${isGuess ? ', I assume' : ''}.`
 }
 
+/** A sentence, the lines to quote after it, or both. */
+interface Recalled {
+  readonly lead?: string | undefined
+  readonly lines: readonly ReviewLine[]
+}
+
+const TELL_ME = "If you know, tell me and I'll keep it."
+
+const quotesOr = (lack: string, lines: readonly ReviewLine[], review: Review): Recalled =>
+  lines[0] ? { lines: lines.slice(0, MOST_QUOTES) } : { lead: hiddenText(review) || `${lack}. ${TELL_ME}`, lines }
+
+/** Those of the lines that fit the question best, or all if it singles none out. */
+function narrowed(lines: readonly ReviewLine[], question: string): readonly ReviewLine[] {
+  const best = matchingLines(question, { lines }, 0)
+  return best[0] ? best : lines
+}
+
+function recallFact(what: keyof typeof OF_FACTS, question: string, review: Review): Recalled {
+  const lines = matchingLines(question, review, 1)
+  // "When did we roll back?" asks for that step, however like the end it sounds.
+  if (what !== 'share' && !namedEventIn(question).role && lines[0]?.happenedAt) return quotesOr('', lines, review)
+  const own = timelineEvents(review).flatMap(({ role, line }) => (role === what && line) || [])
+  const lead = factText(what, review)
+  return lead
+    ? { lead, lines: [...new Set([...own, ...lines])].slice(0, MOST_QUOTES) }
+    : quotesOr(`Nobody has told me ${OF_FACTS[what]}`, matchingLines(question, review), review)
+}
+
+function recallFix(question: string, review: Review): Recalled {
+  const fixes = narrowed(linesOfKind(review, 'fix'), question)
+  const { startsAt = 0, endsAt } = review.incidents.at(-1) ?? {}
+  const step = timelineEvents(review).findLast(({ at, role }) => !role && at > startsAt && at < (endsAt ?? 0))?.line
+  return step && !fixes[0]
+    ? { lead: 'No fix is recorded. This was the last step before it ended.', lines: [step] }
+    : quotesOr('Nobody has told me what fixed it', fixes, review)
+}
+
+function recallOwner(question: string, review: Review): Recalled {
+  const actions = linesOfKind(review, 'action')
+  const named = matchingLines(question, { lines: actions }, 0)
+  if (named[0]) return { lines: named }
+  // "Who acked the page?" is about a step.
+  const others = matchingLines(question, review)
+  return others[0]?.happenedAt || !actions[0]
+    ? quotesOr('Nobody has told me who', others, review)
+    : { lead: 'These are all the actions that I have.', lines: actions }
+}
+
+function recallRuledOut(question: string, review: Review): Recalled {
+  const lines = narrowed(linesOfKind(review, 'ruled-out'), question)
+  return quotesOr('Nothing has been ruled out so far', lines[0] ? lines : matchingLines(question, review), review)
+}
+
+/** Where a running outage stands: since when, what's known or guessed of its cause, and the latest step. */
+function recallState(_: string, review: Review): Recalled {
+  const cause = linesOfKind(review, 'cause').at(-1)
+  const suspect = review.lines.findLast(({ kind }) => kind === 'guess' || kind === 'ruled-out')
+  const steps = linesOfKind(review, 'timeline', 'fix').toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
+  return {
+    lead: `${storyText(review)}${cause ? '' : ` ${hiddenText(review) || "The cause isn't known yet."}`}`,
+    lines: compact([cause ?? suspect, steps.at(-1)]),
+  }
+}
+
+const FROM_LINES: Readonly<Record<string, (question: string, review: Review) => Recalled>> = {
+  fix: recallFix,
+  ruledout: recallRuledOut,
+  owner: recallOwner,
+  state: recallState,
+}
+
+function recalled(what: string, question: string, review: Review): Recalled {
+  if (what in OF_FACTS) return recallFact(what as keyof typeof OF_FACTS, question, review)
+  const lack = "I can't find that in the review"
+  return FROM_LINES[what]?.(question, review) ?? quotesOr(lack, matchingLines(question, review), review)
+}
+
 export const recall = subcommand({
   about: 'Answer a question from what the review was told',
   hidden: 'plumbing',
   options: {
     question: needed(prose, 'The question'),
-    what: optional(oneOf('fact', [...Object.keys(OF_FACTS), ...Object.keys(OF_LINES)]), 'What it asks for'),
+    what: optional(oneOf('fact', [...Object.keys(OF_FACTS), ...Object.keys(FROM_LINES)]), 'What it asks for'),
     ...WHICH,
   },
   async run({ question, what = '', ...which }, context, raw): Promise<Reply> {
     const review = await findReview(which, context, sloCall('recall', raw))
-    const slot = what in OF_FACTS ? (what as keyof typeof OF_FACTS) : undefined
-    const [kind, lacked = slot ? OF_FACTS[slot] : 'that'] = OF_LINES[what as keyof typeof OF_LINES] ?? []
-    const ofKind = kind ? linesOfKind(review, kind) : []
-    const best = bestMatches(
-      ofKind.map((line) => ({ line, text: `${line.text} ${line.owner ?? ''}` })),
-      question,
-    ).map(({ line }) => line)
-    const fact = slot && factText(slot, review)
-    const matching = matchingLines(question, review)
-    const ofDetection = linesOfKind(review, 'timeline').filter(({ happenedAt }) =>
-      review.incidents.some((each) => detectedAt(review, each) === happenedAt),
-    )
-    const found = what === 'detected' && ofDetection[0] ? ofDetection : best[0] ? best : ofKind[0] ? ofKind : matching
-    const lines = found.slice(0, kind === 'action' ? undefined : MOST_QUOTES)
+    const { lead, lines } = recalled(what, question, review)
     const answer: z.infer<typeof quotesAnswer> = { type: 'quotes', lines: lines.map(fieldsOfLine) }
-    const quotes = lines.flatMap((line, at) => [(at > 0 || !!fact) && '\n', ...quoteLine(line, review)])
-    const lack =
-      !fact &&
-      !lines[0] &&
-      (hiddenText(review) ||
-        `${what ? `Nobody has told me ${lacked}` : "I can't find that in the review"}. If you know, tell me and I'll keep it.`)
-    return { blocks: [text(fact, lack, ...quotes)], answer, thread: threadAfter(review, context) }
+    const quotes = lines.flatMap((line, at) => [(at > 0 || !!lead) && '\n', ...quoteLine(line, review)])
+    return { blocks: [text(lead, ...quotes)], answer, thread: threadAfter(review, context) }
   },
 })

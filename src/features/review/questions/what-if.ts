@@ -62,8 +62,10 @@ async function findSubject(args: WhatIfArguments, isOfIncident: boolean, context
   const { subject } = context.thread
   if (subject?.hasOthers) return { review: await loadReview(subject, context), incident: undefined }
   const slo = args.name && { slo: (await sloMeant(args.name, context)).name }
+  // The thread's outages don't count against another service.
+  const isOther = slo && subject?.slo !== undefined && subject.slo !== slo.slo
   return {
-    review: await loadReview({ ...NO_SUBJECT, ...context.thread.subject, ...slo }, context),
+    review: await loadReview({ ...NO_SUBJECT, ...(!isOther && subject), ...slo }, context),
     incident: undefined,
   }
 }

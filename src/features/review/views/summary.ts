@@ -59,6 +59,7 @@ import { timelineItems, timeToDetect } from '../timeline/events.ts'
 import { assumedText, hiddenText } from '../wording/caveats.ts'
 import { customerText, serviceNamesText, storyText } from '../wording/what-happened.ts'
 import { CUSTOMERS, draftButton, draftCall } from './draft-calls.ts'
+import { noCauseText } from './no-cause.ts'
 
 const PARTS = [
   'summary',
@@ -209,16 +210,7 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
       listOrFile('timeline', items),
     ]
   },
-  cause: (review, _, { thread }) =>
-    keptLines(
-      review,
-      CAUSES,
-      incidentNotes(review)
-        ? causeText(review, 0)
-        : unconfirmedLinesText(review, CAUSES, thread)
-          ? 'No cause is recorded yet.'
-          : "Nobody has told me the cause, and I can't work it out. Say “cause: …” and I'll keep it.",
-    ),
+  cause: (review, _, { thread }) => keptLines(review, CAUSES, noCauseText(review, thread)),
   lessons: (review) => keptLines(review, LESSONS, 'There are no lessons yet. Say “lesson: …” or “went well: …”.'),
   notes: (review) => keptLines(review, ['impact', 'fix', 'note'], 'There are no notes yet. Say “note: …”.'),
   actions(review) {

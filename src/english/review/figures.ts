@@ -1,0 +1,127 @@
+// The calls for questions about a review's figures: its cost, a verdict, and the time between two steps.
+
+import type { Call, Raw } from '../../declarations/call.ts'
+import { defined, homeCall, sloCall } from '../../declarations/call.ts'
+import { unlessRefused } from '../../declarations/refusal.ts'
+import { compact } from '../../declarations/reply.ts'
+import { budgetLeftCall } from '../../features/review/cost/cost.ts'
+import { totalDowntime } from '../../features/review/cost/impact.ts'
+import { eventsFor } from '../../features/review/questions/named-events.ts'
+import { utcText } from '../../features/review/record/instants.ts'
+import { hasSeveralServices, linesOfKind } from '../../features/review/record/review.ts'
+import { periodIn } from '../../values/period.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
+import type { ChatValue } from '../../values/scan/chat-words.ts'
+import { words } from '../../values/scan/words.ts'
+import { blankOut, targetsIn, typedTarget } from '../../values/values.ts'
+import { analyse } from '../analyse.ts'
+import { ASKS_WHEN, SERVICE_RETURNS, turnedForFreeze } from '../slo/ask.ts'
+import type { MessagePart } from '../tagger/parts.ts'
+import { claimAsked } from '../yes-or-no/question.ts'
+import { isAboutSomethingElse, pointedAt } from './asked.ts'
+import { lengthOption } from './slot-options.ts'
+import type { Tagged } from './tagged.ts'
+import { todaysBalance } from './unsaved-target.ts'
+
+/** The target and the period that a question names. */
+export function objectiveAsked({ text }: MessagePart, tagged: Tagged): Raw {
+  const { targets, period, values } = analyse(text, tagged)
+  const said = words(text)
+  const calendar = said.includes('calendar') && !said.includes('last') ? said[said.indexOf('calendar') + 1] : undefined
+  const named = values.find(({ kind }) => kind === 'period')?.text
+  return defined({ target: targets[0] && typedTarget(targets[0]), period: calendar ?? period ?? named })
+}
+
+export function measureCall(what: string, { review, message }: Tagged, raw: Raw = {}): Call {
+  const pointed = review.incidents[1] && pointedAt(message.masked, review)
+  return sloCall('measure', { what, nth: pointed ? `${review.incidents.indexOf(pointed) + 1}` : undefined, ...raw })
+}
+
+/** Whether a question has a length, a time or a share, which a plain figure would ignore. */
+function hasOwnValue({ text }: MessagePart, { review }: Tagged): boolean {
+  const rest = blankOut(text, compact([...targetsIn(text), periodIn(text)]))
+  const isKnown = (value: ChatValue): boolean =>
+    value.kind === 'length' && 1000 * value.seconds === totalDowntime(review)
+  return chatValuesIn(rest).some((value) => ['time', 'length', 'share'].includes(value.kind) && !isKnown(value))
+}
+
+export function figureCall(what: string, part: MessagePart, tagged: Tagged): Call | undefined {
+  if (hasOwnValue(part, tagged) || isAboutSomethingElse(part.text, tagged)) return undefined
+  return measureCall(what, tagged, objectiveAsked(part, tagged))
+}
+
+/** "When is checkout back?" is about the service, and neither about its budget nor about an outage that is over. */
+export const asksForecast = ({ message: { masked } }: Tagged): boolean =>
+  ASKS_WHEN.test(masked) && SERVICE_RETURNS.test(masked)
+
+function leftCall(part: MessagePart, tagged: Tagged): Call | undefined {
+  const { review, message } = tagged
+  const call = figureCall('left', part, tagged)
+  if (!call || review.slo) return call
+  // Without a saved SLO, a period would be taken as the kind of window around the incident. The calculator takes it as it's named.
+  if (call.raw.period && !call.raw.target && review.subject.target) return undefined
+  return todaysBalance(call, message, review.subject) ?? call
+}
+
+export function costCall(part: MessagePart, tagged: Tagged): Call | undefined {
+  switch (part.detail) {
+    case 'met': {
+      const claim = claimAsked(analyse(`${part.text}?`, tagged))
+      return figureCall(claim === 'missed' ? 'breach' : claim === 'met' ? 'met' : 'verdict', part, tagged)
+    }
+    case 'left':
+      return leftCall(part, tagged)
+    case 'back':
+      if (asksForecast(tagged)) return homeCall('no-forecast')
+      // The other intents go on from the last what-if.
+      return tagged.thread.scenario?.outages ? undefined : figureCall('recovery', part, tagged)
+    case 'again': {
+      const [each, other] = chatValuesIn(part.text)
+      return each?.kind === 'length' && !other && !periodIn(part.text)
+        ? measureCall('fits', tagged, { ...objectiveAsked(part, tagged), length: lengthOption(each.seconds) })
+        : figureCall('again', part, tagged)
+    }
+    default:
+      return figureCall(part.detail || 'cost', part, tagged)
+  }
+}
+
+export function deployCall({ text }: MessagePart, tagged: Tagged): Call {
+  const { review } = tagged
+  if (text.search(ASKS_WHEN) === 0) {
+    const ofOneService = !hasSeveralServices(review) && budgetLeftCall(review, { recovery: 'yes', deploy: 'yes' })
+    return ofOneService || measureCall('recovery', tagged)
+  }
+  const call = measureCall('deploy', tagged)
+  return turnedForFreeze(call, text) ?? call
+}
+
+/** The words on each side of a question such as "how long from the page to the rollback?". */
+function sidesOf(text: string): [from: string, to: string] {
+  const said = text.replace('?', '').split(' ')
+  const lead = said.findIndex((word) => ['from', 'between', 'after'].includes(word))
+  const joint = said.findIndex(
+    (word, at) => at > lead && ['to', 'and', 'until', 'till', 'before', 'did'].includes(word),
+  )
+  const to = joint < 0 && lead > 0 ? said.slice(0, lead) : said.slice(joint + 1)
+  return [said.slice(lead + 1, joint < 0 ? undefined : joint).join(' '), to.join(' ')]
+}
+
+export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call {
+  const [first, second] = chatValuesIn(text).filter((value) => value.kind === 'time')
+  if (first && second) return measureCall('between', tagged, { from: first.text, to: second.text })
+  if (detail === '') return measureCall('metrics', tagged)
+  if (detail === 'start-end') return measureCall('length', tagged)
+  const sides = sidesOf(text)
+  // "How long did the rollback take?" names one step, and asks for both of its ends.
+  if (!detail.startsWith('start') && !detail.startsWith('detected') && words(sides[0]).at(-1) === 'long')
+    return measureCall('step', tagged, { to: sides[1].replace(' take', '') })
+  const fixedAt = linesOfKind(tagged.review, 'fix').findLast(({ happenedAt }) => happenedAt)?.happenedAt
+  const [from = '', to = ''] = detail.split('-').map((end, side) => {
+    const said = sides[side] ?? ''
+    const [event] = unlessRefused(() => eventsFor(said, tagged.review)) ?? []
+    if (end === 'fix' && fixedAt && (!event?.line || event.role === 'end')) return utcText(fixedAt)
+    return end === 'fix' || end === 'step' ? said : end
+  })
+  return measureCall('between', tagged, { from, to })
+}

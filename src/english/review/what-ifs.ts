@@ -1,0 +1,136 @@
+// The call for a what-if in a review.
+
+import type { Call, Raw } from '../../declarations/call.ts'
+import { defined, sloCall } from '../../declarations/call.ts'
+import { compact } from '../../declarations/reply.ts'
+import { optionsToFindOutage } from '../../features/review/record/find.ts'
+import type { Review } from '../../features/review/record/review.ts'
+import { linesOfKind } from '../../features/review/record/review.ts'
+import { bestMatches } from '../../features/review/timeline/events.ts'
+import { periodIn } from '../../values/period.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
+import { scan } from '../../values/scan/scan.ts'
+import { words } from '../../values/scan/words.ts'
+import { inMinutes } from '../../values/slo-answers.ts'
+import { blankOut, targetsIn, withoutDenied } from '../../values/values.ts'
+import { ANOTHER } from '../slo/subject.ts'
+import { deployOf } from '../slo/what-if.ts'
+import type { MessagePart } from '../tagger/parts.ts'
+import { SUPPOSES_ANEW } from '../thread/question.ts'
+import { pointedAt } from './asked.ts'
+import { meansEverybody } from './claims.ts'
+import { objectiveAsked } from './figures.ts'
+import { changeOptions, isAfterWhatIf } from './revise.ts'
+import { clockOption, lengthOption, shareOption } from './slot-options.ts'
+import type { Tagged } from './tagged.ts'
+
+const COUNTS = ['once', 'twice']
+
+/** How often a repeat has the incident happen in all: "again" is 2, and "twice more" 3. Undefined if the words leave that open. */
+function timesOf(text: string): string | undefined {
+  const said = words(text)
+  if (said.includes('every')) return undefined
+  const number = scan(text).find(({ kind, text: word }) => kind === 'number' && word !== 'one')?.value
+  const count = number ?? COUNTS.findIndex((word) => said.includes(word)) + 1
+  if (count === 0) return said.includes('times') ? undefined : '2'
+  return `${count + Number(ANOTHER.test(text))}`
+}
+
+function repeatOptions(text: string, on: string | undefined): Raw | undefined {
+  const times = timesOf(text)
+  // Only one repeat can be placed on a day.
+  return times && (!on || times === '2') ? defined({ times, on }) : undefined
+}
+
+/** As in "and over 7 days?". */
+const MOST_WORDS_BESIDE_OBJECTIVE = 3
+
+function onlyTriesObjective(text: string): boolean {
+  const objective = compact([...targetsIn(text), periodIn(text)])
+  const rest = blankOut(text, objective)
+  const isBare = words(rest).length <= MOST_WORDS_BESIDE_OBJECTIVE && !chatValuesIn(rest)[0] && !ANOTHER.test(rest)
+  return objective.length > 0 && isBare
+}
+
+/** A what-if's values, as options take them. */
+interface Supposed {
+  readonly length: string | undefined
+  readonly at: string | undefined
+  readonly share: string | undefined
+  readonly on: string | undefined
+  /** Its other words. */
+  readonly rest: string
+}
+
+type Options = Parameters<typeof defined>[0] | '' | undefined
+
+const furtherOutage = ({ length, share, on }: Supposed): Options =>
+  length && { another: compact([length, share]).join(' at '), on }
+
+/** By the tagger's detail. Each gives nothing if it lacks the value that it needs. */
+const OPTIONS: Readonly<Record<string, (supposed: Supposed, review: Review) => Options>> = {
+  sooner: ({ length, share }) => length && { share, length: `${length} shorter` },
+  longer: ({ length, share }) => length && { share, length: `${length} longer` },
+  length: ({ length, share }) => length && { share, length },
+  end({ at, share, rest }, review) {
+    const step = bestMatches(linesOfKind(review, 'timeline'), rest)[0]?.text
+    return at && (step ? { share, step, at } : { share, end: at })
+  },
+  detected: ({ at, length, share }) => ({ share, detected: at ?? (length ? `${length} after the start` : 'start') }),
+  share: ({ length, at, share, rest }) =>
+    length || at || !(share ?? meansEverybody(rest)) ? undefined : { share: share ?? '100%' },
+  extra: furtherOutage,
+  repeat: (supposed) =>
+    furtherOutage(supposed) || (supposed.at || supposed.share ? undefined : repeatOptions(supposed.rest, supposed.on)),
+}
+
+/** The options of a what-if that use all of its values. Undefined if they don't. */
+function whatIfOptions({ text, detail }: MessagePart, { review }: Tagged): Raw | undefined {
+  const objective = compact([...targetsIn(text), periodIn(text)])
+  const said = blankOut(withoutDenied(text), objective)
+  const values = chatValuesIn(said).filter(({ kind }) => kind !== 'part')
+  const share = values.find((each) => each.kind === 'share')
+  const length = values.find((each) => each.kind === 'length')
+  const time = values.find((each) => each.kind === 'time')
+  const day = values.find((each) => each.kind === 'day')
+  if (values.length > compact([share, length ?? time, day]).length) return undefined
+  const isDifference = detail !== 'extra' && (length?.relation === 'earlier' || length?.relation === 'shorter')
+  const toOptions = OPTIONS[isDifference ? 'sooner' : detail]
+  if (!toOptions) return objective[0] && !values[0] ? {} : undefined
+  const supposed = {
+    length: length && lengthOption(length.seconds),
+    at: time && clockOption(time),
+    share: share && shareOption(share.share, text),
+    on: day?.day,
+    rest: blankOut(said, values),
+  }
+  const options = toOptions(supposed, review)
+  return options ? defined(options) : undefined
+}
+
+export function whatIfCall(part: MessagePart, tagged: Tagged): Call | undefined {
+  const { message, review, thread, parts } = tagged
+  const options = onlyTriesObjective(part.text) ? {} : whatIfOptions(part, tagged)
+  // The reader of sums has the thread's last what-if, which another target goes on from.
+  if (options && Object.keys(options).length === 0) return undefined
+  if (!options) return sloCall('remark', { text: inMinutes(message.unquotedText, thread), kind: 'what-if' })
+  const pointed = pointedAt(message.masked, review)
+  const {
+    change = {},
+    target,
+    period,
+  } = (isAfterWhatIf(thread) && !SUPPOSES_ANEW.test(message.masked) && thread.scenario) || {}
+  // A new time keeps the share that was imagined before, and a new share keeps the time.
+  const { share, ...time } = changeOptions(change, 'length')
+  const kept = defined({ target, period, ...(Object.keys(options).join() === 'share' ? time : { share }) })
+  const asked = objectiveAsked(part, tagged)
+  const objective = options.another || options.times ? defined({ target: asked.target }) : asked
+  const deploy = parts.some(({ kind }) => kind === 'deploy') ? { deploy: 'yes' } : deployOf(message)
+  return sloCall('what-if', {
+    ...kept,
+    ...(pointed && optionsToFindOutage(pointed, review)),
+    ...objective,
+    ...options,
+    ...deploy,
+  })
+}
