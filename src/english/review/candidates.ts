@@ -17,8 +17,9 @@ import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, SURE } from '../tagger/parts.ts'
 import { OPENS } from './begin.ts'
+import { lineCalls } from './lines.ts'
 import { requestCall } from './requests.ts'
-import { factCalls, lineCalls } from './statements.ts'
+import { factCalls } from './statements.ts'
 import type { Tagged } from './tagged.ts'
 
 export const OF_THE_BUDGET: readonly PartKind[] = ['cost', 'availability', 'deploy', 'whatif']

@@ -31,6 +31,9 @@ export interface Claim {
   readonly standing?: 'derived' | 'assumed' | 'unsure' | undefined
 }
 
+/** The text of a claim that has no value to set. It stays as a doubt. */
+const UNPLACED = ''
+
 /** The chances from which a value is written, and from which it's offered. */
 const [WRITTEN, OFFERED] = [0.45, 0.22]
 
@@ -43,6 +46,11 @@ function bareNumber(part: MessagePart, facts: Facts): Pick<Claim, 'role' | 'text
   return slot === 'length' || slot === 'outage' ? { role: 'length', text: `${value.value} minutes` } : undefined
 }
 
+function shareInWords({ kind, text }: MessagePart): Pick<Claim, 'role' | 'text'> {
+  const isVague = chatValuesIn(text).some((each) => each.kind === 'number') || vagueShares(text).length > 0
+  return { role: kind === 'share' ? 'share' : 'shift', text: !isVague && meansEverybody(text) ? '100%' : UNPLACED }
+}
+
 /** What a part says without a value. `has` tells whether it has one in a role. */
 function impliedClaims(
   part: MessagePart,
@@ -50,7 +58,7 @@ function impliedClaims(
   facts: Facts,
   now: Ms,
 ): Omit<Claim, 'from'>[] {
-  const { kind, text, detail } = part
+  const { kind, detail } = part
   const lastEnd = slotTime('end', facts)
   const isLive = facts.isRunning || (detail === 'now' && (!lastEnd || now - lastEnd < 4 * HOUR_MS))
   const time = isLive ? instantOption(now) : UNKNOWN_TIME
@@ -69,13 +77,11 @@ function impliedClaims(
         ? [{ role: 'detected', text: instantOption(now), standing: 'derived' }]
         : []
     case 'relapse':
-      return has('relapse') || facts.isRunning ? [] : [{ role: 'relapse', text: time }]
+      // While it's running, nobody has said when it recovered in between.
+      return has('relapse') ? [] : [{ role: 'relapse', text: facts.isRunning && !has('end') ? UNPLACED : time }]
     case 'share':
-    case 'sharenow': {
-      const isAll =
-        !has('share', 'shift') && !chatValuesIn(text).some((each) => each.kind === 'number') && !vagueShares(text)[0]
-      return isAll && meansEverybody(text) ? [{ role: kind === 'share' ? 'share' : 'shift', text: '100%' }] : []
-    }
+    case 'sharenow':
+      return has('share', 'shift') ? [] : [shareInWords(part)]
     default:
       return []
   }
@@ -95,7 +101,7 @@ export function meansEverybody(text: string): boolean {
   return (at >= 0 || saysAllFailed([text])) && !isDenied && !said.some((word) => EXCEPT.includes(word))
 }
 
-/** In the order of the text. A claim with an empty text has a value that can't be placed. */
+/** In the order of the text. */
 export function claimsOf(values: readonly RoledValue[], { message, parts, review }: Tagged, known: Facts): Claim[] {
   const { clock } = review
   const now = clock.now.epochMilliseconds
@@ -104,7 +110,7 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
       chance >= OFFERED &&
       sense !== 'old' &&
       sense !== 'none' &&
-      !(part && (isOf('request', part) || part.kind === 'planned')),
+      !(part && (isOf('request', part) || part.kind === 'planned' || part.kind === 'slo')),
   )
   const lastLine = review.lines.findLast(({ happenedAt }) => happenedAt !== null)?.happenedAt
   const previous =
@@ -115,7 +121,7 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
     day && !known.day && unlessRefused(() => withSlots(known, { day: optionFor(day, anchors, clock) }, clock))
   const stated = counted.map((each): Claim => {
     const { role, part, value, chance } = each
-    const text = optionFor(each, anchors, clock) ?? ''
+    const text = optionFor(each, anchors, clock) ?? UNPLACED
     const moment = TIME_ROLES.includes(role) && text && unlessRefused(() => parseMoment(text, undefined, clock))
     if (moment) anchors = { ...anchors, previous: placeMoment(moment, dated || known), isInMessage: true }
     // "About 20%?" is a hesitant answer, but a whole question states nothing.
@@ -124,10 +130,16 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
     return { role, text, from: value.from, part, standing }
   })
   const implied = parts.flatMap((part) => {
-    if (part.chance < LIKELY || !isOf('fact', part) || isAsked(part, message.text)) return []
+    const least = ['share', 'sharenow', 'relapse'].includes(part.kind) ? OFFERED : LIKELY
+    if (part.chance < least || !isOf('fact', part) || isAsked(part, message.text)) return []
     const has = (...roles: ValueRole[]): boolean =>
       stated.some((claim) => roles.includes(claim.role) && (claim.part === part || claim.role === part.kind))
-    return impliedClaims(part, has, known, now).map((claim) => ({ ...claim, part, from: part.from }))
+    return impliedClaims(part, has, known, now).map((claim) => ({
+      ...claim,
+      ...(part.chance < LIKELY && { standing: 'unsure' as const }),
+      part,
+      from: part.from,
+    }))
   })
   return [...stated, ...implied].sort((a, b) => a.from - b.from)
 }

@@ -24,13 +24,15 @@ export interface Filling {
   readonly doubts: Raw[]
 }
 
+/** Slots that are set together, with the first of their claims. */
+interface Group {
+  readonly texts: Record<string, string>
+  readonly claim: Claim
+}
+
 /** The claims of a relapse or of a changed share belong together. Any other stands alone. */
-function groupedClaims(
-  claims: readonly Claim[],
-  facts: Facts,
-  clock: Clock,
-): { texts: Record<string, string>; claim: Claim }[] {
-  const groups: { texts: Record<string, string>; claim: Claim }[] = []
+function groupedClaims(claims: readonly Claim[], facts: Facts, clock: Clock): Group[] {
+  const groups: Group[] = []
   const isStep = ({ role }: Claim): boolean => role === 'step'
   for (const claim of claims.filter((each) => !isStep(each))) {
     const { role, text, part } = claim
@@ -40,7 +42,9 @@ function groupedClaims(
     const endsRange = role === 'end' && last?.claim.role === 'start' && last.claim.part === part && text !== RUNNING
     const joinsRelapse = last?.texts.relapse && ['end', 'length', 'share'].includes(slot)
     const joinsShift =
-      role === 'since' ? last?.claim.role === 'shift' : slot === 'share' && last?.claim.role === 'since'
+      role === 'since'
+        ? last?.claim.role === 'shift' || (last?.claim.role === 'share' && last.claim.part === part)
+        : slot === 'share' && last?.claim.role === 'since'
     // In "from 40% to 10%", the new share is the last one.
     const isNewer = role === 'shift' && last?.claim.part === part && last?.texts.share !== undefined
     if (last && (isNewer || (isOpen && (endsRange || joinsRelapse || joinsShift)))) last.texts[slot] = text
@@ -127,33 +131,40 @@ function withDaysSettled(claims: readonly Claim[], facts: Facts): Claim[] {
   return [...compact([date && (isOfOutage(date) ? date : { ...date, standing: 'assumed' as const }), part]), ...dated]
 }
 
+/** A length that only repeats the known times says nothing new: "about 40 minutes", "down for an hour now". */
+const repeatsLength = ({ role, part }: Claim, before: Facts, after: Facts): boolean =>
+  role === 'length' &&
+  (Math.abs(spellLength(after) - spellLength(before)) < ROUNDING * spellLength(before) ||
+    (before.isRunning === true && part?.detail === 'now'))
+
+function placeGroup({ texts: told, claim }: Group, isCorrection: boolean, filling: Filling, clock: Clock): void {
+  const { facts, slots, doubts } = filling
+  const { standing, role } = claim
+  const hasRange = slots.start && slots.end
+  // A second range in one message is a relapse.
+  const texts = hasRange && told.start && told.end && !isCorrection ? { relapse: told.start, end: told.end } : told
+  const origin = standing === 'unsure' ? undefined : standing
+  const after =
+    Object.values(texts).every(Boolean) &&
+    unlessRefused(() => withSlots(facts, { ...texts, ...(origin && { [origin]: role }) }, clock))
+  if (!after) {
+    const slot = 'since' in texts ? 'since' : role === 'shift' ? 'share' : role
+    const matters = ['share', 'since', 'relapse'].includes(slot) || (!standing && slot !== 'detected')
+    if (matters) doubts.push({ unplaced: slot })
+    return
+  }
+  if (!isCorrection && repeatsLength(claim, facts, after)) return
+  const mayReplace = isCorrection && !(role === 'length' && hasRange)
+  if (standing === 'unsure' || (!mayReplace && replaces(texts, facts, after, clock)))
+    doubts.push(asDoubt(texts, facts, after, clock.now.epochMilliseconds))
+  else if (!origin || isPossible(after, clock)) write(texts, origin, after, filling)
+}
+
 /** @param corrects the message clearly corrects something, even if its parts don't say so */
 export function fillSlots(claims: readonly Claim[], known: Facts, corrects: boolean, clock: Clock): Filling {
   const filling: Filling = { facts: known, slots: {}, phases: [], doubts: [] }
-  const settled = withDaysSettled(claims, known)
-  for (const { texts: told, claim } of groupedClaims(settled, known, clock)) {
-    const { facts } = filling
-    const { standing, part, role } = claim
-    const isCorrection = corrects || part?.detail === 'corr'
-    // A second range in one message is a relapse.
-    const texts =
-      filling.slots.start && filling.slots.end && told.start && told.end && !isCorrection
-        ? { relapse: told.start, end: told.end }
-        : told
-    const origin = standing === 'unsure' ? undefined : standing
-    const after =
-      claim.text && unlessRefused(() => withSlots(facts, { ...texts, ...(origin && { [origin]: role }) }, clock))
-    if (!after) continue
-    const isRounded =
-      role === 'length' &&
-      !isCorrection &&
-      Math.abs(spellLength(after) - spellLength(facts)) < ROUNDING * spellLength(facts)
-    if (isRounded || (role === 'length' && facts.isRunning && !isCorrection && part?.detail === 'now')) continue
-    const isOwn = role === 'length' && filling.slots.start && filling.slots.end
-    const isDoubt = standing === 'unsure' || (replaces(texts, facts, after, clock) && (!isCorrection || isOwn))
-    if (isDoubt) filling.doubts.push(asDoubt(texts, facts, after, clock.now.epochMilliseconds))
-    else if (isPossible(after, clock) || !origin) write(texts, origin, after, filling)
-  }
+  for (const group of groupedClaims(withDaysSettled(claims, known), known, clock))
+    placeGroup(group, corrects || group.claim.part?.detail === 'corr', filling, clock)
   return filling
 }
 

@@ -36,12 +36,16 @@ function toldOf(facts: Facts): Told {
 export const TIME_ROLES: readonly ValueRole[] = ['start', 'end', 'detected', 'relapse', 'since', 'step']
 const HEDGES = ['about', 'around', 'roughly', 'maybe', 'like', 'at', 'ish', 'or', 'so', 'i', 'think', 'it', 'was']
 
+const looksLikeTarget = (value: ChatValue): boolean =>
+  value.kind === 'share' && toNumber(value.share) > 0.99 && toNumber(value.share) < 1
+
 /** A value with no other words answers the question for the first slot of its kind that's missing. */
 function asAnswer(values: readonly RoledValue[], text: string, facts: Facts): readonly RoledValue[] {
   const [only, other] = values
   if (!only || other || !words(blankOut(text, [only.value])).every((word) => HEDGES.includes(word))) return values
   const missing = missingSlots(facts)
   const { value } = only
+  if (looksLikeTarget(value)) return values
   const isTime = isClockValue(value) || (value.kind === 'length' && value.relation)
   const time =
     TIME_ROLES.find((each) => missing.some((slot) => slot === each)) ?? (facts.origins?.start === 'assumed' && 'start')

@@ -1,36 +1,22 @@
-// The calls for what a message states in a review: the facts of each service's outage, and the lines to keep.
+// The calls for what a message states of each service's outage.
 
 import type { Call, Raw } from '../../declarations/call.ts'
-import { defined, printJson, sloCall, withArguments } from '../../declarations/call.ts'
-import { unlessRefused } from '../../declarations/refusal.ts'
+import { defined, printJson, sloCall } from '../../declarations/call.ts'
 import { compact } from '../../declarations/reply.ts'
-import type { Clock } from '../../declarations/values.ts'
 import { isUnderReview, otherService, toldOutageOf } from '../../features/review/facts/plan.ts'
-import { parseMoment, RUNNING } from '../../features/review/facts/slots.ts'
+import { RUNNING } from '../../features/review/facts/slots.ts'
 import type { Facts } from '../../features/review/record/facts.ts'
-import { placeFacts, placeMoment } from '../../features/review/record/facts.ts'
-import { NEW } from '../../features/review/record/find.ts'
-import { utcText } from '../../features/review/record/instants.ts'
-import type { Review } from '../../features/review/record/review.ts'
-import { affectedService, linesOfKind } from '../../features/review/record/review.ts'
-import { sharedWords } from '../../features/review/timeline/events.ts'
+import { affectedService } from '../../features/review/record/review.ts'
 import { inDays } from '../../features/slo/set.ts'
-import type { ReviewLine } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
-import { findMentions } from '../../values/mentions.ts'
-import { saysAllFailed } from '../../values/outage/extent.ts'
+import { otherServiceIn, saysAllFailed } from '../../values/outage/extent.ts'
 import { strangerIn } from '../../values/outage/vocabulary.ts'
-import { keywords } from '../../values/review/keywords.ts'
-import type { LineKind } from '../../values/review/kinds.ts'
 import { typedTarget } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
 import { gistOf } from '../tagger/gist.ts'
 import type { PartKind } from '../tagger/kinds.ts'
-import { isOf } from '../tagger/kinds.ts'
-import type { MessagePart } from '../tagger/parts.ts'
-import { LIKELY, SURE } from '../tagger/parts.ts'
+import { LIKELY } from '../tagger/parts.ts'
 import type { ValueRole } from '../tagger/roles.ts'
-import { changedAction, newAction } from './actions.ts'
 import { pointedAt } from './asked.ts'
 import { isLive, OPENS, tellsOfOutage } from './begin.ts'
 import type { Claim } from './claims.ts'
@@ -38,34 +24,10 @@ import { claimsOf } from './claims.ts'
 import type { Filling } from './fill.ts'
 import { fillSlots, movedSlot } from './fill.ts'
 import { roledValues } from './roled-values.ts'
-import { instantOption, slotTime } from './slot-options.ts'
-import type { AssignedPart, Tagged } from './tagged.ts'
-import { isAsked, servicesIn } from './tagged.ts'
+import { instantOption } from './slot-options.ts'
+import type { Tagged } from './tagged.ts'
+import { servicesIn } from './tagged.ts'
 
-/** The kinds of parts that are kept as lines. */
-const LINES: Partial<Record<PartKind, LineKind>> = {
-  cause: 'cause',
-  guess: 'guess',
-  ruledout: 'ruled-out',
-  factor: 'factor',
-  fix: 'fix',
-  impact: 'impact',
-  lesson: 'lesson',
-  well: 'well',
-  badly: 'badly',
-  lucky: 'lucky',
-  note: 'note',
-  action: 'action',
-}
-/** These are worth keeping if they fill no slot, such as "only the EU was hit". */
-const WITHOUT_SLOT: Partial<Record<PartKind, LineKind>> = {
-  share: 'impact',
-  sharenow: 'impact',
-  second: 'impact',
-  detected: 'note',
-  event: 'note',
-  planned: 'note',
-}
 const OF_THE_OUTAGE: readonly PartKind[] = [
   'open',
   'start',
@@ -89,6 +51,13 @@ function serviceOf(part: { readonly from: number }, tagged: Tagged): readonly (s
   const isUnnamed = affectedService(review).name === ''
   const outside = servicesIn(isUnnamed ? message.text : '', tagged)[0]
   return named ?? [outside ?? (isUnnamed && !slos[0] && !review.facts ? strangerIn(before[0]?.text ?? '') : undefined)]
+}
+
+/** The service that a first report names, if that has no SLO and the outage is about to count on the channel's only one. */
+function unsavedService({ parts, message, review, slos }: Tagged): string | undefined {
+  if (!review.slo || (review.subject.slo && review.facts) || review.incidents[0] || message.names[0]) return undefined
+  const report = parts.find(({ kind }) => ['open', 'start', 'outage'].includes(kind))
+  return report && otherServiceIn(report.text, slos)
 }
 
 /** "It's down" says how many were hit and that it's running, and the time of a fix is a guess at the end. These only fill an empty slot. */
@@ -125,7 +94,9 @@ function weakClaims(claims: readonly Claim[], { parts, message, review }: Tagged
   ])
 }
 
-function objectiveIn({ parts, ...tagged }: Tagged): Raw {
+function objectiveIn({ parts, ...tagged }: Tagged, claims: readonly Claim[]): Raw {
+  // A bare percentage has answered the question for the share.
+  if (!parts[1] && claims.some(({ role, part, standing }) => role === 'share' && !part && !standing)) return {}
   const part = parts.find(({ kind, chance }) => kind === 'slo' && chance >= LIKELY)
   const { targets = [], period = undefined } = part ? analyse(`SLO ${part.text}`, tagged) : {}
   return targets[0] && !targets[1] ? defined({ target: typedTarget(targets[0]), window: period && inDays(period) }) : {}
@@ -133,7 +104,7 @@ function objectiveIn({ parts, ...tagged }: Tagged): Raw {
 
 const listOption = (all: readonly Raw[]): string | undefined => (all[0] ? printJson(all) : undefined)
 
-interface FactCalls {
+export interface FactCalls {
   readonly calls: Call[]
   readonly claims: readonly Claim[]
   /** The first service's facts after the calls. */
@@ -172,7 +143,9 @@ export function factCalls(tagged: Tagged, isCorrection: boolean): FactCalls {
   if (names.includes('')) first.doubts.push({ unplaced: 'second' })
   if (parts.some(({ kind, chance }) => kind === 'planned' && chance >= LIKELY))
     first.doubts.push({ unplaced: 'planned' })
-  const raw = { ...argumentsOf(first), ...objectiveIn(tagged), ...(parts[0] && movedSlot(parts[0], known)) }
+  const stranger = main === undefined && unsavedService(tagged)
+  if (stranger) first.doubts.push({ service: stranger })
+  const raw = { ...argumentsOf(first), ...objectiveIn(tagged, claims), ...(parts[0] && movedSlot(parts[0], known)) }
   const begins = !isUnderReview(review, tagged.thread) && !review.incidents[0]
   const isNews = Object.keys(raw).length > 0 || begins || (main !== undefined && affectedService(review).name === '')
   const nth = pointed && `${review.incidents.indexOf(pointed) + 1}`
@@ -189,76 +162,4 @@ export function factCalls(tagged: Tagged, isCorrection: boolean): FactCalls {
     claims,
     facts: first.facts,
   }
-}
-
-/** The cause that a part rules out, if it has most of that cause's words. */
-function causeRuledOut({ text }: MessagePart, review: Review): ReviewLine | undefined {
-  return linesOfKind(review, 'cause').find((line) => 2 * sharedWords(line.text, text) > keywords(line.text).length)
-}
-
-function timeOfPart(part: MessagePart, { claims, facts }: FactCalls, clock: Clock): string | undefined {
-  const claim = claims.find(
-    (each) => each.part === part && !['day', 'share', 'shift', 'length'].includes(each.role) && each.text !== RUNNING,
-  )
-  const moment = claim && unlessRefused(() => parseMoment(claim.text, undefined, clock))
-  const at = moment
-    ? placeMoment(moment, facts)
-    : facts.isRunning && part.kind === 'event' && clock.now.epochMilliseconds
-  return at && at <= clock.now.epochMilliseconds ? utcText(at) : undefined
-}
-
-/** The likeliest kinds of line, if a part is a statement worth keeping but of no sure kind. */
-function unsortedCall({ text, ranked }: MessagePart): Call[] {
-  const kinds = ranked.flatMap(({ kind }) => LINES[kind] ?? []).slice(0, 2)
-  return keywords(text).length < 3 ? [] : [sloCall('keep-unsorted', { text, kinds: kinds.join(' ') })]
-}
-
-/** The calls that keep a part as a line, or change a line or a field by it. */
-export function lineCalls(part: AssignedPart, told: FactCalls, tagged: Tagged): Call[] {
-  const { kind, text, chance, detail } = part
-  const { review, message } = tagged
-  // Without this, a line that begins a review would go to a recent logged incident.
-  const incident = review.subject.review === tagged.thread.subject?.review ? undefined : NEW
-  const isQuestion = isAsked(part, message.text) && kind !== 'guess' && !part.who
-  if (isQuestion || isOf('request', part)) return []
-  if (kind === 'task' || kind === 'done') return chance < LIKELY ? [] : compact([changedAction(part, tagged)])
-  if (kind === 'title' && chance >= SURE)
-    return [sloCall('note', { text: `title: ${text.replaceAll('"', '')}`, incident })]
-  if (kind === 'severity') return severityCalls(part, told, tagged)
-  const time = timeOfPart(part, told, review.clock)
-  const isStep =
-    kind === 'event' ||
-    (kind === 'detected' &&
-      keywords(text).length > 2 &&
-      slotTime('detected', told.facts) !== undefined &&
-      detail !== 'corr')
-  if (time && isStep) return [sloCall('note', { text, kind: 'timeline', time, incident })]
-  const isUsed = told.claims.some(
-    (claim) => claim.part === part && claim.text && claim.role !== 'day' && claim.role !== 'step',
-  )
-  const line = LINES[kind] ?? (isUsed || detail === 'corr' ? undefined : WITHOUT_SLOT[kind])
-  if (!line) return []
-  if (chance < LIKELY) return unsortedCall(part)
-  if (line === 'action') return [withArguments(newAction(part, tagged), { incident })]
-  if (line === 'note' && keywords(text).length < 2) return []
-  const old =
-    kind === 'ruledout'
-      ? causeRuledOut(part, review)
-      : detail === 'corr' && kind === 'cause' && linesOfKind(review, 'cause').at(-1)
-  return compact([
-    old && sloCall('line', { line: `id${old.id}`, to: 'drop' }),
-    sloCall('note', { text, kind: line, time, incident }),
-  ])
-}
-
-/** Only an incident has a severity, so until there's one it's a note. */
-function severityCalls({ text, chance }: MessagePart, { facts }: FactCalls, { review }: Tagged): Call[] {
-  const severity = findMentions(text).find(({ kind }) => kind === 'severity')?.text
-  if (chance < LIKELY || !severity) return []
-  const hasIncident = review.incidents[0] ?? unlessRefused(() => placeFacts(facts))
-  return [
-    hasIncident
-      ? sloCall('edit', { severity })
-      : sloCall('note', { text: `Severity: ${severity}`, kind: 'note', incident: NEW }),
-  ]
 }

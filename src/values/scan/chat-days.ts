@@ -42,6 +42,8 @@ const DAYS = new RegExp(
     String.raw`(?:${WEEKDAY},? )?the (?=\d\w* (?:of )?${MONTH})${DAY}`,
     String.raw`(?<=\b(?:on|the) )(?<figures>\d\d?/\d\d?)(?!/)`,
     String.raw`(?:the |${WEEKDAY}, )[0-3]?\d\.[01]\d\.`,
+    // No sentence ends before one of these marks, so the second dot belongs to a date.
+    String.raw`[0-3]?\d\.[01]\d\.(?=[),:;?])`,
     OTHER_DAY,
     DAY,
   ].join('|')})(?:['’]?s)?(?: (?:in the |at |early |late )?${DAY_PART}(?:['’]?s)?)?(?:T(?=\d)|(?!\w))`,

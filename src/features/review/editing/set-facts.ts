@@ -42,13 +42,14 @@ import { utcText } from '../record/instants.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import type { Review, ReviewedIncident } from '../record/review.ts'
-import { affectedService } from '../record/review.ts'
+import { affectedService, loggedIncidents } from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
 import { describeEffect, editReply } from './reply.ts'
 
 const OPTIONS = {
   ...SLOT_OPTIONS,
   name: optional(sloName, 'The service'),
+  service: optional(sloName, "Another name for the review's first service"),
   nth: NTH,
   target: optional(targetKind('target'), 'The target, if no SLO is saved'),
   window: optional(windowKind, "That target's window"),
@@ -66,11 +67,12 @@ const listIn = (json: string | undefined): readonly Raw[] => parseJsonAs(listSch
 
 /** The thread's review, with the name and the target that the call gives its first service. */
 async function findToldOutage(values: Values, call: Call, context: Context): Promise<ToldOutage> {
-  const { name, nth, target, window } = values
+  const { service: renamed, name = renamed, nth, target, window } = values
   const [current, slos] = await Promise.all([threadReview(context), loadSlos(context)])
   if (values.review !== undefined && values.review !== current.key.review) throw changedSince()
+  if (renamed && loggedIncidents(current)[0]) throw changedSince()
   const meant = current.incidents[Number(nth) - 1]
-  const service = meant ? meant.service : otherService(name, current, slos)
+  const service = meant ? meant.service : otherService(values.name, current, slos)
   const slo = service ? current.slo : name === undefined ? current.slo : findName(name, slos)
   const unsaved = { service: service ? undefined : name, target: target && Number(targetToPercent(target)), window }
   const subject = { ...current.subject, slo: slo?.name, ...(!slo && omitUndefined(unsaved)) }
@@ -192,7 +194,13 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
   const lacksName = slos.length > 1 && affectedService(review, outage).name === '' && !review.target
   const [missing] = [...missingSlots(told), ...(lacksName ? (['name'] as const) : [])]
   const asked =
-    missing && values.ask !== 'no' && !told.asked?.includes(missing) && !outage.incident?.number ? missing : undefined
+    missing &&
+    values.ask !== 'no' &&
+    !listIn(values.doubts).some((each) => !each.service) &&
+    !told.asked?.includes(missing) &&
+    !outage.incident?.number
+      ? missing
+      : undefined
   const facts = { ...told, asked: compact([...(told.asked ?? []), asked]) }
   const edits = editsForFacts(outage, facts)
   askIfLogged(outage, edits)

@@ -11,7 +11,7 @@ import type { Reply } from '../../../declarations/reply.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
-import { capitalized, listText, shortened } from '../../../format/text.ts'
+import { listText, shortened } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
@@ -24,7 +24,7 @@ import { noOutage, pointerTo } from '../record/find.ts'
 import type { Review } from '../record/review.ts'
 import { affectedService, hasSeveralServices, linesOfKind } from '../record/review.ts'
 import { minutesText } from '../record/time-text.ts'
-import { basisText, changeTexts, describeSlots, isDayAssumed, knownFactsText, slotQuestion } from './facts-text.ts'
+import { alternativeText, basisText, describeSlots, isDayAssumed, knownFactsText, slotQuestion } from './facts-text.ts'
 import type { ToldOutage } from './plan.ts'
 import { incidentWith, isUnderReview, toldOutageOf, toldOutagesOf } from './plan.ts'
 import { withSlots } from './slots.ts'
@@ -48,6 +48,24 @@ const weightedMs = (incident: Incident, { now }: Clock): Ms =>
 const UNPLACED: Readonly<Record<string, string>> = {
   second: "Another service was hit too, which I haven't counted. Tell me its name with its times.",
   planned: "Some of it may have been planned work, but I've counted all of it.",
+  share: "I can't put a number on how many were hit. Roughly what percentage was it?",
+  since: "It sounds like the share changed along the way, which I haven't counted. From when, and to what percentage?",
+  relapse: "It sounds like it recovered and failed again, which I haven't counted. When was that?",
+  start: "I couldn't place what you said about the start. At what time was it?",
+  end: "I couldn't place what you said about the end. At what time was it?",
+  length: "I couldn't place what you said about the length. How long was it in all?",
+  day: "I couldn't place the day. Which date was it?",
+}
+
+/** The outage counts on the channel's only SLO, though it was told of a service with another name. */
+function doubtOfService(service: string, { review, incident }: ToldOutage): FactDoubt | undefined {
+  const { slo, key } = review
+  if (!slo || incident?.number) return undefined
+  return {
+    slot: 'name',
+    text: `There's no SLO called ${quoted(service)}, so I'm counting this on ${slo.name}.`,
+    choice: { label: `It isn't ${slo.name}`, call: sloCall('facts', { service, review: key.review }) },
+  }
 }
 
 /** Undefined if the value would change nothing. */
@@ -55,26 +73,22 @@ export function doubtOfValue(raw: Raw, outage: ToldOutage): FactDoubt | undefine
   const { facts, incident, service, review } = outage
   const { clock } = review
   const { unplaced, value } = raw
+  if (raw.service) return doubtOfService(raw.service, outage)
   if (unplaced) return { slot: unplaced, text: UNPLACED[unplaced] ?? `I haven't used ${quoted(value ?? '')}.` }
   const other = unlessRefused(() => withSlots(facts, raw, clock))
-  const changes = other
-    ? changeTexts(facts, other, clock)
-        .filter((each) => !each.startsWith('so '))
-        .join(', ')
-    : ''
-  if (!changes) return undefined
-  const made = incidentWith(outage, raw)
-  const [before, after] = [incident, made].map((each) => each && weightedMs(each, clock))
+  const alternative = other && alternativeText(raw, facts, other, clock)
+  if (!alternative) return undefined
+  const [before, after] = [incident, incidentWith(outage, raw)].map((each) => each && weightedMs(each, clock))
   const effect =
     before && after && before !== after
-      ? `, which would count ${minutesText(after)} instead of ${minutesText(before)}`
-      : ''
+      ? `That would count ${minutesText(after)} instead of ${minutesText(before)}.`
+      : "I haven't used that yet."
   return {
     slot: SLOTS.find((slot) => slot in raw) ?? '',
-    text: `Not counted: ${changes}${effect}.`,
+    text: `${alternative.question} ${effect}`,
     ...(after && { seconds: after / 1000 }),
     choice: {
-      label: shortened(capitalized(changes), 70),
+      label: shortened(alternative.label, 70),
       call: sloCall('facts', { ...raw, name: service?.name, review: review.key.review }),
     },
   }

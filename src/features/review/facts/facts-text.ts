@@ -1,5 +1,6 @@
 // Words a review's facts: what has just changed, what a figure rests on, and the question for a missing slot.
 
+import type { Raw } from '../../../declarations/call.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { capitalized, listText } from '../../../format/text.ts'
@@ -86,6 +87,29 @@ export function changeTexts(before: Facts, after: Facts, clock: Clock): string[]
     isNew('detected') && `detected at ${next.detected}`,
     ...phaseTexts(after, clock).filter((each) => !knownPhases.includes(each)),
   ])
+}
+
+/** A value that doesn't count, as a question and as the button that says yes. Undefined if it would change nothing. */
+export function alternativeText(
+  raw: Raw,
+  before: Facts,
+  after: Facts,
+  clock: Clock,
+): { readonly question: string; readonly label: string } | undefined {
+  if (changeTexts(before, after, clock).length === 0) return undefined
+  const { day, start, end, length, share, detected } = describeSlots(after, clock)
+  const wasIt = (words: string) => ({ question: `Was it ${words}?`, label: capitalized(words) })
+  const known = phaseTexts(before, clock)
+  const phases = phaseTexts(after, clock).filter((each) => !known.includes(each))
+  if (raw.end && after.isRunning && !before.isRunning)
+    return { question: 'Is it still going on?', label: "It's still going on" }
+  if (phases[0]) return wasIt(listText(phases))
+  if (raw.start && raw.end) return wasIt(`from ${start} to ${end}`)
+  if (raw.start) return { question: `Did it start at ${start}?`, label: `Started at ${start}` }
+  if (raw.end) return wasIt(`over at ${end}`)
+  if (raw.length) return wasIt(`${length} in all`)
+  if (raw.share) return wasIt(`${share} of ${after.share?.of ?? 'requests'}`)
+  return wasIt(raw.detected ? `detected at ${detected}` : `on ${day}`)
 }
 
 /** All that is known, for a review whose facts make no incident yet. */

@@ -1,5 +1,6 @@
 // The slots of a review as the options of a call, and what setting them does to its facts.
 
+import type { Raw } from '../../../declarations/call.ts'
 import { optional } from '../../../declarations/option.ts'
 import { quoted, type Refusal } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
@@ -193,6 +194,12 @@ function strongEnough(texts: SlotTexts, facts: Facts): SlotTexts {
   return { ...texts, ...Object.fromEntries(SLOTS.filter(isWeak).map((slot) => [slot, undefined])) }
 }
 
+/** A doubt about a phase outlasts a new end or share of the outage itself. */
+function settles(slot: Slot, doubt: Raw): boolean {
+  const about = doubt.unplaced ?? ['relapse', 'since'].find((each) => each in doubt)
+  return about ? slot === about : slot in doubt
+}
+
 function withOrigins(facts: Facts, texts: SlotTexts): Facts {
   const isOfPhase = (slot: Slot): boolean => slot === 'share' && (texts.since ?? texts.relapse) !== undefined
   const given = SLOTS.filter((slot) => slot !== 'name' && texts[slot] !== undefined && !isOfPhase(slot))
@@ -201,7 +208,7 @@ function withOrigins(facts: Facts, texts: SlotTexts): Facts {
   return {
     ...facts,
     origins: { ...facts.origins, ...Object.fromEntries(given.map((slot) => [slot, originOf(slot)])) },
-    doubts: facts.doubts?.filter((doubt) => !stated.some((slot) => slot in doubt)),
+    doubts: facts.doubts?.filter((doubt) => !stated.some((slot) => settles(slot, doubt))),
     last:
       stated.findLast((slot) => ![RUNNING, UNKNOWN_TIME].includes(texts[slot as keyof SlotTexts] ?? '')) ?? facts.last,
   }

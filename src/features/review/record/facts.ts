@@ -95,15 +95,18 @@ const nearest = (instants: readonly Ms[], to: Ms): Ms =>
 /** Whether a time leaves no doubt about its half of the day. */
 const isExact = (moment: Moment): boolean => 'at' in moment || ('minutes' in moment && !moment.mayBePm)
 
-/** Places a time by the day and its part alone. Failing those, it goes by office hours, or is the latest that has passed. */
-function placeAlone(moment: Moment, { day, part, zone, toldAt, isRunning }: Facts): Ms | undefined {
+/**
+ * Places a time by the day and its part alone. Failing those, it goes by office hours, or is the latest that has passed.
+ * @param lasting the minutes of the range that begins at this time, since it's the whole range that has to fit
+ */
+function placeAlone(moment: Moment, { day, part, zone, toldAt, isRunning }: Facts, lasting = 0): Ms | undefined {
   if (!('minutes' in moment)) return 'at' in moment ? moment.at : undefined
   const date = day ? Temporal.PlainDate.from(day) : undefined
   const days = date ? [date, ...(part === 'night' ? [date.add({ days: 1 })] : [])] : daysAround(toldAt, zone)
   const all = instantsOf(moment, days, zone)
   const passed = all.filter((at) => at <= toldAt + LEEWAY_MS)
   const possible = passed[0] ? passed : all
-  const middle = 60 * (part ? MIDDLES[part] : MIDDLE_OF_OFFICE_HOURS)
+  const middle = part ? 60 * MIDDLES[part] : 60 * MIDDLE_OF_OFFICE_HOURS - Math.round(lasting / 2)
   if (date && !isRunning) return nearest(possible, atMinutes(date, middle).toZonedDateTime(zone).epochMilliseconds)
   const fitsPart = (at: Ms): boolean => Math.cos((Math.PI * (60 * localOf(at, zone).hour - middle)) / HALF_DAY) > 0
   const latest = possible.at(-1) as Ms
@@ -118,6 +121,12 @@ function placeFrom(moment: Moment, earliest: Ms, start: Ms, zone: string): Ms {
   return all.find((at) => at >= earliest) ?? nearest(all, earliest)
 }
 
+/** How long a spell is by its clock times or its length, up to half a day. */
+function minutesOf({ start, end, seconds = 0 }: Spell): number {
+  const isRange = start && end && 'minutes' in start && 'minutes' in end
+  return (isRange ? end.minutes - start.minutes + 2 * HALF_DAY : seconds / 60) % HALF_DAY
+}
+
 function placeStart(facts: Facts): Ms | undefined {
   const { start, end, detected, seconds, part, zone } = facts
   if (!start) {
@@ -126,7 +135,7 @@ function placeStart(facts: Facts): Ms | undefined {
   }
   const guide = compact([detected, end]).find(isExact)
   const guideAt = guide && !part && !isExact(start) && placeAlone(guide, facts)
-  if (!guideAt || !('minutes' in start)) return placeAlone(start, facts)
+  if (!guideAt || !('minutes' in start)) return placeAlone(start, facts, minutesOf(facts))
   // The other time only says which half of the day it was, since it may lie after midnight.
   const near = localOf(placeFrom(start, guideAt - 11 * HOUR_MS, guideAt, zone), start.zone ?? zone)
   return placeAlone(

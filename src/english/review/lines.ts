@@ -1,0 +1,130 @@
+// The calls that keep a statement as a line of the review.
+
+import type { Call } from '../../declarations/call.ts'
+import { sloCall, withArguments } from '../../declarations/call.ts'
+import { unlessRefused } from '../../declarations/refusal.ts'
+import { compact } from '../../declarations/reply.ts'
+import type { Clock } from '../../declarations/values.ts'
+import { parseMoment, RUNNING } from '../../features/review/facts/slots.ts'
+import { placeFacts, placeMoment } from '../../features/review/record/facts.ts'
+import { NEW } from '../../features/review/record/find.ts'
+import { utcText } from '../../features/review/record/instants.ts'
+import type { Review } from '../../features/review/record/review.ts'
+import { linesOfKind } from '../../features/review/record/review.ts'
+import { sharedWords } from '../../features/review/timeline/events.ts'
+import type { ReviewLine } from '../../store/schema.ts'
+import { findMentions } from '../../values/mentions.ts'
+import { keywords } from '../../values/review/keywords.ts'
+import type { LineKind } from '../../values/review/kinds.ts'
+import type { PartKind } from '../tagger/kinds.ts'
+import { isOf } from '../tagger/kinds.ts'
+import type { MessagePart } from '../tagger/parts.ts'
+import { LIKELY, SURE } from '../tagger/parts.ts'
+import { changedAction, newAction } from './actions.ts'
+import { slotTime } from './slot-options.ts'
+import type { FactCalls } from './statements.ts'
+import type { AssignedPart, Tagged } from './tagged.ts'
+import { isAsked } from './tagged.ts'
+
+/** The kinds of parts that are kept as lines. */
+const LINES: Partial<Record<PartKind, LineKind>> = {
+  cause: 'cause',
+  guess: 'guess',
+  ruledout: 'ruled-out',
+  factor: 'factor',
+  fix: 'fix',
+  impact: 'impact',
+  lesson: 'lesson',
+  well: 'well',
+  badly: 'badly',
+  lucky: 'lucky',
+  note: 'note',
+  action: 'action',
+}
+/** These are worth keeping if they fill no slot, such as "only the EU was hit". */
+const WITHOUT_SLOT: Partial<Record<PartKind, LineKind>> = {
+  share: 'impact',
+  sharenow: 'impact',
+  second: 'impact',
+  detected: 'note',
+  event: 'note',
+  planned: 'note',
+}
+
+/** The cause that a part rules out, if it has most of that cause's words. */
+function causeRuledOut({ text }: MessagePart, review: Review): ReviewLine | undefined {
+  return linesOfKind(review, 'cause').find((line) => 2 * sharedWords(line.text, text) > keywords(line.text).length)
+}
+
+function timeOfPart(part: MessagePart, { claims, facts }: FactCalls, clock: Clock): string | undefined {
+  const claim = claims.find(
+    (each) => each.part === part && !['day', 'share', 'shift', 'length'].includes(each.role) && each.text !== RUNNING,
+  )
+  const moment = claim && unlessRefused(() => parseMoment(claim.text, undefined, clock))
+  const at = moment
+    ? placeMoment(moment, facts)
+    : facts.isRunning && part.kind === 'event' && clock.now.epochMilliseconds
+  return at && at <= clock.now.epochMilliseconds ? utcText(at) : undefined
+}
+
+/** The likeliest kinds of line, if a part is a statement worth keeping but of no sure kind. */
+function unsortedCall({ text, ranked }: MessagePart): Call[] {
+  const kinds = ranked.flatMap(({ kind }) => LINES[kind] ?? []).slice(0, 2)
+  return keywords(text).length < 3 ? [] : [sloCall('keep-unsorted', { text, kinds: kinds.join(' ') })]
+}
+
+/** The calls that keep a part as a line, or change a line or a field by it. */
+export function lineCalls(part: AssignedPart, told: FactCalls, tagged: Tagged): Call[] {
+  const { kind, text, chance } = part
+  const { review, message } = tagged
+  // Without this, a line that begins a review would go to a recent logged incident.
+  const incident = review.subject.review === tagged.thread.subject?.review ? undefined : NEW
+  const isQuestion = isAsked(part, message.text) && kind !== 'guess' && !part.who
+  if (isQuestion || isOf('request', part)) return []
+  if (kind === 'task' || kind === 'done') return chance < LIKELY ? [] : compact([changedAction(part, tagged)])
+  if (kind === 'title' && chance >= SURE)
+    return [sloCall('note', { text: `title: ${text.replaceAll('"', '')}`, incident })]
+  if (kind === 'severity') return severityCalls(part, told, tagged)
+  return newLineCalls(part, incident, told, tagged)
+}
+
+function newLineCalls(part: AssignedPart, incident: string | undefined, told: FactCalls, tagged: Tagged): Call[] {
+  const { kind, text, chance, detail } = part
+  const { review } = tagged
+  const time = timeOfPart(part, told, review.clock)
+  const isStep =
+    kind === 'event' ||
+    (kind === 'detected' &&
+      keywords(text).length > 2 &&
+      slotTime('detected', told.facts) !== undefined &&
+      detail !== 'corr')
+  if (time && isStep) return [sloCall('note', { text, kind: 'timeline', time, incident })]
+  const isUsed = told.claims.some(
+    (claim) => claim.part === part && claim.text && claim.role !== 'day' && claim.role !== 'step',
+  )
+  const line = LINES[kind] ?? (isUsed || detail === 'corr' ? undefined : WITHOUT_SLOT[kind])
+  if (!line) return []
+  if (chance < LIKELY) return unsortedCall(part)
+  if (line === 'action') return [withArguments(newAction(part, tagged), { incident })]
+  if (line === 'note' && keywords(text).length < 2) return []
+  const old =
+    kind === 'ruledout'
+      ? causeRuledOut(part, review)
+      : detail === 'corr' && kind === 'cause' && linesOfKind(review, 'cause').at(-1)
+  return compact([
+    old && sloCall('line', { line: `id${old.id}`, to: 'drop' }),
+    sloCall('note', { text, kind: line, time, incident }),
+  ])
+}
+
+/** Only an incident has a severity, so until there's one it's a note. */
+function severityCalls({ text, chance }: MessagePart, { facts }: FactCalls, { review }: Tagged): Call[] {
+  const severity = findMentions(text).find(({ kind }) => kind === 'severity')?.text
+  if (chance < LIKELY || !severity) return []
+  const hasIncident = review.incidents[0] ?? unlessRefused(() => placeFacts(facts))
+  return [
+    hasIncident
+      ? sloCall('edit', { severity })
+      : sloCall('note', { text: `Severity: ${severity}`, kind: 'note', incident: NEW }),
+  ]
+}
