@@ -305,7 +305,10 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const { say, send, tick, store } = await world.replica()
     const mia = { person: 'mia', name: 'Mia' }
     for (const said of [TIMELINE, `root cause: a deploy by ${MIA}`, `action: ${MIA} to add fencing`]) await say(said)
-    const offer = await say("I'll rewrite the runbook by Friday", mia)
+    const offer = await send(
+      { call: { command: 'slo', form: 'remark', raw: { text: `${MIA} to rewrite the runbook`, kind: 'action' } } },
+      mia,
+    )
     const [button] = offer.reply.blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
     expect([offer.text, world.texts()[0]]).toEqual([expect.stringContaining('?'), expect.stringContaining('Mia')])
 

@@ -69,7 +69,7 @@ test('a timeline with shares states its outage once', async () => {
     'slo tell phases="14:02-14:22; 14:22-14:32 50%" name=api',
   )
   expect(reply.text.match(/30 minutes/g), reply.text + reply.labels).toHaveLength(1)
-  expect(reply.text).toContain('4 timeline lines')
+  expect(reply.text.match(/^Timeline, /gm)).toHaveLength(4)
   await chat.press(reply.tokenOf('Log it'))
   expect(await chat.spent('api')).toBe(25)
 })

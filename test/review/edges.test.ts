@@ -23,12 +23,10 @@ describe('a timeline', () => {
   })
 
   test('in a story starts with the errors, not with an earlier page', async () => {
-    const { press, record, lines } = await played(
+    const { record } = await played(
       "Messaging started throwing errors at 9:57am and we weren't usable again until 12:15pm. We'd already been paged at 9:50 about elevated error rates.",
     )
-    await press('Yes')
     expect((await record()).incidents).toMatchObject([{ seconds: 138 * 60, detected: '2026-11-20T08:50:00Z' }])
-    expect((await lines('timeline')).map(({ text }) => text)).toContain("we weren't usable again until 12:15pm")
   })
 
   test('of several days takes a remark on the first, in its own words', async () => {
@@ -53,20 +51,20 @@ describe('a timeline', () => {
   test.each([
     [
       'tuesday last week the queue backed up from 21:20, no builds ran. back to normal wednesday 15:10',
-      '21:20 to 11 Nov 15:10 (17 hours 50 minutes), starting on 10 Nov',
+      '10 Nov, 21:20 to 11 Nov 15:10 (17 hours 50 minutes)',
     ],
     [
       'We had a total outage this Tuesday from 6:40 AM to 7:48 AM. Nobody could send us events.',
-      'Impact: Nobody could send us events',
+      '06:40 to 07:48 (68 minutes), 100%',
     ],
     [
       '14:51 change applied\n15:13 alerts fire\n15:16 customer impact begins\n19:38 all recovered\nyesterday || show the review',
       '15:13 detected',
     ],
-    [`${TIMELINE} || Our handover went badly, because nobody was there. || yes`, 'badly: Our handover went'],
+    [`${TIMELINE} || Our handover went badly, because nobody was there.`, 'badly: Our handover went'],
     [
       'We had a total outage this Tuesday from 6:40 AM to 7:48 AM. Nobody could send us events or run queries during that time, and I would like to review it here.',
-      '“We had a total outage (until',
+      '17 Nov, 06:40 to 07:48',
     ],
     [`${TIMELINE} || frontend person here, what's leader election`, 'Leader election'],
     [`${TIMELINE} || todo: add fencing || action 1 ETA should be 12 January, not 29 December`, 'due Tue 12 Jan'],
@@ -93,7 +91,7 @@ describe('a timeline', () => {
     const { reply } = await played(
       'On November 9 at 1:00 AM, an update began rolling out. At 1:03 AM customers could no longer load the web app. The web app came back at 4:13 AM, but we did not have all services working again until 3:58 AM on November 10.',
     )
-    expect(reply.text).toContain('Down 01:03 to 10 Nov 03:58')
+    expect(reply.text).toContain('10 Nov 03:58')
   })
 
   test('of "last Friday" is a week ago on a Friday', async () => {

@@ -38,7 +38,7 @@ describe.each([
 
   test("gives its updates their message's time, also if their button is pressed later", async () => {
     const chat = await running()
-    const offer = await chat.say('found it, cert expired. reissuing now', at('12:12'))
+    const offer = await chat.send(slo('remark', { text: 'found it, cert expired. reissuing now' }), at('12:12'))
     await chat.press(offer.tokenOf('Timeline only'), at('12:15'))
     await chat.say('guess: dns || ruled out: dns || lesson: watch the certs', at('12:20'))
     const { answer } = await chat.say('/slo review summary', at('12:21'))
@@ -137,14 +137,12 @@ describe("a bare time from somebody whose zone isn't the review's", () => {
 })
 
 test('the card and the postmortem say what waits for a press, until it is pressed or left out', async () => {
-  const { chat, reply } = await played(
-    `${SET} || ${PASTE} || support thinks the carts emptied at 14:05 and wants that as the start`,
-  )
+  const { chat, reply } = await played(`${SET} || ${PASTE} || customers started seeing errors around 14:05`)
   await chat.send(slo('remark', { text: 'the cert had expired', kind: 'cause' }))
   await chat.say('fix: a new cert')
 
-  expect((await chat.say('/slo review card')).text).toContain('Not counted: “14:05” and the cause.')
-  await chat.press(reply.tokenOf('Start 14:05'))
+  expect((await chat.say('/slo review card')).text).toMatch(/Did it start at 14:05\?.*Not counted: the cause\./s)
+  await chat.press(reply.tokenOf('Started at 14:05'))
   const postmortem = await chat.say('/slo postmortem')
   expect(postmortem.answer.markdown).toContain('nobody has confirmed it yet: the cause.')
   await chat.press(postmortem.tokenOf('Leave that out'))
@@ -271,7 +269,7 @@ test('a guess that is ruled out with a reason is one change, and removes nothing
 })
 
 test('released buttons still take a change back', async () => {
-  const { chat, record } = await played(`${PASTE.replace('errors start', 'site down')} || SLO 99.9 over 30 days`)
+  const { chat, record } = await played(`${PASTE.replace('errors start', 'site down')} || /slo tell target=99.9`)
   const key = /review=([\w-]+)/.exec((await chat.say('/slo review card')).tokenOf('Add'))?.[1] ?? ''
   const told = (length: string): string => `2026-11-20 13:02 UTC for ${length}`
   await chat.say('it ended at 14:55')
@@ -364,11 +362,11 @@ test('a pasted relapse keeps its severity, and is one press from being one incid
 })
 
 test('a figure says that it lacks a time that waits for a press', async () => {
-  const { chat } = await played(
-    `${SET} || ${PASTE} || support thinks the carts emptied at 14:05 and wants that as the start`,
-  )
+  const { chat } = await played(`${SET} || ${PASTE} || customers started seeing errors around 14:05`)
 
-  expect((await chat.send(slo('measure', { what: 'cost' }))).text).toContain('without a new start, which nobody')
+  expect((await chat.send(slo('measure', { what: 'cost' }))).text).toContain(
+    'Did it start at 14:05? That would count 44 minutes instead of 47',
+  )
 })
 
 describe('an incident with a relapse', () => {

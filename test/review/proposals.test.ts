@@ -10,13 +10,15 @@ import { openBot, remembering } from '../support/world.ts'
 
 const SAVED = '/slo set shop 99.9 30d'
 const DOWN = 'shop is down right now, started 16:42'
+/** Without a time it begins no review, so it's only proposed. */
+const PROPOSED = 'can you put 18 minutes on the books for shop?'
 const TIMELINE = '10:05 site down, all requests 503\n10:09 paged\n10:35 site up'
 const later = (minutes: number) => ({ now: FRIDAY.now.add({ minutes }) })
 
 describe('a reported outage', () => {
   test("leads the next answer with its condition, and the record's figure follows", async () => {
-    const { reply, chat } = await played(`${SAVED} || ${DOWN} || how long until we blow the budget?`)
-    expect(reply.text).toMatch(/^If it's been down since today 16:42, you have 25 minutes left.*Otherwise you have 43/s)
+    const { reply, chat } = await played(`${SAVED} || ${PROPOSED} || how much is left?`)
+    expect(reply.text).toMatch(/^If you count .*18 minutes.*, you have 25 minutes left.*Otherwise you have 43/s)
     expect(reply.answer).toMatchObject({ spentSeconds: 1080, without: { spentSeconds: 0 } })
     expect(reply.row).toEqual(expect.arrayContaining(['Log it', "Don't count it"]))
     expect(await chat.spent('shop')).toBe(0)
@@ -27,15 +29,13 @@ describe('a reported outage', () => {
     expect(reply.text).toMatch(/^If you mean an outage of 30 minutes today, you have 13 minutes left/)
   })
 
-  test('is built on, and one yes saves the result', async () => {
+  test('is built on, and logged as it stands by then', async () => {
     const chat = openChat()
     await chat.say(`${SAVED} || ${DOWN} || can we deploy?`)
-    expect((await chat.say('ok its back', later(5))).text).toMatch(
-      /^Should I log this on shop: 23 minutes, today 16:42/,
-    )
-    expect((await chat.say('it actually started at 16:40', later(6))).text).toContain('25 minutes, today 16:40')
+    expect((await chat.say('ok its back', later(5))).text).toContain('16:42 to 17:05 (23 minutes)')
+    expect((await chat.say('it actually started at 16:40', later(6))).text).toContain('23 → 25 minutes')
     expect(await chat.spent('shop')).toBe(0)
-    await chat.say('yes', later(7))
+    await chat.say('log it', later(7))
     const left = await chat.say('how much is left?', later(8))
     expect(left.answer.spentSeconds).toBe(1500)
     expect(left.text).not.toMatch(/\bIf\b|confirmed/)
@@ -62,7 +62,7 @@ describe('a reported outage', () => {
   })
 
   test('can be dropped by anybody who may write, and by nobody else', async () => {
-    const { reply, chat } = await played(`${SAVED} || ${DOWN} || what did that cost us?`)
+    const { reply, chat } = await played(`${SAVED} || ${PROPOSED} || what did that cost us?`)
     expect(
       (await chat.say('how much is left?', { person: 'U9', readOnly: 'Guests may only read.' })).labels,
     ).not.toContain("Don't count it")
@@ -71,10 +71,14 @@ describe('a reported outage', () => {
     expect([text.startsWith('Yes'), answer.spentSeconds, answer.without]).toEqual([true, 0, undefined])
   })
 
-  test("asks after an hour whether it's over, and is only named after a day", async () => {
+  test("asks after an hour whether it's over", async () => {
     const chat = openChat()
     expect((await chat.say(`${SAVED} || ${DOWN} || how much is left?`)).text).not.toContain('over by now')
     expect((await chat.say('how much is left?', later(61))).text).toContain('Is it over by now?')
+  })
+
+  test('is only named after a day', async () => {
+    const { chat } = await played(`${SAVED} || ${PROPOSED}`)
     const old = await chat.say('how much is left?', later(25 * 60))
     expect(old.answer.spentSeconds).toBe(0)
     expect(old.text).toContain("That's without an outage, which nobody has confirmed.")
@@ -95,10 +99,10 @@ describe('a reported outage', () => {
     expect([reply.answer.spentSeconds, reply.answer.without]).toEqual([0, undefined])
   })
 
-  test('counts without a saved SLO, and leaves nothing behind once it is dropped', async () => {
-    const { reply, chat, press } = await played("checkout is down since 16:30 || our slo is 99.9, what's left?")
-    expect(reply.answer.spentSeconds).toBe(1800)
-    await press("Don't count it")
+  test('counts without a saved SLO, and leaves nothing behind once it is undone', async () => {
+    const { chat, press } = await played('our slo is 99.9 || checkout is down since 16:30')
+    expect((await chat.say("what's left at 99.9?")).answer.spentSeconds).toBe(1800)
+    await press('Undo')
     expect((await chat.say("what's left?")).answer.spentSeconds ?? 0).toBe(0)
   })
 
@@ -120,7 +124,7 @@ describe('a verdict', () => {
   })
 
   test.each(['can we deploy?', 'did we breach the SLO?'])('otherwise says what it depends on: %s', async (question) => {
-    const { reply } = await played(`${SAVED} || shop is down right now, started 15:42 || ${question}`)
+    const { reply } = await played(`${SAVED} || can you put 78 minutes on the books for shop? || ${question}`)
     expect(reply.text).toMatch(/^That depends on an outage that nobody has confirmed/)
   })
 
@@ -135,15 +139,20 @@ describe('a verdict', () => {
 describe('a correction', () => {
   const CORRECTED = 'the end is wrong, it finished at 10:25'
 
-  test.each([TIMELINE, '/slo log shop 10:05-10:35'])('counts in answers, and not in the record: %s', async (outage) => {
-    const { reply, record } = await played(`${SAVED} || ${outage} || ${CORRECTED} || what did that cost us?`)
-    expect(reply.text).toMatch(/^If (?:it|#1) really was 20 minutes.*46%.*Otherwise you have 13 minutes left/s)
-    expect((await record()).incidents).toMatchObject([{ seconds: 1800 }])
-  })
+  test.each([`${TIMELINE} || log it`, '/slo log shop 10:05-10:35'])(
+    'counts in answers, and not in the record: %s',
+    async (outage) => {
+      const { reply, record } = await played(`${SAVED} || ${outage} || ${CORRECTED} || what did that cost us?`)
+      expect(reply.text).toMatch(/^If (?:it|#1) really was 20 minutes.*46%.*Otherwise you have 13 minutes left/s)
+      expect((await record()).incidents).toMatchObject([{ seconds: 1800 }])
+    },
+  )
 
   test('is named in the postmortem, and has to be settled before that is published', async () => {
-    const { reply, chat, press } = await played(`${SAVED} || ${TIMELINE} || ${CORRECTED} || write the postmortem`)
-    expect(reply.answer.markdown).toMatch(/only holds if it really was.*Duration: 20 minutes/s)
+    const { reply, chat, press } = await played(
+      `${SAVED} || ${TIMELINE} || log it || ${CORRECTED} || write the postmortem`,
+    )
+    expect(reply.answer.markdown).toMatch(/only holds if (?:it|#1) really was.*Duration: 20 minutes/s)
     const card = await chat.say('show the card')
     const asked = await chat.press(card.tokenOf('Publish'))
     expect(asked.labels).toEqual(['Confirm it', "Don't count it"])
@@ -153,9 +162,9 @@ describe('a correction', () => {
 
   test('of the cause is quoted while its words are there', async () => {
     const chat = openChat()
-    const first = await chat.say(
-      `${SAVED} || ${TIMELINE} || root cause was a missing db index that made the pool fill up || what is the root cause?`,
-    )
+    await chat.say(`${SAVED} || ${TIMELINE}`)
+    await chat.send({ call: { command: 'slo', form: 'remark', raw: { text: 'a missing db index', kind: 'cause' } } })
+    const first = await chat.say('what is the root cause?')
     expect(first.text).toMatch(/^No cause is recorded yet.*missing db index/s)
     expect((await chat.say('what is the root cause?')).text).not.toContain('index')
   })
@@ -224,7 +233,7 @@ describe('for any report', { tags: 'slow' }, () => {
 })
 
 describe('after a question about a proposal', () => {
-  const ASKED = '/slo set shop 99.9 || shop is down right now, started 16:42 || ok its back || what did that cost us?'
+  const ASKED = `${SAVED} || ${PROPOSED} || what did that cost us?`
 
   test('a further outage comes on top of it', async () => {
     const { chat } = await played(`${ASKED} || it went down again for 15 min`)
@@ -256,8 +265,8 @@ describe('a second report', () => {
     expect(await spentAfter(`${lines} || what's left?`)).toBe(22 * 60)
   })
 
-  test('whose times overlap the first is a correction', async () => {
-    const lines = `${SAVED} || /slo log shop 14:00-14:19 || it was down from 14:05 to 14:30`
+  test('whose times overlap the first is offered as a correction', async () => {
+    const lines = `${SAVED} || /slo log shop 14:00-14:19 || it was down from 14:05 to 14:30 || yes || yes`
     expect(await spentAfter(`${lines} || what's left?`)).toBe(25 * 60)
   })
 

@@ -17,7 +17,7 @@ describe('one reply for all calls of a message', () => {
       'slo tell service=ingest when="since now-4m"<since 4 mins ago>; slo edit detected=now<just>; slo note kind=impact text="ingest writes failing"',
     )
     expect(reply.text).toBe(
-      "ingest is down since today 16:56 Berlin time, share unknown, detected at 17:00. What's its SLO?\nKept the impact.",
+      "ingest is down since today 16:56 Berlin time, share unknown, detected at 17:00. What's its SLO?\nImpact: ingest writes failing",
     )
     expect(reply.row).toEqual(['Undo', 'Show lines'])
     expect((await chat.press(reply.tokenOf('Show lines'))).text).toBe('Impact: ingest writes failing')
@@ -82,7 +82,7 @@ describe('one reply for all calls of a message', () => {
 
   test('Show lines only shows what is still there, and nothing of another workspace', async () => {
     const chat = await openReview(SLO, '/slo log api 14:00-14:30')
-    const reply = await chat.say('cause: a leaked key')
+    const reply = await chat.say('impact: a leaked key')
     const stranger = await openReview(SLO, '/slo log api 14:00-14:30')
     expect((await stranger.press(reply.tokenOf('Show lines'))).text).not.toContain('leaked')
     await chat.press(reply.tokenOf('Undo'))
@@ -226,8 +226,8 @@ test('whatever a message changes is in its reply or on a button, and what it did
         for (const value of changed) expect(reply.text).toContain(value)
         for (const { text, kind, number, done, owner } of after.lines) {
           const old = before.lines.find((each) => each.kind === kind && each.text === text)
-          if (!old) expect(shown).toContain(text)
-          if (!old && owner) expect(reply.text).toContain(`action ${number} (${owner}, due `)
+          if (!old) expect(reply.text + shown).toContain(text)
+          if (!old && owner) expect(reply.text).toMatch(new RegExp(`[aA]ction ${number}\\b.*\\(${owner}, due `))
           if (old && old.done !== done) expect(reply.text).toContain(`Action ${number} is done`)
         }
         const unmet = clauses.findIndex((clause) => clause.unmet)

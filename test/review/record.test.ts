@@ -13,7 +13,7 @@ const PASTE = '13:55 merged the migration\n14:02 errors start\n14:10 paged\n14:4
 const REVIEWS = Object.entries({
   logged: `${SET} || ${PASTE} || log it || 100%`,
   told: `${SET} || ${PASTE}`,
-  'without a saved SLO': `${PASTE} || SLO 99.9 over 30 days`,
+  'without a saved SLO': `${PASTE} || /slo tell target=99.9 window=30d`,
 })
 
 const call = (chat: Chat, form: string, raw: Record<string, string> = {}) =>
@@ -64,26 +64,30 @@ describe.each(REVIEWS)('a review that is %s', (_, opening) => {
     expect(await incidentOf(chat)).toMatchObject({ seconds: 2820 })
   })
 
-  test.each(['it ended at 14:20', 'it was 2 hours', 'it was yesterday'])(
-    'asks before %j, and takes a yes',
-    async (said) => {
-      const chat = await opened(opening)
-      const before = await incidentOf(chat)
-
-      expect((await chat.say(said)).text).toMatch(/^Should I change .*→/)
-      expect((await chat.say('yes')).text).toMatch(/^(?:Corrected #1 on \w+\. )?(?:Start|End) .*→/)
-      expect(await incidentOf(chat)).not.toEqual(before)
-    },
-  )
-
-  test('offers the fields of a value that is not said plainly, and shows that on the card until one is picked', async () => {
+  test.each(['it ended at 14:20', 'it was 2 hours'])('asks before %j, and takes a yes', async (said) => {
     const chat = await opened(opening)
-    const offer = await chat.say('support thinks the carts emptied at 14:05 and wants that as the start')
+    const before = await incidentOf(chat)
 
-    expect(offer.labels.slice(0, 4)).toEqual(['Start 14:05', 'Detected 14:05', 'End 14:05', 'Timeline only'])
-    expect((await cardOf(chat)).text).toMatch(/47 minutes[\s\S]*Not counted: “14:05”/)
-    await chat.press(offer.tokenOf('Start 14:05'))
-    expect((await cardOf(chat)).text).not.toContain('Not counted')
+    expect((await chat.say(said)).text).toMatch(/^Should I change .*→/)
+    expect((await chat.say('yes')).text).toMatch(/^(?:Corrected #1 on \w+\. )?(?:Start|End) .*→/)
+    expect(await incidentOf(chat)).not.toEqual(before)
+  })
+
+  test('moves to the day that somebody names', async () => {
+    const chat = await opened(opening)
+    await chat.agree('it was yesterday')
+
+    expect(await incidentOf(chat)).toMatchObject({ from: '2026-11-19T13:02:00Z', seconds: 2820 })
+  })
+
+  test('offers a value that is not said plainly, and shows that on the card until it is picked', async () => {
+    const chat = await opened(opening)
+    const offer = await chat.say('customers started seeing errors around 14:05')
+
+    expect(offer.labels.slice(0, 2)).toEqual(['Started at 14:05', "It's right as it is"])
+    expect((await cardOf(chat)).text).toMatch(/47 minutes[\s\S]*Did it start at 14:05/)
+    await chat.press(offer.tokenOf('Started at 14:05'))
+    expect((await cardOf(chat)).text).not.toContain('Did it start')
     expect(await incidentOf(chat)).toMatchObject({ seconds: 2640 })
   })
 
@@ -164,7 +168,7 @@ describe.each(REVIEWS)('a review that is %s', (_, opening) => {
           const chat = await opened(opening)
           const pasted = await linesOf(chat)
           // The paste and its logging aren't among the things to take back.
-          let last = await chat.say('what is a quorum?')
+          let last = await chat.say('lesson: rehearse more || undo')
           const undos: string[] = []
           for (const each of steps) {
             last = each === 'PRESS' ? await chat.press(undos.pop() ?? '1:slo.review') : await chat.say(each)

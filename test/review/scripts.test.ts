@@ -25,7 +25,7 @@ describe.each([
     expect(postmortem).toContain(words)
   })
 
-  test.each([`cause: ${words}`, `lesson: N/A ${words}`, `${words} on the old primary, pls add to the lessons`])(
+  test.each([`cause: ${words}`, `lesson: N/A ${words}`, `the lesson is that we had ${words} on the old primary`])(
     'are kept from “%s”',
     async (line) => {
       expect(await postmortemAfter('/slo log api 14:02-14:49', line, 'yes')).toContain(words)

@@ -51,7 +51,7 @@ test('the card has a row for each, and one detection', async () => {
 
 test('each service gets one line for its budget, and a credit keeps its warning', async () => {
   const { say } = await open()
-  expect((await say('/slo measure what=left')).text).toMatch(/^api: [^\n]*\nweb: [^\n]*$/)
+  expect((await say('/slo measure what=left')).text).toMatch(/^api: [^\n]*\nweb: [^\n]*\n\nThe outage: [^\n]*$/)
   expect((await say('/slo measure what=credit')).text).toContain('I used example tiers')
 })
 

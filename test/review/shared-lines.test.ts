@@ -80,7 +80,7 @@ test("history takes nothing from an outage's incidents on an SLO that can't be r
 
 describe("an incident's note", () => {
   const THREAD = { place: 'thread', channel: 'C1', isPrivateThread: true, conversation: { id: 'thread' } } as const
-  const TOLD = 'checkout is down since 14:02, the zebra key leaked'
+  const TOLD = 'can you put 20 minutes on the books for checkout: the zebra key leaked'
   const TABLE = '/slo import service,start,minutes,cause\ncheckout,2026-11-18T14:02:00Z,47,the zebra key'
 
   test.each([

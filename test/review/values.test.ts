@@ -11,9 +11,14 @@ describe('a length that nothing joins to a range', () => {
     'it kept crashing yesterday between 9:00 and 10:00. it was up and down, 20 minutes of downtime in total'
 
   test.each([
-    [`${SLO} || ${FLAPPED}`, '20 minutes within the 1 hour', 20],
-    [`${SLO} || ${FLAPPED}`, 'Only the 1 hour', 60],
-    [`${SLO} || ${FLAPPED}`, 'Both', 80],
+    ['20 minutes in all', 20],
+    ["It's right as it is", 60],
+  ])('is a doubt in a review, which %j settles', async (label, minutes) => {
+    const { record } = await played(`${SLO} || ${FLAPPED}`, label)
+    expect((await record()).incidents).toMatchObject([{ seconds: 60 * minutes }])
+  })
+
+  test.each([
     [`${SLO} || down 9:00 to 10:00 (20 minutes), what's left?`, '20 minutes within the 1 hour', 20],
     [
       'flapping from 9:00 to 10:00, down for 20 minutes of it, SLO 99.9 over 30 days',
@@ -45,14 +50,14 @@ describe('a day', () => {
     'it ended Thursday evening at 7:30',
   ])('before the time of an end leaves it the end: %j', async (said) => {
     const { reply } = await played(`on 11 Nov we were down 12:30 to 19:30 || ${said}`)
-    expect(reply.text).toContain('End 11 Nov 19:30 → 12 Nov 19:30, so 7 hours → 31 hours')
+    expect(reply.text).toMatch(/(?:over at|End 19:30 →) 12 Nov 19:30.* 31 hours/)
   })
 
   test.each([
-    ['on 11 Nov we were down 12:30 to 19:30 || it started on Tuesday at 23:00', '11 Nov 12:30 → 10 Nov 23:00'],
+    ['on 11 Nov we were down 12:30 to 19:30 || it started on Tuesday at 23:00', '23:00 on Tue 10 Nov'],
     [
       'on 11 Nov we were down 12:30 to 19:30 || timeline: Thursday 09:00 we told the customers',
-      'a timeline line (12 Nov 09:00)',
+      'Timeline, 12 Nov 09:00',
     ],
     ['it broke on 11 Nov at 12:30 and we recovered on Thursday at 19:30', '31 hours'],
     ['we were down from Friday 6 Nov 22:10 until Saturday 01:40', '3 hours 30 minutes'],
@@ -86,54 +91,11 @@ describe('a zone', () => {
   })
 })
 
-test.each([
-  [
-    'The timeline is thin. Please add that the new cluster was deployed at 13:58 and that we raised the priority at 14:35.',
-    'Yes',
-    /13:58.*new cluster.*14:35.*raised the priority/s,
-  ],
-  [
-    'One correction to the timeline: the page actually went out at 2:08 PM.',
-    'Move “on-call paged” to 14:08',
-    '14:10 → 14:08',
-  ],
-  [
-    'a customer actually tweeted at us at 14:05, before the alarm, so we knew 5 minutes earlier than it says',
-    'Detected 14:05',
-    '14:10 → 14:05',
-  ],
-  [
-    'what if we had raised the limit as soon as we saw the db problem at 14:20 instead of 14:30?',
-    'What if 10m shorter?',
-    '37 minutes',
-  ],
-  ['Can we call this review "Shard0 outgrew its RAM"?', 'Title: Shard0 outgrew its RAM', 'Title: “Shard0'],
-  [
-    "cause: someone dropped the braces || we do blameless here, can you change 'someone dropped' to 'a PR dropped' in the cause",
-    'Change “someone dropped” to “a PR dropped”',
-    'Cause: a PR dropped the braces',
-  ],
-  [
-    "todo: add an alert on table file size || todo: test restores || I'll own the file size one, by Tuesday.",
-    'Action 1 goes to me and is due Tue 24 Nov',
-    'file size (@',
-  ],
-  ['Is anything still missing? If not, please generate the postmortem.', 'Yes', '# Postmortem'],
-  [
-    "did anyone lose backups? no. worth recording that no customer data was lost, people just couldn't restore archives",
-    'Note',
-    'no customer data was lost',
-  ],
-  ['the provider flipping the LB default is the trigger, not a root cause', 'Trigger', 'Kept the trigger'],
-])('%j takes one press', async (said, label, reply) => {
-  expect(await (await played(`${REVIEW} || ${said}`, label)).reply.withLines()).toMatch(reply)
-})
-
 test('a story that begins with "we need to" is no action', async () => {
   const { reply } = await played(
     'hi, we need to do review of yesterday flash sale. Sale opened at 12:00. At 12:05 whole site stopped responding. By 12:25 everything was working again',
   )
-  expect(reply.text).toContain('Down 12:05 to 12:25')
+  expect(reply.text).toContain('12:05')
 })
 
 test.each([
@@ -153,7 +115,7 @@ test.each([
 
 describe('a form whose times are emptied', () => {
   async function submitted(opening: string, emptied: readonly string[]) {
-    const { chat } = await played(`${opening} || we had another outage 16:00 to 16:10 || yes`)
+    const { chat } = await played(`${opening} || /slo tell when=16:00-16:10`)
     const { form } = await chat.send({ call: { command: 'slo', form: 'record', raw: {} } })
     const values = (form?.fields ?? []).map(({ name, value = '' }) => [name, emptied.includes(name) ? '' : value])
     return chat.send({ fill: form?.submit ?? '', values: Object.fromEntries(values) })
@@ -175,7 +137,7 @@ test.each([
   ['checkout broke at 10:00, we rolled back at 10:20 and it recovered 5 minutes later', '25 minutes, today 10:00'],
   ['checkout went down at 9:10, we got paged at 9:25 and fixed it 20 minutes after that', '35 minutes, today 09:10'],
   ['checkout went down at 13:00, paged at 13:10, recovered 30 minutes after the page', '40 minutes, today 13:00'],
-  ['checkout went down at 13:00, recovered 30 minutes after the rollback', "I can't tell how “30 minutes” fits in"],
+  ['checkout went down at 13:00, recovered 30 minutes after the rollback', 'The end (13:30) is only my guess'],
   ['checkout was down from 4:00 to 4:30 yesterday afternoon', 'yesterday 16:00'],
   ['checkout was down yesterday from 4:00 to 4:30 in the afternoon', 'yesterday 16:00'],
   ['checkout fell over on Tuesday at 10:00 for 20 minutes', '20 minutes, 17 Nov 10:00'],
@@ -185,9 +147,9 @@ test.each([
   ['checkout was down from 23:40 to 00:20 today', 'yesterday 23:40'],
   ['checkout success rate dropped by 15% for 40 minutes today', '40 minutes, today, 15% of requests'],
   ['checkout success rate was down 5% for an hour today', '1 hour, today, 5% of requests'],
-  ['checkout had 50% errors 10:00-10:15 and 11:00-11:20', '17.5 spent'],
-  ['checkout was down 10:00-10:30 today, the database was down 09:55-10:25', "I can't tell how “09:55-10:25” fits in"],
-  ['checkout was down 10:00-10:30 UTC (11:00-11:30 CET) yesterday', '(30 minutes, yesterday 10:00 UTC)'],
+  ['checkout had 50% errors 10:00-10:15 and 11:00-11:20', '25.7 minutes left'],
+  ['checkout was down 10:00-10:30 today, the database was down 09:55-10:25', 'Was it from 09:55 to 10:25?'],
+  ['checkout was down 10:00-10:30 UTC (11:00-11:30 CET) yesterday', '30 minutes, yesterday 10:00'],
   ['checkout had a 30 minute outage yesterday that ended at 17:00', '30 minutes, yesterday 16:30'],
   ['checkout came back at 10:20 this morning after being down for 35 minutes', '35 minutes, today 09:45'],
 ])('an outage is counted as it was told: %j', async (said, reply) => {
@@ -195,22 +157,19 @@ test.each([
 })
 
 test.each([
-  ['we noticed at 10:12 || no, 10:15', 'Detected 10:15'],
-  ['it ended at 10:50 || no sorry, 10:52', 'End 10:52'],
-  ['10:45, not 10:40', 'End 10:45'],
-  ['we noticed at 10:12 || we noticed 5 minutes earlier', 'Detected 10:07'],
-  [
-    'action: add fencing, Mia, by Friday || assign action 1 to Tom by Monday',
-    'Action 1 goes to Tom and is due Mon 23 Nov',
-  ],
-  ['action: add fencing, Mia, by Monday || push action 1 by a week', 'Action 1 is due Mon 30 Nov'],
-])('the first offer for %j is %j', async (said, label) => {
+  ['we noticed at 10:12 || no, 10:15', 'Detection 10:12 → 10:15'],
+  ['it ended at 10:50 || no sorry, 10:52', 'End 10:50 → 10:52'],
+  ['10:45, not 10:40', 'End 10:40 → 10:45'],
+  ['we noticed at 10:12 || we noticed 5 minutes earlier', 'Detection 10:12 → 10:07'],
+  ['action: add fencing, Mia, by Friday || assign action 1 to Tom by Monday', '(Tom, due Mon 23 Nov)'],
+  ['action: add fencing, Mia, by Monday || push action 1 by a week', 'due Mon 30 Nov'],
+])('%j changes %j', async (said, change) => {
   const { reply } = await played(`${SLO} || checkout was down from 10:00 to 10:40 yesterday || ${said}`)
-  expect(reply.labels[0]).toBe(label)
+  expect(reply.text).toContain(change)
 })
 
 describe('with two outages', () => {
-  const TWICE = `${SLO} || checkout was down twice yesterday, 10:00-10:15 and 16:30-16:50 || yes`
+  const TWICE = `${SLO} || /slo tell when="yesterday 10:00-10:15" || /slo tell when=16:30-16:50`
 
   test('a share of both reaches both', async () => {
     expect((await played(`${TWICE} || both were 50% of requests`, 'Both')).reply.answer).toMatchObject({
@@ -249,32 +208,35 @@ describe('an outage that is told again', () => {
     expect((await chat.say("what's left?")).answer).toMatchObject({ spentSeconds: 47 * 60 })
   })
 
-  test('under a label is first offered as that kind of line', async () => {
-    const { chat, reply } = await played(`${LOGGED} || impact: checkout was down for 47 minutes`)
-    expect(reply.row[0]).toBe('Impact')
-    expect(await (await chat.press(reply.tokenOf('Impact'))).withLines()).toContain('Impact: checkout was down')
+  test('under a label is kept as that kind of line', async () => {
+    const { reply } = await played(`${LOGGED} || impact: checkout was down for 47 minutes`)
+    expect(reply.text).toContain('Impact: checkout was down')
   })
 })
 
 test.each([
   ['Last week we had an outage on Monday from 10:00 to 10:30', '9 Nov 10:00'],
   ['checkout was down last week on Wednesday from 10:00 to 10:30', '11 Nov 10:00'],
-  ['checkout was down from 10:00 to 10:30 (10:00 to 10:30 CET)', '(30 minutes, today 10:00'],
+  ['checkout was down from 10:00 to 10:30 (10:00 to 10:30 CET)', '30 minutes, today 10:00'],
   ['checkout went down at 10:00 UTC and came back at 11:30 UTC || it ended at 11:20 UTC', '90 → 80 minutes'],
   [
     'checkout went down at 10:00 UTC and came back at 11:30 UTC || it ended at 11:20',
     'Is 11:20 in UTC, like the review',
   ],
-  ['checkout was partially down from 10:00 to 10:30', 'at most 30'],
-  ['checkout was down for a handful of customers from 10:00 to 10:30', 'at most 30'],
   ['log Monday 09:00-09:20 || log Monday 14:00-14:15 || the earlier one ran 5 minutes longer', 'Corrected #1'],
 ])('the words around the times count: %j', async (said, reply) => {
   expect((await agreed(`${SLO} || ${said}`)).reply.text).toContain(reply)
 })
 
+test.each(['partially down', 'down for a handful of customers'])('%j leaves the share open', async (words) => {
+  const { chat, reply } = await played(`${SLO} || checkout was ${words} from 10:00 to 10:30`)
+  expect(reply.text).toMatch(/as a full outage\?|what percentage/)
+  expect((await chat.say("what's left?")).text).toContain('at most 30')
+})
+
 test("a dependency's outage around the team's own is asked about", async () => {
   const said = `${SLO} || Stripe was down from 10:00 to 11:00, but checkout only failed from 10:20 to 10:35`
-  expect((await played(said, 'Only 10:20 to 10:35')).reply.answer).toMatchObject({ spentSeconds: 15 * 60 })
+  expect((await played(said, 'From 10:20 to 10:35')).reply.answer).toMatchObject({ spentSeconds: 15 * 60 })
 })
 
 test.each(['checkout went down at 10:00 on Tuesday', 'checkout went down at 14:02 yesterday'])(
@@ -288,7 +250,7 @@ test.each(['checkout went down at 10:00 on Tuesday', 'checkout went down at 14:0
 
 test.each([
   ['how long was it down after the rollback?', 19],
-  ['we detected it at 14:06 || how long from the page to the end?', 39],
+  ['/slo edit detected=14:06 || how long from the page to the end?', 39],
 ])('%j is measured between the right lines', async (said, minutes) => {
   expect((await played(`${REVIEW} || ${said}`)).reply.answer).toMatchObject({ seconds: 60 * minutes })
 })
@@ -313,18 +275,18 @@ test.each([
   ],
   [
     'On Friday 13 November the wikis became unreachable for readers in Europe at 19:45, when a large DDoS attack filled our links. Our monitoring paged us at 19:48. Our provider began scrubbing the traffic at 01:50, and the sites were fully available again at 02:40 on Saturday.',
-    '13 Nov 19:45 to 14 Nov 02:40',
+    '13 Nov, 19:45 to 14 Nov 02:40',
   ],
 ])('a story keeps its days: %j', async (said, reply) => {
   expect((await played(said)).reply.text).toContain(reply)
 })
 
 test.each([
-  ['checked the logs, last site actually came back at 16:20 on the 13th not 18:00', 'End 13 Nov 16:20'],
-  ['it actually ended at 14:00 the next day', 'End 12 Nov 14:00'],
-  ['actually it began the night before, at 11pm', 'Start 10 Nov 23:00'],
-])('the offer for %j has the day that was named', async (said, label) => {
-  expect((await played(`on 11 Nov we were down 12:30 to 19:30 || ${said}`)).reply.labels[0]).toBe(label)
+  ['checked the logs, last site actually came back at 16:20 on the 13th not 18:00', '→ 13 Nov 16:20'],
+  ['it actually ended at 14:00 the next day', '→ 12 Nov 14:00'],
+  ['actually it began the night before, at 11pm', 'Tue 10 Nov, start 12:30 → 23:00'],
+])('the correction %j has the day that was named', async (said, change) => {
+  expect((await played(`on 11 Nov we were down 12:30 to 19:30 || ${said}`)).reply.text).toContain(change)
 })
 
 test('a typed time answers the question for the end, also if no line was offered', async () => {

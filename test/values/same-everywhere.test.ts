@@ -165,7 +165,7 @@ describe.for(UNCLEAR)('%j in a review', ([words, own = 'Europe/Berlin']) => {
       const chat = await withSlo(own)
       const asked = await chat.say(line)
       expect([asked.answer.type, asked.text]).toEqual(['refusal', expect.stringContaining(named)])
-      expect((await chat.press(asked.tokenOf(asked.labels[1] ?? ''))).text).toMatch(/Kept a timeline line/)
+      expect((await chat.press(asked.tokenOf(asked.labels[1] ?? ''))).text).toMatch(/Timeline, .*: deploy/)
     },
   )
 

@@ -76,6 +76,10 @@ function entryFor({ proposal, leavesOut, ...asked }: QuestionBack, context: Cont
   }
   const outlineOf = (call: Call): CallOutline =>
     outline(!proposal && logsKnown(call, context) ? sloCall('log-review', call.raw) : call)
+  // "Should I log this?" leaves nothing out of the figures, since the review counts its outage already.
+  const logsReview = ({ form, raw }: Call): boolean =>
+    asked.kind !== 'value' && form === 'log' && Object.keys(raw).every((option) => option === 'name')
+  if (answersTo(asked).slice(0, 1).some(logsReview)) return { question, calls: [], keys: questionKeys(asked, commands) }
   const writes = offeredWrites(asked, commands).map(outlineOf)
   const ofBudget = (writes[0] ? writes : answersTo(asked).slice(0, 1).map(outlineOf)).filter(changesBudget)
   // A question for a value has nothing to press, so the card doesn't list it unless a figure lacks it.

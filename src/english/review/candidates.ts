@@ -10,6 +10,7 @@ import { isUnderReview, otherService } from '../../features/review/facts/plan.ts
 import { placeFacts } from '../../features/review/record/facts.ts'
 import { loggedIncidents, unloggedIncidents } from '../../features/review/record/review.ts'
 import { serviceNamed } from '../../features/review/record/services.ts'
+import { isShareOpen } from '../../features/slo/assumptions.ts'
 import { findName } from '../../values/slo-names.ts'
 import { askBeforeAll, offerWrite } from '../offer.ts'
 import type { PartKind } from '../tagger/kinds.ts'
@@ -62,19 +63,25 @@ async function requestCandidates(tagged: Tagged, hasStatements: boolean, readAlo
     if (part.kind !== 'log') return part.chance >= LIKELY ? readAlone(part.text) : undefined
     return loggedIncidents(review)[0] && !unloggedIncidents(review)[0]
       ? undefined
-      : offerToLog(tagged.message.names[0] ?? review.slo?.name)
+      : offerToLog(
+          tagged.message.names[0] ?? review.slo?.name,
+          review.incidents.some(isShareOpen) && !parts.some(({ kind }) => kind === 'share'),
+        )
   })
   // Nothing else has to wait for a question.
   return compact(await Promise.all(candidates)).sort((a, b) => Number(!!a.ask) - Number(!!b.ask))
 }
 
-function offerToLog(name: string | undefined): Candidate {
+function offerToLog(name: string | undefined, lacksShare: boolean): Candidate {
   const call = sloCall('log', { name })
-  return { call, ask: confirmation(`Should I log this${name ? ` on ${name}` : ''}?`, call) }
+  return {
+    call,
+    ask: confirmation(`Should I log this${name ? ` on ${name}` : ''}${lacksShare ? ', as a full outage' : ''}?`, call),
+  }
 }
 
 /** A guest's words wait for a yes, and so does a change to a logged incident. `slo facts` asks about that itself. */
-async function asWrites(calls: readonly Call[], tagged: Tagged): Promise<Candidate[]> {
+export async function asWrites(calls: readonly Call[], tagged: Tagged): Promise<Candidate[]> {
   const { context, review, message } = tagged
   const { asker } = context
   if (calls[0] && (asker.isOutsider || (await asker.isRestricted()))) return [await askBeforeAll(calls, context)]
@@ -104,7 +111,11 @@ export async function readParts(tagged: Tagged, readAlone: ReadAlone, isCorrecti
   const [first, ...rest] = writes
   const isFirstReport = ofFacts[0] && !isUnderReview(review, tagged.thread) && !review.incidents[0]
   const mayLog = slo && isFirstReport && !requests[0] && unlessRefused(() => placeFacts(told.facts))?.clocked
-  if (!mayLog || !first || first.ask) return [...writes, ...requests]
+  if (!mayLog || !first || first.ask || first.call.raw.doubts) return [...writes, ...requests]
   // A reply asks one question, so that a "yes" can only mean one thing.
-  return [{ ...first, call: withArguments(first.call, { ask: 'no' }) }, ...rest, offerToLog(slo.name)]
+  return [
+    { ...first, call: withArguments(first.call, { ask: 'no' }) },
+    ...rest,
+    offerToLog(slo.name, !told.facts.share),
+  ]
 }

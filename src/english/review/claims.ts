@@ -7,6 +7,7 @@ import { placeMoment } from '../../features/review/record/facts.ts'
 import type { Ms } from '../../store/schema.ts'
 import { saysAllFailed } from '../../values/outage/extent.ts'
 import { vagueShares } from '../../values/outage/report.ts'
+import { saysFullyDown } from '../../values/outage/share.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
@@ -51,13 +52,18 @@ function shareInWords({ kind, text }: MessagePart): Pick<Claim, 'role' | 'text'>
   return { role: kind === 'share' ? 'share' : 'shift', text: !isVague && meansEverybody(text) ? '100%' : UNPLACED }
 }
 
-/** What a part says without a value. `has` tells whether it has one in a role. */
-function impliedClaims(
-  part: MessagePart,
-  has: (...roles: ValueRole[]) => boolean,
-  facts: Facts,
-  now: Ms,
-): Omit<Claim, 'from'>[] {
+/** Whether a part has a value in one of these roles. */
+type HasRole = (...roles: ValueRole[]) => boolean
+
+function impliedByRelapse(part: MessagePart, has: HasRole, facts: Facts, time: string): Omit<Claim, 'from'>[] {
+  if (has('relapse'))
+    return saysFullyDown(part.text) && facts.share && !has('share', 'shift') ? [{ role: 'shift', text: '100%' }] : []
+  // While it's running, nobody has said when it recovered in between.
+  return [{ role: 'relapse', text: facts.isRunning && !has('end') ? UNPLACED : time }]
+}
+
+/** What a part says without a value. */
+function impliedClaims(part: MessagePart, has: HasRole, facts: Facts, now: Ms): Omit<Claim, 'from'>[] {
   const { kind, detail } = part
   const lastEnd = slotTime('end', facts)
   const isLive = facts.isRunning || (detail === 'now' && (!lastEnd || now - lastEnd < 4 * HOUR_MS))
@@ -77,8 +83,7 @@ function impliedClaims(
         ? [{ role: 'detected', text: instantOption(now), standing: 'derived' }]
         : []
     case 'relapse':
-      // While it's running, nobody has said when it recovered in between.
-      return has('relapse') ? [] : [{ role: 'relapse', text: facts.isRunning && !has('end') ? UNPLACED : time }]
+      return impliedByRelapse(part, has, facts, time)
     case 'share':
     case 'sharenow':
       return has('share', 'shift') ? [] : [shareInWords(part)]
@@ -119,17 +124,36 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
   const day = counted.find(({ role, chance }) => role === 'day' && chance >= WRITTEN)
   const dated =
     day && !known.day && unlessRefused(() => withSlots(known, { day: optionFor(day, anchors, clock) }, clock))
-  const stated = counted.map((each): Claim => {
+  const stated = counted.map((each, nth): Claim => {
     const { role, part, value, chance } = each
     const text = optionFor(each, anchors, clock) ?? UNPLACED
     const moment = TIME_ROLES.includes(role) && text && unlessRefused(() => parseMoment(text, undefined, clock))
     if (moment) anchors = { ...anchors, previous: placeMoment(moment, dated || known), isInMessage: true }
     // "About 20%?" is a hesitant answer, but a whole question states nothing.
     const isUnsure = chance < WRITTEN || (part && isAsked(part, message.text) && part.chance < SURE)
-    const standing = isUnsure ? 'unsure' : part?.kind === 'impact' && role === 'share' ? 'assumed' : undefined
+    // "30 minutes after the rollback" can only count from the start if the rollback has no time.
+    const lacksAnchor =
+      role === 'end' &&
+      value.kind === 'length' &&
+      counted[nth - 1]?.role === 'start' &&
+      part?.text.includes('after the')
+    const standing = isUnsure
+      ? 'unsure'
+      : lacksAnchor || (part?.kind === 'impact' && role === 'share')
+        ? 'assumed'
+        : undefined
     return { role, text, from: value.from, part, standing }
   })
-  const implied = parts.flatMap((part) => {
+  const implied = parts.flatMap((part): Claim[] => {
+    // "Actually it was fully down" can only correct the share, whichever fact the tagger takes it for.
+    if (
+      part.detail === 'corr' &&
+      isOf('fact', part) &&
+      !values[0] &&
+      saysFullyDown(part.text) &&
+      !isAsked(part, message.text)
+    )
+      return [{ ...shareInWords({ ...part, kind: 'share' }), part, from: part.from }]
     const least = ['share', 'sharenow', 'relapse'].includes(part.kind) ? OFFERED : LIKELY
     if (part.chance < least || !isOf('fact', part) || isAsked(part, message.text)) return []
     const has = (...roles: ValueRole[]): boolean =>
@@ -141,5 +165,9 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
       from: part.from,
     }))
   })
-  return [...stated, ...implied].sort((a, b) => a.from - b.from)
+  // A relapse comes before its length and its share, wherever they stand in its clause.
+  const opensPart = (claim: Claim): boolean =>
+    claim === stated.find(({ role, part }) => role === 'relapse' && part?.kind === role && part === claim.part)
+  const placeOf = (claim: Claim): number => (claim.part && opensPart(claim) ? claim.part.from - 1 : claim.from)
+  return [...stated, ...implied].sort((a, b) => placeOf(a) - placeOf(b))
 }

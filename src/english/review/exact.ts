@@ -6,6 +6,7 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { hasOutage, loggedIncidents } from '../../features/review/record/review.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
 import { findTimeline } from '../../values/timeline/find.ts'
 import { ANOTHER } from '../slo/subject.ts'
 import { hasBeenQuiet, isAnotherIncident } from './begin.ts'
@@ -30,7 +31,7 @@ async function rereadPaste(
   const { thread, context } = readerContext
   const review = await reviewGoingOn(readerContext)
   const isSentence = isProse && !message.text.includes('\n') && entries.length <= MOST_TIMES_IN_A_SENTENCE
-  const beginsWithTime = !entries[0]?.stamp.from
+  const beginsWithTime = chatValuesIn(message.text).some(({ kind, from }) => kind === 'time' && from === 0)
   if (isSentence && (review || !beginsWithTime)) return readForReview(message, readerContext, review, readAlone)
   if (!(review ? context.asker.direct : hasOutage(thread.subject))) return undefined
   const tagged = await tagMessage(message, readerContext)

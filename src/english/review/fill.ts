@@ -6,14 +6,15 @@ import { unlessRefused } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { describeSlots } from '../../features/review/facts/facts-text.ts'
-import { isStated, RUNNING, UNKNOWN_TIME, withSlots } from '../../features/review/facts/slots.ts'
+import { isStated, parseMoment, RUNNING, UNKNOWN_TIME, withSlots } from '../../features/review/facts/slots.ts'
 import type { Facts, Slot } from '../../features/review/record/facts.ts'
-import { placeFacts, placeSpells, SLOTS } from '../../features/review/record/facts.ts'
+import { placeFacts, placeMoment, placeSpells, SLOTS } from '../../features/review/record/facts.ts'
 import { MILESTONES } from '../../features/review/record/instants.ts'
 import type { Ms } from '../../store/schema.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import type { Claim } from './claims.ts'
+import { withDaysSettled } from './days.ts'
 import { instantOption, slotTime } from './slot-options.ts'
 
 /** The arguments of one `slo facts`, and the facts as they'll be after it. */
@@ -38,7 +39,8 @@ function groupedClaims(claims: readonly Claim[], facts: Facts, clock: Clock): Gr
     const { role, text, part } = claim
     const slot = role === 'shift' ? 'share' : role
     const last = groups.at(-1)
-    const isOpen = last !== undefined && !(slot in last.texts)
+    // A share that only follows from "it was down" is that of the whole outage.
+    const isOpen = last !== undefined && !(slot === 'share' && claim.standing === 'derived') && !(slot in last.texts)
     const endsRange = role === 'end' && last?.claim.role === 'start' && last.claim.part === part && text !== RUNNING
     const joinsRelapse = last?.texts.relapse && ['end', 'length', 'share'].includes(slot)
     const joinsShift =
@@ -104,67 +106,66 @@ function write(texts: Raw, standing: Claim['standing'], after: Facts, filling: F
   else Object.assign(slots, given)
 }
 
-/** An end on another day keeps its own, and the days of other steps say nothing once the outage has one. */
-function withDaysSettled(claims: readonly Claim[], facts: Facts): Claim[] {
-  const { days = [], others = [] } = Object.groupBy(claims, ({ role }) => (role === 'day' ? 'days' : 'others'))
-  const isOfOutage = ({ part }: Claim): boolean =>
-    !part || ['open', 'day', 'start', 'outage', 'second'].includes(part.kind)
-  const isDate = ({ text }: Claim): boolean => text.startsWith('2')
-  const sure = days.filter(({ standing, text }) => !standing && text)
-  const own = sure.filter(isOfOutage)
-  // In "today's review is about Monday", the outage's day is the earlier one.
-  const corrected = own.findLast((each) => isDate(each) && each.part?.detail === 'corr')
-  const date =
-    corrected ??
-    own.filter(isDate).toSorted((a, b) => a.text.localeCompare(b.text))[0] ??
-    (facts.day ? undefined : sure.find(isDate))
-  const part = (facts.start ? own : sure).find((each) => !isDate(each))
-  const dated = others.map((claim) => {
-    const day = sure.findLast(
-      (each) => each.part === claim.part && each !== date && isDate(each) && !each.text.endsWith('night'),
-    )
-    const isClock = claim.text.includes(':') && !claim.text.endsWith('Z')
-    return day && isClock && claim.role !== 'start'
-      ? { ...claim, text: `${day.text.slice(0, 10)} ${claim.text}` }
-      : claim
-  })
-  return [...compact([date && (isOfOutage(date) ? date : { ...date, standing: 'assumed' as const }), part]), ...dated]
-}
-
 /** A length that only repeats the known times says nothing new: "about 40 minutes", "down for an hour now". */
 const repeatsLength = ({ role, part }: Claim, before: Facts, after: Facts): boolean =>
   role === 'length' &&
   (Math.abs(spellLength(after) - spellLength(before)) < ROUNDING * spellLength(before) ||
     (before.isRunning === true && part?.detail === 'now'))
 
-function placeGroup({ texts: told, claim }: Group, isCorrection: boolean, filling: Filling, clock: Clock): void {
-  const { facts, slots, doubts } = filling
-  const { standing, role } = claim
-  const hasRange = slots.start && slots.end
-  // A second range in one message is a relapse.
-  const texts = hasRange && told.start && told.end && !isCorrection ? { relapse: told.start, end: told.end } : told
+/** What the words of a message say of how its values go with the known ones. */
+interface Cues {
+  readonly corrects: boolean
+  readonly adds: boolean
+}
+
+/** A further range is a relapse if it lies after the end. One that overlaps is another account of the same outage. */
+function asRangeOrRelapse(told: Raw, { corrects, adds }: Cues, { facts, slots }: Filling, clock: Clock): Raw {
+  const { start, relapse, ...rest } = told
+  const from = relapse ?? start
+  const isFurther = relapse ?? (!corrects && (adds || (slots.start && slots.end)))
+  const [{ from: began, to: ended }] = placeSpells(facts)
+  const moment = from && isFurther && rest.end && unlessRefused(() => parseMoment(from, undefined, clock))
+  if (!moment || !began || !ended) return told
+  const isLater = (placeMoment(moment, facts) ?? 0) >= ended
+  const isApart = isLater || unlessRefused(() => placeFacts(withSlots(facts, { relapse: from, ...rest }, clock)))
+  return { [isApart ? 'relapse' : 'start']: from, ...rest }
+}
+
+/** The doubt for a claim without a usable value, if that may change a figure. */
+function unplacedDoubts({ texts, claim: { role, standing } }: Group): Raw[] {
+  const slot = 'since' in texts ? 'since' : role === 'shift' ? 'share' : role
+  const matters = ['share', 'since', 'relapse'].includes(slot) || (!standing && slot !== 'detected')
+  return matters ? [{ unplaced: slot }] : []
+}
+
+function addDoubt(texts: Raw, after: Facts, { facts, doubts }: Filling, { now }: Clock): void {
+  // "It started on Tuesday at 23:00" is one doubt.
+  const day = texts.start && doubts.at(-1)?.day && doubts.pop()
+  doubts.push(day ? { ...day, ...texts } : asDoubt(texts, facts, after, now.epochMilliseconds))
+}
+
+function placeGroup(group: Group, cues: Cues, filling: Filling, clock: Clock): void {
+  const { facts, slots } = filling
+  const { standing, role, part } = group.claim
+  const texts = asRangeOrRelapse(group.texts, cues, filling, clock)
   const origin = standing === 'unsure' ? undefined : standing
   const after =
     Object.values(texts).every(Boolean) &&
     unlessRefused(() => withSlots(facts, { ...texts, ...(origin && { [origin]: role }) }, clock))
-  if (!after) {
-    const slot = 'since' in texts ? 'since' : role === 'shift' ? 'share' : role
-    const matters = ['share', 'since', 'relapse'].includes(slot) || (!standing && slot !== 'detected')
-    if (matters) doubts.push({ unplaced: slot })
-    return
-  }
-  if (!isCorrection && repeatsLength(claim, facts, after)) return
-  const mayReplace = isCorrection && !(role === 'length' && hasRange)
+  if (!after) filling.doubts.push(...unplacedDoubts(group))
+  if (!after || (!cues.corrects && repeatsLength(group.claim, facts, after))) return
+  // A paste without a date is put on today, until somebody says "it was yesterday".
+  const givesDay = part?.kind === 'day' && role === 'day' && !isStated('day', facts)
+  const mayReplace = givesDay || (cues.corrects && !(role === 'length' && slots.start && slots.end))
   if (standing === 'unsure' || (!mayReplace && replaces(texts, facts, after, clock)))
-    doubts.push(asDoubt(texts, facts, after, clock.now.epochMilliseconds))
+    addDoubt(texts, after, filling, clock)
   else if (!origin || isPossible(after, clock)) write(texts, origin, after, filling)
 }
 
-/** @param corrects the message clearly corrects something, even if its parts don't say so */
-export function fillSlots(claims: readonly Claim[], known: Facts, corrects: boolean, clock: Clock): Filling {
+export function fillSlots(claims: readonly Claim[], known: Facts, cues: Cues, clock: Clock): Filling {
   const filling: Filling = { facts: known, slots: {}, phases: [], doubts: [] }
   for (const group of groupedClaims(withDaysSettled(claims, known), known, clock))
-    placeGroup(group, corrects || group.claim.part?.detail === 'corr', filling, clock)
+    placeGroup(group, { ...cues, corrects: cues.corrects || group.claim.part?.detail === 'corr' }, filling, clock)
   return filling
 }
 

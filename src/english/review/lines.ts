@@ -6,6 +6,7 @@ import { unlessRefused } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { parseMoment, RUNNING } from '../../features/review/facts/slots.ts'
+import type { Facts } from '../../features/review/record/facts.ts'
 import { placeFacts, placeMoment } from '../../features/review/record/facts.ts'
 import { NEW } from '../../features/review/record/find.ts'
 import { utcText } from '../../features/review/record/instants.ts'
@@ -16,6 +17,8 @@ import type { ReviewLine } from '../../store/schema.ts'
 import { findMentions } from '../../values/mentions.ts'
 import { keywords } from '../../values/review/keywords.ts'
 import type { LineKind } from '../../values/review/kinds.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
+import { AWAITS_TIME } from '../../values/timeline/layout.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
@@ -67,6 +70,22 @@ function timeOfPart(part: MessagePart, { claims, facts }: FactCalls, clock: Cloc
   return at && at <= clock.now.epochMilliseconds ? utcText(at) : undefined
 }
 
+/** The line that "the merge was at 10:11, not 10:16" moves. */
+function lineAtOldTime(text: string, facts: Facts, review: Review): ReviewLine | undefined {
+  const old = chatValuesIn(text).find(({ from }) => text.slice(0, from).endsWith('not '))
+  const at = old?.kind === 'time' && placeMoment(old, facts)
+  return linesOfKind(review, 'timeline').find((line) => line.happenedAt === at && sharedWords(line.text, text) > 0)
+}
+
+/** A timeline shows each line's time already, so "deploy went out 14:02" does without it. */
+function withoutLastTime(text: string): string {
+  const [time, other] = chatValuesIn(text)
+  if (time?.kind !== 'time' || other || time.to < text.length) return text
+  const before = text.slice(0, time.from)
+  if (before.endsWith(' at ')) return before.slice(0, -' at '.length)
+  return AWAITS_TIME.test(before) || !before.endsWith(' ') ? text : before.trim()
+}
+
 /** The likeliest kinds of line, if a part is a statement worth keeping but of no sure kind. */
 function unsortedCall({ text, ranked }: MessagePart): Call[] {
   const kinds = ranked.flatMap(({ kind }) => LINES[kind] ?? []).slice(0, 2)
@@ -98,7 +117,9 @@ function newLineCalls(part: AssignedPart, incident: string | undefined, told: Fa
       keywords(text).length > 2 &&
       slotTime('detected', told.facts) !== undefined &&
       detail !== 'corr')
-  if (time && isStep) return [sloCall('note', { text, kind: 'timeline', time, incident })]
+  const moved = kind === 'event' && lineAtOldTime(text, told.facts, review)
+  if (time && moved) return [sloCall('line', { line: `id${moved.id}`, time })]
+  if (time && isStep) return [sloCall('note', { text: withoutLastTime(text), kind: 'timeline', time, incident })]
   const isUsed = told.claims.some(
     (claim) => claim.part === part && claim.text && claim.role !== 'day' && claim.role !== 'step',
   )

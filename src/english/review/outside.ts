@@ -8,6 +8,7 @@ import { isReview } from '../../declarations/thread.ts'
 import { freshSubject } from '../../features/review/editing/move-on.ts'
 import { isUnderReview } from '../../features/review/facts/plan.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
+import { plannedIn } from '../../values/outage/planned.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { valuesIn } from '../../values/values.ts'
 import { offerWrite } from '../offer.ts'
@@ -71,7 +72,12 @@ export async function readOutsideReview(
   if (isForLedger) return undefined
   const ended = await endOfLogged(parts, message, readerContext)
   if (ended) return ended
-  if (context.asker.conversation && !isSum(parts, message, thread)) {
+  // Only the reader of sums can take planned work out of an outage.
+  const isPartlyPlanned =
+    message.values[1] &&
+    plannedIn(message.masked) !== undefined &&
+    !parts.some(({ kind }) => kind === 'open' || kind === 'cause')
+  if (context.asker.conversation && !isPartlyPlanned && !isSum(parts, message, thread)) {
     if (tellsOfOutage(parts, message)) return readOpening(await tag(), readAlone)
     if (hasOutage(thread.subject) && tellsMore(parts, message)) return inOrder(await readParts(await tag(), readAlone))
   }

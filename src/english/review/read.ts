@@ -1,24 +1,31 @@
 // Reads a sentence of a review: the tagger splits it into parts, its values get their roles, and each part becomes a call.
 
+import type { Call } from '../../declarations/call.ts'
 import { sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
-import { isUnderReview } from '../../features/review/facts/plan.ts'
+import { doubtsOf } from '../../features/review/facts/doubts.ts'
+import { isUnderReview, toldOutageOf } from '../../features/review/facts/plan.ts'
 import { threadReview } from '../../features/review/record/load.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { affectedService } from '../../features/review/record/review.ts'
+import { serviceNamed } from '../../features/review/record/services.ts'
+import { otherServiceIn } from '../../values/outage/extent.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
+import { pointerIn } from '../../values/pointer.ts'
 import { words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
+import { namesDay } from '../../values/values.ts'
 import { offerWrite } from '../offer.ts'
 import { ORDERS_LOG } from '../slo/log.ts'
+import { tellsFurther } from '../slo/subject.ts'
 import { tokensOf } from '../tagger/features.ts'
 import { LIKELY, MOST_TOKENS, SURE } from '../tagger/parts.ts'
-import { isAnotherIncident } from './begin.ts'
-import { inOrder, type ReadAlone, readParts } from './candidates.ts'
+import { existingReview, isAnotherIncident } from './begin.ts'
+import { asWrites, inOrder, type ReadAlone, readParts } from './candidates.ts'
 import { readOpening, readOutsideReview } from './outside.ts'
 import { correction, isAfterWhatIf } from './revise.ts'
 import { tagMessage } from './tag.ts'
@@ -48,11 +55,48 @@ export async function readForReview(
   const isOrder = ORDERS_LOG.test(message.masked) && message.report.outages.some(({ running }) => !running)
   if (isOrder || (parts[0]?.kind === 'ledger' && parts[0].chance >= LIKELY)) return undefined
   if (isAnotherIncident(tagged)) return readOpening(tagged, readAlone)
+  if (isFurtherOutage(tagged) || isSumOfItsOwn(tagged)) return undefined
+  const other = parts[0] && Number(pointerIn(message.masked).incident) > 0 && (await existingReview(tagged))
+  if (other) return { call: other }
+  const answer = answerToDoubt(tagged)
+  if (answer) return inOrder(await asWrites([answer], tagged))
   const named = affectedService(review).name === '' && findName(message.text, slos)
   if (named) return { call: sloCall('facts', { name: named.name }) }
   const planned = parts.some(({ kind }) => kind === 'planned') && (await correction(message, readerContext))
   if (planned) return offerWrite({ call: planned }, message, readerContext)
   return inOrder(await readParts(triesValue(tagged) && isAfterWhatIf(thread) ? asWhatIf(tagged) : tagged, readAlone))
+}
+
+/** "It was also down for 12 minutes" is an outage of its own, unless its times make it a relapse or it's another service's. */
+function isFurtherOutage({ message, review, parts, slos }: Tagged): boolean {
+  const [outage] = message.report.outages
+  if (!review.incidents[0] || !outage || outage.running || !tellsFurther(message, [])) return false
+  const isOfOther = message.names.some((name) => !serviceNamed(name, review)) || otherServiceIn(message.masked, slos)
+  const isRelapse = parts.some(({ kind }) => kind === 'relapse')
+  const isOnOtherDay = message.values.some(namesDay) && outage.day !== toldOutageOf(review).facts.day
+  const fitsSlots = outage.from === undefined ? isRelapse && review.facts : isRelapse || review.facts
+  return !isOfOther && (isOnOtherDay || !fitsSlots)
+}
+
+/** A length with a target is a sum, if the review has both already. */
+const isSumOfItsOwn = ({ message: { targets, report }, review, parts }: Tagged): boolean =>
+  !!targets[0] &&
+  !!(review.target ?? review.slo) &&
+  !!review.incidents[0] &&
+  report.outages.some(({ from }) => from === undefined) &&
+  !parts.some(({ kind, detail }) => kind === 'whatif' || detail === 'corr')
+
+/** The answers that a doubt's question may stand under. */
+const SHOWS_DOUBTS = ['error-budget', 'review-measure', 'review-lines']
+
+/** A bare yes or no answers "Was it over at 10:03?", if that's the only doubt. */
+function answerToDoubt({ message, review, thread }: Tagged): Call | undefined {
+  const said = words(message.text).join(' ')
+  if (!['yes', 'no'].includes(said) || message.values[0] || !SHOWS_DOUBTS.includes(thread.answered ?? ''))
+    return undefined
+  const [doubt, other] = doubtsOf(toldOutageOf(review))
+  if (!doubt?.choice || doubt.slot === 'name' || other) return undefined
+  return said === 'yes' ? doubt.choice.call : sloCall('facts', { settled: 'yes' })
 }
 
 /** Whether a few words such as "and 30%?" only try another value. */

@@ -11,8 +11,10 @@ import { words } from '../../values/scan/words.ts'
 import { localOf } from '../../values/time.ts'
 import { zonesIn } from '../../values/timeline/stamps.ts'
 import { blankOut } from '../../values/values.ts'
+import { CORRECTS } from '../slo/subject.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
+import { SURE } from '../tagger/parts.ts'
 import type { RoledValue, Told, ValueRole } from '../tagger/roles.ts'
 import { isClockValue, isWithin, roleInPart, rolesOf } from '../tagger/roles.ts'
 import { slotTime } from './slot-options.ts'
@@ -72,7 +74,14 @@ function byOldValue(text: string, parts: readonly MessagePart[], facts: Facts): 
   const old = values.find(({ from }) => words(text.slice(0, from)).at(-1) === 'not')
   const next = values.find((each) => each !== old)
   const part = next && parts.find((each) => isWithin(next, each))
-  if (!old || !next || values[2] || text.includes('?') || (part && !isOf('fact', part))) return undefined
+  if (
+    !old ||
+    !next ||
+    values[2] ||
+    text.includes('?') ||
+    (part && (!isOf('fact', part) || (part.kind === 'event' && part.chance >= SURE)))
+  )
+    return undefined
   const numberOf = (value: ChatValue): number | undefined =>
     value.kind === 'number' ? value.value : value.kind === 'share' ? 100 * toNumber(value.share) : undefined
   const percent = numberOf(next)
@@ -81,7 +90,9 @@ function byOldValue(text: string, parts: readonly MessagePart[], facts: Facts): 
     const at = slotTime(each, facts)
     return at && old.kind === 'time' && next.kind === 'time' && placeMoment(old, facts) === at
   })
-  const role = isShare ? 'share' : slot
+  const [{ from = 0, to = 0 }] = placeSpells(facts)
+  const isLength = next.kind === 'length' && numberOf(old) === (facts.seconds ?? (to - from) / 1000) / 60
+  const role = isShare ? 'share' : isLength ? 'length' : slot
   const value: ChatValue = isShare ? { ...next, kind: 'share', share: fromNumber(percent / 100) } : next
   return (
     role && [
@@ -89,6 +100,16 @@ function byOldValue(text: string, parts: readonly MessagePart[], facts: Facts): 
       { value: old, part, role, chance: 1, sense: 'old' },
     ]
   )
+}
+
+/** "No, 10:15" corrects the nearest time, if the facts don't say which one was set last. */
+function byNearestTime([only, other]: readonly RoledValue[], text: string, facts: Facts): RoledValue[] | undefined {
+  if (facts.last || other || only?.value.kind !== 'time' || only.part?.detail !== 'corr') return undefined
+  if (words(blankOut(text, [only.value]).replace(CORRECTS, '')).length > 0) return undefined
+  const at = placeMoment(only.value, facts) ?? 0
+  const distance = (slot: string): number => Math.abs((slotTime(slot, facts) ?? 0) - at)
+  const [role] = MILESTONES.filter((slot) => slotTime(slot, facts)).sort((a, b) => distance(a) - distance(b))
+  return role && [{ ...only, role }]
 }
 
 /** The values of a message with their roles. Those of another service are an outage's, whatever the regression says. */
@@ -102,5 +123,5 @@ export function roledValues({ message: { text }, parts }: Tagged, facts: Facts):
     const values = others.flatMap(({ part, value }) => (part === each.part ? value : []))
     return { ...each, role: roleInPart('outage', each.value, values), chance: each.part.chance }
   })
-  return byOldValue(text, parts, facts) ?? asAnswer(all, text, facts)
+  return byOldValue(text, parts, facts) ?? byNearestTime(all, text, facts) ?? asAnswer(all, text, facts)
 }

@@ -44,7 +44,9 @@ declare module '../../../declarations/reply.ts' {
     /** Such as "Joined". With it, the reply says how the incidents stand, and not what differs. */
     readonly lead?: string | undefined
     /** What a call has set of the review's facts. These sentences take the place of the incidents' figures. */
-    readonly slots?: { readonly news: string; readonly cost: string; readonly question: string } | undefined
+    readonly slots?:
+      | { readonly news: string; readonly cost: string; readonly question: string; readonly buttons?: Part | undefined }
+      | undefined
   }
 }
 
@@ -233,7 +235,11 @@ function byReview(receipts: readonly Receipt[]): Receipt[] {
         lead: earlier.lead ?? next.lead,
         slots:
           earlier.slots && next.slots
-            ? { ...next.slots, news: sentences(earlier.slots.news, next.slots.news) }
+            ? {
+                ...next.slots,
+                news: sentences(earlier.slots.news, next.slots.news),
+                buttons: next.slots.buttons ?? earlier.slots.buttons,
+              }
             : (earlier.slots ?? next.slots),
         balances: new Map([...earlier.balances, ...next.balances]),
         remarks: [...earlier.remarks, ...next.remarks],
@@ -277,6 +283,8 @@ export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipt
       blocks: [text(...lines.flatMap((line, at) => [at > 0 && (hasAnswer ? ' ' : '\n'), ...line]))],
     },
     note(smallPrint),
+    // An answer has the buttons of its own doubts.
+    ...(hasAnswer ? [] : reviews.map(({ slots }) => slots?.buttons)),
     {
       ...ranked('last', ...reviews.map(({ changes, after }) => showLinesButton(changes, after, context))),
       isKept: true,

@@ -8,7 +8,6 @@ import type { Effect } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Args } from '../../../declarations/option.ts'
 import { optional } from '../../../declarations/option.ts'
-import { withParts } from '../../../declarations/parts.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import { confirmation, Refusal } from '../../../declarations/refusal.ts'
 import type { Receipt, Reply } from '../../../declarations/reply.ts'
@@ -17,6 +16,7 @@ import { subcommand } from '../../../declarations/subcommand.ts'
 import { capitalized } from '../../../format/text.ts'
 import { printImpact, printOutages } from '../../../values/outage/print.ts'
 import { badWhen } from '../../../values/outage/report.ts'
+import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { targetKind } from '../../../values/target.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
@@ -45,6 +45,7 @@ import type { Review, ReviewedIncident } from '../record/review.ts'
 import { affectedService, loggedIncidents } from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
 import { describeEffect, editReply } from './reply.ts'
+import { type ChosenZone, clockForOptions } from './zones.ts'
 
 const OPTIONS = {
   ...SLOT_OPTIONS,
@@ -75,7 +76,10 @@ async function findToldOutage(values: Values, call: Call, context: Context): Pro
   const service = meant ? meant.service : otherService(values.name, current, slos)
   const slo = service ? current.slo : name === undefined ? current.slo : findName(name, slos)
   const unsaved = { service: service ? undefined : name, target: target && Number(targetToPercent(target)), window }
-  const subject = { ...current.subject, slo: slo?.name, ...(!slo && omitUndefined(unsaved)) }
+  // A new review takes the zone in which its start was written.
+  const setsZone = !current.incidents[0] && !context.asker.direct && !values.start?.endsWith('Z')
+  const zone = setsZone ? chatValuesIn(values.start ?? '').find((each) => each.kind === 'time')?.zone : undefined
+  const subject = { ...current.subject, ...(zone && { zone }), slo: slo?.name, ...(!slo && omitUndefined(unsaved)) }
   const review = await loadReview(subject, context)
   const isOfOne = SLOTS.some((slot) => slot in call.raw && slot !== 'name' && slot !== 'detected')
   const candidates = name === undefined ? review.incidents : (serviceNamed(name, review)?.incidents ?? [])
@@ -104,19 +108,17 @@ function withoutDoubts(facts: Facts): Facts {
   }
 }
 
-function factsAfter({ facts: before, review, service }: ToldOutage, values: Values): Facts {
+function factsAfter(outage: ToldOutage, values: Values, clock = outage.review.clock): Facts {
+  const { facts: before, review, service } = outage
   // Another service's outage is on the review's day, unless somebody says otherwise.
   const first = service && !before.day && toldOutageOf(review).facts
   const from = first && placeSpells(first)[0].from
   const start = first
     ? { ...before, day: first.day ?? (from ? `${dateOf(from, first.zone)}` : undefined), part: first.part }
     : before
-  const facts = [values, ...listIn(values.phases)].reduce<Facts>(
-    (all, each) => withSlots(all, each, review.clock),
-    start,
-  )
+  const facts = [values, ...listIn(values.phases)].reduce<Facts>((all, each) => withSlots(all, each, clock), start)
   if (values.settled === 'yes') return withoutDoubts(facts)
-  const added = listIn(values.doubts)
+  const added = listIn(values.doubts).filter((raw) => doubtOfValue(raw, { ...outage, facts }))
   const kept = (facts.doubts ?? []).filter((old) => !added.some((each) => isDeepStrictEqual(each, old)))
   return { ...facts, doubts: [...kept, ...added].slice(-MOST_DOUBTS) }
 }
@@ -180,17 +182,23 @@ function receiptText(
   return isNamed ? `${compact([name, changes]).join(', ')}.` : changes && `${capitalized(changes)}.`
 }
 
+const TIME_OPTIONS = ['start', 'end', 'detected', 'relapse', 'since']
+
+/** The writer's clock or the review's. Times that may be logged are never read in a zone that's only assumed. */
+async function clockForSlots(review: Review, hasSlos: boolean, call: Call, context: Context): Promise<ChosenZone> {
+  const options = TIME_OPTIONS.filter((name) => call.raw[name]?.includes(':') && !call.raw[name].endsWith('Z'))
+  if (!options[0]) return { clock: review.clock, remark: '' }
+  if (review.clock.isAssumed && hasSlos)
+    await clockForTimes(options.map((name) => call.raw[name]).join(' '), call, context)
+  return clockForOptions(options, call, review, context)
+}
+
 async function saveFacts(values: Values, call: Call, context: Context): Promise<Reply> {
   const outage = await findToldOutage(values, call, context)
   const { review } = outage
   const slos = await loadSlos(context)
-  const times = compact([values.start, values.end, values.detected, values.relapse]).filter(
-    (each) => !each.endsWith('Z'),
-  )
-  // Times that may be logged are never read in a zone that's only assumed.
-  if (review.clock.isAssumed && slos[0] && times.some((each) => each.includes(':')))
-    await clockForTimes(times.join(' '), call, context)
-  const told = factsAfter(outage, values)
+  const { clock, remark } = await clockForSlots(review, slos.length > 0, call, context)
+  const told = factsAfter(outage, values, clock)
   const lacksName = slos.length > 1 && affectedService(review, outage).name === '' && !review.target
   const [missing] = [...missingSlots(told), ...(lacksName ? (['name'] as const) : [])]
   const asked =
@@ -211,6 +219,7 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
   const oldObjective = { service: service ?? slo, target: target?.toString() }
   const reply = await editReply(review, edits, context, {
     check,
+    remark,
     ...(placeFacts(facts) && !outage.incident?.number && { oldObjective }),
   })
   const [receipt] = reply.receipts as [Receipt]
@@ -226,9 +235,10 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
     news: news || otherwise,
     cost: doubts[0] ? '' : await costClause(outage, after, context),
     question: asked ? slotQuestion(asked, facts) : '',
+    buttons: doubts[0] && doubtButtons(doubts, review, context),
   }
   const answer = { ...reply.answer, ...pendingFacts(after) }
-  return withParts({ ...reply, answer, receipts: [{ ...receipt, slots }] }, doubtButtons(doubts, review, context))
+  return { ...reply, answer, receipts: [{ ...receipt, slots }] }
 }
 
 /** Somebody else's facts were saved first, so ours have to be laid over theirs. */

@@ -23,7 +23,11 @@ import { linesReply } from './reply.ts'
 
 /** Only the channel that wrote a line may share it. */
 const isShareable = (line: ReviewLine, { workspace, place }: SloRow, { key }: Review): boolean =>
-  line.place === key.place && line.incident !== null && !mayRead({ workspace, place }, line)
+  line.kind !== 'unsorted' &&
+  line.kind !== 'facts' &&
+  line.place === key.place &&
+  line.incident !== null &&
+  !mayRead({ workspace, place }, line)
 
 /** Builds the card's "Share lines" button, if the review has lines that its SLO's channel can't read. */
 export function shareChoice(review: Review, asker: Asker): Choice | undefined {

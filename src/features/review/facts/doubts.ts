@@ -15,6 +15,7 @@ import { listText, shortened } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
+import { HOUR_MS } from '../../../values/time.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { incidentLength } from '../../slo/ledger.ts'
@@ -94,7 +95,7 @@ export function doubtOfValue(raw: Raw, outage: ToldOutage): FactDoubt | undefine
   }
 }
 
-function doubtsOf(outage: ToldOutage): FactDoubt[] {
+export function doubtsOf(outage: ToldOutage): FactDoubt[] {
   const { facts, review, service, incident } = outage
   const known = describeSlots(facts, review.clock)
   const assumed = (['start', 'end', 'length', 'share'] as const).filter(
@@ -102,7 +103,9 @@ function doubtsOf(outage: ToldOutage): FactDoubt[] {
   )
   // An unknown share makes the figure an upper bound, which says so itself.
   const missing = missingSlots(facts).filter((slot) => slot !== 'share' && (incident ?? service))
+  const mayBeOver = facts.isRunning && !incident?.number && review.clock.now.epochMilliseconds - facts.toldAt >= HOUR_MS
   return [
+    ...(mayBeOver ? [{ slot: 'end', text: 'Is it over by now? If so, tell me when it was back.' }] : []),
     ...(facts.doubts ?? []).flatMap((raw) => ('detected' in raw ? [] : (doubtOfValue(raw, outage) ?? []))),
     ...assumed.map((slot) => ({ slot, text: `The ${slot} (${known[slot]}) is only my guess.` })),
     ...missing.slice(0, 1).map((slot) => ({

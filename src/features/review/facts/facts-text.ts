@@ -7,12 +7,14 @@ import { capitalized, listText } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dueText } from '../../../values/due-day.ts'
+import { DAY_MS } from '../../../values/time.ts'
 import { isShareOpen, percentText } from '../../slo/assumptions.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { clockText, incidentToOutage } from '../../slo/incident-time.ts'
 import { splitIntoPhases } from '../../slo/phases.ts'
 import type { Facts, PlacedSpell, Slot } from '../record/facts.ts'
 import { dateOf, placeMoment, placeSpells } from '../record/facts.ts'
+import { timeBeside } from '../record/instants.ts'
 import { fromToText, minutesText } from '../record/time-text.ts'
 
 export const weekdayOf = (date: Temporal.PlainDate | string, clock: Clock): string => dueText(`${date}`, clock)
@@ -32,7 +34,7 @@ export function describeSlots(facts: Facts, clock: Clock) {
   return {
     day: day && weekdayOf(day, clock),
     start: time(from),
-    end: time(to),
+    end: from && to && to - from > DAY_MS / 2 ? timeBeside(to, from, clock.zone) : time(to),
     length: length ? minutesText(length) : undefined,
     share: facts.share && percentText(facts.share.percent ?? 100),
     detected: time(facts.detected && placeMoment(facts.detected, facts)),
@@ -57,6 +59,12 @@ function phaseTexts(facts: Facts, { zone }: Clock): string[] {
 export const isDayAssumed = (facts: Facts): boolean =>
   !facts.day && !facts.isRunning && compact([facts.start, facts.end]).every((moment) => !('at' in moment))
 
+/** Such as "47 → 53 minutes". */
+function lengthChange(old = '', next = ''): string {
+  const areMinutes = [old, next].every((each) => each.split(' ')[1] === 'minutes' && each.endsWith('minutes'))
+  return `${areMinutes ? old.split(' ')[0] : old} → ${next}`
+}
+
 const LABELS = { day: 'day', start: 'start', end: 'end', share: 'share', detected: 'detection' } as const
 
 /** Such as "14:05 to 14:41 (36 minutes)" and "share 33% → 50%". None if nothing has changed. */
@@ -78,7 +86,7 @@ export function changeTexts(before: Facts, after: Facts, clock: Clock): string[]
     ...replaced.map((slot) => `${LABELS[slot]} ${old[slot]} → ${next[slot]}`),
     hasRange && rangeText(placeSpells(after)[0], isRunning, clock.zone),
     isGuess && `assuming that's when it ${isGuess === 'end' ? 'ended' : 'began'}`,
-    !hasRange && differs('length') && `${replaced[0] ? 'so' : 'length'} ${old.length} → ${next.length}`,
+    !hasRange && differs('length') && `${replaced[0] ? 'so' : 'length'} ${lengthChange(old.length, next.length)}`,
     !hasRange && isNew('length') && !hasShare && next.length,
     hasShare &&
       (next.length && !hasRange && !knownPhases[0]
@@ -104,8 +112,9 @@ export function alternativeText(
   if (raw.end && after.isRunning && !before.isRunning)
     return { question: 'Is it still going on?', label: "It's still going on" }
   if (phases[0]) return wasIt(listText(phases))
-  if (raw.start && raw.end) return wasIt(`from ${start} to ${end}`)
-  if (raw.start) return { question: `Did it start at ${start}?`, label: `Started at ${start}` }
+  const onDay = raw.day ? ` on ${day}` : ''
+  if (raw.start && raw.end) return wasIt(`from ${start} to ${end}${onDay}`)
+  if (raw.start) return { question: `Did it start at ${start}${onDay}?`, label: `Started at ${start}${onDay}` }
   if (raw.end) return wasIt(`over at ${end}`)
   if (raw.length) return wasIt(`${length} in all`)
   if (raw.share) return wasIt(`${share} of ${after.share?.of ?? 'requests'}`)

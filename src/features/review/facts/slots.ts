@@ -63,6 +63,14 @@ export function parseMoment(text: string, old: Ms | undefined, clock: Clock): Mo
   throw unreadable(text, 'a time')
 }
 
+/** A time that is told on another clock than the first ones keeps that clock's zone. */
+function momentAmong(facts: Facts, text: string, old: Ms | undefined, clock: Clock): Moment | undefined {
+  const moment = parseMoment(text, old, clock)
+  return moment && 'minutes' in moment && clock.zone !== facts.zone
+    ? { ...moment, zone: moment.zone ?? clock.zone }
+    : moment
+}
+
 export const addDays = (at: Ms, days: number, zone: string): Ms => localOf(at, zone).add({ days }).epochMilliseconds
 
 /** Times on the clock follow the day by themselves. Those that are already fixed move by as many days as the start. */
@@ -137,7 +145,7 @@ function withEnd(facts: Facts, text: string, given: number | undefined, clock: C
     const start = spellsOf(facts)[last]?.start ?? (from ? { at: from } : undefined)
     return { ...withSpell(facts, last, { start, end: undefined, seconds: undefined }), isRunning: true }
   }
-  const end = parseMoment(text, placeSpells(facts)[last]?.to, clock)
+  const end = momentAmong(facts, text, placeSpells(facts)[last]?.to, clock)
   const nth = given ?? spellEndedBy(end, facts)
   const { start, seconds } = spellsOf(facts)[nth] as Spell
   return {
@@ -197,7 +205,10 @@ function strongEnough(texts: SlotTexts, facts: Facts): SlotTexts {
 /** A doubt about a phase outlasts a new end or share of the outage itself. */
 function settles(slot: Slot, doubt: Raw): boolean {
   const about = doubt.unplaced ?? ['relapse', 'since'].find((each) => each in doubt)
-  return about ? slot === about : slot in doubt
+  const names = about ? [about] : Object.keys(doubt)
+  return (
+    names.includes(slot) || (slot === 'end' && names.includes('length')) || (slot === 'length' && names.includes('end'))
+  )
 }
 
 function withOrigins(facts: Facts, texts: SlotTexts): Facts {
@@ -220,12 +231,21 @@ function withRunning(facts: Facts, now: Ms): Facts {
   return from && !to && now - from < HOUR_MS ? { ...facts, isRunning: true } : facts
 }
 
+/** An end in the future puts an undated outage on the day before. But once it has been shown on today, such an end is a mistake. */
+function withOverBy(before: Facts, after: Facts, now: Ms): Facts {
+  const [{ from, to }] = placeSpells(before)
+  const isPlaced = before.isRunning || (from && to)
+  if (!isPlaced) return { ...after, overBy: now }
+  const open = { ...before, overBy: undefined }
+  return placeSpells(open)[0].from === from ? { ...after, overBy: undefined } : after
+}
+
 /** The facts with these slots set. Throws a Refusal for a text that can't be read. */
 export function withSlots(before: Facts, given: SlotTexts, clock: Clock): Facts {
   const texts = strongEnough(given, before)
   const { day, start, end, length, detected, relapse, since = texts.share && relapse } = texts
   const now = clock.now.epochMilliseconds
-  const moment = (text: string, old?: Ms): Moment | undefined => parseMoment(text, old, clock)
+  const moment = (text: string, old?: Ms): Moment | undefined => momentAmong(facts, text, old, clock)
   const hasTime = (before.start ?? before.end ?? before.seconds) !== undefined
   let facts: Facts = hasTime ? before : { ...before, toldAt: now, zone: clock.zone }
   let nth: number | undefined
@@ -240,8 +260,10 @@ export function withSlots(before: Facts, given: SlotTexts, clock: Clock): Facts 
   if (length) facts = withLength(facts, length, nth ?? spellsOf(facts).length - 1)
   if (end) facts = withEnd(facts, end, nth, clock)
   if (detected) facts = { ...facts, detected: moment(detected, facts.detected && placeMoment(facts.detected, facts)) }
-  const share = texts.share === undefined ? undefined : { percent: 100, ...readImpact(texts.share, clock) }
+  const share =
+    texts.share === undefined ? undefined : { ...facts.share, percent: 100, ...readImpact(texts.share, clock) }
   if (since) facts = withShift(facts, moment(since), share)
   else if (share) facts = { ...facts, share }
+  if (start ?? end ?? length) facts = withOverBy(before, facts, now)
   return withOrigins((start ?? relapse) ? withRunning(facts, now) : facts, texts)
 }

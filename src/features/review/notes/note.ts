@@ -9,7 +9,6 @@ import { omitUndefined } from '../../../declarations/question.ts'
 import { quoted, Refusal } from '../../../declarations/refusal.ts'
 import { compact, type Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import { maskSecrets } from '../../../format/secrets.ts'
 import { actionDetails } from '../../../replies/action-text.ts'
 import { beginsWithVerb } from '../../../values/actions.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
@@ -264,8 +263,11 @@ export const keepUnsorted = subcommand({
   async run({ text, kinds }, context): Promise<Reply> {
     const saved = await saveEdits(await threadReview(context), [addLine({ kind: 'unsorted', text })], context)
     const likely = kinds.split(' ').flatMap((name) => LINE_KINDS.find((kind) => kind === name) ?? [])
-    const row = likely.map((kind) =>
-      context.answerButton(`It's ${KINDS[kind].phrase}`, sloCall('note', { kind, text: maskSecrets(text) })),
+    // The buttons point at the note, so that its words are gone once it's deleted.
+    const note = saved.lines.find(({ kind }) => kind === 'unsorted')
+    const row = likely.map(
+      (kind) =>
+        note && context.answerButton(`It's ${KINDS[kind].phrase}`, sloCall('line', { line: `id${note.id}`, kind })),
     )
     return withParts(addedReply(saved, context), ranked('first', ...row))
   },

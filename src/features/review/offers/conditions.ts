@@ -233,9 +233,20 @@ export async function withConditions(reply: Reply, candidate: Candidate, context
     incident === subject?.incidents.join() &&
     (!name || subject?.hasOthers || nameKey(name) === nameKey(subject?.slo ?? ''))
   const use = subject?.review !== undefined && isOwn && useOf(reply, candidate.call)
-  return withAssumed(
-    use ? await withBasis(reply, await threadReview(context), use, context) : reply,
-    candidate,
-    context,
-  )
+  if (!use) return withAssumed(reply, candidate, context)
+  const review = await threadReview(context)
+  const based = await withBasis(review.facts && review.slo ? withLedgerFigures(reply) : reply, review, use, context)
+  return withAssumed(based, candidate, context)
+}
+
+/** Gives scripts the ledger's own figures beside those with an outage that was read from sentences. */
+function withLedgerFigures(reply: Reply): Reply {
+  const status = reply.restsOn?.status
+  if (!status || reply.answer.hypothetical) return reply
+  const incidents = status.incidents.map((each) => (each.number > 0 ? each : { ...each, proposed: { instead: [] } }))
+  const logged = withoutProposals({ ...status, incidents })
+  if (!logged) return reply
+  const { spentSeconds, remainingSeconds } = balanceInSeconds(logged)
+  const answer = { ...reply.answer, without: { spentSeconds, remainingSeconds } }
+  return { ...reply, answer }
 }

@@ -43,6 +43,8 @@ export type Slot = (typeof SLOTS)[number]
 export interface Facts extends Spell {
   /** When the first time was told. Without a day, the outage is the latest that fits before then. */
   readonly toldAt: Ms
+  /** When the outage first had both its ends, unless it was followed live. It was over by then. */
+  readonly overBy?: Ms | undefined
   /** The zone of the times that name none. */
   readonly zone: string
   readonly day?: string | undefined
@@ -99,13 +101,18 @@ const isExact = (moment: Moment): boolean => 'at' in moment || ('minutes' in mom
  * Places a time by the day and its part alone. Failing those, it goes by office hours, or is the latest that has passed.
  * @param lasting the minutes of the range that begins at this time, since it's the whole range that has to fit
  */
-function placeAlone(moment: Moment, { day, part, zone, toldAt, isRunning }: Facts, lasting = 0): Ms | undefined {
+function placeAlone(
+  moment: Moment,
+  { day, part, zone, toldAt, isRunning, overBy = Number.POSITIVE_INFINITY }: Facts,
+  lasting = 0,
+): Ms | undefined {
   if (!('minutes' in moment)) return 'at' in moment ? moment.at : undefined
   const date = day ? Temporal.PlainDate.from(day) : undefined
   const days = date ? [date, ...(part === 'night' ? [date.add({ days: 1 })] : [])] : daysAround(toldAt, zone)
   const all = instantsOf(moment, days, zone)
-  const passed = all.filter((at) => at <= toldAt + LEEWAY_MS)
-  const possible = passed[0] ? passed : all
+  const begun = all.filter((at) => at <= toldAt + LEEWAY_MS)
+  const possible =
+    [begun.filter((at) => at + lasting * MINUTE_MS <= overBy + LEEWAY_MS), begun].find((each) => each[0]) ?? all
   const middle = part ? 60 * MIDDLES[part] : 60 * MIDDLE_OF_OFFICE_HOURS - Math.round(lasting / 2)
   if (date && !isRunning) return nearest(possible, atMinutes(date, middle).toZonedDateTime(zone).epochMilliseconds)
   const fitsPart = (at: Ms): boolean => Math.cos((Math.PI * (60 * localOf(at, zone).hour - middle)) / HALF_DAY) > 0
@@ -124,7 +131,10 @@ function placeFrom(moment: Moment, earliest: Ms, start: Ms, zone: string): Ms {
 /** How long a spell is by its clock times or its length, up to half a day. */
 function minutesOf({ start, end, seconds = 0 }: Spell): number {
   const isRange = start && end && 'minutes' in start && 'minutes' in end
-  return (isRange ? end.minutes - start.minutes + 2 * HALF_DAY : seconds / 60) % HALF_DAY
+  if (!isRange) return Math.min(seconds / 60, HALF_DAY)
+  const minutes = (end.minutes - start.minutes + 2 * HALF_DAY) % HALF_DAY
+  // An end shortly before the start is a mistake, and says nothing.
+  return start.zone === end.zone && minutes < HALF_DAY - 120 ? minutes : 0
 }
 
 function placeStart(facts: Facts): Ms | undefined {
@@ -141,6 +151,7 @@ function placeStart(facts: Facts): Ms | undefined {
   return placeAlone(
     { ...start, minutes: (start.minutes % HALF_DAY) + (near.hour < 12 ? 0 : HALF_DAY), mayBePm: false },
     facts,
+    minutesOf(facts),
   )
 }
 

@@ -26,7 +26,7 @@ import { type Costs, costsOfReview } from '../cost/cost.ts'
 import { cardCostText, serviceCostText } from '../cost/cost-text.ts'
 import { asMeasured } from '../cost/impact.ts'
 import { shareChoice } from '../editing/share-lines.ts'
-import { withBasis } from '../facts/doubts.ts'
+import { doubtsOf, withBasis } from '../facts/doubts.ts'
 import { knownFactsText } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { phaseText } from '../record/changes.ts'
@@ -215,6 +215,10 @@ export const card = subcommand({
       ...(hasSeveralServices(review) ? serviceRows : incidentLines)(review, costs, precisionFor(context)),
       joinedCauses(review) && causeText(review, 160),
       actionsLine(review),
+      review.facts &&
+        doubtsOf(toldOutageOf(review))
+          .flatMap((doubt) => (doubt.choice ? doubt.text : []))
+          .join(' '),
       review.waiting.length > 0 &&
         `Not counted: ${listText(review.waiting)}. If it belongs here, pick it in my question or press Edit.`,
     ]

@@ -1,0 +1,74 @@
+// What a message only suggests of an outage: "it's down" means everybody and now, and the time of a fix is a guess at the end.
+
+import { compact } from '../../declarations/reply.ts'
+import { RUNNING } from '../../features/review/facts/slots.ts'
+import type { Facts } from '../../features/review/record/facts.ts'
+import { todayOf } from '../../values/day.ts'
+import { saysAllFailed } from '../../values/outage/extent.ts'
+import type { PartKind } from '../tagger/kinds.ts'
+import type { MessagePart } from '../tagger/parts.ts'
+import { LIKELY } from '../tagger/parts.ts'
+import type { ValueRole } from '../tagger/roles.ts'
+import { isLive, tellsOfOutage } from './begin.ts'
+import type { Claim } from './claims.ts'
+import { instantOption } from './slot-options.ts'
+import type { Tagged } from './tagged.ts'
+
+const REPORTS: readonly PartKind[] = ['open', 'start', 'outage', 'second']
+
+const lacks = (role: ValueRole, claims: readonly Claim[]): boolean =>
+  !claims.some((each) => each.role === role && !each.standing)
+
+function wholeShare(claims: readonly Claim[], parts: readonly MessagePart[], facts: Facts): Claim | false {
+  const reports = parts.filter(({ kind }) => REPORTS.includes(kind)).map(({ text }) => text)
+  const isWhole = !facts.share && !claims.some(({ role }) => role === 'share') && saysAllFailed(reports)
+  return isWhole && { role: 'share', text: '100%', from: 0, standing: 'derived' }
+}
+
+/** The start and the end by the times of other steps. */
+function edgesBySteps(claims: readonly Claim[], parts: readonly MessagePart[], facts: Facts): Claim[] {
+  const isOver = parts.some(({ kind }) => kind === 'end')
+  const sure = claims.filter(({ standing }) => !standing)
+  const fix = sure.findLast(
+    ({ role, part }) => role === 'step' && (isOver || (part?.kind === 'fix' && !facts.isRunning)),
+  )
+  const trigger =
+    parts.some(({ kind }) => kind === 'start') && sure.find(({ role }) => role === 'step' || role === 'detected')
+  return compact<Claim>([
+    trigger && lacks('start', claims) && { ...trigger, part: undefined, role: 'start', standing: 'assumed' },
+    fix && fix !== trigger && lacks('end', claims) && { ...fix, role: 'end', standing: isOver ? 'derived' : 'assumed' },
+  ])
+}
+
+/** What words in the present say of an outage that has no end yet. */
+function edgesByNow(claims: readonly Claim[], { parts, message, review: { clock } }: Tagged, facts: Facts): Claim[] {
+  const now = { text: instantOption(clock.now.epochMilliseconds), from: 0 }
+  if (facts.isRunning) {
+    const mayBeOver = parts.some(({ kind, chance }) => (kind === 'fix' || kind === 'end') && chance >= LIKELY / 2)
+    return mayBeOver ? [{ ...now, role: 'end', standing: 'unsure' }] : []
+  }
+  if (facts.day !== undefined && facts.day < `${todayOf(clock)}`) return []
+  const end = parts.find(({ kind }) => kind === 'end')
+  // "It went down at 16:40, all sorted now"
+  if (end)
+    return end.detail === 'now' && lacks('day', claims) && !lacks('start', claims)
+      ? [{ ...now, role: 'end', standing: 'assumed' }]
+      : []
+  if (!tellsOfOutage(parts, message) || !isLive(parts, message.text)) return []
+  return compact<Claim>([
+    lacks('start', claims) && { ...now, role: 'start', standing: 'assumed' },
+    { role: 'end', text: RUNNING, from: 0 },
+  ])
+}
+
+/** These only fill an empty slot. */
+export function weakClaims(claims: readonly Claim[], tagged: Tagged, facts: Facts): Claim[] {
+  const bySteps = edgesBySteps(claims, tagged.parts, facts)
+  const ends = [...claims, ...bySteps.filter(({ standing }) => standing === 'derived')]
+  const hasEnd = facts.end ?? facts.seconds ?? ends.some(({ role }) => role === 'end' || role === 'length')
+  return compact([
+    wholeShare(claims, tagged.parts, facts),
+    ...bySteps,
+    ...(hasEnd ? [] : edgesByNow(claims, tagged, facts)),
+  ])
+}
