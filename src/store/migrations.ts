@@ -32,6 +32,7 @@ export const STEPS: readonly Step[] = [
   trafficAndFailed,
   documents,
   wordedLines,
+  factsAndUnsortedNotes,
 ]
 
 /** The version of the schema that this program reads and writes. */
@@ -558,3 +559,6 @@ async function documents(db: Db, { ms, end }: Types): Promise<void> {
 async function wordedLines(db: Db): Promise<void> {
   await db.schema.alterTable('reviewLines').addColumn('isWorded', 'integer').execute()
 }
+
+/** No table changes. Review lines have two new kinds, and the version keeps out a release that can't read them. */
+async function factsAndUnsortedNotes(): Promise<void> {}

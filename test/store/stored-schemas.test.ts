@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { createInstallations } from '../../adapters/slack/oauth/tokens.ts'
+import { sloCall } from '../../src/declarations/call.ts'
 import type { Asker } from '../../src/declarations/context.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
 import type { StoreConfig } from '../../src/store/config.ts'
@@ -267,6 +268,21 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
         expect(await installations.token(workspace)).toBe(`made-up token of ${owner ?? workspace}`)
       await store.close()
     })
+  })
+
+  test.each([
+    ['slack:T1', 'U1', 'C50'],
+    ['discord:1001', '2001', '3050'],
+  ])('lets %s complete the facts in schema-18', async (workspace, person, place) => {
+    const now = Temporal.Instant.from('2026-11-24T14:00:00Z')
+    const config = await fresh()
+    await restore('schema-18', config)
+    const world = await openQuizWorld(config)
+    const who = asker({ workspace, person, place, now, conversation: { id: '450' } })
+
+    const { reply } = await world.bot.answer({ call: sloCall('facts', { end: '14:41' }) }, who)
+    expect(plainReply(reply)).toContain('36 minutes')
+    await world.parts.close()
   })
 
   test.each([
