@@ -2,6 +2,7 @@
 //
 // A line stays where it was written: in its channel, direct message or private thread. We can't tell which channels are private, so all
 // count as such. Sharing an SLO or logging on one shares incidents, never lines. Only `share-lines` sets `sharedWith`.
+// An unsorted note is private to its thread, even if that is public.
 // A stored document stays there too, until somebody publishes it to the workspace.
 
 import { type RawBuilder, sql } from 'kysely'

@@ -88,7 +88,7 @@ export async function forgetPerson(
   const actions = (await table(db, 'reviewLines').select(owned).execute()).length
   await markCards(db, workspace, mention(person))
   await removeFromDocuments(db, workspace, person)
-  await table(db, 'reviewLines').remove({ workspace, kind: 'unsorted', setBy: person })
+  await eraseUnsortedNotes(db, workspace, person)
   await removeId(db, workspace, person)
   await removeWishes(db, workspace, mention(person))
   await removeMentions(db, workspace, mention(person))
@@ -145,6 +145,14 @@ async function removeDirectMessages(db: Db, workspace: string, place: string) {
     reviewLines: count(lines.filter(({ kind }) => kind !== 'zone' && kind !== 'facts')),
     documents: Number(documents.numDeletedRows),
   }
+}
+
+/** The empty rows stay, or a later line would get the id that an old Undo points at. */
+async function eraseUnsortedNotes(db: Db, workspace: string, person: string): Promise<void> {
+  await table(db, 'reviewLines')
+    .updating({ workspace, kind: 'unsorted', setBy: person })
+    .set({ text: '', history: '[]', removed: 1, revision: sql<number>`revision + 1` })
+    .execute()
 }
 
 /** The next tick edits the cards that may show their name. */

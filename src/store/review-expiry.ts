@@ -12,12 +12,12 @@ const holdsKey = (review: string) => sql<boolean>`replace(question, ${JSON.strin
 
 export function storedReviewExpiry(db: Db) {
   return {
-    /** The lines of all workspaces' unlogged reviews that were last changed within this time. */
+    /** The lines of all workspaces' unlogged reviews that were last changed within this time, without unsorted notes. */
     linesChangedBetween: (from: Ms, to: Ms): Promise<ReviewLine[]> =>
       db
         .selectFrom('reviewLines')
         .selectAll()
-        .where(sql<boolean>`at between ${from} and ${to} and removed = 0`)
+        .where(sql<boolean>`at between ${from} and ${to} and removed = 0 and kind <> 'unsorted'`)
         .where(isChecked)
         .where(HAS_THE_APP)
         .orderBy('id')

@@ -106,6 +106,8 @@ function changeLine(db: Db, line: ReviewLine): Promise<boolean> {
   // Logging gives a line its incident without a new revision, and that mustn't be taken back.
   const set = columns
     .filter((column) => column !== 'incident' || line.incident !== null)
+    // An unsorted note is deleted with its author's data, whoever has changed it since.
+    .filter((column) => column !== 'setBy' || line.kind !== 'unsorted')
     .map((column) => [column, line[column]])
   // The time for Undo starts again, or a line that was reworded a month ago would be erased as soon as it's dropped.
   return table(db, 'reviewLines', 'id').revise(line, {
@@ -195,7 +197,10 @@ export function storedReviews(db: Db, engine: Engine) {
     },
     /** The numbers of a channel's incidents for which another channel has written lines. */
     async reviewedElsewhere(workspace: string, place: string): Promise<ReadonlySet<number | null>> {
-      const lines = all.select({ workspace, incidentPlace: place, removed: 0 }).where('place', '<>', place)
+      const lines = all
+        .select({ workspace, incidentPlace: place, removed: 0 })
+        .where('place', '<>', place)
+        .where('kind', 'not in', ['facts', 'unsorted'])
       return new Set((await lines.clearSelect().select('incident').distinct().execute()).map((line) => line.incident))
     },
     async openActions(reader: Reader): Promise<ReviewLine[]> {
@@ -231,8 +236,8 @@ function isReadable({ workspace, slos }: Reader): RawBuilder<boolean> {
   return sql`i.workspace = ${workspace} and i.removed = 0 and (${sql.join(ofSlos, sql` or `)})`
 }
 
-/** Sharing an SLO shares its incidents, but not their lines. */
+/** The lines for questions across incidents. Sharing an SLO shares its incidents, but not their lines. */
 const readableLines = (reader: Reader): RawBuilder<unknown> => sql`
   from review_lines l cross join incidents i
   where l.workspace = ${reader.workspace} and i.place = l.incident_place and i.number = l.incident and ${isReadable(reader)}
-    and l.removed = 0 and ${readableIn(reader, 'l')}`
+    and l.removed = 0 and l.kind not in ('facts', 'unsorted') and ${readableIn(reader, 'l')}`

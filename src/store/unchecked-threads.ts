@@ -1,7 +1,12 @@
 // The threads that earlier versions stored lines for, without noting whether they're private. They count as private until checked.
 
-import { type Db, HAS_THE_APP, type Ms, type UncheckedThread } from './schema.ts'
+import { type Db, HAS_THE_APP, type InPlace, type Ms, type UncheckedThread } from './schema.ts'
 import { table } from './table.ts'
+
+async function openToChannel(db: Db, ofThread: InPlace & { readonly privateTo: string }): Promise<void> {
+  await table(db, 'reviewCards').update(ofThread, { privateTo: null })
+  await table(db, 'reviewLines').updating(ofThread).set({ privateTo: null }).where('kind', '<>', 'unsorted').execute()
+}
 
 export function storedUncheckedThreads(db: Db) {
   return {
@@ -10,9 +15,7 @@ export function storedUncheckedThreads(db: Db) {
     settle: ({ workspace, place, thread }: UncheckedThread, isPrivate: boolean, now: Ms): Promise<void> =>
       db.transaction().execute(async (step) => {
         await table(step, 'uncheckedThreads').remove({ workspace, place, thread })
-        if (!isPrivate)
-          for (const name of ['reviewLines', 'reviewCards'] as const)
-            await table(step, name).update({ workspace, place, privateTo: thread }, { privateTo: null })
+        if (!isPrivate) await openToChannel(step, { workspace, place, privateTo: thread })
         // A private thread has its own switch for reminders, which starts where the channel's was.
         else if (await table(step, 'muted').find({ workspace, place }))
           await table(step, 'muted').add({ workspace, place: thread })

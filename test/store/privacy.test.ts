@@ -88,8 +88,12 @@ describe.each(sampleOf(ENGINES, 2))('on $name', ({ fresh }) => {
     expect(await storedAfter(91)).not.toContain('99.93')
   })
 
-  test('questions, remarks and forms that were only opened leave no words', async () => {
-    for (const line of [`checkout was down 12 minutes because ${LONG}`, `what is a quorum, ${LONG}?`, `lol, ${LONG}`])
+  test('outside a review, sums, questions, remarks and forms that were only opened leave no words', async () => {
+    for (const line of [
+      `checkout was down 12 minutes because ${LONG}, SLO 99.9 over 30 days`,
+      `what is a quorum, ${LONG}?`,
+      `lol, ${LONG}`,
+    ])
       await say(line)
     const text = `[FIRING:1] checkout quorum, ${LONG}`
     for (const item of MESSAGE_MENU)
@@ -136,7 +140,7 @@ describe.each(sampleOf(ENGINES, 2))('on $name', ({ fresh }) => {
       expect(await storedAfter(0)).toContain('practice/U0GRACE')
       await say(`${command} privacy delete`)
       // A review's zone is the team's, and names nobody.
-      const stored = (await storedAfter(0)).replace(/firstZone\W+Asia\/Tokyo/g, '')
+      const stored = (await storedAfter(0)).replace(/(?:firstZone|toldAt\W+\d+\W+zone)\W+Asia\/Tokyo/g, '')
       expect(stored.match(/.{0,90}(?:U0GRACE|Tokyo)/g)).toBeNull()
       expect(stored).not.toContain(mention('U0GRACE'))
       expect(await storedAfter(0)).toContain('zebra')

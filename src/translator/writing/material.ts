@@ -35,6 +35,7 @@ import { clockLines, peopleLines, withTitle } from '../state.ts'
 import { type Archive, DOCUMENTS_TITLE, openArchive, unmatchedLines } from './documents.ts'
 import { type History, loadHistory } from './history.ts'
 import { fieldsText, lookUp, type PrintedResult, printedText, printResult } from './results.ts'
+import { withoutUnsortedNotes } from './unsorted-notes.ts'
 
 /** The most that each part may take, as a share of the room that the parts before it have left. The conversation gets the rest. */
 const SHARE = { head: 0.3, results: 0.35, lines: 0.45, budgets: 0.25, history: 0.35, documents: 0.6, message: 0.3 }
@@ -225,7 +226,7 @@ export async function loadMaterial(
 ): Promise<Material> {
   const { asker, exchange, commands } = context
   const isNamed = task.which?.incident !== undefined || task.which?.name !== undefined
-  const [review, wholeConversation, slos, zone, corpus] = await Promise.all([
+  const [wholeReview, wholeConversation, slos, zone, corpus] = await Promise.all([
     isNamed ? findReview(task.which ?? {}, context, sloCall('review')) : threadReview(context),
     loadConversation(context),
     task.isPublic ? [] : loadSlos(context),
@@ -233,7 +234,8 @@ export async function loadMaterial(
     loadCorpus(task.isPublic ? { ...context, documents: undefined } : context),
   ])
   const versions = wholeConversation.messages.flatMap(({ reply = '' }) => ifStillReadable(reply, corpus).versions)
-  const conversation = withReadableReplies(wholeConversation, corpus)
+  const readable = { review: wholeReview, conversation: withReadableReplies(wholeConversation, corpus) }
+  const { review, conversation } = task.kind === 'answer' ? readable : withoutUnsortedNotes(readable)
   const { clock } = review
   const clocks = [clock, zone ? { now: clock.now, zone } : { ...clock, isAssumed: true as const }] as const
   const { seen } = conversationWithin(conversation, clock.zone, tokens)

@@ -64,7 +64,7 @@ async function withSharedReviews(all: readonly PastIncident[], context: Context)
     const found = await withStore(context, ({ reviews }) =>
       reviews.lines({ ...placeKey(asker), review: '' }, outageRows),
     )
-    const lines = found.filter((line) => isShown(line, asker))
+    const lines = found.filter((line) => isShown(line, asker) && line.kind !== 'facts' && line.kind !== 'unsorted')
     // Giving each row a service makes the record treat them as one outage of several services, which has one detection.
     const record = assembleRecord(
       outageRows.map((row) => ({ ...row, service: { name: row.slo } })),
