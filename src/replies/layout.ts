@@ -65,9 +65,15 @@ function blocksWith(role: Role, parts: readonly TextPart[]): Block[] {
   return all.filter((blocks, at) => !all.slice(0, at).some((earlier) => isDeepStrictEqual(earlier, blocks))).flat()
 }
 
+/** A kept line ends as its author left it, and would run into the next note. */
+function lacksStop(note: BlockOf<'text'>['text']): boolean {
+  const last = note.at(-1)
+  return last !== undefined && 'text' in last && /[\p{L}\p{N})%]$/u.test(last.text)
+}
+
 function smallPrint(parts: readonly TextPart[]): Block[] {
   const notes = blocksWith('note', parts).flatMap((block) => (block.kind === 'text' ? [block.text] : []))
-  const line = notes.flatMap((each, at) => spans(at > 0 && ' ', ...each))
+  const line = notes.flatMap((each, at) => spans(...each, at < notes.length - 1 && (lacksStop(each) ? '. ' : ' ')))
   return line.length > 0 ? [{ kind: 'text', text: line, small: true }] : []
 }
 

@@ -1,6 +1,8 @@
 // A review and its incidents as the model reads them, in the names and formats that its calls take.
 
 import type { Clock } from '../declarations/values.ts'
+import { knownFactsText } from '../features/review/facts/facts-text.ts'
+import { toldOutageOf } from '../features/review/facts/plan.ts'
 import { detectedAt } from '../features/review/record/detection.ts'
 import { fieldEntries, REVIEW_FIELDS } from '../features/review/record/fields.ts'
 import { affectedService, hasSeveralServices, type Review } from '../features/review/record/review.ts'
@@ -48,6 +50,12 @@ export function incidentText(incident: Incident, clock: Clock): string {
   ])
 }
 
+/** The built-in reader may have filled some slots while the model was away. */
+function noOutageText(review: Review): string {
+  const known = review.facts && knownFactsText(toldOutageOf(review).facts, review.clock)
+  return known ? `No outage yet. Known so far: ${known}` : 'No outage yet.'
+}
+
 /** The review's fields and its incidents. */
 export function reviewHeader(review: Review, name = "This thread's review"): string[] {
   const { slo, subject, incidents, lines, clock } = review
@@ -62,7 +70,8 @@ export function reviewHeader(review: Review, name = "This thread's review"): str
           !slo && !review.target && 'no target yet',
         ]),
   ])
-  if (incidents.length + lines.length === 0 && !review.target) return ['This thread has no review yet.']
+  if (incidents.length + lines.length === 0 && !review.target && !review.facts)
+    return ['This thread has no review yet.']
   const listed = incidents.map((incident, at) => {
     const detected = detectedAt(review, incident)
     const service = hasSeveralServices(review) ? affectedService(review, incident) : undefined
@@ -78,7 +87,7 @@ export function reviewHeader(review: Review, name = "This thread's review"): str
       incident.note && `note ${JSON.stringify(incident.note)}`,
     ])}`
   })
-  return [`${name}: ${fields}`, ...(listed.length > 0 ? listed : ['No outage yet.'])]
+  return [`${name}: ${fields}`, ...(listed.length > 0 ? listed : [noOutageText(review)])]
 }
 
 /** A line's name as `slo line` takes it, such as "action 2". */

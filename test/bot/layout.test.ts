@@ -107,8 +107,8 @@ test('without a model too, a report with a question gets its answer first', asyn
   await chat.say('/slo set shop 99.9 || /slo log shop 3 Nov 10:00-10:21 502s after a deploy')
   const reply = await chat.say('^shop threw 502s 14:02-14:30 after the deploy, have we seen this before?')
 
-  expect(reply.text).toMatch(/^Yes, on 3 Nov[\s\S]*start a review of this one: 28 minutes/)
-  expect((await chat.press(reply.tokenOf('Yes'))).text).toContain('28 minutes')
+  expect(reply.text).toMatch(/^Yes, on 3 Nov[\s\S]*28 minutes/)
+  expect((await chat.say('/slo review')).text).toContain('28 minutes')
 })
 
 describe('a report with a question', async () => {

@@ -217,12 +217,12 @@ test('a whole number answers the question for a target, also beside another SLO'
 
 const LOGGING = ['/slo log name=api when=06:05-06:45', "Please log this morning's incident and write the postmortem."]
 
-test.each(LOGGING)("an offer to correct an outage's times isn't settled by: %s", async (logging) => {
+test.each(LOGGING)("a doubt about an outage's end isn't settled by: %s", async (logging) => {
   const chat = openChat()
   await chat.say('/slo set api 99.9 || /slo tell name=api when=06:05-06:45 || timeline: 06:45 Clean')
-  const offer = await chat.say('you have robbed us of four minutes. The last failure was at 06:41, not 06:45.')
-  expect(offer.row[0]).toContain('End 06:41')
+  const offer = await chat.send({ call: sloCall('facts', { doubts: JSON.stringify([{ end: '06:41' }]) }) })
+  expect(offer.row[0]).toMatch(/^End .*06:41/)
   await chat.agree(logging)
 
-  expect((await chat.say('/slo review card')).text).toContain('Not counted: “06:41”')
+  expect((await chat.say('what did that cost us?')).text).toMatch(/Not counted: .*06:41/)
 })

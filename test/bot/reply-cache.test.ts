@@ -10,10 +10,10 @@ const TWO_PARTS = 'the cause was the zebra pool. how does a circuit breaker work
 test.each([
   [true, false],
   [false, true],
-])('only a review is offered the part of a message that is undone (in a review: %s, then %s)', async (...order) => {
+])('only a review keeps the statement beside a question (in a review: %s, then %s)', async (...order) => {
   const bot = await openBot()
   for (const isReview of order) {
-    const { labels } = await openChat({}, bot).say(isReview ? `${OUTAGE} || ${TWO_PARTS}` : TWO_PARTS)
-    expect(labels.includes('Keep as the cause')).toBe(isReview)
+    const { text } = await openChat({}, bot).say(isReview ? `${OUTAGE} || ${TWO_PARTS}` : TWO_PARTS)
+    expect(text.includes('Cause: the zebra pool')).toBe(isReview)
   }
 })

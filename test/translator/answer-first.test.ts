@@ -64,7 +64,7 @@ describe('an answer', () => {
     )
     model.says(calls(`${wrong}`), calls(`${right}`), wrote('Yes.'))
 
-    expect((await chat.say('the pool ran dry. seen this?')).text).toMatch(/^Yes\.\s+Kept [^?]*$/)
+    expect((await chat.say('the pool ran dry. seen this?')).text).toMatch(/^Yes\.\s+Cause: the pool ran dry[^?]*$/)
   })
 
   test.each([

@@ -66,7 +66,7 @@ describe('a question', () => {
     const { text, answer, labels } = await chat.say('we must rehearse rollbacks. would ending at 14:20 have mattered?')
 
     expect(text).toMatch(
-      /^Yes, it would have saved 16 minutes\.\n\nKept a lesson\. A language model wrote this answer\.$/,
+      /^Yes, it would have saved 16 minutes\.\n\nLesson: rehearse rollbacks\. A language model wrote this answer\.$/,
     )
     expect(answer).toMatchObject({ spentSeconds: 1080, words: 'Yes, it would have saved 16 minutes.' })
     expect(labels).toEqual(['Undo', 'Show lines'])

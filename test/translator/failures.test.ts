@@ -6,6 +6,7 @@ import { heldMessageKey } from '../../src/declarations/failed-message.ts'
 import { type ModelConfig, readingTimeMs } from '../../src/translator/config.ts'
 import { FRIDAY, openChat } from '../support/chat.ts'
 import { calls, openModelBot, serveModel } from '../support/model.ts'
+import { TOLD_REVIEW } from '../support/told-review.ts'
 import { remembering } from '../support/world.ts'
 import { RECAP } from './recap.ts'
 
@@ -83,6 +84,45 @@ describe('a failure', () => {
   })
 })
 
+describe('while the model is down', () => {
+  test('an unlogged review goes on at once, and nothing can be written again', async () => {
+    const chat = await open()
+    await chat.say('/slo set checkout 99.9 30d')
+    model.says(500)
+    for (const [said, expected] of TOLD_REVIEW.slice(0, -1)) {
+      const { text, labels } = await chat.say(said)
+      expect(text).toMatch(expected)
+      expect(text).toContain("I've read that by myself")
+      expect(
+        labels.filter((label) => ['Yes', 'Try again', 'Undo'].includes(label)),
+        said,
+      ).toEqual(['Undo'])
+    }
+    const before = await chat.record()
+    await chat.say('try again')
+
+    expect(await chat.record()).toEqual(before)
+    expect(await chat.spent('checkout')).toBe(0)
+  })
+
+  test('it misses no slot that was filled meanwhile', async () => {
+    const { chat } = await failedOn("ok starting the review for yesterday's api incident")
+    model.says(calls(''))
+    await chat.say('hmm, the pool was weird all along')
+
+    expect(model.requests.join()).toMatch(/Known so far: .*19 Nov/)
+  })
+
+  test("a logged incident's review waits for Yes", async () => {
+    const chat = await open()
+    await chat.say('/slo log api 14:00-14:30')
+    model.says(500)
+
+    expect((await chat.say('Ben will add jittered backoff by friday')).labels).toEqual(['Try again', 'Yes'])
+    expect((await chat.record()).lines).toEqual([])
+  })
+})
+
 describe('Try again', () => {
   const LOG = 'so annoying, pls log 12 minutes for api, the pool again'
   const ORDERS = [
@@ -113,7 +153,7 @@ describe('Try again', () => {
   })
 
   test("is only for the message's writer, and reads it as of its own time", async () => {
-    const { chat, failed } = await failedOn('api was toast for the last 10 min')
+    const { chat, failed } = await failedOn('pls log this, api was toast for the last 10 min')
     const now = FRIDAY.now.add({ minutes: 20 })
     expect((await chat.press(failed.tokenOf('Try again'), { person: 'U2' })).answer.code).toBe('not-yours')
     const again = await chat.press(failed.tokenOf('Try again'), { now })

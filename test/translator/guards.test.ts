@@ -17,7 +17,7 @@ const parts = remembering()
 const { bot } = await openModelBot(model.env, {}, parts)
 afterAll(model.close)
 
-const VAGUE = 'hmm, could you sort out the thing we talked about?'
+const VAGUE = 'hmm, could you ask Mia about the thing we talked about?'
 
 /** A thread that reviews 47 minutes on api. */
 async function review() {
@@ -201,7 +201,7 @@ describe('numbers', () => {
     const call = `slo note kind=action text="add a probe" due=${due}<${said}>`
     const { text } = await chat.ask(`we add a probe ${said}`, calls(call))
 
-    expect(text).toMatch(new RegExp(`^Kept action \\d \\(no owner, due ${day}\\)\\.`))
+    expect(text).toMatch(new RegExp(`^Action \\d: add a probe \\(due ${day}\\)\n`))
     expect(text).not.toContain('I took')
   })
 
@@ -489,7 +489,7 @@ describe('several calls', () => {
     const reply = await chat.ask(TWO, calls('slo edit end=?; slo note kind=cause text="the pool was too small"'))
 
     expect(reply.answer.type).toBe('refusal')
-    expect(reply.text).toMatch(/^Kept the cause\./)
+    expect(reply.text).toMatch(/^Cause: the pool was too small/)
     expect(reply.text).not.toMatch(/go on with|left out/)
   })
 

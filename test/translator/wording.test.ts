@@ -93,7 +93,7 @@ test("a cause that only lacks its line's time isn't marked", async () => {
     'slo note kind=trigger text="bad flag goes out" time=14:02',
   )
 
-  expect(reply.text).toBe('Kept the trigger.')
+  expect(reply.text).toBe('Trigger: bad flag goes out')
 })
 
 test('a labelled line stays as typed', async () => {
@@ -102,7 +102,7 @@ test('a labelled line stays as typed', async () => {
     'slo note kind=cause text="Unrotated logs filled the disk"',
   )
 
-  expect(await reply.withLines()).toBe('Kept the cause.\nCause: disk full, logs unrotated')
+  expect(await reply.withLines()).toBe('Cause: disk full, logs unrotated')
 })
 
 test.each([

@@ -97,7 +97,7 @@ describe('a running outage', () => {
     const now = FRIDAY.now.add({ minutes: 30 })
     const { text } = await chat.say(`hm, the broker showed a disk alarm ${time.slice(6, 11)}`, { now })
 
-    expect([text.includes('a timeline line'), text.includes('Detected')]).toEqual([true, isDetection])
+    expect([text.includes('the broker showed a disk alarm'), text.includes('Detected')]).toEqual([true, isDetection])
   })
 
   test.each([IN_EVENTS, '/slo set mail 99.9'])('gets no balance under an answer without a share: %s', async (slo) => {
@@ -131,7 +131,9 @@ describe('an answer', () => {
     const chat = await afterOutage()
     model.says(calls('slo note kind=note text="the queue is long"; slo ask'), wrote('Wait.'))
 
-    expect((await chat.say('the queue is long. what now?')).text).toMatch(/^Wait\.\s+Kept a note\. A language model/)
+    expect((await chat.say('the queue is long. what now?')).text).toMatch(
+      /^Wait\.\s+Note: the queue is long\. A language model/,
+    )
   })
 
   test.each([

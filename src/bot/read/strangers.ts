@@ -54,8 +54,8 @@ export async function readWithStranger(
   const request = await read({ ...context, model: undefined, thread: { ...context.thread, waiting: undefined } })
   const writes = isWrite(request.call, context)
   if (pasted && (writes || !request.message?.asks)) return { act: 'call', call: logCall(pasted, context) }
-  if (!writes) return request
   const { following, ...first } = request
+  if (!writes) return following?.some(({ call }) => isWrite(call, context)) ? first : request
   const asked = first.ask
     ? first
     : await (following ? askBeforeAll(writesOf(request, context), context) : askBeforeWrite(first, context, lookups))

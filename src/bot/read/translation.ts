@@ -12,7 +12,7 @@ import { withUnusedAsked } from '../../english/numbers/left-by-model.ts'
 import { writesOf } from '../../english/offer.ts'
 import { isLabelled, isPlain, isSure } from '../../english/plain.ts'
 import { PLAIN_FORM } from '../../english/plain-forms/table.ts'
-import { readMessage } from '../../english/read.ts'
+import { BY_TAGGER, readMessage } from '../../english/read.ts'
 import { withExcludedChecked } from '../../english/rules/maintenance.ts'
 import { withPeriodChecked } from '../../english/rules/periods.ts'
 import { ADDRESSED } from '../../english/rules/silence.ts'
@@ -26,7 +26,16 @@ import { withDependents, withOneQuestion } from '../run/one-question.ts'
 /** Small talk of up to this many characters needs no word on a failure. */
 const SHORT_TALK = 20
 
-/** Reads a message that the model has failed on. A sum, a term and a plain form are answered, and any other change is only proposed. */
+/** Whether a reading only adds to an unlogged review. A statement of an unsure kind is better left for the model's next try. */
+const isForDraft = (read: Decision, { thread, context }: ReaderContext): boolean =>
+  read.steps[0]?.name === BY_TAGGER &&
+  !thread.subject?.incidents[0] &&
+  writesOf(read, context).some(({ form }) => form !== 'keep-unsorted')
+
+/**
+ * Reads a message that the model has failed on. A sum, a term and a plain form are answered, an unlogged review goes on, and any other
+ * change is only proposed.
+ */
 async function readAfterFailure(message: Message, readerContext: ReaderContext, isPasted: boolean): Promise<Decision> {
   const read = await readMessage(message, readerContext, isPasted)
   const { call, ask, steps } = read
@@ -35,7 +44,7 @@ async function readAfterFailure(message: Message, readerContext: ReaderContext, 
     isTalk || steps[0]?.name === PLAIN_FORM.name || (message.asks && isSure(read, message, readerContext))
   if (isComplete) return read
   const modelFailure = readerContext.context.model?.failure() ?? 'store'
-  if (ask || !isWrite(call, readerContext.context)) return { ...read, modelFailure }
+  if (ask || !isWrite(call, readerContext.context) || isForDraft(read, readerContext)) return { ...read, modelFailure }
   const question = 'Should I keep what I can read by myself? I may miss some of it, so check the result.'
   const all = allOf(writesOf(read, readerContext.context))
   return { call: all, steps, modelFailure, ask: confirmation(question, all) }

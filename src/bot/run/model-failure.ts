@@ -1,6 +1,7 @@
 // Says that the language model has failed on a message, and offers to try again.
 //
-// Nothing may be stored twice. So any change in the thread ends the offer, and a retry ends what the built-in reader offered.
+// Nothing may be stored twice. So there's no offer once the built-in reader has written, any change in the thread ends the offer,
+// and a retry ends what the built-in reader offered.
 
 import { hash, randomUUID } from 'node:crypto'
 import { homeCall } from '../../declarations/call.ts'
@@ -25,6 +26,7 @@ import type { Turn, TurnResult } from '../turn/turn.ts'
 
 const UNUSABLE = "I couldn't use what the language model made of your message."
 const NO_ANSWER = "The language model didn't answer, so it hasn't read your message."
+const READ_ALONE = "The language model didn't answer, so I've read that by myself."
 const REASONS: Readonly<Record<string, string>> = {
   limit: "This workspace has reached today's limit for the language model, which starts again at 00:00 UTC.",
   'too-long': "That's too long for the language model. Send it in parts to have it read.",
@@ -130,7 +132,8 @@ export async function withModelFailure(answered: TurnResult, turn: Turn): Promis
   const isPersonal = outcome.reply.private && !NOT_PERSONAL.has(outcome.reply.answer.type)
   if (!reason || isPersonal) return updated
   // The reply in place of a draft says so itself.
-  const notice = request.call.form === 'write' && reason !== 'limit' ? '' : (REASONS[reason] ?? NO_ANSWER)
+  const notice =
+    request.call.form === 'write' && reason !== 'limit' ? '' : (REASONS[reason] ?? (writes ? READ_ALONE : NO_ANSWER))
   const failed = !writes && !LASTING.includes(reason) && (await holdMessage(outcome.reply, turn))
   if (!failed) return { ...updated, outcome: { ...outcome, reply: withNotice(outcome.reply, notice) } }
 

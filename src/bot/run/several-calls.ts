@@ -175,7 +175,7 @@ interface AllMade {
 export async function withOtherCalls(first: TurnResult, context: Context, make: Make): Promise<AllMade> {
   const { request } = first
   if (!request) return { all: [first], shown: [first], answered: [] }
-  const { act, message, readerContext, translation } = request
+  const { act, message, readerContext, translation, following, modelFailure } = request
   const [firstCandidate = request, ...queue] = candidatesOf(request)
   const run: Run = { context, queue, made: [], notMade: new Map(), obstacles: [], answered: [] }
   for (const each of translation?.leftOut ?? []) run.notMade.set(each, 'failure')
@@ -186,7 +186,7 @@ export async function withOtherCalls(first: TurnResult, context: Context, make: 
   const makeCall = (candidate: QueuedCall): Promise<TurnResult> => {
     const source = candidate.wasHeld
       ? { act: 'answer' }
-      : { act, message, readerContext, translation, following: request.following }
+      : { act, message, readerContext, translation, following, modelFailure }
     return make(omitUndefined({ ...candidate, ...source }) as Request, run.context.thread)
   }
   async function repaired(made: TurnResult, { call, wasHeld }: QueuedCall): Promise<TurnResult> {
