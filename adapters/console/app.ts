@@ -19,7 +19,7 @@ import {
   text as textBlock,
 } from '../../src/declarations/reply.ts'
 import { promptFor, typedValue } from './forms.ts'
-import { operator } from './receive.ts'
+import { operator, typedInput } from './receive.ts'
 import { render, type Terminal } from './render.ts'
 import type { Outbox } from './send.ts'
 
@@ -38,14 +38,16 @@ const NO_ANSWER = 'I have no answer to that. Type "help" to see what I can do.'
 /** Asks the terminal to mark where a paste starts and ends, and to stop that. */
 const [MARK_PASTES, STOP_MARKING] = ['\u001b[?2004h', '\u001b[?2004l']
 
-const KEYS = 'Paste a timeline and press Enter, or type a number to press a button. Tab completes and Ctrl-D quits.'
+const KEYS = 'Type a number to press a button, or /new for a new conversation. Tab completes and Ctrl-D quits.'
 
 /** @param isResumed the thread has numbers or a review from an earlier run */
 export const usualGreeting = (bot: Bot, isResumed = false): readonly Block[] =>
   compact([
-    textBlock(`Hi! Try "we were down 47 minutes, SLO 99.9 over 30 days" or ${bot.typed('/concept cap')}.`),
+    textBlock(
+      `Hi! Tell me about an incident in your own words, as in "checkout had an outage yesterday". Or try "we were down 47 minutes, SLO 99.9 over 30 days" or ${bot.typed('/concept cap')}.`,
+    ),
     isResumed &&
-      textBlock('We\'re going on with your last thread, so its numbers still count. Type "start over" to drop them.'),
+      textBlock("We're going on with your last thread, so its numbers still count. Type /new to begin another."),
   ])
 
 /**
@@ -178,7 +180,7 @@ export async function runPrompt(
     const text = line.trim()
     const button = /^\d{1,2}$/.test(text) ? shownButtons[Number(text) - 1] : undefined
     busy = true
-    if (text !== '') await answer(button ? { press: button.token, on: 'private' } : { say: text })
+    if (text !== '') await answer(button ? { press: button.token, on: 'private' } : typedInput(text))
     busy = false
   }
 }

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { decodeFile } from '../../src/bot/turn/download.ts'
 import type { Input } from '../../src/bot/turn/input.ts'
-import type { Raw } from '../../src/declarations/call.ts'
+import { type Raw, sloCall } from '../../src/declarations/call.ts'
 import { type Commands, findCommand, findSubcommand, isAskable } from '../../src/declarations/command.ts'
 import { type Asker, INSIDER } from '../../src/declarations/context.ts'
 import type { ThreadMessage } from '../../src/declarations/history.ts'
@@ -77,6 +77,10 @@ export const operator = (now: Temporal.Instant): Asker => ({
   now,
 })
 
+/** The console is one endless thread, so it has a command of its own to begin another. */
+export const typedInput = (text: string): Input =>
+  text.trim().toLowerCase() === '/new' ? { call: sloCall('move-on') } : { say: text }
+
 export type JsonLine =
   | { readonly tick: Temporal.Instant }
   | { readonly input: Input; readonly asker: Asker; readonly echo: Readonly<Record<string, unknown>> }
@@ -91,7 +95,7 @@ const directPlaces = new Set<string>()
 /** Text that is not a JSON object is read as what somebody says. */
 export function readJsonLine(line: string, now: Temporal.Instant, commands: Commands): JsonLine {
   const text = line.trim()
-  if (!text.startsWith('{')) return { input: { say: text }, asker: operator(now), echo: { say: text } }
+  if (!text.startsWith('{')) return { input: typedInput(text), asker: operator(now), echo: { say: text } }
   let data: unknown
   try {
     data = JSON.parse(text)
@@ -151,7 +155,7 @@ function readRequest(line: Line, asker: Asker, commands: Commands): JsonLine {
     const overheard = { author: mention(asker.person), text: parseMentions(overhear), at: asker.now.epochMilliseconds }
     return { overheard, asker, echo: { overhear } }
   }
-  if (say !== undefined) return { input: { say: parseMentions(say), ...sent }, asker, echo: { say } }
+  if (say !== undefined) return { input: { ...typedInput(parseMentions(say)), ...sent }, asker, echo: { say } }
   if (call !== undefined) {
     const [command = '', form = findCommand(commands, command)?.usual ?? ''] = call.split(' ')
     const found = findSubcommand(commands, { command, form })

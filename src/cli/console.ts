@@ -19,7 +19,7 @@ import { createTicker } from '../runtime/ticker.ts'
 import { ifAnswered } from '../runtime/timeout.ts'
 import { type StoreConfig, whenWritten } from '../store/config.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
-import { addDemoTeam, demoConfig, SUGGESTIONS } from './demo-team.ts'
+import { addDemoTeam, demoConfig, STORY, SUGGESTIONS } from './demo-team.ts'
 import { type Config, open, type Parts } from './open.ts'
 
 /** Logs errors to stderr. The logger is loaded only if there is one. */
@@ -134,6 +134,7 @@ const DEMO_GREETING = [
     'This is a made-up shop with two SLOs, three recent incidents, and some old postmortems and runbooks. Nothing is stored, and no language model is used. Try:',
   ),
   list(SUGGESTIONS.map((line) => [code(line)])),
+  text('Or type ', code('/new'), ' and tell me of an incident in your own words: ', code(STORY)),
 ]
 
 export async function openDemo(): Promise<number> {

@@ -17,6 +17,9 @@ export const SUGGESTIONS = [
   'quiz me',
 ]
 
+/** How a review of one's own may begin. */
+export const STORY = 'search had an outage yesterday morning'
+
 /** It takes none of the operator's settings but the cache, so it can't reach their database, model or documents. */
 export const demoConfig = ({ NINES_CACHE_DIR } = process.env): Config => ({
   ...readEnvironment({ NINES_CACHE_DIR, NINES_DOCS_DIR: join(CONTENT, 'demo') }),

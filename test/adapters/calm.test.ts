@@ -112,8 +112,8 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
       [],
     )
     expect(team.screen().at(-1)).toMatchObject({
-      buttons: [{ label: 'Show lines' }],
-      text: expect.stringMatching(/^Kept action 1.*Changed by ada/is),
+      buttons: [],
+      text: expect.stringMatching(/^Action 1: .*Changed by ada/is),
     })
   })
 
@@ -153,15 +153,6 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     expect(cardIn(await press('Undo'))?.text).toMatch(/not logged.*47 minutes/s)
   })
 
-  test("without a model, the first message that can't be read is told what can", async () => {
-    await using team = await open()
-    await prepare(team)
-    const hints = async (text: string) => textOf(await team.say(text)).includes('I can always read a pasted timeline')
-    expect(await hints('can you frobnicate it?')).toBe(false)
-    await team.say(timeline())
-    expect([await hints('can you frobnicate it?'), await hints('please sort this out')]).toEqual([true, false])
-  })
-
   test('a full form still names its zone', async () => {
     await using team = await open()
     await prepare(team)
@@ -176,8 +167,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     const [receipt] = await team.say(
       `cause: see ${url}, https://bank.example@evil.example and ![p](https://evil.example/p.png)`,
     )
-    const [shown] = await team.press(receipt, 'Show lines')
-    const sent = JSON.stringify(shown?.handle)
+    const sent = JSON.stringify(receipt?.handle)
     expect(
       [`{"type":"link","url":"${url}","text":"${url}"}`, `<${url}>`].filter((each) => sent.includes(each)),
     ).toHaveLength(1)
@@ -231,7 +221,7 @@ test("on Discord the postmortem's button goes once its form is saved, and the fi
   const [postmortem] = await team.say('write the postmortem')
   const [form] = await team.press(postmortem, "Fill in what's missing")
   const [amended] = await team.fill(form, { cause: 'a bad config push' })
-  expect(amended).toMatchObject({ how: 'replaced', buttons: [], text: expect.stringContaining('Kept the cause') })
+  expect(amended).toMatchObject({ how: 'replaced', buttons: [], text: expect.stringContaining('Cause: ') })
   expect(String((amended?.handle as Handle | undefined)?.message?.uploads[0]?.data)).toContain('on-call paged')
 })
 
@@ -337,7 +327,8 @@ describe('on Slack', () => {
     await using team = await onSlack()
     await prepare(team)
     await team.say(timeline())
-    const [asked] = await team.say('45%')
+    await team.say('log it')
+    const [asked] = await team.say('actually it was closer to 45% of requests')
     const [form] = await team.press(asked, 'Fill it in')
     await team.press(asked, 'Yes')
     await team.fill(form, { share: '50%' })

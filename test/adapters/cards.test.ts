@@ -26,15 +26,14 @@ async function started({ say }: Team): Promise<Seen[]> {
 }
 
 describe.each(PLATFORMS)('on %s', (_, open) => {
-  test('a suggestion is put right from its menu, with owners and long words intact', async () => {
+  test('a message's lines reach the card and the postmortem, with owners and long words intact', async () => {
     await using team = await open()
     await started(team)
     const cause = `a regex in <rules> & *.conf that ate all the CPU ${'on every edge node and '.repeat(12)}then some`
-    const [asked] = await team.say(
+    const done = await team.say(
       `The root cause was ${cause}. We fixed it by turning the rule off. @colleague will move the WAF to RE2 by ${DUE}.`,
     )
-    const done = await team.press(asked, 'Yes, but without 2')
-    expect(cardIn(done)?.text).toMatch(/<rules> & \*\.conf.*1 action open\..*Still missing: the fix/s)
+    expect(cardIn(done)?.text).toMatch(/<rules> & \*\.conf.*1 action open\..*Still missing: lessons/s)
     await team.say('write the postmortem')
     expect(await team.file()).toMatch(new RegExp(`then some.*RE2.*${team.colleague.name}`, 's'))
   })

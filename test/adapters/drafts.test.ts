@@ -49,7 +49,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     model.says(calls('slo note kind=action text="add fencing"; slo remove incident=1'))
     const asked = withButton(await team.say('we should add fencing, and oh, #1 was never real so get rid of it'), 'Yes')
     await (answer === 'Yes' ? team.press(asked, answer) : team.say('no'))
-    const [kept] = team.screen().filter(({ text }) => text.includes('Kept action 1'))
+    const [kept] = team.screen().filter(({ text }) => /^Action 1: /.test(text))
     expect(kept).toMatchObject({ buttons: [] })
   })
 
@@ -60,7 +60,7 @@ describe.each(PLATFORMS)('on %s', (_, open) => {
     model.says(calls('slo note kind=action text="add fencing"'))
     await team.press(failed, 'Try again')
 
-    expect(team.screen().filter(({ text }) => text.includes('Kept action 1'))).toHaveLength(1)
+    expect(team.screen().filter(({ text }) => /^Action 1: /.test(text))).toHaveLength(1)
     expect(withButton(team.screen(), 'Try again')).toBeUndefined()
   })
 

@@ -5,6 +5,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
 import { runPrompt, usualGreeting } from '../../adapters/console/app.ts'
 import { createOutbox } from '../../adapters/console/send.ts'
+import { TOLD_REVIEW } from '../support/told-review.ts'
 import { openBot } from '../support/world.ts'
 
 const TIMELINE = ['2024-11-13, SLO 99.9 over 30 days, UTC', '14:02\tcheckout errors start', '14:49 recovered']
@@ -31,6 +32,23 @@ test.each(['\r', '\n', '\r\n'])('a timeline that is pasted with %j between its l
   expect(count).toBe(2)
   expect(shown).toMatch(/14:02 to 14:49 UTC on 13 Nov 2024 \(47 minutes\).*CAP theorem/is)
   expect(shown.match(/\?2004[hl]/g)).toEqual(['?2004h', '?2004l'])
+})
+
+test('a review is told in ordinary words, and /new moves on without deleting it', async () => {
+  const lines = [
+    '/slo set checkout 99.9 30d',
+    ...TOLD_REVIEW.map(([said]) => said),
+    '/new',
+    '1',
+    '/slo review',
+    '/new',
+    '/slo review',
+  ]
+  const [told, resumed, fresh] = (await typed(`${lines.join('\r')}\r`)).shown.split('OK, new conversation.')
+
+  for (const [, expected] of TOLD_REVIEW) expect(told).toMatch(expected)
+  expect(resumed).toMatch(/Go back to it.*retry loop/s)
+  expect(fresh).not.toContain('retry loop')
 })
 
 test('the terminal says that it goes on with a thread, and never answers with nothing', async () => {

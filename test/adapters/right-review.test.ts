@@ -126,7 +126,7 @@ describe.each<[string, () => Promise<InChannel>]>([
     const [asked] = await team.say(CAUSE)
     expect(asked?.text).toBe(WHICH)
 
-    expect(textOf(await team.say(asked?.buttons[0]?.label ?? ''))).toContain('Kept the cause')
+    expect(textOf(await team.say(asked?.buttons[0]?.label ?? ''))).toContain('Cause: ')
     await team.say('action: add fencing')
     expect(cardsOn(team)).toEqual([expect.stringMatching(/#1.*bad config push.*add fencing/s)])
   })

@@ -119,10 +119,12 @@ test.each([
   expect(await menu('Log as incident', '[FIRING:1] HighErrorRate checkout', at('14:02'))).toContain('Logged #1')
   expect(await menu('Log as incident', '[RESOLVED] HighErrorRate checkout', at('14:49'))).toContain('47 minutes')
   expect(await menu('Add to review', 'rolling back the release', at('14:30'))).toContain('14:30')
-  expect(await menu('Add to review', 'root cause: two primaries took writes', at('15:10'))).toContain('cause')
+  expect(await menu('Add to review', 'root cause: two primaries took writes', at('15:10'))).toContain(
+    'Cause: two primaries took writes',
+  )
   expect(await say('what is a split brain?')).toMatch(/split.brain/i)
   expect(await say('what did that cost us?')).toMatch(/over budget by 4 minutes/i)
-  expect(await say('action item: add fencing, db team, by Friday')).toContain('action 1 (db team')
+  expect(await say('action item: add fencing, db team, by Friday')).toContain('Action 1: add fencing (db team')
   expect(await say('it actually ended at 14:55')).toContain('53 minutes')
   await say('write the postmortem')
 

@@ -7,8 +7,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { operator } from '../../adapters/console/receive.ts'
-import { addDemoTeam, demoConfig, SUGGESTIONS } from '../../src/cli/demo-team.ts'
+import { addDemoTeam, demoConfig, STORY, SUGGESTIONS } from '../../src/cli/demo-team.ts'
 import { open } from '../../src/cli/open.ts'
+import { sloCall } from '../../src/declarations/call.ts'
 import { plainReply } from '../../src/replies/plain-text.ts'
 import { DEMO_ANSWERS } from '../support/demo.ts'
 
@@ -30,6 +31,9 @@ test.each([
     expect(plainReply((await bot.answer({ say }, asker)).reply), say).toMatch(
       DEMO_ANSWERS[SUGGESTIONS.indexOf(say)] as RegExp,
     )
+
+  await bot.answer({ call: sloCall('move-on') }, asker)
+  expect(plainReply((await bot.answer({ say: STORY }, asker)).reply)).toMatch(/^search, .*When did it start/s)
 })
 
 test("it stores nothing, and doesn't read the operator's settings", () => {

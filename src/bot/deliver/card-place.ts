@@ -51,13 +51,14 @@ export function isInSight(card: ReviewCard | undefined, asker: Asker): boolean {
 export function shownByCard(
   card: Card,
   existing: ReviewCard | undefined,
-  change: { readonly isMinor: boolean } | undefined,
+  change: { readonly isMinor: boolean; readonly mayBeMisread: boolean } | undefined,
   isSeen: boolean,
 ): Pick<Outcome, 'isCard' | 'onCard' | 'isMinor'> {
   if (card.again) return { isCard: true }
   if (!isSeen) return { onCard: [], isMinor: false }
   const isMinor = change?.isMinor === true
   // A larger change keeps its own Undo, unless the card is about to stand right under it.
-  const undo = isMinor || (change && !existing) ? ['Undo'] : []
+  // A reading of free words always does, because the card only undoes the last change, and a mistake may be noticed later.
+  const undo = change && !change.mayBeMisread && (isMinor || !existing) ? ['Undo'] : []
   return { onCard: [...card.labels, ...undo], isMinor }
 }

@@ -19,9 +19,9 @@ interface LastChange {
  * Returns undefined if the turn hasn't changed the review.
  */
 export function describeLastChange(
-  { changed, outcome }: TurnResult,
+  { changed, outcome, request }: TurnResult,
   asker: Asker,
-): { stored: string; isMinor: boolean } | undefined {
+): { stored: string; isMinor: boolean; mayBeMisread: boolean } | undefined {
   const { type } = outcome.reply.answer
   const isTakenBack = outcome.isUndo && !type.startsWith('slo')
   if (!changed && !isTakenBack) return undefined
@@ -29,7 +29,9 @@ export function describeLastChange(
     by: mention(asker.person),
     ...(changed && !isTakenBack && { what: changed.what, undo: changed.undo }),
   }
-  return { stored: JSON.stringify(last), isMinor: changed ? !changed.isMajor : type === 'review-lines' }
+  // The tagger's calls come from a message, but run unasked like commands.
+  const mayBeMisread = Boolean(request?.message && (request.isCommand || request.following))
+  return { mayBeMisread, stored: JSON.stringify(last), isMinor: changed ? !changed.isMajor : type === 'review-lines' }
 }
 
 export const isLastChangeBy = (stored: string | null | undefined, { person: id }: Asker): boolean =>

@@ -146,7 +146,7 @@ const overview = ({ typed }: Context): Block =>
   list([
     spans(
       bold('Incident reviews: '),
-      'paste a timeline in a thread. I keep the cause and the actions, remind their owners, and write the postmortem.',
+      'tell me what happened, or paste a timeline. I keep the cause and the actions, remind their owners, and write the postmortem.',
     ),
     spans(bold('Error budgets: '), code('we were down 47 minutes, SLO 99.9')),
     spans(bold('Terms: '), code('what is a split brain?')),
