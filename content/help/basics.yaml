@@ -103,7 +103,7 @@ undo:
   title: Undo a change
   answer: >-
     Press **Undo** under the change or on the review's card, or say `undo that` right after it.
-    Saying `start over` drops a thread's numbers, and its review if that isn't logged.
+    Saying `start over` drops a thread's numbers, and its review if that isn't logged, while `new conversation` keeps the review.
   keywords: [undo]
   asked: [how do I undo something, can I take that back, I made a mistake, is there an undo, how do I start over, what if you misread me,
     how do I cancel a review, I started a review by accident, how do I reset this thread, can I discard a review, you got that wrong,

@@ -28,7 +28,7 @@ storing:
   title: What I store, and how long
   answer: >-
     I keep SLOs, logged incidents with their reviews, uploaded documents, your terms and quiz answers in your team's own database.
-    I forget a review that isn't logged 30 days after its last change, unless an action is open.
+    What you state to me in a review becomes its lines, and I forget an unlogged one 30 days after its last change, unless an action is open.
   tells-of-model: true
   asked: [what data do you store, how long do you keep our data, what is your retention, where is the data stored, do you save our messages,
     do you keep chat logs, do reviews expire, do you store personal data, what do you collect about members,
@@ -166,7 +166,7 @@ prefix:
 model:
   title: A language model
   answer: >-
-    I work without a language model, but with one you can talk freely and get drafts in prose.
+    I work without a language model, but with one I understand more and write drafts in prose.
     Whoever runs me names one of Anthropic or OpenAI in `NINES_MODEL`, or a local one with `NINES_MODEL_URL`.
   tells-of-model: true
   keywords: [ollama, llm]

@@ -3,7 +3,7 @@
 review:
   title: Hold a review
   answer: >-
-    Mention me with the incident's timeline, in one thread for each incident, or press the button.
+    Tell me what happened in your own words or paste the timeline, in one thread for each incident.
     I keep its times, cause and actions on a card, which `/slo review` shows again.
   buttons: [Start a review]
   asked: [how does a review work, how do I run an incident review with you, can you help with a retro, review start, kick off a postmortem,
@@ -27,7 +27,7 @@ timeline:
 lines:
   title: Keep a cause or a lesson
   answer: >-
-    In the review's thread, start a line with a label, as in `cause: the disk filled up`, or type `/slo note lesson: test the failover`.
+    Just tell me in the review's thread, or use a label, as in `cause: the disk filled up`, or type `/slo note lesson: test the failover`.
     The labels "impact", "trigger", "fix", "went well" and "note" work too.
   asked: [how do I record the root cause, how do I add a note, where do I put lessons learned, how do I add the customer impact,
     which labels can I use, how do I add contributing factors]

@@ -14,6 +14,7 @@ import { readLine } from '../../src/typed/command-line.ts'
 import { startDiscord } from '../adapters/discord/server.ts'
 import { APPLICATION, TOKEN } from '../adapters/discord/world.ts'
 import { run } from '../ops/command-line.ts'
+import { openChat } from '../support/chat.ts'
 import { serveModel } from '../support/model.ts'
 import { THOROUGH } from '../support/sweeps.ts'
 import { asker, openBot, remembering } from '../support/world.ts'
@@ -150,6 +151,17 @@ describe('the documentation', () => {
         say,
       ).toBe(true)
     }
+  })
+
+  test('opens the page on reviews with a real conversation', async () => {
+    const turns = [...(TEXTS.get('docs/reviews.md') ?? '').matchAll(/^ {4}> (.*)\n((?: {4}[^>].*\n)+)/gm)]
+    const inOneLine = (text: string): string => text.trim().replace(/\s+/g, ' ')
+    const chat = openChat()
+    await chat.say('/slo set checkout 99.9 30d')
+
+    expect(turns).toHaveLength(7)
+    for (const [, said = '', reply = ''] of turns)
+      expect.soft(inOneLine((await chat.say(said)).text)).toBe(inOneLine(reply))
   })
 
   test('begins with a short README that links to every page of the manual', () => {

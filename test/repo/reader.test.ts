@@ -87,8 +87,9 @@ test('the English patterns of the whole source stay under their cap', () => {
   expect(englishIn(files.map((file) => readFileSync(file, 'utf8')))).toBeLessThanOrEqual(WHOLE_SOURCE)
 })
 
-test('suggestions are learned, and have no English patterns', () => {
-  expect(englishIn(sourcesIn('english/suggest'))).toBe(0)
+test('the tagger is learned, and has no English patterns', () => {
+  expect(sourcesIn('english/tagger')).not.toEqual([])
+  expect(englishIn(sourcesIn('english/tagger'))).toBe(0)
 })
 
 describe.each(Object.entries(FEATURES))('src/%s', (folder, most) => {
