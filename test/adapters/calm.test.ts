@@ -332,7 +332,7 @@ describe('on Slack', () => {
     const [form] = await team.press(asked, 'Fill it in')
     await team.press(asked, 'Yes')
     await team.fill(form, { share: '50%' })
-    expect(textOf(team.screen())).toMatch(/Share 100% → 45%.*Share 45% → 50%/s)
+    expect(textOf(team.screen())).toMatch(/Share 100% → 45%.*Share 45% of requests → 50%/s)
   })
 
   test("an answer is posted if its question can't be replaced", async () => {

@@ -26,7 +26,7 @@ async function started({ say }: Team): Promise<Seen[]> {
 }
 
 describe.each(PLATFORMS)('on %s', (_, open) => {
-  test('a message's lines reach the card and the postmortem, with owners and long words intact', async () => {
+  test('the lines of a message reach the card and the postmortem, with owners and long words intact', async () => {
     await using team = await open()
     await started(team)
     const cause = `a regex in <rules> & *.conf that ate all the CPU ${'on every edge node and '.repeat(12)}then some`

@@ -69,7 +69,7 @@ describe('a question', () => {
       /^Yes, it would have saved 16 minutes\.\n\nLesson: rehearse rollbacks\. A language model wrote this answer\.$/,
     )
     expect(answer).toMatchObject({ spentSeconds: 1080, words: 'Yes, it would have saved 16 minutes.' })
-    expect(labels).toEqual(['Undo', 'Show lines'])
+    expect(labels).toEqual(['Undo'])
   })
 
   test.each(['slo cannot what=know', 'slo prevent', 'slo similar', 'slo actions; slo incidents', ''])(
