@@ -14,6 +14,7 @@ import { Refusal, storeIsDown } from '../declarations/refusal.ts'
 import type { Reply } from '../declarations/reply.ts'
 import { isReview, type Thread } from '../declarations/thread.ts'
 import { readTyped } from '../english/readers/typed-line.ts'
+import { statementsIn } from '../english/review/pasted.ts'
 import { clean, LONGEST_PASTE } from '../format/text.ts'
 import { layOut, layOutInReview } from '../replies/layout.ts'
 import { createStoreBreaker } from '../store/lazy-store.ts'
@@ -144,6 +145,7 @@ export function createBot(options: BotOptions): Bot {
       library: libraryFor(asker),
       termCache,
       searches: new Map(),
+      statementsIn,
       readsThreads,
       overhears,
       zones: lookups.zones,

@@ -35,6 +35,18 @@ export function isAside({ outcome, writes }: TurnResult, input: Input, asker: As
   return isPressed && outcome.to === 'asker' && !asker.direct && !writes && before.question !== undefined
 }
 
+const OF_A_BUDGET = ['deploy', 'freeze', 'show', 'would', 'balance', 'measure', 'what-if']
+
+/** The call that "why?" would be about. A thread keeps nobody's words, so a what-if that names a step is left out. */
+function verdictOf({ request, outcome, writes, whole }: TurnResult, before: Thread): Thread['verdict'] {
+  const call = request?.call
+  if (call?.command !== 'slo' || writes || outcome.reply.answer.type === 'refusal') return undefined
+  if (call.form === 'why') return before.verdict
+  const hasBudget = call.form !== 'measure' || whole?.restsOn?.status !== undefined
+  const { step, unsure, count, again } = call.raw
+  return OF_A_BUDGET.includes(call.form) && hasBudget && !(step ?? unsure ?? count ?? again) ? call : undefined
+}
+
 /** Returns the changes that the thread stores after a turn, apart from its list of open questions and offers. */
 export function keptByThread(answered: TurnResult, input: Input, asker: Asker, before: Thread): Thread {
   const { outcome, changes = {}, calculates } = answered
@@ -54,6 +66,7 @@ export function keptByThread(answered: TurnResult, input: Input, asker: Asker, b
   const leavesAlert = before.alert !== undefined && (isOtherDocument || (asker.direct && !ABOUT_ALERT.includes(type)))
   return {
     shown: undefined,
+    verdict: verdictOf(answered, before),
     answered: type,
     ...(leavesDocument && { document: undefined }),
     ...(leavesAlert && { alert: undefined }),
