@@ -30,7 +30,7 @@ describe('a question about Nines', () => {
 
   test.each([
     [`${SAVED} || can we deploy?`, /budget for it/],
-    [`${LOGGED} || how are we doing this month?`, /minutes left/],
+    [`${LOGGED} || how are we doing this month?`, /minutes left|meets the target/],
     [`${LOGGED} || can you write the postmortem?`, /# /],
     ['what is a quorum? || An example would help.', /^(?!Try)/],
     ['how do I back up postgres?', /^Backups/],
@@ -203,7 +203,7 @@ describe('a guessed command', () => {
     ['/quiz leaderboard', /^A board needs/],
     ['/slo create api 99.9', /^Saved: api/],
     [`${SAVED} || /incident start checkout is down`, /Should I log this on checkout/],
-    ['/postmortem', /\/slo postmortem/],
+    ['/postmortem', /^I don't know of an incident here/],
     ['/remind Mia about the certificate', /I remind the owner/],
     ['/commands', /gives an overview/],
     ['/blorp', /^There's no command “blorp”/],

@@ -17,13 +17,31 @@ const dialogues = linesOf('turns.txt').flatMap((line) => {
   return /^[>#] /.test(line) ? [] : [[line, opening] as const]
 })
 
-test.each(dialogues)('%s', async (line, before) => {
+/** Plays a dialogue, and says where it went wrong. */
+async function missIn(line: string, before: string): Promise<string | undefined> {
   const chat = openChat()
   await chat.say(before)
   for (const turn of line.split(' || ')) {
     const [said = '', expected = ''] = turn.split(' => ')
-    const { withLines, labels } = await chat.say(said)
+    const { withLines, labels } = await chat.say(said.replaceAll('\\n', '\n'))
     const shown = `${(await withLines()).trim() || '(silence)'} ${labels.map((label) => `[${label}]`).join(' ')}`
-    expect(shown, `${said}: ${shown}`).toContain(expected)
+    if (!shown.includes(expected)) return `${line}\n   got: ${shown.replaceAll('\n', ' ')}`
   }
+  return undefined
+}
+
+const { guards = [], scored = [] } = Object.groupBy(dialogues, ([line]) =>
+  line.startsWith('! ') ? 'guards' : 'scored',
+)
+
+test.each(guards)('%s', async (line, before) => {
+  expect(await missIn(line.slice(2), before)).toBeUndefined()
+})
+
+test('most dialogues go as they should', { timeout: 300_000 }, async () => {
+  const misses: string[] = []
+  for (const [line, before] of scored) misses.push((await missIn(line, before)) ?? '')
+  const wrong = misses.filter(Boolean)
+
+  expect(1 - wrong.length / scored.length, `\n${wrong.join('\n')}\n`).toBeGreaterThan(0.99)
 })

@@ -44,7 +44,7 @@ describe('an incident that is older than the window', () => {
     const { chat } = await withTarget(OLD)
 
     expect((await chat.send(slo('measure', { what: 'deploy' }))).text).toMatch(/^Yes, there's budget/)
-    const { answer, text } = await chat.say('what if another 20 minutes?')
+    const { answer, text } = await chat.send(slo('what-if', { another: '20m' }))
     expect(answer).toMatchObject({ spentSeconds: 1200, from: null })
     expect(text).toMatch(/left out .*3 Oct/)
     expect((await chat.say('when do we get the budget back?')).text).toContain('You get 20 minutes back on 20 Dec')
@@ -186,10 +186,8 @@ describe('with two services that each have a target', () => {
 
   test("a what-if on the second isn't worked out with the first's target", async () => {
     const chat = await withTwo()
-    const asked = await chat.say('what if db had been down 5 minutes?')
-    const which = await chat.press(asked.tokenOf('What if 5 minutes in all?'))
 
-    expect((await chat.press(which.tokenOf(which.row[0] ?? ''))).answer).toMatchObject({
+    expect((await chat.say('what if db had been down 5 minutes?')).answer).toMatchObject({
       budgetSeconds: 12_960,
       spentSeconds: 300,
     })

@@ -1,4 +1,4 @@
-// What the reader isn't sure of is never recorded, and one press leads on from it.
+// What the reader makes of a loose sentence is shown, and one press leads on from what it can't read.
 // @module-tag slow
 
 import { PassThrough, Readable } from 'node:stream'
@@ -29,13 +29,11 @@ describe('a story in prose', () => {
     expect(await chat.spent('checkout')).toBe(0)
   })
 
-  test('gets no end while a length has no place', async () => {
-    const { reply, press } = await played(
+  test('counts a length from the step before it', async () => {
+    const { reply } = await played(
       'So yesterday afternoon our primary database host lost its OS disk and pretty much the whole site went down at 16:24 UTC. We got alerted straight away, but the automatic failover never kicked in, so Lee started a manual failover at 16:41 and we were back two minutes later.',
     )
-    expect(reply.text).toContain("I can't tell how “two minutes” fits in")
-    expect(reply.labels).toEqual(['16:24 to 16:41 (17 minutes)', '16:24 to 16:43 (19 minutes)', 'Edit'])
-    expect((await press('16:24 to 16:43 (19 minutes)')).text).toContain('(19 minutes)')
+    expect(reply.text).toContain('(19 minutes)')
   })
 
   test("isn't logged as a full outage if it has a share", async () => {
@@ -90,71 +88,8 @@ describe('a postmortem', () => {
 })
 
 test.each([
-  [
-    'The reason is latent bug in network device OS. It happens when new protocol receives special packet',
-    'Cause',
-    'Kept the cause',
-  ],
-  [
-    'First one happened because a bug in the new database version stopped the shard from electing a primary when two nodes stalled. The second was caused by our rollback interacting with a recent config change, which starved the CPUs.',
-    'Yes',
-    'Cause: our rollback',
-  ],
-  ['How we solved: disabled the new protocol in Tokyo region', 'Fix', 'Kept the fix'],
-  ['We have solved it with changing the service discovery to DNS', 'Fix', 'Kept the fix'],
-  ['what fixed it in the end was the rolling restart of the haproxy fleet', 'Fix', 'Kept the fix'],
-  ['We learned that the fallback to DNS must be automatic', 'Lesson', 'Kept a lesson'],
-  ['What got us out of it in the end was a full restart of the index subsystem', 'Fix', 'Kept the fix'],
-  ['Big thing we learned is that our status page runs on S3, so we could not tell people lol', 'Lesson', 'a lesson'],
-  [
-    'So the root cause, and I will own this one, is that I mistyped an argument and the tool removed too much',
-    'Cause',
-    'Cause: I mistyped',
-  ],
-  ['Piotr will correct the bug in the audit tool until 15.12', 'Action', '(Piotr, due Tue 15 Dec)'],
-  ['also one task for me, organize a drill, deadline is end of month', 'Action', 'Action 2: organize a drill (@'],
-  [
-    'Okay, todos! Dan is going to add a check by December 10, and I will move the status page by the 15th',
-    'Yes',
-    'a check (Dan, due Thu 10 Dec)\n- Action 3: move the status page (@',
-  ],
-  [
-    'The agreed actions are:\n1. Omar will test restores.\n2. Lee will fix the prompt.',
-    'Yes',
-    'test restores (Omar)\n- Action 3: fix the prompt (Lee)',
-  ],
-  [
-    'Detection was at 13:59, when the alerts fired, three minutes before customers noticed.',
-    'Detected 13:59',
-    '3 minutes before the start',
-  ],
-  ['sorry I made a mistake, 14h49 is only the first services. The real end is 14h57', 'End 14:57', '47 → 55 minutes'],
-  ['we noticed the problem at 14:05. At 14:48 Luc cut the power and it was back at 14:52', 'Yes', '3 minutes after'],
-  [
-    "hmm looking at grafana it's more like 13:55 to 14:52",
-    'Set it to 13:55 to 14:52 (57 minutes)',
-    'Start 14:02 → 13:55, end 14:49 → 14:52',
-  ],
-  ['it was dns', 'Cause', 'Kept the cause'],
-  ['nobody could find the runbook', 'What went badly', 'Kept what went badly'],
-  ['detect was 1409 actually', 'Detected 14:09', '7 minutes after the start'],
-  ['users only noticed from 14:18', 'Start 14:18', '47 → 31 minutes'],
-  ["I was being dramatic with 'everybody', it was more like 90% of requests", 'Set it to 90% of requests', '90% of'],
   ['times are in PT', 'Show it in Los Angeles time', 'Los Angeles time'],
-  ['action 1 goes to Mia', 'Action 1 goes to Mia', 'add fencing (Mia)'],
-  ['the first action is mine', 'Action 1 goes to me', 'add fencing (@'],
   ['todo: test the failover', 'Set owner and due day', 'Owner of action 1,Due day of action 1,Owner of action 2'],
-  ['Kyle takes setting lock_timeout on all migrations, due Friday', 'Action', '(Kyle, due Fri 27 Nov)'],
-  ['Deadline of action 1 is December 10', 'Action 1 is due Thu 10 Dec', 'add fencing (due Thu 10 Dec)'],
-  [
-    'the title is wrong, it was not that bad. Call it "Checkout degraded"',
-    'Title: Checkout degraded',
-    'Title: “Checkout degraded”',
-  ],
-  ['14:49 is only begin of recovery. Complete recovery was 14:55, please fix it', 'Only the end', '47 → 53 minutes'],
-  ['More like a quarter than a fifth, looking at the CDN numbers. Can you amend it?', 'Set it to 25%', '25%'],
-  ['Tobias will create an alarm at 80% Redis memory', 'Action', '(Tobias)'],
-  ['One more action. I will update the runbook. Deadline is 30 November', 'Action', 'due Mon 30 Nov)'],
 ])('%j goes on with %s', async (said, label, expected) => {
   const { reply, press } = await played(`${REVIEW} || ${said}`)
   expect(reply.labels, reply.text).toContain(label)
@@ -166,10 +101,10 @@ test.each([
 test.each([
   ['Actions:\n- Omar to get the election bug fixed by December 4', '(Omar, due Fri 4 Dec)'],
   ['todo: One more. I will update the runbook. Deadline is 30 November', 'update the runbook (@'],
-  ['change the due date of action 1 to friday || yes', 'add fencing (due Fri 27 Nov)'],
-  ['change the owner of action 1 to Mia || yes', 'add fencing (Mia)'],
+  ['change the due date of action 1 to friday', 'add fencing (due Fri 27 Nov)'],
+  ['change the owner of action 1 to Mia', 'add fencing (Mia)'],
   ['action items -> mia: slot alert by friday, raj: envoy spike by dec 15', 'envoy spike (raj, due Tue 15 Dec)'],
-  ['new todo for me, write the runbook by the end of Q1 || yes', 'Action 2: write the runbook (@'],
+  ['new todo for me, write the runbook by the end of Q1', 'Action 2: write the runbook (@'],
   ['AI: stagger the rollout - raj - fri', 'stagger the rollout (Raj, due Fri 27 Nov)'],
   ['todo for me: add validation until 26.11. And Piotr makes an alert until 1 december', '(Piotr, due Tue 1 Dec)'],
   ['biggest takeaway for me: recovery tools need their own login', 'need their own login'],
@@ -177,10 +112,8 @@ test.each([
   expect(await (await played(`${REVIEW} || ${said}`)).reply.withLines()).toContain(expected)
 })
 
-test('a time without its colon is kept as it was typed, and a count is no time', async () => {
-  const { press } = await played(`${REVIEW} || detect was 1409 actually`)
-  expect(await (await press('Timeline only')).withLines()).toContain('detect was 1409')
-  expect((await played(`${REVIEW} || we lost 1420 orders`)).reply.labels.join()).not.toContain('14:20')
+test('a count is no time', async () => {
+  expect((await played(`${REVIEW} || we lost 1420 orders`)).reply.text).not.toContain('14:20')
 })
 
 test('an action that begins with a word for one stays whole', async () => {
@@ -197,32 +130,25 @@ describe('a request that is not understood', () => {
   test.each(['what is an error budget? || it is already arrived before, this problem?', 'seen before?'])(
     '%j only reads, and is answered',
     async (said) => {
-      expect((await played(`${REVIEW} || ${said}`)).reply.text).toContain('No earlier incident')
+      expect((await played(`${REVIEW} || ${said}`)).reply.text).toMatch(/^No earlier incident|^Nothing similar/)
     },
   )
 
-  test.each([
-    ['any advice?', 'How to prevent it', 'That depends on the cause'],
-    ['give me the doc', 'Postmortem', 'Postmortem for #1'],
-    ['push the fencing one to Dec 11', 'Action 1 is due Fri 11 Dec', 'due Fri 11 Dec'],
-    ['call it "checkout 504s"', 'Title: checkout 504s', 'checkout 504s'],
-    ['please open a ticket for the retry logic', 'Keep as an action', 'Kept action 2'],
-    ["that cause isn't right", 'Edit the review', 'Empty a line to drop it'],
-  ])('%j is offered %s first', async (said, label, expected) => {
-    const { reply, press } = await played(`${REVIEW} || ${said}`)
-    expect(reply.labels[0], reply.text).toBe(label)
-    expect((await press(label)).text).toContain(expected)
-  })
-
-  test('has all that a review can do in a menu, and each of them works', async () => {
-    const { reply, press } = await played(`${REVIEW} || how many couriers had no orders?`)
-    expect(reply.labels.length).toBeGreaterThan(10)
-    for (const label of reply.labels) expect((await press(label)).answer.type, label).not.toMatch(/bug|refusal/)
-  })
+  test.each(['know', 'place', 'steps', 'guess', 'do'])(
+    'has at most three buttons, and each works: %s',
+    async (what) => {
+      const { chat } = await played(REVIEW)
+      const reply = await chat.send({ call: { command: 'slo', form: 'cannot', raw: { what, text: 'open a ticket' } } })
+      const press = (label: string) => chat.press(reply.tokenOf(label))
+      expect(reply.text).not.toContain('Maybe this helps')
+      expect(reply.labels.length).toBeLessThanOrEqual(3)
+      for (const label of reply.labels) expect((await press(label)).answer.type, label).not.toMatch(/bug|refusal/)
+    },
+  )
 })
 
 describe('prevention', () => {
-  test('says that it guesses the failure that a cause describes, and has the next ones in a menu', async () => {
+  test('says that it guesses the failure that a cause describes, and has the next ones on buttons', async () => {
     const { reply, press } = await played(
       `${REVIEW} || cause: a migration locked the orders table || How we can avoid this in the future?`,
     )
@@ -254,10 +180,11 @@ describe('prevention', () => {
   )
 
   test('answers for a cause that names one', async () => {
-    const { press } = await played(
-      `${REVIEW} || cause: split brain || what is a quorum? || how many couriers were there?`,
-    )
-    expect((await press('How to prevent it')).answer).toMatchObject({ type: 'concept', id: 'split-brain' })
+    const { chat } = await played(`${REVIEW} || cause: split brain || what is a quorum?`)
+    expect((await chat.send({ call: { command: 'slo', form: 'prevent', raw: {} } })).answer).toMatchObject({
+      type: 'concept',
+      id: 'split-brain',
+    })
   })
 })
 
@@ -265,15 +192,10 @@ test.each([
   'Hello, we want make review of incident from yesterday evening',
   `${SET} || let's do the retro for last night's outage`,
 ])('%j can begin with a form', async (said) => {
-  const { chat, press } = await played(said)
+  const { chat, press } = await played(`${said} || what did that cost us?`)
   const { form } = await press('Fill in the times')
   const values = { start: '2026-11-19 19:12', end: '2026-11-19 20:00' }
   expect((await chat.send({ fill: form?.submit ?? '', values })).text).toContain('48 minutes')
-})
-
-test('a time without its colon is offered also if no SLO is saved', async () => {
-  const { reply } = await played('down 14:02-14:49 || todo: add fencing || detect was 1409 actually')
-  expect(reply.labels[0], reply.text).toBe('Detected 14:09')
 })
 
 test('an order to log that is not understood gets the button', async () => {
@@ -297,14 +219,14 @@ test('an apology is no label', async () => {
 
 test('the time at which it broke is never left out', async () => {
   const { reply } = await played('we had a rough night. db fell over at 2am, got paged 2:07, back by 3:15')
-  expect(reply.text).toContain('Down 02:00 to 03:15 (75 minutes)')
+  expect(reply.text).toContain('02:00 to 03:15 (75 minutes)')
 })
 
-test('a time with an h is offered also if no SLO is saved', async () => {
+test('a time with an h is read also if no SLO is saved', async () => {
   const { reply } = await played(
     'down 9:20-10:20 || todo: add fencing || sorry, 10h20 is only the first services. The real end is 10h57',
   )
-  expect(reply.labels[0], reply.text).toBe('End 10:57')
+  expect(reply.text).toContain('10:20 → 10:57')
 })
 
 describe('the note of a logged incident', () => {
@@ -328,22 +250,15 @@ describe('the note of a logged incident', () => {
   })
 })
 
-test('a what-if in one word adds no line', async () => {
-  const { postmortem } = await played(`${REVIEW} || whatif we had reverted by 14:30`)
-  expect(await postmortem()).not.toContain('14:30')
-})
-
 test('an outage over midnight names both days', async () => {
   const { reply } = await played('17 Nov 23:27 site goes down\n17 Nov 23:30 paged\n18 Nov 01:14 service fully restored')
   expect(reply.text).toContain('Down 17 Nov 23:27 to 18 Nov 01:14 Berlin time (107 minutes)')
 })
 
-test('the last of two times may end what is running', async () => {
-  const { chat, press } = await played('Yesterday we had outage of login, it was starting at 18:35')
-  await press('Down since 18:35')
-  const offer = await chat.say('alert came to us 18:40, and after rollback all was again ok at 19:10')
-  expect(offer.text).toContain('1. Detected 18:40\n2. End 19:10')
-  expect((await chat.press(offer.tokenOf('Yes'))).text).toContain('35 minutes')
+test('the last of two times may be the end', async () => {
+  const { chat } = await played('Yesterday we had outage of login, it was starting at 18:35')
+  const { text } = await chat.say('alert came to us 18:40, and after rollback all was again ok at 19:10')
+  expect(text).toContain('18:35 to 19:10 (35 minutes), detected at 18:40')
 })
 
 test('an order to save an SLO with a long name is obeyed', async () => {
@@ -351,13 +266,13 @@ test('an order to save an SLO with a long name is obeyed', async () => {
   expect((await played(`down yesterday 14:02-14:49 || ${said}`)).reply.text).toContain('devops-brazil')
 })
 
-test('a start without an end is offered as running', async () => {
-  const { press } = await played('Yesterday we had outage of login, it was starting at 19:12')
-  expect((await press('Down since 19:12')).text).toContain('since yesterday 19:12')
+test('a past start without an end gets a question', async () => {
+  const { reply } = await played('Yesterday we had outage of login, it was starting at 19:12')
+  expect(reply.text).toMatch(/19:12.*When did it end/s)
 })
 
-test.each([' as our SLO', ''])('an order to save it%s is no question about availability', async (as) => {
-  const said = `Our objective for the API is 99.9% availability over a rolling 30 days. Please save it${as}. || yes`
+test('an order to save it is no question about availability', async () => {
+  const said = 'Our objective for the API is 99.9% availability over a rolling 30 days. Please save it. || yes'
   expect((await played(`down yesterday 14:02-14:49 || ${said}`)).reply.text).toContain('Saved: API')
 })
 

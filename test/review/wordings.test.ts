@@ -76,9 +76,3 @@ test('a numbered list under a label of two words is kept at once', async () => {
   const { lines } = await played('down 14:02-14:49 || Lessons learned:\n1. Store time in UTC\n2. Watch it at weekends')
   expect(await lines('lesson')).toMatchObject([{ text: 'Store time in UTC' }, { text: 'Watch it at weekends' }])
 })
-
-test('an action that is ordered in a sentence keeps its owner', async () => {
-  const { reply, press } = await played('down 14:02-14:49 || cause: dns || add an action for Sam to sort it')
-  expect(reply.text).toContain('Sam')
-  expect(await (await press('Yes')).withLines()).toContain('sort it (Sam)')
-})

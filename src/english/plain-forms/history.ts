@@ -47,7 +47,7 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
     templates: ['is (this|that) the (first|second|third|fourth) (time|outage|incident) {period} [?]'],
     examples: ['is this the second time this month?'],
     after: LOGGED,
-    read: ({ period }, _, { slos, thread }) => slos[0] && sloCall('incidents', { name: thread.subject?.slo, period }),
+    read: ({ period }, _, { thread }) => sloCall('incidents', { name: thread.subject?.slo, period }),
   },
   {
     does: "Lists the channel's overdue actions",

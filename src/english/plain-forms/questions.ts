@@ -22,7 +22,7 @@ const QUESTIONS: readonly (readonly [string, string, string, Call])[] = [
   [
     'Lists its actions',
     "who owns what|what ('s|is) still open",
-    'who owns what?',
+    "what's still open?",
     sloCall('review', { part: 'actions' }),
   ],
   [
@@ -39,7 +39,7 @@ const QUESTIONS: readonly (readonly [string, string, string, Call])[] = [
   ],
   [
     'Gives its times to detect and recover',
-    "what ('s|is|was|are|were) the (MTTD|MTTR) [and (MTTD|MTTR)]",
+    "what ('s|is|was|are|were) the (MTTD|MTTR)|[what ('s|is|was|are|were) the] MTTD and MTTR",
     "what's the MTTD and MTTR?",
     sloCall('measure', { what: 'metrics' }),
   ],

@@ -12,6 +12,7 @@ import { utcText } from '../../features/review/record/instants.ts'
 import { threadReview } from '../../features/review/record/load.ts'
 import { distanceTo, linesOfKind } from '../../features/review/record/review.ts'
 import { mention } from '../../format/mentions.ts'
+import { dueDayIn } from '../../values/due-day.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
@@ -30,10 +31,11 @@ const hasAction = async (line: string, { context }: ReaderContext): Promise<bool
   findLines(line, await threadReview(context)).lines.length > 0
 
 /** The call that gives a line new words. "Change the impact to 30%" and "change the timeline to UTC" aren't about its words. */
-export function rewordCall(filled: SlotValues, message: Message, { thread }: ReaderContext): Call | undefined {
+export function rewordCall(filled: SlotValues, message: Message, { thread, clock }: ReaderContext): Call | undefined {
   const { label, text = '' } = filled
   const isValue = foreignWords(text).length === 0 || zoneNamed(text) !== undefined
   const line = label ? `the ${label}` : actionNamed(filled, message)
+  if (isReview(thread) && !label && dueDayIn(text, clock)) return sloCall('line', { line, due: text })
   return isReview(thread) && !isValue ? sloCall('line', { line, to: text.replace(/^"(.*)"\.?$/, '$1') }) : undefined
 }
 

@@ -17,6 +17,7 @@ import { readLineName } from '../../values/review/line-name.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { valuesIn, withoutDenied } from '../../values/values.ts'
+import { NOT_OVER } from '../slo/log.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import type { AssignedPart, Tagged } from './tagged.ts'
 
@@ -173,11 +174,13 @@ export function actionsMeant(
 export const wordsOfWork = ({ text: work, owner }: ReviewLine, text: string): number =>
   sharedWords(owner ? withoutOwner(work, owner) : work, text)
 
-/** Its owner alone doesn't say what was finished, and somebody else's name in front may mean other work. */
+/** A number or an owner alone doesn't say that it was finished, and somebody else's name in front may mean other work. */
 function isSurelyDone(action: ReviewLine, { text }: MessagePart, { review, context }: Tagged): boolean {
   const { person } = context.asker
-  if (readLineName(text).numbers.includes(action.number)) return true
-  if (wordsOfWork(action, text) === 0) return false
+  // One word may be chance: "the rollback is done" isn't about "rehearse rollbacks".
+  const pointsAtAction =
+    namesOwner(text, action, person) || words(text).some((word) => ['one', 'action'].includes(word))
+  if (wordsOfWork(action, text) < (pointsAtAction ? 1 : 2) || NOT_OVER.test(text)) return false
   const [first = ''] = text.split(' ')
   const isName = first !== first.toLowerCase() && keywords(first)[0] && !context.library.search.knows(first)
   const namesSomebody = isName || hasMention(first) || review.lines.some((line) => namesOwner(text, line, person))

@@ -97,6 +97,7 @@ export function isAboutSomethingElse(
   const terms = library
     .namesIn(text)
     .flatMap(({ entry }) => (library.concept(entry.id)?.topic === 'service-levels' ? [] : entry.title))
-  const subjects = [...terms, ...library.answers().productsIn(text)].flatMap(keywords)
+  const owners = text.split(' ').filter((word) => word.endsWith("'s"))
+  const subjects = [...terms, ...owners, ...library.answers().productsIn(text)].flatMap(keywords)
   return subjects.some((word) => strange.includes(word))
 }

@@ -8,14 +8,15 @@ import { budgetLeftCall } from '../../features/review/cost/cost.ts'
 import { totalDowntime } from '../../features/review/cost/impact.ts'
 import { eventsFor } from '../../features/review/questions/named-events.ts'
 import { utcText } from '../../features/review/record/instants.ts'
-import { hasSeveralServices, linesOfKind } from '../../features/review/record/review.ts'
+import { hasSeveralServices, isRunning, linesOfKind } from '../../features/review/record/review.ts'
 import { periodIn } from '../../values/period.ts'
+import { namedEventIn } from '../../values/review/named-event.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import type { ChatValue } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { blankOut, targetsIn, typedTarget } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
-import { ASKS_WHEN, SERVICE_RETURNS, turnedForFreeze } from '../slo/ask.ts'
+import { ASKS_WHEN, RECOVERS, SERVICE_RETURNS, turnedForFreeze } from '../slo/ask.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { claimAsked } from '../yes-or-no/question.ts'
 import { isAboutSomethingElse, pointedAt } from './asked.ts'
@@ -24,7 +25,10 @@ import type { Tagged } from './tagged.ts'
 import { todaysBalance } from './unsaved-target.ts'
 
 /** The target and the period that a question names. */
-export function objectiveAsked({ text }: MessagePart, tagged: Tagged): Raw {
+export function objectiveAsked(part: MessagePart, tagged: Tagged): Raw {
+  // In "did we break the SLA? It's 99.95 monthly", they stand beside the question.
+  const isBeside = tagged.message.targets[0] && tagged.parts.every((each) => each === part || each.kind === 'slo')
+  const text = isBeside ? tagged.message.text : part.text
   const { targets, period, values } = analyse(text, tagged)
   const said = words(text)
   const calendar = said.includes('calendar') && !said.includes('last') ? said[said.indexOf('calendar') + 1] : undefined
@@ -73,6 +77,8 @@ export function costCall(part: MessagePart, tagged: Tagged): Call | undefined {
       return leftCall(part, tagged)
     case 'back':
       if (asksForecast(tagged)) return homeCall('no-forecast')
+      // "How long until we blow it?" looks ahead too, and the balance of a running outage says that.
+      if (isRunning(tagged.review) && !RECOVERS.test(part.text)) return leftCall(part, tagged)
       // The other intents go on from the last what-if.
       return tagged.thread.scenario?.outages ? undefined : figureCall('recovery', part, tagged)
     case 'again': {
@@ -103,13 +109,19 @@ function sidesOf(text: string): [from: string, to: string] {
   const joint = said.findIndex(
     (word, at) => at > lead && ['to', 'and', 'until', 'till', 'before', 'did'].includes(word),
   )
-  const to = joint < 0 && lead > 0 ? said.slice(0, lead) : said.slice(joint + 1)
+  // "How long was it down after the rollback?" only names where to count from.
+  const opening = namedEventIn(said.slice(0, lead).join(' ')).role === 'start' ? ['end'] : said.slice(0, lead)
+  const to = joint < 0 && lead > 0 ? opening : said.slice(joint + 1)
   return [said.slice(lead + 1, joint < 0 ? undefined : joint).join(' '), to.join(' ')]
 }
 
-export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call {
+export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call | undefined {
+  // Two days are the ends of a period in the ledger.
+  if (chatValuesIn(text).filter(({ kind }) => kind === 'day')[1]) return undefined
   const [first, second] = chatValuesIn(text).filter((value) => value.kind === 'time')
   if (first && second) return measureCall('between', tagged, { from: first.text, to: second.text })
+  if (tagged.review.incidents[1] && words(text).includes('between') && !words(text).includes('and'))
+    return sloCall('measure', { what: 'between', from: 'the end of the first one', to: 'the start of the second one' })
   if (detail === '') return measureCall('metrics', tagged)
   if (detail === 'start-end') return measureCall('length', tagged)
   const sides = sidesOf(text)

@@ -10,6 +10,7 @@ import { parseQuestion } from '../../features/concepts/question.ts'
 import { matchingLines } from '../../features/review/questions/recall.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { answerCall } from '../../replies/calls.ts'
+import { beginsWithVerb } from '../../values/actions.ts'
 import { words } from '../../values/scan/words.ts'
 import { analyse } from '../analyse.ts'
 import { isUnanswered } from '../readers/ask-back.ts'
@@ -81,7 +82,7 @@ function unmetKind(message: Message, readerContext: ReaderContext): string | und
   if (asks && !text.includes('?') && words(text).length > 2 * FEW_WORDS) return 'place'
   if (asks) return hasKind(message, 'howto') || parseQuestion(text).aspect === 'check' ? 'steps' : 'know'
   const isRequest = partsOf(message.text).some((part) => isOf('request', part) && part.chance >= LIKELY)
-  return isRequest || mood === 'order' ? 'do' : undefined
+  return isRequest || mood === 'order' || beginsWithVerb(text) || hasKind(message, 'task', 'other') ? 'do' : undefined
 }
 
 /** A question that nothing answers goes to the review's lines, an order is told that it can't be met, and talk gets no reply. */
@@ -91,7 +92,7 @@ export function asLeftover(read: Candidate, message: Message, readerContext: Rea
   const isOffTopic =
     isBalance &&
     !message.values[0] &&
-    (parseQuestion(text).isSymptom || isAboutSomethingElse(text, { ...readerContext, review }))
+    (parseQuestion(text).aspect === 'check' || isAboutSomethingElse(text, { ...readerContext, review }))
   if (isWelcome(read, message, readerContext) && !isOffTopic) {
     const better = isEmptyLookUp(read, readerContext) && secondTry(message, readerContext, review)
     if (better) return { call: better }

@@ -6,13 +6,16 @@ import { findSubcommand } from '../../declarations/command.ts'
 import { parseQuestion } from '../../features/concepts/question.ts'
 import { hasSubject } from '../../features/documents/query.ts'
 import { matchingLines } from '../../features/review/questions/recall.ts'
-import { isRunning, joinedCauses } from '../../features/review/record/review.ts'
+import { isRunning, joinedCauses, linesOfKind } from '../../features/review/record/review.ts'
 import { searchWords } from '../../features/review/search/incident-index.ts'
 import { answerCall } from '../../replies/calls.ts'
+import { namedEventIn } from '../../values/review/named-event.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
+import { zonesIn } from '../../values/timeline/stamps.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
-import { isAboutSomethingElse, whichIn } from './asked.ts'
+import { isAboutSomethingElse, strangeIn, whichIn } from './asked.ts'
 import { asksForecast, betweenCall, costCall, deployCall, figureCall, measureCall } from './figures.ts'
 import type { Tagged } from './tagged.ts'
 import { whatIfCall } from './what-ifs.ts'
@@ -27,17 +30,34 @@ const followsDocument = ({ text, detail }: MessagePart, { thread }: Tagged): boo
   !hasSubject(text) &&
   !words(text).includes('this')
 
+function lengthCall(text: string, tagged: Tagged): Call | undefined {
+  if (namedEventIn(text).role === 'detected') return measureCall('between', tagged, { to: 'detected' })
+  return isAboutSomethingElse(text, tagged) ? undefined : measureCall('length', tagged)
+}
+
+function impactCall(text: string, tagged: Tagged): Call {
+  const { review } = tagged
+  // "Who rolled back?" is easily taken for "who was hit?".
+  const isOfStep = matchingLines(text, review, 1)[0]?.happenedAt
+  const lacksCount =
+    words(text).includes('many') &&
+    strangeIn(text)[0] &&
+    !linesOfKind(review, 'impact')[0] &&
+    !review.incidents[0]?.failed
+  return isOfStep || lacksCount || isAboutSomethingElse(text, tagged)
+    ? sloCall('recall', { question: text })
+    : measureCall('extent', tagged)
+}
+
 function recallCall(part: MessagePart, tagged: Tagged): Call | undefined {
   const { text, detail } = part
   const { review } = tagged
   if (followsDocument(part, tagged)) return homeCall('search', { words: text })
   if (detail === 'end' && asksForecast(tagged)) return homeCall('no-forecast')
-  if (detail === 'length') return isAboutSomethingElse(text, tagged) ? undefined : measureCall(detail, tagged)
-  // "Who rolled back?" is easily taken for "who was hit?".
-  if (detail === 'impact')
-    return matchingLines(text, review, 1)[0]?.happenedAt || isAboutSomethingElse(text, tagged)
-      ? sloCall('recall', { question: text })
-      : measureCall('extent', tagged)
+  if (detail === 'length') return lengthCall(text, tagged)
+  if (detail === 'impact') return impactCall(text, tagged)
+  const [zone] = ['start', 'end', 'detected'].includes(detail) ? zonesIn(text) : []
+  if (zone) return measureCall('when', tagged, { to: detail, zone })
   const shown = { cause: 'cause', lessons: 'lessons', state: isRunning(review) ? undefined : 'summary' }[detail]
   return shown ? sloCall('review', { part: shown }) : sloCall('recall', { what: detail, question: text })
 }
@@ -88,12 +108,27 @@ const REQUESTS: Partial<Record<PartKind, ToCall>> = {
   customers: view,
   actions: view,
   timeline: view,
-  missing: (part, tagged) => (parseQuestion(tagged.message.text).isSymptom ? undefined : view(part, tagged)),
+  missing: (part, tagged) => (parseQuestion(tagged.message.text).aspect === 'check' ? undefined : view(part, tagged)),
+}
+
+/** "Would a circuit breaker have helped?" reads like a what-if, but only the library can say. An alert can be worked out. */
+function wouldHelpCall(part: MessagePart, tagged: Tagged): Call | undefined {
+  const { text, kind } = part
+  const {
+    thread,
+    context: { library },
+  } = tagged
+  if (!['whatif', 'cost', 'prevent', 'other'].includes(kind) || chatValuesIn(text)[0]) return undefined
+  if (parseQuestion(text).aspect !== 'would-help') return undefined
+  const [id = ''] = [...library.mentioned(text), ...((thread.answered === 'concept' && thread.term?.ids) || [])]
+  const entry = library.concept(id)
+  if (words(text).some((word) => word.startsWith('alert'))) return figureCall('paged', part, tagged)
+  return entry && entry.topic !== 'service-levels' ? answerCall({ term: id, aspect: 'would-help' }) : undefined
 }
 
 /** Undefined if the table has no call for it. */
 export function requestCall(part: MessagePart, tagged: Tagged): Call | undefined {
-  const call = REQUESTS[part.kind]?.(part, tagged)
+  const call = wouldHelpCall(part, tagged) ?? REQUESTS[part.kind]?.(part, tagged)
   const takesIncident =
     call && findSubcommand(tagged.context.commands, call)?.options.incident && !['similar', 'would'].includes(call.form)
   return takesIncident ? withArguments(call, defined({ ...whichIn(tagged.message, tagged) })) : call

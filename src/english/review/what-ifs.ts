@@ -7,8 +7,10 @@ import { optionsToFindOutage } from '../../features/review/record/find.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { linesOfKind } from '../../features/review/record/review.ts'
 import { bestMatches } from '../../features/review/timeline/events.ts'
+import { clockText } from '../../features/slo/incident-time.ts'
 import { periodIn } from '../../values/period.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
+import type { ChatValue } from '../../values/scan/chat-words.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { inMinutes } from '../../values/slo-answers.ts'
@@ -73,7 +75,10 @@ const OPTIONS: Readonly<Record<string, (supposed: Supposed, review: Review) => O
   longer: ({ length, share }) => length && { share, length: `${length} longer` },
   length: ({ length, share }) => length && { share, length },
   end({ at, share, rest }, review) {
-    const step = bestMatches(linesOfKind(review, 'timeline'), rest)[0]?.text
+    const steps = bestMatches(linesOfKind(review, 'timeline'), rest)
+    // In "if the rollback at 17:40 had worked", the step stays where it was.
+    const stays = steps.some(({ happenedAt }) => clockText(happenedAt ?? 0, review.clock.zone) === at?.padStart(5, '0'))
+    const step = stays ? undefined : steps[0]?.text
     return at && (step ? { share, step, at } : { share, end: at })
   },
   detected: ({ at, length, share }) => ({ share, detected: at ?? (length ? `${length} after the start` : 'start') }),
@@ -82,6 +87,23 @@ const OPTIONS: Readonly<Record<string, (supposed: Supposed, review: Review) => O
   extra: furtherOutage,
   repeat: (supposed) =>
     furtherOutage(supposed) || (supposed.at || supposed.share ? undefined : repeatOptions(supposed.rest, supposed.on)),
+}
+
+/** The real value that a what-if sets aside. A bare number has the unit of the imagined length. */
+function replacedValue(text: string, length: ChatValue | undefined): ChatValue | undefined {
+  const [, after = ''] = text.split(' instead of ')
+  const [first] = scan(after)
+  const withUnit = first?.kind === 'number' && length?.text.replace(/[\d.]+/, first.text)
+  return first && chatValuesIn(withUnit || first.text)[0]
+}
+
+/** "2 minutes instead of 10" and "at 14:20 instead of 14:30" change the outage by their difference, whichever step they're about. */
+function movedBy(imagined: ChatValue | undefined, real: ChatValue | undefined): Raw | undefined {
+  if (imagined?.kind === 'time' && real?.kind === 'time')
+    return defined({ step: clockOption(real), at: clockOption(imagined) })
+  if (imagined?.kind !== 'length' || real?.kind !== 'length' || imagined.relation) return undefined
+  const saved = real.seconds - imagined.seconds
+  return { length: `${lengthOption(Math.abs(saved))} ${saved > 0 ? 'shorter' : 'longer'}` }
 }
 
 /** The options of a what-if that use all of its values. Undefined if they don't. */
@@ -104,12 +126,15 @@ function whatIfOptions({ text, detail }: MessagePart, { review }: Tagged): Raw |
     on: day?.day,
     rest: blankOut(said, values),
   }
-  const options = toOptions(supposed, review)
+  const moved = !['extra', 'repeat'].includes(detail) && movedBy(length ?? time, replacedValue(text, length))
+  const options = moved ? { ...moved, share: supposed.share } : toOptions(supposed, review)
   return options ? defined(options) : undefined
 }
 
 export function whatIfCall(part: MessagePart, tagged: Tagged): Call | undefined {
   const { message, review, thread, parts } = tagged
+  // Several targets are those of a system's parts.
+  if (scan(withoutDenied(part.text)).filter(({ text }) => targetsIn(text)[0]).length > 1) return undefined
   const options = onlyTriesObjective(part.text) ? {} : whatIfOptions(part, tagged)
   // The reader of sums has the thread's last what-if, which another target goes on from.
   if (options && Object.keys(options).length === 0) return undefined

@@ -30,7 +30,7 @@ const ASKS_ADVICE =
   /\b(?:should|shall|do|can|must) (?:we|i) (?:\w+ ){0,2}(?:(?:roll|fail|fall|switch|scale) ?(?:\w+ )?(?:back|over)|back (?:off|up|out)|revert)\b/i
 const ASKS_REST = /\b(?:left|leaves?|stays?|remain\w*|room|afford|allow\w*|fits?|spare|can we have)\b/i
 export const ASKS_WHEN = /\b(?:when|how (?:long|many days) (?:until|till|before)|how soon)\b(?! (?:did|was|were)\b)/i
-const RECOVERS =
+export const RECOVERS =
   /\b(?:recover|reset|refill|replenish|renew)\w*|\b(?:(?:com|get)\w* )?back(?: (?:with)?in| inside| under)?\b|\b(?:roll|drop|fall|age)s? (?:off|out)\b|\b(?:deploy|ship|release|green|met|ok|slo|budget) again\b/i
 /** "When will it be back up?" asks about the service, unless the budget is named. */
 export const SERVICE_RETURNS =

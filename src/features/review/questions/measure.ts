@@ -297,6 +297,7 @@ async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context:
   const answer: z.infer<typeof measureAnswer> = {
     type: 'review-measure',
     what,
+    ...(what === 'cost' && status && { met: status.met }),
     ...fields,
     ...(status && balanceInSeconds(status)),
   }

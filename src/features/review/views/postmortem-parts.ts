@@ -33,6 +33,8 @@ import { shareAsRatio, sortedPhases, splitIntoPhases } from '../../slo/phases.ts
 import { type Costs, knownCosts } from '../cost/cost.ts'
 import { costItems } from '../cost/cost-text.ts'
 import { totalDowntime } from '../cost/impact.ts'
+import { isDayAssumed } from '../facts/facts-text.ts'
+import { toldOutageOf } from '../facts/plan.ts'
 import { detectedAt } from '../record/detection.ts'
 import { detailTexts } from '../record/fields.ts'
 import { timeBeside } from '../record/instants.ts'
@@ -96,7 +98,9 @@ export function factsLine(review: Review): Block {
     clock: { zone },
   } = review
   const facts = [
-    first && !isUndated(review) && longDate(first.startsAt, zone),
+    first &&
+      !isUndated(review) &&
+      `${longDate(first.startsAt, zone)}${isDayAssumed(toldOutageOf(review).facts) ? ' (assumed)' : ''}`,
     numbersText(review),
     ...new Set(review.incidents.flatMap((incident) => detailTexts({ ...incident, failed: undefined }))),
     first?.clocked && zoneLabel(zone),

@@ -20,7 +20,9 @@ import { incidentFields, incidentToJson, tookText } from '../../slo/incident.ts'
 import { costAnswers, costFields, costsOfReview, knownCosts } from '../cost/cost.ts'
 import { costItems, objectiveText, sharesText } from '../cost/cost-text.ts'
 import { asMeasured, firstPage } from '../cost/impact.ts'
-import { findReview, noOutage, optionsToFindReview, pointerTo } from '../record/find.ts'
+import { doubtsOf } from '../facts/doubts.ts'
+import { toldOutageOf } from '../facts/plan.ts'
+import { findReview, noOutage, optionsToFindReview, pointedReview, pointerTo } from '../record/find.ts'
 import { findGaps } from '../record/gaps.ts'
 import { timeBeside } from '../record/instants.ts'
 import { incidentAnswers, reviewedFields } from '../record/json.ts'
@@ -222,6 +224,7 @@ export function buildDocument(postmortem: Postmortem): string {
     factsLine(review),
     ...(review.lines.some(({ isWorded }) => isWorded) ? [text(WORDED_NOTE)] : []),
     ...conditionBlocks(review),
+    ...doubtsOf(toldOutageOf(review)).map((doubt) => text(doubt.text)),
     ...section('Summary', [summaryBlock(postmortem)]),
     ...section('Impact', impactBlocks(review, [...listItems(review, 'impact'), ...budgetItems(postmortem)])),
     ...section('Detection', bullets([...detectionItems(postmortem.review), ...pagingItems(postmortem)])),
@@ -311,7 +314,11 @@ export const postmortem = subcommand({
   inWords: (raw, context): Call | undefined => draftCall(POSTMORTEM, raw, context),
   async run({ name, incident }, context, raw): Promise<Reply> {
     const which = { name, incident: incident ?? (context.asker.conversation ? undefined : 'last') }
-    const review = await findReview(which, context, sloCall('postmortem', raw))
+    // A card's button names its review, since a direct chat may have moved on to another.
+    const isEarlier = raw.review !== undefined && raw.review !== context.thread.subject?.review
+    const review = await (isEarlier
+      ? pointedReview({ name, incident, review: raw.review, told: undefined }, context)
+      : findReview(which, context, sloCall('postmortem', raw)))
     const { answer } = await loadPostmortem(review, context)
     const [numbers, gaps] = [numbersText(review), gapsText(review)]
     const reply: Reply = {
