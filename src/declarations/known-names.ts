@@ -19,7 +19,7 @@ type OtherSubcommandName = Words<
   | 'dismiss documents draft dropped edit end ended explain export forget freeze go-back greeting help help-entry'
   | 'help-guesses import import-documents importing in-review join keep-quotes keep-review leave-out left level'
   | 'line list log log-document log-first log-review me measure mistakes model-words move move-lines my-actions'
-  | 'facts keep-unsorted move-on name-it next offer-level recall same-incident stuck'
+  | 'facts keep-unsorted move-on name-it next offer-level postmortem-of recall same-incident stuck'
   | 'no-act no-cause no-forecast no-hours no-live no-messages no-money no-self no-systems no-team no-weights note'
   | 'now observed off offer omit once paged passages paste pause policy postmortem practice prevent privacy'
   | 'publish quiet rate read read-file read-postmortem read-table read-transcript reading record recorded redo'

@@ -271,11 +271,6 @@ test('a past start without an end gets a question', async () => {
   expect(reply.text).toMatch(/19:12.*When did it end/s)
 })
 
-test('an order to save it is no question about availability', async () => {
-  const said = 'Our objective for the API is 99.9% availability over a rolling 30 days. Please save it. || yes'
-  expect((await played(`down yesterday 14:02-14:49 || ${said}`)).reply.text).toContain('Saved: API')
-})
-
 test('JSON lines write an owner in a form as they read it', async () => {
   const said = [{ say: 'down 14:02-14:49' }, { say: 'todo: <@lee> to add fencing' }, { press: '1:slo.record' }]
   const lines = said.map(

@@ -1,6 +1,7 @@
 // What the parts of a message do to a review's actions: add one with its owner and due day, or change one that it has.
 
 import { type Call, defined, printJson, sloCall } from '../../declarations/call.ts'
+import { compact } from '../../declarations/reply.ts'
 import type { Clock } from '../../declarations/values.ts'
 import type { Suggestion } from '../../features/review/offers/suggestion.ts'
 import { openActions } from '../../features/review/record/review.ts'
@@ -16,7 +17,7 @@ import { keywords } from '../../values/review/keywords.ts'
 import { readLineName } from '../../values/review/line-name.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
-import { valuesIn, withoutDenied } from '../../values/values.ts'
+import { blankOut, valuesIn, withoutDenied } from '../../values/values.ts'
 import { NOT_OVER } from '../slo/log.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import type { AssignedPart, Tagged } from './tagged.ts'
@@ -213,7 +214,8 @@ export function changedAction(part: AssignedPart, tagged: Tagged): Call | undefi
   if (!action && part.kind === 'task' && keywords(part.text).length > 1) return newAction(part, tagged)
   const callFor = ({ id }: ReviewLine): Call => sloCall('line', { line: `id${id}`, ...change })
   // A name or a day by itself is only about an action right after it.
-  const isSure = part.text !== '' || review.lines.at(-1) === action
+  const others = keywords(blankOut(message.text, compact([part.who, part.due])))
+  const isSure = part.text !== '' || (review.lines.at(-1) === action && others.length < 3)
   if (action && !other && isSure && (part.kind !== 'done' || isSurelyDone(action, part, tagged))) return callFor(action)
   const likely = (action ? meant.slice(0, MOST_ACTIONS) : openActions(review).slice(-MOST_ACTIONS)).map((each) => ({
     label: actionLabel(`${each.number}`, each),

@@ -92,6 +92,13 @@ export function costCall(part: MessagePart, tagged: Tagged): Call | undefined {
   }
 }
 
+export function creditCall(part: MessagePart, tagged: Tagged): Call | undefined {
+  const { targets, values } = tagged.message
+  const asksVerdict = targets[0] && ['met', 'missed'].includes(claimAsked(analyse(`${part.text}?`, tagged)) ?? '')
+  if (asksVerdict) return costCall({ ...part, detail: 'met' }, tagged)
+  return values[0] ? undefined : measureCall('credit', tagged)
+}
+
 export function deployCall({ text }: MessagePart, tagged: Tagged): Call {
   const { review } = tagged
   if (text.search(ASKS_WHEN) === 0) {
@@ -125,6 +132,7 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
   if (detail === '') return measureCall('metrics', tagged)
   if (detail === 'start-end') return measureCall('length', tagged)
   const sides = sidesOf(text)
+  if (sides[1] === 'end') return measureCall('between', tagged, { from: sides[0], to: 'end' })
   // "How long did the rollback take?" names one step, and asks for both of its ends.
   if (!detail.startsWith('start') && !detail.startsWith('detected') && words(sides[0]).at(-1) === 'long')
     return measureCall('step', tagged, { to: sides[1].replace(' take', '') })

@@ -16,7 +16,7 @@ import { zonesIn } from '../../values/timeline/stamps.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { isAboutSomethingElse, strangeIn, whichIn } from './asked.ts'
-import { asksForecast, betweenCall, costCall, deployCall, figureCall, measureCall } from './figures.ts'
+import { asksForecast, betweenCall, costCall, creditCall, deployCall, figureCall, measureCall } from './figures.ts'
 import type { Tagged } from './tagged.ts'
 import { whatIfCall } from './what-ifs.ts'
 
@@ -95,7 +95,7 @@ const REQUESTS: Partial<Record<PartKind, ToCall>> = {
   cost: costCall,
   availability: (part, tagged) => figureCall('availability', part, tagged),
   deploy: deployCall,
-  credit: (_, tagged) => (tagged.message.values[0] ? undefined : measureCall('credit', tagged)),
+  credit: creditCall,
   between: betweenCall,
   whatif: whatIfCall,
   recall: recallCall,
@@ -118,7 +118,7 @@ function wouldHelpCall(part: MessagePart, tagged: Tagged): Call | undefined {
     thread,
     context: { library },
   } = tagged
-  if (!['whatif', 'cost', 'prevent', 'other'].includes(kind) || chatValuesIn(text)[0]) return undefined
+  if (!['whatif', 'cost', 'prevent', 'other', 'term'].includes(kind) || chatValuesIn(text)[0]) return undefined
   if (parseQuestion(text).aspect !== 'would-help') return undefined
   const [id = ''] = [...library.mentioned(text), ...((thread.answered === 'concept' && thread.term?.ids) || [])]
   const entry = library.concept(id)

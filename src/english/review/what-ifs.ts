@@ -5,10 +5,11 @@ import { defined, sloCall } from '../../declarations/call.ts'
 import { compact } from '../../declarations/reply.ts'
 import { optionsToFindOutage } from '../../features/review/record/find.ts'
 import type { Review } from '../../features/review/record/review.ts'
-import { linesOfKind } from '../../features/review/record/review.ts'
+import { hasSeveralServices, linesOfKind } from '../../features/review/record/review.ts'
 import { bestMatches } from '../../features/review/timeline/events.ts'
 import { clockText } from '../../features/slo/incident-time.ts'
 import { periodIn } from '../../values/period.ts'
+import { namedEventIn } from '../../values/review/named-event.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import type { ChatValue } from '../../values/scan/chat-words.ts'
 import { scan } from '../../values/scan/scan.ts'
@@ -25,6 +26,7 @@ import { objectiveAsked } from './figures.ts'
 import { changeOptions, isAfterWhatIf } from './revise.ts'
 import { clockOption, lengthOption, shareOption } from './slot-options.ts'
 import type { Tagged } from './tagged.ts'
+import { servicesIn } from './tagged.ts'
 
 const COUNTS = ['once', 'twice']
 
@@ -81,7 +83,11 @@ const OPTIONS: Readonly<Record<string, (supposed: Supposed, review: Review) => O
     const step = stays ? undefined : steps[0]?.text
     return at && (step ? { share, step, at } : { share, end: at })
   },
-  detected: ({ at, length, share }) => ({ share, detected: at ?? (length ? `${length} after the start` : 'start') }),
+  detected({ at, length, share, rest }) {
+    // A length only counts from the start if the words are about noticing.
+    if (length && namedEventIn(rest).role === undefined) return undefined
+    return { share, detected: at ?? (length ? `${length} after the start` : 'start') }
+  },
   share: ({ length, at, share, rest }) =>
     length || at || !(share ?? meansEverybody(rest)) ? undefined : { share: share ?? '100%' },
   extra: furtherOutage,
@@ -134,7 +140,7 @@ function whatIfOptions({ text, detail }: MessagePart, { review }: Tagged): Raw |
 export function whatIfCall(part: MessagePart, tagged: Tagged): Call | undefined {
   const { message, review, thread, parts } = tagged
   // Several targets are those of a system's parts.
-  if (scan(withoutDenied(part.text)).filter(({ text }) => targetsIn(text)[0]).length > 1) return undefined
+  if (scan(withoutDenied(message.text)).filter(({ text }) => targetsIn(text)[0]).length > 1) return undefined
   const options = onlyTriesObjective(part.text) ? {} : whatIfOptions(part, tagged)
   // The reader of sums has the thread's last what-if, which another target goes on from.
   if (options && Object.keys(options).length === 0) return undefined
@@ -153,6 +159,7 @@ export function whatIfCall(part: MessagePart, tagged: Tagged): Call | undefined 
   const deploy = parts.some(({ kind }) => kind === 'deploy') ? { deploy: 'yes' } : deployOf(message)
   return sloCall('what-if', {
     ...kept,
+    name: hasSeveralServices(review) ? servicesIn(part.text, tagged)[0] : undefined,
     ...(pointed && optionsToFindOutage(pointed, review)),
     ...objective,
     ...options,

@@ -62,9 +62,7 @@ function isForReview({ proof, literal, item }: DocumentHit, message: Message): b
 
 /** The library knows nothing of what this team did, or of its own way of doing something. */
 function beatsAdvice(hit: DocumentHit, query: Query, message: Message): boolean {
-  // A runbook's title needn't name the service, as long as its steps do.
-  const isRunbook = !isPostmortem(hit.item) && hit.coverage === 1 && coverageOf(termLine(hit.item.title), query) > 0
-  if (asksHow(message)) return isNear(hit, query) || (isRunbook && message.names.length > 0)
+  if (asksHow(message)) return isNear(hit, query)
   return query.wants === 'story' && namesTeam(message) && isPostmortem(hit.item) && hit.coverage >= COVERAGE.close
 }
 

@@ -70,6 +70,13 @@ function namedBy(hit: Candidate, query: Query): Proof | undefined {
     : undefined
 }
 
+/** "Roll back a release" answers "how do I roll back checkout?" if its steps name checkout. */
+function isRunbookFor({ item, passages }: Candidate, query: Query): boolean {
+  const [task] = termsOf(item.title)
+  const isCovered = coverageOf(termLine(item.title) + passages[0].terms, query) === 1
+  return query.wants === 'steps' && query.terms.length > 1 && query.terms[0]?.term === task && isCovered
+}
+
 /** @param others the hits after it, the best first */
 export function proofOf(hit: Candidate, others: readonly Candidate[], query: Query): Proof | undefined {
   const { item, at } = hit
@@ -96,6 +103,7 @@ export function proofOf(hit: Candidate, others: readonly Candidate[], query: Que
   const isRival = (other: Candidate): boolean =>
     other.score >= RIVAL * hit.score && [named, 'title'].includes(namedBy(other, query))
   if (named) return rivals.some(isRival) ? undefined : named
+  if (isRunbookFor(hit, query) && !rivals.some((other) => isRunbookFor(other, query))) return 'heading'
   return isOnlyOneWithWords(hit, rivals, query) ? 'literal' : undefined
 }
 

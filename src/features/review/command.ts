@@ -66,6 +66,7 @@ import { readSloLine } from './typed.ts'
 import { card, withCard } from './views/card.ts'
 import { draft, draftAnswer } from './views/log-message.ts'
 import { postmortem, postmortemAnswer } from './views/postmortem.ts'
+import { postmortemOf } from './views/postmortem-of.ts'
 import { publishReview } from './views/publish.ts'
 import { startReview } from './views/start-form.ts'
 import { reviewAnswer, reviewSubcommand } from './views/summary.ts'
@@ -102,6 +103,7 @@ export const sloWithReviews = command({
     'same-incident': sameIncident,
     recall,
     why,
+    'postmortem-of': postmortemOf,
     'replace-outages': replaceOutages,
     would: wouldInReview,
     'what-if': whatIf,

@@ -4,6 +4,7 @@ import type { Context } from '../../../declarations/context.ts'
 import { compact } from '../../../declarations/reply.ts'
 import { type LineKind, SUSPECTS } from '../../../values/review/kinds.ts'
 import { type LineToKeep, linesToKeep } from '../../../values/review/labels.ts'
+import { words } from '../../../values/scan/words.ts'
 import { cuesOf } from '../../../values/timeline/cues.ts'
 import { readLines } from '../../../values/timeline/lines.ts'
 import { lineToDrafts } from '../editing/timed-line.ts'
@@ -40,6 +41,10 @@ function findingsIn({ pasted }: Paste, { timeline }: Plan, { statementsIn }: Con
     .flatMap(({ text: line, at }) => statementsIn?.(line).map((each) => ({ ...each, line, at })) ?? [])
 }
 
+/** The tagger leaves a lead-in out of the part, and with it the doubt in "a possible cause: …". */
+const HEDGES = words('possible possibly potential probable probably likely suspect suspected suspects maybe')
+const isHedged = (line: string): boolean => words(line).some((word) => HEDGES.includes(word))
+
 /** Any step that went wrong reads like a cause, so the line has to introduce it as one, and nothing from there on may doubt it. */
 function causeAmong(findings: readonly Finding[]): Finding | undefined {
   const isDoubted = (cause: Finding, from: number): boolean =>
@@ -50,7 +55,7 @@ function causeAmong(findings: readonly Finding[]): Finding | undefined {
   return findings.findLast((each, nth) => {
     const { kind, isSure, line, text, at } = each
     const isIntroduced = !line.startsWith(text) && (at === undefined || cuesOf(line).causeFound)
-    return kind === 'cause' && isSure && isIntroduced && !isDoubted(each, nth)
+    return kind === 'cause' && isSure && isIntroduced && !isHedged(line) && !isDoubted(each, nth)
   })
 }
 

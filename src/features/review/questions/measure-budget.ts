@@ -28,6 +28,7 @@ import {
   namedObjectiveText,
   objectiveText,
   overlapText,
+  pastWindowText,
   uncountedText,
   windowText,
 } from '../cost/cost-text.ts'
@@ -177,7 +178,7 @@ function measureSpending(review: Review, costs: readonly Cost[], today: BudgetSt
   ]
   if (isOfToday(costs, today)) return { status: requireData(today), sentence: [...lead, todayText(requireData(today))] }
   const after = costs.map((cost) => ` ${leftText(cost.end)} after it (${namedObjectiveText(cost, costs)}).`)
-  return { status: last.end, sentence: [...lead, ...after] }
+  return { status: last.end, sentence: [...lead, ...after, review.slo || costs[1] ? '' : pastWindowText(last.end)] }
 }
 
 const usedToday = (today: SloStatus): Measurement => ({

@@ -56,6 +56,9 @@ import {
 import { noTarget } from './measure-budget.ts'
 import { askIfPhaseIsReal, withRepeatedPhase } from './repeat-phase.ts'
 
+/** A key that has no lines. Without one, the thread's own review would be loaded. */
+const NO_REVIEW = 'none'
+
 /** The review, and its incident if the what-if is about one. */
 async function findSubject(args: WhatIfArguments, isOfIncident: boolean, context: Context): Promise<FoundOutage> {
   if (isOfIncident || args.incident !== undefined) return findOutage(args, context)
@@ -65,7 +68,7 @@ async function findSubject(args: WhatIfArguments, isOfIncident: boolean, context
   // The thread's outages don't count against another service.
   const isOther = slo && subject?.slo !== undefined && subject.slo !== slo.slo
   return {
-    review: await loadReview({ ...NO_SUBJECT, ...(!isOther && subject), ...slo }, context),
+    review: await loadReview({ ...NO_SUBJECT, ...(isOther ? { review: NO_REVIEW } : subject), ...slo }, context),
     incident: undefined,
   }
 }

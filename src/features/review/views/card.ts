@@ -1,6 +1,6 @@
 // The card of a review: what it holds now, short enough for a phone, with the buttons that change it.
 
-import { type Choice, sloCall, withArguments } from '../../../declarations/call.ts'
+import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { caveat, withParts } from '../../../declarations/parts.ts'
@@ -171,9 +171,10 @@ async function cardChoices(review: Review, context: Context): Promise<readonly (
     { label: 'Add', call: sloCall('add', pointer) },
     review.incidents.length > 0 && {
       label: 'Postmortem',
-      call: withArguments(sloCall('postmortem', { ...optionsToFindReview(review) }), {
-        review: pointerTo(review).review,
-      }),
+      call:
+        context.asker.direct && pointer.review
+          ? sloCall('postmortem-of', pointer)
+          : sloCall('postmortem', { ...optionsToFindReview(review) }),
       isPublic: true,
     },
     mayLog && { ...logChoice(review), isPublic: true },

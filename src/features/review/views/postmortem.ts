@@ -22,7 +22,7 @@ import { costItems, objectiveText, sharesText } from '../cost/cost-text.ts'
 import { asMeasured, firstPage } from '../cost/impact.ts'
 import { doubtsOf } from '../facts/doubts.ts'
 import { toldOutageOf } from '../facts/plan.ts'
-import { findReview, noOutage, optionsToFindReview, pointedReview, pointerTo } from '../record/find.ts'
+import { findReview, noOutage, optionsToFindReview, pointerTo } from '../record/find.ts'
 import { findGaps } from '../record/gaps.ts'
 import { timeBeside } from '../record/instants.ts'
 import { incidentAnswers, reviewedFields } from '../record/json.ts'
@@ -314,11 +314,7 @@ export const postmortem = subcommand({
   inWords: (raw, context): Call | undefined => draftCall(POSTMORTEM, raw, context),
   async run({ name, incident }, context, raw): Promise<Reply> {
     const which = { name, incident: incident ?? (context.asker.conversation ? undefined : 'last') }
-    // A card's button names its review, since a direct chat may have moved on to another.
-    const isEarlier = raw.review !== undefined && raw.review !== context.thread.subject?.review
-    const review = await (isEarlier
-      ? pointedReview({ name, incident, review: raw.review, told: undefined }, context)
-      : findReview(which, context, sloCall('postmortem', raw)))
+    const review = await findReview(which, context, sloCall('postmortem', raw))
     const { answer } = await loadPostmortem(review, context)
     const [numbers, gaps] = [numbersText(review), gapsText(review)]
     const reply: Reply = {
