@@ -186,7 +186,7 @@ const PREFIXED_KEY = new RegExp(`(?<![\\w.-])(?:${KEY_PREFIXES.join('|')})[\\w-]
 /** The rest of a command, which may go on over several lines. */
 const ARGUMENTS = /(?=\s)(?:[^\n|;&`]|(?<=\\)\n){0,300}?/.source
 const FLAG_VALUE = /(?:'([^'\n]{1,200})'|"([^"\n]{1,200})"|([^\s"'`;|)]{1,200}))/.source
-const APART = '(?: {1,9}|=)'
+const APART = /(?: {1,9}(?:\\\n\s{0,40})?|=)/.source
 
 /** The flags after which each tool takes a password. `gap` stands before the password, and `between` before the flag. */
 const PASSWORD_FLAGS: readonly { tools: string; flags: string; gap?: string; between?: string }[] = [
@@ -196,11 +196,13 @@ const PASSWORD_FLAGS: readonly { tools: string; flags: string; gap?: string; bet
   { tools: 'sshpass', flags: '-p', gap: ' {0,9}', between: '(?: -v)? {0,8}' },
   { tools: '(?:redis|valkey|keydb)-(?:cli|benchmark)', flags: '-a|--pass' },
   { tools: '(?:docker|podman|nerdctl|buildah|skopeo|oras|registry|oc|az|acr|cf) login', flags: '-p|--password' },
+  { tools: '(?:docker|podman) login', flags: '-p', gap: '' },
   { tools: 'mongo(?:sh|dump|restore|export|import|stat|top)|cqlsh|rabbitmqadmin|cypher-shell', flags: '-p|--password' },
   // Without a user, it's rather the name of a container.
   { tools: 'mongo(?=.{0,300} --?u)', flags: '-p|--password' },
   { tools: 'sqlcmd|bcp|ipmitool|mosquitto_[ps]ub', flags: '-P', gap: ' {0,9}' },
   { tools: 'ldap(?:search|add|modify|delete|passwd|whoami)', flags: '-w' },
+  { tools: 'influx', flags: '-password' },
   { tools: 'nodetool', flags: '-pw' },
   { tools: 'keytool', flags: '-storepass' },
   { tools: 'keytool', flags: '-keypass' },
@@ -210,11 +212,12 @@ const AFTER_FLAG = PASSWORD_FLAGS.map(
     new RegExp(`((?<![\\w-])(?:${tools})${between}\\s(?:${flags})${gap})${FLAG_VALUE}`, 'g'),
 )
 /** "mysql" may also name a container or a folder, and then these are the options of docker, find or kubectl. */
-const OTHER_OPTION = /^(?:[\d.]+:[\d:]+(?:\/tcp)?|rint[f0]?|rune|erm|ath|=.*)$/
+const OTHER_OPTION = /^(?:[\d.]+:[\d:]+(?:\/tcp)?|-[A-Z]|rint[f0]?|rune|erm|ath|=.*)$/
 
 function maskAfterFlag(whole: string, start: string, single?: string, double?: string, bare = ''): string {
   const password = single ?? double ?? bare
-  if (isPlaceholder(password) || OTHER_OPTION.test(password)) return whole
+  const isProse = ['flag', 'option'].includes(bare.replace(/[.,]$/, ''))
+  if (isProse || isPlaceholder(password) || OTHER_OPTION.test(password)) return whole
   return start + whole.slice(start.length).replace(password, MASK)
 }
 

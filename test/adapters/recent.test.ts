@@ -119,6 +119,15 @@ describe('on Slack', () => {
     expect([edited === asker, edited.messageId, edited.hasPicture]).toEqual([false, ts, undefined])
   })
 
+  test('a channel has outsiders while Slack is slow to say, and no longer', async () => {
+    await using thread = await open([])
+    const inChannel = async () => (await thread.ask({}, { is_ext_shared_channel: false })).hasOutsiders?.()
+    const held = thread.api.hold('conversations.info')
+    expect(await inChannel()).toBe(true)
+    held.release()
+    expect(await inChannel()).toBe(false)
+  })
+
   test('a channel has outsiders if Slack says so, or fails to say', async () => {
     await using thread = await open([])
     const inChannel = async (is_ext_shared_channel?: boolean) =>
