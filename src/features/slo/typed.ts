@@ -71,7 +71,9 @@ export const LEDGER_READERS: Readers = {
   burns: (words) => sloCall('burns', nameAndPeriod(words)),
   report: (words) => sloCall('report', nameAndPeriod(words)),
   incidents(all) {
-    const [severity, rest] = takeSeverity(all)
+    // A list has no note that "p2" could begin.
+    const [priority, others] = takeWord(all, ['p0', 'p1', 'p2', 'p3', 'p4', 'p5'])
+    const [severity, rest] = priority ? [readSeverity(priority), others] : takeSeverity(all)
     const [state, words] = takeWord(rest, [...RUNNING_WORDS, ...ENDED_WORDS])
     const running = state && (RUNNING_WORDS.includes(state) ? 'yes' : 'no')
     const text = words.text.replace(COMPARE, '').trim()
@@ -239,11 +241,12 @@ function knownChange(
   words: string,
   which: { readonly name: string | undefined; readonly incident: string },
 ): Call | undefined {
-  const [verb, severity] = [words.toLowerCase().replace(/ it$|-/g, ''), bareSeverity(words)]
+  const bare = words.replace(/[.!]$/, '')
+  const [verb, severity] = [bare.toLowerCase().replace(/ it$|-/g, ''), bareSeverity(bare)]
   if (severity) return sloCall('edit', { ...which, severity })
   if (['reopen', 'reopened', ...RUNNING_WORDS].includes(verb) || meansRunning(verb))
     return sloCall('edit', { ...which, end: 'running' })
-  const choice = [...ENDED_WORDS, 'done', 'fixed', 'over', 'back'].includes(verb)
+  const choice = [...ENDED_WORDS, 'done', 'fixed', 'over', 'back', 'mitigated', 'recovered', 'restored'].includes(verb)
     ? { label: 'End it now', call: sloCall('edit', { ...which, end: 'now' }) }
     : COMMAND_WORDS[verb] === 'remove' && { label: 'Remove it', call: sloCall('remove', which) }
   if (!choice) return undefined

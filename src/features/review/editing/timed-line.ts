@@ -10,6 +10,7 @@ import { dueDayIn } from '../../../values/due-day.ts'
 import { LESSONS } from '../../../values/review/kinds.ts'
 import type { LineToKeep } from '../../../values/review/labels.ts'
 import { JUST_NOW, meansNow } from '../../../values/review/words.ts'
+import { words } from '../../../values/scan/words.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { withIanaName, zoneFor } from '../../../values/time-zones.ts'
 import { placeInTime, type TimedLine } from '../../../values/timeline/instants.ts'
@@ -169,6 +170,7 @@ export function lineToDrafts(
       ...(day && { due: dueDayIn(day, review.clock) ?? null }),
     }))
   if (kind !== 'timeline') return [{ kind, text, happenedAt: at ?? null }]
+  if (!at && isTomorrow(text)) throw inFuture()
   const timed =
     at && stampsIn(text)[0]?.from !== 0 ? { at, text, zone: review.clock.zone } : timedLine(text, review, askerZone)
   if (timed.text === '')
@@ -186,12 +188,16 @@ export function refuseFutureLines(edits: readonly Edit[], { clock }: Review): vo
   const lines = edits.flatMap((edit) =>
     edit.op === 'add-line' ? edit.line : edit.op === 'change-line' ? edit.set : [],
   )
-  if (lines.some(({ happenedAt }) => (happenedAt ?? 0) > latest))
-    throw new Refusal(
-      'bad-when',
-      "That's in the future. When did it happen?",
-      '/slo note 14:22 rollback started',
-      [],
-      'time',
-    )
+  if (lines.some(({ happenedAt }) => (happenedAt ?? 0) > latest)) throw inFuture()
+}
+
+const inFuture = (): Refusal =>
+  new Refusal('bad-when', "That's in the future. When did it happen?", '/slo note 14:22 rollback started', [], 'time')
+
+/** Whether "tomorrow" stands beside the line's time, which `timedLine` would still put on the day of the incident. */
+export function isTomorrow(line: string): boolean {
+  const [stamp] = stampsIn(line)
+  if (!stamp) return false
+  const before = words(line.slice(0, stamp.from)).findLast((word) => word !== 'at')
+  return before === 'tomorrow' || (before !== undefined && words(line.slice(stamp.to))[0] === 'tomorrow')
 }

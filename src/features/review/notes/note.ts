@@ -29,6 +29,7 @@ import {
   asGivenByModel,
   checkTimesAreClear,
   impliedTime,
+  isTomorrow,
   lineToDrafts,
   refuseFutureLines,
   timedLine,
@@ -48,7 +49,7 @@ import { entryFor } from '../search/failures.ts'
 /** Checks whether a note has exactly one time of day and it falls within an incident. Such a note belongs in the timeline. */
 function isDuringIncident(note: string, review: Review, zone: string): boolean {
   const [stamp, other] = stampsIn(note)
-  const at = stamp && !other && !stamp.until ? timedLine(note, review, zone).at : undefined
+  const at = stamp && !other && !stamp.until && !isTomorrow(note) ? timedLine(note, review, zone).at : undefined
   return at !== undefined && review.incidents.some((incident) => incident.clocked && distanceTo(incident, at) === 0)
 }
 
