@@ -22,7 +22,7 @@ import { countIn } from './plain-forms/slots.ts'
 const list = (words: string): readonly string[] => words.split(/\s+/)
 
 const FILLER =
-  list(`a about actually an and another are around ask asking at based be better bit but by can change channel come configure could
+  list(`a about actually an and are around ask asking at based be better bit but by can change channel come configure could
   covering create daily do each enable every everybody everyone focus for from get give go going have here hey hi i i'd in instead it
   it's just keep let's lets like little love make me mean meant move need now of ok okay on one only oops our out please pls post posted posting prefer
   put question questions quiz quizzes rather reschedule run running schedule send sending set setup sharp shift should so sorry
@@ -38,6 +38,13 @@ const IDLE_PHRASES = [
   'is too early',
   'is too late',
 ]
+const WEEKLY = [
+  'weekly',
+  'every week',
+  'each week',
+  'per week',
+  ...list('once twice quiz question').map((word) => `${word} a week`),
+]
 const ALL_TOPICS = ['all topics', 'any topic', 'everything']
 const OTHER_TIME = list('later earlier')
 const DROPPING = list(
@@ -47,7 +54,7 @@ const ADDING = list('add also too plus include including well')
 /** These only say nothing beside a word that drops or adds: "leave out", "no more", "as well". */
 const HELPING = list('leave more any as')
 const PARTS_OF_DAY = list('morning mornings afternoon afternoons evening evenings night nights')
-const BEFORE_HOUR = list('at to it that for around meant mean do actually not of from about')
+const BEFORE_HOUR = list('at to it that for around meant mean do actually not of from about daily')
 const BESIDE_TOPIC = list('about on covering from topic topics only just instead quiz question questions')
 
 /** A sentence as it's being read. */
@@ -149,11 +156,13 @@ function takeShift(reading: Reading): string | undefined {
   const minutes =
     minutesOf(reading.known.time ?? '') + length.value / (['earlier', 'sooner'].includes(way.text) ? -60 : 60)
   if (!(Number.isInteger(minutes) && minutes >= 0 && minutes < DAY_MINUTES)) return undefined
-  take(reading, way, length, ...pushing)
+  take(reading, way, length, ...pushing, ...among(wordsIn(reading.left), ['another']))
   return timeOfDayText(minutes)
 }
 
-const inDigits = (text: string): string => text.replace(/\p{L}+/gu, (word) => String(countIn(word) ?? word))
+/** Without its zero, a time such as 0930 might be a year. */
+const inDigits = (text: string): string =>
+  text.replace(/^(0\d)(\d\d)$/, '$1:$2').replace(/\p{L}+/gu, (word) => String(countIn(word) ?? word))
 
 function takeTime(reading: Reading): string | undefined {
   const isTime = (phrase: Phrase): boolean => {
@@ -187,7 +196,9 @@ export const RECURRING = /days\b|weekends|\b(?:every|each) /i
 function takeDays(reading: Reading, sentence: string, hasTime: boolean): string | undefined {
   const { left, known, context } = reading
   const said = wordsIn(sentence).map(({ text }) => text)
-  const spots = daysKind.spot?.({ text: left, whole: left, origin: 'sentence', sure: true, quantities: [] }) ?? []
+  // "Not Saturday or Sunday" drops both.
+  const joined = said.some((word) => DROPPING.includes(word)) ? left.replaceAll(' or ', ' &  ') : left
+  const spots = daysKind.spot?.({ text: joined, whole: left, origin: 'sentence', sure: true, quantities: [] }) ?? []
   const changes = spots.map((spot) => {
     const [first, second] = spot.text.split(' to ')
     const isMoved =
@@ -213,16 +224,15 @@ function takeDays(reading: Reading, sentence: string, hasTime: boolean): string 
   const isStart = change([]).length === 1 && said.includes('start') && !said.includes('weekly')
   const isCorrection = reading.isOffered && !said.includes('quiz')
   const isOneDate = (isStart || (isDropped && !isCorrection && !isDaily)) && !RECURRING.test(sentence)
-  if (isOneDate) reading.left = left
-  else
-    take(
-      reading,
-      ...find(reading, 3, (each) =>
-        ['weekly', 'every week', 'once a week', 'twice a week'].includes(each.text.toLowerCase()),
-      ),
-    )
   const current = known.days && !isDaily ? daysKind.read(known.days, context)(DAYS) : DAYS
-  return isOneDate ? undefined : writeDays(change(current)) || text
+  // "An hour later on Fridays" doesn't drop the other days, and a schedule has only one time.
+  const isMovedOn =
+    hasTime && said.includes('on') && said.some((word) => [...OTHER_TIME, 'move', 'push', 'shift'].includes(word))
+  const isOwnTime =
+    isMovedOn && !said.includes('only') && change([]).length === 1 && change(current).length < current.length
+  if (isOneDate || isOwnTime) reading.left = left
+  else take(reading, ...find(reading, 3, (each) => WEEKLY.includes(each.text.toLowerCase())))
+  return isOneDate || isOwnTime ? undefined : writeDays(change(current)) || text
 }
 
 function takeTopics(reading: Reading): string | undefined {
@@ -281,7 +291,9 @@ export async function readSchedule(sentence: string, start: Omit<Reading, 'left'
       find(reading, 1, (word) => levelNamed(word.text)),
     ) ?? '',
   )
-  take(reading, ...find(reading, 3, (each) => IDLE_PHRASES.includes(each.text.toLowerCase())))
+  const phrases = find(reading, 3, (each) => IDLE_PHRASES.includes(each.text.toLowerCase()))
+  // "For a day" says how long, and not how often.
+  take(reading, ...phrases.filter((each) => !text.slice(0, each.to).toLowerCase().endsWith('for a day')))
   const lacksTime = !time && among(wordsIn(reading.left), [...PARTS_OF_DAY, ...OTHER_TIME]).length > 0
   const idle = [...FILLER, ...(start.known.time ? [] : ['add']), ...(time ? [] : PARTS_OF_DAY), ...OTHER_TIME]
   const unread = reading.left.split(TAKEN).flatMap((part) => {

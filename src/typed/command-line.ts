@@ -18,10 +18,10 @@ import { quoted, Refusal } from '../declarations/refusal.ts'
 import { noSuchOption } from '../declarations/subcommand.ts'
 import { distance } from '../format/distance.ts'
 import { compile, matchesOf } from '../values/scan/patterns.ts'
-import { isStop, words } from '../values/scan/words.ts'
 import { missingOf, takeSpots } from '../values/take-values.ts'
 import { ANY_TIME } from '../values/time.ts'
 import { doubtsOf } from './doubtful-order.ts'
+import { isScheduleInWords, refuseChangingWords } from './schedule-words.ts'
 import {
   GuessedName,
   isSlip,
@@ -120,12 +120,6 @@ export function lineMended(
   }
 }
 
-/** In "quiz us on Mondays at 4pm", the words between the values aren't topics. */
-function isScheduleInWords({ command, form, raw: { topics } }: Call, rest: string): boolean {
-  if (command !== 'quiz' || form !== 'daily' || !topics) return false
-  return !rest.startsWith(form) || words(topics).some((word) => isStop(word) && !['and', 'all', 'about'].includes(word))
-}
-
 function readCall(text: string, commands: Commands, prefix: string): ParsedLine | undefined {
   const match = /^\s*(\/?)([\p{L}\p{N}-]+)(?:\s+([\s\S]*))?$/u.exec(text)
   if (!match) return undefined
@@ -145,7 +139,9 @@ function readCall(text: string, commands: Commands, prefix: string): ParsedLine 
   if (slash === '' && rest.trim() === '') return undefined
   try {
     const line = readSubcommand(command, rest, commands)
-    return slash === '' && isScheduleInWords(line.call, rest) ? undefined : line
+    if (slash === '' && isScheduleInWords(line.call, rest)) return undefined
+    refuseChangingWords(line.call, rest)
+    return line
   } catch (error) {
     // "availability target 99.9, outage 13 min" only begins as a line does.
     if (slash === '' && error instanceof Refusal && ['left-over', 'unknown-form'].includes(error.code)) return undefined

@@ -47,6 +47,12 @@ test.each([
   ['stop the quiz until January 4', { paused: true, pausedUntil: '2027-01-03T23:00:00Z' }],
   ['set up a daily quiz at 9am new york time', { zone: 'America/New_York' }],
   ['/quiz daily 9am tokyo time weekdays', { zone: 'Asia/Tokyo', topics: [] }],
+  ['/quiz daily 10:00 skip weekends', { time: '10:00' }],
+  ['/quiz daily 10:00 Sundays off', { time: '10:00', days: 'mon-sat' }],
+  ['/quiz daily 9 in the evening', { time: '21:00', days: 'daily' }],
+  ['post the quiz at 0815', { time: '08:15' }],
+  ['one quiz a week, on Tuesday at 9am', { days: 'tue' }],
+  ['quiz at 10 but not on Monday or Friday', { time: '10:00', days: 'tue-thu' }],
   ['push the quiz back an hour', { time: '10:00' }],
   ['post the quiz a bit later || 10:30', { time: '10:30' }],
   ['daily quiz at 9 in the evening', { time: '21:00' }],
@@ -145,6 +151,15 @@ test.each([
 ])('on 26 December, %s', (text, from, until) => {
   const found = readPeriod(text, Temporal.PlainDate.from('2026-12-26'))
   expect([found?.from.toString(), found?.until?.toString()]).toEqual([from, until])
+})
+
+test.each([
+  'move the quiz to 10 for a day',
+  'move the quiz to 10 on Friday',
+  'on Fridays post the quiz an hour later',
+  'post another quiz at 3pm',
+])('%s is an exception, and no new schedule', async (text) => {
+  expect((await (await channel()).say(text)).text).toContain("I can't fit")
 })
 
 test('a follow-up that is only partly read gets a question', async () => {

@@ -1,0 +1,29 @@
+// Tells when the words that a line of /quiz daily leaves for its topics are really about its time or its days.
+
+import type { Call } from '../declarations/call.ts'
+import { quoted } from '../declarations/refusal.ts'
+import { isStop, words } from '../values/scan/words.ts'
+import { GuessedName } from './subcommand-names.ts'
+
+/** In "quiz us on Mondays at 4pm", the words between the values aren't topics. */
+export function isScheduleInWords({ command, form, raw: { topics } }: Call, rest: string): boolean {
+  if (command !== 'quiz' || form !== 'daily' || !topics) return false
+  return !rest.startsWith(form) || words(topics).some((word) => isStop(word) && !['and', 'all', 'about'].includes(word))
+}
+
+const CHANGING_WORDS =
+  'skip exclude excluding except without no not never out off morning mornings afternoon afternoons evening evenings night nights'.split(
+    ' ',
+  )
+
+/** As a topic, the "skip" of "skip weekends" would leave weekends only. The reader of sentences gets such a line before it's refused. */
+export function refuseChangingWords({ command, form, raw: { topics = '' } }: Call, rest: string): void {
+  if (command !== 'quiz' || form !== 'daily' || rest.includes('topics=')) return
+  if (
+    topics
+      .toLowerCase()
+      .split(/[\s,]+/)
+      .some((word) => CHANGING_WORDS.includes(word))
+  )
+    throw new GuessedName('left-over', `I can't fit ${quoted(topics)} into a schedule.`, '/quiz daily 21:00 weekdays')
+}
