@@ -27,11 +27,13 @@ const FILLER =
   it's just keep let's lets like little love make me mean meant move need now of ok okay on one only oops our out please pls post posted posting prefer
   put question questions quiz quizzes rather reschedule run running schedule send sending set setup sharp shift should so sorry
   start switch take team thanks that the them then time timezone to topic topics up update us use wait want wants we we'd we're with would
-  yes you zone`)
+  yes you zone ah hm hmm oh works`)
 const IDLE_PHRASES = [
   'a day',
   'per day',
   'once a day',
+  'same time',
+  'turn on',
   'how about',
   'what about',
   'this channel',
@@ -193,6 +195,12 @@ function takeTime(reading: Reading): string | undefined {
 /** "On Fridays" and "every Friday" come back each week, and "on Friday" is one date. */
 export const RECURRING = /days\b|weekends|\b(?:every|each) /i
 
+/** A follow-up such as "and Sundays" goes on with the list that was shown. */
+function continuesList({ left }: Reading): boolean {
+  const [first, ...others] = wordsIn(left)
+  return first?.text === 'and' && first.from === 0 && others.every(({ text }) => ['on', 'please'].includes(text))
+}
+
 function takeDays(reading: Reading, sentence: string, hasTime: boolean): string | undefined {
   const { left, known, context } = reading
   const said = wordsIn(sentence).map(({ text }) => text)
@@ -232,7 +240,9 @@ function takeDays(reading: Reading, sentence: string, hasTime: boolean): string 
     isMovedOn && !said.includes('only') && change([]).length === 1 && change(current).length < current.length
   if (isOneDate || isOwnTime) reading.left = left
   else take(reading, ...find(reading, 3, (each) => WEEKLY.includes(each.text.toLowerCase())))
-  return isOneDate || isOwnTime ? undefined : writeDays(change(current)) || text
+  const kept =
+    continuesList(reading) && !change(current).some((day) => current.includes(day)) && change([])[0] ? current : []
+  return isOneDate || isOwnTime ? undefined : writeDays([...kept, ...change(current)]) || text
 }
 
 function takeTopics(reading: Reading): string | undefined {

@@ -32,7 +32,7 @@ test.each([
   ['^/slo log api since 16:40 || /slo close', /Ended #2/, /no SLO/],
   ['/slo set close 99 || /slo close this month', /close, 99%/, /running/],
   ['/slo action buy disks owner=Mia || /slo actions open', /Action 1: buy disks \(Mia/, /no SLO/],
-  ['/slo cause #1 a bad deploy', /Kept.*cause/, /no SLO/],
+  ['/slo cause #1 a bad deploy', /Cause: a bad deploy/, /no SLO/],
   [`${ACTIONS} || /slo action 1 done || /slo action`, /1 action is open/, /alert/],
   [`${ACTIONS} || ^/slo actions mia`, /add an alert/, /rotate/],
   [`${ACTIONS} || ^/slo actions Ana`, /No actions are open for Ana.*Mia and Tom/, /rotate/],
