@@ -24,6 +24,7 @@ const MESSAGES = [
 const REVIEW = [
   '09:02 errors start\n09:10 paged\n09:49 recovered',
   'so the cause was a full disk, and we fixed it by adding space',
+  'actually it started at 09:05, and about a third of requests failed',
   'how do we prevent that?',
 ]
 

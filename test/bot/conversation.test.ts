@@ -100,7 +100,7 @@ describe('a follow-up', () => {
       'log 5 minutes today',
       'how many 4 minute outages can we afford',
     ]
-    expect(JSON.stringify((await talk(says, { place: 'saved' })).at(-1)?.blocks)).toContain('afford 4 more')
+    expect(JSON.stringify((await talk(says, { place: 'saved' })).at(-1)?.blocks)).toMatch(/\b4 more outages/)
   })
 
   test.each([

@@ -122,7 +122,7 @@ describe.each([
       '/slo set payments 99.9 30d',
       'payments, 2026-01-15 UTC\n14:02 site down\n14:10 on-call paged\n14:30 rollback started\n14:49 recovered',
       'log it',
-      'root cause: two primaries took writes',
+      'the root cause was that two primaries took writes',
       'write the postmortem',
     ]
     const lines = said.map((say) => JSON.stringify({ say, thread: 'review', now: '2026-01-15T16:00:00Z' }))

@@ -83,7 +83,7 @@ async function reviewInPrivate({ say, press }: World): Promise<readonly Held[]> 
   const logged = await press(first, 'Log it')
   await say(`action: audit the zebra logs, <@${EVE.id}>, by ${DUE}`)
   await say('/slo edit title="The zebra breach"')
-  await press(await say('the root cause was that zebra keys never expire'), 'Yes')
+  await say('the root cause was that zebra keys never expire')
   await say('guess: a zebra did it')
   return logged
 }
