@@ -32,6 +32,8 @@ const outages = fc
   })
   // With only its end and its length, the day of an outage across midnight may be either.
   .filter(({ start, length, unsaid }) => unsaid !== 'start' || start + length < 1440)
+  // A start within the hour before 17:00 is taken as live, and then an end in the future is refused.
+  .filter(({ start }) => start <= 16 * 60 || start > 17 * 60 + 5)
   .chain(({ day, start, length, percent, unsaid }) => {
     const time = (minutes: number) => `${clock(minutes)}${minutes % 1440 < 720 ? 'am' : 'pm'}`
     const slots = {

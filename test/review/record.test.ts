@@ -40,7 +40,7 @@ async function formOf(chat: Chat, ...buttons: string[]) {
   }
 }
 
-describe.each(REVIEWS)('a review that is %s', (_, opening) => {
+describe.each(REVIEWS)('a review that is %s', (state, opening) => {
   test('shows a correction before and after, moves no line, and takes it back', async () => {
     const chat = await opened(opening)
     const lines = await linesOf(chat)
@@ -86,7 +86,9 @@ describe.each(REVIEWS)('a review that is %s', (_, opening) => {
 
     expect(offer.labels.slice(0, 2)).toEqual(['Started at 14:05', "It's right as it is"])
     expect((await cardOf(chat)).text).toMatch(/47 minutes[\s\S]*Did it start at 14:05/)
-    await chat.press(offer.tokenOf('Started at 14:05'))
+    const picked = await chat.press(offer.tokenOf('Started at 14:05'))
+    expect(picked.labels.includes('Yes')).toBe(state === 'logged')
+    if (state === 'logged') await chat.say('yes')
     expect((await cardOf(chat)).text).not.toContain('Did it start')
     expect(await incidentOf(chat)).toMatchObject({ seconds: 2640 })
   })

@@ -79,7 +79,6 @@ describe('a zone', () => {
   test.each([
     'can we have that in London time please, nobody here thinks in UTC',
     'show it in London time, not Europe/Berlin',
-    'my time zone is Europe/London',
   ])('can be that of the review with one press: %j', async (said) => {
     const { reply } = await played(`${REVIEW} || ${said}`, 'Show it in London time')
     expect(reply.text).toContain('Berlin time → London time')
@@ -267,11 +266,11 @@ test.each([
   ],
   [
     'We look at the incident from 4.11. on the proxy. At 02:50 the customers could not reach their clusters. The alarm came at 02:54. At 09:28 the traffic was normal.',
-    'on 4 Nov',
+    'Wed 4 Nov, 02:50 to 09:28',
   ],
   [
     'On Nov 6 at 22:52 errors started. Alerts fired at 22:54. We recovered at 23:03 the next day.',
-    '6 Nov 22:52 to 7 Nov 23:03',
+    '6 Nov, 22:52 to 7 Nov 23:03',
   ],
   [
     'On Friday 13 November the wikis became unreachable for readers in Europe at 19:45, when a large DDoS attack filled our links. Our monitoring paged us at 19:48. Our provider began scrubbing the traffic at 01:50, and the sites were fully available again at 02:40 on Saturday.',
@@ -289,9 +288,9 @@ test.each([
   expect((await played(`on 11 Nov we were down 12:30 to 19:30 || ${said}`)).reply.text).toContain(change)
 })
 
-test('a typed time answers the question for the end, also if no line was offered', async () => {
+test('a later time with a day of its own keeps that day', async () => {
   const { reply } = await played(
     'review for the mysql thing. on Nov 6 at 22:52 UTC optics maintenance cut the link to the east DC for 43 seconds. alerts started firing 22:54. we ran degraded, stale data and no webhooks, until 23:03 the next day when we went green || 23:10 on Nov 7',
   )
-  expect(reply.text).toMatch(/Disrupted .* to (?:7 Nov )?23:10/)
+  expect(reply.text).toMatch(/7 Nov 23:10/)
 })

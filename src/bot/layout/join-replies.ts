@@ -113,6 +113,7 @@ export function joinReplies({ shown: all }: CallResults, maker: ButtonMaker, con
     ...compact([...new Set([others.findLast(asksBack), lead])])
       .flatMap(buttonPartsOf)
       .map(withoutUndo),
+    ...others.flatMap(buttonPartsOf).filter((part) => 'isKept' in part),
   ]
   // A script wants the draft or the figures, and not the line that was kept after them.
   const main =

@@ -1,17 +1,18 @@
 // Lists what a message says of an outage's slots: each value with a role, and each clause that means "now" or "everybody".
 
 import { unlessRefused } from '../../declarations/refusal.ts'
-import { parseMoment, RUNNING, UNKNOWN_TIME, withSlots } from '../../features/review/facts/slots.ts'
+import { isStated, parseMoment, RUNNING, UNKNOWN_TIME, withSlots } from '../../features/review/facts/slots.ts'
 import type { Facts } from '../../features/review/record/facts.ts'
 import { placeMoment } from '../../features/review/record/facts.ts'
 import type { Ms } from '../../store/schema.ts'
 import { saysAllFailed } from '../../values/outage/extent.ts'
-import { vagueShares } from '../../values/outage/report.ts'
+import { BEGAN, vagueShares } from '../../values/outage/report.ts'
 import { saysFullyDown } from '../../values/outage/share.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { HOUR_MS } from '../../values/time.ts'
+import { ENDED } from '../slo/subject.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, SURE } from '../tagger/parts.ts'
@@ -106,17 +107,47 @@ export function meansEverybody(text: string): boolean {
   return (at >= 0 || saysAllFailed([text])) && !isDenied && !said.some((word) => EXCEPT.includes(word))
 }
 
+/** "It didn't end at 14:55" gives no end, unlike "it didn't end until 14:55" and "pages didn't load at 14:05". */
+function isDenied({ value, role, part }: RoledValue, text: string): boolean {
+  const before =
+    text
+      .slice(part?.from ?? 0, value.from)
+      .split(',')
+      .at(-1) ?? ''
+  const said = words(before.replaceAll('’', "'").replaceAll("n't", ' not'))
+  const isOfEdge = role === 'end' ? ENDED.test(before) || said.includes('end') : role === 'start' && BEGAN.test(before)
+  return isOfEdge && said.includes('not') && said.at(-1) === 'at' && !chatValuesIn(before)[0] && !said.includes('until')
+}
+
+function standingOf(
+  { role, part, value, chance }: RoledValue,
+  previous: RoledValue | undefined,
+  text: string,
+  known: Facts,
+): Claim['standing'] {
+  // "About 20%?" is a hesitant answer, but a whole question states nothing.
+  if (chance < WRITTEN || (part && isAsked(part, text) && part.chance < SURE)) return 'unsure'
+  if (part?.kind === 'impact' && role === 'share')
+    return isStated('share', known) ? 'unsure' : chance < SURE ? 'assumed' : undefined
+  // "30 minutes after the rollback" can only count from the start if the rollback has no time.
+  const lacksAnchor =
+    role === 'end' && value.kind === 'length' && previous?.role === 'start' && part?.text.includes('after the')
+  return lacksAnchor ? 'assumed' : undefined
+}
+
 /** In the order of the text. */
 export function claimsOf(values: readonly RoledValue[], { message, parts, review }: Tagged, known: Facts): Claim[] {
   const { clock } = review
   const now = clock.now.epochMilliseconds
-  const counted = values.filter(
-    ({ chance, sense, part }) =>
-      chance >= OFFERED &&
-      sense !== 'old' &&
-      sense !== 'none' &&
-      !(part && (isOf('request', part) || part.kind === 'planned' || part.kind === 'slo')),
-  )
+  const counted = values
+    .filter((each) => !isDenied(each, message.text))
+    .filter(
+      ({ chance, sense, part }) =>
+        chance >= OFFERED &&
+        sense !== 'old' &&
+        sense !== 'none' &&
+        !(part && (isOf('request', part) || part.kind === 'planned' || part.kind === 'slo')),
+    )
   const lastLine = review.lines.findLast(({ happenedAt }) => happenedAt !== null)?.happenedAt
   const previous =
     Math.max(lastLine ?? 0, slotTime(known.last ?? '', known) ?? slotTime('start', known) ?? 0) || undefined
@@ -125,24 +156,11 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
   const dated =
     day && !known.day && unlessRefused(() => withSlots(known, { day: optionFor(day, anchors, clock) }, clock))
   const stated = counted.map((each, nth): Claim => {
-    const { role, part, value, chance } = each
+    const { role, part, value } = each
     const text = optionFor(each, anchors, clock) ?? UNPLACED
     const moment = TIME_ROLES.includes(role) && text && unlessRefused(() => parseMoment(text, undefined, clock))
     if (moment) anchors = { ...anchors, previous: placeMoment(moment, dated || known), isInMessage: true }
-    // "About 20%?" is a hesitant answer, but a whole question states nothing.
-    const isUnsure = chance < WRITTEN || (part && isAsked(part, message.text) && part.chance < SURE)
-    // "30 minutes after the rollback" can only count from the start if the rollback has no time.
-    const lacksAnchor =
-      role === 'end' &&
-      value.kind === 'length' &&
-      counted[nth - 1]?.role === 'start' &&
-      part?.text.includes('after the')
-    const standing = isUnsure
-      ? 'unsure'
-      : lacksAnchor || (part?.kind === 'impact' && role === 'share')
-        ? 'assumed'
-        : undefined
-    return { role, text, from: value.from, part, standing }
+    return { role, text, from: value.from, part, standing: standingOf(each, counted[nth - 1], message.text, known) }
   })
   const implied = parts.flatMap((part): Claim[] => {
     // "Actually it was fully down" can only correct the share, whichever fact the tagger takes it for.

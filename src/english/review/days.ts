@@ -49,7 +49,9 @@ function onOwnDay(claim: Claim, otherDays: readonly Claim[], outageDay: string |
 export function withDaysSettled(claims: readonly Claim[], facts: Facts): Claim[] {
   const { days = [], others = [] } = Object.groupBy(claims, ({ role }) => (role === 'day' ? 'days' : 'others'))
   const isOfOutage = ({ part }: Claim): boolean =>
-    !part || ['open', 'day', 'start', 'outage', 'second'].includes(part.kind)
+    !part ||
+    (['open', 'day', 'start', 'outage', 'second'].includes(part.kind) &&
+      !(facts.day && others.find((each) => each.part === part)?.role === 'end'))
   const sure = days.filter(({ standing, text }) => !standing && text)
   const own = sure.filter(isOfOutage)
   // In "today's review is about Monday", the outage's day is the earlier one.

@@ -1,5 +1,6 @@
 // Decides what becomes of each claim of a message: it fills an empty slot, corrects one, adds a phase, or stays as a doubt.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Raw } from '../../declarations/call.ts'
 import { defined } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
@@ -138,10 +139,11 @@ function unplacedDoubts({ texts, claim: { role, standing } }: Group): Raw[] {
   return matters ? [{ unplaced: slot }] : []
 }
 
-function addDoubt(texts: Raw, after: Facts, { facts, doubts }: Filling, { now }: Clock): void {
+function addDoubt(texts: Raw, after: Facts, { facts, doubts }: Filling, clock: Clock): void {
+  if (isDeepStrictEqual(describeSlots(facts, clock), describeSlots(after, clock)) && texts.start && !doubts[0]) return
   // "It started on Tuesday at 23:00" is one doubt.
   const day = texts.start && doubts.at(-1)?.day && doubts.pop()
-  doubts.push(day ? { ...day, ...texts } : asDoubt(texts, facts, after, now.epochMilliseconds))
+  doubts.push(day ? { ...day, ...texts } : asDoubt(texts, facts, after, clock.now.epochMilliseconds))
 }
 
 function placeGroup(group: Group, cues: Cues, filling: Filling, clock: Clock): void {
@@ -156,7 +158,8 @@ function placeGroup(group: Group, cues: Cues, filling: Filling, clock: Clock): v
   if (!after || (!cues.corrects && repeatsLength(group.claim, facts, after))) return
   // A paste without a date is put on today, until somebody says "it was yesterday".
   const givesDay = part?.kind === 'day' && role === 'day' && !isStated('day', facts)
-  const mayReplace = givesDay || (cues.corrects && !(role === 'length' && slots.start && slots.end))
+  const wasAsked = facts.doubts?.some(({ unplaced }) => unplaced === role)
+  const mayReplace = givesDay || wasAsked || (cues.corrects && !(role === 'length' && slots.start && slots.end))
   if (standing === 'unsure' || (!mayReplace && replaces(texts, facts, after, clock)))
     addDoubt(texts, after, filling, clock)
   else if (!origin || isPossible(after, clock)) write(texts, origin, after, filling)

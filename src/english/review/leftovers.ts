@@ -14,6 +14,7 @@ import { beginsWithVerb } from '../../values/actions.ts'
 import { words } from '../../values/scan/words.ts'
 import { analyse } from '../analyse.ts'
 import { isUnanswered } from '../readers/ask-back.ts'
+import { tellsFurther } from '../slo/subject.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { isOf } from '../tagger/kinds.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
@@ -33,6 +34,8 @@ function isWelcome({ call, ask }: Candidate, message: Message, { context, thread
     const isFollowUp = asks && (message.targets[0] ?? message.period ?? thread.calculation) !== undefined
     return (
       isFollowUp ||
+      tellsFurther(message, []) ||
+      (message.targets.length > 0 && message.report.outages.length > 0) ||
       hasKind(message, 'sum', 'cost', 'whatif', 'availability', 'credit', 'deploy', 'ledger') ||
       (asks && call.command === 'calc')
     )

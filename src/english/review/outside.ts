@@ -10,6 +10,7 @@ import { isUnderReview } from '../../features/review/facts/plan.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { plannedIn } from '../../values/outage/planned.ts'
 import { pointerIn } from '../../values/pointer.ts'
+import { LOGGED } from '../../values/timeline/find.ts'
 import { valuesIn } from '../../values/values.ts'
 import { offerWrite } from '../offer.ts'
 import { hasRunningIncident, ORDERS_LOG } from '../slo/log.ts'
@@ -69,7 +70,8 @@ export async function readOutsideReview(
   const isForLedger =
     parts.some(({ kind, chance }) => (kind === 'log' || kind === 'ledger') && chance >= LIKELY) ||
     ORDERS_LOG.test(message.masked)
-  if (isForLedger) return undefined
+  const isPastedLog = message.text.split('\n').filter((line) => LOGGED.test(line)).length > 1
+  if (isForLedger || isPastedLog) return undefined
   const ended = await endOfLogged(parts, message, readerContext)
   if (ended) return ended
   // Only the reader of sums can take planned work out of an outage.

@@ -78,11 +78,10 @@ function isFurtherOutage({ message, review, parts, slos }: Tagged): boolean {
   return !isOfOther && (isOnOtherDay || !fitsSlots)
 }
 
-/** A length with a target is a sum, if the review has both already. */
-const isSumOfItsOwn = ({ message: { targets, report }, review, parts }: Tagged): boolean =>
+/** A length with a target is a sum, if the review has both already or the asker may only read. */
+const isSumOfItsOwn = ({ message: { targets, report }, review, parts, context }: Tagged): boolean =>
   !!targets[0] &&
-  !!(review.target ?? review.slo) &&
-  !!review.incidents[0] &&
+  !!(((review.target ?? review.slo) && review.incidents[0]) || context.asker.readOnly) &&
   report.outages.some(({ from }) => from === undefined) &&
   !parts.some(({ kind, detail }) => kind === 'whatif' || detail === 'corr')
 

@@ -41,10 +41,13 @@ const HEDGES = ['about', 'around', 'roughly', 'maybe', 'like', 'at', 'ish', 'or'
 const looksLikeTarget = (value: ChatValue): boolean =>
   value.kind === 'share' && toNumber(value.share) > 0.99 && toNumber(value.share) < 1
 
+export const isBareValue = ([only, other]: readonly RoledValue[], text: string): boolean =>
+  !!only && !other && words(blankOut(text, [only.value])).every((word) => HEDGES.includes(word))
+
 /** A value with no other words answers the question for the first slot of its kind that's missing. */
 function asAnswer(values: readonly RoledValue[], text: string, facts: Facts): readonly RoledValue[] {
-  const [only, other] = values
-  if (!only || other || !words(blankOut(text, [only.value])).every((word) => HEDGES.includes(word))) return values
+  const [only] = values
+  if (!only || !isBareValue(values, text)) return values
   const missing = missingSlots(facts)
   const { value } = only
   if (looksLikeTarget(value)) return values
@@ -58,7 +61,7 @@ function asAnswer(values: readonly RoledValue[], text: string, facts: Facts): re
       : value.kind === 'length'
         ? time && 'length'
         : 'day'
-  return role ? [{ ...only, role, chance: 1, sense: 'plain', part: undefined }] : values
+  return role ? [{ ...only, role, chance: 1, sense: 'plain', part: role === 'day' ? only.part : undefined }] : values
 }
 
 /** A zone that stands apart, as in "the logs are in UTC", is that of all times. */

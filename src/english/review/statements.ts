@@ -4,7 +4,7 @@ import type { Call, Raw } from '../../declarations/call.ts'
 import { defined, printJson, sloCall } from '../../declarations/call.ts'
 import { isUnderReview, otherService, toldOutageOf } from '../../features/review/facts/plan.ts'
 import type { Facts } from '../../features/review/record/facts.ts'
-import { affectedService } from '../../features/review/record/review.ts'
+import { affectedService, loggedIncidents } from '../../features/review/record/review.ts'
 import { inDays } from '../../features/slo/set.ts'
 import { otherServiceIn } from '../../values/outage/extent.ts'
 import { ADDS } from '../../values/outage/roles.ts'
@@ -23,7 +23,7 @@ import { claimsOf } from './claims.ts'
 import { withWeekdaysPlaced } from './days.ts'
 import type { Filling } from './fill.ts'
 import { fillSlots, movedSlot } from './fill.ts'
-import { roledValues } from './roled-values.ts'
+import { isBareValue, roledValues } from './roled-values.ts'
 import type { Tagged } from './tagged.ts'
 import { servicesIn } from './tagged.ts'
 import { weakClaims } from './weak-claims.ts'
@@ -102,6 +102,8 @@ export function factCalls(tagged: Tagged, isCorrection: boolean): FactCalls {
   const claims = claimsOf(values, tagged, known)
   const corrects =
     isCorrection ||
+    // A logged incident only changes after a question.
+    (loggedIncidents(review).length > 0 && isBareValue(values, message.text)) ||
     gistOf(message.text).corrects >= LIKELY ||
     values.some(({ sense, chance }) => sense === 'old' && chance >= LIKELY)
   const opening = parts.filter(({ kind, chance }) => ['open', 'second'].includes(kind) && chance >= LIKELY)

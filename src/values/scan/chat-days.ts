@@ -43,7 +43,7 @@ const DAYS = new RegExp(
     String.raw`(?<=\b(?:on|the) )(?<figures>\d\d?/\d\d?)(?!/)`,
     String.raw`(?:the |${WEEKDAY}, )[0-3]?\d\.[01]\d\.`,
     // No sentence ends before one of these marks, so the second dot belongs to a date.
-    String.raw`[0-3]?\d\.[01]\d\.(?=[),:;?])`,
+    String.raw`[0-3]?\d\.[01]\d\.(?=[),:;?])|(?<=(?:incident|outage) (?:from|of) )[0-3]?\d\.[01]\d\.`,
     OTHER_DAY,
     DAY,
   ].join('|')})(?:['’]?s)?(?: (?:in the |at |early |late )?${DAY_PART}(?:['’]?s)?)?(?:T(?=\d)|(?!\w))`,

@@ -8,7 +8,7 @@ import { REMEDY } from './words.ts'
 const SHORTEST_REPORT = 30
 
 /** What a program wrote: a level, a process with its id, a request, or several key=value pairs. */
-const LOGGED =
+export const LOGGED =
   /\b(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL)\b|\[(?:debug|info|notice|warn|error|crit)\]|\w\[\d+\]:|\bkernel:|HTTP\/\d|\b\w+=\S+ \w+=|"(?:level|msg|message)":|^[IWEF]\d{4} /
 const TITLED = /\b(?:timeline|outage|incident|post-?mortem)\b/i
 const PLANNED =

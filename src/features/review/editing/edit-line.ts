@@ -11,7 +11,7 @@ import { MENTION } from '../../../format/mentions.ts'
 import { shortened } from '../../../format/text.ts'
 import { audienceOf } from '../../../store/audience.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
-import { owner, withoutDueDay } from '../../../values/actions.ts'
+import { owner, withoutDueDay, withoutOwner } from '../../../values/actions.ts'
 import { dueDay, dueDayIn } from '../../../values/due-day.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
 import { KINDS, kindOfLabel, LINE_KINDS, type LineKind } from '../../../values/review/kinds.ts'
@@ -99,9 +99,10 @@ function textWithNewTime({ text, happenedAt }: ReviewLine, at: Ms, review: Revie
     : text
 }
 
-/** Takes the old due day out of a text such as "Add fencing till Wednesday" when the due day changes. */
-function staleDueDayChange({ text, due }: ReviewLine, newDue: string | null, { clock }: Review): LineChange {
-  const shorter = due && due !== newDue ? withoutDueDay(text, due, clock) : text
+/** Takes the old owner or due day out of a text such as "Jon to add fencing till Wednesday" when that changes. */
+function staleTextChange({ text, owner: who, due }: ReviewLine, next: LineChange, { clock }: Review): LineChange {
+  const undated = due && next.due !== undefined && due !== next.due ? withoutDueDay(text, due, clock) : text
+  const shorter = who && next.owner && who !== next.owner ? withoutOwner(undated, who) : undated
   return shorter === text ? {} : { text: shorter }
 }
 
@@ -142,7 +143,7 @@ export function lineEdits(
     ]
   const set: LineChange = {
     ...action,
-    ...(action.due !== undefined && staleDueDayChange(line, action.due, review)),
+    ...staleTextChange(line, action, review),
     ...(state && { done: state === 'done' ? 1 : 0 }),
     ...(at !== null && at !== line.happenedAt && { happenedAt: at, text: textWithNewTime(line, at, review) }),
     ...(first !== line.text && { text: first, isWorded }),

@@ -68,6 +68,9 @@ export const moveOn = subcommand({
       guessed ? 'Same incident' : 'Go back to it',
       sloCall(guessed ? 'same-incident' : 'go-back', wayBackTo(review)),
     )
-    return withParts(linesReply(message, 'none', [], changes, context), isKept && ranked('extra', button))
+    return withParts(
+      linesReply(message, 'none', [], changes, context),
+      isKept && { ...ranked('extra', button), isKept },
+    )
   },
 })

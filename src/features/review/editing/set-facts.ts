@@ -3,26 +3,23 @@
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import type { Call, Raw } from '../../../declarations/call.ts'
-import { parseJsonAs, sloCall, withArguments } from '../../../declarations/call.ts'
+import { allOf, parseJsonAs, sloCall, withArguments } from '../../../declarations/call.ts'
 import type { Effect } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Args } from '../../../declarations/option.ts'
 import { optional } from '../../../declarations/option.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
-import { confirmation, Refusal } from '../../../declarations/refusal.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
 import type { Receipt, Reply } from '../../../declarations/reply.ts'
 import { compact } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { capitalized } from '../../../format/text.ts'
-import { printImpact, printOutages } from '../../../values/outage/print.ts'
-import { badWhen } from '../../../values/outage/report.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { targetKind } from '../../../values/target.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { loadSlos } from '../../slo/command-context.ts'
-import { incidentToOutages } from '../../slo/incident-time.ts'
 import { sloName, window as windowKind, yesOrNo } from '../../slo/options.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { targetToPercent } from '../../slo/set.ts'
@@ -32,19 +29,19 @@ import { doubtButtons, doubtOfValue } from '../facts/doubts.ts'
 import { changeTexts, slotQuestion } from '../facts/facts-text.ts'
 import type { ToldOutage } from '../facts/plan.ts'
 import { editsForFacts, otherService, pendingFacts, toldOutageOf } from '../facts/plan.ts'
-import { RUNNING, SLOT_OPTIONS, withSlots } from '../facts/slots.ts'
-import type { Edit } from '../record/edits.ts'
-import { applyEdits, changedSince } from '../record/edits.ts'
+import { SLOT_OPTIONS, withSlots } from '../facts/slots.ts'
+import { changedSince } from '../record/edits.ts'
 import type { Facts } from '../record/facts.ts'
 import { dateOf, missingSlots, placeFacts, placeSpells, SLOTS } from '../record/facts.ts'
-import { NTH, optionsToFindOutage, whichOutage } from '../record/find.ts'
-import { utcText } from '../record/instants.ts'
+import { NTH, whichOutage } from '../record/find.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
 import type { Review, ReviewedIncident } from '../record/review.ts'
 import { affectedService, loggedIncidents } from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
-import { describeEffect, editReply } from './reply.ts'
+import { zoneLabel } from '../record/time-text.ts'
+import { askIfLogged } from './logged-facts.ts'
+import { editReply } from './reply.ts'
 import { type ChosenZone, clockForOptions } from './zones.ts'
 
 const OPTIONS = {
@@ -66,6 +63,18 @@ const MOST_DOUBTS = 4
 const listSchema = z.array(z.record(z.string(), z.string().max(100))).max(20)
 const listIn = (json: string | undefined): readonly Raw[] => parseJsonAs(listSchema, json ?? '') ?? []
 
+function whichOf(candidates: readonly ReviewedIncident[], review: Review, call: Call): Refusal {
+  const { code, message, example, choices } = whichOutage(review, call)
+  const offered = candidates.slice(-choices.length)
+  const each = choices.map(({ label }, at) => ({
+    label,
+    call: withArguments(call, { nth: `${review.incidents.indexOf(offered[at] as ReviewedIncident) + 1}` }),
+  }))
+  const mayBeBoth = candidates.length === 2 && Object.keys(call.raw).join() === 'share' && !loggedIncidents(review)[0]
+  const both = mayBeBoth && { label: 'Both', call: allOf(each.map((choice) => choice.call)) }
+  return new Refusal(code, message, example).offering(compact([...each, both]))
+}
+
 /** The thread's review, with the name and the target that the call gives its first service. */
 async function findToldOutage(values: Values, call: Call, context: Context): Promise<ToldOutage> {
   const { service: renamed, name = renamed, nth, target, window } = values
@@ -83,16 +92,7 @@ async function findToldOutage(values: Values, call: Call, context: Context): Pro
   const review = await loadReview(subject, context)
   const isOfOne = SLOTS.some((slot) => slot in call.raw && slot !== 'name' && slot !== 'detected')
   const candidates = name === undefined ? review.incidents : (serviceNamed(name, review)?.incidents ?? [])
-  if (isOfOne && !meant && candidates.length > 1) {
-    const { code, message, example, choices } = whichOutage(review, call)
-    const offered = candidates.slice(-choices.length)
-    throw new Refusal(code, message, example).offering(
-      choices.map(({ label }, at) => ({
-        label,
-        call: withArguments(call, { nth: `${review.incidents.indexOf(offered[at] as ReviewedIncident) + 1}` }),
-      })),
-    )
-  }
+  if (isOfOne && !meant && candidates.length > 1) throw whichOf(candidates, review, call)
   return toldOutageOf(review, service, review.incidents[Number(nth) - 1])
 }
 
@@ -123,35 +123,6 @@ function factsAfter(outage: ToldOutage, values: Values, clock = outage.review.cl
   return { ...facts, doubts: [...kept, ...added].slice(-MOST_DOUBTS) }
 }
 
-/** Throws the question before a logged incident changes. Its Yes is a plain `slo edit`, so it counts as a proposal until then. */
-function askIfLogged({ incident, review }: ToldOutage, edits: readonly Edit[]): void {
-  if (!incident?.number || !edits.some(({ op }) => op === 'set-phases' || op.endsWith('-incident'))) return
-  const next = applyEdits(review, edits).incidents.find(({ id }) => id === incident.id)
-  if (!next) throw badWhen('When did it start and end?')
-  const outages = incidentToOutages(next, review.clock)
-  const times = next.clocked
-    ? {
-        start: next.startsAt === incident.startsAt && incident.clocked ? undefined : utcText(next.startsAt),
-        end:
-          next.endsAt === incident.endsAt && incident.clocked
-            ? undefined
-            : next.endsAt
-              ? utcText(next.endsAt)
-              : RUNNING,
-      }
-    : {
-        when:
-          next.startsAt === incident.startsAt && next.endsAt === incident.endsAt ? undefined : printOutages(outages),
-      }
-  const figures =
-    (next.phases ?? incident.phases)
-      ? { phases: haveSamePhases(next, incident) ? undefined : printOutages(outages) }
-      : { ...times, share: next.share === incident.share ? undefined : printImpact({ percent: 100, ...outages[0] }) }
-  const detected = next.detected && next.detected !== incident.detected ? utcText(next.detected) : undefined
-  const call = sloCall('edit', { ...optionsToFindOutage(incident, review), ...figures, detected })
-  throw confirmation(describeEffect(review, edits, call)?.question ?? 'Should I change the incident?', call)
-}
-
 async function costClause(outage: ToldOutage, after: Review, context: Context): Promise<string> {
   const { incident } = toldOutageOf(after, outage.service)
   const isSame =
@@ -178,7 +149,8 @@ function receiptText(
     (slo
       ? `I count against the saved SLO of ${slo.target}%`
       : `SLO ${targetToPercent(target)}%${window ? ` over ${window}` : ''}`)
-  const changes = compact([...changeTexts(outage.facts, facts, review.clock), objective]).join(', ')
+  const zone = review.subject.zone !== subject?.zone && `times in ${zoneLabel(review.clock.zone)}`
+  const changes = compact([...changeTexts(outage.facts, facts, review.clock), zone, objective]).join(', ')
   return isNamed ? `${compact([name, changes]).join(', ')}.` : changes && `${capitalized(changes)}.`
 }
 
@@ -225,7 +197,9 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
   const [receipt] = reply.receipts as [Receipt]
   const after = { ...receipt.after, waiting: [] }
   const doubts = listIn(values.doubts).flatMap((raw) => doubtOfValue(raw, toldOutageOf(after, outage.service)) ?? [])
-  const news = compact([receiptText(outage, facts, values, context), ...doubts.map((each) => each.text)]).join(' ')
+  const news = compact([receiptText(outage, facts, values, context), ...new Set(doubts.map((each) => each.text))]).join(
+    ' ',
+  )
   const otherwise = values.settled
     ? 'OK, it stays as it is.'
     : review.facts || review.incidents[0]

@@ -155,7 +155,8 @@ export async function withBasis(
     listed[0] ? { ...reply, answer: { ...reply.answer, doubts: listed } } : reply,
     caveat(compact([sentences[use], ...doubts.map((doubt) => doubt.text)]).join(' ')),
     doubtButtons(doubts, review, context),
-    use === 'document' && ranked('first', context.button('Edit', sloCall('record', pointerTo(review)))),
+    use === 'document' &&
+      ranked(review.waiting[0] ? 'spare' : 'first', context.button('Edit', sloCall('record', pointerTo(review)))),
   )
 }
 

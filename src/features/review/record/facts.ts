@@ -108,7 +108,8 @@ function placeAlone(
 ): Ms | undefined {
   if (!('minutes' in moment)) return 'at' in moment ? moment.at : undefined
   const date = day ? Temporal.PlainDate.from(day) : undefined
-  const days = date ? [date, ...(part === 'night' ? [date.add({ days: 1 })] : [])] : daysAround(toldAt, zone)
+  const isEarly = (moment.mayBePm ? moment.minutes % HALF_DAY : moment.minutes) < 9 * 60
+  const days = date ? [date, ...(part === 'night' && isEarly ? [date.add({ days: 1 })] : [])] : daysAround(toldAt, zone)
   const all = instantsOf(moment, days, zone)
   const begun = all.filter((at) => at <= toldAt + LEEWAY_MS)
   const possible =
