@@ -74,7 +74,7 @@ describe('a timeline', () => {
     ],
     [
       'This was on 9 November. At 17:10 the primary stopped accepting writes. We failed over to bigger hardware at 18:30. At 23:40 we truncated it and five minutes later we were fully back.',
-      'When was it down?',
+      '23:45',
     ],
     [
       `${TIMELINE} || Our target for payments is 99.99% per quarter. How badly did we blow through it? || log it || 100%`,

@@ -116,7 +116,7 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Moves on to another matter, and keeps the review',
-    templates: ['[start a] new conversation'],
+    templates: ["[let's] [start a] new (conversation|chat)"],
     examples: ['new conversation'],
     after: LOGGED,
     read: (_, __, { context }) => context.asker.conversation && sloCall('move-on'),

@@ -152,9 +152,7 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
   },
   {
     does: "Forgets the thread's numbers",
-    templates: [
-      "[let's] (start (over|again|fresh)|[start a] new (conversation|chat)|forget (everything|all [of] that))",
-    ],
+    templates: ["[let's] (start (over|again|fresh)|forget (everything|all [of] that))"],
     examples: ['start over'],
     after: 'down 47m, slo 99.9',
     read: (_, __, { thread }) => (thread.question ?? thread.subject) && sloCall('start-over'),

@@ -7,11 +7,13 @@ import { placeMoment } from '../../features/review/record/facts.ts'
 import type { Ms } from '../../store/schema.ts'
 import { saysAllFailed } from '../../values/outage/extent.ts'
 import { BEGAN, vagueShares } from '../../values/outage/report.ts'
+import { TROUBLE } from '../../values/outage/roles.ts'
 import { saysFullyDown } from '../../values/outage/share.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { HOUR_MS } from '../../values/time.ts'
+import { NOT_OVER } from '../slo/log.ts'
 import { ENDED } from '../slo/subject.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
@@ -74,7 +76,9 @@ function impliedClaims(part: MessagePart, has: HasRole, facts: Facts, now: Ms): 
   switch (kind) {
     case 'start':
       // "It's still down" after a recovery.
-      return isLive && lastEnd && !has('start') ? [{ role: 'end', text: RUNNING }] : []
+      return isLive && lastEnd && !has('start') && (NOT_OVER.test(part.text) || TROUBLE.test(part.text))
+        ? [{ role: 'end', text: RUNNING }]
+        : []
     case 'end':
       return facts.isRunning && !has(...TIME_ROLES) && part.chance >= 0.6
         ? [{ role: 'end', text: time, standing: 'derived' }]
@@ -183,9 +187,14 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
       from: part.from,
     }))
   })
-  // A relapse comes before its length and its share, wherever they stand in its clause.
+  // A relapse comes before its length and its share, wherever they stand in its clause. "Now" comes last.
   const opensPart = (claim: Claim): boolean =>
     claim === stated.find(({ role, part }) => role === 'relapse' && part?.kind === role && part === claim.part)
-  const placeOf = (claim: Claim): number => (claim.part && opensPart(claim) ? claim.part.from - 1 : claim.from)
+  const placeOf = (claim: Claim): number =>
+    claim.standing === 'derived'
+      ? message.text.length
+      : claim.part && opensPart(claim)
+        ? claim.part.from - 1
+        : claim.from
   return [...stated, ...implied].sort((a, b) => placeOf(a) - placeOf(b))
 }

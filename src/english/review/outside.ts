@@ -9,11 +9,14 @@ import { freshSubject } from '../../features/review/editing/move-on.ts'
 import { isUnderReview } from '../../features/review/facts/plan.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { plannedIn } from '../../values/outage/planned.ts'
+import { TROUBLE } from '../../values/outage/roles.ts'
 import { pointerIn } from '../../values/pointer.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
 import { LOGGED } from '../../values/timeline/find.ts'
 import { valuesIn } from '../../values/values.ts'
 import { offerWrite } from '../offer.ts'
 import { hasRunningIncident, ORDERS_LOG } from '../slo/log.ts'
+import { ENDED } from '../slo/subject.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
@@ -52,10 +55,15 @@ async function endOfLogged(
   message: Message,
   readerContext: ReaderContext,
 ): Promise<Candidate | undefined> {
-  const end = parts.find((part) => part.kind === 'end' && part.chance >= LIKELY && !isAsked(part, message.text))
+  const end = parts.find(
+    (part) =>
+      (part.kind === 'end'
+        ? part.chance >= LIKELY
+        : part.kind === 'outage' && ENDED.test(part.text) && !TROUBLE.test(part.text)) && !isAsked(part, message.text),
+  )
   const [name] = message.names
   if (!end || !readerContext.slos[0] || !(await hasRunningIncident(name, readerContext))) return undefined
-  const when = valuesIn(end.text).find(({ kind }) => kind === 'time')?.text
+  const when = valuesIn(end.text).find(({ kind }) => kind === 'time' || kind === 'duration')?.text
   return offerWrite({ call: sloCall('end', { name, when }) }, message, readerContext)
 }
 
@@ -71,7 +79,10 @@ export async function readOutsideReview(
     parts.some(({ kind, chance }) => (kind === 'log' || kind === 'ledger') && chance >= LIKELY) ||
     ORDERS_LOG.test(message.masked)
   const isPastedLog = message.text.split('\n').filter((line) => LOGGED.test(line)).length > 1
-  if (isForLedger || isPastedLog) return undefined
+  const isLatency =
+    chatValuesIn(message.text).some((value) => value.kind === 'length' && value.seconds < 1) &&
+    !message.values.some(({ kind }) => kind === 'time' || kind === 'range')
+  if (isForLedger || isPastedLog || isLatency) return undefined
   const ended = await endOfLogged(parts, message, readerContext)
   if (ended) return ended
   // Only the reader of sums can take planned work out of an outage.

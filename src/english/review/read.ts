@@ -9,6 +9,7 @@ import { Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { doubtsOf } from '../../features/review/facts/doubts.ts'
 import { isUnderReview, toldOutageOf } from '../../features/review/facts/plan.ts'
+import { offerSwaps } from '../../features/review/offers/offer-lines.ts'
 import { threadReview } from '../../features/review/record/load.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { affectedService } from '../../features/review/record/review.ts'
@@ -27,7 +28,7 @@ import { LIKELY, MOST_TOKENS, SURE } from '../tagger/parts.ts'
 import { existingReview, isAnotherIncident } from './begin.ts'
 import { asWrites, inOrder, type ReadAlone, readParts } from './candidates.ts'
 import { readOpening, readOutsideReview } from './outside.ts'
-import { correction, isAfterWhatIf } from './revise.ts'
+import { correction, isAfterWhatIf, STATES_FACT } from './revise.ts'
 import { tagMessage } from './tag.ts'
 import type { Tagged } from './tagged.ts'
 
@@ -58,6 +59,7 @@ export async function readForReview(
   if (isFurtherOutage(tagged) || isSumOfItsOwn(tagged)) return undefined
   const other = parts[0] && Number(pointerIn(message.masked).incident) > 0 && (await existingReview(tagged))
   if (other) return { call: other }
+  if (offerSwaps(message.text, review)[0]) return { call: sloCall('remark', { text: message.text }) }
   const answer = answerToDoubt(tagged)
   if (answer) return inOrder(await asWrites([answer], tagged))
   const named = affectedService(review).name === '' && findName(message.text, slos)
@@ -70,9 +72,11 @@ export async function readForReview(
 /** "It was also down for 12 minutes" is an outage of its own, unless its times make it a relapse or it's another service's. */
 function isFurtherOutage({ message, review, parts, slos }: Tagged): boolean {
   const [outage] = message.report.outages
+  const isRelapse = parts.some(({ kind }) => kind === 'relapse')
+  // A logged length has no times that a relapse could follow.
+  if (isRelapse && review.incidents.some(({ number, clocked }) => number > 0 && !clocked)) return true
   if (!review.incidents[0] || !outage || outage.running || !tellsFurther(message, [])) return false
   const isOfOther = message.names.some((name) => !serviceNamed(name, review)) || otherServiceIn(message.masked, slos)
-  const isRelapse = parts.some(({ kind }) => kind === 'relapse')
   const isOnOtherDay = message.values.some(namesDay) && outage.day !== toldOutageOf(review).facts.day
   const fitsSlots = outage.from === undefined ? isRelapse && review.facts : isRelapse || review.facts
   return !isOfOther && (isOnOtherDay || !fitsSlots)
@@ -103,10 +107,11 @@ const triesValue = ({ message: { masked, values, targets, period }, parts }: Tag
   values.length > 0 &&
   !targets[0] &&
   !period &&
+  !STATES_FACT.test(masked) &&
   foreignWords(masked).every(isCommonWord) &&
   words(masked).length < 6 &&
   parts.every(
-    ({ kind, detail, chance }) => kind !== 'whatif' && detail !== 'corr' && (chance < SURE || kind === 'share'),
+    ({ kind, detail, chance }) => kind !== 'whatif' && (detail === 'corr' || chance < SURE || kind === 'share'),
   )
 
 function asWhatIf(tagged: Tagged): Tagged {

@@ -1,4 +1,4 @@
-// Corrections of an incident: "it ended at 14:55", "my bad, 57 minutes". Any other value is offered, in `fallback.ts`.
+// Corrections of an incident: "it ended at 14:55", "my bad, 57 minutes".
 
 import { type Call, defined, type Raw, sloCall, withArguments } from '../../declarations/call.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
@@ -148,7 +148,7 @@ async function reviewedTimes(message: Message, readerContext: ReaderContext): Pr
   }))
 }
 
-const STATES_FACT = /\b(?:correction|actually|really|in (?:fact|truth|reality))\b/i
+export const STATES_FACT = /\b(?:correction|actually|really|in (?:fact|truth|reality))\b/i
 
 /** Undefined if the thread has no incident, or the value may be for something else that it has. */
 export async function correction(message: Message, readerContext: ReaderContext): Promise<Call | undefined> {

@@ -38,7 +38,7 @@ function toldOf(facts: Facts): Told {
 export const TIME_ROLES: readonly ValueRole[] = ['start', 'end', 'detected', 'relapse', 'since', 'step']
 const HEDGES = ['about', 'around', 'roughly', 'maybe', 'like', 'at', 'ish', 'or', 'so', 'i', 'think', 'it', 'was']
 
-const looksLikeTarget = (value: ChatValue): boolean =>
+export const looksLikeTarget = (value: ChatValue): boolean =>
   value.kind === 'share' && toNumber(value.share) > 0.99 && toNumber(value.share) < 1
 
 export const isBareValue = ([only, other]: readonly RoledValue[], text: string): boolean =>
@@ -50,7 +50,7 @@ function asAnswer(values: readonly RoledValue[], text: string, facts: Facts): re
   if (!only || !isBareValue(values, text)) return values
   const missing = missingSlots(facts)
   const { value } = only
-  if (looksLikeTarget(value)) return values
+  if (looksLikeTarget(value)) return []
   const isTime = isClockValue(value) || (value.kind === 'length' && value.relation)
   const time =
     TIME_ROLES.find((each) => missing.some((slot) => slot === each)) ?? (facts.origins?.start === 'assumed' && 'start')

@@ -25,7 +25,7 @@ import type { Filling } from './fill.ts'
 import { fillSlots, movedSlot } from './fill.ts'
 import { isBareValue, roledValues } from './roled-values.ts'
 import type { Tagged } from './tagged.ts'
-import { servicesIn } from './tagged.ts'
+import { isAsked, servicesIn } from './tagged.ts'
 import { weakClaims } from './weak-claims.ts'
 
 const OF_THE_OUTAGE: readonly PartKind[] = [
@@ -71,10 +71,11 @@ function unsavedService({ parts, message, review, slos }: Tagged): string | unde
 function objectiveIn({ parts, ...tagged }: Tagged, claims: readonly Claim[], corrects: boolean): Raw {
   // A bare percentage has answered the question for the share.
   if (!parts[1] && claims.some(({ role, part, standing }) => role === 'share' && !part && !standing)) return {}
-  const part = parts.find(({ kind, chance }) => kind === 'slo' && chance >= LIKELY)
+  const part = parts.find((each) => each.kind === 'slo' && each.chance >= LIKELY)
   const { targets = [], period = undefined } = part ? analyse(`SLO ${part.text}`, tagged) : {}
   const { target } = tagged.review
-  const mayWrite = !target || corrects || !parts[1]
+  const isOtherQuestion = part && isAsked(part, tagged.message.text) && tagged.message.targets.length > 1
+  const mayWrite = !isOtherQuestion && (!target || corrects || !parts[1])
   return mayWrite && targets[0] && !targets[1]
     ? defined({ target: typedTarget(targets[0]), window: period && inDays(period) })
     : {}
@@ -103,7 +104,8 @@ export function factCalls(tagged: Tagged, isCorrection: boolean): FactCalls {
   const corrects =
     isCorrection ||
     // A logged incident only changes after a question.
-    (loggedIncidents(review).length > 0 && isBareValue(values, message.text)) ||
+    (loggedIncidents(review).length > 0 &&
+      (isBareValue(values, message.text) || (known.isRunning && claims.some(({ role }) => role === 'end')))) ||
     gistOf(message.text).corrects >= LIKELY ||
     values.some(({ sense, chance }) => sense === 'old' && chance >= LIKELY)
   const opening = parts.filter(({ kind, chance }) => ['open', 'second'].includes(kind) && chance >= LIKELY)

@@ -39,8 +39,9 @@ export function threadIncident({ about, subject, undo }: Thread): number | undef
 
 /** The outages of that SLO that the thread has told and not logged. */
 export function toldOutages(name: string | undefined, readerContext: ReaderContext): readonly Outage[] {
-  const { slo, told = [], toldOfOthers = {} } = readerContext.thread.subject ?? {}
-  if (isSameSlo(name, slo, readerContext)) return told
+  const { slo, service, told = [], toldOfOthers = {} } = readerContext.thread.subject ?? {}
+  const isOfUnsaved = name && !slo && service && readerContext.slos[0] && !findName(service, readerContext.slos)
+  if (!isOfUnsaved && isSameSlo(name, slo, readerContext)) return told
   const key = findName(name ?? '', readerContext.slos)?.key ?? ''
   return (Object.hasOwn(toldOfOthers, key) && toldOfOthers[key]) || []
 }

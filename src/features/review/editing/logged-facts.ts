@@ -1,11 +1,16 @@
 // Keeps new facts from changing a logged incident without a yes.
 
-import { sloCall } from '../../../declarations/call.ts'
-import { confirmation } from '../../../declarations/refusal.ts'
+import type { Raw } from '../../../declarations/call.ts'
+import { defined, sloCall } from '../../../declarations/call.ts'
+import { confirmation, quoted } from '../../../declarations/refusal.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { listText } from '../../../format/text.ts'
+import type { Incident } from '../../../store/slos.ts'
 import { printImpact, printOutages } from '../../../values/outage/print.ts'
 import { badWhen } from '../../../values/outage/report.ts'
 import { incidentToOutages } from '../../slo/incident-time.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
+import { doubtOfValue } from '../facts/doubts.ts'
 import type { ToldOutage } from '../facts/plan.ts'
 import { RUNNING } from '../facts/slots.ts'
 import type { Edit } from '../record/edits.ts'
@@ -14,31 +19,36 @@ import { optionsToFindOutage } from '../record/find.ts'
 import { utcText } from '../record/instants.ts'
 import { describeEffect } from './reply.ts'
 
+function changedTimes(old: Incident, next: Incident, clock: Clock): Raw {
+  const [isSameStart, isSameEnd] = [next.startsAt === old.startsAt, next.endsAt === old.endsAt]
+  if (!next.clocked) return isSameStart && isSameEnd ? {} : { when: printOutages(incidentToOutages(next, clock)) }
+  return {
+    ...(!(isSameStart && old.clocked) && { start: utcText(next.startsAt) }),
+    ...(!(isSameEnd && old.clocked) && { end: next.endsAt ? utcText(next.endsAt) : RUNNING }),
+  }
+}
+
+/** The options of `slo edit` that turn one incident into the other. */
+function changedFigures(old: Incident, next: Incident, clock: Clock): Raw {
+  const outages = incidentToOutages(next, clock)
+  if (next.phases ?? old.phases) return haveSamePhases(next, old) ? {} : { phases: printOutages(outages) }
+  const share = next.share === old.share ? undefined : printImpact({ percent: 100, ...outages[0] })
+  return defined({ ...changedTimes(old, next, clock), share })
+}
+
 /** Throws the question before a logged incident changes. Its Yes is a plain `slo edit`, so it counts as a proposal until then. */
-export function askIfLogged({ incident, review }: ToldOutage, edits: readonly Edit[]): void {
+export function askIfLogged(outage: ToldOutage, edits: readonly Edit[], doubts: readonly Raw[]): void {
+  const { incident, review } = outage
   if (!incident?.number || !edits.some(({ op }) => op === 'set-phases' || op.endsWith('-incident'))) return
   const next = applyEdits(review, edits).incidents.find(({ id }) => id === incident.id)
   if (!next) throw badWhen('When did it start and end?')
-  const outages = incidentToOutages(next, review.clock)
-  const times = next.clocked
-    ? {
-        start: next.startsAt === incident.startsAt && incident.clocked ? undefined : utcText(next.startsAt),
-        end:
-          next.endsAt === incident.endsAt && incident.clocked
-            ? undefined
-            : next.endsAt
-              ? utcText(next.endsAt)
-              : RUNNING,
-      }
-    : {
-        when:
-          next.startsAt === incident.startsAt && next.endsAt === incident.endsAt ? undefined : printOutages(outages),
-      }
-  const figures =
-    (next.phases ?? incident.phases)
-      ? { phases: haveSamePhases(next, incident) ? undefined : printOutages(outages) }
-      : { ...times, share: next.share === incident.share ? undefined : printImpact({ percent: 100, ...outages[0] }) }
+  const figures = changedFigures(incident, next, review.clock)
   const detected = next.detected && next.detected !== incident.detected ? utcText(next.detected) : undefined
   const call = sloCall('edit', { ...optionsToFindOutage(incident, review), ...figures, detected })
-  throw confirmation(describeEffect(review, edits, call)?.question ?? 'Should I change the incident?', call)
+  const question = describeEffect(review, edits, call)?.question ?? 'Should I change the incident?'
+  // Nothing of the call is stored, so its doubts would be lost in silence.
+  const leftOut = doubts
+    .flatMap((raw) => doubtOfValue(raw, outage) ?? [])
+    .map(({ choice }) => (choice ? quoted(choice.label) : "what I couldn't place"))
+  throw confirmation(leftOut[0] ? `${question} That leaves out ${listText([...new Set(leftOut)])}.` : question, call)
 }

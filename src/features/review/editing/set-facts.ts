@@ -151,6 +151,7 @@ function receiptText(
       : `SLO ${targetToPercent(target)}%${window ? ` over ${window}` : ''}`)
   const zone = review.subject.zone !== subject?.zone && `times in ${zoneLabel(review.clock.zone)}`
   const changes = compact([...changeTexts(outage.facts, facts, review.clock), zone, objective]).join(', ')
+  if (isNamed && !changes && !service && outage.incident) return `This review is about ${name}.`
   return isNamed ? `${compact([name, changes]).join(', ')}.` : changes && `${capitalized(changes)}.`
 }
 
@@ -183,7 +184,7 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
       : undefined
   const facts = { ...told, asked: compact([...(told.asked ?? []), asked]) }
   const edits = editsForFacts(outage, facts)
-  askIfLogged(outage, edits)
+  askIfLogged(outage, edits, listIn(values.doubts))
   const check = (stored: Review): void => {
     if (!isDeepStrictEqual(stored.facts, review.facts)) throw new Overtaken()
   }
