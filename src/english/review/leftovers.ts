@@ -35,6 +35,7 @@ function isWelcome({ call, ask }: Candidate, message: Message, { context, thread
     return (
       isFollowUp ||
       tellsFurther(message, []) ||
+      (ask !== undefined && hasKind(message, 'relapse')) ||
       (message.targets.length > 0 && message.report.outages.length > 0) ||
       hasKind(message, 'sum', 'cost', 'whatif', 'availability', 'credit', 'deploy', 'ledger') ||
       (asks && call.command === 'calc')

@@ -57,13 +57,15 @@ async function endOfLogged(
 ): Promise<Candidate | undefined> {
   const end = parts.find(
     (part) =>
-      (part.kind === 'end'
-        ? part.chance >= LIKELY
-        : part.kind === 'outage' && ENDED.test(part.text) && !TROUBLE.test(part.text)) && !isAsked(part, message.text),
+      ((part.kind === 'end' && part.chance >= LIKELY) ||
+        (['end', 'outage', 'relapse', 'second'].includes(part.kind) &&
+          ENDED.test(part.text) &&
+          !TROUBLE.test(part.text))) &&
+      !isAsked(part, message.text),
   )
   const [name] = message.names
   if (!end || !readerContext.slos[0] || !(await hasRunningIncident(name, readerContext))) return undefined
-  const when = valuesIn(end.text).find(({ kind }) => kind === 'time' || kind === 'duration')?.text
+  const when = valuesIn(end.text).find(({ kind }) => kind === 'time' || kind === 'length')?.text
   return offerWrite({ call: sloCall('end', { name, when }) }, message, readerContext)
 }
 

@@ -10,9 +10,10 @@ import { isReview } from '../../declarations/thread.ts'
 import { doubtsOf } from '../../features/review/facts/doubts.ts'
 import { isUnderReview, toldOutageOf } from '../../features/review/facts/plan.ts'
 import { offerSwaps } from '../../features/review/offers/offer-lines.ts'
+import { MILESTONES } from '../../features/review/record/instants.ts'
 import { threadReview } from '../../features/review/record/load.ts'
 import type { Review } from '../../features/review/record/review.ts'
-import { affectedService } from '../../features/review/record/review.ts'
+import { affectedService, loggedIncidents } from '../../features/review/record/review.ts'
 import { serviceNamed } from '../../features/review/record/services.ts'
 import { otherServiceIn } from '../../values/outage/extent.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
@@ -24,6 +25,7 @@ import { offerWrite } from '../offer.ts'
 import { ORDERS_LOG } from '../slo/log.ts'
 import { tellsFurther } from '../slo/subject.ts'
 import { tokensOf } from '../tagger/features.ts'
+import { gistOf } from '../tagger/gist.ts'
 import { LIKELY, MOST_TOKENS, SURE } from '../tagger/parts.ts'
 import { existingReview, isAnotherIncident } from './begin.ts'
 import { asWrites, inOrder, type ReadAlone, readParts } from './candidates.ts'
@@ -56,7 +58,7 @@ export async function readForReview(
   const isOrder = ORDERS_LOG.test(message.masked) && message.report.outages.some(({ running }) => !running)
   if (isOrder || (parts[0]?.kind === 'ledger' && parts[0].chance >= LIKELY)) return undefined
   if (isAnotherIncident(tagged)) return readOpening(tagged, readAlone)
-  if (isFurtherOutage(tagged) || isSumOfItsOwn(tagged)) return undefined
+  if (isFurtherOutage(tagged) || repeatsLoggedLength(tagged) || isSumOfItsOwn(tagged)) return undefined
   const other = parts[0] && Number(pointerIn(message.masked).incident) > 0 && (await existingReview(tagged))
   if (other) return { call: other }
   if (offerSwaps(message.text, review)[0]) return { call: sloCall('remark', { text: message.text }) }
@@ -66,15 +68,30 @@ export async function readForReview(
   if (named) return { call: sloCall('facts', { name: named.name }) }
   const planned = parts.some(({ kind }) => kind === 'planned') && (await correction(message, readerContext))
   if (planned) return offerWrite({ call: planned }, message, readerContext)
-  return inOrder(await readParts(triesValue(tagged) && isAfterWhatIf(thread) ? asWhatIf(tagged) : tagged, readAlone))
+  const read = inOrder(
+    await readParts(triesValue(tagged) && isAfterWhatIf(thread) ? asWhatIf(tagged) : tagged, readAlone),
+  )
+  return read ?? askWhatIsRight(tagged)
 }
+
+/** "The start time is wrong" corrects a time, but has none that could be used. */
+function askWhatIsRight({ parts, message }: Tagged): Candidate | undefined {
+  const isOfTime = parts.some(({ kind }) => MILESTONES.some((each) => each === kind))
+  const isUnmet = isOfTime && !message.asks && !message.names[0] && gistOf(message.text).corrects >= LIKELY
+  return isUnmet ? { call: sloCall('cannot', { what: 'guess', text: message.text }) } : undefined
+}
+
+/** A logged length has no times that a relapse could follow, so "it happened again" is another incident. */
+const repeatsLoggedLength = ({ parts, message, review }: Tagged): boolean =>
+  !message.values[0] &&
+  !message.asks &&
+  parts.some(({ kind, chance }) => kind === 'relapse' && chance >= LIKELY) &&
+  loggedIncidents(review).some(({ clocked }) => !clocked)
 
 /** "It was also down for 12 minutes" is an outage of its own, unless its times make it a relapse or it's another service's. */
 function isFurtherOutage({ message, review, parts, slos }: Tagged): boolean {
   const [outage] = message.report.outages
   const isRelapse = parts.some(({ kind }) => kind === 'relapse')
-  // A logged length has no times that a relapse could follow.
-  if (isRelapse && review.incidents.some(({ number, clocked }) => number > 0 && !clocked)) return true
   if (!review.incidents[0] || !outage || outage.running || !tellsFurther(message, [])) return false
   const isOfOther = message.names.some((name) => !serviceNamed(name, review)) || otherServiceIn(message.masked, slos)
   const isOnOtherDay = message.values.some(namesDay) && outage.day !== toldOutageOf(review).facts.day
