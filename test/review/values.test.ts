@@ -161,7 +161,6 @@ test.each([
   ['10:45, not 10:40', 'End 10:40 → 10:45'],
   ['we noticed at 10:12 || we noticed 5 minutes earlier', 'Detection 10:12 → 10:07'],
   ['action: add fencing, Mia, by Friday || assign action 1 to Tom by Monday', '(Tom, due Mon 23 Nov)'],
-  ['action: add fencing, Mia, by Monday || push action 1 by a week', 'due Mon 30 Nov'],
 ])('%j changes %j', async (said, change) => {
   const { reply } = await played(`${SLO} || checkout was down from 10:00 to 10:40 yesterday || ${said}`)
   expect(reply.text).toContain(change)

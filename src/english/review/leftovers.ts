@@ -35,7 +35,7 @@ function isWelcome({ call, ask }: Candidate, message: Message, { context, thread
     return (
       isFollowUp ||
       tellsFurther(message, []) ||
-      (ask !== undefined && hasKind(message, 'relapse')) ||
+      call.raw.again !== undefined ||
       (message.targets.length > 0 && message.report.outages.length > 0) ||
       hasKind(message, 'sum', 'cost', 'whatif', 'availability', 'credit', 'deploy', 'ledger') ||
       (asks && call.command === 'calc')
@@ -86,7 +86,9 @@ function unmetKind(message: Message, readerContext: ReaderContext): string | und
   if (asks && !text.includes('?') && words(text).length > 2 * FEW_WORDS) return 'place'
   if (asks) return hasKind(message, 'howto') || parseQuestion(text).aspect === 'check' ? 'steps' : 'know'
   const isRequest = partsOf(message.text).some((part) => isOf('request', part) && part.chance >= LIKELY)
-  return isRequest || mood === 'order' || beginsWithVerb(text) || hasKind(message, 'task', 'other') ? 'do' : undefined
+  // "Take care" is too short to be an order.
+  const isOrder = mood === 'order' || ((beginsWithVerb(text) || text.endsWith('?')) && words(text).length > 2)
+  return isRequest || isOrder || hasKind(message, 'task', 'other') ? 'do' : undefined
 }
 
 /** A question that nothing answers goes to the review's lines, an order is told that it can't be met, and talk gets no reply. */
@@ -104,7 +106,7 @@ export function asLeftover(read: Candidate, message: Message, readerContext: Rea
     const isOwnSum = hasKind(message, 'sum') && isCalculation(readerContext.context.commands, read.call)
     return isOwnSum ? { ...read, next: { ...read.next, subject: readerContext.thread.subject } } : read
   }
-  const what = unmetKind(message, readerContext)
+  const what = unmetKind(message, readerContext) ?? (read.call.form === 'unable' ? 'do' : undefined)
   const unmet = what ? sloCall('cannot', { what, text }) : homeCall('quiet')
   return { call: secondTry(message, readerContext, review) ?? unmet }
 }

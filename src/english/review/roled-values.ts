@@ -11,7 +11,7 @@ import { words } from '../../values/scan/words.ts'
 import { localOf } from '../../values/time.ts'
 import { zonesIn } from '../../values/timeline/stamps.ts'
 import { blankOut } from '../../values/values.ts'
-import { CORRECTS } from '../slo/subject.ts'
+import { CORRECTS, ENDED } from '../slo/subject.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { SURE } from '../tagger/parts.ts'
@@ -117,11 +117,19 @@ function byNearestTime([only, other]: readonly RoledValue[], text: string, facts
 
 /** The values of a message with their roles. Those of another service are an outage's, whatever the regression says. */
 export function roledValues({ message: { text }, parts }: Tagged, facts: Facts): readonly RoledValue[] {
-  const all = withZone(rolesOf(text, parts, toldOf(facts)), text).map((each, _, others) => {
+  const all = withZone(rolesOf(text, parts, toldOf(facts)), text).map((each, nth, others) => {
     const { value, role } = each
     // "It began at 4:15 and went on for an hour" has no second start.
     if (role === 'start' && value.kind === 'length' && !value.relation && each.part?.detail !== 'now')
       return { ...each, role: 'length' as const }
+    // An outage's first time isn't its start in "a 30 minute outage that ended at 17:00".
+    const isEnd =
+      role === 'start' &&
+      each.part?.kind === 'outage' &&
+      nth > 0 &&
+      nth === others.length - 1 &&
+      ENDED.test(words(text.slice(0, value.from)).slice(-2).join(' '))
+    if (isEnd) return { ...each, role: 'end' as const }
     if (each.part?.kind !== 'second') return each
     const values = others.flatMap(({ part, value }) => (part === each.part ? value : []))
     return { ...each, role: roleInPart('outage', each.value, values), chance: each.part.chance }
