@@ -12,6 +12,7 @@ import { plannedIn } from '../../values/outage/planned.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
+import { words } from '../../values/scan/words.ts'
 import { LOGGED } from '../../values/timeline/find.ts'
 import { valuesIn } from '../../values/values.ts'
 import { offerWrite } from '../offer.ts'
@@ -69,6 +70,16 @@ async function endOfLogged(
   return offerWrite({ call: sloCall('end', { name, when }) }, message, readerContext)
 }
 
+/** Only the reader of sums can take planned work out of an outage, or add up several lengths. */
+function needsArithmetic(parts: readonly MessagePart[], { values, masked, report }: Message): boolean {
+  if (parts.some(({ kind }) => ['open', 'cause', 'detected', 'fix', 'second'].includes(kind))) return false
+  const isPartlyPlanned = values.length > 1 && plannedIn(masked) !== undefined
+  const count = (kind: string): number => values.filter((each) => each.kind === kind).length
+  const hasSeveralLengths =
+    count('length') > 1 ? report.outages.length > 1 : count('length') > 0 && words(masked).includes('twice')
+  return isPartlyPlanned || (hasSeveralLengths && count('range') === 0)
+}
+
 export async function readOutsideReview(
   message: Message,
   readerContext: ReaderContext,
@@ -87,12 +98,7 @@ export async function readOutsideReview(
   if (isForLedger || isPastedLog || isLatency) return undefined
   const ended = await endOfLogged(parts, message, readerContext)
   if (ended) return ended
-  // Only the reader of sums can take planned work out of an outage.
-  const isPartlyPlanned =
-    message.values[1] &&
-    plannedIn(message.masked) !== undefined &&
-    !parts.some(({ kind }) => kind === 'open' || kind === 'cause')
-  if (context.asker.conversation && !isPartlyPlanned && !isSum(parts, message, thread)) {
+  if (context.asker.conversation && !needsArithmetic(parts, message) && !isSum(parts, message, thread)) {
     if (tellsOfOutage(parts, message)) return readOpening(await tag(), readAlone)
     if (hasOutage(thread.subject) && tellsMore(parts, message)) return inOrder(await readParts(await tag(), readAlone))
   }

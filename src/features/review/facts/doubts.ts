@@ -15,7 +15,7 @@ import { listText, shortened } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { HOUR_MS } from '../../../values/time.ts'
+import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { incidentLength } from '../../slo/ledger.ts'
@@ -28,7 +28,7 @@ import { minutesText } from '../record/time-text.ts'
 import { alternativeText, basisText, describeSlots, isDayAssumed, knownFactsText, slotQuestion } from './facts-text.ts'
 import type { ToldOutage } from './plan.ts'
 import { incidentWith, isUnderReview, toldOutageOf, toldOutagesOf } from './plan.ts'
-import { withSlots } from './slots.ts'
+import { UNKNOWN_TIME, withSlots } from './slots.ts'
 
 export const doubtFields = z.strictObject({
   slot: z.string(),
@@ -123,6 +123,26 @@ export const doubtButtons = (doubts: readonly FactDoubt[], review: Review, conte
       context.answerButton("It's right as it is", sloCall('facts', { settled: 'yes', review: review.key.review })),
   )
 
+/** A figure does without a doubt that leaves its minutes as they are, and moves them by a day at most. */
+function withDoubtsOfFigure(outage: ToldOutage): ToldOutage {
+  const { facts, incident, review } = outage
+  const doubts = facts.doubts?.filter((raw) => {
+    const other =
+      !raw.unplaced &&
+      !raw.service &&
+      !raw.relapse &&
+      raw.since !== UNKNOWN_TIME &&
+      !facts.isRunning &&
+      incidentWith(outage, raw)
+    if (!incident || !other) return true
+    return (
+      weightedMs(other, review.clock) !== weightedMs(incident, review.clock) ||
+      Math.abs(other.startsAt - incident.startsAt) > DAY_MS
+    )
+  })
+  return { ...outage, facts: { ...facts, doubts } }
+}
+
 const MOST_NAMED = 3
 
 /** Adds the times and the share that a reply's figures rest on, and their doubts. A document also gets the cause, and **Edit**. */
@@ -135,7 +155,7 @@ export async function withBasis(
   const { incidents, clock } = review
   if (!isUnderReview(review, context.thread) || !incidents[0] || (use === 'document' && !review.facts)) return reply
   const outages = toldOutagesOf(review, await loadSlos(context))
-  const doubts = outages.flatMap(doubtsOf)
+  const doubts = outages.flatMap((outage) => doubtsOf(use === 'document' ? outage : withDoubtsOfFigure(outage)))
   const bases = incidents.map((incident) => {
     const isAssumed = outages.some((each) => each.incident === incident && isDayAssumed(each.facts))
     return `${hasSeveralServices(review) ? `${affectedService(review, incident).name} on ` : ''}${basisText(incident, clock, isAssumed)}`
