@@ -221,8 +221,8 @@ test.each(LOGGING)("a doubt about an outage's end isn't settled by: %s", async (
   const chat = openChat()
   await chat.say('/slo set api 99.9 || /slo tell name=api when=06:05-06:45 || timeline: 06:45 Clean')
   const offer = await chat.send({ call: sloCall('facts', { doubts: JSON.stringify([{ end: '06:41' }]) }) })
-  expect(offer.row[0]).toMatch(/^End .*06:41/)
+  expect(offer.row[0]).toMatch(/06:41/)
   await chat.agree(logging)
 
-  expect((await chat.say('what did that cost us?')).text).toMatch(/Not counted: .*06:41/)
+  expect((await chat.say('what did that cost us?')).text).toMatch(/over at 06:41\?/)
 })

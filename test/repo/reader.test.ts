@@ -1,7 +1,7 @@
 // The built-in reader doesn't grow, and no feature reads sentences.
 //
-// If a cap here stops you, don't raise it. When a sentence is misread, make the reader decline it, ask a better question back, or add the
-// call that's missing, so that a form or a language model can reach it. When you delete patterns, lower the cap.
+// If a cap here stops you, don't raise it. When a sentence is misread, add training lines of its kind, ask a better question back, or add
+// the call that's missing, so that a form or a language model can reach it. When you delete patterns, lower the cap.
 
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,21 +9,21 @@ import { parseAst } from 'rolldown/parseAst'
 import { describe, expect, test } from 'vitest'
 
 /** The characters of English patterns in the whole source. Names, comments and the templates of plain forms cost nothing. */
-const WHOLE_SOURCE = 117_796
+const WHOLE_SOURCE = 113_208
 
 /** The characters of English patterns in each feature. They parse the values of options and the formats of files. */
 const FEATURES = {
   'features/availability': 35,
   'features/budget': 271,
-  'features/calculators': 4608,
+  'features/calculators': 4576,
   'features/concepts': 1611,
   'features/help': 0,
-  prometheus: 711,
-  'features/quiz': 428,
-  'features/review': 462,
+  prometheus: 693,
+  'features/quiz': 426,
+  'features/review': 405,
   // These check a model's prose and tell who it's for.
-  'features/review/drafts': 822,
-  'features/slo': 3718,
+  'features/review/drafts': 34,
+  'features/slo': 2708,
 }
 
 /** The parts of a syntax tree that can hold a pattern. */
