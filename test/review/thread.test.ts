@@ -113,16 +113,16 @@ test.each(Object.entries(REVIEWS))(
   'remarks change nothing in a review that is %s',
   { tags: 'slow' },
   async (_, opening) => {
-    // One that was offered as a change is only named as waiting.
-    const postmortemAfter = async (said: string) =>
-      (await openChat().say(`${opening} || ${said} || write the postmortem`)).text.replace(
-        /(?: |\n- )Left out, because nobody .*/g,
-        '',
-      )
-    const untouched = await postmortemAfter('thanks')
+    // A remark may be kept as a note or a doubt, but the outage, the cause and the actions stay as they are.
+    async function recordAfter(said: string) {
+      const { answer } = await openChat().say(`${opening} || ${said} || /slo review card`)
+      const lines = (answer.lines as { kind: string }[]).filter(({ kind }) => kind === 'cause' || kind === 'action')
+      return { incidents: answer.incidents, lines }
+    }
+    const untouched = await recordAfter('thanks')
 
-    expect(untouched).toContain('14:02 to 14:49')
-    for (const said of sampleOf(HARMLESS, 3)) expect(await postmortemAfter(said), said).toBe(untouched)
+    expect(untouched.incidents).toMatchObject([{ seconds: 2820 }])
+    for (const said of sampleOf(HARMLESS, 3)) expect.soft(await recordAfter(said), said).toEqual(untouched)
   },
 )
 

@@ -15,6 +15,7 @@ import { words } from '../../values/scan/words.ts'
 import { analyse } from '../analyse.ts'
 import { isUnanswered } from '../readers/ask-back.ts'
 import { tellsFurther } from '../slo/subject.ts'
+import { gistOf } from '../tagger/gist.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { isOf } from '../tagger/kinds.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
@@ -34,6 +35,7 @@ function isWelcome({ call, ask }: Candidate, message: Message, { context, thread
     const isFollowUp = asks && (message.targets[0] ?? message.period ?? thread.calculation) !== undefined
     return (
       isFollowUp ||
+      (hasKind(message, 'slo') && message.targets.length > 0 && hasKind(message, 'outage')) ||
       tellsFurther(message, []) ||
       call.raw.again !== undefined ||
       (message.targets.length > 0 && message.report.outages.length > 0) ||
@@ -49,7 +51,12 @@ function isWelcome({ call, ask }: Candidate, message: Message, { context, thread
       library.isName(message.unquotedText) ||
       call.form.startsWith('term-')
     )
-  if (call.form === 'edit') return hasKind(message, 'change') || call.raw.move !== undefined
+  if (call.form === 'edit')
+    return (
+      hasKind(message, 'change') ||
+      (call.raw.move ?? call.raw.planned) !== undefined ||
+      gistOf(message.text).corrects >= LIKELY
+    )
   if (call.form === 'help' || call.form === 'help-entry')
     return hasKind(message, 'nines') || words(message.text).length < 3
   return (

@@ -88,6 +88,14 @@ function termCall({ text, detail }: MessagePart, { review, message, context: { l
 }
 
 const POINTS_BACK = ['this', 'that', 'it', 'similar', 'same', 'repeat', 'familiar', 'recurring', 'such']
+
+function historyCall({ text }: MessagePart, { message, slos }: Tagged): Call | undefined {
+  const pointsBack = words(text).some((word) => POINTS_BACK.includes(word))
+  // With only a service to go by, the ledger's list is the answer.
+  if (message.names[0] && !pointsBack && searchWords(text, slos).length === 0) return undefined
+  return sloCall('similar', { text, cause: pointsBack ? 'yes' : undefined })
+}
+
 const view: ToCall = ({ kind }) => sloCall('review', { part: kind })
 
 /** A request that isn't here, or gets no call, is left to the other intents: terms, runbooks, sums, the ledger and help. */
@@ -101,8 +109,7 @@ const REQUESTS: Partial<Record<PartKind, ToCall>> = {
   recall: recallCall,
   prevent: preventCall,
   term: termCall,
-  history: ({ text }) =>
-    sloCall('similar', { text, cause: words(text).some((word) => POINTS_BACK.includes(word)) ? 'yes' : undefined }),
+  history: historyCall,
   postmortem: () => sloCall('postmortem'),
   summary: view,
   customers: view,

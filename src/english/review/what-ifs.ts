@@ -122,6 +122,9 @@ function whatIfOptions({ text, detail }: MessagePart, { review }: Tagged): Raw |
   const time = values.find((each) => each.kind === 'time')
   const day = values.find((each) => each.kind === 'day')
   if (values.length > compact([share, length ?? time, day]).length) return undefined
+  // "25% longer" scales the length, and isn't the share that was hit.
+  if (share && ['longer', 'shorter', 'faster', 'sooner'].includes(words(said.slice(share.to))[0] ?? ''))
+    return undefined
   const isDifference = detail !== 'extra' && (length?.relation === 'earlier' || length?.relation === 'shorter')
   const toOptions = OPTIONS[isDifference ? 'sooner' : detail]
   if (!toOptions) return objective[0] && !values[0] ? {} : undefined
