@@ -27,7 +27,8 @@ import { todaysBalance } from './unsaved-target.ts'
 /** The target and the period that a question names. */
 export function objectiveAsked(part: MessagePart, tagged: Tagged): Raw {
   // In "did we break the SLA? It's 99.95 monthly", they stand beside the question.
-  const isBeside = tagged.message.targets[0] && tagged.parts.every((each) => each === part || each.kind === 'slo')
+  const isBeside =
+    tagged.message.targets[0] && tagged.parts.every((each) => each.from === part.from || each.kind === 'slo')
   const text = isBeside ? tagged.message.text : part.text
   const { targets, period, values } = analyse(text, tagged)
   const said = words(text)
