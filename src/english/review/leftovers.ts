@@ -13,7 +13,9 @@ import { answerCall } from '../../replies/calls.ts'
 import { beginsWithVerb } from '../../values/actions.ts'
 import { words } from '../../values/scan/words.ts'
 import { analyse } from '../analyse.ts'
+import { matchWhole } from '../plain-forms/template.ts'
 import { isUnanswered } from '../readers/ask-back.ts'
+import { EDITING_ORDER } from '../rules/silence.ts'
 import { tellsFurther } from '../slo/subject.ts'
 import { gistOf } from '../tagger/gist.ts'
 import type { PartKind } from '../tagger/kinds.ts'
@@ -113,7 +115,8 @@ export function asLeftover(read: Candidate, message: Message, readerContext: Rea
     const isOwnSum = hasKind(message, 'sum') && isCalculation(readerContext.context.commands, read.call)
     return isOwnSum ? { ...read, next: { ...read.next, subject: readerContext.thread.subject } } : read
   }
-  const what = unmetKind(message, readerContext) ?? (read.call.form === 'unable' ? 'do' : undefined)
+  const what =
+    unmetKind(message, readerContext) ?? (matchWhole(EDITING_ORDER, message, readerContext) ? 'do' : undefined)
   const unmet = what ? sloCall('cannot', { what, text }) : homeCall('quiet')
   return { call: secondTry(message, readerContext, review) ?? unmet }
 }

@@ -128,7 +128,7 @@ export const SILENCE_RULES = inConversation([
 ])
 
 /** A template for instructions that are only usual in a review, such as "split the outage" or "swap 1 and 2". */
-const EDITING_ORDER = `(join|merge|combine|split|separate|swap|reorder|sort|rewrite|reword|replace|correct|shorten|clear|link|reopen|count|export) (the|that|this|these|those|it|them|both|all|action|actions|incident|incidents|line|lines|[#] {number}) [{text}]`
+export const EDITING_ORDER = `(join|merge|combine|split|separate|swap|reorder|sort|rewrite|reword|replace|correct|shorten|clear|link|reopen|count|export) (the|that|this|these|those|it|them|both|all|action|actions|incident|incidents|line|lines|[#] {number}) [{text}]`
 
 export const REPLY_RULES = inConversation([
   {
