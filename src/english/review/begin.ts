@@ -1,7 +1,7 @@
 // Decides whether a message begins a review, goes on with one, or has nothing to do with any.
 
 import type { Call } from '../../declarations/call.ts'
-import { sloCall } from '../../declarations/call.ts'
+import { parseJsonAs, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { compact } from '../../declarations/reply.ts'
@@ -12,10 +12,12 @@ import { dateOf } from '../../features/review/record/facts.ts'
 import { loadUnplannedIncidents } from '../../features/review/record/load.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { isRunning } from '../../features/review/record/review.ts'
+import { scopeSchema } from '../../features/review/record/undo.ts'
+import { strangerIn } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { chatValuesIn, pastDayOf } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
-import { findName } from '../../values/slo-names.ts'
+import { findName, nameKey } from '../../values/slo-names.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import { ANOTHER } from '../slo/subject.ts'
 import { gistOf } from '../tagger/gist.ts'
@@ -139,7 +141,12 @@ export async function existingReview({
   if (slos[0] && pointed && (Number(pointed) || pointed === 'last'))
     return sloCall('review', { name, incident: pointed })
   const day = dayNamed(message.text, clock)
-  const earlier = thread.earlier?.findLast((each) => each.day === day)
+  const service = name ?? strangerIn(message.masked)
+  const isOfService = ({ raw: { subject = '' } }: Call): boolean => {
+    const scope = parseJsonAs(scopeSchema, subject)
+    return !service || nameKey(scope?.slo ?? scope?.service ?? '') === nameKey(service)
+  }
+  const earlier = thread.earlier?.findLast((each) => each.day === day && isOfService(each.call))
   if (!day || earlier) return earlier?.call
   const from = Temporal.PlainDate.from(day).toZonedDateTime(clock.zone).epochMilliseconds
   const logged = await loadUnplannedIncidents(
