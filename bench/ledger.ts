@@ -4,6 +4,7 @@ import { openParts } from '../src/cli/open.ts'
 import { IN_MEMORY } from '../src/store/lazy-store.ts'
 import { asker, openBot, openLibrary } from './bot.ts'
 import { median, type Row, table } from './rows.ts'
+import { benchUnlogged } from './unlogged.ts'
 
 const INCIDENTS = 10_000
 const RUNS = 21
@@ -54,6 +55,7 @@ export async function benchLedger(): Promise<readonly Row[]> {
     }
   }
   await parts.close()
+  rows.push(...(await benchUnlogged()))
   console.log(table(rows))
   return rows
 }

@@ -43,7 +43,7 @@ import { beforeFailure, messageToRetry, withModelFailure } from './run/model-fai
 import { createReplyCache } from './run/reply-cache.ts'
 import { lastCalls, withOtherCalls, withReadings } from './run/several-calls.ts'
 import { withDigests } from './run/stale-buttons.ts'
-import { withWayBack } from './run/unlogged-review.ts'
+import { listInChannel, withWayBack } from './run/unlogged-review.ts'
 import { withoutQuestions } from './thread/answered-question.ts'
 import { loadThread, subjectWrite } from './thread/conversation.ts'
 import { keptByThread, withoutThread, withUnsavedWarning } from './thread/kept.ts'
@@ -249,6 +249,7 @@ export function createBot(options: BotOptions): Bot {
     }
     const isSaved = !lookups.failure && (await progress.finish(kept, answered.outcome))
     if (!isSaved) answered = await withLayout(withUnsavedWarning(answered, thread, kept), input, turn)
+    if (isSaved) await listInChannel(answered, kept, { ...context, asker: progress.keeper }).catch(onStoreProblem)
     const meaning = progress.meaning && meaningAfter(progress.meaning, answered.outcome.reply)
     const outcome = await withPlacing(answered, input, asker, kept)
     answered = { ...answered, outcome: meaning ? { ...outcome, meaning } : outcome }

@@ -10,7 +10,7 @@ import type { Part } from './parts.ts'
 import type { Proposal, QuestionBack } from './question-back.ts'
 import type { Refusal } from './refusal.ts'
 import type { Receipt, Reply } from './reply.ts'
-import type { Thread } from './thread.ts'
+import type { Subject, Thread } from './thread.ts'
 import type { Clock } from './values.ts'
 
 declare module './context.ts' {
@@ -162,6 +162,16 @@ export interface BesideReceipts {
   readonly hasAnswer: boolean
 }
 
+export interface SavedTurn {
+  /** The thread's subject after the turn. */
+  readonly subject: Subject | undefined
+  /** The subcommand that ran. */
+  readonly form: string | undefined
+  readonly writes: boolean
+  /** The whole channel sees the reply. */
+  readonly isPublic: boolean
+}
+
 export interface Command {
   readonly name: string
   readonly about: string
@@ -181,6 +191,8 @@ export interface Command {
   readonly proposals?: Proposals
   /** Adds to a reply of any command that wrote something or changed the thread's subject. The context has the thread as it is after. */
   afterChange?(reply: Reply, context: Context): Promise<Reply>
+  /** Runs once a turn's thread is saved. The context has the thread as it was before. */
+  afterSave?(turn: SavedTurn, context: Context): Promise<void>
   /** Describes what a message's writes have changed. */
   drawReceipts?(receipts: readonly Receipt[], beside: BesideReceipts, context: Context): readonly Part[]
   /**

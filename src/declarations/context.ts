@@ -137,6 +137,8 @@ export interface Context extends Services {
   readonly asker: Asker
   /** What the thread knows, with the changes of this message. Empty outside a thread. */
   readonly thread: Thread
+  /** The call comes from a sentence or a button, and not from a typed command. */
+  readonly isInWords?: boolean
   /** For a change after which the thread's old subject would be wrong, so that both are stored or neither. */
   subjectWrite(subject: Subject): ThreadWrite | undefined
   /** The files that came with the input, for a subcommand that has `readsFiles`. */

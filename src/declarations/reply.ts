@@ -134,6 +134,10 @@ export interface Reply<A extends Answer = Answer> {
   readonly private?: true
   /** It tells of a change to what the team shares, so the channel sees it however it was asked for. */
   readonly public?: true
+  /** It tells of unlogged reviews beyond its thread, so its words aren't kept for a language model. */
+  readonly hasOtherReviews?: boolean
+  /** It's about the review of another thread, so nothing that this thread assumes applies. */
+  readonly isOfOtherThread?: true
   /** What the channels that own the changed incidents are told, if they're others. They never hold a line of a review. */
   readonly notices?: readonly { readonly place: string; readonly blocks: readonly Block[] }[]
   /** The bot draws these as one text for all writes of a message. */

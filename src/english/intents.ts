@@ -34,6 +34,7 @@ import { OTHER_TARGET, TELL_OUTAGE } from './slo/what-if.ts'
 import { TEAM_TERMS } from './team-terms.ts'
 import { LISTED, LISTED_ACTION } from './thread/listed.ts'
 import { ANSWER, UNDO } from './thread/pending.ts'
+import { UNLOGGED_PAST, UNLOGGED_SHOWN } from './thread/unlogged.ts'
 
 /** By stage, and then in this order. The last one takes any message. */
 export const INTENTS: readonly Intent[] = [
@@ -59,6 +60,8 @@ export const INTENTS: readonly Intent[] = [
   AMEND,
   QUIZ_SCHEDULE,
   LISTED,
+  UNLOGGED_SHOWN,
+  UNLOGGED_PAST,
   DONE_ELSEWHERE,
   PASTED_ERROR,
   BURNS,

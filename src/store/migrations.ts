@@ -32,7 +32,7 @@ export const STEPS: readonly Step[] = [
   trafficAndFailed,
   documents,
   wordedLines,
-  factsAndUnsortedNotes,
+  channelReviews,
 ]
 
 /** The version of the schema that this program reads and writes. */
@@ -560,5 +560,43 @@ async function wordedLines(db: Db): Promise<void> {
   await db.schema.alterTable('reviewLines').addColumn('isWorded', 'integer').execute()
 }
 
-/** No table changes. Review lines have two new kinds, and the version keeps out a release that can't read them. */
-async function factsAndUnsortedNotes(): Promise<void> {}
+/** Review lines also have two new kinds from here on, and the version keeps out a release that can't read them. */
+async function channelReviews(db: Db, { ms, end }: Types): Promise<void> {
+  let table = db.schema.createTable('channelReviews') as CreateTableBuilder<'channelReviews', string>
+  for (const name of ['workspace', 'place', 'review', 'thread', 'subject', 'toldBy'])
+    table = table.addColumn(name, 'text', (column) => column.notNull())
+  for (const name of ['listedAt', 'changedAt']) table = table.addColumn(name, ms, (column) => column.notNull())
+  await end(
+    table
+      .addColumn('isCounted', 'integer', (column) => column.notNull())
+      .addPrimaryKeyConstraint('channelReviewsKey', ['workspace', 'place', 'review']),
+  )
+  await listEarlierReviews(db)
+}
+
+/** Lists the unlogged reviews that have a thread and public lines. Nobody noted whether a guest or a sum gave their figures. */
+async function listEarlierReviews(db: Db): Promise<void> {
+  const { rows } = await sql<{ workspace: string; place: string; review: string; zone: string | null; at: number }>`
+    select workspace, place, review, max(zone) as zone, max(at) as at from review_lines
+    where incident is null and at is not null and removed = 0 and kind not in ('title', 'zone', 'detected')
+    group by workspace, place, review having count(private_to) = 0`.execute(db)
+  for (const { workspace, place, review, zone, at } of rows) {
+    const found = await sql<{ thread: string; question: string }>`
+      select thread, question from threads where workspace = ${workspace} and place = ${place}
+        and question like ${`{%"review":"${review}"%}`} order by at desc`.execute(db)
+    const own = found.rows.find(({ question }) => subjectIn(question)?.review === review)
+    if (!own) continue
+    const listing = JSON.stringify({ subject: { ...subjectIn(own.question), told: [] }, zone: zone ?? 'UTC' })
+    await sql`insert into channel_reviews (workspace, place, review, thread, subject, told_by, is_counted, listed_at, changed_at)
+      values (${workspace}, ${place}, ${review}, ${own.thread}, ${listing}, 'unknown', 1, ${at}, ${at})`.execute(db)
+  }
+}
+
+/** A damaged thread mustn't stop an upgrade. */
+function subjectIn(thread: string): { review?: string } | undefined {
+  try {
+    return JSON.parse(thread).subject
+  } catch {
+    return undefined
+  }
+}

@@ -17,6 +17,7 @@ export const PLACE_TABLES = [
   'incidents',
   'unloggedIncidents',
   'reviewLines',
+  'channelReviews',
   'reviewCards',
   'uncheckedThreads',
   'muted',

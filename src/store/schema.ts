@@ -242,6 +242,21 @@ export interface UnloggedRow extends InPlace, RevisedRow {
   readonly at: Ms
 }
 
+/** An unlogged review that the other threads of its channel may see. */
+export interface ChannelReviewRow extends InPlace {
+  readonly review: string
+  /** The conversation that last worked on it. */
+  readonly thread: string
+  /** JSON of its service, target, zone and day. */
+  readonly subject: string
+  /** Who gave its figures. Only those of full members count, and a review of guests alone isn't shown. It's unknown for an earlier release's. */
+  readonly toldBy: 'members' | 'guests' | 'both' | 'unknown'
+  /** 0 after "Don't count it". */
+  readonly isCounted: Flag
+  readonly listedAt: Ms
+  readonly changedAt: Ms
+}
+
 /** One line of an incident review. */
 export interface ReviewLine extends InWorkspace, RevisedRow {
   readonly id: number
@@ -462,6 +477,7 @@ export interface Tables {
   readonly incidents: StoredIncident
   readonly unloggedIncidents: UnloggedRow
   readonly reviewLines: ReviewLine
+  readonly channelReviews: ChannelReviewRow
   readonly reviewCards: ReviewCard
   readonly uncheckedThreads: UncheckedThread
   /** The channels and private threads that have turned off the reminders of their actions. */

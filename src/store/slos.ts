@@ -30,8 +30,8 @@ export type Incident = Pick<
 export interface Assumptions {
   /** Nobody has said how many were hit, so counting all is an upper bound. It has the share that the timeline mentions, if any. */
   readonly openShare?: { readonly percent?: number; readonly of?: 'users' | 'requests' } | undefined
-  /** It waits for a yes, and `instead` is what the record has in its place. Only a copy of the record has this. */
-  readonly proposed?: { readonly instead: readonly Incident[] } | undefined
+  /** It waits for a yes, and `instead` is what the record has in its place. Only a copy of the record has this. With `isOfChannel`, it's an unlogged review of the channel. */
+  readonly proposed?: { readonly instead: readonly Incident[]; readonly isOfChannel?: boolean } | undefined
 }
 
 export const withPrintedPhases = (row: IncidentRow): StoredIncident => ({

@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs'
 import { CamelCasePlugin, type Dialect, Kysely } from 'kysely'
 import { within } from '../runtime/timeout.ts'
 import { RENEW_AFTER_MS, storedActions } from './actions.ts'
+import { storedChannelReviews } from './channel-reviews.ts'
 import { describeStore, KEEP_REMOVED_DAYS, type StoreConfig } from './config.ts'
 import { storedDeletion } from './deletion.ts'
 import { storedDocuments } from './documents.ts'
@@ -66,6 +67,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
   }
   const actions = withStoreErrors(storedActions(db))
   const documents = withStoreErrors(storedDocuments(db, engine))
+  const channelReviews = withStoreErrors(storedChannelReviews(db))
   const keepRemovedMs = (config.keepRemovedDays ?? KEEP_REMOVED_DAYS) * DAY_MS
   const deletion = withStoreErrors({
     ...storedDeletion(db, engine, keepRemovedMs),
@@ -86,6 +88,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     reports: withStoreErrors(storedReports(db)),
     slos: withStoreErrors(storedSlos(db)),
     reviews: withStoreErrors(storedReviews(db, engine)),
+    channelReviews,
     reviewExpiry: withStoreErrors(storedReviewExpiry(db)),
     reviewCards: withStoreErrors(storedReviewCards(db)),
     uncheckedThreads: withStoreErrors(storedUncheckedThreads(db)),
@@ -108,6 +111,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
       [THREAD_RETENTION_MS, oldest('messages')],
       [THREAD_RETENTION_MS, oldest('unloggedIncidents')],
       [THREAD_RETENTION_MS, oldest('reviewLines')],
+      [0, channelReviews.deleteEmpty],
       [CARD_RETENTION_MS, oldest('reviewCards')],
       [UPLOAD_RETENTION_MS, oldest('uploads')],
       [keepRemovedMs, deletion.deleteRemovedBefore],

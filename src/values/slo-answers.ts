@@ -21,7 +21,9 @@ export const nameAnswer: Answer = ({ text, masked, names }, _, { context }) => {
       : undefined
   const asked = openQuestion(context)
   const isNew =
-    asked?.kind === 'value' && ['set', 'log-first'].includes(asked.call.form) && foreignWords(masked).length > 0
+    asked?.kind === 'value' &&
+    ['set', 'log-first', 'log-listed'].includes(asked.call.form) &&
+    foreignWords(masked).length > 0
   return isNew && !NO_ANSWER.test(text)
     ? /^(?:(?:we (?:just )?)?call it |it'?s (?:called )?|(?:the )?service is )?(?:the )?([\p{L}\d_.-]+?)(?: service)?[.!]?$/iu.exec(
         text,

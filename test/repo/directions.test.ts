@@ -56,6 +56,7 @@ const REVIEW_PARTS = [
   'views',
   'drafts',
   'history',
+  'channel',
   'typed.ts',
   'command.ts',
 ]

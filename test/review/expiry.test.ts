@@ -94,7 +94,11 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   test.each([
     [`${TOLD} || fix: a disk || lesson: watch it || impact: no orders`, 1],
-    [`${TOLD} || fix: a disk || lesson: watch it || /slo edit title=Disk`, 0],
+    [`${TOLD} || fix: a disk`, 1],
+    [
+      '/slo set api 99.9 7d || /slo tell when=14:02-14:49 || fix: a disk || lesson: watch it || /slo edit title=Disk',
+      0,
+    ],
     [`${REVIEW} || /slo reminders off`, 0],
     [`${REVIEW} || log it`, 0],
     [`${REVIEW} || start over || yes`, 0],

@@ -52,8 +52,11 @@ describe('a reported outage', () => {
       `${SAVED} || shop was flaky from 09:00 to 09:10 today || shop was flaky from 11:00 to 11:05 today too`,
     )
     expect((await chat.say('how much is left?')).answer.spentSeconds).toBe(900)
-    await chat.say('^shop was flaky from 09:00 to 09:10 today || sorry, shop was flaky from 09:00 to 09:20 today')
-    expect((await chat.say('how much is left?')).answer.spentSeconds).toBe(1200)
+    const other = openChat()
+    await other.say(
+      `${SAVED} || shop was flaky from 09:00 to 09:10 today || sorry, shop was flaky from 09:00 to 09:20 today`,
+    )
+    expect((await other.say('how much is left?')).answer.spentSeconds).toBe(1200)
   })
 
   test('outlasts the logging of another outage', async () => {

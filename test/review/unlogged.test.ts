@@ -64,13 +64,14 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect((await say('/slo postmortem 1', ASIDE)).answer.markdown).toContain('a full disk')
   })
 
-  test('it counts in no list, export or report, and in the budget of no other thread', async () => {
+  test("it's in none of the ledger's figures or exports", async () => {
     const { call, say, spent } = await open(await fresh())
     await call('tell', { when: '14:02-14:49' })
     await say('cause: a full disk')
     expect(await spent('api')).toBe(0)
     for (const line of ['/slo incidents', '/slo export csv', '/slo report', '/slo similar full disk', '/slo'])
-      expect((await say(line, ASIDE)).text, line).not.toMatch(/47|14:02|13:02|Root cause/)
+      expect(JSON.stringify({ ...(await say(line, ASIDE)).answer, markdown: '' }), line).not.toMatch(/2820|14:02|13:02/)
+    expect((await say('/slo export csv', ASIDE)).text).not.toMatch(/47|14:02|13:02/)
   })
 
   test.each(['tell', 'log'])('corrections after %s are undone in turn, and never out of it', async (form) => {

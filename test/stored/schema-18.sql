@@ -63,6 +63,23 @@ CREATE TABLE public.cards (
 
 
 --
+-- Name: channel_reviews; Type: TABLE; Schema: public; Owner: -
+--
+
+CREATE TABLE public.channel_reviews (
+    workspace text NOT NULL,
+    place text NOT NULL,
+    review text NOT NULL,
+    thread text NOT NULL,
+    subject text NOT NULL,
+    told_by text NOT NULL,
+    listed_at bigint NOT NULL,
+    changed_at bigint NOT NULL,
+    is_counted integer NOT NULL
+);
+
+
+--
 -- Name: claims; Type: TABLE; Schema: public; Owner: -
 --
 
@@ -551,6 +568,14 @@ INSERT INTO public.cards VALUES ('slack:T1', 'place', 'C1', 'scalability', 17956
 
 
 --
+-- Data for Name: channel_reviews; Type: TABLE DATA; Schema: public; Owner: -
+--
+
+INSERT INTO public.channel_reviews VALUES ('slack:T1', 'C50', '68sHWWvFd6', '450', '{"subject":{"incidents":[],"told":[],"firstZone":"Asia/Kolkata","slo":"Café"},"zone":"Asia/Kolkata"}', 'members', 1795525200000, 1795525200000, 1);
+INSERT INTO public.channel_reviews VALUES ('discord:1001', '3050', '68sHWWvFd6', '450', '{"subject":{"incidents":[],"told":[],"firstZone":"Pacific/Auckland","slo":"Café"},"zone":"Pacific/Auckland"}', 'members', 1795525200000, 1795525200000, 1);
+
+
+--
 -- Data for Name: claims; Type: TABLE DATA; Schema: public; Owner: -
 --
 
@@ -888,6 +913,14 @@ ALTER TABLE ONLY public.calls
 
 ALTER TABLE ONLY public.cards
     ADD CONSTRAINT cards_key PRIMARY KEY (workspace, kind, owner, key);
+
+
+--
+-- Name: channel_reviews channel_reviews_key; Type: CONSTRAINT; Schema: public; Owner: -
+--
+
+ALTER TABLE ONLY public.channel_reviews
+    ADD CONSTRAINT channel_reviews_key PRIMARY KEY (workspace, place, review);
 
 
 --

@@ -1,9 +1,10 @@
 // Keeps a thread from losing its unlogged review, to which nothing else leads. The thread stays with it, or gets a way back.
 
 import { type Call, callsIn, printJson, sloCall } from '../../declarations/call.ts'
+import type { Context } from '../../declarations/context.ts'
 import { caveat, ranked } from '../../declarations/parts.ts'
 import { openQuestions } from '../../declarations/question-back.ts'
-import type { Subject } from '../../declarations/thread.ts'
+import type { Subject, Thread } from '../../declarations/thread.ts'
 import { plural } from '../../format/numbers.ts'
 import { audienceOf, mayRead } from '../../store/audience.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
@@ -58,4 +59,11 @@ export async function withWayBack(answered: TurnResult, { context, lookups, butt
   const expiry = `This thread's earlier review isn't logged, so its ${plural(lines.length, 'line')} will expire.`
   const call = sloCall('go-back', { review, subject: printJson(scope) })
   return addParts(answered, caveat(expiry), ranked('extra', buttons.button('Go back to it', { act: 'answer', call })))
+}
+
+/** Lets the channel's other threads find the review that a turn has changed. */
+export async function listInChannel({ outcome, writes = false, request }: TurnResult, kept: Thread, context: Context) {
+  const { subject } = { ...context.thread, ...kept }
+  const turn = { subject, writes, form: request?.call.form, isPublic: outcome.to === 'place' }
+  for (const command of context.commands) await command.afterSave?.(turn, context)
 }

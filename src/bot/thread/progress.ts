@@ -15,9 +15,13 @@ import { NOT_PERSONAL, type Outcome } from '../turn/outcome.ts'
 import type { Progress } from '../turn/turn.ts'
 import { joiningReview, saveThread } from './conversation.ts'
 
+const OF_OTHER_REVIEWS = "(An answer from the channel's reviews, which isn't kept.)"
+
 /** The reply as it's kept for the model: without people's names, and empty if only its asker saw it. */
 function publicReply({ to, reply }: Outcome, results: readonly Result[]): string {
   if (to !== 'place') return ''
+  // Those reviews may be gone by the next question, and a draft for outsiders mustn't get them.
+  if (results.some((result) => result.reply.hasOtherReviews && !result.reply.remembered)) return OF_OTHER_REVIEWS
   const words = results.flatMap((result) => (!result.reply.private && result.reply.remembered) || [])
   const changes = results.filter((result) => result.reply.changed).map((result) => unnamedReply(result.reply))
   if (words.length > 0) return cut([...changes, ...words].join('\n'), LONGEST_PASTE)

@@ -103,8 +103,8 @@ export async function answerKnowing(
 ): Promise<Reply> {
   const { context, copy } = turn
   const known = copy ? { ...context, thread: copy } : context
-  const made = await run(known)
-  if (findSubcommand(context.commands, request.call)?.changes) return made
+  const made = await run({ ...known, isInWords: !isTyped(request, turn) && request.act !== 'share' })
+  if (findSubcommand(context.commands, request.call)?.changes || made.isOfOtherThread) return made
   const reply = (await proposalsOf(context)?.withConditions(made, request, known)) ?? made
   return copy && reply.thread ? { ...reply, thread: withoutProposed(reply.thread, context.thread, copy) } : reply
 }

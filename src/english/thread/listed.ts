@@ -4,6 +4,7 @@ import { sloCall, withArguments } from '../../declarations/call.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { ListedItem, Subject, Thread } from '../../declarations/thread.ts'
+import { loadUnloggedHistory, referenceTo, referredKey } from '../../features/review/record/channel.ts'
 import { loadUnplannedIncidents } from '../../features/review/record/load.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { type Pointer, pointerIn } from '../../values/pointer.ts'
@@ -17,6 +18,7 @@ import { strangeIn } from '../review/asked.ts'
 import { requestCall } from '../review/requests.ts'
 import { tagMessage } from '../review/tag.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
+import { questionAbout } from './unlogged.ts'
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
 
@@ -56,9 +58,11 @@ async function latestIncident(
   { masked, names: [name], asks }: Message,
   { thread, slos, clock, context }: ReaderContext,
 ): Promise<ListedItem | undefined> {
-  if (!asks || !slos[0] || hasOutage(thread.subject) || pointerIn(masked).incident !== 'last') return undefined
+  if (!asks || hasOutage(thread.subject) || pointerIn(masked).incident !== 'last') return undefined
   const meant = slos.filter((slo) => !name || slo === findName(name, slos))
   const last = (await loadUnplannedIncidents(meant, 0, clock.now.epochMilliseconds + 1, context)).at(-1)
+  const unlogged = (await loadUnloggedHistory(context, name)).find(({ isDismissed }) => !isDismissed)
+  if (unlogged && unlogged.startsAt > (last?.incident.startsAt ?? 0)) return { incident: referenceTo(unlogged) }
   return last && { name: last.slo.name, incident: `${last.incident.number}` }
 }
 
@@ -112,6 +116,8 @@ export const LISTED: Intent = {
     const pointer = listPointerIn(message.unquotedText)
     const listed = thread.listed && !message.names[0] ? itemMeant(pointer, message, thread) : undefined
     const [{ ordinal, rest }, item] = [pointer, listed ?? (await latestIncident(message, readerContext))]
+    if (item?.incident && referredKey(item.incident))
+      return questionAbout(item.incident, analyse(rest, readerContext), readerContext)
     const asked = item?.name && analyse(rest.replace('that one', 'it'), readerContext)
     if (!asked || asked.values[0]) return undefined
     const { name, incident } = item
@@ -133,7 +139,13 @@ export const LISTED: Intent = {
     const next = { shown: hasOutage(thread.subject) && !isComparing(thread) ? item : undefined }
     if (asksForDetails(rest))
       return { call: sloCall('review', { name, incident, part: isComparing(thread) ? 'summary' : undefined }), next }
-    if (call) return { call: withArguments(call, item), isCertain: true, carried: [`#${incident} on ${name}`], next }
+    if (call)
+      return {
+        call: withArguments(call, item),
+        isCertain: true,
+        carried: [`#${incident} on ${name}`],
+        next,
+      }
     const asksToSee = asked.mood !== 'order' || ['show', 'tell'].includes(words(rest)[0] ?? '')
     return isBare && asksToSee ? { call: sloCall('review', { name, incident }) } : undefined
   },

@@ -10,6 +10,9 @@ import { imported } from '../slo/import/subcommands.ts'
 import { actionsAnswer, actionsSubcommand, myActionsSubcommand } from './actions/actions.ts'
 import { keepReview } from './actions/expiry.ts'
 import { remindersAnswer, remindersSubcommand } from './actions/reminders.ts'
+import { rememberReview } from './channel/remember.ts'
+import { countListed, logListed } from './channel/settle.ts'
+import { withChannelReviews } from './channel/subcommands.ts'
 import { balanceSubcommand } from './cost/unsaved-budget.ts'
 import { workingSubcommand, writeSubcommand } from './drafts/write.ts'
 import { bringBack, goBack, sameIncident } from './editing/bring-back.ts'
@@ -73,7 +76,7 @@ import { reviewAnswer, reviewSubcommand } from './views/summary.ts'
 
 export const sloWithReviews = command({
   ...slo,
-  subcommands: {
+  subcommands: withChannelReviews({
     // Menus list the subcommands in this order.
     ...{ show: slo.subcommands.show, set: slo.subcommands.set },
     log: logOutage,
@@ -139,6 +142,8 @@ export const sloWithReviews = command({
     remark: offerLine,
     suggestion,
     'log-review': logReview,
+    'log-listed': logListed,
+    'count-listed': countListed,
     'keep-review': keepReview,
     'log-first': logFirst,
     'share-lines': shareLines,
@@ -153,13 +158,14 @@ export const sloWithReviews = command({
     ended,
     settle,
     dismiss,
-  },
+  }),
   checkSentence(call, context): Promise<void> {
     askForShare(call, context)
     return askIfOldIncident(call, context)
   },
   proposals,
   afterChange: withCard,
+  afterSave: rememberReview,
   drawReceipts,
   reads: (line, names, clock): Call => readSloLine(line, sloWithReviews.subcommands, names, clock),
   answer: z.union([

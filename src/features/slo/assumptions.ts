@@ -72,10 +72,12 @@ export function turningShare(status: SloStatus): Ratio | undefined {
   return least.met && !status.met ? div(least.left, sub(status.spent, least.spent)) : undefined
 }
 
+export const waitsInThread = ({ proposed }: Incident): boolean => proposed !== undefined && !proposed.isOfChannel
+
 /** The status by the record alone. Undefined if nothing that waits for a yes changes it. */
-export function withoutProposals(status: SloStatus): SloStatus | undefined {
+export function withoutProposals(status: SloStatus, isMeant = (_: Incident) => true): SloStatus | undefined {
   if (!status.incidents.some(({ proposed }) => proposed)) return undefined
-  const incidents = status.incidents.flatMap((each) => each.proposed?.instead ?? each)
+  const incidents = status.incidents.flatMap((each) => (isMeant(each) && each.proposed?.instead) || each)
   return withIncidents(
     status,
     incidents.sort((a, b) => a.startsAt - b.startsAt),
@@ -90,7 +92,8 @@ export function dependsText(status: SloStatus): string {
   const confirmed = withoutProposals(status)
   const isSettled = !confirmed || [confirmed, likely(confirmed)].every(({ met }) => met === status.met)
   const what = status.incidents.some(({ proposed }) => proposed?.instead[0]) ? 'a correction' : 'an outage'
-  return isSettled ? '' : `That depends on ${what} that nobody has confirmed`
+  const isOfThread = status.incidents.some(waitsInThread)
+  return isSettled ? '' : `That depends on ${what} that nobody has ${isOfThread ? 'confirmed' : 'logged'}`
 }
 
 /** A thread's unlogged outages on one SLO. */

@@ -136,6 +136,7 @@ export async function ledgerChange(
   const { revision, removed, ...incident } = all.at(-1) as LoggedIncident
   const clock = more.clock ?? (await clockOf(context))
   const status = await loadBudgetStatusForPeriod(slo, context, clock, undefined, BUDGET_WAIT_MS)
+  context.budgets?.stated.push(status)
   const measured = 'problem' in status ? status.problem : removed ? '' : impactText(status, incident)
   const undoable = all.filter((each) => each.revision !== undefined)
   // Each channel numbers its own incidents.

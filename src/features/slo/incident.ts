@@ -120,7 +120,7 @@ export function incidentWords(
   const details = [
     isFullOutage(incident) ? '' : extentText(incident),
     isShareOpen(incident) ? 'share unknown' : '',
-    incident.proposed ? 'not confirmed' : '',
+    incident.proposed && !incident.proposed.isOfChannel ? 'not confirmed' : '',
     failed ? failedEventsText(failed) : '',
     planned ? 'planned' : '',
   ].filter(Boolean)

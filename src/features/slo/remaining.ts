@@ -35,6 +35,7 @@ import { period as periodKind, sloName } from './options.ts'
 import { policyText } from './policy.ts'
 import { hiddenSloText } from './set.ts'
 import { balanceInSeconds, leftText, outlook, secondsAnswer, statusLine, statusReply } from './status.ts'
+import { mayBeWorse, withUnlogged } from './unlogged-budget.ts'
 import { leftOut, withoutReply } from './without.ts'
 
 export const slosAnswer = z.strictObject({
@@ -63,13 +64,13 @@ async function loadBudgetStatus(slo: SloRow, over: string | undefined, context: 
   return loadBudgetStatusForPeriod(slo, context, clock, period)
 }
 
-/** The same with the outages that wait for a yes in this thread. */
+/** The same with the outages that wait for a yes in this thread, and the channel's unlogged reviews. */
 async function loadWithProposals(slo: SloRow, over: string | undefined, context: Context): Promise<BudgetStatus> {
   const status = await loadBudgetStatus(slo, over, context)
   const proposed = incidentsOfOutages(toldOn(slo, context.thread.subject), status.clock).filter(
     ({ proposed }) => proposed?.instead.length === 0,
   )
-  return 'problem' in status || proposed.length === 0 ? status : statusWithIncidents(status, proposed)
+  return withUnlogged('problem' in status || !proposed[0] ? status : statusWithIncidents(status, proposed), context)
 }
 
 export const loadStatusOver = (slo: SloRow, over: string | undefined, context: Context): Promise<SloStatus> =>
@@ -179,9 +180,9 @@ export const show = subcommand({
 
 /**
  * Says in a sentence whether to deploy. `isFreeze` swaps yes and no, for "do we have to freeze?" in place of "can we
- * deploy?".
+ * deploy?". With `isOpen`, a review that these figures leave out may change a yes.
  */
-export function deployVerdict(all: readonly BudgetStatus[], isFreeze: boolean): string {
+export function deployVerdict(all: readonly BudgetStatus[], isFreeze: boolean, isOpen = false): string {
   const depends = all.map((each) => ('problem' in each ? '' : dependsText(each)))
   const isOver = all.some((each, at) => isMissed(each) && !depends[at])
   if (!isOver && depends.some(Boolean)) return `${depends.find(Boolean)}.`
@@ -190,6 +191,7 @@ export function deployVerdict(all: readonly BudgetStatus[], isFreeze: boolean): 
   const troubled = all.find(currentTrouble)
   const trouble = troubled && currentTrouble(troubled)
   if (trouble) return `There's budget, but ${troubled.slo.name} ${trouble.verb} ${trouble.what}.`
+  if (isOpen) return 'That depends on an outage that nobody has logged.'
   return isFreeze ? "No, there's budget to deploy." : "Yes, there's budget for it."
 }
 
@@ -212,7 +214,8 @@ export async function withVerdict(
     logged.length === 0
       ? ''
       : ` ${logged.length < all.length ? `For ${sloNamesText(logged)}, that` : 'That'} goes by logged incidents alone.`
-  return [`${deployVerdict(all, isFreeze)} `, ...numbers, source, gaps && `\n${gaps}`, policy && `\n${policy}`]
+  const isOpen = all.some((each) => mayBeWorse(each, context))
+  return [`${deployVerdict(all, isFreeze, isOpen)} `, ...numbers, source, gaps && `\n${gaps}`, policy && `\n${policy}`]
 }
 
 const VERDICT_OPTIONS = { name: optional(sloName, 'Which SLO') }

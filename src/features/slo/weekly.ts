@@ -19,6 +19,8 @@ import { incidentLength } from './ledger.ts'
 import { recoveryText } from './recovery.ts'
 import { overviewLead, overviewLine, worstFirst } from './remaining.ts'
 import { backText } from './status.ts'
+import { unloggedEffect, unloggedText } from './unlogged-budget.ts'
+import { readUnloggedOutages } from './unlogged-reviews.ts'
 
 const MOST_NAMED = 3
 const MOST_OVERDUE = 10
@@ -73,6 +75,8 @@ export const weeklySlos: WeeklyPost = {
         return spans(...overviewLine(status), ['.', ...sentences].filter(Boolean).join(' '))
       }),
     )
+    const outages = await readUnloggedOutages(store, { workspace, place }, at)
+    const unlogged = unloggedText(all.map((status) => unloggedEffect(status, outages)))
     const open = await store.actions.open({ workspace, place })
     const overdue = open.filter((action) => isOverdue(action, { now, zone }))
     const token = encodePress({ act: 'call', call: sloCall('actions', { incident: 'all' }) })
@@ -87,6 +91,7 @@ export const weeklySlos: WeeklyPost = {
       blocks: [
         text(bold('Error budgets this week.'), ` ${overviewLead(all)}`),
         list(lines),
+        ...(unlogged ? [text(unlogged)] : []),
         ...(open[0] ? actions : []),
       ],
       answer: { type: 'slo-review' },

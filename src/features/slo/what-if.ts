@@ -35,6 +35,7 @@ import { loadStatusOver, withVerdict } from './remaining.ts'
 import { targetToPercent } from './set.ts'
 import { statusLine, statusReply, uptimeText } from './status.ts'
 import { liesAhead, type Supposition, supposedStatus, supposedText, withScaledCount } from './suppose.ts'
+import { withUnlogged } from './unlogged-budget.ts'
 
 /** The value "yes" makes the subcommand ask how long the outage was, and the answer then replaces it. */
 const anotherOutage: ValueKind<string> = {
@@ -243,7 +244,7 @@ export const would = subcommand({
     const change = readChange(args.as ?? '', clock)
     const supposition = suppose(whatIf, change, context.thread)
     const { target, changed: imagined } = supposition
-    const status = supposedStatus(supposition)
+    const status = withUnlogged(supposedStatus(supposition), context, [...real.incidents, ...supposition.happened])
 
     const logged = real.incidents.flatMap((each) =>
       each.number === imagined?.number ? (imagined.instead ?? []) : each,

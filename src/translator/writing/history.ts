@@ -1,13 +1,15 @@
-// The team's other incidents for the model, with their causes and what became of their actions, and the channel's reviews of the last day.
+// The team's other incidents for the model, with their causes and what became of their actions, and the channel's unlogged reviews.
 
 import { sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import { compact } from '../../declarations/reply.ts'
 import type { Subject } from '../../declarations/thread.ts'
+import { loadListed, loadUnloggedHistory, onePerReview, referenceTo } from '../../features/review/record/channel.ts'
 import { detectedAt } from '../../features/review/record/detection.ts'
 import { findReview } from '../../features/review/record/find.ts'
 import { loadReview, loadUnplannedIncidents } from '../../features/review/record/load.ts'
 import { incidentKeys, linesOfKind, type Review } from '../../features/review/record/review.ts'
+import { searchUnlogged } from '../../features/review/search/unlogged.ts'
 import { withStore } from '../../features/slo/command-context.ts'
 import { shortened } from '../../format/text.ts'
 import { audienceOf } from '../../store/audience.ts'
@@ -19,7 +21,7 @@ import { DAY_MS, dateTimeText } from '../../values/time.ts'
 import { incidentText, linesWithin, lineText, reviewHeader } from '../record-text.ts'
 
 /** Each incident costs a few queries, so only this many are loaded. The model can search for others. */
-const MOST = { incidents: 15, withOpenActions: 6, ofOneKind: 3, actions: 8, recent: 3, cards: 20 }
+const MOST = { incidents: 15, withOpenActions: 6, ofOneKind: 3, actions: 8, recent: 3, unlogged: 10, cards: 20 }
 const RECENT_TOKENS = 1200
 const STORY = ['cause', 'trigger', 'fix', 'factor', 'impact', 'lesson', 'note'] as const
 const LONGEST_LINE = 300
@@ -87,7 +89,7 @@ function subjectIn(row = ''): Subject | undefined {
 }
 
 /**
- * Loads the reviews of the channel's other threads that were changed in the last day, logged or not. Only a review's card
+ * Loads the reviews of the channel's other threads that were changed in the last day and are logged. Only a review's card
  * says whether its thread is private. A private thread may have members who can't read the channel, so it gets none.
  */
 async function recentReviews(own: Review, context: Context): Promise<OtherReview[]> {
@@ -107,9 +109,31 @@ async function recentReviews(own: Review, context: Context): Promise<OtherReview
     if (!subject?.review || !names.includes(`\n${subject.review}\n`)) continue
     const review = { ...(await loadReview(subject, { ...context, thread: { subject } })), clock: own.clock }
     const lines = [...reviewHeader(review, 'A review in another thread'), ...linesWithin(review, RECENT_TOKENS)]
-    if (review.incidents.length + review.lines.length > 0) recent.push({ review, text: lines.join('\n  ') })
+    if (review.incidents[0] && review.incidents.every(({ number }) => number > 0))
+      recent.push({ review, text: lines.join('\n  ') })
   }
   return recent
+}
+
+/** The channel's unlogged reviews: those that fit the words, and then the latest. Only the first few get their lines in full. */
+async function unloggedReviews(
+  own: Review,
+  words: string,
+  slos: readonly SloRow[],
+  context: Context,
+): Promise<History> {
+  const history = (await loadUnloggedHistory(context)).filter(({ review }) => review !== own.key.review)
+  const found = history[0] ? await searchUnlogged(words, { slos, except: own }, context) : []
+  const all = onePerReview([...found.map(({ outage }) => outage), ...history])
+  const reviews: OtherReview[] = []
+  for (const outage of all.slice(0, MOST.unlogged)) {
+    const review = { ...(await loadListed(outage, context)), clock: own.clock }
+    const remark = outage.isDismissed ? ", which the team doesn't count" : ''
+    const head = reviewHeader(review, `A review in another thread (incident=${referenceTo(outage)})${remark}`)
+    const tokens = reviews.length < MOST.recent ? RECENT_TOKENS : RECENT_TOKENS / 4
+    reviews.push({ review, text: [...head, ...linesWithin(review, tokens)].join('\n  ') })
+  }
+  return { reviews, count: all.length }
 }
 
 export interface History {
@@ -121,17 +145,21 @@ export interface History {
 /**
  * Loads the most relevant other reviews, with only the lines that may be read here.
  * @param similar the incidents that the search has found, the best first
+ * @param words what was searched for
  */
 export async function loadHistory(
   review: Review,
   similar: readonly Past[],
   slos: readonly SloRow[],
   context: Context,
+  words: string,
 ): Promise<History> {
-  const reviews = await recentReviews(review, context)
+  const unlogged = await unloggedReviews(review, words, slos, context)
+  const recent = await recentReviews(review, context)
+  const reviews = [...recent, ...unlogged.reviews]
   const all =
     slos.length > 0 ? await otherIncidents(similar, [review, ...reviews.map((each) => each.review)], slos, context) : []
-  const count = reviews.length + all.length
+  const count = recent.length + unlogged.count + all.length
   // The incidents load one after the other, because each query has a time limit, and on SQLite that limit would include
   // the wait for the other queries.
   for (const past of all.slice(0, MOST.incidents)) reviews.push(await printPast(past, review, context))

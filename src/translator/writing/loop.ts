@@ -88,11 +88,12 @@ async function openDialogue(task: Task, asked: Context, model: Model, timeoutMs:
     outputTokens: Math.min(limit.tokens, Math.floor(model.contextTokens * SHARE.reply)),
   }
   const signal = AbortSignal.timeout(limits.timeoutMs)
-  const context = await forAllReaders(asked)
+  const forReaders = await forAllReaders(asked)
+  const context = { ...forReaders, hidesOtherReviews: task.isPublic }
   const { instructions } = task
   const system = systemPrompt(context.commands)
   const room = model.contextTokens - limits.outputTokens - estimateLinesTokens([system, instructions])
-  const material = await loadMaterial(task, context, context !== asked, room)
+  const material = await loadMaterial(task, context, forReaders !== asked, room)
   const fitted = material.within(room)
   const turns: string[] = []
   return {

@@ -270,6 +270,7 @@ export async function loadMaterial(
           found.flatMap(({ incidents }) => incidents),
           slos,
           context,
+          searchTexts(task, review, talk).join(' '),
         ),
     Promise.all((task.calls ?? []).map((call) => lookUp(call, context, clock.zone))),
   ])

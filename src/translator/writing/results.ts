@@ -138,6 +138,7 @@ export async function lookUp(call: Call, context: Context, zone: string): Promis
     ...context,
     thread: { ...context.thread, scenario: undefined },
     files: [],
+    isInWords: false,
     model: undefined,
     // Documents have their own calls, which give them keys to cite.
     documents: undefined,

@@ -8,26 +8,56 @@ import { bold, buttons, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { RENEW_AFTER_MS } from '../../../store/actions.ts'
+import type { ReviewKey } from '../../../store/reviews.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { THREAD_RETENTION_MS } from '../../../store/threads.ts'
 import { dateText } from '../../../values/day.ts'
 import { FIELDS } from '../../../values/review/kinds.ts'
 import { DAY_MS } from '../../../values/time.ts'
+import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
 import { withStore } from '../../slo/command-context.ts'
+import { unloggedEffect } from '../../slo/unlogged-budget.ts'
+import { readUnloggedOutages } from '../../slo/unlogged-reviews.ts'
 import { CARRIED, carriedReview } from '../record/find.ts'
 import { unloggedIncidents } from '../record/review.ts'
-import { findDestination, postInThread, tokenFor } from './post.ts'
+import { findDestination, type LineSource, postInThread, tokenFor } from './post.ts'
 
 const WARN_BEFORE_MS = 3 * DAY_MS
 /** A review without a cause needs this many lines to be worth a post. */
 const LEAST_LINES = 3
 
-/** Posts the notice for one review's lines, unless it has gone out already. */
-async function warn(lines: readonly ReviewLine[], store: Store, poster: Poster, now: Ms): Promise<void> {
+/** A review that is about to expire, and a sentence on what would be lost. */
+interface Expiring extends LineSource {
+  readonly at: Ms
+  readonly loss: string
+}
+
+/** Undefined if its lines aren't worth a post. */
+function expiringLines(lines: readonly ReviewLine[]): Expiring | undefined {
   const cause = lines.find(({ kind }) => kind === 'cause')
   const line = cause ?? lines[0]
-  if (!line?.at || (!cause && lines.length < LEAST_LINES)) return
+  if (!line?.at || (!cause && lines.length < LEAST_LINES)) return undefined
+  const loss = `It has ${plural(lines.length, 'line')}${lines[1] ? ', such as' : ':'} ${quoted(line.text)}.`
+  return { ...line, at: line.at, loss }
+}
+
+/** Undefined if the review doesn't count in its SLO's window any more. */
+async function expiringOutage(key: ReviewKey & { readonly at: Ms }, store: Store, now: Temporal.Instant) {
+  for (const outage of await readUnloggedOutages(store, key, now.epochMilliseconds)) {
+    const { review, slo } = outage
+    if (review !== key.review || !slo) continue
+    const ledger = { store: async () => store, prometheus: undefined }
+    const status = await loadBudgetStatusForPeriod({ ...slo, indicator: null }, ledger, { now, zone: slo.zone })
+    if (unloggedEffect(status, [outage]).counted.length === 0) continue
+    const loss = `Its outage still counts against ${slo.name}.`
+    return { ...key, incidentPlace: null, incident: null, privateTo: null, setBy: '', loss }
+  }
+  return undefined
+}
+
+/** Posts the notice for one review, unless it has gone out already. */
+async function warn(line: Expiring, store: Store, poster: Poster, now: Ms): Promise<void> {
   const { workspace, place, review, privateTo } = line
   const expiresAt = line.at + THREAD_RETENTION_MS
   const claim = `expiry-${hash('sha256', `${place} ${privateTo} ${review} ${expiresAt}`).slice(0, 16)}`
@@ -46,7 +76,7 @@ async function warn(lines: readonly ReviewLine[], store: Store, poster: Poster, 
     blocks: [
       text(
         bold(`I'll delete this review on ${dateText(expiresAt, target.zone)}`),
-        `, because it isn't logged. It has ${plural(lines.length, 'line')}${lines[1] ? ', such as' : ':'} ${quoted(line.text)}.`,
+        `, because it isn't logged. ${line.loss}`,
       ),
       ...buttons([
         unlogged[0] &&
@@ -66,9 +96,10 @@ async function warn(lines: readonly ReviewLine[], store: Store, poster: Poster, 
 export async function sendExpiryNotices(
   store: Store,
   poster: Poster,
-  { epochMilliseconds: now }: Temporal.Instant,
+  instant: Temporal.Instant,
   onProblem: (error: unknown) => void,
 ): Promise<void> {
+  const now = instant.epochMilliseconds
   // An open action keeps its review, but after a long stop that may not be stored yet.
   await store.actions.renewBefore(now - RENEW_AFTER_MS)
   const oldest = now - THREAD_RETENTION_MS
@@ -77,7 +108,15 @@ export async function sendExpiryNotices(
     rows.filter(({ kind }) => !FIELDS.includes(kind)),
     ({ workspace, place, privateTo, review }) => JSON.stringify([workspace, place, privateTo, review]),
   )
-  for (const lines of reviews.values()) await warn(lines, store, poster, now).catch(onProblem)
+  const due = [...reviews.values()].flatMap((lines) => expiringLines(lines) ?? [])
+  for (const key of await store.channelReviews.keptBetween(oldest, oldest + WARN_BEFORE_MS)) {
+    const isDue = due.some(
+      (each) => each.workspace === key.workspace && each.place === key.place && each.review === key.review,
+    )
+    const expiring = !isDue && (await expiringOutage(key, store, instant).catch(onProblem))
+    if (expiring) due.push(expiring)
+  }
+  for (const each of due) await warn(each, store, poster, now).catch(onProblem)
 }
 
 export const keepReview = subcommand({

@@ -8,6 +8,12 @@ import { cardNames } from '../../../store/review-cards.ts'
 import type { Ms, ReviewCard, ReviewLine } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 
+/** Where a line was written, and by whom. */
+export type LineSource = Pick<
+  ReviewLine,
+  'workspace' | 'place' | 'review' | 'incidentPlace' | 'incident' | 'privateTo' | 'setBy'
+>
+
 /** Where a reminder goes. Without `call`, the reminder gets no buttons, because they couldn't find the review. */
 export type ReminderDestination = Pick<ReviewCard, 'room' | 'thread' | 'zone' | 'at'> & { readonly call?: string }
 
@@ -15,7 +21,7 @@ export type ReminderDestination = Pick<ReviewCard, 'room' | 'thread' | 'zone' | 
  * A reminder goes to the thread of its review's card. If there's no card, as for an incident that was edited from another thread, it goes
  * to the channel.
  */
-export async function findDestination(line: ReviewLine, store: Store): Promise<ReminderDestination> {
+export async function findDestination(line: LineSource, store: Store): Promise<ReminderDestination> {
   const { workspace, place, review, incidentPlace, incident, privateTo: thread = null, setBy } = line
   const incidents = incidentPlace && incident ? [{ place: incidentPlace, number: incident }] : []
   const cards = await store.reviewCards.named(workspace, cardNames({ review, incidents }))
@@ -36,7 +42,7 @@ export async function tokenFor(press: CallPress, workspace: string, store: Store
 
 /** Posts about a line where that line may be read. */
 export async function postInThread(
-  { workspace, place, privateTo }: ReviewLine,
+  { workspace, place, privateTo }: LineSource,
   { room, thread }: ReminderDestination,
   reply: Reply,
   key: string,

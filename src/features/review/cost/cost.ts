@@ -148,7 +148,9 @@ export async function budgetToday(
   const unlogged = review.incidents
     .filter(({ number, service }) => number === 0 && !service)
     .map((incident) => inStatedPeriod(incident, review, asked, budgetStatus.period))
-  return 'problem' in budgetStatus ? budgetStatus : statusWithIncidents(budgetStatus, unlogged, asked.target)
+  const status = 'problem' in budgetStatus ? budgetStatus : statusWithIncidents(budgetStatus, unlogged, asked.target)
+  context.budgets?.stated.push(status)
+  return status
 }
 
 /** Whether today's window has all that the incidents cost, on the same objective. Then today's balance is the one that people want. */

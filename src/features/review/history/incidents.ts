@@ -27,6 +27,7 @@ import {
 } from '../../slo/incident.ts'
 import { incidentLength, isCalendar, meanShare, periodAt, windowAsTyped } from '../../slo/ledger.ts'
 import { period as periodKind, sloName, yesOrNo } from '../../slo/options.ts'
+import { loadUnloggedHistory } from '../record/channel.ts'
 import { oneOf } from '../record/options.ts'
 import {
   comparedText,
@@ -44,6 +45,7 @@ import { FILTERS, type Filter, filterText, hiddenText, passes, unjudgedText } fr
 import { countedOnce, lineTexts, loadHistory, type PastIncident } from './load.ts'
 import { periodBefore, soFarText } from './periods.ts'
 import { loadPostmortems, postmortemsReply, within, withPostmortems } from './postmortems.ts'
+import { listWithoutSlo, unloggedAmong, withUnloggedList } from './unlogged.ts'
 
 export const incidentsAnswer = figuresAnswer.extend({
   type: z.literal('incident-list'),
@@ -241,7 +243,7 @@ function standoutIncident({ standout, figures: { impacts }, clock }: Listing): P
 const listedItem = ({ owner, number }: PastIncident): ListedItem => ({ name: owner.name, incident: `${number}` })
 
 /** The incidents that the answer itself names: those that a filter picked, or else the worst and the latest. */
-function namedLines(listing: Listing): string[] {
+function namedLines(listing: Listing, which: string): string[] {
   const { filtered, rows, figures, before, mainTime, clock } = listing
   const asked = standoutIncident(listing)
   if (areAllNamed(listing) && !asked) return rows.map((each) => listedLine(each, listing))
@@ -254,11 +256,11 @@ function namedLines(listing: Listing): string[] {
     return others[0] ? outageLine([first, ...others], clock) : listedLine(first, listing)
   }
   if (began.length === 1) return [`It was ${withOtherServices(latest)}`]
-  if (asked) return [`The ${listing.standout} was ${withOtherServices(asked)}`]
+  if (asked) return [`The ${listing.standout}${which} was ${withOtherServices(asked)}`]
   const isLatestWorst = (latest.outage ?? latest) === (worst.outage ?? worst)
   return compact([
-    `The worst was ${withOtherServices(worst)}`,
-    !isLatestWorst && `The latest was ${withOtherServices(latest)}`,
+    `The worst${which} was ${withOtherServices(worst)}`,
+    !isLatestWorst && `The latest${which} was ${withOtherServices(latest)}`,
   ])
 }
 
@@ -348,15 +350,18 @@ export const incidents = subcommand({
     const { period: asked, ...narrowing } = isStandout(args.figure) ? { ...args, figure: undefined } : args
     const isByPeriod = Object.values(narrowing).every((value) => value === undefined)
     const lacksSlo = isByPeriod && (await loadSlos(context)).length === 0
+    const reviewed = await loadUnloggedHistory(context, args.name)
     const ofDocuments = lacksSlo && (await postmortemsReply(asked ?? 'all', context))
-    if (ofDocuments) return ofDocuments
+    const withoutSlo = await listWithoutSlo(reviewed, args, ofDocuments || undefined, context)
+    if (withoutSlo) return withoutSlo
     const listing = await loadListing(args, context)
     const { slos, only, periodName, figures, rows, clock } = listing
-    const named = namedLines(listing)
+    const others = unloggedAmong(reviewed, figures.period, listing.filter)
+    const named = namedLines(listing, others[0] ? ' logged one' : '')
     const connected = slos.find(({ indicator }) => indicator)
     const same = { ...raw, name: only?.name }
     const standout = standoutIncident(listing)
-    const reply: Reply = {
+    const ofLedger: Reply = {
       blocks: [
         summaryBlock(listing, named, args.name),
         ...listBlocks(listing, named),
@@ -375,13 +380,14 @@ export const incidents = subcommand({
         shown: standout && listedItem(standout),
       },
     }
+    const reply = withUnloggedList(ofLedger, others, { clock, leads: rows.length === 0 }, context)
     if (!isByPeriod) return reply
     const unlogged = (await loadPostmortems(context)).dated.filter(({ incident }) => incident === undefined)
     return withPostmortems(
       reply,
       within(unlogged, figures.period, clock.zone),
       figures.period.text,
-      rows.length > 0,
+      rows.length + others.length > 0,
       context,
     )
   },

@@ -374,6 +374,7 @@ export function reportPage(
   report: ReliabilityReport,
   charts: ReadonlyMap<SloRow, readonly Block[]>,
   named: Named,
+  unlogged: string,
 ): string {
   const { figures, clock } = report
   const section = (title: string, blocks: readonly Maybe<Block>[]): Block[] => [heading(title), ...compact(blocks)]
@@ -382,7 +383,7 @@ export function reportPage(
     heading(`Reliability report: ${periodName(figures)}`),
     text(`Written on ${longDate(reportTime(report), clock.zone)} · ${zoneLabel(clock.zone)}`),
     text(bold(headline(report))),
-    list(summaryLines(report).map((each) => spans(named(each)))),
+    list(compact([...summaryLines(report), unlogged]).map((each) => spans(named(each)))),
     ...section('Error budgets', budgetBlocks(report, charts)),
     ...section('Incidents', incidentBlocks(report, named)),
     ...((figures.repair ?? figures.detect) ? section('Time to detect and repair', timeBlocks(report)) : []),

@@ -24,6 +24,8 @@ import { isCalendar, type SloStatus, targetAsRatio } from '../../slo/ledger.ts'
 import { period as periodKind, sloName } from '../../slo/options.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { balanceInSeconds, secondsAnswer } from '../../slo/status.ts'
+import { unloggedEffect, unloggedText } from '../../slo/unlogged-budget.ts'
+import { loadUnloggedOutages } from '../../slo/unlogged-reviews.ts'
 import { byDueDay, openHere } from '../actions/actions.ts'
 import { compareSpreads, figureFields, figuresAnswer, periodFigures, trendAnswer } from './figures.ts'
 import { lacks } from './filter.ts'
@@ -161,7 +163,9 @@ export const report = subcommand({
       ...causes,
       ...overdue.flatMap(({ text, owner }) => [text, owner ?? '']),
     ])
-    const markdown = reportPage(gathered, charts, named)
+    const outages = await loadUnloggedOutages(context)
+    const unlogged = unloggedText(budgetStatuses.map((status) => unloggedEffect(status, outages)))
+    const markdown = reportPage(gathered, charts, named, unlogged)
     const drawn = [...charts].filter(([, blocks]) => blocks.length > 0)
     const earlier = calendarName(unit, localOf(before.period.from, gathered.clock.zone).toPlainDate())
     return {
@@ -170,6 +174,7 @@ export const report = subcommand({
           bold(headline(gathered)),
           budgetStatuses[0] && correctedNameText(name, budgetStatuses[0].slo),
           ...summaryLines(gathered).map((line) => `\n${line}`),
+          unlogged && `\n${unlogged}`,
         ),
         { kind: 'file', name: `reliability-${id}.md`, text: markdown },
         ...drawn.slice(0, MOST_CHARTS).flatMap(([, blocks]) => blocks),
@@ -188,6 +193,7 @@ export const report = subcommand({
         ),
       ],
       answer: reportJson(gathered, markdown),
+      hasOtherReviews: unlogged !== '',
     }
   },
 })

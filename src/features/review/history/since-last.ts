@@ -1,9 +1,11 @@
 // Answers "how long since the last incident?"
 
 import { z } from 'zod'
+import type { Context } from '../../../declarations/context.ts'
 import { optional } from '../../../declarations/option.ts'
 import { bold, buttons, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
+import type { Clock } from '../../../declarations/values.ts'
 import { plural } from '../../../format/numbers.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { DAY_MS } from '../../../values/time.ts'
@@ -12,10 +14,20 @@ import { answerButton } from '../../documents/show.ts'
 import { loadSlos, slosMeant } from '../../slo/command-context.ts'
 import { incidentLine } from '../../slo/incident.ts'
 import { sloName } from '../../slo/options.ts'
+import { loadUnloggedHistory, type PastOutage } from '../record/channel.ts'
 import { loadUnplannedIncidents } from '../record/load.ts'
 import { dayOf, loadPostmortems } from './postmortems.ts'
+import { withUnloggedList } from './unlogged.ts'
 
 export const sinceLastAnswer = z.strictObject({ type: z.literal('since-last-incident'), days: z.number().nullable() })
+
+function sinceUnlogged(outage: PastOutage, clock: Clock, context: Context): Reply<z.infer<typeof sinceLastAnswer>> {
+  const endsAt = outage.incident?.endsAt ?? outage.startsAt
+  const days = Math.max(0, Math.floor((clock.now.epochMilliseconds - endsAt) / DAY_MS))
+  const lead = `${days > 0 ? plural(days, 'day') : 'Less than a day'} since the last incident${outage.incident?.endsAt ? '' : ' began'}.`
+  const reply = { blocks: [text(bold(lead))], answer: { type: 'since-last-incident' as const, days } }
+  return withUnloggedList(reply, [outage], { clock, leads: false }, context)
+}
 
 export const sinceLast = subcommand({
   about: 'Days since the last incident',
@@ -27,9 +39,17 @@ export const sinceLast = subcommand({
     const today = dayOf(now, clock.zone)
     const written =
       name === undefined ? (await loadPostmortems(context)).dated.find(({ date }) => date <= today) : undefined
-    const slos = written && (await loadSlos(context)).length === 0 ? [] : await slosMeant(name, context)
+    const unlogged = (await loadUnloggedHistory(context, name)).find(({ isDismissed }) => !isDismissed)
+    const slos = (written ?? unlogged) && (await loadSlos(context)).length === 0 ? [] : await slosMeant(name, context)
     const all = await loadUnplannedIncidents(slos, 0, now + 1, context)
     const last = all.toSorted((a, b) => (a.incident.endsAt ?? now) - (b.incident.endsAt ?? now)).at(-1)
+    if (
+      unlogged &&
+      unlogged.startsAt > (last?.incident.startsAt ?? 0) &&
+      last?.incident.endsAt !== null &&
+      dayOf(unlogged.startsAt, clock.zone) >= (written?.date ?? '')
+    )
+      return sinceUnlogged(unlogged, clock, context)
     if (written && (!last || written.date > dayOf(last.incident.endsAt ?? now, clock.zone))) {
       const { days } = Temporal.PlainDate.from(today).since(written.date)
       const lead = `${days > 0 ? plural(days, 'day') : 'Less than a day'} since the last incident that has a postmortem.`

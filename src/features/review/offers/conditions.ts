@@ -25,6 +25,7 @@ import {
   namingShare,
   percentText,
   turningShare,
+  waitsInThread,
   withoutProposals,
 } from '../../slo/assumptions.ts'
 import { conditionText } from '../../slo/condition.ts'
@@ -103,7 +104,7 @@ function shareDoubt({ incidents, status, needsNoShare }: Basis, isCalculated: bo
       ? `${likely} ${standingText(atShare(status, mentioned.percent))}.`
       : `The timeline says that only ${percentText(mentioned.percent)} failed.`)
   const share = (label: string, share: string | undefined): Choice => ({ label, call: sloCall('edit', { share }) })
-  const canSettle = !isCalculated && open.every(({ proposed }) => !proposed)
+  const canSettle = !isCalculated && open.some(({ proposed }) => !proposed) && !open.some(waitsInThread)
   return {
     // A balance in time says "at most" itself.
     condition: status && !status.traffic ? undefined : 'all requests failed',
@@ -142,8 +143,8 @@ function proposalDoubt(
   { thread }: Context,
   clock: Clock,
 ): Doubt | undefined {
-  const proposed = incidents.filter((each) => each.proposed)
-  const confirmed = status && withoutProposals(status)
+  const proposed = incidents.filter(waitsInThread)
+  const confirmed = status && proposed[0] && withoutProposals(status, waitsInThread)
   const isRunning = proposed.some(({ endsAt }) => endsAt === null)
   const differs = !status || !confirmed || sign(sub(status.spent, confirmed.spent)) !== 0
   const matters = differs || raw.unsure || (!status?.measured && (isRunning || form === 'measure'))

@@ -41,7 +41,7 @@ export interface Which {
 
 export const NEW = 'new'
 /** If a thread hasn't said which incident it's about, incidents from this many days back are offered. */
-const RECENT_DAYS = 14
+export const RECENT_DAYS = 14
 
 export const hasOwnReview = ({ thread: { subject }, asker }: Context): boolean =>
   hasOutage(subject) || subject?.review !== undefined || asker.conversation?.isNewReview === true

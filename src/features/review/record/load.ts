@@ -25,8 +25,10 @@ import {
 } from '../../../values/review/unlogged.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
 import { asCorrected } from '../../slo/assumptions.ts'
-import { loadSlos, usualSlos, withStore } from '../../slo/command-context.ts'
+import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
+import { SAME_OUTAGE } from '../../slo/unlogged-budget.ts'
+import { findSubjectSlo } from '../../slo/unlogged-reviews.ts'
 import {
   distanceTo,
   incidentDetectedAt,
@@ -44,9 +46,6 @@ function keyFor({ incidents, told, round }: Subject, { conversation, person }: A
   const seed = JSON.stringify([conversation?.id ?? person, incidents, told, ...(round ? [round] : [])])
   return createHash('sha256').update(seed).digest('base64url').slice(0, 10)
 }
-
-/** An unlogged incident counts as the same outage as a logged one if at least this share of its time overlaps. */
-const SAME_OUTAGE = 0.8
 
 /** Finds the logged incident that is the same outage as an unlogged one. */
 async function findLoggedTwin(
@@ -68,15 +67,6 @@ async function findLoggedTwin(
       Math.min(to, endsAt ?? to) - Math.max(from, startsAt) >= SAME_OUTAGE * (to - from),
   )
   return twin && store.slos.incident(workspace, place, twin.number)
-}
-
-/** The SLO that the subject names, or else the channel's only one, unless the subject has another target. */
-function findSubjectSlo({ slo, service, target }: Subject, slos: readonly SloRow[], place: string): SloRow | undefined {
-  const name = slo ?? service
-  if (name !== undefined) return findName(name, slos)
-  const usual = usualSlos(slos, place)
-  const isOtherTarget = target !== undefined && target !== Number(usual[0]?.target)
-  return usual.length > 1 || isOtherTarget ? undefined : usual[0]
 }
 
 export interface Rows {

@@ -94,6 +94,26 @@ function matchLine(line: IncidentText, wanted: readonly string[], entries: reado
   }
 }
 
+/** How well the lines of one incident fit. Undefined if none does. */
+function matchLines(all: readonly IncidentText[], wanted: readonly string[], entries: readonly NamedEntry[]) {
+  const lines = all.map((line) => matchLine(line, wanted, entries)).sort((a, b) => b.fit - a.fit)
+  const [best] = lines
+  if (!best?.fit) return undefined
+  const isNameOnly = entries.some(({ names }) => names.some((name) => wanted.every((word) => name.includes(word))))
+  const shared = new Set(lines.flatMap((line) => line.shared)).size
+  const isSameFailure = lines.flatMap(({ named }) => named).some(({ entry }) => entry.kind === 'failure' || isNameOnly)
+  const isClose = isSameFailure || shared > wanted.length / 2
+  const { place, number, text } = best
+  return { place, number, text, shared, isClose, terms: lines.flatMap(({ terms }) => terms) }
+}
+
+/** Matches a query against lines that are loaded already. */
+export function lineMatcher(query: string, slos: readonly SloRow[], context: Context) {
+  const wanted = searchWords(query, slos)
+  const entries = wanted[0] ? findEntries(query, context) : []
+  return (lines: readonly IncidentText[]) => matchLines(lines, wanted, entries)
+}
+
 /** @param isWanted takes an `incidentId` */
 export async function indexIncidents(
   query: string,
@@ -109,18 +129,9 @@ export async function indexIncidents(
   const texts = await withStore(context, ({ reviews }) =>
     reviews.containing(reader, likePatterns(wanted, entries), MOST_TEXTS),
   )
-  const isNameOnly = entries.some(({ names }) => names.some((name) => wanted.every((word) => name.includes(word))))
-  for (const [id, ofIncident] of Map.groupBy(texts, incidentId)) {
-    const lines = ofIncident.map((line) => matchLine(line, wanted, entries)).sort((a, b) => b.fit - a.fit)
-    const [best] = lines
-    if (!best?.fit || !isWanted(id)) continue
-    const shared = new Set(lines.flatMap((line) => line.shared)).size
-    const isSameFailure = lines
-      .flatMap(({ named }) => named)
-      .some(({ entry }) => entry.kind === 'failure' || isNameOnly)
-    const isClose = isSameFailure || shared > wanted.length / 2
-    const { place, number, text } = best
-    index.put({ id, place, number, text, shared, isClose, terms: lines.flatMap(({ terms }) => terms) })
+  for (const [id, lines] of Map.groupBy(texts, incidentId)) {
+    const found = isWanted(id) && matchLines(lines, wanted, entries)
+    if (found) index.put({ id, ...found })
   }
   return index
 }

@@ -39,6 +39,7 @@ import { alertReply } from './alert-reply.ts'
 import { searchWords } from './incident-index.ts'
 import { allMatchesBlocks, bestMatchReply, isSure } from './search-reply.ts'
 import { type HistoryMatches, isIncident, type Match, type Scope, searchHistory, similarText } from './similar.ts'
+import { searchUnlogged, withUnloggedMatches } from './unlogged.ts'
 
 const incidentsField = z.array(
   incidentFields.extend({ matched: z.string(), close: z.boolean(), openActions: z.array(z.string()) }),
@@ -192,12 +193,16 @@ export const searchSubcommand = subcommand({
     const hasSameCause = hasCause && hasCloseMatch(byCause)
     const ofAlert =
       alert && !span && !hasSameCause && (await pastOfAlert(alert, hasCause || byCause.incidents.length > 0, context))
-    if (ofAlert) return ofAlert
+    const unlogged = await searchUnlogged(`${asked} ${cause}`, scope, context)
+    if (ofAlert) return withUnloggedMatches(ofAlert, unlogged, context)
     const { incidents, documents } = foundToJson(found, clock)
     const answer = { type: 'similar-incidents' as const, incidents, ...(found.documents.length > 0 && { documents }) }
     const [best] = found.matches
-    if (best)
-      return { ...(await bestMatchReply(best, found, clock, context, 'verdict')), answer, ...afterQuoting(best, found) }
+    const shown = best && {
+      ...(await bestMatchReply(best, found, clock, context, 'verdict')),
+      ...afterQuoting(best, found),
+    }
+    if (shown || unlogged[0]) return withUnloggedMatches({ blocks: [], ...shown, answer }, unlogged, context)
     if (!isEmpty(scope.corpus) && slos.length === 0 && !hasWords && found.query.text === '')
       return {
         blocks: [text('What should I look for? Paste the error, or tell me the cause with “cause: …”.')],

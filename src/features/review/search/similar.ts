@@ -62,7 +62,7 @@ export interface Scope {
 }
 
 const MOST_INCIDENTS = { ranked: 30, found: 3, texts: 150 }
-const LONGEST_INCIDENT_QUERY = 2000
+export const LONGEST_INCIDENT_QUERY = 2000
 
 async function incidentFilter({ slos, except, within }: Scope, context: Context): Promise<(id: string) => boolean> {
   const excluded = new Set(except && incidentKeys(except).map(incidentId))

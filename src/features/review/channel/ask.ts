@@ -1,0 +1,143 @@
+// Answers a question about an unlogged review of another thread. The call runs as if it were asked there, but can't change that review.
+
+import { type Call, type Choice, defined, withArguments } from '../../../declarations/call.ts'
+import { findSubcommand } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import type { Reply } from '../../../declarations/reply.ts'
+import { cut } from '../../../format/text.ts'
+import type { Ms } from '../../../store/schema.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { type Period, readPeriod } from '../../../values/period.ts'
+import { findName, placeOf } from '../../../values/slo-names.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { valuesIn } from '../../../values/values.ts'
+import { loadSlos, usualSlos } from '../../slo/command-context.ts'
+import { incidentLine } from '../../slo/incident.ts'
+import { exclusiveEnd } from '../../slo/ledger.ts'
+import { isInPeriod, outageText, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
+import { withConditions } from '../offers/conditions.ts'
+import {
+  loadListed,
+  loadUnloggedHistory,
+  onePerReview,
+  referenceTo,
+  referredKey,
+  settlingButtons,
+} from '../record/channel.ts'
+import { hasOwnReview, RECENT_DAYS } from '../record/find.ts'
+import { loadUnplannedIncidents } from '../record/load.ts'
+import { hasSeveralServices } from '../record/review.ts'
+
+const QUESTIONS = ['review', 'postmortem', 'write', 'ask', 'recall', 'measure', 'what-if', 'actions']
+const MOST_CHOICES = 4
+
+export const asksAboutReview = ({ command, form, raw }: Call): boolean =>
+  command === 'slo' && QUESTIONS.includes(form) && raw.part !== 'card'
+
+/** Whether a call that names no incident is about one anyway, and not about the whole channel. */
+const needsIncident = ({ form, raw }: Call, { model }: Context): boolean =>
+  !['actions', 'what-if'].includes(form) && raw.part !== 'actions' && !(form === 'ask' && model)
+
+/** The logged and the unlogged incidents that a call may mean, each as that call. The latest comes first. */
+async function loadChoices(call: Call, period: Period | undefined, context: Context) {
+  const { name } = call.raw
+  const history = await loadUnloggedHistory(context, name)
+  const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
+  const meant = name === undefined ? usualSlos(slos, placeOf(context.asker)) : [findName(name, slos) ?? []].flat()
+  const until = period ? exclusiveEnd(period) : clock.now.epochMilliseconds + 1
+  const isNeeded = history[0] || call.raw.incident === 'last'
+  const incidents = isNeeded ? await loadUnplannedIncidents(meant, period?.from ?? 0, until, context) : []
+  const logged = incidents.slice(-MOST_CHOICES).map(({ slo, incident }) => ({
+    label: incidentLine({ ...incident, note: '' }, clock, slo.name),
+    call: withArguments(call, { name: slo.name, incident: `${incident.number}` }),
+    startsAt: incident.startsAt,
+    isLogged: true,
+  }))
+  // A drill is only meant if somebody asks for its day.
+  const fitting = history.filter((each) => (period ? isInPeriod(each, period) : !each.isDismissed))
+  const unlogged = onePerReview(fitting).map((each) => ({
+    label: `Not logged: ${outageText(each, clock)}`,
+    call: withArguments(call, { incident: referenceTo(each) }),
+    startsAt: each.startsAt,
+    isLogged: false,
+  }))
+  return [...logged.toReversed(), ...unlogged].sort((a, b) => b.startsAt - a.startsAt)
+}
+
+/**
+ * Puts the incident that a day or "last" means into a call, going by the channel's whole history. Throws a Refusal that asks which if
+ * several fit. A typed command keeps meaning a logged incident if there is one.
+ */
+export async function withMeantIncident(call: Call, context: Context): Promise<Call> {
+  const { incident, name } = call.raw
+  const { thread, asker, isInWords } = context
+  if (incident === undefined) {
+    if (hasOwnReview(context)) return call
+    const shown = thread.shown?.incident
+    if (referredKey(shown) && name === undefined && isInWords) return withArguments(call, { incident: shown })
+    if (!needsIncident(call, context) || thread.waiting?.[0]?.proposal) return call
+  }
+  const isDated = incident !== undefined && valuesIn(incident).some(({ kind }) => kind === 'day' || kind === 'period')
+  if (!isDated && incident !== undefined && incident !== 'last') return call
+  const period = isDated ? await readPeriod(incident, context, (await clockOf(context)).zone) : undefined
+  const all = await loadChoices(call, period, context)
+  const [latest] = all
+  if (!latest || (!isInWords && all.some(({ isLogged }) => isLogged))) return call
+  if (incident === 'last') return latest.call
+  const since: Ms = asker.now.epochMilliseconds - RECENT_DAYS * DAY_MS
+  const fitting = all.filter((each) => period || each === latest || each.startsAt >= since)
+  if (fitting.every(({ isLogged }) => isLogged)) return call
+  if (fitting.length === 1) return latest.call
+  throw new Refusal('which', 'Which incident do you mean?', '/slo incidents', [], 'incident').offering(
+    fitting.slice(0, MOST_CHOICES).map((each) => ({ label: cut(each.label, 70), call: each.call })),
+  )
+}
+
+/** Runs a call on another thread's review. The asker's thread only remembers that it was shown. */
+export async function askElsewhere(
+  call: Call,
+  outage: UnloggedOutage,
+  context: Context,
+  run: (call: Call, context: Context) => Promise<Reply>,
+): Promise<Reply> {
+  const review = await loadListed(outage, context)
+  const incident = referenceTo(outage)
+  /** A button of the reply is pressed in this thread, so it has to name the review. Those that would change it are left out. */
+  function fromHere(next: Call): Call | undefined {
+    if (asksAboutReview(next)) return withArguments(next, { incident: next.raw.incident ?? incident })
+    const isHarmless = next.command !== 'slo' || ['incidents', 'working', 'burns'].includes(next.form)
+    return isHarmless && !findSubcommand(context.commands, next)?.changes ? next : undefined
+  }
+  const redirected = (make: Context['button']) => (label: string, next: Call) => {
+    const meant = fromHere(next)
+    return meant && make(label, meant)
+  }
+  const isFollowUp = context.thread.shown?.incident === incident
+  const there: Context = {
+    ...context,
+    thread: { subject: review.subject, drafted: isFollowUp ? context.thread.drafted : undefined },
+    subjectWrite: () => undefined,
+    button: redirected(context.button),
+    answerButton: redirected(context.answerButton),
+  }
+  const name = hasSeveralServices(review) ? call.raw.name : undefined
+  const asked = { ...call, raw: defined({ ...call.raw, incident: undefined, name }) }
+  const made = await run(asked, there).catch((error: unknown) => {
+    if (!(error instanceof Refusal)) throw error
+    const choices = error.choices.map(({ label, call: next }) => ({ label, call: fromHere(next) }))
+    throw error.offering(choices.filter((each): each is Choice => each.call !== undefined))
+  })
+  const { card, awaits, ...reply } = await withConditions(made, { call: asked }, there)
+  const { drafted } = reply.thread ?? {}
+  const answered: Reply = {
+    ...reply,
+    again: (reply.again && (fromHere(reply.again) ?? reply.again)) ?? call,
+    thread: { shown: { incident }, listed: context.thread.listed ?? [{ incident }], ...(drafted && { drafted }) },
+    isOfOtherThread: true,
+    hasOtherReviews: !drafted,
+  }
+  const source = `That's from a review in another thread, which isn't logged (${outageText(outage, review.clock)}).`
+  return withParts(answered, caveat(source), ranked('last', ...settlingButtons(outage, context)))
+}

@@ -1,0 +1,77 @@
+// Makes every reply with a budget say what the channel's unlogged reviews make of it.
+
+import { type Call, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
+import type { Reply } from '../../../declarations/reply.ts'
+import type { Incident } from '../../../store/slos.ts'
+import { withoutProposals } from '../../slo/assumptions.ts'
+import type { BudgetStatus } from '../../slo/ledger.ts'
+import { balanceInSeconds } from '../../slo/status.ts'
+import { type UnloggedEffect, unloggedEffect, unloggedText } from '../../slo/unlogged-budget.ts'
+import { loadUnloggedOutages, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
+import { onePerReview, settlingButtons } from '../record/channel.ts'
+
+type Run = (context: Context) => Promise<Reply>
+
+/** These go by the ledger, so they lack the thread's own review too. */
+const OF_LEDGER = ['show', 'deploy', 'freeze', 'list']
+const COUNTING = [...OF_LEDGER, 'would', 'measure', 'what-if']
+const STATING = [...COUNTING, 'review', 'postmortem']
+
+export const statesBudget = ({ form, raw }: Call): boolean =>
+  STATING.includes(form) && (raw.part ?? 'summary') === 'summary'
+
+async function loadLeftOut(form: string, context: Context, own = context.thread.subject): Promise<UnloggedOutage[]> {
+  const all = await loadUnloggedOutages(context)
+  return OF_LEDGER.includes(form) ? all : all.filter(({ review }) => review !== own?.review)
+}
+
+const lastOfEachSlo = (all: readonly BudgetStatus[]): BudgetStatus[] => [
+  ...new Map(all.map((each) => [`${each.slo.place} ${each.slo.key}`, each])).values(),
+]
+
+/** "Log it" would be ambiguous beside an outage of the thread's own, or for several reviews. */
+function buttonsFor(effects: readonly UnloggedEffect[], form: string, context: Context) {
+  const [first, second] = onePerReview(effects.flatMap(({ counted, named }) => [...counted, ...named]))
+  const hasOwn =
+    ![...OF_LEDGER, 'would'].includes(form) ||
+    effects.some(({ without }) => without.incidents.some(({ number }) => number === 0))
+  if (first && !second && !hasOwn) return ranked('first', ...settlingButtons(first, context))
+  return ranked(hasOwn ? 'spare' : 'first', context.button('Unlogged reviews', sloCall('incidents', { period: 'all' })))
+}
+
+/** Runs a call that states a budget. A sentence's figure counts the unlogged reviews, and a typed command's doesn't. */
+export async function withUnloggedBudgets({ form }: Call, context: Context, run: Run): Promise<Reply> {
+  const outages = await loadLeftOut(form, context)
+  if (outages.length === 0) return run({ ...context, budgets: { stated: [] } })
+  const made = new Map<BudgetStatus, UnloggedEffect>()
+  function effectOn(status: BudgetStatus, real?: readonly Incident[]): UnloggedEffect {
+    const effect = made.get(status) ?? unloggedEffect(status, outages, real)
+    made.set(status, effect).set(effect.with, effect)
+    return effect
+  }
+  const budgets = { stated: [], effectOn, counts: context.isInWords && COUNTING.includes(form) }
+  const reply = await run({ ...context, budgets })
+  const status = reply.restsOn?.status
+  const stated = status ? [status] : lastOfEachSlo(budgets.stated)
+  const effects = stated.map((each) => effectOn(each))
+  const sentence = unloggedText(effects, stated)
+  if (!sentence) return reply
+  const ledger = status && status !== effectOn(status).without && withoutProposals(status)
+  const { spentSeconds, remainingSeconds } = ledger ? balanceInSeconds(ledger) : {}
+  const answer = { ...reply.answer, ...(ledger && { without: { spentSeconds, remainingSeconds } }) }
+  return withParts({ ...reply, answer, hasOtherReviews: true }, caveat(sentence), buttonsFor(effects, form, context))
+}
+
+/** Runs a write. If its receipt has a balance, it says what that leaves out. */
+export async function withUnloggedBalances({ form }: Call, context: Context, run: Run): Promise<Reply> {
+  const budgets = { stated: [] }
+  const reply = await run({ ...context, budgets })
+  const hasBalance = reply.receipts?.some(({ balances, slots }) => balances.size > 0 && !slots) ?? true
+  if (!hasBalance || budgets.stated.length === 0) return reply
+  // The change is stored by now, so a failure here mustn't hide its reply.
+  const outages = await loadLeftOut(form, context, reply.thread?.subject).catch(() => [])
+  const sentence = unloggedText(lastOfEachSlo(budgets.stated).map((each) => unloggedEffect(each, outages)))
+  return sentence ? withParts({ ...reply, hasOtherReviews: true }, caveat(sentence)) : reply
+}

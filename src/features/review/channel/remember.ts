@@ -1,0 +1,68 @@
+// Puts a thread's review on its channel's list, which is all that lets another thread see it.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { SavedTurn } from '../../../declarations/command.ts'
+import type { Context } from '../../../declarations/context.ts'
+import type { Subject } from '../../../declarations/thread.ts'
+import type { ChannelReviewRow } from '../../../store/schema.ts'
+import { toldIn } from '../../../values/outage/known.ts'
+import { outagesFingerprint } from '../../../values/review/unlogged.ts'
+import { placeKey, withStore } from '../../slo/command-context.ts'
+import type { Listing } from '../../slo/unlogged-reviews.ts'
+import { toldOutageOf } from '../facts/plan.ts'
+import { placeMoment, placeSpells } from '../record/facts.ts'
+import { loadReview } from '../record/load.ts'
+import { type Review, unloggedIncidents } from '../record/review.ts'
+
+const NOON = { minutes: 12 * 60 }
+
+function listingOf(review: Review): Listing {
+  const { saved, toldOfOthers, corrected, round, review: _, ...subject } = review.subject
+  const { facts, incident } = toldOutageOf(review)
+  const { now, zone } = review.clock
+  const start = incident ? undefined : (placeSpells(facts)[0].from ?? (facts.day && placeMoment(NOON, facts)))
+  return { subject: { ...subject, told: [] }, zone, about: start ? Math.min(start, now.epochMilliseconds) : undefined }
+}
+
+/** A sum has an outage too, but no facts, no lines and no form behind it. */
+const isMoreThanSum = ({ facts, lines, incidents }: Review, form: string | undefined): boolean =>
+  facts !== undefined ||
+  lines.some(({ kind }) => kind !== 'unsorted') ||
+  ((form === 'tell' || form === 'recorded') && incidents.some(({ clocked }) => clocked))
+
+/** A guest's figures stay a guest's, whatever a member adds to them. Only logging makes them count. */
+async function tellersAfter(listed: ChannelReviewRow | undefined, review: Review, { asker, thread }: Context) {
+  const figuresOf = (subject: Subject | undefined): string =>
+    `${subject?.slo ?? subject?.service ?? review.slo?.name} ${outagesFingerprint(toldIn({ subject }))}`
+  const before = listed?.toldBy ?? 'unknown'
+  if (before !== 'unknown' && figuresOf(thread.subject) === figuresOf(review.subject)) return before
+  const teller = asker.isOutsider || (await asker.isRestricted()) ? 'guests' : 'members'
+  if (before === 'unknown') return listed && teller === 'guests' ? before : teller
+  return before === teller || toldIn(thread).length === 0 ? teller : 'both'
+}
+
+/** Call it once the thread is saved. The context has the thread as it was before the turn. */
+export async function rememberReview(turn: SavedTurn, context: Context): Promise<void> {
+  const { subject, form, writes, isPublic } = turn
+  const { asker, thread } = context
+  if (!asker.conversation || asker.direct || asker.isPrivateThread || subject?.review === undefined) return
+  if (!writes && isDeepStrictEqual(subject, thread.subject)) return
+  if (subject.incidents.length > 0 && toldIn({ subject }).length === 0) return
+  const key = { ...placeKey(asker), review: subject.review }
+  const listed = await withStore(context, ({ channelReviews }) => channelReviews.find(key))
+  if (!listed && (!writes || !isPublic)) return
+  const review = await loadReview({ ...subject, told: [], saved: undefined }, { ...context, thread: { subject } })
+  const isLogged = review.incidents.length > 0 && unloggedIncidents(review).length === 0
+  if (!listed && (isLogged || !isMoreThanSum(review, form))) return
+  const now = asker.now.epochMilliseconds
+  const row: ChannelReviewRow = {
+    ...key,
+    thread: asker.conversation.id,
+    subject: JSON.stringify(listingOf(review)),
+    toldBy: await tellersAfter(listed, review, context),
+    isCounted: 1,
+    listedAt: now,
+    changedAt: writes || !listed ? now : listed.changedAt,
+  }
+  await withStore(context, ({ channelReviews }) => channelReviews.put(row))
+}

@@ -1,0 +1,95 @@
+// Handles "Log it" and "Don't count it" for an unlogged review, from any thread of its channel.
+
+import { defined, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { needed, optional } from '../../../declarations/option.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import { buttons, type Reply, text } from '../../../declarations/reply.ts'
+import { subcommand } from '../../../declarations/subcommand.ts'
+import type { Subject } from '../../../declarations/thread.ts'
+import type { ThreadWrite } from '../../../store/threads.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { findName } from '../../../values/slo-names.ts'
+import { loadSlos, placeKey, SET_EXAMPLE, withStore } from '../../slo/command-context.ts'
+import { impact, yesOrNo } from '../../slo/options.ts'
+import { targetToPercent } from '../../slo/set.ts'
+import { outageText, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
+import { logFirst, logReview } from '../editing/log.ts'
+import { findListed } from '../record/channel.ts'
+import { freeText } from '../record/options.ts'
+
+const REVIEW = needed(freeText, 'The review')
+
+export const countListed = subcommand({
+  about: "Whether the channel's budgets count a review that isn't logged",
+  hidden: 'plumbing',
+  changes: true,
+  options: { review: REVIEW, counts: needed(yesOrNo, 'Whether it counts') },
+  async run({ review, counts }, context): Promise<Reply> {
+    const what = `that review (${outageText(await findListed(review, context), await clockOf(context))})`
+    const isCounted = counts === 'yes'
+    const key = { ...placeKey(context.asker), review }
+    await withStore(context, ({ channelReviews }) => channelReviews.count(key, isCounted))
+    const undo = sloCall('count-listed', { review, counts: isCounted ? 'no' : 'yes' })
+    const message = isCounted
+      ? `OK, I'll count ${what} again.`
+      : `OK, I won't count ${what} outside its own thread. It stays in the history.`
+    const answer = { type: 'review-lines' as const, change: 'none', lines: [] }
+    const blocks = [text(message), ...buttons([context.answerButton('Undo', undo)])]
+    return { public: true, blocks, answer, thread: { undo }, hasOtherReviews: true }
+  },
+})
+
+/** Leads the review's own thread to its logged incidents, unless that thread has moved on. */
+const writeInOwnThread = (outage: UnloggedOutage, subject: Subject, { asker }: Context): ThreadWrite => ({
+  key: { ...placeKey(asker), thread: outage.thread },
+  at: asker.now.epochMilliseconds,
+  change(row = '{"version":3}') {
+    const thread = JSON.parse(row)
+    if (thread.subject?.review !== outage.review) return row
+    const logged = { ...thread.subject, ...subject, told: [], saved: undefined, toldOfOthers: undefined }
+    return JSON.stringify({ ...thread, subject: logged, undo: undefined })
+  },
+})
+
+/** The subject with an SLO to log on, or with all it takes to save one. Throws a Refusal that asks for what's missing. */
+async function subjectToLog(outage: UnloggedOutage, name: string, given: number | undefined, context: Context) {
+  const subject: Subject = { ...outage.subject, review: outage.review }
+  if (subject.hasOthers) return subject
+  const slos = await loadSlos(context)
+  const names = slos.map((each) => each.name)
+  if (!name) throw new Refusal('missing', "What's the service called?", SET_EXAMPLE, names, 'name')
+  const [slo, target] = [findName(name, slos), given ?? subject.target]
+  if (slo) return { ...subject, slo: slo.name, service: undefined }
+  if (target !== undefined) return { ...subject, slo: undefined, service: name, target }
+  const question = `I log incidents under an SLO, and none is saved for ${name}. What's your SLO?`
+  throw new Refusal('missing', question, SET_EXAMPLE, ['99.9', '99.95', '99.99'], 'target')
+}
+
+export const logListed = subcommand({
+  about: 'Log the review of another thread',
+  hidden: 'plumbing',
+  changes: true,
+  fields: ['name', 'target'],
+  options: {
+    review: REVIEW,
+    share: optional(impact, 'Share of users, such as 30%'),
+    name: optional(logFirst.options.name.kind, 'The service, if the review names none'),
+    target: optional(logFirst.options.target.kind, 'Its target, if it has no SLO'),
+  },
+  async run({ review, name, target }, context, { share }): Promise<Reply> {
+    const raw = defined({ review, share })
+    if (context.thread.subject?.review === review) return logReview.call(raw, context)
+    const outage = await findListed(review, context)
+    const subject = await subjectToLog(outage, name ?? outage.name, target && Number(targetToPercent(target)), context)
+    // Undo and the other buttons work on the thread that they're pressed in, so this reply has none.
+    const { thread, changed, ...reply } = await logReview.call(raw, {
+      ...context,
+      thread: { subject },
+      subjectWrite: (next) => writeInOwnThread(outage, next, context),
+      button: () => undefined,
+      answerButton: () => undefined,
+    })
+    return { ...reply, hasOtherReviews: true }
+  },
+})

@@ -1,0 +1,100 @@
+// The channel's unlogged reviews as a part of its history, and the calls that lead to one from another thread.
+
+import { sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
+import type { Button } from '../../../declarations/reply.ts'
+import type { Subject } from '../../../declarations/thread.ts'
+import type { Clock } from '../../../declarations/values.ts'
+import { cut, shortened } from '../../../format/text.ts'
+import type { ReviewLine } from '../../../store/schema.ts'
+import { clockOf } from '../../../values/asker-zone.ts'
+import { CAUSES, FIELDS } from '../../../values/review/kinds.ts'
+import { findName, nameKey } from '../../../values/slo-names.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { namingShare } from '../../slo/assumptions.ts'
+import { loadSlos, placeKey, withStore } from '../../slo/command-context.ts'
+import { uncoveredPart } from '../../slo/unlogged-budget.ts'
+import { isOnSlo, loadUnloggedOutages, outageText, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
+import { hasOwnReview } from './find.ts'
+import { loadReview, loadUnplannedIncidents } from './load.ts'
+import type { Review } from './review.ts'
+
+export interface PastOutage extends UnloggedOutage {
+  readonly lines: readonly ReviewLine[]
+}
+
+/** The unlogged outages of one service or of all, the latest first. One that somebody has logged separately is left out. */
+export async function loadUnloggedHistory(context: Context, name?: string): Promise<PastOutage[]> {
+  const all = await loadUnloggedOutages(context)
+  if (all.length === 0) return []
+  const [slos, clock] = await Promise.all([loadSlos(context), clockOf(context)])
+  const from = Math.min(...all.map(({ startsAt }) => startsAt)) - DAY_MS
+  const hit = slos.filter((slo) => all.some((each) => isOnSlo(each, slo)))
+  const logged = await loadUnplannedIncidents(hit, from, clock.now.epochMilliseconds + 1, context)
+  const isLogged = (outage: UnloggedOutage): boolean => {
+    const others = logged.flatMap(({ slo, incident }) => (isOnSlo(outage, slo) ? incident : []))
+    return outage.incident !== undefined && !uncoveredPart(outage.incident, others, clock)
+  }
+  const wanted = name && nameKey(findName(name, slos)?.name ?? name)
+  const keys = all.map(({ review }) => review)
+  const rows = await withStore(context, ({ channelReviews }) => channelReviews.lines(placeKey(context.asker), keys))
+  const lines = Map.groupBy(
+    rows.filter(({ kind }) => kind === 'title' || !FIELDS.includes(kind)),
+    ({ review }) => review,
+  )
+  return all
+    .filter((each) => (!wanted || each.name === '' || nameKey(each.name) === wanted) && !isLogged(each))
+    .map((each) => ({ ...each, lines: lines.get(each.review) ?? [] }))
+    .sort((a, b) => b.startsAt - a.startsAt)
+}
+
+/** The first outage of each review. */
+export const onePerReview = <T extends UnloggedOutage>(all: readonly T[]): T[] =>
+  [...Map.groupBy(all, ({ review }) => review).values()].flatMap(([first]) => first ?? [])
+
+/** Throws a Refusal if the review isn't on the channel's list, or may not be shown here. */
+export async function findListed(key: string, context: Context): Promise<UnloggedOutage> {
+  const found = (await loadUnloggedOutages(context)).find(({ review }) => review === key)
+  if (found) return found
+  throw new Refusal('changed-since', 'That review was logged or removed, or it has expired.', '/slo incidents')
+}
+
+/** Loads the whole record. `isApart` keeps that from moving its lines to a logged incident, since asking changes nothing. */
+export function loadListed(outage: UnloggedOutage, context: Context): Promise<Review> {
+  const subject: Subject = { ...outage.subject, review: outage.review, isApart: true }
+  return loadReview(subject, { ...context, thread: { subject } })
+}
+
+const PREFIX = 'review:'
+
+/** The value of an `incident` option that means this review. */
+export const referenceTo = ({ review }: UnloggedOutage): string => `${PREFIX}${review}`
+
+export const referredKey = (incident: string | undefined): string | undefined =>
+  incident?.startsWith(PREFIX) ? incident.slice(PREFIX.length) : undefined
+
+/** Such as "Not logged: shop, 50 minutes, 10 Dec 09:02 – the disk filled up". */
+export function pastOutageLine(outage: PastOutage, clock: Clock, quote?: string): string {
+  const why = quote ?? outage.lines.find(({ kind }) => CAUSES.includes(kind))?.text
+  const mark = outage.isDismissed ? 'Not logged or counted' : 'Not logged'
+  return `${mark}: ${outageText(outage, clock)}${why ? ` – ${shortened(why, 140)}` : ''}`
+}
+
+export const openButton = (outage: UnloggedOutage, label: string, context: Context): Button | undefined =>
+  context.button(cut(label, 70), sloCall('review', { part: 'summary', incident: referenceTo(outage) }))
+
+/** "Log it", and "Don't count it" or its opposite. */
+export function settlingButtons(outage: UnloggedOutage, context: Context): (Button | undefined)[] {
+  const { review, incident, isDismissed } = outage
+  const log = incident && namingShare({ label: 'Log it', call: sloCall('log-listed', { review }) }, [incident])
+  const count = sloCall('count-listed', { review, counts: isDismissed ? 'yes' : 'no' })
+  // In a thread with an outage of its own, "it" is that one, and typing a label presses its button.
+  const isOther = hasOwnReview(context) && context.thread.subject?.review !== review
+  if (isOther)
+    return [log && context.answerButton(log.label.replace(' it', '').replace('Log', 'Log that one'), log.call)]
+  return [
+    log && context.answerButton(log.label, log.call),
+    context.answerButton(isDismissed ? 'Count it again' : "Don't count it", count),
+  ]
+}

@@ -1,0 +1,155 @@
+// What a channel's unlogged reviews make of a budget, and the sentence that says so.
+
+import type { Context } from '../../declarations/context.ts'
+import { compact } from '../../declarations/reply.ts'
+import type { Clock } from '../../declarations/values.ts'
+import { plural } from '../../format/numbers.ts'
+import { sign } from '../../math/rational.ts'
+import type { Phase } from '../../store/schema.ts'
+import type { Incident } from '../../store/slos.ts'
+import { leftText } from './amounts.ts'
+import { tookText } from './incident.ts'
+import { type BudgetStatus, incidentLength, type SloStatus, timeToRecover } from './ledger.ts'
+import { isAlike } from './log-incident.ts'
+import { withIncidents } from './measured.ts'
+import { phasesBetween, splitIntoPhases, withPhases } from './phases.ts'
+import { isInPeriod, isOnSlo, outageText, type UnloggedOutage } from './unlogged-reviews.ts'
+
+declare module '../../declarations/context.ts' {
+  interface Context {
+    /** Gathers the budgets that a call works out, so that its reply can say what they leave out. */
+    readonly budgets?: {
+      readonly stated: BudgetStatus[]
+      /** Missing if the channel has no unlogged review. */
+      readonly effectOn?: (status: BudgetStatus, real?: readonly Incident[]) => UnloggedEffect
+      /** The call's figures count the unlogged reviews. */
+      readonly counts?: boolean | undefined
+    }
+  }
+}
+
+/** An incident counts as the same outage as others if they cover at least this share of its time. */
+export const SAME_OUTAGE = 0.8
+
+/** The part of an incident that the others don't have. Undefined if it's the same outage. */
+export function uncoveredPart(incident: Incident, others: readonly Incident[], clock: Clock): Incident | undefined {
+  const { startsAt, endsAt, clocked } = incident
+  const overlapping: Incident[] = []
+  for (const other of others) {
+    if (!clocked || !other.clocked) {
+      if (isAlike(incident, other, clock.zone)) return undefined
+    } else if (other.startsAt < (endsAt ?? Infinity) && startsAt < (other.endsAt ?? Infinity)) overlapping.push(other)
+  }
+  if (overlapping.length === 0) return incident
+  let rest: readonly Phase[] = splitIntoPhases(incident)
+  for (const taken of overlapping.flatMap(splitIntoPhases))
+    rest = [...phasesBetween(rest, 0, taken.startsAt), ...phasesBetween(rest, taken.endsAt ?? Infinity, Infinity)]
+  const now = clock.now.epochMilliseconds
+  const length = rest.reduce((total, phase) => total + timeToRecover(phase, now), 0)
+  if (length <= (1 - SAME_OUTAGE) * incidentLength(incident, now)) return undefined
+  // A count of failed events was for the whole time.
+  return { ...withPhases(incident, rest), failed: null }
+}
+
+export interface UnloggedEffect {
+  readonly without: BudgetStatus
+  readonly with: BudgetStatus
+  readonly counted: readonly UnloggedOutage[]
+  /** Those that may matter, but can't be counted. */
+  readonly named: readonly UnloggedOutage[]
+}
+
+/** Whether Prometheus has data for all of its time. */
+const isMeasuredIn = ({ measured }: SloStatus, { startsAt, incident }: UnloggedOutage): boolean =>
+  measured?.blind.every(({ from, to }) => to <= startsAt || from >= (incident?.endsAt ?? Infinity)) ?? false
+
+/**
+ * If times overlap, Prometheus wins, then the incidents that the status has, then the outage that comes first.
+ * @param real the incidents that a what-if has replaced, which win too
+ */
+export function unloggedEffect(
+  status: BudgetStatus,
+  outages: readonly UnloggedOutage[],
+  real: readonly Incident[] = [],
+): UnloggedEffect {
+  const { slo, period, clock } = status
+  const [counted, named]: [UnloggedOutage[], UnloggedOutage[]] = [[], []]
+  // A target that isn't saved has no key, and is only about its own thread.
+  if ('problem' in status || slo.key === '') return { without: status, with: status, counted, named }
+  const known = [...status.incidents, ...real]
+  // Adding an incident would drop what a what-if has supposed on top of the measurements.
+  const isSupposed = status.measured && sign(status.measured.supposed) !== 0
+  for (const outage of outages) {
+    const mayMatter = !outage.isDismissed && !outage.incident?.planned && (!outage.slo || isOnSlo(outage, slo))
+    if (!mayMatter || !isInPeriod(outage, period) || isMeasuredIn(status, outage)) continue
+    const part = outage.incident && uncoveredPart(outage.incident, known, clock)
+    if (outage.incident && !part) continue
+    if (!part || outage.doubt || isSupposed) named.push(outage)
+    else {
+      const incident = { ...part, proposed: { instead: [], isOfChannel: true } }
+      known.push(incident)
+      counted.push({ ...outage, incident })
+    }
+  }
+  const all = [...status.incidents, ...counted.flatMap(({ incident }) => incident ?? [])]
+  all.sort((a, b) => a.startsAt - b.startsAt)
+  return { without: status, with: counted[0] ? withIncidents(status, all) : status, counted, named }
+}
+
+/** The status for an answer to state. For a sentence, it counts the channel's unlogged reviews as proposals. */
+export function withUnlogged<T extends BudgetStatus>(
+  status: T,
+  { budgets }: Context,
+  real: readonly Incident[] = [],
+): T {
+  const stated = ((budgets?.counts && budgets.effectOn?.(status, real).with) || status) as T
+  budgets?.stated.push(stated)
+  return stated
+}
+
+/** Whether a budget that is met might not be, or its service may still be down, by a review that its figure leaves out. */
+export function mayBeWorse(status: BudgetStatus, { budgets }: Context): boolean {
+  const effect = budgets?.effectOn?.(status)
+  if (!effect || !('met' in effect.with)) return false
+  const isRunning = effect.counted.some(({ incident }) => incident?.endsAt === null)
+  return !effect.with.met || isRunning || effect.named.some(({ slo }) => slo)
+}
+
+const MOST_NAMED = 2
+
+function outagesText(outages: readonly UnloggedOutage[], clock: Clock): string {
+  const now = clock.now.epochMilliseconds
+  const total = outages.reduce((sum, { incident }) => sum + (incident ? incidentLength(incident, now) : 0), 0)
+  if (outages.length > MOST_NAMED) return `${tookText(total)} in all`
+  return outages.map((each) => outageText(each, clock)).join('; ')
+}
+
+function countedText(effect: UnloggedEffect, isIncluded: boolean): string {
+  const { counted, without } = effect
+  const other = isIncluded ? without : effect.with
+  if (!counted[0] || 'problem' in other) return ''
+  const [what, them] = counted[1] ? [`${counted.length} outages`, 'them'] : ['an outage', 'it']
+  const listed = `${what} that nobody has logged (${outagesText(counted, without.clock)})`
+  const standing = `${other.slo.name} ${other.met ? 'has' : 'is'} ${leftText(other).toLowerCase()}`
+  return isIncluded
+    ? `That counts ${listed}. Without ${them}, ${standing}.`
+    : `That leaves out ${listed}. With ${them}, ${standing}.`
+}
+
+/**
+ * Says what these budgets count or leave out, with the figure the other way. Empty if there's nothing to say.
+ * @param stated the figures that the reply gives. By default, those without the unlogged reviews.
+ */
+export function unloggedText(effects: readonly UnloggedEffect[], stated: readonly BudgetStatus[] = []): string {
+  const named = [...new Set(effects.flatMap((effect) => effect.named))]
+  const clock = effects[0]?.without.clock as Clock
+  const reasons = named.slice(0, MOST_NAMED).map((each) => {
+    const why = each.doubt ? `, because ${each.doubt}` : ''
+    return `I haven't counted an unlogged review (${outageText(each, clock)})${why}.`
+  })
+  return compact([
+    ...effects.map((effect) => countedText(effect, stated.includes(effect.with))),
+    ...reasons,
+    named.length > MOST_NAMED && `I can't count ${plural(named.length - MOST_NAMED, 'other')} either.`,
+  ]).join(' ')
+}

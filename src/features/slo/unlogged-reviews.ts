@@ -1,0 +1,119 @@
+// Loads the outages of a channel's reviews that nobody has logged, and decides who sees them.
+
+import type { Context } from '../../declarations/context.ts'
+import type { Subject } from '../../declarations/thread.ts'
+import type { Clock } from '../../declarations/values.ts'
+import type { ListedOutage } from '../../store/channel-reviews.ts'
+import type { InPlace, Ms, SloRow } from '../../store/schema.ts'
+import type { Incident } from '../../store/slos.ts'
+import type { Store } from '../../store/store.ts'
+import type { Period } from '../../values/period.ts'
+import { isOfSubject } from '../../values/review/unlogged.ts'
+import { findName, readable } from '../../values/slo-names.ts'
+import { DAY_MS } from '../../values/time.ts'
+import { placeKey, usualSlos, withStore } from './command-context.ts'
+import { incidentText } from './incident.ts'
+import { dayText, incidentsOfOutages } from './incident-time.ts'
+import { exclusiveEnd } from './ledger.ts'
+
+declare module '../../declarations/context.ts' {
+  interface Context {
+    /** A draft for outsiders only gets the review that it's about. */
+    readonly hidesOtherReviews?: boolean | undefined
+  }
+}
+
+/** What the channel's list keeps of a review's subject, with the zone that it's shown in and the time that it's about. */
+export interface Listing {
+  readonly subject: Subject
+  readonly zone: string
+  readonly about?: Ms | undefined
+}
+
+export interface UnloggedOutage {
+  /** The key of its review, and the conversation that works on that. */
+  readonly review: string
+  readonly thread: string
+  readonly subject: Subject
+  /** Empty if nobody has named the service. */
+  readonly name: string
+  readonly slo: SloRow | undefined
+  /** Undefined while its length is unknown. */
+  readonly incident: Incident | undefined
+  readonly startsAt: Ms
+  /** Somebody has pressed "Don't count it". */
+  readonly isDismissed: boolean
+  /** Why a budget can only name it. */
+  readonly doubt: string | undefined
+}
+
+/** The SLO that the subject names, or else the channel's only one, unless the subject has another target. */
+export function findSubjectSlo(subject: Subject, slos: readonly SloRow[], place: string): SloRow | undefined {
+  const { slo, service, target } = subject
+  const name = slo ?? service
+  if (name !== undefined) return findName(name, slos)
+  const usual = usualSlos(slos, place)
+  const isOtherTarget = target !== undefined && target !== Number(usual[0]?.target)
+  return usual.length > 1 || isOtherTarget ? undefined : usual[0]
+}
+
+function doubtAbout(row: ListedOutage, incident: Incident | undefined, slo: SloRow | undefined, now: Ms) {
+  if (!incident) return "I don't know its length"
+  if (!slo) return "I don't know its SLO"
+  if (incident.endsAt === null && now - row.changedAt >= DAY_MS) return 'nobody has said when it ended'
+  if (row.toldBy === 'unknown') return "it's from before my last upgrade"
+  return row.toldBy === 'both' ? 'a guest has changed it' : undefined
+}
+
+/** All that a channel's members see. The review that changed last comes first. */
+export async function readUnloggedOutages(store: Store, channel: InPlace, now: Ms): Promise<UnloggedOutage[]> {
+  const { workspace, place } = channel
+  const rows = await store.channelReviews.outages(channel, now)
+  if (rows.length === 0) return []
+  const slos = readable(await store.slos.list(workspace, place), place)
+  return rows.map((row) => {
+    const { review, thread, service, outages, listedAt } = row
+    const { subject, zone, about = listedAt }: Listing = JSON.parse(row.subject)
+    const isFirst = isOfSubject(row, subject)
+    const slo = isFirst ? findSubjectSlo(subject, slos, place) : findName(service ?? '', slos)
+    // An outage without a day happened when it was told.
+    const then = { now: Temporal.Instant.fromEpochMilliseconds(listedAt), zone }
+    const [incident] = incidentsOfOutages(JSON.parse(outages ?? '[]'), then)
+    return {
+      review,
+      thread,
+      subject,
+      name: slo?.name ?? service ?? subject.slo ?? subject.service ?? '',
+      slo,
+      incident,
+      startsAt: incident?.startsAt ?? about,
+      isDismissed: !row.isCounted,
+      doubt: doubtAbout(row, incident, slo, now),
+    }
+  })
+}
+
+/**
+ * Those that may be shown where the asker is. A private thread may have members who can't read its channel, so it gets none. Another
+ * company gets no review that touches another channel's SLO, since it couldn't see that logged.
+ */
+export async function loadUnloggedOutages(context: Context): Promise<UnloggedOutage[]> {
+  const { asker } = context
+  if (asker.direct || asker.isPrivateThread || context.hidesOtherReviews || context.store.isEmpty?.()) return []
+  const channel = placeKey(asker)
+  const all = await withStore(context, (store) => readUnloggedOutages(store, channel, asker.now.epochMilliseconds))
+  if (!asker.isOutsider) return all
+  const barred = all.filter(({ slo, subject }) => (slo ? slo.place !== channel.place : subject.slo !== undefined))
+  return all.filter(({ review }) => !barred.some((each) => each.review === review))
+}
+
+export const isOnSlo = ({ slo }: UnloggedOutage, { place, key }: SloRow): boolean =>
+  slo?.place === place && slo.key === key
+
+export const isInPeriod = ({ startsAt, incident }: UnloggedOutage, period: Period): boolean =>
+  startsAt < exclusiveEnd(period) &&
+  (startsAt >= period.from || (incident?.clocked === 1 && (incident.endsAt ?? Infinity) > period.from))
+
+/** Such as "shop, 50 minutes, 10 Dec 09:02". */
+export const outageText = ({ name, incident, startsAt }: UnloggedOutage, clock: Clock): string =>
+  `${name && `${name}, `}${incident ? incidentText(incident, clock) : dayText(startsAt, clock)}`

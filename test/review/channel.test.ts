@@ -1,0 +1,289 @@
+// A channel remembers its reviews, logged or not, and shows them to nobody else.
+
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
+import type { Poster } from '../../src/declarations/adapter.ts'
+import { sloCall } from '../../src/declarations/call.ts'
+import type { Asker } from '../../src/declarations/context.ts'
+import { weeklySlos } from '../../src/features/slo/weekly.ts'
+import { plainReply } from '../../src/replies/plain-text.ts'
+import { FRIDAY, openChat } from '../support/chat.ts'
+import { openModelBot, serveModel, wrote } from '../support/model.ts'
+import { direct, ENGINES } from '../support/stores.ts'
+import { openBot, remembering } from '../support/world.ts'
+
+const SLO = '/slo set shop 99.9 30d'
+const told = (when: string) => `/slo tell name=shop when="${when}" share=100%`
+const REVIEW = `${told('yesterday 09:02-09:52')} || cause: the zebra disk filled up`
+const BUDGET = "^what's left for shop?"
+const VIEWS = [
+  'can we deploy?',
+  '/slo',
+  '/slo incidents all',
+  '/slo similar disk',
+  '/slo report',
+  '/slo postmortem yesterday',
+]
+const TRACE = /zebra|\b50 min|nobody has logged|unlogged/
+const OWN = { conversation: { id: 'T0' } }
+const GUEST = { isRestricted: async () => true }
+const later = (days: number) => ({ now: FRIDAY.now.add({ hours: 24 * days }) })
+const model = await serveModel()
+afterAll(model.close)
+
+type Chat = ReturnType<typeof openChat>
+
+async function reviewed(messages = `${SLO} || ${REVIEW}`, chat = openChat()): Promise<Chat> {
+  await chat.say(messages)
+  return chat
+}
+
+async function allViews(chat: Chat, who?: Partial<Asker>): Promise<string> {
+  const replies = []
+  for (const view of VIEWS) replies.push(await chat.say(`^${view}`, who))
+  return JSON.stringify(replies)
+}
+
+describe('a budget', () => {
+  test.each(['can we deploy?', 'are we within budget?'])(
+    '“%s” gets both figures, and no plain yes',
+    async (question) => {
+      const { text, answer } = await (await reviewed()).say(`^${question}`)
+      expect(text).toMatch(/^That depends.*Over budget by 7 minutes.*Without it, shop has 43 minutes left/s)
+      expect(answer).toMatchObject({ spentSeconds: 3000, without: { spentSeconds: 0 } })
+    },
+  )
+
+  test('a yes that holds both ways is plain', async () => {
+    const chat = await reviewed(`${SLO} || ${told('09:00-09:05')}`)
+    expect((await chat.say('^can we deploy?')).text).toMatch(/^Yes.*38 minutes left.*43 minutes left/s)
+  })
+
+  test.each(['/slo', '/slo show shop', '/slo deploy', '/slo report'])(
+    '%s keeps its JSON, and adds a line',
+    async (line) => {
+      const [{ text, answer }, plain] = [
+        await (await reviewed()).say(`^${line}`),
+        await openChat().say(`${SLO} || ^${line}`),
+      ]
+      expect({ ...answer, markdown: '' }).toEqual({ ...plain.answer, markdown: '' })
+      expect(text).toMatch(/50 minutes.*With it, shop is over budget by 7 minutes/)
+      expect(text).not.toMatch(/^Yes/)
+    },
+  )
+
+  test('an export leaves it out', async () => {
+    expect((await (await reviewed()).say('^/slo export csv')).text).toBe(
+      (await openChat().say(`${SLO} || /slo export csv`)).text,
+    )
+  })
+
+  test.each([
+    ['/slo log shop yesterday 09:02-09:52 50%', 25],
+    ['/slo log shop yesterday 09:42-10:02 50%', 50],
+    [told('yesterday 09:02-09:47'), 45],
+    [told('yesterday 09:42-10:02'), 60],
+  ])('nothing counts twice beside %s', async (other, minutes) => {
+    const chat = await reviewed()
+    await chat.say(`^${other}`, later(0.125))
+    expect((await chat.say(BUDGET, later(1))).answer.spentSeconds).toBe(60 * minutes)
+  })
+
+  test.each([
+    [sloCall('facts', { name: 'shop', day: 'yesterday' }), "I don't know its length"],
+    [sloCall('tell', { when: '09:00-09:50' }), "I don't know its SLO"],
+    [sloCall('tell', { name: 'shop', when: 'since 16:00' }), 'nobody has said when it ended'],
+  ])('%j is only named', async (call, why) => {
+    const chat = await reviewed(`${SLO} || /slo set api 99.9`)
+    await chat.send({ call }, { conversation: { id: 'review' } })
+    const { text, answer } = await chat.say(BUDGET, later(2))
+    expect(text).toContain(why)
+    expect(answer.spentSeconds).toBe(0)
+  })
+
+  test("Don't count it holds for the channel, through later changes, until it's undone", async () => {
+    const chat = await reviewed()
+    const settled = await chat.press((await chat.say(BUDGET)).tokenOf("Don't count it"))
+    await chat.say('lesson: it was a drill', OWN)
+    expect((await chat.say('^can we deploy?')).text).toMatch(/^Yes/)
+    expect((await chat.say('^/slo incidents')).text).toContain('Not logged or counted')
+    await chat.press(settled.tokenOf('Undo'))
+    expect((await chat.say(BUDGET)).answer.spentSeconds).toBe(3000)
+  })
+
+  test("a guest's change makes a review only named", async () => {
+    const chat = await reviewed()
+    await chat.say('lesson: page sooner', GUEST)
+    expect((await chat.say(BUDGET)).answer.spentSeconds).toBe(3000)
+    await chat.say('/slo edit end=11:00', { ...OWN, ...GUEST })
+    expect((await chat.say(BUDGET)).text).toContain('a guest has changed it')
+  })
+})
+
+describe('another thread', () => {
+  test.each([
+    ['what happened yesterday?', /Not logged: shop, 50 minutes.*zebra/],
+    ['/slo similar disk', /^Yes.*zebra/],
+    ['/slo incidents about=disk', /zebra/],
+    ['/slo incidents || what was the root cause?', /zebra/],
+    ['/slo actions incident=yesterday', /Mia/],
+    ['/slo write for=managers incident=yesterday', /50 minutes.*zebra/s],
+    ["write a summary of yesterday's outage for managers", /50 minutes.*zebra/s],
+    ['write the postmortem', /50 minutes.*zebra.*Mia/s],
+    ['/slo what-if incident=yesterday length=40m', /3 minutes left/],
+  ])('may ask “%s”, which changes nothing', async (question, expected) => {
+    const chat = await reviewed(`${SLO} || ${REVIEW} || action: alert on space, Mia`)
+    const before = (await chat.say('/slo review summary')).answer
+    expect((await chat.say(`^${question}`)).text).toMatch(expected)
+    await chat.say('cause: an okapi || /slo edit share=10%')
+    expect((await chat.say('/slo review summary', OWN)).answer).toEqual(before)
+  })
+
+  test('is asked which, and the latest is the one that happened last', async () => {
+    const chat = await reviewed(`${SLO} || ${REVIEW} || ^/slo log shop Monday 10:00-10:05`)
+    const which = await chat.say('^write the postmortem')
+    expect(which.labels).toEqual([expect.stringMatching(/^Not logged/), expect.stringMatching(/^#1/)])
+    expect((await chat.say('^write the postmortem for the last incident')).text).toContain('zebra')
+  })
+
+  test('never gets an unsorted note', async () => {
+    const chat = await reviewed()
+    expect(
+      (await chat.send({ call: sloCall('keep-unsorted', { text: 'the okapi disk is odd', kinds: 'note' }) })).text,
+    ).toContain('okapi')
+    expect(await allViews(chat)).not.toContain('okapi')
+  })
+
+  test('logs one that has no SLO or name yet', async () => {
+    const chat = await reviewed('/slo tell when=09:02-09:52 share=100% || cause: a zebra')
+    await chat.press((await chat.say('^/slo incidents')).tokenOf('Log it'))
+    await chat.say('shop || 99.9')
+    expect(await chat.spent('shop')).toBe(50)
+  })
+})
+
+describe('nothing shows', () => {
+  const PLACES: [string, Partial<Asker>][] = [
+    ['a direct chat', { place: 'D1', direct: true }],
+    ['a private thread', { place: 'P1', channel: 'C1', isPrivateThread: true }],
+    ['another channel', { place: 'C2' }],
+  ]
+  test.each([...PLACES, ['a guest', GUEST], ['another company', { isOutsider: true }]])('from %s', async (_, who) => {
+    const chat = await reviewed(`${SLO} open`)
+    expect((await chat.say(`^${REVIEW}`, who)).text).toContain('zebra')
+    expect(await allViews(chat)).not.toMatch(TRACE)
+  })
+
+  test.each(PLACES)('in %s, not even by a button', async (_, who) => {
+    const chat = await reviewed(`${SLO} open || ${REVIEW}`)
+    const list = await chat.say('^/slo incidents')
+    expect(await allViews(chat, who)).not.toMatch(TRACE)
+    for (const label of ['Its summary', 'Log it', "Don't count it"])
+      expect((await chat.press(list.tokenOf(label), who)).answer.code).toBe('changed-since')
+  })
+
+  test("to another company if it's on another channel's SLO", async () => {
+    const chat = openChat()
+    await chat.say(`${SLO} open`, { place: 'C2' })
+    await chat.say(REVIEW)
+    expect(await allViews(chat)).toMatch(TRACE)
+    expect(await allViews(chat, { isOutsider: true })).not.toMatch(TRACE)
+  })
+
+  test.each([
+    'what if shop were down for 50 minutes?',
+    'we were down 50 minutes, SLO 99.9',
+    `${REVIEW} || start over || yes`,
+  ])('after “%s”', async (messages) => {
+    expect(await allViews(await reviewed(`${SLO} || ${messages}`))).not.toMatch(TRACE)
+  })
+
+  test('of a command outside any thread', async () => {
+    const chat = await reviewed(SLO)
+    await chat.send(
+      { command: '/slo note 09:02 shop zebra disk is down\n09:52 recovered' },
+      { conversation: undefined as never },
+    )
+    expect(await allViews(chat)).not.toMatch(TRACE)
+  })
+})
+
+test('a model gets it days later, but not for a draft for outsiders, even if it asks', async () => {
+  const chat = await reviewed(undefined, openChat({}, (await openModelBot(model.env)).bot))
+  await chat.say(`^${told('10:00-10:05')} || /slo incidents`, { messageId: 'M1' })
+  async function sentFor(reader: string): Promise<string> {
+    model.says(wrote('', { also: 'slo incidents; slo show; slo review incident=last' }), wrote('It was down.'))
+    await chat.say(`/slo write ${reader}`, later(5))
+    expect(model.requests.length).toBeGreaterThan(1)
+    return model.requests.flatMap((turns) => turns.slice(1)).join('\n')
+  }
+  expect(await sentFor('customers')).not.toMatch(TRACE)
+  expect(await sentFor('managers')).toContain('zebra')
+})
+
+describe.each(ENGINES)('on $name', ({ fresh }) => {
+  async function open(messages?: string) {
+    const config = await fresh()
+    const posts: string[] = []
+    const posted = { outcome: 'posted', reference: 'C1/1' } as const
+    const poster: Poster = {
+      edit: async () => posted,
+      async post(_, __, reply) {
+        posts.push(plainReply(reply))
+        return posted
+      },
+    }
+    async function start() {
+      const parts = remembering({ store: config, poster })
+      onTestFinished(parts.close)
+      await parts.store()
+      return { parts, chat: openChat({ workspace: 'W1' }, await openBot(parts)) }
+    }
+    const { parts, chat } = await start()
+    return { config, posts, parts, start, chat: await reviewed(messages, chat) }
+  }
+
+  test('Log it logs once, and its own thread goes on with the logged incident', async () => {
+    const { chat } = await open()
+    const token = (await chat.say(BUDGET)).tokenOf('Log it')
+    await Promise.all([chat.press(token), chat.press(token)])
+    expect(await chat.spent('shop')).toBe(50)
+    await chat.say('lesson: feed the okapi', OWN)
+    expect((await chat.say('^/slo postmortem 1')).text).toMatch(/zebra.*okapi/s)
+    expect((await chat.say(BUDGET)).text).not.toContain('nobody has logged')
+  })
+
+  test('the weekly post adds a line', async () => {
+    const { parts } = await open()
+    const channel = { workspace: 'W1', place: 'C1', zone: 'UTC' }
+    const post = await weeklySlos.write(await parts.store(), channel as never, FRIDAY.now, undefined)
+    expect(JSON.stringify(post)).toMatch(/43 minutes left.*With it, shop is over budget by 7 minutes/)
+  })
+
+  test('one without lines is warned of while it counts, and is then gone', async () => {
+    const { chat, parts, posts, config } = await open(`/slo set shop 99.9 90d || ${told('09:02-09:52')}`)
+    for (const days of [28, 29]) await parts.tick(later(days).now)
+    expect(posts).toEqual([expect.stringContaining('still counts against shop')])
+    expect(await allViews(chat, later(31))).not.toMatch(TRACE)
+    await parts.tick(later(31).now)
+    expect(await direct(config, 'select review from channel_reviews')).toEqual([])
+  })
+
+  test("an earlier release's review is named if it has public lines, and counts after its next change", async () => {
+    const old = await open(`${SLO} || ${REVIEW} || ^${told('11:00-11:07')}`)
+    await old.chat.say(`^${told('12:00-12:09')} || cause: an okapi`, {
+      place: 'P1',
+      channel: 'C1',
+      isPrivateThread: true,
+    })
+    for (const step of ['drop table channel_reviews', 'update nines_schema set version = 17'])
+      await direct(old.config, step)
+    const { chat } = await old.start()
+    const aside = { conversation: { id: 'aside' } }
+    expect((await chat.say('/slo incidents', aside)).text.match(/Not logged.*/g)).toEqual([
+      expect.stringContaining('zebra'),
+    ])
+    expect((await chat.say('can we deploy?', aside)).text).toMatch(/^That depends.*before my last upgrade/s)
+    await chat.say('lesson: page sooner', OWN)
+    expect((await chat.say(BUDGET, aside)).answer.spentSeconds).toBe(3000)
+  })
+})
