@@ -27,7 +27,7 @@ const FILLER =
   it's just keep let's lets like little love make me mean meant move need now of ok okay on one only oops our out please pls post posted posting prefer
   put question questions quiz quizzes rather reschedule run running schedule send sending set setup sharp shift should so sorry
   start switch take team thanks that the them then time timezone to topic topics up update us use wait want wants we we'd we're with would
-  yes you zone ah hm hmm oh works`)
+  yes you zone ah hm hmm maybe oh perhaps works`)
 const IDLE_PHRASES = [
   'a day',
   'per day',

@@ -8,8 +8,9 @@ import type { Message } from '../declarations/message.ts'
 import { isOnLedger, isReview } from '../declarations/thread.ts'
 import { threadReview } from '../features/review/record/load.ts'
 import type { Review } from '../features/review/record/review.ts'
-import { hasOutage } from '../features/review/record/review.ts'
+import { hasOutage, isRunning, loggedIncidents } from '../features/review/record/review.ts'
 import { printOutages } from '../values/outage/print.ts'
+import { ADDS } from '../values/outage/roles.ts'
 import { analyse } from './analyse.ts'
 import { STAGES } from './intent.ts'
 import { isWrite } from './is-write.ts'
@@ -17,12 +18,14 @@ import { withLeftOverChecked } from './left-over.ts'
 import { knownIn } from './numbers/thread.ts'
 import { offerWrite } from './offer.ts'
 import { orQuestionBack } from './readers/ask-back.ts'
+import { tellsMore } from './review/begin.ts'
 import { exactInReview } from './review/exact.ts'
 import { asLeftover } from './review/leftovers.ts'
 import { readForReview, reviewGoingOn } from './review/read.ts'
 import { answeredByReview } from './review/unsaved-target.ts'
 import { APART_FROM_LEDGER } from './slo/saved-target.ts'
 import { toldOutages } from './slo/subject.ts'
+import { partsOf } from './tagger/parts.ts'
 import { type Decision, decide } from './understand.ts'
 
 /** Whether its outages come from this message, or from a condition that it follows up. */
@@ -98,6 +101,39 @@ async function readByIntents(
   return asGuess({ ...candidate, steps }, message, readerContext, isPasted)
 }
 
+/** A thread that has only logged an incident is keeping the ledger, whose intents correct that incident or add another. */
+async function readForLedger(
+  message: Message,
+  readerContext: ReaderContext,
+  review: Review | undefined,
+): Promise<Decision | undefined> {
+  if (
+    !review ||
+    review.facts ||
+    review.lines[0] ||
+    review.incidents[1] ||
+    !loggedIncidents(review)[0] ||
+    isRunning(review)
+  )
+    return undefined
+  const parts = partsOf(message.text)
+  const isReviewed = parts.some(({ kind }) => ['detected', 'sharenow', 'event'].includes(kind))
+  if (
+    isReviewed ||
+    readerContext.thread.scenario?.change ||
+    message.mood === 'hypothetical' ||
+    tellsMore(parts, message)
+  )
+    return undefined
+  const read = await decide(message, readerContext, ['write', 'ledger'])
+  const isFurther =
+    read?.call.raw.outages !== undefined &&
+    message.report.outages[0] &&
+    !message.asks &&
+    (ADDS.test(message.masked) || parts.some(({ kind }) => kind === 'second'))
+  return read && (isWrite(read.call, readerContext.context) || isFurther) ? read : undefined
+}
+
 export const BY_TAGGER = 'the parts of a review'
 
 /** A search of the past or of the lines still competes with the documents. Anything else that the tagger has read stands. */
@@ -130,6 +166,8 @@ export async function readMessage(
   const review = await reviewGoingOn(readerContext)
   if (pointing && !(review?.facts && pointing.call.form === 'times'))
     return asGuess(pointing, message, readerContext, isPasted)
+  const ofLedger = await readForLedger(message, readerContext, review)
+  if (ofLedger) return asGuess(ofLedger, message, readerContext, isPasted)
   const tagged = await orQuestionBack(() => readForReview(message, readerContext, review, readAlone))
   return tagged
     ? asTagged(tagged, review !== undefined, readerContext)

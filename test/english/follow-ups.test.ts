@@ -40,7 +40,7 @@ test.each([
   ['it was more like 40%', 8],
   ['turns out it was more like 40%', 8],
   ['actually it was fully down', 20],
-  ['everyone was affected', 20],
+  ['actually everyone was affected', 20],
   ["it wasn't fully down", 4],
   ['cpu was more like 90%', 4],
 ])('the share after "%s"', async (message, minutes) => {

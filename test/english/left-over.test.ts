@@ -127,12 +127,13 @@ test('a severity beside an outage is logged with it', async () => {
   expect((await chat.say('yes')).answer).toMatchObject({ type: 'incident', severity: 'SEV3' })
 })
 
-test('of two shares for one outage, each is offered', async () => {
-  const { labels } = await ask(
+test('of two shares for one outage, one counts and the other is offered', async () => {
+  const { text, labels } = await ask(
     'On November 9 between 12:20 and 14:00 UTC, requests to the API timed out. On average 5% and at most 10% of requests failed.',
   )
 
-  expect(labels.slice(0, 2)).toMatchObject([expect.stringContaining(' 5% of requests'), expect.stringContaining('10%')])
+  expect(text).toContain(' 5% of requests')
+  expect(labels[0]).toContain('10%')
 })
 
 test('one more date, time or share changes the reply to a sentence, or is named in it', { tags: 'slow' }, async () => {

@@ -87,9 +87,9 @@ test.each([
 
 test('a reason keeps the day', async () => {
   const chat = openChat()
-  const told = await chat.say(`${SET} || checkout was down 12 minutes yesterday because somebody pushed a bad config`)
+  await chat.say(`${SET} || checkout was down 12 minutes yesterday because somebody pushed a bad config`)
 
-  expect((await chat.press(told.tokenOf('Log it'))).text).toContain('12 minutes, yesterday')
+  expect((await chat.say('log it')).text).toContain('12 minutes, yesterday')
 })
 
 describe('without a known zone', () => {

@@ -260,7 +260,8 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     for (const said of [TIMELINE, 'action: page sooner', '1 is done']) await say(said, other)
     const shown = async (days: number, more = {}) => (await say('/slo review', { now: later(days * 24), ...more })).text
     for (const days of [40, 200, 360]) await tick(days * 24)
-    expect(await shown(360, other)).not.toContain('47 minutes')
+    // Its own review has expired, so only the first thread's is left.
+    expect(await shown(360, other)).toMatch(/add fencing.*from a review in another thread/s)
     expect(await shown(360)).toMatch(/47 minutes.*1 action/s)
     for (const days of [370, 400]) await tick(days * 24)
     expect((await say('/slo actions all', { now: later(400 * 24) })).text).toBe('No actions are open.')

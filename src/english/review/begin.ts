@@ -42,7 +42,7 @@ const chanceOfAny = ({ ranked }: MessagePart, kinds: readonly PartKind[]): numbe
 
 /** How likely a message tells of the team's own outage. Its parts and its gist count alike. */
 function chanceOfOutage(parts: readonly MessagePart[], text: string): number {
-  const ofParts = Math.max(0, ...parts.map((part) => chanceOfAny(part, ['open', 'start', 'outage'])))
+  const ofParts = Math.max(0, ...parts.map((part) => chanceOfAny(part, ['open', 'start', 'outage', 'relapse'])))
   return (ofParts + gistOf(text).opens) / 2
 }
 
@@ -60,6 +60,7 @@ export const isLive = (parts: readonly MessagePart[], text: string): boolean =>
 /** Whether somebody announces a review, or tells of an outage with its day, its time or more than its length, or as going on now. */
 export function tellsOfOutage(parts: readonly MessagePart[], message: Message): boolean {
   const { text, names } = message
+  if (text.includes(' not down') || text.includes("n't down")) return false
   // The name of a saved SLO says that the outage is the team's own.
   if (chanceOfOutage(parts, text) < (names[0] ? OPENS_IF_NAMED : LIKELY)) return false
   const isPlaced = chatValuesIn(text).some(
@@ -87,6 +88,8 @@ export function isSum(parts: readonly MessagePart[], message: Message, thread: T
     (message.text.includes('?') &&
       !hasPart(parts, 'history', 'open', 'other', 'nines', 'guess', 'prevent', 'postmortem', 'howto'))
   if (hasPart(parts, 'sum', 'whatif', 'planned') || (asksFigure && message.targets[0])) return true
+  const addsToSum = thread.question?.facts.outages && ANOTHER.test(message.masked) && !message.values[0]
+  if (addsToSum) return true
   if (isAnnounced(parts) || (hasPart(parts, ...TELLS_MORE) && !asksFigure)) return false
   return message.targets.length > 0 || asksFigure || followsUpSum(parts, message, thread)
 }

@@ -55,8 +55,9 @@ export const PASTED_ERROR: Intent = {
   propose({ text }, { thread }) {
     if (!isReview(thread) || !isLogLine(text) || text.includes('\n')) return undefined
     // Its time stamp would pass for the start of the outage.
-    const [part, other] = partsOf(text).filter(({ chance }) => chance >= LIKELY)
-    const isTold = other || (part && (part.from > 0 || isOf('request', part) || !identifiersIn(text)[0]))
+    const parts = partsOf(text).filter(({ chance }) => chance >= LIKELY)
+    const isTold =
+      parts.some((part) => isOf('request', part)) || (parts[0] && (parts[0].from > 0 || !identifiersIn(text)[0]))
     return isTold ? undefined : { call: sloCall('cannot', { what: 'place', text }) }
   },
 }

@@ -9,6 +9,7 @@ import { totalDowntime } from '../../features/review/cost/impact.ts'
 import { eventsFor } from '../../features/review/questions/named-events.ts'
 import { utcText } from '../../features/review/record/instants.ts'
 import { hasSeveralServices, isRunning, linesOfKind } from '../../features/review/record/review.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { periodIn } from '../../values/period.ts'
 import { namedEventIn } from '../../values/review/named-event.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
@@ -17,6 +18,7 @@ import { words } from '../../values/scan/words.ts'
 import { blankOut, targetsIn, typedTarget } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
 import { ASKS_WHEN, RECOVERS, SERVICE_RETURNS, turnedForFreeze } from '../slo/ask.ts'
+import { OF_BUDGET } from '../slo/subject.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { claimAsked } from '../yes-or-no/question.ts'
 import { isAboutSomethingElse, pointedAt } from './asked.ts'
@@ -51,7 +53,8 @@ function hasOwnValue({ text }: MessagePart, { review }: Tagged): boolean {
 }
 
 export function figureCall(what: string, part: MessagePart, tagged: Tagged): Call | undefined {
-  if (hasOwnValue(part, tagged) || isAboutSomethingElse(part.text, tagged)) return undefined
+  const isFarFetched = part.chance < 0.6 && hasOtherTopic(part.text) && !OF_BUDGET.test(part.text.replace('cost', ''))
+  if (isFarFetched || hasOwnValue(part, tagged) || isAboutSomethingElse(part.text, tagged)) return undefined
   return measureCall(what, tagged, objectiveAsked(part, tagged))
 }
 
@@ -76,6 +79,8 @@ export function costCall(part: MessagePart, tagged: Tagged): Call | undefined {
     }
     case 'left':
       return leftCall(part, tagged)
+    case 'before':
+      return tagged.message.period ? leftCall(part, tagged) : figureCall('before', part, tagged)
     case 'back':
       if (asksForecast(tagged)) return homeCall('no-forecast')
       // "How long until we blow it?" looks ahead too, and the balance of a running outage says that.
@@ -100,8 +105,19 @@ export function creditCall(part: MessagePart, tagged: Tagged): Call | undefined 
   return values[0] ? undefined : measureCall('credit', tagged)
 }
 
-export function deployCall({ text }: MessagePart, tagged: Tagged): Call {
-  const { review } = tagged
+export function deployCall(part: MessagePart, tagged: Tagged): Call {
+  const [{ text }, { review }] = [part, tagged]
+  // "Can we still do the 10 minute upgrade?" spends that much more.
+  const values = chatValuesIn(text)
+  const [length, day] = [values.find((each) => each.kind === 'length'), values.find((each) => each.kind === 'day')]
+  if (
+    length &&
+    !length.relation &&
+    length.seconds < 86_400 &&
+    hasOwnValue(part, tagged) &&
+    !text.slice(0, length.from).endsWith(' in ')
+  )
+    return sloCall('what-if', { another: lengthOption(length.seconds), on: day?.day })
   if (text.search(ASKS_WHEN) === 0) {
     const ofOneService = !hasSeveralServices(review) && budgetLeftCall(review, { recovery: 'yes', deploy: 'yes' })
     return ofOneService || measureCall('recovery', tagged)
@@ -142,7 +158,9 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
     const said = sides[side] ?? ''
     const [event] = unlessRefused(() => eventsFor(said, tagged.review)) ?? []
     if (end === 'fix' && fixedAt && (!event?.line || event.role === 'end')) return utcText(fixedAt)
-    return end === 'fix' || end === 'step' ? said : end
+    // The page may have come after the detection.
+    const isOwnLine = end === 'detected' && side === 0 && event?.line?.role === 'detected'
+    return end === 'fix' || end === 'step' || isOwnLine ? said : end
   })
   return measureCall('between', tagged, { from, to })
 }

@@ -9,6 +9,7 @@ import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { readPostmortem } from '../../values/review/document.ts'
 import { keywords } from '../../values/review/keywords.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
+import { words } from '../../values/scan/words.ts'
 import { findTimeline } from '../../values/timeline/find.ts'
 import type { Layout } from '../../values/timeline/layout.ts'
 import { isShare, isTimed, valuesIn } from '../../values/values.ts'
@@ -51,7 +52,7 @@ function keepLinesCandidate(message: Message, { thread }: ReaderContext): Candid
   const isValue =
     ['impact', 'fix', 'note'].includes(kind) &&
     (valuesIn(text).some((each) => isTimed(each) || isShare(each)) || message.targets.length > 0) &&
-    (foreignWords(text).length < 2 || !isReview(thread))
+    ((foreignWords(text).length < 2 && words(text).length < 6) || !isReview(thread))
   if (isQuestion || isValue || (isLoose && !knowsOutage(thread))) return undefined
   const incident = /^[^:]*\b(?:for|on) #(\d{1,6})\b[^:]*:/.exec(message.text)?.[1]
   return {

@@ -89,7 +89,7 @@ function secondTry(message: Message, { context }: ReaderContext, review: Review)
 function unmetKind(message: Message, readerContext: ReaderContext): string | undefined {
   const { unquotedText: text, mood } = message
   const asks = message.asks || analyse(text.slice(text.lastIndexOf(',') + 1).trim(), readerContext).asks
-  if (hasKind(message, 'change')) return 'guess'
+  if (hasKind(message, 'change') && (message.speech.talk < LIKELY || words(text).length > 2)) return 'guess'
   if (asks && hasKind(message, 'action')) return 'do'
   // A long statement may open like a question, as in "when the cache filled up, …".
   if (asks && !text.includes('?') && words(text).length > 2 * FEW_WORDS) return 'place'
@@ -97,7 +97,7 @@ function unmetKind(message: Message, readerContext: ReaderContext): string | und
   const isRequest = partsOf(message.text).some((part) => isOf('request', part) && part.chance >= LIKELY)
   // "Take care" is too short to be an order.
   const isOrder = mood === 'order' || ((beginsWithVerb(text) || text.endsWith('?')) && words(text).length > 2)
-  return isRequest || isOrder || hasKind(message, 'task', 'other') ? 'do' : undefined
+  return isRequest || isOrder || (hasKind(message, 'task', 'other') && words(text).length > 2) ? 'do' : undefined
 }
 
 /** A question that nothing answers goes to the review's lines, an order is told that it can't be met, and talk gets no reply. */

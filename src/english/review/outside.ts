@@ -15,6 +15,7 @@ import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { LOGGED } from '../../values/timeline/find.ts'
 import { valuesIn } from '../../values/values.ts'
+import { chanceOf } from '../models/ledger.ts'
 import { offerWrite } from '../offer.ts'
 import { hasRunningIncident, ORDERS_LOG } from '../slo/log.ts'
 import { ENDED } from '../slo/subject.ts'
@@ -51,7 +52,7 @@ export async function readOpening(tagged: Tagged, readAlone: ReadAlone): Promise
 }
 
 /** "Search works again" ends an incident that was logged in another thread. */
-async function endOfLogged(
+export async function endOfLogged(
   parts: readonly MessagePart[],
   message: Message,
   readerContext: ReaderContext,
@@ -77,7 +78,11 @@ function needsArithmetic(parts: readonly MessagePart[], { values, masked, report
   const count = (kind: string): number => values.filter((each) => each.kind === kind).length
   const hasSeveralLengths =
     count('length') > 1 ? report.outages.length > 1 : count('length') > 0 && words(masked).includes('twice')
-  return isPartlyPlanned || (hasSeveralLengths && count('range') === 0)
+  const listsRanges =
+    count('range') > 1 &&
+    report.outages.length > 1 &&
+    !parts.some(({ kind }) => kind === 'relapse' || kind === 'sharenow')
+  return isPartlyPlanned || listsRanges || (hasSeveralLengths && count('range') === 0)
 }
 
 export async function readOutsideReview(
@@ -90,7 +95,8 @@ export async function readOutsideReview(
   const tag = (): Promise<Tagged> => tagMessage(message, readerContext)
   const isForLedger =
     parts.some(({ kind, chance }) => (kind === 'log' || kind === 'ledger') && chance >= LIKELY) ||
-    ORDERS_LOG.test(message.masked)
+    ORDERS_LOG.test(message.masked) ||
+    (message.mood === 'order' && chanceOf(message, 'log') >= LIKELY)
   const isPastedLog = message.text.split('\n').filter((line) => LOGGED.test(line)).length > 1
   const isLatency =
     chatValuesIn(message.text).some((value) => value.kind === 'length' && value.seconds < 1) &&

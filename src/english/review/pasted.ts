@@ -7,6 +7,7 @@ import type { LineKind } from '../../values/review/kinds.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
 import { assignOwnersAndDueDates, namedOwner } from './actions.ts'
+import { OPENS } from './begin.ts'
 import { isAsked } from './tagged.ts'
 
 const KINDS: Partial<Record<PartKind, LineKind>> = {
@@ -20,7 +21,8 @@ const KINDS: Partial<Record<PartKind, LineKind>> = {
 export function statementsIn(line: string): Statement[] {
   return assignOwnersAndDueDates(partsOf(line), line).flatMap((part) => {
     const kind = KINDS[part.kind]
-    if (!kind || part.chance < LIKELY || isAsked(part, line)) return []
+    // Most steps of a timeline look a little like a fix.
+    if (!kind || part.chance < (kind === 'fix' ? OPENS : LIKELY) || isAsked(part, line)) return []
     const text = (part.who && asOrder(part.text)) || part.text
     // Whoever pastes a line needn't be its "I".
     const details = omitUndefined({ owner: namedOwner(part, line), due: part.due?.text })

@@ -29,7 +29,7 @@ import { gistOf } from '../tagger/gist.ts'
 import { LIKELY, MOST_TOKENS, SURE } from '../tagger/parts.ts'
 import { existingReview, isAnotherIncident } from './begin.ts'
 import { asWrites, inOrder, type ReadAlone, readParts } from './candidates.ts'
-import { readOpening, readOutsideReview } from './outside.ts'
+import { endOfLogged, readOpening, readOutsideReview } from './outside.ts'
 import { correction, isAfterWhatIf, STATES_FACT } from './revise.ts'
 import { tagMessage } from './tag.ts'
 import type { Tagged } from './tagged.ts'
@@ -57,6 +57,9 @@ export async function readForReview(
   const { parts, slos, thread } = tagged
   const isOrder = ORDERS_LOG.test(message.masked) && message.report.outages.some(({ running }) => !running)
   if (isOrder || (parts[0]?.kind === 'ledger' && parts[0].chance >= LIKELY)) return undefined
+  const endsWithLength = loggedIncidents(review)[0] && !parts[1] && message.values[0]?.kind === 'length'
+  const ended = endsWithLength && (await endOfLogged(parts, message, readerContext))
+  if (ended) return ended
   if (isAnotherIncident(tagged)) return readOpening(tagged, readAlone)
   if (isFurtherOutage(tagged) || repeatsLoggedLength(tagged) || isSumOfItsOwn(tagged)) return undefined
   const other = parts[0] && Number(pointerIn(message.masked).incident) > 0 && (await existingReview(tagged))
@@ -68,9 +71,8 @@ export async function readForReview(
   if (named) return { call: sloCall('facts', { name: named.name }) }
   const planned = parts.some(({ kind }) => kind === 'planned') && (await correction(message, readerContext))
   if (planned) return offerWrite({ call: planned }, message, readerContext)
-  const read = inOrder(
-    await readParts(triesValue(tagged) && isAfterWhatIf(thread) ? asWhatIf(tagged) : tagged, readAlone),
-  )
+  const continuesWhatIf = isAfterWhatIf(thread) || (thread.scenario?.change && words(message.text)[0] === 'and')
+  const read = inOrder(await readParts(triesValue(tagged) && continuesWhatIf ? asWhatIf(tagged) : tagged, readAlone))
   return read ?? askWhatIsRight(tagged)
 }
 
@@ -126,7 +128,7 @@ const triesValue = ({ message: { masked, values, targets, period }, parts }: Tag
   !period &&
   !STATES_FACT.test(masked) &&
   foreignWords(masked).every(isCommonWord) &&
-  words(masked).length < 6 &&
+  words(masked).length < 8 &&
   parts.every(
     ({ kind, detail, chance }) => kind !== 'whatif' && (detail === 'corr' || chance < SURE || kind === 'share'),
   )

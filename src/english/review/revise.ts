@@ -194,7 +194,7 @@ function proposedOutages({ thread, clock, context }: ReaderContext): readonly Ou
 export const AMEND: Intent = {
   name: 'correct an outage that is only proposed',
   stage: 'label',
-  catches: '/slo set api 99.9 || api is down right now, started 15:42 || ok its back',
+  catches: '/slo set api 99.9 || please log a 20 minute outage, cert expired || sorry, that was yesterday',
   leaves: '/slo set api 99.9 || down 12 minutes || no, it was 15',
   propose(message, readerContext) {
     const { scenario, about } = readerContext.thread

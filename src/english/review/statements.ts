@@ -2,17 +2,21 @@
 
 import type { Call, Raw } from '../../declarations/call.ts'
 import { defined, printJson, sloCall } from '../../declarations/call.ts'
+import type { Message } from '../../declarations/message.ts'
 import { isUnderReview, otherService, toldOutageOf } from '../../features/review/facts/plan.ts'
+import { isStated } from '../../features/review/facts/slots.ts'
 import type { Facts } from '../../features/review/record/facts.ts'
+import { SLOTS } from '../../features/review/record/facts.ts'
 import { affectedService, loggedIncidents } from '../../features/review/record/review.ts'
 import { inDays } from '../../features/slo/set.ts'
-import { otherServiceIn } from '../../values/outage/extent.ts'
-import { ADDS } from '../../values/outage/roles.ts'
-import { foreignWords, strangerIn } from '../../values/outage/vocabulary.ts'
+import { otherServiceIn, saysAllFailed } from '../../values/outage/extent.ts'
+import { ADDS, TROUBLE } from '../../values/outage/roles.ts'
+import { foreignWords, hasOtherTopic, strangerIn } from '../../values/outage/vocabulary.ts'
 import { isPlural } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { typedTarget } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
+import { CORRECTS } from '../slo/subject.ts'
 import { gistOf } from '../tagger/gist.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { LIKELY } from '../tagger/parts.ts'
@@ -94,18 +98,59 @@ export interface FactCalls {
   readonly facts: Facts
 }
 
+/** "The AWS incident actually ended at 15:10" may be about something else, so such words need more certainty to replace a value. */
+function withWeakOnesOffered(claims: readonly Claim[], { text, masked }: Message, known: Facts): Claim[] {
+  const isWeak = ({ role, part }: Claim): boolean =>
+    part?.detail === 'corr' &&
+    part.chance * gistOf(text).corrects < SURELY_CORRECTS &&
+    SLOTS.some((slot) => slot === role && (slot === 'share' ? known.end : isStated(slot, known))) &&
+    hasOtherTopic(masked.replace(CORRECTS, ''))
+  // "It's down again" as the first news is no relapse of this outage.
+  const isFirstNews =
+    !known.start && !known.end && !known.seconds && !claims.some(({ role }) => role === 'end' || role === 'length')
+  return claims
+    .filter(({ role, part }) => !(isFirstNews && role === 'relapse' && part?.detail === 'now'))
+    .map((claim) => (isWeak(claim) || measuresOther(claim, masked) ? { ...claim, standing: 'unsure' } : claim))
+}
+
+/** A relapse has the outage's first share, unless it gives its own or is plainly "down". */
+function withWholeRelapses(claims: readonly Claim[], { share }: Facts): readonly Claim[] {
+  if ((share?.percent ?? 100) === 100 || claims.some(({ role }) => role === 'share' || role === 'shift')) return claims
+  return claims.flatMap((claim): Claim[] =>
+    claim.role === 'relapse' && saysAllFailed([claim.part?.text ?? ''])
+      ? [claim, { ...claim, role: 'shift', text: '100%' }]
+      : [claim],
+  )
+}
+
+const SURELY_CORRECTS = 0.75
+
+/** In "coverage is 85%", the share is of something that has nothing to do with failing. */
+function measuresOther({ role }: Claim, masked: string): boolean {
+  const [subject = '', verb, ...rest] = words(masked).filter((word) => word !== 'the')
+  return (
+    role === 'share' &&
+    (verb === 'is' || verb === 'was') &&
+    hasOtherTopic(subject) &&
+    !rest.includes('of') &&
+    !TROUBLE.test(masked)
+  )
+}
+
 /** One `slo facts` for each service that the message tells of. */
 export function factCalls(tagged: Tagged, isCorrection: boolean): FactCalls {
   const { review, parts, slos, message } = tagged
   const pointed = (review.incidents[1] && pointedAt(message.masked, review)) || undefined
   const known = toldOutageOf(review, pointed?.service, pointed).facts
   const values = withWeekdaysPlaced(roledValues(tagged, known), known, review.clock)
-  const claims = claimsOf(values, tagged, known)
+  const claims = withWeakOnesOffered(claimsOf(values, tagged, known), message, known)
   const corrects =
     isCorrection ||
     // A logged incident only changes after a question.
     (loggedIncidents(review).length > 0 &&
-      (isBareValue(values, message.text) || (known.isRunning && claims.some(({ role }) => role === 'end')))) ||
+      (isBareValue(values, message.text) ||
+        message.mood === 'order' ||
+        (known.isRunning && claims.some(({ role }) => role === 'end' || role === 'length')))) ||
     gistOf(message.text).corrects >= LIKELY ||
     values.some(({ sense, chance }) => sense === 'old' && chance >= LIKELY)
   const opening = parts.filter(({ kind, chance }) => ['open', 'second'].includes(kind) && chance >= LIKELY)
@@ -120,7 +165,9 @@ export function factCalls(tagged: Tagged, isCorrection: boolean): FactCalls {
   const fill = (isMeant: (name: string | undefined) => boolean, facts: Facts): Filling => {
     const own = claims.filter((claim) => serviceOf(claim, tagged).some(isMeant))
     const weak = own[0] || !others[0] ? weakClaims(own, tagged, facts) : []
-    const kept = own.filter((claim) => !(claim.standing && weak.some(({ role }) => role === claim.role)))
+    const kept = withWholeRelapses(own, facts).filter(
+      (claim) => !(claim.standing && weak.some(({ role }) => role === claim.role)),
+    )
     return fillSlots([...kept, ...weak], facts, { corrects, adds: ADDS.test(message.masked) }, review.clock)
   }
   const argumentsOf = ({ slots, phases, doubts }: Filling): Raw =>

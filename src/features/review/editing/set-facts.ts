@@ -23,8 +23,8 @@ import { loadSlos } from '../../slo/command-context.ts'
 import { sloName, window as windowKind, yesOrNo } from '../../slo/options.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { targetToPercent } from '../../slo/set.ts'
-import { costsOfReview } from '../cost/cost.ts'
-import { sharesText } from '../cost/cost-text.ts'
+import { costsOfReview, knownCosts } from '../cost/cost.ts'
+import { sharesText, windowText } from '../cost/cost-text.ts'
 import { doubtButtons, doubtOfValue } from '../facts/doubts.ts'
 import { changeTexts, slotQuestion } from '../facts/facts-text.ts'
 import type { ToldOutage } from '../facts/plan.ts'
@@ -123,14 +123,17 @@ function factsAfter(outage: ToldOutage, values: Values, clock = outage.review.cl
   return { ...facts, doubts: [...kept, ...added].slice(-MOST_DOUBTS) }
 }
 
-async function costClause(outage: ToldOutage, after: Review, context: Context): Promise<string> {
+async function costClause(outage: ToldOutage, after: Review, hasTarget: boolean, context: Context): Promise<string> {
   const { incident } = toldOutageOf(after, outage.service)
   const isSame =
     outage.incident && incident && haveSamePhases(outage.incident, incident) && !isShareOpen(outage.incident)
   const hadTarget =
     context.thread.subject?.target === after.subject.target && context.thread.subject?.slo === after.subject.slo
-  if (!incident?.endsAt || isShareOpen(incident) || (isSame && hadTarget)) return ''
-  const shares = sharesText(await costsOfReview(after, context))
+  if (!incident?.endsAt || isShareOpen(incident) || (isSame && hadTarget && !hasTarget)) return ''
+  const costs = await costsOfReview(after, context)
+  const [cost, other] = knownCosts(costs)
+  const isOld = cost && !other && after.clock.now.epochMilliseconds - cost.period.to > cost.period.to - cost.period.from
+  const shares = `${sharesText(costs)}${isOld ? ` ${windowText(cost)}` : ''}`
   const isWhole = toldOutageOf(after, outage.service).facts.origins?.share === 'derived' && !incident.phases
   return shares && `${isWhole ? "As a full outage, that's" : "That's"} ${shares}.`
 }
@@ -208,7 +211,7 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
       : "I've started a review."
   const slots = {
     news: news || otherwise,
-    cost: doubts[0] ? '' : await costClause(outage, after, context),
+    cost: doubts[0] ? '' : await costClause(outage, after, values.target !== undefined, context),
     question: asked ? slotQuestion(asked, facts) : '',
     buttons: doubts[0] && doubtButtons(doubts, review, context),
   }
