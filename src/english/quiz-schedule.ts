@@ -33,6 +33,7 @@ const IDLE_PHRASES = [
   'per day',
   'once a day',
   'same time',
+  'another time',
   'turn on',
   'how about',
   'what about',

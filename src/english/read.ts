@@ -18,7 +18,7 @@ import { withLeftOverChecked } from './left-over.ts'
 import { knownIn } from './numbers/thread.ts'
 import { offerWrite } from './offer.ts'
 import { orQuestionBack } from './readers/ask-back.ts'
-import { tellsMore } from './review/begin.ts'
+import { tellsMore, tellsOfOutage } from './review/begin.ts'
 import { exactInReview } from './review/exact.ts'
 import { asLeftover } from './review/leftovers.ts'
 import { readForReview, reviewGoingOn } from './review/read.ts'
@@ -164,8 +164,10 @@ export async function readMessage(
   }
   const pointing = await decide(message, readerContext, ['label'])
   const review = await reviewGoingOn(readerContext)
-  if (pointing && !(review?.facts && pointing.call.form === 'times'))
-    return asGuess(pointing, message, readerContext, isPasted)
+  const givesWay =
+    (review?.facts && pointing?.call.form === 'times') ||
+    (pointing?.ask && !message.asks && tellsOfOutage(partsOf(message.text), message))
+  if (pointing && !givesWay) return asGuess(pointing, message, readerContext, isPasted)
   const ofLedger = await readForLedger(message, readerContext, review)
   if (ofLedger) return asGuess(ofLedger, message, readerContext, isPasted)
   const tagged = await orQuestionBack(() => readForReview(message, readerContext, review, readAlone))

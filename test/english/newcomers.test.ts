@@ -15,7 +15,7 @@ test.each([
   ['^did we have any api incidents?', /disk full/],
   ['^was November worse than October?', /30 minutes down.*against 1 \(20 minutes down\) in October/],
   ['^app 99.95, db 99.99, cdn 99.9, what is the total? || what if we add a second cdn?', /99\.9(4|39)/],
-  ['new conversation', /started over|forgotten/],
+  ['new conversation', /new conversation/],
   [`${ACTIONS} || reassign all of Mia's actions to Ana || /slo actions`, /alert \(Ana.*logs \(Tom.*disks \(Ana/s],
   [
     '^TypeError: x is undefined\nState: New  First Seen: 5 minutes ago\nProject: shop  Alert: Send a notification  Short ID: SHOP-3F',

@@ -171,7 +171,9 @@ describe('the message behind Try again is deleted', () => {
     const chat = openChat(WHERE, bot)
     await chat.say('/slo tell when=14:00-14:30 target=99.9')
     model.says(500)
-    const token = (await chat.say('hmm, the pool was weird all along', { messageId: 'M1' })).tokenOf('Try again')
+    const token = (await chat.say('hmm, is the pool something that you know about?', { messageId: 'M1' })).tokenOf(
+      'Try again',
+    )
     model.says(calls(''))
     return { bot, chat, token, store: await parts.store() }
   }

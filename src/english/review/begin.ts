@@ -19,6 +19,7 @@ import { chatValuesIn, pastDayOf } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
+import { blankOut } from '../../values/values.ts'
 import { ANOTHER } from '../slo/subject.ts'
 import { gistOf } from '../tagger/gist.ts'
 import type { PartKind } from '../tagger/kinds.ts'
@@ -61,6 +62,8 @@ export const isLive = (parts: readonly MessagePart[], text: string): boolean =>
 export function tellsOfOutage(parts: readonly MessagePart[], message: Message): boolean {
   const { text, names } = message
   if (text.includes(' not down') || text.includes("n't down")) return false
+  // A time by itself says nothing of an outage.
+  if (words(blankOut(text, chatValuesIn(text))).length === 0) return false
   // The name of a saved SLO says that the outage is the team's own.
   if (chanceOfOutage(parts, text) < (names[0] ? OPENS_IF_NAMED : LIKELY)) return false
   const isPlaced = chatValuesIn(text).some(
@@ -87,9 +90,11 @@ export function isSum(parts: readonly MessagePart[], message: Message, thread: T
     hasPart(parts, 'cost', 'availability', 'deploy', 'credit') ||
     (message.text.includes('?') &&
       !hasPart(parts, 'history', 'open', 'other', 'nines', 'guess', 'prevent', 'postmortem', 'howto'))
-  if (hasPart(parts, 'sum', 'whatif', 'planned') || (asksFigure && message.targets[0])) return true
+  const hasBareLength = message.report.outages.some(({ from, day }) => (from ?? day) === undefined)
+  if (hasPart(parts, 'sum', 'whatif', 'planned') || (asksFigure && (message.targets[0] ?? hasBareLength))) return true
   const addsToSum = thread.question?.facts.outages && ANOTHER.test(message.masked) && !message.values[0]
-  if (addsToSum) return true
+  const isLengthWithTarget = message.targets[0] && hasBareLength
+  if (addsToSum || (isLengthWithTarget && !isAnnounced(parts))) return true
   if (isAnnounced(parts) || (hasPart(parts, ...TELLS_MORE) && !asksFigure)) return false
   return message.targets.length > 0 || asksFigure || followsUpSum(parts, message, thread)
 }

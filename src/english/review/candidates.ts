@@ -39,7 +39,7 @@ function isForLedger(part: MessagePart, tagged: Tagged): boolean {
   const { review, slos, message } = tagged
   const isOfOther = message.names.some((name) => otherService(name, review, slos) && !serviceNamed(name, review))
   return (
-    OF_THE_BUDGET.includes(part.kind) &&
+    (OF_THE_BUDGET.includes(part.kind) || (isOfOther && part.chance < OPENS)) &&
     (isOfOther || !(review.facts ?? review.incidents[0] ?? tagged.parts.find((each) => isOf('fact', each))))
   )
 }

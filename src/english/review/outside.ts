@@ -73,7 +73,7 @@ export async function endOfLogged(
 
 /** Only the reader of sums can take planned work out of an outage, or add up several lengths. */
 function needsArithmetic(parts: readonly MessagePart[], { values, masked, report }: Message): boolean {
-  if (parts.some(({ kind }) => ['open', 'cause', 'detected', 'fix', 'second'].includes(kind))) return false
+  if (parts.some(({ kind }) => ['open', 'cause', 'detected', 'fix', 'second', 'history'].includes(kind))) return false
   const isPartlyPlanned = values.length > 1 && plannedIn(masked) !== undefined
   const count = (kind: string): number => values.filter((each) => each.kind === kind).length
   const hasSeveralLengths =

@@ -7,6 +7,7 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
+import { identifiersIn } from '../../features/documents/identifiers.ts'
 import { doubtsOf } from '../../features/review/facts/doubts.ts'
 import { isUnderReview, toldOutageOf } from '../../features/review/facts/plan.ts'
 import { offerSwaps } from '../../features/review/offers/offer-lines.ts'
@@ -57,6 +58,9 @@ export async function readForReview(
   const { parts, slos, thread } = tagged
   const isOrder = ORDERS_LOG.test(message.masked) && message.report.outages.some(({ running }) => !running)
   if (isOrder || (parts[0]?.kind === 'ledger' && parts[0].chance >= LIKELY)) return undefined
+  // An error's name is for the documents, unless the tagger is sure of the words around it.
+  const namesError = identifiersIn(message.text)[0] && parts.some(({ kind }) => kind === 'recall')
+  if (namesError && parts.every(({ chance }) => chance < SURE)) return undefined
   const endsWithLength = loggedIncidents(review)[0] && !parts[1] && message.values[0]?.kind === 'length'
   const ended = endsWithLength && (await endOfLogged(parts, message, readerContext))
   if (ended) return ended

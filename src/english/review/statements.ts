@@ -126,7 +126,9 @@ function withWholeRelapses(claims: readonly Claim[], { share }: Facts): readonly
 const SURELY_CORRECTS = 0.75
 
 /** In "coverage is 85%", the share is of something that has nothing to do with failing. */
-function measuresOther({ role }: Claim, masked: string): boolean {
+function measuresOther({ role, text, part }: Claim, masked: string): boolean {
+  // 99.5% in an announcement is the target.
+  if (role === 'share' && part?.kind !== 'share' && text.startsWith('99')) return true
   const [subject = '', verb, ...rest] = words(masked).filter((word) => word !== 'the')
   return (
     role === 'share' &&

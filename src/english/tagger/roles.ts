@@ -179,6 +179,9 @@ export function rolesOf(text: string, parts: readonly MessagePart[], told: Told)
     const chance = Math.max(...chances.slice(1))
     const senses = chancesOf(ofSenses, features)
     const sense = SENSES[senses.indexOf(Math.max(...senses))] ?? 'plain'
-    return { value, part, role: VALUE_ROLES[chances.lastIndexOf(chance)] as ValueRole, chance, sense }
+    const role = VALUE_ROLES[chances.lastIndexOf(chance)] as ValueRole
+    // Whatever its part is called, the far end of a range is no start.
+    const endsRange = role === 'start' && value.kind === 'time' && value.edge === 'to' && part?.detail !== 'corr'
+    return { value, part, role: endsRange ? 'end' : role, chance, sense }
   })
 }
