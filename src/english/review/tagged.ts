@@ -8,7 +8,9 @@ import { byService } from '../../features/review/record/review.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { namesIn } from '../analyse.ts'
 import { QUESTION_MARK, tokensOf } from '../tagger/features.ts'
+import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
+import { partsOf, SURE } from '../tagger/parts.ts'
 
 /** An action or a task has the parts that say whose it is and when it's due. */
 export interface AssignedPart extends MessagePart {
@@ -33,5 +35,10 @@ export function servicesIn(text: string, { slos, review }: Pick<Tagged, 'slos' |
 export function isAsked({ to }: TextRange, text: string): boolean {
   const tokens = tokensOf(text)
   const last = tokens.findLast((token) => token.to <= to)
-  return tokens.findLast(({ sentence }) => sentence === last?.sentence)?.word === QUESTION_MARK
+  const mark = tokens.findLast(({ sentence }) => sentence === last?.sentence)
+  if (mark?.word !== QUESTION_MARK) return false
+  // In "it was the cache, how do we prevent that?", the mark belongs to the request.
+  const isOfRequest = (part: MessagePart): boolean =>
+    isOf('request', part) && part.kind !== 'whatif' && part.chance >= SURE && to < part.from && part.from < mark.from
+  return !partsOf(text).some(isOfRequest)
 }
