@@ -121,6 +121,16 @@ describe("another thread's review", () => {
     expect([/narwhal/.test(sent()), /target "99\.5"/.test(sent())]).toEqual([isSeen, isSeen])
   })
 
+  test("doesn't reach outsiders through an earlier answer", async () => {
+    const chat = await open({})
+    await chat.say('/slo set api 99.9 || /slo log api 15:00-15:10')
+    await chat.ask('slo ask', [wrote('Last time it was a narwhal.')])
+    model.says(wrote('Sorry.'))
+    await chat.say('/slo write customers')
+
+    expect(sent()).toMatch(/^TASK(?!.*narwhal)/s)
+  })
+
   test("isn't in a draft for outsiders", async () => {
     const chat = await open({})
     model.says(TOLD, wrote('Sorry.'))

@@ -287,3 +287,16 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect((await chat.say(BUDGET, aside)).answer.spentSeconds).toBe(3000)
   })
 })
+
+test("a report that nobody has confirmed doesn't hide the review", async () => {
+  const { text } = await (await reviewed()).say('^shop was down for 50 minutes yesterday, what does that cost?')
+
+  expect(text).toMatch(/nobody has logged|unlogged/)
+})
+
+test("an outage that was logged elsewhere and removed doesn't count again", async () => {
+  const chat = await reviewed(`${SLO} || ${REVIEW} || ^/slo log shop yesterday 09:02-09:52`)
+  await chat.say('/slo review', OWN)
+
+  expect((await chat.say(`/slo remove shop 1 || ${BUDGET}`)).answer).toMatchObject({ spentSeconds: 0 })
+})

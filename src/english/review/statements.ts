@@ -16,7 +16,6 @@ import { isPlural } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { typedTarget } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
-import { CORRECTS } from '../slo/subject.ts'
 import { gistOf } from '../tagger/gist.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { LIKELY } from '../tagger/parts.ts'
@@ -104,7 +103,7 @@ function withWeakOnesOffered(claims: readonly Claim[], { text, masked }: Message
     part?.detail === 'corr' &&
     part.chance * gistOf(text).corrects < SURELY_CORRECTS &&
     SLOTS.some((slot) => slot === role && (slot === 'share' ? known.end : isStated(slot, known))) &&
-    hasOtherTopic(masked.replace(CORRECTS, ''))
+    hasOwnSubject(part.text)
   // "It's down again" as the first news is no relapse of this outage.
   const isFirstNews =
     !known.start && !known.end && !known.seconds && !claims.some(({ role }) => role === 'end' || role === 'length')
@@ -121,6 +120,11 @@ function withWholeRelapses(claims: readonly Claim[], { share }: Facts): readonly
       ? [claim, { ...claim, role: 'shift', text: '100%' }]
       : [claim],
   )
+}
+
+function hasOwnSubject(text: string): boolean {
+  const [article, noun = ''] = words(text)
+  return article === 'the' && hasOtherTopic(noun)
 }
 
 const SURELY_CORRECTS = 0.75

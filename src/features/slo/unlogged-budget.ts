@@ -83,6 +83,9 @@ export function unloggedEffect(
     const mayMatter = !outage.isDismissed && !outage.incident?.planned && (!outage.slo || isOnSlo(outage, slo))
     if (!mayMatter || !isInPeriod(outage, period) || isMeasuredIn(status, outage)) continue
     const part = outage.incident && uncoveredPart(outage.incident, known, clock)
+    // A report that nobody has confirmed mustn't hide the review in the figure without it.
+    const confirmed = known.filter(({ proposed }) => !proposed || proposed.isOfChannel)
+    if (outage.incident && !part && uncoveredPart(outage.incident, confirmed, clock)) named.push(outage)
     if (outage.incident && !part) continue
     if (!part || outage.doubt || isSupposed) named.push(outage)
     else {

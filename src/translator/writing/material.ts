@@ -234,7 +234,14 @@ export async function loadMaterial(
     loadCorpus(task.isPublic ? { ...context, documents: undefined } : context),
   ])
   const versions = wholeConversation.messages.flatMap(({ reply = '' }) => ifStillReadable(reply, corpus).versions)
-  const readable = { review: wholeReview, conversation: withReadableReplies(wholeConversation, corpus) }
+  // An earlier answer may tell of the channel's other reviews, which outsiders mustn't learn of.
+  const messages = wholeConversation.messages.map((each) =>
+    task.isPublic && each.reply ? { ...each, reply: '' } : each,
+  )
+  const readable = {
+    review: wholeReview,
+    conversation: withReadableReplies({ ...wholeConversation, messages }, corpus),
+  }
   const { review, conversation } = task.kind === 'answer' ? readable : withoutUnsortedNotes(readable)
   const { clock } = review
   const clocks = [clock, zone ? { now: clock.now, zone } : { ...clock, isAssumed: true as const }] as const

@@ -216,6 +216,9 @@ export async function loadReview(given: Subject, context: Context): Promise<Revi
   const subject = updatedSubject(rows, source)
   const twin = subject.incidents[given.incidents.length]
   if (slo && twin) await withStore(context, ({ reviews }) => reviews.attach(key, { place: slo.place, number: twin }))
+  // The logged incident stands for it from now on, so it mustn't count again if that is removed.
+  if (twin && !subject.hasOthers && !subject.told[0])
+    await withStore(context, ({ channelReviews }) => channelReviews.count(key, false))
   const record = readableRecord(rows, source, asker)
   const next = withNextService(subject, { ...record, slo })
   // The first service has no incident left, so load the review again with the next service in its place.
