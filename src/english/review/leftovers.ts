@@ -89,7 +89,8 @@ function secondTry(message: Message, { context }: ReaderContext, review: Review)
 function unmetKind(message: Message, readerContext: ReaderContext): string | undefined {
   const { unquotedText: text, mood } = message
   const asks = message.asks || analyse(text.slice(text.lastIndexOf(',') + 1).trim(), readerContext).asks
-  if (hasKind(message, 'change') && (message.speech.talk < LIKELY || words(text).length > 2)) return 'guess'
+  if (hasKind(message, 'change') && (words(text).length > 2 || partsOf(text).some(({ chance }) => chance >= LIKELY)))
+    return 'guess'
   if (asks && hasKind(message, 'action')) return 'do'
   // A long statement may open like a question, as in "when the cache filled up, …".
   if (asks && !text.includes('?') && words(text).length > 2 * FEW_WORDS) return 'place'

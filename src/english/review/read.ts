@@ -59,7 +59,11 @@ export async function readForReview(
   const isOrder = ORDERS_LOG.test(message.masked) && message.report.outages.some(({ running }) => !running)
   if (isOrder || (parts[0]?.kind === 'ledger' && parts[0].chance >= LIKELY)) return undefined
   // An error's name is for the documents, unless the tagger is sure of the words around it.
-  const namesError = identifiersIn(message.text)[0] && parts.some(({ kind }) => kind === 'recall')
+  const isCode = (word: string): boolean =>
+    word.length > 4 && word === word.toUpperCase() && word !== word.toLowerCase()
+  const namesError =
+    (identifiersIn(message.text)[0] ?? message.text.split(' ').find(isCode)) &&
+    parts.some(({ kind }) => kind === 'recall')
   if (namesError && parts.every(({ chance }) => chance < SURE)) return undefined
   const endsWithLength = loggedIncidents(review)[0] && !parts[1] && message.values[0]?.kind === 'length'
   const ended = endsWithLength && (await endOfLogged(parts, message, readerContext))

@@ -13,6 +13,7 @@ import { namedEventIn } from '../../values/review/named-event.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { zonesIn } from '../../values/timeline/stamps.ts'
+import { blankOut, valuesIn } from '../../values/values.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { isAboutSomethingElse, strangeIn, whichIn } from './asked.ts'
@@ -89,10 +90,13 @@ function termCall({ text, detail }: MessagePart, { review, message, context: { l
 
 const POINTS_BACK = ['this', 'that', 'it', 'similar', 'same', 'repeat', 'familiar', 'recurring', 'such']
 
-function historyCall({ text }: MessagePart, { message, slos }: Tagged): Call | undefined {
+function historyCall({ text }: MessagePart, { message, slos, parts }: Tagged): Call | undefined {
   const pointsBack = words(text).some((word) => POINTS_BACK.includes(word))
   // With only a service to go by, the ledger's list is the answer.
   if (message.names[0] && !pointsBack && searchWords(text, slos).length === 0) return undefined
+  // The symptoms in a report aren't kept as a line, so the search needs them here.
+  const report = parts.find(({ kind }) => kind === 'outage' || kind === 'start')?.text
+  if (report) return sloCall('similar', { text: `${blankOut(report, valuesIn(report))} ${text}` })
   return sloCall('similar', { text, cause: pointsBack ? 'yes' : undefined })
 }
 
