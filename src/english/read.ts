@@ -23,6 +23,7 @@ import { exactInReview } from './review/exact.ts'
 import { asLeftover } from './review/leftovers.ts'
 import { readForReview, reviewGoingOn } from './review/read.ts'
 import { answeredByReview } from './review/unsaved-target.ts'
+import { BURNS } from './slo/measured.ts'
 import { APART_FROM_LEDGER } from './slo/saved-target.ts'
 import { toldOutages } from './slo/subject.ts'
 import { partsOf } from './tagger/parts.ts'
@@ -168,6 +169,10 @@ export async function readMessage(
     (review?.facts && pointing?.call.form === 'times') ||
     (pointing?.ask && !message.asks && tellsOfOutage(partsOf(message.text), message))
   if (pointing && !givesWay) return asGuess(pointing, message, readerContext, isPasted)
+  // Until somebody reviews it, what happened to a measured SLO is a question for Prometheus.
+  const isUntold = !review || !(review.facts ?? review.lines[0] ?? loggedIncidents(review)[0])
+  const asksBurns = isUntold && message.asks && (await orQuestionBack(() => BURNS.propose(message, readerContext)))
+  if (asksBurns) return readByIntents(message, readerContext, undefined, isPasted)
   const ofLedger = await readForLedger(message, readerContext, review)
   if (ofLedger) return asGuess(ofLedger, message, readerContext, isPasted)
   const tagged = await orQuestionBack(() => readForReview(message, readerContext, review, readAlone))

@@ -260,12 +260,13 @@ test('a question after a statement needs no question mark', async () => {
   expect((await openChat().say('we have raid so do we still need backups')).answer).toMatchObject({ id: 'backups' })
 })
 
-test('a symptom that passes for a sum or an outage gets entries beside the question back', async () => {
+test('a symptom that passes for a sum gets entries beside the question back', async () => {
   const sum = await openChat().say('query was 5ms yesterday and 20s today, no deploy')
   expect(sum.text).toContain("If you're after an explanation")
   expect(sum.labels[0]).toBe('Fill it in')
   const outage = await openChat().say('TLS handshakes all started failing at midnight')
-  expect(outage.labels).toContain('Certificate expiry')
+  // With its clock time, it begins a review.
+  expect(outage.text).toContain('00:00')
   expect((await openChat().say('we were down 47 minutes')).text).not.toContain('may help')
 })
 

@@ -80,6 +80,8 @@ test('everybody gets the documents that they may read, and no others', async () 
         await send({ say: '2026-11-19 UTC\n14:02 checkout is down\n14:49 recovered' }, home)
         await send({ say: `cause: ${word} didn't drain the llama spool` }, home)
         const published = await confirm(tokenOf(await send({ say: '/slo postmortem' }, home), 'Publish'), home)
+        // The channel would find the review itself too, and this is about its published copy.
+        await send({ call: { command: 'slo', form: 'start-over', raw: {} } }, home)
         return { word, home, isPublished: true, remove: tokenOf(published, 'Remove') }
       }
       const kept = await send({ say: 'import this', files: [{ name: `${word}.md`, text: runbook(word) }] }, home)

@@ -57,6 +57,7 @@ function recallCall(part: MessagePart, tagged: Tagged): Call | undefined {
   if (detail === 'end' && asksForecast(tagged)) return homeCall('no-forecast')
   if (detail === 'length') return lengthCall(text, tagged)
   if (detail === 'impact') return impactCall(text, tagged)
+  if (detail === 'share' && review.slo?.indicator) return measureCall('extent', tagged)
   const [zone] = ['start', 'end', 'detected'].includes(detail) ? zonesIn(text) : []
   if (zone) return measureCall('when', tagged, { to: detail, zone })
   const shown = { cause: 'cause', lessons: 'lessons', state: isRunning(review) ? undefined : 'summary' }[detail]
