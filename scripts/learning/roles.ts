@@ -38,7 +38,7 @@ export function roleDatasets(threads: readonly (readonly Marked[])[]): [Dataset,
         const role = mark ? roleInPart(mark.kind, value, others) : 'none'
         const features = valueFeatures(tokens, values, nth, before)
         roles.push({ features, label: sense === 'none' ? 0 : VALUE_ROLES.indexOf(role) })
-        if (role !== 'none') senses.push({ features, label: SENSES.findIndex((each) => each === sense) })
+        if (role !== 'none') senses.push({ features, label: SENSES.indexOf(sense as (typeof SENSES)[number]) })
         if (sense === 'plain' || sense === 'fine') told = toldAfter(told, role, value)
       }
       for (const { kind, detail } of marks) {

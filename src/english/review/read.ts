@@ -56,15 +56,7 @@ export async function readForReview(
     )
   const tagged = await tagMessage(message, readerContext)
   const { parts, slos, thread } = tagged
-  const isOrder = ORDERS_LOG.test(message.masked) && message.report.outages.some(({ running }) => !running)
-  if (isOrder || (parts[0]?.kind === 'ledger' && parts[0].chance >= LIKELY)) return undefined
-  // An error's name is for the documents, unless the tagger is sure of the words around it.
-  const isCode = (word: string): boolean =>
-    word.length > 4 && word === word.toUpperCase() && word !== word.toLowerCase()
-  const namesError =
-    (identifiersIn(message.text)[0] ?? message.text.split(' ').find(isCode)) &&
-    parts.some(({ kind }) => kind === 'recall')
-  if (namesError && parts.every(({ chance }) => chance < SURE)) return undefined
+  if (isForOtherReader(tagged)) return undefined
   const endsWithLength = loggedIncidents(review)[0] && !parts[1] && message.values[0]?.kind === 'length'
   const ended = endsWithLength && (await endOfLogged(parts, message, readerContext))
   if (ended) return ended
@@ -82,6 +74,16 @@ export async function readForReview(
   const continuesWhatIf = isAfterWhatIf(thread) || (thread.scenario?.change && words(message.text)[0] === 'and')
   const read = inOrder(await readParts(triesValue(tagged) && continuesWhatIf ? asWhatIf(tagged) : tagged, readAlone))
   return read ?? askWhatIsRight(tagged)
+}
+
+/** An order to log is the ledger's. An error's name is for the documents, unless the tagger is sure of the words around it. */
+function isForOtherReader({ message: { text, masked, report }, parts }: Tagged): boolean {
+  const isOrder = ORDERS_LOG.test(masked) && report.outages.some(({ running }) => !running)
+  if (isOrder || (parts[0]?.kind === 'ledger' && parts[0].chance >= LIKELY)) return true
+  const isCode = (word: string): boolean =>
+    word.length > 4 && word === word.toUpperCase() && word !== word.toLowerCase()
+  const isUnsureRecall = parts.some(({ kind }) => kind === 'recall') && parts.every(({ chance }) => chance < SURE)
+  return isUnsureRecall && (identifiersIn(text)[0] ?? text.split(' ').find(isCode)) !== undefined
 }
 
 /** "The start time is wrong" corrects a time, but has none that could be used. */

@@ -57,6 +57,7 @@ export interface RoledValue {
 const OF_TIME: Partial<Record<PartKind, ValueRole>> = {
   start: 'start',
   open: 'start',
+  outage: 'start',
   end: 'end',
   detected: 'detected',
   relapse: 'relapse',
@@ -83,11 +84,11 @@ export function roleInPart(kind: PartKind, value: ChatValue, others: readonly Ch
       return 'none'
     case 'length': {
       const isLength = kind === 'outage' ? value.relation !== 'ago' : !value.relation && (isSpell || kind === 'open')
-      return isLength ? 'length' : kind === 'outage' ? 'start' : (OF_TIME[kind] ?? 'none')
+      return isLength ? 'length' : (OF_TIME[kind] ?? 'none')
     }
     default:
       if (isSpell && others.filter(isClockValue).indexOf(value) % 2 === 1) return 'end'
-      return kind === 'outage' ? 'start' : (OF_TIME[kind] ?? 'none')
+      return OF_TIME[kind] ?? 'none'
   }
 }
 
