@@ -17,3 +17,14 @@ test.each([
     expect(text.includes('Cause: the zebra pool')).toBe(isReview)
   }
 })
+
+test('a review never reaches another workspace with a cached reply', async () => {
+  const bot = await openBot()
+  const denver = openChat({ zone: async () => 'America/Denver' }, bot)
+  await denver.say(
+    '/slo set forms 99.9 || ^deployed at 3:14pm, broke immediately, had it reverted by 3:36 || not a single one went through',
+  )
+  const { answer } = await openChat({}, bot).say(`lol nice one || ${OUTAGE} || /slo review`)
+
+  expect(answer.zone).toBe('Europe/Berlin')
+})

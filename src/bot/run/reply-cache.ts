@@ -6,6 +6,7 @@ import { type Candidate, type Commands, findSubcommand, isCalculation } from '..
 import type { Asker, Services } from '../../declarations/context.ts'
 import type { Model } from '../../declarations/model.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
+import { isReview } from '../../declarations/thread.ts'
 import { readLine } from '../../typed/command-line.ts'
 import { openValuesIn } from '../../typed/whole-values.ts'
 import type { Input } from '../turn/input.ts'
@@ -74,8 +75,9 @@ export function createReplyCache(library: () => Services['library'], commands: C
       const isCacheable = request.act === 'call' && findSubcommand(commands, request.call)?.timeless
       // And a sum may rest on what a thread assumes of its outages.
       const mayAssume = (turn.copy ?? context.thread).subject && isCalculation(commands, request.call)
-      // What a message leaves undone depends on its thread's review, and the key doesn't have it.
-      if (!isCacheable || mayAssume || request.also || context.library.teamTerms.length > 0 || context.thread.term)
+      // A reply in a review may carry its card and its subject, or what the message left undone. The key has none of those.
+      const isOfReview = isReview(context.thread) || request.also
+      if (!isCacheable || mayAssume || isOfReview || context.library.teamTerms.length > 0 || context.thread.term)
         return runCall(request, turn)
       const current = library()
       const key = cacheKey(request, request.message !== undefined, input, context.asker, context.model)
