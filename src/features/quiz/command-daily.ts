@@ -116,7 +116,7 @@ const CHANGES = {
   zone: optional(zoneBeside, 'A time zone such as Europe/Berlin'),
   days: optional(days, 'Such as weekdays or mon,wed,fri. "except fri" and "plus sat" change the current days'),
   topics: optional(topics, 'Topics, separated by commas, or "all"'),
-  level: optional(LEVEL, 'easier, harder or mixed'),
+  level: optional(LEVEL, 'How hard: easier, harder, mixed'),
 }
 
 /** Takes what isn't given from `old`. Whoever set the schedule first stays its owner. */
