@@ -13,6 +13,7 @@ import { loadUnplannedIncidents } from '../../features/review/record/load.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { isRunning } from '../../features/review/record/review.ts'
 import { scopeSchema } from '../../features/review/record/undo.ts'
+import { TROUBLE } from '../../values/outage/roles.ts'
 import { strangerIn } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { chatValuesIn, pastDayOf } from '../../values/scan/chat.ts'
@@ -71,7 +72,11 @@ export function tellsOfOutage(parts: readonly MessagePart[], message: Message): 
   )
   const isStated = parts[0] ? parts.some((part) => isOf('fact', part) && !isAsked(part, text)) : !message.asks
   const isStory = words(text).length > LONGEST_SUM || tellsMore(parts, message)
-  return isAnnounced(parts) || (isStated && (isPlaced || isLive(parts, text) || isStory))
+  // "Dropping for a 1:1" has no subject that could be failing.
+  const isNow =
+    isLive(parts, text) &&
+    (names[0] !== undefined || !words(text)[0]?.endsWith('ing') || TROUBLE.test(text.slice(text.indexOf(' '))))
+  return isAnnounced(parts) || (isStated && (isPlaced || isNow || isStory))
 }
 
 /** Whether a message adds to or corrects the thread's calculation, and doesn't tell a whole outage of its own. */

@@ -57,7 +57,7 @@ export async function endOfLogged(
   message: Message,
   readerContext: ReaderContext,
 ): Promise<Candidate | undefined> {
-  const end = parts.find(
+  const found = parts.find(
     (part) =>
       ((part.kind === 'end' && part.chance >= LIKELY) ||
         (['end', 'outage', 'relapse', 'second'].includes(part.kind) &&
@@ -66,6 +66,16 @@ export async function endOfLogged(
       !isAsked(part, message.text),
   )
   const [name] = message.names
+  // An incident that is left running spends the whole budget, and ending it waits for a yes anyway.
+  const end =
+    found ??
+    (name &&
+    !message.asks &&
+    ENDED.test(message.masked) &&
+    !NOT_OVER.test(message.masked) &&
+    !parts.some(({ kind }) => kind === 'fix' || kind === 'event')
+      ? message
+      : undefined)
   if (!end || !readerContext.slos[0] || !(await hasRunningIncident(name, readerContext))) return undefined
   const when = valuesIn(end.text).find(({ kind }) => kind === 'time' || kind === 'length')?.text
   return offerWrite({ call: sloCall('end', { name, when }) }, message, readerContext)
@@ -73,14 +83,21 @@ export async function endOfLogged(
 
 /** Only the reader of sums can take planned work out of an outage, or add up several lengths. */
 function needsArithmetic(parts: readonly MessagePart[], { values, masked, report }: Message): boolean {
-  if (parts.some(({ kind }) => ['open', 'cause', 'detected', 'fix', 'second', 'history'].includes(kind))) return false
+  if (
+    parts.some(
+      ({ kind, chance }) =>
+        chance >= LIKELY && ['open', 'cause', 'detected', 'fix', 'second', 'history'].includes(kind),
+    )
+  )
+    return false
   const isPartlyPlanned = values.length > 1 && plannedIn(masked) !== undefined
   const count = (kind: string): number => values.filter((each) => each.kind === kind).length
   const hasSeveralLengths =
     count('length') > 1 ? report.outages.length > 1 : count('length') > 0 && words(masked).includes('twice')
+  const [{ from = 0, seconds = 0 } = {}, next] = report.outages
   const listsRanges =
     count('range') > 1 &&
-    report.outages.length > 1 &&
+    (next?.from ?? 0) > from + 1000 * seconds &&
     !parts.some(({ kind }) => kind === 'relapse' || kind === 'sharenow')
   return isPartlyPlanned || listsRanges || (hasSeveralLengths && count('range') === 0)
 }
@@ -118,6 +135,8 @@ async function loneRequest(
   readerContext: ReaderContext,
 ): Promise<Candidate | undefined> {
   const { thread } = readerContext
+  if (!hasOutage(thread.subject) && !message.asks && message.mood !== 'order' && message.speech.talk >= SURE)
+    return undefined
   const isPointed = readerContext.slos[0] && pointerIn(message.masked).incident !== undefined
   const kinds = hasOutage(thread.subject) ? OF_A_SUM : ASKED_ANYWHERE
   if (

@@ -93,6 +93,12 @@ const POINTS_BACK = ['this', 'that', 'it', 'similar', 'same', 'repeat', 'familia
 
 function historyCall({ text }: MessagePart, { message, slos, parts }: Tagged): Call | undefined {
   const pointsBack = words(text).some((word) => POINTS_BACK.includes(word))
+  if (
+    message.period &&
+    !words(text).some((word) => word !== 'this' && POINTS_BACK.includes(word)) &&
+    !words(text).includes('happened')
+  )
+    return undefined
   // With only a service to go by, the ledger's list is the answer.
   if (message.names[0] && !pointsBack && searchWords(text, slos).length === 0) return undefined
   // The symptoms in a report aren't kept as a line, so the search needs them here.
