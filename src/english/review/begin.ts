@@ -99,7 +99,8 @@ export function isSum(parts: readonly MessagePart[], message: Message, thread: T
   if (hasPart(parts, 'sum', 'whatif', 'planned') || (asksFigure && (message.targets[0] ?? hasBareLength))) return true
   const addsToSum = thread.question?.facts.outages && ANOTHER.test(message.masked) && !message.values[0]
   const isLengthWithTarget = message.targets[0] && hasBareLength
-  if (addsToSum || (isLengthWithTarget && !isAnnounced(parts))) return true
+  if (addsToSum || (isLengthWithTarget && (!isAnnounced(parts) || words(message.text).length <= LONGEST_SUM)))
+    return true
   if (isAnnounced(parts) || (hasPart(parts, ...TELLS_MORE) && !asksFigure)) return false
   return message.targets.length > 0 || asksFigure || followsUpSum(parts, message, thread)
 }

@@ -73,7 +73,7 @@ export async function endOfLogged(
     !message.asks &&
     ENDED.test(message.masked) &&
     !NOT_OVER.test(message.masked) &&
-    !parts.some(({ kind }) => kind === 'fix' || kind === 'event')
+    !parts.some(({ kind, chance }) => (kind === 'fix' || kind === 'event') && chance >= SURE)
       ? message
       : undefined)
   if (!end || !readerContext.slos[0] || !(await hasRunningIncident(name, readerContext))) return undefined
