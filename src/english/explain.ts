@@ -52,7 +52,7 @@ export async function explanation(
   const decided = steps.map(({ name, candidate }) => `"${name}": ${candidateText(candidate)}`)
   if (!message || !readerContext)
     return section(
-      'Decided as a typed line (src/english/readers/typed-line.ts)',
+      'Decided as a typed line (src/english/typed-line.ts)',
       decided[0] ? decided : [candidateText(read)],
     ).join('\n')
   const candidates: string[] = []

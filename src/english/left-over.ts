@@ -21,7 +21,7 @@ import { namesDay } from '../values/values.ts'
 import { LONGEST_SENTENCE } from './analyse.ts'
 import { isUnanswered, questionCandidate, UNSURE } from './readers/ask-back.ts'
 import { LEAVES_OUT } from './rules/deciding-words.ts'
-import { threadSlo } from './slo/subject.ts'
+import { threadSlo } from './topic/subject.ts'
 
 type Part = Pick<Mention, 'text' | 'from' | 'to'> & { readonly kind: Mention['kind'] | 'incident' | 'span' }
 

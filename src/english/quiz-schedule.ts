@@ -17,7 +17,7 @@ import { days as daysKind, readTimeOfDay, writeDays } from '../values/schedule.t
 import { hoursImplied } from '../values/time.ts'
 import { leadingPlace, readOffset, zonesMeant, zonesUsing } from '../values/time-zones.ts'
 import { blankOut } from '../values/values.ts'
-import { countIn } from './plain-forms/slots.ts'
+import { countIn } from './templates/slots.ts'
 
 const list = (words: string): readonly string[] => words.split(/\s+/)
 

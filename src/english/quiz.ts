@@ -1,28 +1,24 @@
 // Plain words about the quiz: a request to be tested, why an answer is right, a complaint, and a change of the schedule.
 
-import { asCall, type Call, homeCall, quizCall, type Raw } from '../declarations/call.ts'
+import { type Call, homeCall, quizCall, type Raw } from '../declarations/call.ts'
 import type { Context, Services } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
-import { optional } from '../declarations/option.ts'
 import { answersTo, openQuestion } from '../declarations/question-back.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Thread } from '../declarations/thread.ts'
 import { withQuiz } from '../features/quiz/command-context.ts'
-import { pause } from '../features/quiz/command-daily.ts'
 import { whyCall } from '../features/quiz/command-why.ts'
 import { getSchedule } from '../features/quiz/daily-schedule.ts'
 import { levelNamed } from '../features/quiz/levels.ts'
 import { topicNamed } from '../features/quiz/topics.ts'
 import { listText } from '../format/text.ts'
-import { limitIn } from '../values/dates.ts'
-import { DAY } from '../values/scan/times.ts'
 import { isStop, words } from '../values/scan/words.ts'
 import { days, writeDays } from '../values/schedule.ts'
-import { takeSpots } from '../values/take-values.ts'
 import { LONGEST_SENTENCE } from './analyse.ts'
 import type { Intent, Rule } from './intent.ts'
-import { RECURRING, readSchedule, type ScheduleWords } from './quiz-schedule.ts'
+import { readSchedule, type ScheduleWords } from './quiz-schedule.ts'
 import { isUnanswered } from './readers/ask-back.ts'
+import { byItsDates, topicsSaid } from './readers/quiz-call.ts'
 
 /** A day other than today, as in "yesterday's question", points to the daily quiz. */
 const meansDailyQuestion = (text: string): boolean => /(?<!to)day/i.test(text)
@@ -51,62 +47,7 @@ export const EXPLAIN_QUESTION: Intent = {
   },
 }
 
-const AFTER_CUE =
-  /(?:\b(?:about|on|covering|topics? to)|(?<=\bpracti[cs]e)(?!.*\b(?:about|on)\b)) (?!(?:my|our|your|an?|this|it|me|us|anything|something|for|in|at|here|again|please|now|some|more|one|alone|privately|by|with|without|mode|session|round|quiz|questions?)\b)(?:the )?(\p{L}[\p{L}\d,& -]*?)(?= (?:at|for|on|in|from|every|each|now|right|please|only|instead|questions?)\b| {2}|\s*(?:[.?!]|$))/iu
-const BEFORE_QUESTION = /[\p{L}-]+(?: [\p{L}-]+)?(?= (?:quiz|questions?)\b)/giu
-
-/** The topics of a sentence, and the sentence without them. After "about", "on" or "practise" an unknown name counts too, so that it's refused. */
-function topicsSaid(text: string, library: Services['library']): { names: string; left: string } {
-  const isTopic = (name: string): boolean => topicNamed(name, library) !== undefined
-  const [cued = '', after = ''] = AFTER_CUE.exec(text) ?? []
-  if (after) return { names: after, left: text.replace(cued, ' ') }
-  const names =
-    text
-      .match(BEFORE_QUESTION)
-      ?.flatMap((words) => [words, words.replace(/^\S+ /, '')])
-      .find(isTopic) ?? ''
-  return { names, left: text.replace(names, '') }
-}
-
-const TOPIC_OPTIONS: Readonly<Record<string, string>> = { now: 'topic', practice: 'topics' }
-const NAMED_DAY = new RegExp(String.raw`\b(?:next |day after )?${DAY}`, 'i')
-
 const NEGATIVE = /\b(?:no|not|never|stop|drop|remove|skip|cancel|exclude|out|off)\b|n['’]t\b/i
-
-export interface RefinedCall {
-  readonly call: Call
-  readonly left: string
-  /** Words about dates or times that the call has no place for. */
-  readonly limit?: string | undefined
-}
-
-/** The router can hardly tell skipping, pausing and stopping apart, but the kind of date that comes with them can. */
-function byItsDates(call: Call, said: string): RefinedCall | undefined {
-  const as = (form: string, raw: Raw, left: string): RefinedCall => ({
-    call: asCall({ ...call, form, raw }),
-    left: said,
-    limit: limitIn(left),
-  })
-  const [day = ''] = NAMED_DAY.exec(said) ?? []
-  if (call.form === 'resume') return day ? as('pause', { until: day }, said.replace(day, '')) : undefined
-  if (!['skip', 'pause', 'off'].includes(call.form) || Object.keys(call.raw).length > 0) return undefined
-  const period = takeSpots(pause.options, said, 'sentence')
-  if (Object.keys(period.raw).length > 0) return as('pause', period.raw, period.left)
-  const { raw, left } = takeSpots({ days: optional(days, '') }, said, 'sentence')
-  if (raw.days && RECURRING.test(said)) return as('change', {}, left)
-  return day ? as('omit', { day }, said.replace(day, '')) : undefined
-}
-
-/** Adds to the call of a sentence about the quiz what its options can't find alone. `said` is the sentence without its values. */
-export function refineQuiz(call: Call, said: string, library: Services['library']): RefinedCall {
-  // A typed line sets the whole schedule, but a sentence changes only what it names. A rule reads that.
-  if (call.form === 'daily')
-    return { call: { ...call, form: Object.keys(call.raw)[0] ? 'change' : 'move' }, left: said }
-  const option = TOPIC_OPTIONS[call.form]
-  if (!option) return byItsDates(call, said) ?? { call, left: said, limit: limitIn(said) }
-  const { names, left } = topicsSaid(said, library)
-  return { call: names ? { ...call, raw: { ...call.raw, [option]: names } } : call, left }
-}
 
 export const isScheduleChange = ({ command, form }: Call): boolean =>
   command === 'quiz' && ['change', 'move'].includes(form)

@@ -25,8 +25,8 @@ import { readForReview, reviewGoingOn } from './review/read.ts'
 import { answeredByReview } from './review/unsaved-target.ts'
 import { BURNS } from './slo/measured.ts'
 import { APART_FROM_LEDGER } from './slo/saved-target.ts'
-import { toldOutages } from './slo/subject.ts'
 import { partsOf } from './tagger/parts.ts'
+import { toldOutages } from './topic/subject.ts'
 import { type Decision, decide } from './understand.ts'
 
 /** Whether its outages come from this message, or from a condition that it follows up. */

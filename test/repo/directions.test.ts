@@ -124,6 +124,48 @@ describe('inside the review feature', () => {
   })
 })
 
+describe('inside the reader', () => {
+  const READER = 'src/english/'
+  /** From the bottom up. Each folder or file may only import those before it. */
+  const PARTS = [
+    // Taking a message apart
+    ...[
+      'intent.ts',
+      'is-write.ts',
+      'about-alert.ts',
+      'yes-or-no',
+      'templates',
+      'models',
+      'analyse.ts',
+      'tagger',
+      'topic',
+    ],
+    // Guesses, and the checks on them
+    ...['numbers', 'quiz-schedule.ts', 'readers', 'quiz.ts', 'rules', 'typed-line.ts', 'left-over.ts', 'offer.ts'],
+    // One subject each
+    ...['team-terms.ts', 'actions.ts', 'concepts.ts', 'slo', 'review', 'plain-forms', 'thread', 'sources'],
+    // The order in which they're heard
+    ...['plain.ts', 'intents.ts', 'understand.ts', 'read.ts', 'explain.ts'],
+  ]
+  const isInside = (file: string): boolean => file.startsWith(READER)
+  const partOf = (file: string): string => file.slice(READER.length).split('/')[0] ?? ''
+
+  test('every part has its place in the order', () => {
+    expect([...new Set(files.filter(isInside).map(partOf))].toSorted()).toEqual(PARTS.toSorted())
+  })
+
+  test('imports go one way', () => {
+    const inside = imports.filter(({ from, to }) => isInside(from) && isInside(to))
+    const against = inside.filter(({ from, to }) => PARTS.indexOf(partOf(to)) > PARTS.indexOf(partOf(from)))
+
+    // The weights for sums also see what the thread's sum has and lacks.
+    expect(against.map(({ from, to }) => `${from} imports ${to}`)).toEqual([
+      `${READER}models/thread-features.ts imports ${READER}numbers/match-call.ts`,
+      `${READER}models/thread-features.ts imports ${READER}numbers/thread.ts`,
+    ])
+  })
+})
+
 describe('inside the bot', () => {
   const BOT = 'src/bot/'
   /** From the bottom up. Each step of a message may only import those that come after it, and the thread and the turn. */

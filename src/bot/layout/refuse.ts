@@ -9,7 +9,7 @@ import { hasExample, ITS_LINE, Refusal, unlessRefused } from '../../declarations
 import { type Button, buttons as buttonRow, code, type Reply, text } from '../../declarations/reply.ts'
 import { pinSome } from '../../declarations/subcommand.ts'
 import type { Thread } from '../../declarations/thread.ts'
-import { readTyped } from '../../english/readers/typed-line.ts'
+import { readTyped } from '../../english/typed-line.ts'
 import { periodName } from '../../format/period-name.ts'
 import { buttonsOf } from '../../replies/layout.ts'
 import { UNREAD, writeLine } from '../../typed/command-line.ts'

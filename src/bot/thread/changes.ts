@@ -12,7 +12,7 @@ import { questionOf } from '../../english/numbers/recall.ts'
 import { knownIn } from '../../english/numbers/thread.ts'
 import { markMissingLength } from '../../english/numbers/untold.ts'
 import { withoutText } from '../../english/readers/recalculate.ts'
-import { triesTarget } from '../../english/thread/question.ts'
+import { triesTarget } from '../../english/topic/question.ts'
 import { withAssumptions } from '../../values/outage/known.ts'
 import type { CallRequest } from '../turn/turn.ts'
 

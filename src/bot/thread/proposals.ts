@@ -11,7 +11,7 @@ import { answersTo, type Proposal, type QuestionBack } from '../../declarations/
 import { unlessRefused } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import type { Subject, Thread } from '../../declarations/thread.ts'
-import { CORRECTS } from '../../english/slo/subject.ts'
+import { CORRECTS } from '../../english/topic/subject.ts'
 import { hasDoubts } from '../../values/outage/extent.ts'
 import { isAboutSame, isSameOutage, toldIn } from '../../values/outage/known.ts'
 import { readOutages } from '../../values/outage/options.ts'

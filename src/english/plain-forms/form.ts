@@ -6,7 +6,7 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
-import { matchWhole, type SlotValues } from './template.ts'
+import { matchWhole, type SlotValues } from '../templates/template.ts'
 
 export interface PlainForm {
   /** For the manual: "Logs an incident". */

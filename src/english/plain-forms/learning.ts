@@ -12,9 +12,9 @@ import { showCall } from '../../replies/calls.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
 import type { Post } from '../../store/schema.ts'
 import { isElsewhere } from '../quiz.ts'
+import { countIn } from '../templates/slots.ts'
+import type { SlotValues } from '../templates/template.ts'
 import type { PlainForm } from './form.ts'
-import { countIn } from './slots.ts'
-import type { SlotValues } from './template.ts'
 
 const ASKED = '/quiz practice'
 const ANSWERED = `${ASKED} || A`

@@ -14,9 +14,9 @@ import { hasRunningIncident, isCertainOutage, isDuringReviewed, logTold } from '
 import { removalCall } from '../slo/remove.ts'
 import { windowText } from '../slo/save.ts'
 import { withOwnSlo } from '../slo/saved-target.ts'
-import { ANOTHER, hasOwnTarget, inZoneOf, onlyThreadSlo, threadSlo } from '../slo/subject.ts'
 import { weeklyCall } from '../slo/weekly.ts'
 import { TELL_OUTAGE, toldOutage } from '../slo/what-if.ts'
+import { ANOTHER, hasOwnTarget, inZoneOf, onlyThreadSlo, threadSlo } from '../topic/subject.ts'
 import { LOGGED, type PlainForm, SAVED } from './form.ts'
 
 export const LEDGER_FORMS: readonly PlainForm[] = [

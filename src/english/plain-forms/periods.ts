@@ -5,7 +5,7 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { words } from '../../values/scan/words.ts'
 import { spanIn } from '../../values/span.ts'
-import { threadSlo } from '../slo/subject.ts'
+import { threadSlo } from '../topic/subject.ts'
 import { LOGGED, type PlainForm } from './form.ts'
 
 const ASKS = "[(what|how) (is|was|'s|would be|would|are)] [the|our] [{service}]"

@@ -16,9 +16,11 @@ import { dueDayIn } from '../../values/due-day.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
+import type { Intent } from '../intent.ts'
 import { knowsOutage } from '../review/asked.ts'
+import type { SlotValues } from '../templates/template.ts'
+import { matchWhole } from '../templates/template.ts'
 import { LOGGED, type PlainForm } from './form.ts'
-import type { SlotValues } from './template.ts'
 
 const WITH_ACTION = `${LOGGED} || cause: someone merged a regex || action: add fencing`
 
@@ -31,7 +33,7 @@ const hasAction = async (line: string, { context }: ReaderContext): Promise<bool
   findLines(line, await threadReview(context)).lines.length > 0
 
 /** The call that gives a line new words. "Change the impact to 30%" and "change the timeline to UTC" aren't about its words. */
-export function rewordCall(filled: SlotValues, message: Message, { thread, clock }: ReaderContext): Call | undefined {
+function rewordCall(filled: SlotValues, message: Message, { thread, clock }: ReaderContext): Call | undefined {
   const { label, text = '' } = filled
   const isValue = foreignWords(text).length === 0 || zoneNamed(text) !== undefined
   const line = label ? `the ${label}` : actionNamed(filled, message)
@@ -161,3 +163,17 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
 
 /** An event that is further from the incident may be of another one. */
 const NEAR_MS = 30 * 60_000
+
+/** It's no plain form, because the words before the instruction may take it back or make it a condition. */
+export const LATE_REWORDING: Intent = {
+  name: 'a rewording after other words',
+  stage: 'label',
+  catches: 'cause: dns || ah wait, change that cause to: a full disk',
+  leaves: 'cause: dns || ah wait, another cause: a full disk',
+  propose(message, readerContext) {
+    const filled =
+      message.text.includes(':') && matchWhole('{term} [{term}] [,|.|!] <reword> : {text}', message, readerContext)
+    const call = filled && rewordCall(filled, message, readerContext)
+    return call ? { call } : undefined
+  },
+}

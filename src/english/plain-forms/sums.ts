@@ -8,7 +8,7 @@ import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { systemText } from '../numbers/system.ts'
 import { knownIn, tellsCase } from '../numbers/thread.ts'
-import { threadSlo } from '../slo/subject.ts'
+import { threadSlo } from '../topic/subject.ts'
 import type { PlainForm } from './form.ts'
 
 const BUDGET = '[of] [the|our] [{window}] [error] budget'

@@ -14,8 +14,8 @@ import { words } from '../../values/scan/words.ts'
 import { statedPeriods } from '../../values/stated-period.ts'
 import { lengthText } from '../../values/time.ts'
 import { targetsIn } from '../../values/values.ts'
-import { askForWindow, isRemark, overWindow, restsOnWindow } from '../rules/periods.ts'
 import { readAsked } from './budget-question.ts'
+import { askForWindow, isRemark, overWindow, restsOnWindow } from './window.ts'
 
 const LIMITS_SLO = /\b(?:only|applies|counts?|covers?|measured)\b/i
 /** Beside one of these, the hours may be those that don't count. */

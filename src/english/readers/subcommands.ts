@@ -11,7 +11,7 @@ import { quantitiesIn } from '../../values/quantity.ts'
 import { terms, words } from '../../values/scan/words.ts'
 import { missingOf, takeSpots } from '../../values/take-values.ts'
 import { verdictCall } from '../numbers/question.ts'
-import { type RefinedCall, refineQuiz } from '../quiz.ts'
+import { type RefinedCall, refineQuiz } from './quiz-call.ts'
 import { type RoutedSubcommand, route } from './route.ts'
 import { checkUnplacedValues } from './unplaced.ts'
 

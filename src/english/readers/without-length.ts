@@ -4,7 +4,7 @@ import { budgetCall, sloCall } from '../../declarations/call.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { words } from '../../values/scan/words.ts'
 import type { Intent } from '../intent.ts'
-import { matchWhole } from '../plain-forms/template.ts'
+import { matchWhole } from '../templates/template.ts'
 import { LENGTHS } from './ask-back.ts'
 
 const WAS_DOWN =

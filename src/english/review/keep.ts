@@ -14,8 +14,6 @@ import { findTimeline } from '../../values/timeline/find.ts'
 import type { Layout } from '../../values/timeline/layout.ts'
 import { isShare, isTimed, valuesIn } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
-import { rewordCall } from '../plain-forms/review.ts'
-import { matchWhole } from '../plain-forms/template.ts'
 import { knowsOutage } from './asked.ts'
 
 /** A list of events, or a story of several sentences. One sentence with times in it is no paste. */
@@ -82,18 +80,4 @@ export const LABELLED: Intent = {
   leaves: 'down 47m, slo 99.9 || follow-up: what about 99.95?',
   propose: (message, readerContext) =>
     MARK.test(message.text) && isLabelled(message) ? keepLinesCandidate(message, readerContext) : undefined,
-}
-
-/** It's no plain form, because the words before the instruction may take it back or make it a condition. */
-export const LATE_REWORDING: Intent = {
-  name: 'a rewording after other words',
-  stage: 'label',
-  catches: 'cause: dns || ah wait, change that cause to: a full disk',
-  leaves: 'cause: dns || ah wait, another cause: a full disk',
-  propose(message, readerContext) {
-    const filled =
-      message.text.includes(':') && matchWhole('{term} [{term}] [,|.|!] <reword> : {text}', message, readerContext)
-    const call = filled && rewordCall(filled, message, readerContext)
-    return call ? { call } : undefined
-  },
 }

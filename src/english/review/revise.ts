@@ -33,9 +33,9 @@ import { inMinutes } from '../../values/slo-answers.ts'
 import { hasTime, valuesIn, withoutDenied } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { mayAskToWrite, NOT_OVER, ORDERS_LOG } from '../slo/log.ts'
-import { CORRECTS, ENDED, hasOwnTarget, isSameSlo, tellsFurther, threadIncident, threadSlo } from '../slo/subject.ts'
 import { wouldCall } from '../slo/what-if.ts'
-import { BY_DAYTIME, pointedAt, reviewFor } from './asked.ts'
+import { BY_DAYTIME, pointedAt, reviewFor } from '../topic/incident.ts'
+import { CORRECTS, ENDED, hasOwnTarget, isSameSlo, tellsFurther, threadIncident, threadSlo } from '../topic/subject.ts'
 
 /** The options of /slo edit or what-if. */
 export function changeOptions(

@@ -8,7 +8,7 @@ import type { Message } from '../../declarations/message.ts'
 import { isOnLedger, isReview, type Subject } from '../../declarations/thread.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { outagesText, printOutages } from '../../values/outage/print.ts'
-import { triesTarget } from '../thread/question.ts'
+import { triesTarget } from '../topic/question.ts'
 
 const asksAboutToday = ({ asks, text }: Message): boolean => asks && /\b(?:right now|today)\b/i.test(text)
 

@@ -10,7 +10,6 @@ import type { Clock, ScannedValue } from '../../declarations/values.ts'
 import { aboutText } from '../../format/numbers.ts'
 import { fromNumber } from '../../math/rational.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
-import { withoutValues } from '../../values/outage/vocabulary.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { overlap } from '../../values/spots.ts'
@@ -20,29 +19,9 @@ import { isTimed } from '../../values/values.ts'
 import { endingAt } from '../../values/window.ts'
 import type { Rule } from '../intent.ts'
 import { wordsAround } from '../numbers/parts.ts'
+import { askForWindow, isRemark, overWindow, restsOnWindow } from '../readers/window.ts'
 
 const SIX_DAYS = 6 * 86_400
-
-/** Whether the window's length decides the figure. It doesn't for a count of requests. */
-export const restsOnWindow = ({ command, form, raw }: Call): boolean =>
-  command !== 'slo' && ['table', 'left', 'observed'].includes(form) && !raw.outages?.includes(' of ')
-
-/** The same reading over another window. */
-export function overWindow({ ask, ...candidate }: Candidate, window: string, windowNote: string): Candidate {
-  const { unsure, ...question } = candidate.next?.question ?? { wanted: 'allowed', facts: {} }
-  return {
-    ...candidate,
-    call: withArguments(candidate.call, { window }),
-    ...(candidate.next && { next: { question: { ...question, facts: { ...question.facts, window } } } }),
-    windowNote,
-  }
-}
-
-export function askForWindow({ call, next }: Candidate, message: string, likely: readonly string[]): Refusal {
-  const { window, ...raw } = call.raw
-  const understood = { call: { ...call, raw }, ...(next?.question && { question: next.question }) }
-  return new Refusal('missing', message, ITS_LINE, likely, 'window').offering([], understood)
-}
 
 /** Whether a question back leaves nothing open but the window. */
 const onlyAsksWindow = ({ code, choices }: Refusal, { raw }: Call): boolean =>
@@ -57,15 +36,6 @@ function datesOutage(period: StatedPeriod, text: string): boolean {
     ['what', 'whats', 'how'].includes(words(clause)[0] ?? '') ||
     /^[^,.;]*\?/.test(text.slice(period.to).replace(/\.\d/g, ''))
   return scan(clause).some(isTimed) || TROUBLE.test(clause) || !isAsked
-}
-
-const OF_SUM = words('how what whats downtime down budget allow allows allowed uptime availability')
-const LINKS = words('for over during per in on at of and just only the a an our slo sla target please')
-
-/** Whether a clause, without its period or its hours, is about something else than the sum, as "we launch tomorrow" is. */
-export function isRemark(clause: string): boolean {
-  const said = words(withoutValues(clause)).filter((word) => !LINKS.includes(word) && Number.isNaN(Number(word)))
-  return said.length > 0 && !said.some((word) => OF_SUM.includes(word))
 }
 
 /** Whether the reader has already made the window of a value, which it can for a length and a whole calendar unit. */

@@ -18,7 +18,7 @@ import { asksForTerm } from '../readers/guesses.ts'
 import { withThread } from '../readers/in-thread.ts'
 import { unplacedIn } from '../readers/outage-budget.ts'
 import { lookUp } from '../readers/subcommands.ts'
-import { questionBefore } from '../thread/question.ts'
+import { questionBefore } from '../topic/question.ts'
 
 /** How likely a message without a reading must be a change, for the next answer to be confirmed, or to ask at once. */
 export const CHANCE_OF_CHANGE = { possible: 0.25, likely: 0.5 }

@@ -10,9 +10,9 @@ import { words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Intent, Rule } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
+import { hasOwnTarget, OF_BUDGET, proposerOf } from '../topic/subject.ts'
 import { ONLY_GOES_ON, parseQuery, type Query, TOPICS, type Topic } from './query.ts'
 import { CALL_BY_TOPIC, recoveryCall } from './query-call.ts'
-import { hasOwnTarget, OF_BUDGET, proposerOf } from './subject.ts'
 
 /** A topic is only guessed if the message has one of its words. */
 const NEEDS: Partial<Record<Topic, RegExp>> = {

@@ -22,8 +22,8 @@ import { hasTime, isTimed } from '../../values/values.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
-import { reviewFor } from '../review/asked.ts'
-import { inZoneOf, isSameSlo, threadIncident, threadSlo, toldOutages } from './subject.ts'
+import { reviewFor } from '../topic/incident.ts'
+import { inZoneOf, isSameSlo, threadIncident, threadSlo, toldOutages } from '../topic/subject.ts'
 
 const LOGS = /\b(?:log|logging|record|register|book|books|track|note|add|enter|file|save|charge|put|write|ledger)\b/i
 export const ORDERS_LOG =

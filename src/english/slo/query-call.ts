@@ -2,9 +2,9 @@
 
 import { type Call, type Raw, sloCall } from '../../declarations/call.ts'
 import { valuesIn } from '../../values/values.ts'
+import { isOtherService, isSameSlo, threadSlo, toldOutages } from '../topic/subject.ts'
 import { incidentsCall } from './history.ts'
 import type { Query, Topic } from './query.ts'
-import { isOtherService, isSameSlo, threadSlo, toldOutages } from './subject.ts'
 import { wouldCall } from './what-if.ts'
 
 export const CALL_BY_TOPIC: Readonly<Record<Topic, (query: Query) => Call | Promise<Call>>> = {

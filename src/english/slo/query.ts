@@ -6,8 +6,8 @@ import { type Message, NAME } from '../../declarations/message.ts'
 import { withoutValues } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { targetsIn, valuesIn } from '../../values/values.ts'
+import { threadSlo } from '../topic/subject.ts'
 import { splitPeriods } from './history.ts'
-import { threadSlo } from './subject.ts'
 
 /** What can be asked of the ledger. */
 export const TOPICS = ['left', 'deploy', 'list', 'export', 'policy'] as const

@@ -12,9 +12,9 @@ import { pointerIn } from '../../values/pointer.ts'
 import { valuesIn } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
-import { pointedAt, reviewFor } from '../review/asked.ts'
+import { pointedAt, reviewFor } from '../topic/incident.ts'
+import { isSameSlo, threadIncident, threadSlo } from '../topic/subject.ts'
 import { mayAskToWrite } from './log.ts'
-import { isSameSlo, threadIncident, threadSlo } from './subject.ts'
 
 const REMOVES =
   /\b(?:delete|remove|drop|scratch|scrap|discard|erase|cancel|forget|unlog|retire|stop tracking|get rid of|take .{2,20} (?:out|off)|false alarm|duplicate)\b/i

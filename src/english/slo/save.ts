@@ -13,7 +13,7 @@ import { findName } from '../../values/slo-names.ts'
 import { targetsIn, typedTarget, withoutDenied } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
-import { CORRECTS, proposerOf } from './subject.ts'
+import { CORRECTS, proposerOf } from '../topic/subject.ts'
 
 const SAVES =
   /\b(?:rem[ea]m?ber|save|share|store|note|track|set|make|change|update|lower|raise|bump|tighten|relax|define|create|add)\b/i

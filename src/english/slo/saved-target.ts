@@ -23,9 +23,9 @@ import { namesDay, typedTarget } from '../../values/values.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Rule } from '../intent.ts'
 import { isOurs } from '../readers/budget-question.ts'
-import { standsAlone } from '../thread/question.ts'
+import { standsAlone } from '../topic/question.ts'
+import { ANOTHER, hasOwnTarget, OF_BUDGET, threadSlo, toldOutages } from '../topic/subject.ts'
 import { windowText } from './save.ts'
-import { ANOTHER, hasOwnTarget, OF_BUDGET, threadSlo, toldOutages } from './subject.ts'
 import { wouldCall } from './what-if.ts'
 
 /** A typed /budget as a question to the ledger. Throws a Refusal if its outages have several readings, and offers each in that way. */

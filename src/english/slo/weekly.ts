@@ -10,7 +10,7 @@ import { days, timeOfDay } from '../../values/schedule.ts'
 import { takeSpots } from '../../values/take-values.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
-import { proposerOf } from './subject.ts'
+import { proposerOf } from '../topic/subject.ts'
 
 const WEEKLY_VALUES = { days: optional(days, ''), time: optional(timeOfDay, ''), zone: optional(zoneBeside, '') }
 /** The schedule or the state that a sentence gives the weekly post. Without either, the call only shows it. */

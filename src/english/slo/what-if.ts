@@ -24,7 +24,7 @@ import { questionCandidate } from '../readers/ask-back.ts'
 import { isWholeQuestion } from '../readers/in-thread.ts'
 import { asksForMore, unplacedIn } from '../readers/outage-budget.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
-import { SUPPOSES_ANEW, standsAlone } from '../thread/question.ts'
+import { SUPPOSES_ANEW, standsAlone } from '../topic/question.ts'
 import {
   ANOTHER,
   ASKS_DEPLOY,
@@ -36,7 +36,7 @@ import {
   threadIncident,
   threadSlo,
   toldOutages,
-} from './subject.ts'
+} from '../topic/subject.ts'
 
 const RECURRED =
   /(?<!(?:\bnot|n['’]?t|never) )\b(?:(?:happened|(?:was|were) down|broke|failed|crashed) (?:again|once more|a second time)|(?:had|there was) (?:another|a second) (?:one|outage|incident))\b|\b(?:what if|imagine|suppose) (?:it|that|this) happens (?:again|(?:once|twice) more)\b/i

@@ -12,7 +12,7 @@ import { words } from '../../values/scan/words.ts'
 import { missingOf } from '../../values/take-values.ts'
 import { isWrite } from '../is-write.ts'
 import { ownSentence } from '../readers/subcommands.ts'
-import { asksAboutUse, asksHow, asksPolitely, hasAny, isTechnical, namesBot } from './about.ts'
+import { asksAboutUse, asksHow, asksPolitely, hasAny, isTechnical, namesBot } from '../topic/about.ts'
 
 /** "Status?" and "what's left?" are never meant for anybody else. */
 const FEW_WORDS = 4

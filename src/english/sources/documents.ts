@@ -24,7 +24,7 @@ import { searchInThread } from '../../features/review/search/search.ts'
 import { isIncident, type Match } from '../../features/review/search/similar.ts'
 import { writerOf } from '../../replies/model-words.ts'
 import { partsOf } from '../tagger/parts.ts'
-import { asksAboutUse, asksHow, asksOfPast, hasAny, isTechnical, namesTeam } from './about.ts'
+import { asksAboutUse, asksHow, asksOfPast, hasAny, isTechnical, namesTeam } from '../topic/about.ts'
 
 const LIKELY = 0.5
 const FEW_TERMS = 2

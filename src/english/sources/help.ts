@@ -7,7 +7,7 @@ import { isReview, type Thread } from '../../declarations/thread.ts'
 import { entryButtons, findHelp, MATCH } from '../../features/help/answers.ts'
 import type { HelpHit } from '../../features/help/search.ts'
 import { LONGEST } from '../concepts.ts'
-import { asksAboutUse, asksHow, isRequest, mayBeEngineering, namesTeam } from './about.ts'
+import { asksAboutUse, asksHow, isRequest, mayBeEngineering, namesTeam } from '../topic/about.ts'
 
 /** No entry has a team's own services and numbers, so they count against all of them. That's right for a remark, but not for a request. */
 function questionIn(message: Message): string {

@@ -10,7 +10,7 @@ import { findAnswer, likelyEntries, toldIn } from '../../features/concepts/answe
 import { parseQuestion } from '../../features/concepts/question.ts'
 import { answerCall, opens } from '../../replies/calls.ts'
 import { LONGEST } from '../concepts.ts'
-import { namesBot } from './about.ts'
+import { namesBot } from '../topic/about.ts'
 
 /** From this score on, a passage is hardly ever beside the point. */
 const STRONG_PASSAGE = 2.5

@@ -14,10 +14,10 @@ import { typedTarget } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
 import { matchCall } from '../numbers/match-call.ts'
-import { matchWhole } from '../plain-forms/template.ts'
 import { questionCandidate } from '../readers/ask-back.ts'
 import { windowText } from '../slo/save.ts'
-import { withoutGuess } from './question.ts'
+import { matchWhole } from '../templates/template.ts'
+import { withoutGuess } from '../topic/question.ts'
 
 /** A button's label, "the second one", or only words of one button: "no, a different one". */
 function findPickedChoice({ text, asks, agrees, values }: Message, choices: readonly Choice[]): Choice | undefined {

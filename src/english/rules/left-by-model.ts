@@ -9,11 +9,11 @@ import { ITS_LINE, quoted, Refusal } from '../../declarations/refusal.ts'
 import { listText } from '../../format/text.ts'
 import { doubtText } from '../../values/outage/report.ts'
 import { AUDIENCE, TROUBLE } from '../../values/outage/roles.ts'
-import { askAboutPlanned } from '../rules/maintenance.ts'
-import { inWords } from './paraphrase.ts'
-import { COUNTED } from './parts.ts'
-import { type Answerable, readQuestion, sameNumbers, verdictOn } from './question.ts'
-import { questionOf } from './recall.ts'
+import { inWords } from '../numbers/paraphrase.ts'
+import { COUNTED } from '../numbers/parts.ts'
+import { type Answerable, readQuestion, sameNumbers, verdictOn } from '../numbers/question.ts'
+import { questionOf } from '../numbers/recall.ts'
+import { askAboutPlanned } from './maintenance.ts'
 
 /** Its words say that it's about something else: "paged after 4 minutes", "12 hosts". */
 function isExplained(text: string, { unquotedText, report }: Message): boolean {
