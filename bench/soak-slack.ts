@@ -187,6 +187,7 @@ export async function openSlack(random: () => number, oneIn = 0): Promise<SlackS
 function answerOf(method: string, { channel = '', user = '' }: Readonly<Record<string, string>>): Fields {
   if (method === 'users.info')
     return { ok: true, user: { id: user, name: user, tz: 'Europe/Berlin', profile: { display_name: user } } }
+  if (method === 'conversations.info') return { ok: true, channel: { id: channel, is_member: true } }
   if (method.startsWith('chat.')) return { ok: true, channel, ts: stamp(), message_ts: stamp() }
   return { ok: true, user_id: BOT, bot_id: 'B0NINES', team_id: 'T0' }
 }
