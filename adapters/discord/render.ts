@@ -19,11 +19,11 @@ import {
   type ChartData,
   type Field,
   type Look,
-  oncePerReply,
   plain,
   type Renderer,
   renderBlock,
   renderSpan,
+  type Shown,
   type SpanRenderer,
   spans,
   type Text,
@@ -243,7 +243,7 @@ export function applyMessageEdit(
 }
 
 /** The reply as messages that each stay within every limit. Long text is split over several, never cut. */
-export const render = oncePerReply(({ blocks, look }): readonly DiscordMessage[] => {
+export function render({ blocks, look }: Shown): readonly DiscordMessage[] {
   let [charts, menus] = [0, 0]
   const renderer = createRenderer(
     () => ++charts,
@@ -263,7 +263,7 @@ export const render = oncePerReply(({ blocks, look }): readonly DiscordMessage[]
     ...(some.some(({ file }) => file) && { files: some.flatMap(({ file }) => file ?? []) }),
     ...(pings[0] && { pings }),
   }))
-})
+}
 
 const UPLOAD = {
   type: LABEL,

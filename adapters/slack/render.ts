@@ -8,7 +8,6 @@ import {
   type Block,
   buttons,
   insteadOf,
-  oncePerReply,
   type Renderer,
   type Reply,
   renderBlock,
@@ -41,14 +40,8 @@ interface BlockWithText {
   readonly undrawn?: readonly SlackBlock[]
 }
 
-const renderCached = oncePerReply((reply) => renderMessages(reply, {}))
-
 /** The reply as messages that each stay within every limit. Long text is split over several, never cut. */
-export function render(reply: Shown, options?: RenderOptions): readonly SlackMessage[] {
-  return options ? renderMessages(reply, options) : renderCached(reply)
-}
-
-function renderMessages(reply: Shown, options: RenderOptions): SlackMessage[] {
+export function render(reply: Shown, options: RenderOptions = {}): readonly SlackMessage[] {
   const renderer = createBlockRenderer(options)
   const messages = groupedWithin(
     reply.blocks.flatMap((block) => withText(renderer, block)),

@@ -40,7 +40,6 @@ import { withMessageAbove } from './read/message-above.ts'
 import { buttonsAfter, typedPress } from './read/typed-buttons.ts'
 import { dispatch } from './run/dispatch.ts'
 import { beforeFailure, messageToRetry, withModelFailure } from './run/model-failure.ts'
-import { createReplyCache } from './run/reply-cache.ts'
 import { lastCalls, withOtherCalls, withReadings } from './run/several-calls.ts'
 import { withDigests } from './run/stale-buttons.ts'
 import { listInChannel, withWayBack } from './run/unlogged-review.ts'
@@ -126,7 +125,6 @@ export function createBot(options: BotOptions): Bot {
   const libraryFor = ({ workspace, isOutsider }: Asker): Services['library'] =>
     library().withTerms(isOutsider ? [] : termCache.peek(workspace))
 
-  const replies = createReplyCache(library, commands, prefix)
   const inOrder = createThreadOrder()
   const worked = createWorked(commands)
   const typed = createNotation(commands, prefix)
@@ -191,7 +189,7 @@ export function createBot(options: BotOptions): Bot {
   /** Makes every call of an input: a language model or a button may have several. */
   async function exchangeAll(turn: Turn, isAfterPaste = false): Promise<TurnResult> {
     const { input, context, buttons, lookups } = turn
-    const parts = { prefix, replies, onStoreProblem }
+    const parts = { prefix, onStoreProblem }
     const first = withOtherSources(await exchange(turn, parts, isAfterPaste), context)
     const isAlone = !lookups.model && !first.request?.following && !first.awaits && !context.thread.waiting
     if (isAlone) return first
@@ -216,10 +214,9 @@ export function createBot(options: BotOptions): Bot {
     return { ...joinPasteReplies(paste, next, context), answered: [...answered, ...(next.answered ?? [])] }
   }
 
-  /** Answers an input from the cache, or else loads its thread, makes its calls and saves what they changed. */
+  /** Loads an input's thread, makes its calls and saves what they changed. */
   async function answerInThread(input: Input, asker: Asker, model?: Model, letPass = () => {}): Promise<TurnResult> {
-    const cached = (await termCache.load(asker.workspace)).length === 0 && replies.find(input, asker, model)
-    if (cached) return { ...cached, outcome: { ...cached.outcome, reply: layOut(cached.outcome.reply) } }
+    await termCache.load(asker.workspace)
     const loaded = await loadTurn(input, asker, model)
     const { lookups, context } = loaded
     const thread = beforeFailure(context.thread, input, asker)

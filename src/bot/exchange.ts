@@ -12,10 +12,9 @@ import { hashMeaning, readEdited } from './read/edits.ts'
 import { checkFiles } from './read/files.ts'
 import { checkLength, readInput } from './read/input.ts'
 import { readMentioning } from './read/mentions.ts'
-import { openNumbers, takeBack } from './run/call.ts'
+import { openNumbers, runCall, takeBack } from './run/call.ts'
 import { pinnedIfAsked } from './run/dispatch.ts'
 import { checkNotRetried } from './run/model-failure.ts'
-import type { ReplyCache } from './run/reply-cache.ts'
 import { unpackCalls } from './run/several-calls.ts'
 import { askIfStale } from './run/stale-buttons.ts'
 import { stayingWithReview } from './run/unlogged-review.ts'
@@ -29,7 +28,6 @@ import type { CallRequest, Turn, TurnResult } from './turn/turn.ts'
 
 interface Parts {
   readonly prefix: string
-  readonly replies: ReplyCache
   onStoreProblem(error: Error): void
 }
 
@@ -94,12 +92,12 @@ async function askFirst(request: CallRequest, pinned: Call, changes: Thread, { i
  * Makes a request's call, and records the result in the turn's progress.
  * @param changes what the request changes in the thread before its call is made
  */
-async function makeCall(request: CallRequest, pinned: Call, changes: Thread, turn: Turn, replies: ReplyCache) {
+async function makeCall(request: CallRequest, pinned: Call, changes: Thread, turn: Turn) {
   const { context, progress } = turn
   const after = context.asker.conversation ? { ...context, thread: { ...context.thread, ...changes } } : context
   if (findSubcommand(context.commands, pinned)?.waits) await progress?.beforeWaiting(after.thread)
   const answered = await stayingWithReview(pinned, { ...turn, context: after }, (each) =>
-    replies.run({ ...request, call: pinned, next: changes }, each),
+    runCall({ ...request, call: pinned, next: changes }, each),
   )
   progress?.results.push({ call: pinned, reply: answered.whole ?? answered.outcome.reply })
   const awaits = withDetails(answered.awaits, request)
@@ -159,7 +157,7 @@ export async function exchange(turn: Turn, parts: Parts, isAfterPaste: boolean, 
     if (pinned instanceof Refusal) throw pinned
     await askFirst(request, pinned, changes, turn)
     const knowing = known === context ? turn : { ...turn, copy: { ...known.thread, ...ofKnown } }
-    const answered = await makeCall(request, pinned, changes, knowing, parts.replies)
+    const answered = await makeCall(request, pinned, changes, knowing)
     return { ...(await withProposal(answered, copy)), ...(!given && { pressed }) }
   } catch (thrown) {
     return withProposal(await replyToError(thrown, request, changes, turn, parts), copy)

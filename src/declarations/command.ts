@@ -52,7 +52,7 @@ export interface Subcommand<O extends Options = Options> {
    * press, and so does a correction in a message with a paste or a quote.
    */
   readonly stakes?: 'adds' | 'corrects'
-  /** The reply depends only on the arguments, and not on the time or the asker, so it's cached. */
+  /** The reply depends on neither the time nor the store, so it needs no time limit. */
   readonly timeless?: true
   /** Returns another call to make instead if this one came from a sentence, and not from a command or a button. */
   inWords?(raw: Raw, context: Context): Call | undefined

@@ -7,19 +7,12 @@ import type { Reply } from './reply.ts'
 const isKept = (holder: object, key: string): boolean =>
   ['token', 'submit', 'open'].includes(key) || (key === 'value' && 'picks' in holder && holder.picks === 'person')
 
-/** The bot caches replies and returns the same object again, so each is searched only once. */
-const withoutAny = new WeakSet<Reply>()
-
 export async function withNames(
   reply: Reply,
   namesOf: (people: readonly string[]) => Promise<ReadonlyMap<string, string>>,
 ): Promise<Reply> {
-  if (withoutAny.has(reply)) return reply
   const whole = JSON.stringify(reply)
-  if (!hasMention(whole)) {
-    withoutAny.add(reply)
-    return reply
-  }
+  if (!hasMention(whole)) return reply
   const names = await namesOf(mentionsIn(whole))
   return JSON.parse(whole, function (this: object, key, value: unknown) {
     return typeof value === 'string' && !isKept(this, key)

@@ -60,7 +60,7 @@ export const aside = (...blocks: readonly Block[]): Part => ({ role: 'aside', bl
 
 export const ranked = (rank: Rank, ...row: readonly Maybe<Button>[]): ButtonPart => ({ rank, buttons: compact(row) })
 
-/** Returns the same reply if there's nothing to add, so that a cached one stays cached. */
+/** Returns the same reply if there's nothing to add. */
 export function withParts<R extends Pick<Reply, 'parts'>>(reply: R, ...parts: readonly Maybe<Part>[]): R {
   const added = compact(parts).filter((part) => ('role' in part ? part.blocks : part.buttons).length > 0)
   return added.length > 0 ? { ...reply, parts: [...(reply.parts ?? []), ...added] } : reply

@@ -181,15 +181,6 @@ export function renderBlock<Out, K extends keyof Blocks>(renderer: Renderer<Out>
   return renderer[block.kind](block)
 }
 
-/** The bot caches replies and returns the same object again, so each needs rendering only once. */
-export function oncePerReply<Out>(render: (reply: Shown) => Out): typeof render {
-  const rendered = new WeakMap<object, Out>()
-  return (reply) => {
-    if (!rendered.has(reply)) rendered.set(reply, render(reply))
-    return rendered.get(reply) as Out
-  }
-}
-
 export function renderSpan<Out, K extends keyof Spans>(renderer: SpanRenderer<Out>, span: SpanOf<K>): Out {
   return renderer[span.kind](span)
 }

@@ -135,14 +135,10 @@ function arrange(reply: Draft): Block[] {
   ])
 }
 
-/** The bot caches replies, and adapters cache what they render of each. */
-const laidOut = new WeakMap<Draft, Draft>()
-
 /** Returns the reply with all of its parts in its blocks. The result may get more parts, and be laid out again. */
 export function layOut<R extends Draft>(reply: R): R {
   const { parts: _, ...rest }: Draft = reply
-  if (!laidOut.has(reply)) laidOut.set(reply, { ...rest, blocks: arrange(reply) })
-  return laidOut.get(reply) as R
+  return { ...rest, blocks: arrange(reply) } as Draft as R
 }
 
 /** The buttons that a reply shows once it's laid out. */

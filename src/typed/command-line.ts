@@ -3,7 +3,6 @@
 // Options may be named (`part=more`); the others find their own values in what is left, and the one that takes the rest
 // gets it. Values are recognised here, never read: that is `readArgs`.
 
-import { LRUCache } from 'lru-cache'
 import { asCall, type Call, HOME, homeCall, type Raw } from '../declarations/call.ts'
 import {
   type Command,
@@ -56,24 +55,11 @@ interface ParsedLine {
 const TOLD =
   /^\s*(?:budget|availability)\s(?=.*\b(?:was|is|were|are|did|do|does|has|have|had|how|what|would|will|can|could|should|if|we|our|my|it)\b)/iu
 
-/** A lookup's reply is cached, so parsing its line would be half of the work. Longer lines are rarely typed twice. */
-const parsed = new LRUCache<string, { readonly commands: Commands; readonly line: Line | undefined }>({ max: 1000 })
-const LONGEST_CACHED = 60
-
 /**
  * The call that a line makes; undefined where the line is no command, so that it may be a sentence. Throws a Refusal where it
  * is one but its words do not fit.
  */
 export function readLine(text: string, commands: Commands, prefix: string): Line | undefined {
-  const key = `${prefix} ${text}`
-  const known = parsed.get(key)
-  if (known?.commands === commands) return known.line
-  const line = parseLine(text, commands, prefix)
-  if (text.length <= LONGEST_CACHED) parsed.set(key, { commands, line })
-  return line
-}
-
-function parseLine(text: string, commands: Commands, prefix: string): Line | undefined {
   const slash = /^\s*\//.test(text)
   // "Availability was 99.95% last month" begins with a command's name and is a sentence.
   if (!slash && TOLD.test(text)) return undefined

@@ -23,7 +23,7 @@ interface OpenValue {
 }
 
 /** The named values of several words that have no quotes, each up to the next option. */
-export function openValuesIn(line: string): OpenValue[] {
+function openValuesIn(line: string): OpenValue[] {
   const labels = labelsIn(line).filter(({ isSpaced }) => !isSpaced)
   return tokenize(line, labels).values.flatMap(({ label, text, isQuoted }) =>
     isQuoted || !/\s/.test(text) ? [] : { label, text: text.replace(/[,;]$/, '') },

@@ -95,7 +95,6 @@ test('everybody gets the documents that they may read, and no others', async () 
       const list = await send({ command: '/nines documents' }, reader)
       expect([wordsIn(list), list.answer], who).toMatchObject([allowed, { count: allowed.length }])
       const replies = [list]
-      // Outside a conversation, replies may come from the cache.
       for (const say of ['/nines search llama spool', '/slo similar llama spool', 'how do I drain the llama spool?'])
         replies.push(await send({ say }, reader))
       const lookups = calls('documents list; documents search words=spool; documents read key=D1')

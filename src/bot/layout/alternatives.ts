@@ -1,6 +1,4 @@
 // Adds a button for the sources that didn't answer, so that a wrong choice costs one press.
-//
-// This comes after the reply cache, which all workspaces share, so nothing of a document gets in there.
 
 import type { Context } from '../../declarations/context.ts'
 import type { Alternatives, Offer } from '../../declarations/offer.ts'

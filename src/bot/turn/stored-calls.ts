@@ -28,8 +28,6 @@ export interface ButtonMaker {
   token(press: CallPress): string
   /** The press behind a token that was made here. */
   pressOf(token: string): CallPress | undefined
-  /** Whether a call was too long for its token. */
-  hasLong(): boolean
   /** Stores the long calls of a reply's buttons. Returns the reply, without those buttons if the store fails. */
   keep(reply: Reply): Promise<Reply>
 }
@@ -61,7 +59,6 @@ export function createButtonMaker(storeBreaker: StoreBreaker, asker: Where, pres
       const made = encodePress(press)
       return made === undefined ? undefined : { label, token: made }
     },
-    hasLong: () => long.size > 0,
     async keep(reply) {
       const shown = new Set(long.size === 0 ? [] : reply.blocks.flatMap(blockTokens))
       const isStored = (hash: string): boolean => storedHashes.has(hash) || pressed.includes(hash)

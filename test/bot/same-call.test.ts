@@ -1,4 +1,4 @@
-// All workspaces share the cache of replies, so nothing that depends on a thread may get into it or be lost to it.
+// A call's reply has nothing of the thread or the workspace where the same call was made before.
 
 import { expect, test } from 'vitest'
 import { openChat } from '../support/chat.ts'
@@ -18,7 +18,7 @@ test.each([
   }
 })
 
-test('a review never reaches another workspace with a cached reply', async () => {
+test('a review never reaches another workspace that makes the same call', async () => {
   const bot = await openBot()
   const denver = openChat({ zone: async () => 'America/Denver' }, bot)
   await denver.say(
