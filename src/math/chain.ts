@@ -14,7 +14,7 @@ function normalize(values: Float64Array): void {
 export function tagChances(
   emissions: readonly Float64Array[],
   transitions: Float64Array,
-  pairs = new Float64Array(transitions.length),
+  pairs?: Float64Array,
 ): Float64Array[] {
   const count = Math.sqrt(transitions.length)
   const forwards = [Float64Array.from({ length: count }, (_, tag) => Number(tag === 0))]
@@ -44,8 +44,10 @@ export function tagChances(
         next[before] = (next[before] as number) + onward
         pair[before * count + tag] = (last[before] as number) * onward
       }
-    normalize(pair)
-    for (let at = 0; at < pair.length; at++) pairs[at] = (pairs[at] as number) + (pair[at] as number)
+    if (pairs) {
+      normalize(pair)
+      for (let at = 0; at < pair.length; at++) pairs[at] = (pairs[at] as number) + (pair[at] as number)
+    }
     const chances = forwards[token + 1] as Float64Array
     for (let tag = 0; tag < count; tag++) chances[tag] = (chances[tag] as number) * (backward[tag] as number)
     normalize(chances)

@@ -19,21 +19,30 @@ interface Weights {
   readonly models: readonly LinearModel[]
 }
 
-/** A binary search, since the file has them sorted. A Map of them would take megabytes, and block the process while it's built. */
-function findRow(features: Uint32Array, feature: number): number | undefined {
-  let from = 0
-  let to = features.length
-  while (from < to) {
-    const middle = (from + to) >>> 1
-    if ((features[middle] as number) < feature) from = middle + 1
-    else to = middle
+/**
+ * Features are sorted hashes, so a feature's value tells about where its row is. A Map of them would take megabytes, and block the
+ * process while it's built.
+ */
+function createRowFinder(features: Uint32Array): LinearModel['row'] {
+  // For each value of the first bits, the first row that has it or a larger one. About four rows share a value.
+  const shift = Math.min(31, Math.clz32(features.length) + 2)
+  const starts = new Uint32Array(2 ** (32 - shift) + 1)
+  for (let bits = 0, row = 0; bits < starts.length; bits++) {
+    while (row < features.length && (features[row] as number) >>> shift < bits) row++
+    starts[bits] = row
   }
-  return features[from] === feature ? from : undefined
+  return (feature) => {
+    const bits = feature >>> shift
+    for (let row = starts[bits] as number; row < (starts[bits + 1] as number); row++)
+      if (features[row] === feature >>> 0) return row
+    return undefined
+  }
 }
 
 /** Reads the file that `packWeights` made. */
 export function unpackModels(file: Uint8Array): Weights {
-  const bytes = new Uint8Array(file).buffer
+  // A small file shares its buffer with others, so only that is copied.
+  const bytes = (file.byteOffset === 0 ? file : new Uint8Array(file)).buffer
   const end = file.indexOf(10)
   const head = JSON.parse(new TextDecoder().decode(file.subarray(0, end))) as Head
   let at = alignedLength(end + 1)
@@ -42,7 +51,7 @@ export function unpackModels(file: Uint8Array): Weights {
     at += alignedLength(4 * features)
     const weights = new Int8Array(bytes, at, features * classes)
     at += alignedLength(features * classes)
-    return { classes, weights, scale, row: (feature: number) => findRow(sorted, feature >>> 0) }
+    return { classes, weights, scale, row: createRowFinder(sorted) }
   })
   return { head, models }
 }

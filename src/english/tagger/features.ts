@@ -2,6 +2,7 @@
 
 import { MENTION } from '../../format/mentions.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
+import { matchesOf } from '../../values/scan/patterns.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { LINK } from '../analyse.ts'
 import { EDGE, hashOf, kindOf, mix } from '../models/tokens.ts'
@@ -30,7 +31,7 @@ export const QUESTION_MARK = hashOf('?')
 export const tokensOf = cacheRecent((text): readonly Token[] => {
   const values = scan(text)
   let [clause, sentence] = [0, 0]
-  return [...text.matchAll(TOKEN)].map(({ 0: typed, index: from }) => {
+  return matchesOf(text, TOKEN).map(({ 0: typed, index: from }) => {
     const low = typed.replace(MENTION, '@').replace(/^@.+/, '@').toLowerCase().replace('’', "'").replace(/\d+/g, '0')
     const value = values.find((each) => each.from <= from && from < each.to)
     const capitals = typed
@@ -40,10 +41,11 @@ export const tokensOf = cacheRecent((text): readonly Token[] => {
       .replace(/\d+/g, '0')
     const [word, stem, ending] = [hashOf(low), hashOf(low.slice(0, 5)), hashOf(low.slice(-2))]
     const isMark = '.?!\n,;:-–—('.includes(typed)
-    const token = { from, to: from + typed.length, word, stem, ending, clause, sentence, isMark }
+    const shape = value ? kindOf(value) : hashOf(capitals)
+    const token = { from, to: from + typed.length, word, stem, ending, shape, clause, sentence, isMark }
     if ('.?!\n'.includes(typed)) sentence++
     if (isMark) clause++
-    return { ...token, shape: value ? kindOf(value) : hashOf(capitals) }
+    return token
   })
 })
 

@@ -7,7 +7,7 @@ import { MENTION } from '../../format/mentions.ts'
 import { tagChances } from '../../math/chain.ts'
 import { addScores, chancesOf, type LinearModel } from '../../math/regression.ts'
 import { REVIEW_TRAINING } from '../../runtime/paths.ts'
-import { cacheRecent } from '../../runtime/recent.ts'
+import { cachePerObject, cacheRecent } from '../../runtime/recent.ts'
 import { openModels } from '../../runtime/weights.ts'
 import { kindOfLabel } from '../../values/review/kinds.ts'
 import { matchesOf } from '../../values/scan/patterns.ts'
@@ -60,17 +60,21 @@ export function scoresOf(model: LinearModel, features: readonly number[]): Float
   return scores
 }
 
-/** For each token, how likely each tag is. */
-function chancesIn(tokens: readonly Token[], model: LinearModel): readonly Float64Array[] {
+const transitionsOf = cachePerObject((model: LinearModel) => {
   const transitions = [...Array(TAGS).keys()].flatMap((before) =>
     Array.from(scoresOf(model, [transitionFeature(before)]), (score, tag) =>
       mayFollow(before, tag) ? Math.exp(score) : 0,
     ),
   )
+  return Float64Array.from(transitions)
+})
+
+/** For each token, how likely each tag is. */
+function chancesIn(tokens: readonly Token[], model: LinearModel): readonly Float64Array[] {
   const features = edgeFeatures(tokens, (token) => model.row(wordFeature(token)) !== undefined)
   return tagChances(
     features.map((each) => scoresOf(model, each).map(Math.exp)),
-    Float64Array.from(transitions),
+    transitionsOf(model),
   )
 }
 
@@ -88,7 +92,7 @@ function tagsOf(tokens: readonly Token[], chances: readonly Float64Array[]): rea
   const inside = chances.map(([outside = 1]) => 1 - outside)
   const firstTagFor = (run: readonly number[]): number => {
     const groups = GROUPED.map((_, nth) =>
-      sum(run.flatMap((at) => [...(chances[at]?.subarray(1 + 2 * nth, 3 + 2 * nth) ?? [])])),
+      run.reduce((all, at) => all + (chances[at]?.[1 + 2 * nth] ?? 0) + (chances[at]?.[2 + 2 * nth] ?? 0), 0),
     )
     return 1 + 2 * groups.indexOf(Math.max(...groups))
   }
@@ -105,7 +109,7 @@ function tagsOf(tokens: readonly Token[], chances: readonly Float64Array[]): rea
       before === firstTagOf('cause')
     const opens =
       asks ||
-      sum([...tokenChances].filter((_, each) => each % 2 === 1)) > 0.5 ||
+      tokenChances.reduce((all, chance, each) => all + chance * (each % 2), 0) > 0.5 ||
       (tag !== before && (isShort || SHORT.includes(before)))
     const last = runs.at(-1)
     if ((inside[at] ?? 0) < (isShort ? 0.5 : tag === firstTagOf('cause') ? NEIGHBOUR / 2 : NEIGHBOUR)) continue
@@ -191,7 +195,7 @@ function findParts(text: string): readonly MessagePart[] {
       from,
       to,
       chance: chance * scale,
-      ranked: weighed.map((each) => ({ ...each, chance: each.chance * scale })),
+      ranked: weighed.map((each) => ({ kind: each.kind, chance: each.chance * scale })),
       detail: possible[ofDetails.indexOf(Math.max(...ofDetails))] ?? '',
     }
   }
