@@ -7,6 +7,7 @@ import { createSpeller } from '../../values/scan/words.ts'
 import { cueIn } from './aspects.ts'
 import { stemsOf } from './question.ts'
 import { joinTexts } from './sentences.ts'
+import { createTermSearch } from './term-search.ts'
 
 export interface AnswerIndex {
   /** The entries whose written questions or signs are most like a text, each with its score as a share of the best. */
@@ -60,6 +61,7 @@ export function createAnswerIndex(concepts: readonly Concept[], topics: readonly
       answer: unmarkedText(answer),
     })),
   )
+  const search = createTermSearch(index)
 
   const texts = concepts.map(({ definition, why, trap, how, examples, questions }) =>
     [definition, why, trap, ...how, ...examples, ...questions.map(({ answer }) => answer)].map(unmarkedText).join('\n'),
@@ -98,7 +100,7 @@ export function createAnswerIndex(concepts: readonly Concept[], topics: readonly
     },
     respell: (word) => speller.near(word, 1).find(({ distance }) => distance <= 1)?.word,
     entriesFor: cacheRecent((text) => {
-      const hits = index.search(text).slice(0, MOST_FOUND)
+      const hits = search(stemsOf(text)).slice(0, MOST_FOUND)
       const scores = new Map<Entry, number>()
       for (const { id, score } of hits) {
         const entry = indexed[id]?.entry

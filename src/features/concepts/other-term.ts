@@ -3,6 +3,7 @@
 import { type Entry, unmarkedText } from '../../content/entry.ts'
 import { distance } from '../../format/distance.ts'
 import { oneLine } from '../../format/text.ts'
+import { compile } from '../../values/scan/patterns.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import type { Library } from './library.ts'
 import { type LookupResult, stripQuestionWords } from './lookup.ts'
@@ -37,7 +38,7 @@ export function otherTerm(asked: string, found: LookupResult, library: Library):
 /** Neighbouring terms are listed in lower case. This is how the asker or the entry writes one: "PKCE". */
 export function originalSpelling(term: string, asked: string, entries: readonly Entry[]): string {
   const written = entries.flatMap((entry) => (entry.type === 'concept' ? entry.questions : []))
-  const pattern = new RegExp(String.raw`(?<![\p{L}\d])${RegExp.escape(term)}(?![\p{L}\d])`, 'giu')
+  const pattern = compile(String.raw`(?<![\p{L}\d])${RegExp.escape(term)}(?![\p{L}\d])`, 'giu')
   const spellings = [asked, ...written.map(({ answer }) => unmarkedText(answer))].flatMap(
     (text) => text.match(pattern) ?? [],
   )

@@ -4,13 +4,14 @@
 // since they know which words tell one entry from another. So do the names that a text holds, and how often an entry is asked about.
 
 import { deflateSync, inflateSync } from 'node:zlib'
-import MiniSearch, { type AsPlainObject, type Options, type SearchResult } from 'minisearch'
+import MiniSearch, { type AsPlainObject, type Options } from 'minisearch'
 import type { Entry } from '../../content/entry.ts'
 import { cacheRecent } from '../../runtime/recent.ts'
 import { isStop, slips, stem, type Token, terms, tokens, words } from '../../values/scan/words.ts'
 import { describe, entryKey, type Fields, type SearchItem } from './index-fields.ts'
 import { type Lesson, learn, openLearned, type SearchWeights } from './learned-weights.ts'
 import type { Names } from './names.ts'
+import { createTermSearch, type Found } from './term-search.ts'
 
 export interface Hit {
   /** `concept:<id>`, `topic:<id>` or `comparison:<id> <id>`. */
@@ -154,10 +155,11 @@ export function openSearch(saved: SavedSearch, entries: readonly Entry[], names:
   })
 
   const { index, knows, weigh, evidence } = openSaved(saved)
+  const search = createTermSearch(index)
   /** By document: its score, and which of the stems it holds. */
-  const find = (stems: readonly string[], mistyped: readonly string[] = []): ReadonlyMap<number, SearchResult> => {
+  const find = (stems: readonly string[], mistyped: readonly string[] = []): ReadonlyMap<number, Found> => {
     const fuzzy = (term: string): number => (mistyped.includes(term) ? slips(term.length) : 0)
-    return new Map(index.search('', { tokenize: () => [...stems], fuzzy }).map((result) => [result.id, result]))
+    return new Map(search(stems, fuzzy).map((result) => [result.id, result]))
   }
   const weightOf = (stems: readonly string[] = []): number => stems.reduce((sum, term) => sum + weigh(term), 0)
 
@@ -187,7 +189,7 @@ export function openSearch(saved: SavedSearch, entries: readonly Entry[], names:
       priors.map((prior, number) => prior + (named.has(number) ? NAMED : 0)),
     )
     const ours = [...new Set([...found.keys(), ...named.keys()])].filter((number) => number < explained)
-    const held = new Set(ours.flatMap((number) => found.get(number)?.queryTerms ?? []))
+    const isHeld = (term: string): boolean => ours.some((number) => found.get(number)?.queryTerms.includes(term))
     return {
       entries: ours
         .sort((a, b) => (shares[b] ?? 0) - (shares[a] ?? 0))
@@ -198,7 +200,7 @@ export function openSearch(saved: SavedSearch, entries: readonly Entry[], names:
           share: shares[number] ?? 0,
           named: named.has(number),
         })),
-      strange: weightOf(query.filter((term) => !held.has(term))) / whole,
+      strange: weightOf(query.filter((term) => !isHeld(term))) / whole,
       elsewhere: shares.slice(explained).reduce((sum, each) => sum + each, 0),
     }
   }

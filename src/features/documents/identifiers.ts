@@ -7,7 +7,7 @@ const NUMBERED =
 const WHOLE = new RegExp(`(?:[A-Za-z][A-Za-z\\d]{0,30}-){0,5}(?:${NUMBERED.source})`, 'g')
 
 export const identifierTerms = (text: string): string[] =>
-  (text.match(NUMBERED) ?? []).map((name) => name.toLowerCase())
+  ((/[-.]\d/.test(text) && text.match(NUMBERED)) || []).map((name) => name.toLowerCase())
 
 /** As they're written. A word before a date, as in mid-2023, is none. */
 export const identifiersIn = (text: string): string[] =>

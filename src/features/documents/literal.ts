@@ -1,6 +1,7 @@
 // Finds words of a query that a passage has just as they were written. Only then does a reply claim a match, since no score tells a right
 // hit from a near one.
 
+import { matchesOf } from '../../values/scan/patterns.ts'
 import { isSubject, type Query } from './query.ts'
 import { termsOf, termsOfWord, WORD, wordsIn } from './terms.ts'
 
@@ -21,11 +22,11 @@ const queryLines = new WeakMap<Query, string>()
 function longestRun(passage: string, query: Query): string {
   const line = queryLines.get(query) ?? wordLine(query.text)
   queryLines.set(query, line)
-  const words = [...passage.matchAll(WORD)]
+  const words = matchesOf(passage, WORD)
   const lower = words.map(([word]) => word.toLowerCase())
   let [longest, length] = ['', LEAST.words]
   for (let from = 0; from + length <= words.length && length <= MOST_WORDS; ) {
-    if (!line.includes(` ${lower.slice(from, from + length).join(' ')} `)) {
+    if (!line.includes(lower[from] as string) || !line.includes(` ${lower.slice(from, from + length).join(' ')} `)) {
       from++
       continue
     }
@@ -49,6 +50,7 @@ export function literalMatch(passage: string, query: Query): string | undefined 
   const runTerms = termsOf(run).filter(isSubject)
   if (runTerms.length >= LEAST.terms && runTerms.some(isSearched)) return run
   const names = query.terms.map(({ word }) => word).filter((word) => termsOfWord(word).length >= LEAST_NAME_TERMS)
-  const line = wordLine(passage)
-  return [...quotedPhrases(query), ...names].find((words) => line.includes(wordLine(words)))
+  const phrases = [...quotedPhrases(query), ...names]
+  const line = phrases.length > 0 ? wordLine(passage) : ''
+  return phrases.find((words) => line.includes(wordLine(words)))
 }

@@ -1,5 +1,6 @@
 // Finds the piece of a document that a query is about.
 
+import { cachePerObject } from '../../runtime/recent.ts'
 import type { Document } from './document.ts'
 import { hasIdentifier } from './identifiers.ts'
 import { type Outline, outlineOf, type Piece, pieceAt, squeezed, trailOf } from './outline.ts'
@@ -15,6 +16,8 @@ const BONUS = { section: 0.7, literal: 1, identifier: 1 }
 /** The headings that a piece stands under. */
 export const headingsOver = (piece: Piece | undefined): string[] =>
   trailOf(piece?.section).map(({ heading }) => heading)
+
+const termsOfPiece = cachePerObject(({ text }: Piece) => termLine(text))
 
 function piecesIn(outline: Outline, { offset, paragraphs }: Passage): Piece[] {
   const end = paragraphs.reduce((sum, { text }) => sum + weightOf(text), offset)
@@ -48,7 +51,7 @@ export function locate(document: Document, passages: readonly Passage[], query: 
   )
   const scored = [...Map.groupBy(candidates, ({ section }) => section).values()].flatMap((pieces) => {
     const headingTerms = termLine(headingsOver(pieces[0]).join('\n'))
-    const lines = pieces.map(({ text }) => termLine(text))
+    const lines = pieces.map(termsOfPiece)
     const ofSection = BONUS.section * coverageOf(headingTerms + lines.join(''), within)
     return pieces.map(({ index, text }, at) => {
       const exact = BONUS.literal * Number(literal !== undefined && text.includes(literal))
