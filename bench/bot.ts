@@ -47,6 +47,6 @@ export async function openGuarded(): Promise<Bot> {
 }
 
 let spaces = 0
-/** The same question anew: spaces around it mean nothing, and keep its answer from being one that is remembered. */
+/** The same question anew: spaces around it mean nothing, and keep its reading from being one that is remembered. */
 export const anew = (query: string): string =>
   ' '.repeat(Math.floor(++spaces / 120) % 60) + query + ' '.repeat(spaces % 120)

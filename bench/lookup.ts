@@ -56,7 +56,6 @@ export async function benchLookup(seconds = 1.5): Promise<readonly Row[]> {
   ] as const) {
     await print(`${name}, lookup`, queries, (query) => library.look(query))
     await print(`${name}, whole answer`, queries, (query) => bot.answer({ say: anew(query) }, asker))
-    await print(`${name}, asked again`, queries, (query) => bot.answer({ say: query }, asker))
   }
   return rows
 }

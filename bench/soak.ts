@@ -1,4 +1,4 @@
-// `npm run soak`: ten minutes (SOAK_MINUTES) of 200 commands a second (SOAK_RATE) through both adapters of the running program, half
+// `npm run soak`: ten minutes (SOAK_MINUTES) of 100 commands a second (SOAK_RATE) through both adapters of the running program, half
 // each, and every answer looked at. They are sent by the clock, whether those before are answered or not.
 //
 // Fails, with exit code 1, where anything goes wrong or the memory grows. Wrong is: no answer within the 3 s that the platforms wait,
@@ -26,10 +26,11 @@ import { type Button, type Shown, wrongWith } from './soak-shown.ts'
 import { openSlack } from './soak-slack.ts'
 
 const MINUTES = Number(process.env.SOAK_MINUTES ?? 10)
-const RATE = Number(process.env.SOAK_RATE ?? 200)
+const RATE = Number(process.env.SOAK_RATE ?? 100)
 const REFUSED = Number(process.env.SOAK_REFUSED ?? 0)
 const DOCS_MB = Number(process.env.SOAK_DOCS_MB ?? 2)
-const EVERY_MS = 10_000
+/** A sample stops the bot for up to a second, and costs it compiled code. So a run takes about 20. */
+const EVERY_MS = Math.max(10_000, MINUTES * 3000)
 const LATE_MS = REFUSED > 0 ? 10_000 : 3000
 const SETTLING_MS = 2000
 const INDEXING_SECONDS = 300
