@@ -124,7 +124,7 @@ export function edgeDataset(lines: readonly Marked[]): ChainDataset {
 /** For the kinds, and for their details. A recombined line has lost its details. */
 export function kindDatasets(lines: readonly Marked[]): [Dataset, Dataset] {
   const all = withTags(lines)
-  const training = { least: 2, rounds: 14, rate: 0.15, decay: 1e-3, dropout: 0.3 }
+  const training = { least: 2, rounds: 14, rate: 0.1, decay: 1e-3, dropout: 0.45 }
   return [
     {
       examples: all.flatMap(({ tokens, tags, line }) => kindExamples(tokens, tags, line)),

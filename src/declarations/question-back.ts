@@ -16,6 +16,8 @@ export interface AskedAbout {
   readonly leavesOut?: boolean | undefined
   /** It may hold words that weren't said to the bot, since the language model proposed it with an answer or it quotes a stranger. */
   readonly isOfModel?: true
+  /** It asks whether a message begins a review. Telling more of the incident is a yes. */
+  readonly opensReview?: true
   /** It moves to the question's entry in the thread's list. */
   readonly proposal?: Proposal | undefined
 }

@@ -32,8 +32,6 @@ const outages = fc
   })
   // With only its end and its length, the day of an outage across midnight may be either.
   .filter(({ start, length, unsaid }) => unsaid !== 'start' || start + length < 1440)
-  // A start within the hour before 17:00 is taken as live, and then an end in the future is refused.
-  .filter(({ start }) => start <= 16 * 60 || start > 17 * 60 + 5)
   .chain(({ day, start, length, percent, unsaid }) => {
     const time = (minutes: number) => `${clock(minutes)}${minutes % 1440 < 720 ? 'am' : 'pm'}`
     const slots = {
@@ -56,7 +54,13 @@ const outages = fc
 test('the same facts give the same review in any order', () =>
   fc.assert(
     fc.asyncProperty(outages, async ({ calls, incident }) => {
-      const apart = await after(...calls)
+      const { set, record } = openReview()
+      const refused = []
+      for (const raw of calls) if ((await set(raw)).answer.type === 'refusal') refused.push(raw)
+      // Until it has its day, a start within the hour before 17:00 is live. A time in the future is refused then, and has to be told again.
+      if (refused[0]) expect(incident.from).toMatch(/T(?:15:|16:0)/)
+      for (const raw of refused) await set(raw)
+      const apart = await record()
 
       expect(apart.incidents).toMatchObject([incident])
       expect(apart).toEqual(await after(Object.assign({}, ...calls)))

@@ -11,9 +11,10 @@ import { toldOutageOf } from '../../features/review/facts/plan.ts'
 import { dateOf } from '../../features/review/record/facts.ts'
 import { loadUnplannedIncidents } from '../../features/review/record/load.ts'
 import type { Review } from '../../features/review/record/review.ts'
-import { isRunning } from '../../features/review/record/review.ts'
+import { isRunning, loggedIncidents } from '../../features/review/record/review.ts'
+import { serviceNamed } from '../../features/review/record/services.ts'
 import { scopeSchema } from '../../features/review/record/undo.ts'
-import { TROUBLE } from '../../values/outage/roles.ts'
+import { ADDS, TROUBLE } from '../../values/outage/roles.ts'
 import { strangerIn } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { chatValuesIn, pastDayOf } from '../../values/scan/chat.ts'
@@ -33,7 +34,9 @@ import { isAsked } from './tagged.ts'
 /** After this long without a change, an outage in a direct chat is another incident. */
 const QUIET_MS = 12 * HOUR_MS
 export const OPENS = 0.7
+/** The name of a saved SLO says that the outage is the team's own. */
 const OPENS_IF_NAMED = 0.4
+const MAY_OPEN = 0.25
 /** In words. Nobody needs more to give a length and a share. */
 const LONGEST_SUM = 20
 /** These tell more of an outage than a sum needs. */
@@ -60,13 +63,16 @@ export const isLive = (parts: readonly MessagePart[], text: string): boolean =>
   gistOf(text).isLive + (parts.some(({ detail }) => detail === 'now') ? 0.25 : -0.1) >= LIKELY
 
 /** Whether somebody announces a review, or tells of an outage with its day, its time or more than its length, or as going on now. */
-export function tellsOfOutage(parts: readonly MessagePart[], message: Message): boolean {
+export function tellsOfOutage(
+  parts: readonly MessagePart[],
+  message: Message,
+  least = message.names[0] ? OPENS_IF_NAMED : LIKELY,
+): boolean {
   const { text, names } = message
   if (text.includes(' not down') || text.includes("n't down")) return false
   // A time by itself says nothing of an outage.
   if (words(blankOut(text, chatValuesIn(text))).length === 0) return false
-  // The name of a saved SLO says that the outage is the team's own.
-  if (chanceOfOutage(parts, text) < (names[0] ? OPENS_IF_NAMED : LIKELY)) return false
+  if (chanceOfOutage(parts, text) < least) return false
   const isPlaced = chatValuesIn(text).some(
     (value) => value.kind === 'time' || value.kind === 'day' || (value.kind === 'length' && value.relation === 'ago'),
   )
@@ -78,6 +84,27 @@ export function tellsOfOutage(parts: readonly MessagePart[], message: Message): 
     (names[0] !== undefined || !words(text)[0]?.endsWith('ing') || TROUBLE.test(text.slice(text.indexOf(' '))))
   return isAnnounced(parts) || (isStated && (isPlaced || isNow || isStory))
 }
+
+/** Whether it's worth asking if a message begins a review: it may tell of an outage, or it tells of one's page, share or cause with a time. */
+export function mayTellOfOutage(parts: readonly MessagePart[], message: Message): boolean {
+  if (message.asks || parts.some((part) => isOf('request', part))) return false
+  const isPlaced = chatValuesIn(message.text).some(({ kind }) => kind === 'time' || kind === 'day')
+  return tellsOfOutage(parts, message, MAY_OPEN) || (isPlaced && hasPart(parts, 'detected', 'share', 'cause'))
+}
+
+/** Whether a message goes on with a story whose first message was only asked about. */
+export const goesOnTelling = (parts: readonly MessagePart[], { text }: Message): boolean =>
+  hasPart(
+    parts.filter((part) => !isAsked(part, text)),
+    'start',
+    'end',
+    'outage',
+    'share',
+    'day',
+    'cause',
+    'fix',
+    'detected',
+  )
 
 /** Whether a message adds to or corrects the thread's calculation, and doesn't tell a whole outage of its own. */
 function followsUpSum(parts: readonly MessagePart[], message: Message, { question, calculation }: Thread): boolean {
@@ -126,7 +153,10 @@ export function dayNamed(text: string, clock: Clock): string | undefined {
 export function isAnotherIncident({ parts, message, review, context }: Tagged): boolean {
   if (!context.asker.direct || !tellsOfOutage(parts, message) || parts.some(({ detail }) => detail === 'corr'))
     return false
-  if (parts.some(({ detail }) => detail === 'new')) return true
+  const isOfOther =
+    message.names[0] && !message.names.some((name) => serviceNamed(name, review)) && !ADDS.test(message.masked)
+  if (parts.some(({ detail }) => detail === 'new') || (isOfOther && loggedIncidents(review)[0] && isAnnounced(parts)))
+    return true
   const { facts, incident } = toldOutageOf(review)
   const day = dayNamed(message.text, review.clock)
   const days = compact([facts.day, incident && `${dateOf(incident.startsAt, facts.zone)}`])

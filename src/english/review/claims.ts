@@ -3,7 +3,7 @@
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { isStated, parseMoment, RUNNING, UNKNOWN_TIME, withSlots } from '../../features/review/facts/slots.ts'
 import type { Facts } from '../../features/review/record/facts.ts'
-import { placeMoment } from '../../features/review/record/facts.ts'
+import { missingSlots, placeMoment } from '../../features/review/record/facts.ts'
 import type { Ms } from '../../store/schema.ts'
 import { saysAllFailed } from '../../values/outage/extent.ts'
 import { BEGAN, vagueShares } from '../../values/outage/report.ts'
@@ -40,6 +40,14 @@ const UNPLACED = ''
 
 /** The chances from which a value is written, and from which it's offered. */
 const [WRITTEN, OFFERED] = [0.45, 0.22]
+/** People are likely to tell what a review still lacks. */
+const OFFERED_IF_MISSING = 0.1
+
+export const isMissing = (role: ValueRole, facts: Facts): boolean =>
+  missingSlots(facts).some(
+    (slot) =>
+      slot === role || (['start', 'end'].includes(slot) && (role === 'length' || (role === 'end' && !facts.end))),
+  )
 
 /** "Make that 57" leaves out the unit of what it corrects. */
 function bareNumber(part: MessagePart, facts: Facts): Pick<Claim, 'role' | 'text'> | undefined {
@@ -146,8 +154,8 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
   const counted = values
     .filter((each) => !isDenied(each, message.text))
     .filter(
-      ({ chance, sense, part }) =>
-        chance >= OFFERED &&
+      ({ chance, sense, part, role }) =>
+        chance >= (isMissing(role, known) ? OFFERED_IF_MISSING : OFFERED) &&
         sense !== 'old' &&
         sense !== 'none' &&
         !(part && (isOf('request', part) || part.kind === 'planned' || part.kind === 'slo')),

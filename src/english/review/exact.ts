@@ -7,12 +7,13 @@ import type { Message } from '../../declarations/message.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { hasOutage, loggedIncidents } from '../../features/review/record/review.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
+import { findName } from '../../values/slo-names.ts'
 import { findTimeline } from '../../values/timeline/find.ts'
 import { ANOTHER } from '../topic/subject.ts'
 import { hasBeenQuiet, isAnotherIncident } from './begin.ts'
 import { inOrder, type ReadAlone, readParts } from './candidates.ts'
 import { asNewReview, readOpening } from './outside.ts'
-import { readForReview, reviewGoingOn } from './read.ts'
+import { namingCall, readForReview, reviewGoingOn } from './read.ts'
 import { tagMessage } from './tag.ts'
 import type { Tagged } from './tagged.ts'
 
@@ -73,6 +74,8 @@ export async function exactInReview(
   readAlone: ReadAlone,
 ): Promise<Candidate | undefined> {
   if (isAnswer || !readerContext.context.asker.conversation) return undefined
+  if (findName(message.text, readerContext.slos))
+    return namingCall(message, await reviewGoingOn(readerContext), readerContext.slos)
   const timeline = call.form === 'note' && call.raw.kind === 'timeline' && findTimeline(message.text)
   if (timeline) return rereadPaste(call, timeline, message, readerContext, readAlone)
   if (!setsSlot(call) || message.mood === 'hypothetical' || !(await reviewGoingOn(readerContext))) return undefined

@@ -1,9 +1,12 @@
 // Reads a sentence that belongs to no review yet. It may begin one, end a logged incident, or ask about one.
 
-import { sloCall } from '../../declarations/call.ts'
+import { allOf, partsOf as callsOf, sloCall, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import type { ReaderContext } from '../../declarations/context.ts'
+import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
+import type { OpenQuestion } from '../../declarations/question-back.ts'
+import { answersTo, isExpired, openQuestions } from '../../declarations/question-back.ts'
+import { confirmation } from '../../declarations/refusal.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { freshSubject } from '../../features/review/editing/move-on.ts'
 import { isUnderReview } from '../../features/review/facts/plan.ts'
@@ -16,13 +19,13 @@ import { words } from '../../values/scan/words.ts'
 import { LOGGED } from '../../values/timeline/find.ts'
 import { valuesIn } from '../../values/values.ts'
 import { chanceOf } from '../models/ledger.ts'
-import { offerWrite } from '../offer.ts'
+import { offerWrite, writesOf } from '../offer.ts'
 import { hasRunningIncident, NOT_OVER, ORDERS_LOG } from '../slo/log.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
 import { ENDED } from '../topic/subject.ts'
-import { existingReview, isSum, tellsMore, tellsOfOutage } from './begin.ts'
+import { dayNamed, existingReview, goesOnTelling, isSum, mayTellOfOutage, tellsMore, tellsOfOutage } from './begin.ts'
 import { inOrder, OF_THE_BUDGET, type ReadAlone, readParts } from './candidates.ts'
 import { requestCall } from './requests.ts'
 import { tagAnew, tagMessage } from './tag.ts'
@@ -102,6 +105,57 @@ function needsArithmetic(parts: readonly MessagePart[], { values, masked, report
   return isPartlyPlanned || listsRanges || (hasSeveralLengths && count('range') === 0)
 }
 
+/** A doubtful opening is only asked about. If it got silence, all that people tell after it would be lost too. */
+async function askToOpen(opening: Candidate | undefined, context: Context): Promise<Candidate | undefined> {
+  const writes = opening ? writesOf(opening, context) : []
+  if (!writes[0]) return undefined
+  const call = allOf(writes)
+  const ask = confirmation('Is that an incident of yours? If so, just tell me more.', call)
+  return { call, ask, askedAbout: { opensReview: true, leavesOut: true } }
+}
+
+/** Telling more answers that question, so its calls are made first. */
+function afterAskedOpening(asked: OpenQuestion, read: Candidate | undefined): Candidate | undefined {
+  if (!read?.isCommand) return read
+  const earlier = answersTo(asked)
+    .flatMap(callsOf)
+    .map(
+      (call): Candidate => ({
+        call: call.form === 'facts' ? withArguments(call, { ask: 'no' }) : call,
+        isCommand: true,
+      }),
+    )
+  const { following = [], ...first } = read
+  return inOrder([...earlier, first, ...following])
+}
+
+/** A statement begins a review, makes one of the thread's sum, or may do the first. */
+async function readStatement(
+  parts: readonly MessagePart[],
+  message: Message,
+  readerContext: ReaderContext,
+  readAlone: ReadAlone,
+): Promise<Candidate | undefined> {
+  const { thread, context } = readerContext
+  const tag = (): Promise<Tagged> => tagMessage(message, readerContext)
+  const asked = openQuestions(context).find((each) => each.opensReview && !isExpired(each, context.asker.now))
+  // A day of its own may make it another story.
+  if (
+    asked &&
+    goesOnTelling(parts, message) &&
+    !(tellsOfOutage(parts, message) && dayNamed(message.text, readerContext.clock))
+  )
+    return afterAskedOpening(asked, await readOpening(await tag(), readAlone))
+  if (tellsOfOutage(parts, message)) return readOpening(await tag(), readAlone)
+  if (hasOutage(thread.subject))
+    return tellsMore(parts, message) ? inOrder(await readParts(await tag(), readAlone)) : undefined
+  // A whole outage gets its figure as a condition, which says more than a question.
+  const isWhole = message.report.outages.some(({ seconds, running }) => seconds > 0 && !running)
+  return !isWhole && mayTellOfOutage(parts, message)
+    ? askToOpen(await readOpening(await tag(), readAlone), context)
+    : undefined
+}
+
 export async function readOutsideReview(
   message: Message,
   readerContext: ReaderContext,
@@ -109,7 +163,7 @@ export async function readOutsideReview(
 ): Promise<Candidate | undefined> {
   const { thread, context } = readerContext
   const parts = partsOf(message.text)
-  const tag = (): Promise<Tagged> => tagMessage(message, readerContext)
+
   const isForLedger =
     parts.some(({ kind, chance }) => (kind === 'log' || kind === 'ledger') && chance >= LIKELY) ||
     ORDERS_LOG.test(message.masked) ||
@@ -122,8 +176,8 @@ export async function readOutsideReview(
   const ended = await endOfLogged(parts, message, readerContext)
   if (ended) return ended
   if (context.asker.conversation && !needsArithmetic(parts, message) && !isSum(parts, message, thread)) {
-    if (tellsOfOutage(parts, message)) return readOpening(await tag(), readAlone)
-    if (hasOutage(thread.subject) && tellsMore(parts, message)) return inOrder(await readParts(await tag(), readAlone))
+    const read = await readStatement(parts, message, readerContext, readAlone)
+    if (read) return read
   }
   return loneRequest(parts, message, readerContext)
 }

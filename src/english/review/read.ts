@@ -16,6 +16,7 @@ import { threadReview } from '../../features/review/record/load.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { affectedService, loggedIncidents } from '../../features/review/record/review.ts'
 import { serviceNamed } from '../../features/review/record/services.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { otherServiceIn } from '../../values/outage/extent.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
@@ -67,8 +68,8 @@ export async function readForReview(
   if (offerSwaps(message.text, review)[0]) return { call: sloCall('remark', { text: message.text }) }
   const answer = answerToDoubt(tagged)
   if (answer) return inOrder(await asWrites([answer], tagged))
-  const named = affectedService(review).name === '' && findName(message.text, slos)
-  if (named) return { call: sloCall('facts', { name: named.name }) }
+  const named = namingCall(message, review, slos)
+  if (named) return named
   const planned = parts.some(({ kind }) => kind === 'planned') && (await correction(message, readerContext))
   if (planned) return offerWrite({ call: planned }, message, readerContext)
   const continuesWhatIf = isAfterWhatIf(thread) || (thread.scenario?.change && words(message.text)[0] === 'and')
@@ -76,9 +77,21 @@ export async function readForReview(
   return read ?? askWhatIsRight(tagged)
 }
 
+/** A service's bare name says what a review is about, if nothing has yet. */
+export function namingCall(
+  { text }: Message,
+  review: Review | undefined,
+  slos: readonly SloRow[],
+): Candidate | undefined {
+  const slo = review && affectedService(review).name === '' ? findName(text, slos) : undefined
+  return slo && { call: sloCall('facts', { name: slo.name }) }
+}
+
 /** An order to log is the ledger's. An error's name is for the documents, unless the tagger is sure of the words around it. */
 function isForOtherReader({ message: { text, masked, report }, parts }: Tagged): boolean {
-  const isOrder = ORDERS_LOG.test(masked) && report.outages.some(({ running }) => !running)
+  const isOrder =
+    masked.split(/[.:] /).some((sentence) => ORDERS_LOG.test(sentence)) &&
+    report.outages.some(({ running }) => !running)
   if (isOrder || (parts[0]?.kind === 'ledger' && parts[0].chance >= LIKELY)) return true
   const isCode = (word: string): boolean =>
     word.length > 4 && word === word.toUpperCase() && word !== word.toLowerCase()

@@ -3,18 +3,19 @@
 import type { Call, Raw } from '../../declarations/call.ts'
 import { defined, printJson, sloCall } from '../../declarations/call.ts'
 import type { Message } from '../../declarations/message.ts'
-import { isUnderReview, otherService, toldOutageOf } from '../../features/review/facts/plan.ts'
+import { isUnderReview, otherService, toldOutageOf, toldOutagesOf } from '../../features/review/facts/plan.ts'
 import { isStated } from '../../features/review/facts/slots.ts'
 import type { Facts } from '../../features/review/record/facts.ts'
-import { SLOTS } from '../../features/review/record/facts.ts'
+import { missingSlots, SLOTS } from '../../features/review/record/facts.ts'
 import { affectedService, loggedIncidents } from '../../features/review/record/review.ts'
 import { inDays } from '../../features/slo/set.ts'
 import { otherServiceIn, saysAllFailed } from '../../values/outage/extent.ts'
 import { ADDS, TROUBLE } from '../../values/outage/roles.ts'
 import { foreignWords, hasOtherTopic, strangerIn } from '../../values/outage/vocabulary.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
 import { isPlural } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
-import { typedTarget } from '../../values/values.ts'
+import { blankOut, typedTarget } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
 import { gistOf } from '../tagger/gist.ts'
 import type { PartKind } from '../tagger/kinds.ts'
@@ -22,7 +23,7 @@ import { LIKELY } from '../tagger/parts.ts'
 import { pointedAt } from '../topic/incident.ts'
 import { OPENS } from './begin.ts'
 import type { Claim } from './claims.ts'
-import { claimsOf } from './claims.ts'
+import { claimsOf, isMissing } from './claims.ts'
 import { withWeekdaysPlaced } from './days.ts'
 import type { Filling } from './fill.ts'
 import { fillSlots, movedSlot } from './fill.ts'
@@ -44,7 +45,11 @@ const OF_THE_OUTAGE: readonly PartKind[] = [
 ]
 
 /** Without saved SLOs, a service is only known by where its name stands: "the checkout incident", "checkout was down". */
-function serviceWord(text: string): string | undefined {
+function serviceWord(report: string): string | undefined {
+  const text = blankOut(
+    report,
+    chatValuesIn(report).filter(({ kind }) => kind === 'day'),
+  )
   const said = words(text)
   const name = strangerIn(text) ?? said.find((word, at) => said[at + 1] === 'incident' && foreignWords(word)[0])
   // "Unreachable for readers" says who was hit.
@@ -143,8 +148,32 @@ function measuresOther({ role, text, part }: Claim, masked: string): boolean {
   )
 }
 
+const argumentsOf = ({ slots, phases, doubts }: Filling): Raw =>
+  defined({ ...slots, phases: listOption(phases), doubts: listOption(doubts) })
+
+/** Values without a name answer the question about a further service, if only that one lacks them. */
+function answerForOther(tagged: Tagged): FactCalls | undefined {
+  const { review, slos, message } = tagged
+  const [first, ...others] = toldOutagesOf(review, slos)
+  const asked = others.findLast(({ facts }) => missingSlots(facts).some((slot) => facts.asked?.includes(slot)))
+  if (!first || !asked || servicesIn(message.text, tagged)[0] || gistOf(message.text).corrects >= LIKELY)
+    return undefined
+  const claims = claimsOf(roledValues(tagged, asked.facts), tagged, asked.facts)
+  if (!claims[0] || !claims.every(({ role }) => isMissing(role, asked.facts) && !isMissing(role, first.facts)))
+    return undefined
+  const filling = fillSlots(claims, asked.facts, { corrects: false, adds: false }, review.clock)
+  return {
+    calls: [sloCall('facts', { ...argumentsOf(filling), name: asked.service?.name })],
+    claims,
+    facts: first.facts,
+  }
+}
+
+export const factCalls = (tagged: Tagged, isCorrection: boolean): FactCalls =>
+  (!isCorrection && answerForOther(tagged)) || callsByService(tagged, isCorrection)
+
 /** One `slo facts` for each service that the message tells of. */
-export function factCalls(tagged: Tagged, isCorrection: boolean): FactCalls {
+function callsByService(tagged: Tagged, isCorrection: boolean): FactCalls {
   const { review, parts, slos, message } = tagged
   const pointed = (review.incidents[1] && pointedAt(message.masked, review)) || undefined
   const known = toldOutageOf(review, pointed?.service, pointed).facts
@@ -176,8 +205,7 @@ export function factCalls(tagged: Tagged, isCorrection: boolean): FactCalls {
     )
     return fillSlots([...kept, ...weak], facts, { corrects, adds: ADDS.test(message.masked) }, review.clock)
   }
-  const argumentsOf = ({ slots, phases, doubts }: Filling): Raw =>
-    defined({ ...slots, phases: listOption(phases), doubts: listOption(doubts) })
+
   const first = fill(isOfMain, known)
   if (names.includes('')) first.doubts.push({ unplaced: 'second' })
   if (parts.some(({ kind, chance }) => kind === 'planned' && chance >= LIKELY))

@@ -2,20 +2,25 @@
 
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
+import { compact } from '../../declarations/reply.ts'
 import { freshSubject } from '../../features/review/editing/move-on.ts'
 import { threadReview } from '../../features/review/record/load.ts'
 import { linesOfKind } from '../../features/review/record/review.ts'
+import { toNumber } from '../../math/rational.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
-import { LIKELY, partsOf } from '../tagger/parts.ts'
+import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
+import { isWithin } from '../tagger/roles.ts'
 import { assignOwnersAndDueDates } from './actions.ts'
 import { looksLikeTarget } from './roled-values.ts'
 import type { Tagged } from './tagged.ts'
+import { isAsked } from './tagged.ts'
 
 export async function tagMessage(message: Message, readerContext: ReaderContext): Promise<Tagged> {
   const review = await threadReview(readerContext.context)
-  const found = partsOf(message.text).map(asTarget)
+  const told = partsOf(message.text).map(asTarget)
+  const found = (review.slo ?? review.target) ? told : withPassingTarget(told, message)
   const lacksCause =
     !linesOfKind(review, 'cause')[0] && !found.some(({ kind, chance }) => kind === 'cause' && chance >= LIKELY)
   const parts = assignOwnersAndDueDates(lacksCause ? found.map(leaningToCause) : found, message.text)
@@ -26,6 +31,30 @@ export async function tagMessage(message: Message, readerContext: ReaderContext)
 function asTarget(part: MessagePart): MessagePart {
   const [value] = part.kind === 'share' ? chatValuesIn(part.text) : []
   return value?.text === part.text && looksLikeTarget(value) ? { ...part, kind: 'slo' } : part
+}
+
+/** While a review has no target, a percentage of 99 or more is that target, unless it surely belongs to something else. */
+function withPassingTarget(parts: readonly MessagePart[], { text }: Message): readonly MessagePart[] {
+  const [value, other] = chatValuesIn(text).filter(
+    (each) => each.kind === 'share' && toNumber(each.share) >= 0.99 && toNumber(each.share) < 1,
+  )
+  if (!value || other || parts.some(({ kind, chance }) => kind === 'slo' && chance >= LIKELY)) return parts
+  const around = parts.find((part) => isWithin(value, part))
+  const isTaken = around && around.kind !== 'open' && around.chance >= (around.kind === 'note' ? SURE : LIKELY)
+  if (isTaken || isAsked(value, text)) return parts
+  // Its window may follow.
+  const [from, to] = [value.from, around?.to ?? parts.find((part) => part.from > value.from)?.from ?? text.length]
+  const target: MessagePart = {
+    kind: 'slo',
+    detail: '',
+    from,
+    to,
+    text: text.slice(from, to),
+    chance: LIKELY,
+    ranked: [],
+  }
+  const before = around?.kind === 'open' && { ...around, to: from, text: text.slice(around.from, from) }
+  return compact([...parts.filter((part) => part !== around), before, target]).sort((a, b) => a.from - b.from)
 }
 
 /** How much likelier a statement is the cause while the review has none. The tagger doesn't see the thread. */

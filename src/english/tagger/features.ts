@@ -128,6 +128,11 @@ export function kindFeatures(tokens: readonly Token[], [before, from, to, after]
         mix(59, shape),
         mix(60, word(from + at - 1), shape),
       ]),
+      // "Did we really miss it" is "did we miss it" with a word in between.
+      ...partTokens.flatMap(({ stem }, at) =>
+        partTokens.slice(at + 2, at + 4).map((later) => mix(74, stem, later.stem)),
+      ),
+      mix(75, word(to - 1)),
       ...bag(from, to, 61),
       ...bag(lead, from, 63),
       ...bag(to, Math.min(after, to + REACH), 65),

@@ -162,6 +162,9 @@ export function valueFeatures(
 /** The values of a message that may have a role. */
 export const roleValuesIn = (text: string): ChatValue[] => chatValuesIn(text).filter(({ kind }) => kind !== 'number')
 
+/** A value with this chance is offered, and not written. */
+const UNSURE = 0.4
+
 export const ROLE_WEIGHTS = join(REVIEW_TRAINING, 'said/roles.bin')
 
 export function rolesOf(text: string, parts: readonly MessagePart[], told: Told): RoledValue[] {
@@ -183,6 +186,14 @@ export function rolesOf(text: string, parts: readonly MessagePart[], told: Told)
     const role = VALUE_ROLES[chances.lastIndexOf(chance)] as ValueRole
     // Whatever its part is called, the far end of a range is no start.
     const endsRange = role === 'start' && value.kind === 'time' && value.edge === 'to' && part?.detail !== 'corr'
-    return { value, part, role: endsRange ? 'end' : role, chance, sense }
+    // Taking the share that failed for the one that didn't is the worst of misreadings.
+    const mayBeReversed = Math.min(senses[SENSES.indexOf('plain')] ?? 0, senses[SENSES.indexOf('fine')] ?? 0) > 0.25
+    return {
+      value,
+      part,
+      role: endsRange ? 'end' : role,
+      chance: mayBeReversed ? Math.min(chance, UNSURE) : chance,
+      sense,
+    }
   })
 }

@@ -32,11 +32,20 @@ export const DAY_PART = `(?:${[...PARTS.keys()].join('|')})`
 export const dayPartIn = (text: string): DayPart | undefined =>
   wordsOf(text).flatMap((word) => PARTS.get(word) ?? [])[0]
 
+const HOLIDAYS = new Map([
+  ['christmas eve', '24 dec'],
+  ['christmas day', '25 dec'],
+  ['boxing day', '26 dec'],
+  ['new years eve', '31 dec'],
+  ['new years day', '1 jan'],
+])
+
 const DAYS = new RegExp(
   String.raw`(?<![\w/]|\d[.:]|[a-z]-)(?<day>${[
     String.raw`(?:\d{1,3}|an?|${WORDS}) (?:day|week)s? (?:ago|back)`,
     '(?:the )?day (?:before yesterday|after tomorrow)',
-    `(?<which>this|last) ${DAY_PART}`,
+    `(?<which>this|last) (?:${DAY_PART}|noon)`,
+    [...HOLIDAYS.keys()].join('|').replaceAll('years', "year['’]?s"),
     `next ${WEEKDAY}|${WEEKDAY},? (?:of )?(?:last|next) week|last week,? (?:on )?(?<weekday>${WEEKDAY})`,
     String.raw`(?:${WEEKDAY},? )?(?:the )?\d\d?(?:st|nd|rd|th)(?! (?:of )?${MONTH})`,
     String.raw`(?:${WEEKDAY},? )?the (?=\d\w* (?:of )?${MONTH})${DAY}`,
@@ -82,7 +91,8 @@ function spellDay({ day = '', which, weekday }: Record<string, string | undefine
   const low = day.toLowerCase()
   if (which) return low.startsWith('last') ? 'yesterday' : 'today'
   if (weekday) return `${weekday.toLowerCase()} last week`
-  return low === 'tonight' ? 'today' : low.replace(' back', ' ago')
+  if (low === 'tonight') return 'today'
+  return HOLIDAYS.get(low.replace(/['’]/, '')) ?? low.replace(' back', ' ago')
 }
 
 export function findDays(text: string): FoundValue[] {
