@@ -104,6 +104,9 @@ export function gistData(): TrainingData {
   })
   const having = (holds: Test): typeof lines => lines.filter(({ marks }) => marks.some(holds))
   const opens: Test = ({ kind, detail }) => ['open', 'start', 'outage'].includes(kind) && detail !== 'corr'
+  const tells: Test = ({ kind }) => ['open', 'start', 'outage', 'detected', 'share', 'impact', 'cause'].includes(kind)
+  const isAside: Test = (mark) =>
+    isOf('request', mark) || ['note', 'planned', 'slo', 'action', 'who', 'due'].includes(mark.kind)
   return {
     datasets: [
       dataset([...lines, ...elsewhere], opens),
@@ -111,6 +114,11 @@ export function gistData(): TrainingData {
       dataset(
         having((mark) => isOf('fact', mark)),
         ({ detail }) => detail === 'corr',
+      ),
+      // Other statements may as well be about an incident as not, so they teach neither side.
+      dataset(
+        [...lines, ...elsewhere].filter(({ marks }) => marks.some(tells) || marks.every(isAside)),
+        tells,
       ),
     ],
   }

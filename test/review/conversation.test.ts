@@ -166,3 +166,51 @@ describe('a direct chat', () => {
     expect(await record()).toMatchObject({ incidents: [{ seconds: 2160 }], lines: [{ kind: 'cause' }] })
   })
 })
+
+describe('a doubtful opening', () => {
+  const DOUBTFUL = `${SAVED} || my host suspended me on Wednesday because the card on file expired`
+  const TIMES = 'errors started 14:05, recovered by 14:41'
+
+  test('is asked about, and changes no figure', async () => {
+    const { reply, chat } = await played(DOUBTFUL)
+
+    expect(reply.text).toContain('Is that an incident to review?')
+    expect((await chat.say('how much budget is left?')).answer).toMatchObject({ spentSeconds: 0 })
+  })
+
+  test.each(['', 'yes || '])('is kept if people go on with "%s…"', async (answer) => {
+    const { record } = await played(`${DOUBTFUL} || ${answer}${TIMES}`)
+
+    expect((await record()).incidents).toMatchObject([{ from: '2026-11-18T13:05:00Z' }])
+  })
+
+  test('is dropped after a no', async () => {
+    const { record } = await played(`${DOUBTFUL} || no || ${TIMES}`)
+
+    expect((await record()).incidents).toMatchObject([{ from: '2026-11-20T13:05:00Z' }])
+  })
+})
+
+test('a target that is told in passing counts while the review has none', async () => {
+  const { reply } = await played(`${TOLD.replace(`${SAVED} || `, '')} || the brochure has 99.5% in it || ${COST}`)
+
+  expect(reply.text).toContain('18 of 216 minutes')
+})
+
+test('times without a name answer the question about a second service', async () => {
+  const { record } = await played(`/slo set search 99.5 || ${TOLD} || search was down too || 14:10 to 14:20`)
+
+  expect((await record()).incidents).toMatchObject([{ seconds: 2160 }, { seconds: 600 }])
+})
+
+test("a service's bare name says what the review is about", async () => {
+  const { reply } = await played(
+    `${SAVED} || /slo set search 99.5 || we had an outage yesterday || search || 14:05 to 14:41 || 50% || ${COST}`,
+  )
+
+  expect(reply.text).toContain('18 of 216 minutes')
+})
+
+test('a holiday is a day, and no service', async () => {
+  expect((await played("we had an outage on new year's day")).reply.text).toMatch(/^Thu 1 Jan/)
+})

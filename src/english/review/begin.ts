@@ -39,6 +39,7 @@ const OPENS_IF_NAMED = 0.4
 const MAY_OPEN = 0.25
 /** In words. Nobody needs more to give a length and a share. */
 const LONGEST_SUM = 20
+const FEW_WORDS = 5
 /** These tell more of an outage than a sum needs. */
 const TELLS_MORE: readonly PartKind[] = ['cause', 'fix', 'detected', 'action', 'lesson', 'factor', 'impact']
 
@@ -48,6 +49,8 @@ const chanceOfAny = ({ ranked }: MessagePart, kinds: readonly PartKind[]): numbe
 /** How likely a message tells of the team's own outage. Its parts and its gist count alike. */
 function chanceOfOutage(parts: readonly MessagePart[], text: string): number {
   const ofParts = Math.max(0, ...parts.map((part) => chanceOfAny(part, ['open', 'start', 'outage', 'relapse'])))
+  // A page and a share that is failing leave no doubt, although neither says that anything began.
+  if (hasPart(parts, 'detected') && hasPart(parts, 'share')) return gistOf(text).tells
   return (ofParts + gistOf(text).opens) / 2
 }
 
@@ -57,6 +60,8 @@ const hasPart = (parts: readonly MessagePart[], ...kinds: readonly PartKind[]): 
 /** "We had a 20 minute outage" is the start of a sum, and no announcement. */
 const isAnnounced = (parts: readonly MessagePart[]): boolean =>
   parts.some(({ kind, text }) => kind === 'open' && !chatValuesIn(text).some((value) => value.kind === 'length'))
+
+const isDenial = (text: string): boolean => text.includes(' not down') || text.includes("n't down")
 
 /** Whether the outage is going on now. A part that says so tips the gist. */
 export const isLive = (parts: readonly MessagePart[], text: string): boolean =>
@@ -69,7 +74,7 @@ export function tellsOfOutage(
   least = message.names[0] ? OPENS_IF_NAMED : LIKELY,
 ): boolean {
   const { text, names } = message
-  if (text.includes(' not down') || text.includes("n't down")) return false
+  if (isDenial(text)) return false
   // A time by itself says nothing of an outage.
   if (words(blankOut(text, chatValuesIn(text))).length === 0) return false
   if (chanceOfOutage(parts, text) < least) return false
@@ -85,11 +90,18 @@ export function tellsOfOutage(
   return isAnnounced(parts) || (isStated && (isPlaced || isNow || isStory))
 }
 
-/** Whether it's worth asking if a message begins a review: it may tell of an outage, or it tells of one's page, share or cause with a time. */
+/** Whether it's worth asking if a message begins a review. A symptom that names no time and no service is for the library. */
 export function mayTellOfOutage(parts: readonly MessagePart[], message: Message): boolean {
-  if (message.asks || parts.some((part) => isOf('request', part))) return false
-  const isPlaced = chatValuesIn(message.text).some(({ kind }) => kind === 'time' || kind === 'day')
-  return tellsOfOutage(parts, message, MAY_OPEN) || (isPlaced && hasPart(parts, 'detected', 'share', 'cause'))
+  const { text, asks, names } = message
+  if (asks || isDenial(text) || parts.some((part) => isOf('request', part) && part.chance >= LIKELY)) return false
+  const isPlaced =
+    names.length > 0 ||
+    hasPart(parts, 'detected') ||
+    chatValuesIn(text).some(({ kind }) => kind === 'time' || kind === 'day')
+  return (
+    tellsOfOutage(parts, message, MAY_OPEN) ||
+    (isPlaced && words(text).length > FEW_WORDS && gistOf(text).tells >= LIKELY)
+  )
 }
 
 /** Whether a message goes on with a story whose first message was only asked about. */

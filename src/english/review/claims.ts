@@ -69,6 +69,10 @@ type HasRole = (...roles: ValueRole[]) => boolean
 function impliedByRelapse(part: MessagePart, has: HasRole, facts: Facts, time: string): Omit<Claim, 'from'>[] {
   if (has('relapse'))
     return saysFullyDown(part.text) && facts.share && !has('share', 'shift') ? [{ role: 'shift', text: '100%' }] : []
+  // A clause whose values are of something else was only mistaken for a relapse.
+  const isMistaken =
+    chatValuesIn(part.text).some(({ kind }) => kind === 'time' || kind === 'day') || !(facts.start ?? facts.seconds)
+  if (isMistaken && part.chance < SURE && !words(part.text).includes('again')) return []
   // While it's running, nobody has said when it recovered in between.
   return [{ role: 'relapse', text: facts.isRunning && !has('end') ? UNPLACED : time }]
 }
@@ -190,7 +194,10 @@ export function claimsOf(values: readonly RoledValue[], { message, parts, review
       stated.some((claim) => roles.includes(claim.role) && (claim.part === part || claim.role === part.kind))
     return impliedClaims(part, has, known, now).map((claim) => ({
       ...claim,
-      ...(part.chance < LIKELY && { standing: 'unsure' as const }),
+      // An unknown share counts as everybody anyway.
+      ...(part.chance < LIKELY && {
+        standing: claim.text === '100%' && !known.share ? ('derived' as const) : ('unsure' as const),
+      }),
       part,
       from: part.from,
     }))

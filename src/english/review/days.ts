@@ -65,3 +65,12 @@ export function withDaysSettled(claims: readonly Claim[], facts: Facts): Claim[]
   const dated = others.map((claim) => onOwnDay(claim, otherDays, date ? dateIn(date) : facts.day))
   return [...compact([date && (isOfOutage(date) ? date : { ...date, standing: 'assumed' as const }), part]), ...dated]
 }
+
+/** The only day in a review's first message is the likeliest one for its outage, whichever clause has it. */
+export function withOnlyDay(values: readonly RoledValue[], clock: Clock): readonly RoledValue[] {
+  const [day, other] = values.filter(
+    ({ value, part }) => value.kind === 'day' && part?.kind !== 'due' && pastDayOf(value.day, clock),
+  )
+  if (!day || other || day.sense !== 'plain') return values
+  return values.map((each) => (each === day ? { ...day, role: 'day', chance: 1 } : each))
+}

@@ -107,10 +107,10 @@ function needsArithmetic(parts: readonly MessagePart[], { values, masked, report
 
 /** A doubtful opening is only asked about. If it got silence, all that people tell after it would be lost too. */
 async function askToOpen(opening: Candidate | undefined, context: Context): Promise<Candidate | undefined> {
-  const writes = opening ? writesOf(opening, context) : []
+  const writes = opening ? writesOf(opening, context).filter(({ raw }) => raw.kind !== 'action') : []
   if (!writes[0]) return undefined
   const call = allOf(writes)
-  const ask = confirmation('Is that an incident of yours? If so, just tell me more.', call)
+  const ask = confirmation('Is that an incident to review?', call)
   return { call, ask, askedAbout: { opensReview: true, leavesOut: true } }
 }
 
@@ -126,7 +126,13 @@ function afterAskedOpening(asked: OpenQuestion, read: Candidate | undefined): Ca
       }),
     )
   const { following = [], ...first } = read
-  return inOrder([...earlier, first, ...following])
+  // An offer to log would only describe what this message has told.
+  const { ask, ...raw } = first.call.raw
+  return inOrder([
+    ...earlier,
+    { ...first, call: { ...first.call, raw } },
+    ...following.filter(({ call }) => call.form !== 'log'),
+  ])
 }
 
 /** A statement begins a review, makes one of the thread's sum, or may do the first. */

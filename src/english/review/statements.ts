@@ -24,7 +24,7 @@ import { pointedAt } from '../topic/incident.ts'
 import { OPENS } from './begin.ts'
 import type { Claim } from './claims.ts'
 import { claimsOf, isMissing } from './claims.ts'
-import { withWeekdaysPlaced } from './days.ts'
+import { withOnlyDay, withWeekdaysPlaced } from './days.ts'
 import type { Filling } from './fill.ts'
 import { fillSlots, movedSlot } from './fill.ts'
 import { isBareValue, roledValues } from './roled-values.ts'
@@ -177,7 +177,9 @@ function callsByService(tagged: Tagged, isCorrection: boolean): FactCalls {
   const { review, parts, slos, message } = tagged
   const pointed = (review.incidents[1] && pointedAt(message.masked, review)) || undefined
   const known = toldOutageOf(review, pointed?.service, pointed).facts
-  const values = withWeekdaysPlaced(roledValues(tagged, known), known, review.clock)
+  const begins = !isUnderReview(review, tagged.thread) && !review.incidents[0]
+  const roled = roledValues(tagged, known)
+  const values = withWeekdaysPlaced(begins ? withOnlyDay(roled, review.clock) : roled, known, review.clock)
   const claims = withWeakOnesOffered(claimsOf(values, tagged, known), message, known)
   const corrects =
     isCorrection ||
@@ -218,7 +220,6 @@ function callsByService(tagged: Tagged, isCorrection: boolean): FactCalls {
     ...objectiveIn(tagged, claims, corrects),
     ...(parts[0] && movedSlot(parts[0], known)),
   }
-  const begins = !isUnderReview(review, tagged.thread) && !review.incidents[0]
   const isNews = Object.keys(raw).length > 0 || begins || (main !== undefined && affectedService(review).name === '')
   const nth = pointed && `${review.incidents.indexOf(pointed) + 1}`
   const ofOthers = others.map((name = '') => {

@@ -1,4 +1,4 @@
-// Judges a message as a whole, for the three decisions that mustn't hang on where the tagger cuts it.
+// Judges a message as a whole, for the decisions that mustn't hang on where the tagger cuts it.
 
 import { join } from 'node:path'
 import { chancesOf } from '../../math/regression.ts'
@@ -9,8 +9,8 @@ import { EDGE, mix } from '../models/tokens.ts'
 import { tokensOf } from './features.ts'
 import { MOST_TOKENS } from './parts.ts'
 
-/** It tells of the team's own outage, that outage is going on now, and it corrects an earlier value. */
-export const GISTS = ['opens', 'isLive', 'corrects'] as const
+/** It tells of the team's own outage, that outage is going on now, it corrects an earlier value, and it states anything of an incident. */
+export const GISTS = ['opens', 'isLive', 'corrects', 'tells'] as const
 
 export const GIST_WEIGHTS = join(REVIEW_TRAINING, 'said/gist.bin')
 
@@ -30,8 +30,8 @@ export function gistFeatures(text: string): number[] {
 /** The chance of each. */
 export const gistOf = cacheRecent((text): Readonly<Record<(typeof GISTS)[number], number>> => {
   const features = gistFeatures(text)
-  const [opens = 0, isLive = 0, corrects = 0] = openModels(GIST_WEIGHTS).models.map(
+  const [opens = 0, isLive = 0, corrects = 0, tells = 0] = openModels(GIST_WEIGHTS).models.map(
     (model) => chancesOf(model, features)[1],
   )
-  return { opens, isLive, corrects }
+  return { opens, isLive, corrects, tells }
 })
