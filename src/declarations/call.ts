@@ -130,3 +130,8 @@ export const isSeveral = ({ command, form }: Call): boolean => command === HOME 
 /** Whether the call means that a message wasn't understood, or needs no answer. */
 export const isDeclined = ({ command, form }: Call): boolean =>
   command === HOME && ['quiet', 'unsure', 'unable'].includes(form)
+
+/** Whether a call's reply is a figure, and not a list, a record or a file. */
+export const givesFigure = ({ command, form }: Call): boolean =>
+  ['budget', 'availability'].includes(command) ||
+  (command === 'slo' && ['measure', 'what-if', 'would', 'show', 'deploy', 'freeze'].includes(form))

@@ -60,7 +60,7 @@ export interface Subcommand<O extends Options = Options> {
   readonly schedules?: true
   /**
    * What a write would do, and the question before it's made. Changes nothing, and may throw the Refusal that the call would. Without
-   * it, the question shows the command line.
+   * it, the question lists the call's values.
    */
   effect?(raw: Raw, context: Context): Promise<Effect | undefined>
   /** What the call would delete or replace. A button asks again if that has changed since it was shown. */
@@ -160,6 +160,8 @@ export interface BesideReceipts {
   readonly stated: readonly string[]
   /** They stand under an answer, so they only get one line. */
   readonly hasAnswer: boolean
+  /** That answer is in the words of a model, which has seen the changes. */
+  readonly hasWords?: boolean
 }
 
 export interface SavedTurn {

@@ -13,9 +13,8 @@ import { sharedWords } from '../features/review/timeline/events.ts'
 import { withStore } from '../features/slo/command-context.ts'
 import { outagesText } from '../features/slo/log-incident.ts'
 import { listText } from '../format/text.ts'
-import { valuesText } from '../replies/values-text.ts'
+import { planText, valuesText } from '../replies/values-text.ts'
 import type { SloRow } from '../store/schema.ts'
-import { writeLine } from '../typed/command-line.ts'
 import { clockOf } from '../values/asker-zone.ts'
 import { clausesIn } from '../values/outage/clauses.ts'
 import { withAssumptions } from '../values/outage/known.ts'
@@ -118,7 +117,7 @@ async function offerOf(call: Call, readerContext: ReaderContext): Promise<Offer>
     effect?.question ??
     (subcommand.hidden
       ? `Should I ${about}${Object.keys(raw)[0] ? `, and set ${valuesText(call.raw)}` : ''}?`
-      : `Should I run ${context.typed(writeLine(call, context.commands))}? ${subcommand.about}.`)
+      : `Should I ${planText(call, subcommand)}?`)
   return {
     code: 'confirm',
     question,

@@ -1,8 +1,14 @@
 // Words the first lines of a budget's balance, for the calculator and for a review without a saved SLO.
 
 import { bold, type Reply, type Span, spans, type Text, text } from '../declarations/reply.ts'
-import { aboutShare } from '../format/numbers.ts'
-import { compare, ONE, type Ratio } from '../math/rational.ts'
+import { aboutShare, countText } from '../format/numbers.ts'
+import { compare, ONE, type Ratio, ratio, round } from '../math/rational.ts'
+
+/** "42% of", or "36 times" from ten budgets on, since nobody can picture 3,600%. */
+export const budgetFactor = (share: Ratio): string =>
+  compare(share, ratio(10)) < 0 ? `${aboutShare(share)} of` : `${countText(round(share))} times`
+
+export const partOfBudget = (share: Ratio, name = 'the budget'): string => `${budgetFactor(share)} ${name}`
 
 /**
  * "Over budget by 4 minutes: 47 down, 43 allowed (99.9% over 30 days)", then the share that is used.
@@ -28,7 +34,7 @@ export function balanceLead(
     `: ${spent}, ${allowed} allowed (${slo}).\n`,
     isUsedUp
       ? "You've only just met the SLO."
-      : `You've used ${aboutShare(spentRatio)} of the budget${met ? '' : ' and missed the SLO'}.`,
+      : `You've used ${partOfBudget(spentRatio)}${met ? '' : ' and missed the SLO'}.`,
     more,
   )
 }

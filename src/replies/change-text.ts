@@ -7,6 +7,7 @@ import { KINDS, LINE_KINDS } from '../values/review/kinds.ts'
 
 const CHANGES: Readonly<Record<string, string>> = {
   end: 'its end',
+  facts: 'the outage',
   tell: 'an outage',
   log: 'an outage',
   once: 'an outage',

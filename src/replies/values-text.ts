@@ -1,6 +1,7 @@
 // Words the values of a call for a question before it's made.
 
-import type { Raw } from '../declarations/call.ts'
+import { type Call, type Raw, withoutWording } from '../declarations/call.ts'
+import type { Subcommand } from '../declarations/command.ts'
 import { quoted } from '../declarations/refusal.ts'
 import { listText } from '../format/text.ts'
 
@@ -9,3 +10,25 @@ export const valuesText = ({ name, incident, nth, line, ...values }: Raw): strin
   listText(
     Object.entries(values).map(([option, value]) => `the ${option} to ${quoted(value.replace(/^at /, ''), 200)}`),
   )
+
+export const VERBS: Readonly<Record<string, string>> = {
+  set: 'Save the SLO',
+  log: 'Log the incident',
+  tell: 'Add an outage',
+  edit: 'Change the incident',
+  end: 'End the incident',
+  line: 'Change a line',
+  daily: 'Schedule the quiz',
+  write: 'Draft a text',
+}
+
+const NOUNS: Readonly<Record<string, string>> = { when: 'time', nth: 'outage', what: 'figure', shared: 'sharing' }
+
+/** What follows "Should I". It has every value, because a yes approves them all. */
+export function planText({ form, raw }: Call, { about, changes }: Subcommand): string {
+  const verb = VERBS[form] ?? (changes ? `go ahead (${about})` : 'work that out')
+  const values = Object.entries(withoutWording(raw)).flatMap(([option, value]) =>
+    value ? `the ${NOUNS[option] ?? option} ${quoted(value, value.length)}` : [],
+  )
+  return `${verb.replace(/[A-Z]/, (first) => first.toLowerCase())}${values[0] ? ` with ${listText(values)}` : ''}`
+}

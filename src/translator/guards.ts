@@ -70,17 +70,18 @@ function isKnownWord(word: string, { message, words }: Sources): boolean {
   return word.length >= 5 && words.values().some((each) => distance(word, each, 1) <= 1)
 }
 
+/** Whether a call changes more than the outage of an unlogged review, whose receipt and Undo make a yes needless. */
+const isBinding = ({ form }: Call, { changes }: Subcommand, { isDraft }: Sources): boolean =>
+  changes === true && !(isDraft && (form === 'facts' || form === 'tell'))
+
 /**
  * Checks the numbers, times and days of a value. The value passes if our parsers find them all. If only the model can
  * read them from its quote, the value passes and the reply shows that reading. Otherwise somebody has to confirm the
  * value.
  */
-function checkFigures(
-  name: string,
-  { raw, quotedWords }: Proposal,
-  subcommand: Subcommand,
-  sources: Sources,
-): CheckedValue {
+function checkFigures(name: string, proposal: Proposal, subcommand: Subcommand, sources: Sources): CheckedValue {
+  const { raw, quotedWords } = proposal
+  const binds = isBinding(proposal, subcommand, sources)
   const { clock, clocks, message } = sources
   const { value, times, sums } = resolveOffsets(raw[name] ?? '', clocks[1])
   const quote = findQuote(quotedWords[name] ?? '', message)
@@ -90,9 +91,7 @@ function checkFigures(
   const { carried = [], unknown = [] } = Object.groupBy(
     all.filter((each) => !isVerified(each, name, sources) && !isForeignDay(each, quote ?? '', clock)),
     (each) =>
-      isInLastExchange(each, sources) || (!subcommand.changes && isInEarlierMessages(each, sources))
-        ? 'carried'
-        : 'unknown',
+      isInLastExchange(each, sources) || (!binds && isInEarlierMessages(each, sources)) ? 'carried' : 'unknown',
   )
   // The reading names every figure of the quote, and not only those that our parsers missed.
   const isQuoted = (figure: Figure): boolean => {
@@ -103,7 +102,7 @@ function checkFigures(
   }
   const read = unknown.length > 0 ? all.filter((each) => unknown.includes(each) || isQuoted(each)) : []
   const meant = readingText(read, times, clock)
-  const movesIncidentFar = (figure: Figure): boolean => subcommand.changes === true && !isDue && isFarDay(figure, clock)
+  const movesIncidentFar = (figure: Figure): boolean => binds && !isDue && isFarDay(figure, clock)
   // A model knows "over Christmas". If the call only reads, saying how it was read is enough.
   const isNamedDay = ({ kind }: Figure, words: string): boolean =>
     !subcommand.changes && kind === 'day' && !findFigures(words, clock).some((each) => each.kind === 'day')
@@ -164,7 +163,7 @@ function checkValue(name: string, proposal: Proposal, subcommand: Subcommand, so
   if ('fault' in checked) return checked
   const rests = resolveRests(checked.value)
   const recalled = words.length > 0 &&
-    subcommand.changes && { doubt: `I took ${quoted(value)} from an earlier message.` }
+    isBinding(proposal, subcommand, sources) && { doubt: `I took ${quoted(value)} from an earlier message.` }
   return {
     ...recalled,
     ...checked,

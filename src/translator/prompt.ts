@@ -6,13 +6,14 @@ import type { Commands, Subcommand } from '../declarations/command.ts'
 import { terms } from '../values/scan/words.ts'
 import { EXAMPLES, HINTS, RULES } from './instructions.ts'
 import { linesThatFit } from './size.ts'
+import { slotsForModel } from './slots.ts'
 
 /**
  * A request has room to describe only the common subcommands. Any other subcommand is only named, unless a message seems to be
  * about it.
  */
 const COMMON =
-  /^(?:availability (?:table|observed|compose)|budget (?:left|burn)|concept answer|slo (?!cannot|prevent|join|start-review|export|report|discover|burns|freeze|catch-up|.*actions))/
+  /^(?:availability (?:table|observed|compose)|budget (?:left|burn)|concept answer|slo (?!cannot|remark|prevent|join|start-review|export|report|discover|burns|freeze|catch-up|.*actions))/
 const isCommon = (id: string, { changes, stakes }: Subcommand): boolean =>
   COMMON.test(id) && (!changes || stakes !== undefined)
 /** This ratio holds for our instructions, which take fewer tokens than chat does. */
@@ -70,6 +71,7 @@ export function describeSubcommand(name: string, { about, options }: Subcommand,
 function createCatalogue(commands: Commands): Catalogue {
   const all = commands.flatMap(({ name: command, subcommands, asked }) =>
     Object.entries(subcommands)
+      .map(([name, declared]) => [name, name === 'facts' ? slotsForModel(declared) : declared] as const)
       .filter(([, { hidden }]) => hidden !== 'plumbing')
       .map(([name, subcommand]) => {
         const id = `${command} ${name}`

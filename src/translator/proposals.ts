@@ -9,8 +9,11 @@ export const callName = ({ command, form }: Call): string => `${command} ${form}
 
 export const isAboutLine = (call: Call): boolean => ['slo note', 'slo line'].includes(callName(call))
 
+export const setsSlots = (call: Call): boolean => callName(call) === 'slo facts'
+
 export const tellsOutage = (call: Call): boolean =>
-  ['slo tell', 'slo log'].includes(callName(call)) && (call.raw.when ?? call.raw.phases) !== undefined
+  (setsSlots(call) || ['slo tell', 'slo log'].includes(callName(call))) &&
+  ['when', 'phases', 'start', 'end', 'length'].some((name) => name in call.raw)
 
 /** Reads the calls of a model's reply. If the model gives an option twice, the values are joined. */
 export function parseProposals({ calls }: Calls): Proposal[] {

@@ -1,11 +1,12 @@
 // A review and its incidents as the model reads them, in the names and formats that its calls take.
 
 import type { Clock } from '../declarations/values.ts'
-import { knownFactsText } from '../features/review/facts/facts-text.ts'
-import { toldOutageOf } from '../features/review/facts/plan.ts'
+import { knownFactsText, slotQuestion } from '../features/review/facts/facts-text.ts'
+import { toldOutagesOf } from '../features/review/facts/plan.ts'
 import { detectedAt } from '../features/review/record/detection.ts'
+import { type Facts, missingSlots } from '../features/review/record/facts.ts'
 import { fieldEntries, REVIEW_FIELDS } from '../features/review/record/fields.ts'
-import { affectedService, hasSeveralServices, type Review } from '../features/review/record/review.ts'
+import { affectedService, hasSeveralServices, type Review, toldTraffic } from '../features/review/record/review.ts'
 import { isShareOpen } from '../features/slo/assumptions.ts'
 import { extentText } from '../features/slo/incident.ts'
 import { splitIntoPhases } from '../features/slo/phases.ts'
@@ -50,10 +51,14 @@ export function incidentText(incident: Incident, clock: Clock): string {
   ])
 }
 
-/** The built-in reader may have filled some slots while the model was away. */
-function noOutageText(review: Review): string {
-  const known = review.facts && knownFactsText(toldOutageOf(review).facts, review.clock)
-  return known ? `No outage yet. Known so far: ${known}` : 'No outage yet.'
+/** The slots that make no incident yet. */
+function slotsText(facts: Facts, clock: Clock): string {
+  const day = facts.day && [`day ${facts.day}`, facts.part].join(' ').trim()
+  return joinWithCommas([
+    knownFactsText(facts, clock),
+    day,
+    `open: ${slotQuestion(missingSlots(facts)[0] ?? 'start', facts)}`,
+  ])
 }
 
 /** The review's fields and its incidents. */
@@ -62,6 +67,7 @@ export function reviewHeader(review: Review, name = "This thread's review"): str
   const fields = joinWithCommas([
     ...fieldEntries(REVIEW_FIELDS).map(([name]) => review[name] && `${name} ${JSON.stringify(review[name])}`),
     !slo && subject.window && `window ${subject.window}`,
+    !slo && toldTraffic(review) && `traffic ${toldTraffic(review)}`,
     ...(hasSeveralServices(review)
       ? ['several services, so say which with name or nth']
       : [
@@ -87,7 +93,13 @@ export function reviewHeader(review: Review, name = "This thread's review"): str
       incident.note && `note ${JSON.stringify(incident.note)}`,
     ])}`
   })
-  return [`${name}: ${fields}`, ...(listed.length > 0 ? listed : [noOutageText(review)])]
+  const partial = toldOutagesOf(review, []).flatMap(({ facts, incident, service }) => {
+    const isWhole = incident && missingSlots(facts).every((slot) => slot === 'share')
+    return isWhole || !review.facts
+      ? []
+      : `Known so far${service ? ` of ${service.name}` : ''}: ${slotsText(facts, clock)}`
+  })
+  return [`${name}: ${fields}`, ...(listed[0] || partial[0] ? [...listed, ...partial] : ['No outage yet.'])]
 }
 
 /** A line's name as `slo line` takes it, such as "action 2". */

@@ -26,8 +26,10 @@ export interface State {
   readonly record: readonly string[]
   /** The open question and the last calls, whose values nobody may have confirmed. */
   readonly exchange: readonly string[]
-  /** The thread's earlier messages. A value that a change takes from them waits for a yes. */
+  /** The thread's earlier messages. A value that a change takes from them waits for a yes, unless it's told of a draft. */
   readonly messages: readonly string[]
+  /** Nothing of the review is logged. */
+  readonly isDraft?: boolean
   /** The texts of the review's lines by their names, such as "action 2", or "#3 action 1" for another incident's. */
   readonly lines: ReadonlyMap<string, string>
   /** The texts that the open question would keep. */

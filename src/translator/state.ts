@@ -12,7 +12,7 @@ import type { Thread } from '../declarations/thread.ts'
 import type { Clock } from '../declarations/values.ts'
 import { isEmpty, loadCorpus } from '../features/documents/readable.ts'
 import { loadReview, loadUnplannedIncidents } from '../features/review/record/load.ts'
-import { NO_SUBJECT, type Review } from '../features/review/record/review.ts'
+import { loggedIncidents, NO_SUBJECT, type Review } from '../features/review/record/review.ts'
 import { usualSlos } from '../features/slo/command-context.ts'
 import { promiseText } from '../features/slo/set.ts'
 import { mention, mentionsIn } from '../format/mentions.ts'
@@ -241,6 +241,7 @@ export async function loadState(
       ),
       awaited: question?.kind === 'confirm' && question.waitsFor === context.asker.person ? offeredCalls(question) : [],
       clocks,
+      isDraft: loggedIncidents(review).length === 0,
     },
   }
 }

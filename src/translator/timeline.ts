@@ -1,10 +1,11 @@
 // Combines the model's calls for a pasted timeline with the call that keeps its lines as they were written, so that each is stored once.
 
-import { type Call, sloCall } from '../declarations/call.ts'
+import { type Call, defined, type Raw, sloCall } from '../declarations/call.ts'
 import type { Candidate } from '../declarations/command.ts'
 import { UNSAID } from '../declarations/subcommand.ts'
 import type { Clock } from '../declarations/values.ts'
-import type { Review } from '../features/review/record/review.ts'
+import { toldOutageOf } from '../features/review/facts/plan.ts'
+import { affectedService, type Review } from '../features/review/record/review.ts'
 import { minutesOf } from '../values/clock-time.ts'
 import { findMentions, percentHit } from '../values/mentions.ts'
 import { linesToKeep } from '../values/review/labels.ts'
@@ -14,12 +15,14 @@ import { stampsIn } from '../values/timeline/stamps.ts'
 import { overlap } from './kept-text.ts'
 import { findFigures } from './numbers.ts'
 import { resolveOffsets } from './offsets.ts'
-import { callName, isAboutLine, tellsOutage } from './proposals.ts'
+import { callName, isAboutLine, setsSlots, tellsOutage } from './proposals.ts'
 
 export const TIMELINE_HINT = 'Nines keeps the timed lines of this message itself, so give all calls but timeline notes.'
 
-const TIMES = ['when', 'phases', 'start', 'end']
+const TIMES = ['when', 'phases', 'start', 'end', 'relapse', 'since']
 const HALF_DAY = 720
+
+const correctsOutage = (call: Call): boolean => setsSlots(call) || callName(call) === 'slo edit'
 
 /** For each time in a value, the pasted lines at that time. "4:20" may be in the afternoon. */
 function entriesAt(value: string, { entries }: Layout, clock: Clock): TimelineEntry[][] {
@@ -40,13 +43,15 @@ export function isKeptByPaste(call: Call, message: string, layout: Layout, clock
 }
 
 /** Whether a call only gives the thread's outage the times of the pasted lines, with their shares. */
-export function takesTimesOf(call: Call, layout: Layout, clock: Clock): boolean {
-  const { share, ...others } = call.raw
+export function takesTimesOf(call: Call, layout: Layout, review: Review): boolean {
+  const { clock } = review
+  const known: Raw = defined({ day: toldOutageOf(review).facts.day, name: affectedService(review).name })
+  const others = Object.entries(call.raw).filter(([name, value]) => name !== 'share' && value !== known[name])
   const isPastedTime = ([name, value]: [string, string]): boolean => {
     const found = [...TIMES, 'detected'].includes(name) ? entriesAt(value, layout, clock) : []
     return found.length > 0 && found.every((entries) => entries.length > 0)
   }
-  return callName(call) === 'slo edit' && Object.keys(others).length > 0 && Object.entries(others).every(isPastedTime)
+  return correctsOutage(call) && others.length > 0 && others.every(isPastedTime)
 }
 
 /** The paste without what the model's calls deal with: its request, and labelled or closing lines that they keep. */
@@ -62,7 +67,7 @@ function restOfPaste(message: string, { request }: Layout, calls: readonly Call[
 }
 
 const givesTimes = (call: Call): boolean =>
-  tellsOutage(call) || (callName(call) === 'slo edit' && TIMES.some((name) => name in call.raw))
+  tellsOutage(call) || (correctsOutage(call) && TIMES.some((name) => name in call.raw))
 
 /** The paste's shares of users or requests that its outage lacks. Its times and lengths are all kept in their lines. */
 function ignoredShares(message: string, calls: readonly Call[], clock: Clock): string[] {
@@ -87,7 +92,7 @@ export function withTimelineKept(
   const paste = sloCall('paste', { text: restOfPaste(message, layout, calls), stated: isStated ? 'yes' : undefined })
   // The paste follows the outage and the notes, so that it adds neither again. If nobody has given an outage, the paste has to.
   const position = calls.findLastIndex((call) =>
-    isStated ? givesTimes(call) || call.form === 'note' : call.form === 'set',
+    isStated ? givesTimes(call) || call.form === 'note' : call.form === 'set' || setsSlots(call),
   )
   const all = candidates.map((each): Candidate => ({ ...each, unread: [] }))
   return all.toSpliced(position + 1, 0, { call: paste, unread: ignoredShares(message, calls, review.clock) })

@@ -1,37 +1,26 @@
 // Turns a message into calls with the model: one request, the guards, and one more request if a value can't be used.
 
 import { isDeepStrictEqual } from 'node:util'
-import { type Call, defined, MOST_CALLS, sloCall, withArguments, withoutWording } from '../declarations/call.ts'
+import { type Call, MOST_CALLS, sloCall } from '../declarations/call.ts'
 import { type Candidate, findSubcommand, isCalculation, type Subcommand } from '../declarations/command.ts'
-import type { Context, ReaderContext } from '../declarations/context.ts'
+import type { ReaderContext } from '../declarations/context.ts'
 import type { Model, Translation } from '../declarations/model.ts'
-import { confirmation, Refusal } from '../declarations/refusal.ts'
-import { pinRaw, pinSome, readArgs, UNSAID } from '../declarations/subcommand.ts'
 import { isReview } from '../declarations/thread.ts'
-import type { Review } from '../features/review/record/review.ts'
 import { hasBlockQuote, hasForeignText } from '../format/text.ts'
 import { passagesCall } from '../replies/calls.ts'
-import { writeLine } from '../typed/command-line.ts'
 import { stemsIn } from '../values/review/quoting.ts'
-import type { Layout } from '../values/timeline/layout.ts'
 import { findTimeline } from '../values/timeline/timeline.ts'
-import {
-  carriedOverValues,
-  check,
-  isInvented,
-  needsPress,
-  opensWithYes,
-  outageValuesIn,
-  unusedValues,
-} from './guards.ts'
+import { checkCall, INVENTED, type TranslationContext } from './check-call.ts'
+import { carriedOverValues, outageValuesIn, unusedValues } from './guards.ts'
 import { pickLines, pickPassages } from './picks.ts'
 import { CALLS, type Calls, type Catalogue, cachedCatalogue, describeSubcommand } from './prompt.ts'
 import { callName, isAboutLine, parseProposals } from './proposals.ts'
-import { fillsIn, withServicesJoined } from './same-message.ts'
+import { withServicesJoined } from './same-message.ts'
 import { estimateLinesTokens, REPLY_TOKENS } from './size.ts'
-import { collectSources, type Proposal, type Sources } from './sources.ts'
+import { withOneSlotAsked, withoutEmptySlots } from './slots.ts'
+import { collectSources, type Proposal } from './sources.ts'
 import { callText, loadState, withTitle } from './state.ts'
-import { isKeptByPaste, TIMELINE_HINT, takesTimesOf, withTimelineKept } from './timeline.ts'
+import { isKeptByPaste, TIMELINE_HINT, withTimelineKept } from './timeline.ts'
 
 /** The most calls in one reply that do anything but add or change a line of a review. */
 const MOST_BESIDES_LINES = 12
@@ -43,116 +32,7 @@ const REPAIR_TOKENS = 300
 const TERM = 'concept answer'
 /** Both ask a question, and may bring words to search the team's history for. */
 const ASKS = ['slo ask', 'nines search']
-/** A model that copies its examples won't do better with another try. */
-const INVENTED = 'none of its figures is in the thread'
 const ASK = sloCall('ask')
-
-interface TranslationContext {
-  readonly model: Model
-  readonly readerContext: ReaderContext
-  readonly sources: Sources
-  readonly review: Review
-  /** The message may have somebody else's words. If it `isQuoted`, it says so. */
-  readonly isPasted: boolean
-  readonly isQuoted: boolean
-  /** Set if the message is a pasted timeline. */
-  readonly layout: Layout | undefined
-}
-
-/** A call that can be made, or what's wrong with the call. Both are set if the fault can become a question back. */
-interface Checked {
-  readonly candidate?: Candidate
-  readonly fault?: string
-  /** Why somebody has to confirm the call. */
-  readonly doubt?: string
-}
-
-/**
- * Attaches a question that shows the whole call and has to be answered before the call is made. Returns a fault if a
- * value can't be read.
- */
-async function askFirst(
-  call: Call,
-  subcommand: Subcommand,
-  lead: string,
-  { mayLackValue, followsOthers }: Readonly<Record<'mayLackValue' | 'followsOthers', boolean>>,
-  context: Context,
-): Promise<Checked> {
-  const typedLine = (shown: Call): string => context.typed(writeLine(shown, context.commands))
-  try {
-    const raw = await pinRaw(subcommand.options, call.raw, context)
-    readArgs(subcommand.options, raw, context)
-    // What the call changes may come from an earlier call of the same message. The question is worded again after that one.
-    const effect = await subcommand.effect?.(raw, context).catch((error: unknown) => {
-      if (!(error instanceof Refusal && (lead || followsOthers)) || subcommand.schedules) throw error
-    })
-    const question = effect && !effect.isSummary ? effect.question : `Should I run ${typedLine(call)}?`
-    const exact = effect?.call ?? call
-    return { candidate: { call: exact, ask: confirmation(`${lead} ${question}`.trim(), exact) } }
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
-    const { code, message, example, likely, option = '' } = error
-    if (!mayLackValue || (code !== 'missing' && code !== 'which')) return { fault: message }
-    // The question shows the rest of the call, so giving the missing value also confirms the call.
-    const question = `${lead} ${message} Then I'll run ${typedLine(withArguments(call, { [option]: '' }))}.`.trim()
-    const ask = new Refusal(code, question, example, likely, option)
-    return { fault: call.raw[option]?.startsWith(UNSAID) ? '' : message, candidate: { call, ask } }
-  }
-}
-
-/** Returns the open question's call if the proposal repeats that call and the message says yes. */
-async function findConfirmedCall(
-  proposal: Proposal,
-  subcommand: Subcommand | undefined,
-  translationContext: TranslationContext,
-): Promise<Call | undefined> {
-  const { sources, readerContext, isPasted } = translationContext
-  const awaited = sources.awaited.filter((call) => callName(call) === callName(proposal))
-  if (awaited.length === 0 || isPasted || !opensWithYes(sources.message)) return undefined
-  const raw = defined(await pinSome(subcommand?.options ?? {}, proposal.raw, readerContext.context))
-  // The question names the incident or the line exactly, and the model may not.
-  const effect = await subcommand?.effect?.(raw, readerContext.context).catch((error: unknown) => {
-    if (!(error instanceof Refusal)) throw error
-  })
-  const spellings = [proposal.raw, raw, effect?.call?.raw ?? raw].map(defined)
-  return awaited.find((call) => spellings.some((each) => isDeepStrictEqual(each, defined(withoutWording(call.raw)))))
-}
-
-/** Whether pasted text may have steered a call into changing what the record had before. */
-function mayBeSteered(call: Call, earlier: readonly Call[], translationContext: TranslationContext): boolean {
-  const { isPasted, isQuoted, layout, review } = translationContext
-  if (!isPasted || fillsIn(call, earlier, review)) return false
-  const isLogged = review.incidents.some(({ number }) => number > 0)
-  return isQuoted || isLogged || !layout || !takesTimesOf(call, layout, review.clock)
-}
-
-/** Runs the guards on one proposal. The result passes, needs a confirmation or a value first, or is a fault. */
-async function checkCall(
-  proposal: Proposal,
-  subcommand: Subcommand | undefined,
-  earlier: readonly Call[],
-  translationContext: TranslationContext,
-): Promise<Checked> {
-  const agreed = await findConfirmedCall(proposal, subcommand, translationContext)
-  if (agreed) return { candidate: { call: agreed, isCommand: true } }
-  if (!subcommand) return { fault: "there's no such call" }
-  const { call, faults, readings, doubts } = check(proposal, subcommand, translationContext.sources)
-  if (doubts.length > 0 && isInvented(proposal, subcommand, translationContext.sources)) return { fault: INVENTED }
-  const fault = Object.values(faults).join('. ')
-  const isGuarded = needsPress(proposal, subcommand, mayBeSteered(proposal, earlier, translationContext))
-  // A call that needs confirming has to be complete, because the answer to a question back would be written without a
-  // confirmation.
-  if (fault && (isGuarded || Object.keys(faults).some((name) => !Object.hasOwn(subcommand.options, name))))
-    return { fault }
-  const open = withArguments(call, Object.fromEntries(Object.keys(faults).map((name) => [name, UNSAID])))
-  if (!isGuarded && doubts.length === 0) return { fault, candidate: { call: open, readings } }
-  const leeway = { mayLackValue: !isGuarded || subcommand.schedules === true, followsOthers: earlier.length > 0 }
-  const askIn = (context: Context): Promise<Checked> => askFirst(open, subcommand, doubts.join(' '), leeway, context)
-  const asked = await askIn(translationContext.readerContext.context)
-  const askAgain = async (context: Context) => (await askIn(context)).candidate
-  const candidate = asked.candidate && { ...asked.candidate, askAgain, readings, isDoubted: doubts.length > 0 }
-  return { fault: fault || (asked.fault ?? ''), doubt: doubts.join(' '), ...(candidate && { candidate }) }
-}
 
 /**
  * Adds what the reply has to say about numbers: those from earlier messages, and those of this one that play no part.
@@ -321,7 +201,7 @@ async function requestCalls(
   const reply = await model.ask({ turns, schema: CALLS })
   if (!reply) return undefined
   const round = { turns, reply }
-  const all = parseProposals(reply)
+  const all = parseProposals(reply).map(withoutEmptySlots)
   for (const line of all.length > 0 ? all.map(callText) : ['no calls']) model.explain(`proposed: ${line}`)
 
   const isNeedless = (each: Proposal) =>
@@ -353,7 +233,7 @@ async function requestCalls(
   const passages = picked === 'none' ? withoutPassage : picked
   const answers = [passages, ask && askCall(ask, terms, translationContext)].flatMap((call) => (call ? { call } : []))
   const candidates = [
-    ...withNumbers(checked.candidates, others, translationContext, isAnswered),
+    ...withNumbers(withOneSlotAsked(checked.candidates, isAnswered), others, translationContext, isAnswered),
     ...unanswered,
     ...answers,
   ]

@@ -36,6 +36,17 @@ test('two requests give an answer with its source, and only what was given can b
   expect((await chat.press(reply.tokenOf('Read on'))).text).toContain('leaked handles')
 })
 
+test.each(['slo measure what=cost', 'slo ask'])('a question on the budget only gets titles: %s', async (call) => {
+  const { chat } = await open()
+  await chat.say(REVIEW)
+  model.says(calls(call), calls('documents read key=D1'), wrote('All of it.'))
+  await chat.say('how much of the budget went on that, roughly?')
+
+  expect(sent(1)).toContain('Checkout fails at peak')
+  expect(sent(1)).not.toMatch(/ORA-01000|dated document/)
+  expect(sent(2)).toContain('ORA-01000')
+})
+
 test('it can list, read and search again', async () => {
   const { chat } = await open()
   model.says(

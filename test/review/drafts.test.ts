@@ -185,7 +185,7 @@ describe('a wish', () => {
     model.says(wrote('Nobody could pay.', { note: 'Nobody has told me the terms of the SLA.' }))
     const { text } = await chat.say('/slo write managers: include the SLA credit')
 
-    expect(text).toContain('It says: “Nobody has told me the terms of the SLA.”')
+    expect(text).toMatch(/^Nobody has told me the terms of the SLA\.$/m)
   })
 
   test('or a draft never changes the record, whatever the model replies', async () => {

@@ -47,7 +47,7 @@ describe('an answer', () => {
       [`search failing since ${said}. disk at 91%.`, '```', 'pod q8x1m4zt', '```', 'seen this?'].join('\n'),
     )
 
-    expect(text).toMatch(/^Yes\.\s+search is down since [^.]*\.\s+A language model wrote this answer\.$/)
+    expect(text).toMatch(/^Yes\.\s+Noted: search is down since [^.]*\.\s+A language model wrote this answer\.$/)
     expect(labels).toContain('Show lines')
   })
 
@@ -80,7 +80,7 @@ describe('an answer', () => {
     model.says(calls('slo tell when="since 16:40"<16:40> service=search; slo ask'), wrote('Not that I know.'))
     const { text } = await openChat({}, bot).say('search is down since 16:40. seen this before?')
 
-    expect(text).toMatch(/^Not that I know\.\s+search is down/)
+    expect(text).toMatch(/^Not that I know\.\s+Noted: search is down/)
     expect(text).not.toContain('SLO')
   })
 })
@@ -165,11 +165,12 @@ test.each([
   ['09:41:30-10:52', '99.5', '{= 70.5 / 216 as percent}', '33%', '70.5 minutes', '145.5 minutes'],
 ])('a receipt, a summary and a sum round %s as the postmortem does', async (when, target, sum, share, length, left) => {
   const chat = openChat({}, bot)
-  model.says(calls(`slo tell when=${when} target=${target}; slo ask`), wrote(`It took ${sum}.`))
-  const answer = await chat.say(`we were toast ${when}, and are on ${target}. how bad?`)
+  model.says(calls(`slo tell when=${when} target=${target}`), calls('slo ask'), wrote(`It took ${sum}.`))
+  const receipt = await chat.say(`we were toast ${when}, and are on ${target}`)
+  const answer = await chat.say('so how bad is that for us?')
   const [summary, postmortem] = [await chat.say('/slo review'), await chat.say('/slo postmortem')]
 
-  for (const { text } of [answer, summary, postmortem]) for (const each of [length, left]) expect(text).toContain(each)
+  for (const { text } of [receipt, summary, postmortem]) for (const each of [length, left]) expect(text).toContain(each)
   for (const { text } of [answer, postmortem]) expect(text).toContain(share)
 })
 

@@ -48,7 +48,10 @@ describe('a command', () => {
 
   test.each([
     ['queuectl pool delete --all', '“queuectl pool delete --all”'],
-    ['queuectl pool create pool-2026-11-17 --cluster tern --size 30', '“queuectl pool create pool-2026-11-17 …”'],
+    [
+      'queuectl pool create pool-2026-11-17 --cluster tern --size 30',
+      '“queuectl pool create pool-2026-11-17 --cluster tern --size 30”',
+    ],
     [`wget ${FILLED}`, '“wget …”'],
   ])('from no document gets one warning, and no retry: %s', (command, name) => {
     const result = checked(fenced(command), material)
@@ -118,7 +121,7 @@ test.each(['I used `--cluster tern`.', 'Go to `Queues -> Drain`.', fenced('pool:
 )
 
 test.each(['Set `size: 30`.', 'Run `./wipe.sh all`.'])('other code gets a warning that makes sense: %s', (text) => {
-  expect(checked(text, material).warnings).toEqual([expect.stringMatching(/^(?:“size: 30”|Some of that code) isn't/)])
+  expect(checked(text, material).warnings).toEqual([expect.stringMatching(/^(?:“size: 30”|“wipe all”) isn't/)])
 })
 
 describe('a figure', () => {

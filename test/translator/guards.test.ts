@@ -410,7 +410,7 @@ describe('a press', () => {
     expect(model.requests).toHaveLength(1)
     expect(asked.answer).toMatchObject({
       code: 'missing',
-      message: expect.stringMatching(/time of day.* run .*weekdays/),
+      message: expect.stringMatching(/time of day.* schedule the quiz .*weekdays/),
     })
     expect((await chat.say('/quiz show')).answer).toMatchObject({ schedule: null })
     await chat.ask('could we get some trivia on weekdays, UTC?', calls('quiz daily time=? zone=UTC days=weekdays'))

@@ -22,7 +22,7 @@ describe('a worded line', () => {
   test('is shown in the reply, and marked with its source wherever it is read', async () => {
     const { reply, postmortem } = await told(...POOL)
 
-    expect(reply.text).toBe("Kept the cause. In the language model's words:\nCause: The pool was too small")
+    expect(reply.text).toBe('Cause: The pool was too small\n\nWorded by a language model.')
     expect(await reply.withLines()).toContain('too small (worded by a language model)')
     expect(await postmortem()).toMatch(/† were worded by a language model.*too small † \(\[source\]\(https:\/\/chat/s)
   })

@@ -86,7 +86,8 @@ function joinedReceipts(all: readonly TurnResult[], context: Context): Part[] {
   const lastBudget = all.findLastIndex((each) => receiptsOf(each).some(({ balances }) => balances.size > 0))
   const services = receipts.flatMap(({ balances }) => [...balances.keys()])
   const stated = all.slice(lastBudget + 1).flatMap((each) => budgetReplacedBy(each, services))
-  return drawReceipts(receipts, { stated, hasAnswer: all.some((each) => roleOf(each) === 'answer') }, context)
+  const hasWords = all.some(({ outcome }) => 'words' in outcome.reply.answer)
+  return drawReceipts(receipts, { stated, hasWords, hasAnswer: all.some((each) => roleOf(each) === 'answer') }, context)
 }
 
 /** The buttons are those of the question back and of the last answer, with one Undo for all changes. A draft keeps its own. */

@@ -1,6 +1,6 @@
 // Decides when the language model adds an answer in its own words to a message's calls, and which of their replies that answer replaces.
 
-import { type Call, partsOf, sloCall } from '../../declarations/call.ts'
+import { type Call, givesFigure, partsOf, sloCall } from '../../declarations/call.ts'
 import { type Candidate, findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { isReview } from '../../declarations/thread.ts'
@@ -68,11 +68,6 @@ async function hasOverheard({ asker, overhears }: Context): Promise<boolean> {
   return asker.repliedTo !== undefined || (overhears && ((await asker.recent?.())?.messages.length ?? 0) > 0)
 }
 
-/** Lists, records and files are shown as they are, but a figure gets its sentence and its sum. */
-const givesFigure = ({ command, form }: Call): boolean =>
-  ['budget', 'availability'].includes(command) ||
-  (command === 'slo' && ['measure', 'what-if', 'would', 'show', 'deploy', 'freeze'].includes(form))
-
 /**
  * Whether the model should answer in its own words. In a review it words every figure, also one that waits for a
  * question back. Otherwise it should unless one call answers the whole question, or if the thread may hold what a
@@ -104,7 +99,7 @@ const proposedCalls = ({ awaits }: TurnResult): readonly Call[] =>
   awaits?.kind === 'confirm' ? partsOf(awaits.call) : []
 
 /** These subcommands can record the same outage, so a proposal with one stands in for a call of another. */
-const OUTAGE_SUBCOMMANDS = ['log', 'tell', 'edit', 'end']
+const OUTAGE_SUBCOMMANDS = ['facts', 'log', 'tell', 'edit', 'end']
 
 /** Whether a call changes or drafts something that no proposed call stands in for. */
 function isLeftOut(call: Call, proposed: readonly Call[], { commands }: Context): boolean {

@@ -219,7 +219,7 @@ export async function withOtherCalls(first: TurnResult, context: Context, make: 
 export function withReadings(answered: TurnResult, all: readonly TurnResult[]): TurnResult {
   // A window isn't part of a review's record, so a receipt may not show it.
   const showsValues = ({ request, whole }: TurnResult): boolean =>
-    !!whole?.receipts && !!whole.changed && request?.call.raw.window === undefined
+    !!whole?.receipts?.some(({ slots }) => slots?.news || (whole.changed && request?.call.raw.window === undefined))
   const readings = new Set(all.flatMap((each) => (showsValues(each) ? [] : (each.request?.readings ?? []))))
   return addParts(answered, note([...readings].join(' ')))
 }

@@ -33,7 +33,7 @@ export async function offerToLog(
   const { thread, context, clock } = readerContext
   const calls = candidates.map(({ call }) => call)
   const sum = calls.find(({ command, form }) => command === 'budget' && form === 'left')
-  const opening = calls.find(({ command, form }) => command === 'slo' && (form === 'set' || form === 'tell'))
+  const opening = calls.find(({ command, form }) => command === 'slo' && ['set', 'tell', 'facts'].includes(form))
   if (!sum || message.mood === 'hypothetical' || context.asker.readOnly) return []
   const review = thread.subject && isReview(thread) ? await loadReview(thread.subject, context) : undefined
   if (!review && !opening) return []
@@ -42,7 +42,7 @@ export async function offerToLog(
     .flatMap((incident) => [incident, ...splitIntoPhases(incident)])
     .flatMap((each) => [incidentLength(each, clock.now.epochMilliseconds) / 1000, Number(each.failed)])
   const written = calls
-    .flatMap(({ raw }) => [raw.when, raw.phases, raw.failed])
+    .flatMap(({ raw }) => [raw.when, raw.phases, raw.length, raw.failed])
     .flatMap((text = '') => scan(text).map(({ value }) => value))
   const lost = spentIn(sum, message, readerContext).filter(({ value }) => ![...recorded, ...written].includes(value))
   if (lost.length === 0) return []

@@ -14,6 +14,7 @@ import type { Round } from './prompt.ts'
 import { type Calendar, type Sum, withSums } from './sums.ts'
 
 const LONGEST_NOTE = 700
+const MOST_NAMED = 5
 /** A weak model may put its whole reply into the text once more. */
 const JSON_TEXT = /^\s*(?:```(?:json)?\s*)?\[?\s*\{\s*"(?:text|note|entries)"|"calls?"\s*:/
 /** Code that is left open at the end of a text. */
@@ -49,12 +50,11 @@ function atMost(text: string, most: number): string {
   return `${isOpen ? start.slice(0, last.index) : start}${last?.[1] ? '\n\n' : ''}…`
 }
 
-/** A command's first words, which have no address that a platform could link. Empty if it has none. */
+/** A command without the addresses in it, which a platform would link. A script keeps its name. */
 function commandName(command: string): string {
-  const words = command.split(' ')
-  const end = words.findIndex((word, at) => at > 3 || /[./@]/.test(word))
-  if (end === 0) return ''
-  return quoted(end < 0 ? command : `${words.slice(0, end).join(' ')} …`, 60)
+  const [program = '', ...rest] = command.split(/\s+/)
+  const name = program.split('/').findLast(Boolean)?.split(/[.@]/).find(Boolean)
+  return quoted([name, ...rest.map((word) => (/[.@]|:\//.test(word) ? '…' : word))].join(' '), 80)
 }
 
 /** @param expectsSource the team has documents, so people would take any code for a runbook's */
@@ -64,11 +64,11 @@ function checkCommands(blocks: readonly Block[], originOf: (command: string) => 
     new Set(commandsIn(markdownReply({ blocks: checked }))),
     originOf,
   )
-  const [first, second] = own.map(commandName)
-  const warning =
-    first && second
-      ? `${first} and other code here aren't from your documents, so check them before you run them.`
-      : own[0] && `${first || 'Some of that code'} isn't from your documents, so check it before you run it.`
+  const names = [...new Set(own.map(commandName))]
+  const more = names.length > MOST_NAMED && `${names.length - MOST_NAMED} more`
+  const [verb, them] = names[1] ? ["aren't", 'them'] : ["isn't", 'it']
+  const named = listText(compact([...names.slice(0, MOST_NAMED), more]))
+  const warning = named && `${named} ${verb} from your documents, so check ${them} before you run ${them}.`
   return { isAdapted: adapted.length > 0, warning }
 }
 

@@ -35,6 +35,8 @@ export interface Found {
   readonly searches: readonly (readonly DocumentHit[])[]
   /** The documents that the thread has cited, the latest first. */
   readonly cited?: readonly DocumentHit[]
+  /** The searches' hits are only named, and no other documents are listed. */
+  readonly titlesOnly?: boolean
 }
 
 export interface Archive {
@@ -141,9 +143,9 @@ export function openArchive(
     return [head, ...fields.map((each) => indented(each.slice(0, 600)))].join('\n')
   }
 
-  function printHits({ searches, cited = [] }: Found, room: number): string[] {
+  function printHits({ searches, cited = [], titlesOnly }: Found, room: number): string[] {
     const hits = interleaveHits(searches)
-    const strong = oneForEach(hits.filter(isStrong))
+    const strong = titlesOnly ? [] : oneForEach(hits.filter(isStrong))
     const listed = oneForEach([...strong.slice(0, 2), ...cited, ...strong, ...hits]).slice(0, MOST_HITS + cited.length)
     const isQuotable = (hit: DocumentHit): boolean => strong.includes(hit) || cited.includes(hit)
     const heads = listed.map((hit) => (isQuotable(hit) ? headLine : titleLine)(hit.item))
@@ -169,6 +171,7 @@ export function openArchive(
     linesThatFit(documents.slice(0, Math.max(0, room / LEAST_TITLE)).map(titleLine), room)
 
   function print(found: Found, room: number): string[] {
+    if (found.titlesOnly) return printHits(found, room)
     const dated = all.filter(({ date }) => date)
     // The hits get the first keys.
     for (const { item } of oneForEach(interleaveHits(found.searches)).slice(0, MOST_HITS)) titleLine(item)

@@ -13,10 +13,11 @@ import { callName, parseProposals } from '../proposals.ts'
 import { estimateLinesTokens } from '../size.ts'
 import { callText } from '../state.ts'
 import { checkRound } from './check.ts'
-import { type FittedMaterial, loadMaterial, type Material, textWithin } from './material.ts'
+import { type FittedMaterial, loadMaterial, type Material } from './material.ts'
 import { mayBeProposed, ROUND, type Round, systemPrompt } from './prompt.ts'
 import { checkProposals } from './propose.ts'
 import { lookUp, type PrintedResult, printedText } from './results.ts'
+import { textWithin } from './thread-text.ts'
 
 /** Only the model has this command, so it isn't among the declared ones. */
 const isForArchive = ({ command }: ForeignCall): boolean => command === 'documents'

@@ -3,52 +3,40 @@
 //
 // The material only has what everybody who sees the answer may read.
 
-import { sloCall } from '../../declarations/call.ts'
+import { givesFigure, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Task } from '../../declarations/model.ts'
 import { compact } from '../../declarations/reply.ts'
+import { isReview } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { ifStillReadable } from '../../features/documents/citations.ts'
 import { hasSubject, parseQuery } from '../../features/documents/query.ts'
 import { type Corpus, documentIn, isEmpty, loadCorpus } from '../../features/documents/readable.ts'
 import { searchWithin } from '../../features/documents/search.ts'
-import { costAnswers, costsOfReview } from '../../features/review/cost/cost.ts'
 import { findReview } from '../../features/review/record/find.ts'
 import { threadReview } from '../../features/review/record/load.ts'
 import { joinedCauses, type Review } from '../../features/review/record/review.ts'
 import { isInScope, searchHistory } from '../../features/review/search/similar.ts'
-import { isShareOpen } from '../../features/slo/assumptions.ts'
-import { loadSlos, usualSlos } from '../../features/slo/command-context.ts'
-import { splitIntoPhases } from '../../features/slo/phases.ts'
+import { loadSlos } from '../../features/slo/command-context.ts'
 import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
-import { cut, shortened } from '../../format/text.ts'
-import type { SloRow } from '../../store/schema.ts'
+import { cut } from '../../format/text.ts'
 import { alertInSight, namesAndLinks, readAlert } from '../../values/review/alert-names.ts'
-import { placeOf } from '../../values/slo-names.ts'
-import { dateTimeText, localOf } from '../../values/time.ts'
 import { type Conversation, type ConversationMessage, loadConversation } from '../conversation.ts'
 import { cachedCatalogue } from '../prompt.ts'
 import { linesWithin, reviewHeader } from '../record-text.ts'
 import { estimateLinesTokens, linesThatFit } from '../size.ts'
 import { clockLines, peopleLines, withTitle } from '../state.ts'
+import { budgetLines, costLines, lengthLines } from './costs.ts'
 import { type Archive, DOCUMENTS_TITLE, openArchive, unmatchedLines } from './documents.ts'
 import { type History, loadHistory } from './history.ts'
-import { fieldsText, lookUp, type PrintedResult, printedText, printResult } from './results.ts'
+import { lookUp, type PrintedResult, printedText, printResult } from './results.ts'
+import { conversationWithin, indentLaterLines, textWithin } from './thread-text.ts'
 import { withoutUnsortedNotes } from './unsorted-notes.ts'
 
 /** The most that each part may take, as a share of the room that the parts before it have left. The conversation gets the rest. */
-const SHARE = { head: 0.3, results: 0.35, lines: 0.45, budgets: 0.25, history: 0.35, documents: 0.6, message: 0.3 }
-/** The model gets this many SLOs with their incidents. */
-const MOST_BUDGETS = 4
-/**
- * Length limits in characters. Nines' older replies are mostly receipts and get cut, but the last ones stay whole
- * because a question may be about them.
- */
-const LONGEST = { oldReply: 500, query: 2000 }
-const WHOLE_REPLIES = 2
-/** Each message is printed with its weekday, so that the model can work out "by Friday". */
-const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']
+const SHARE = { head: 0.3, results: 0.35, lines: 0.45, budgets: 0.25, history: 0.35, documents: 0.6 }
+const LONGEST_QUERY = 2000
 
 export interface Material {
   readonly review: Review
@@ -80,68 +68,6 @@ export interface FittedMaterial {
   readonly isThreadCut: boolean
 }
 
-/** Indents a message's later lines, so that none looks like the start of somebody else's message. */
-const indentLaterLines = (text: string): string => text.trim().replace(/\n\s*/g, '\n  ')
-
-function messageText(message: ConversationMessage, zone: string, isLate: boolean): string {
-  const { author, text, forwarded, reply = '' } = message
-  const weekday = WEEKDAYS[localOf(message.at, zone).dayOfWeek - 1]
-  const who = [
-    `[${weekday} ${dateTimeText(message.at, zone).slice(0, 16)}] ${author.replace(/\s+/g, ' ')}`,
-    message.isApp && '(an app)',
-    message.isOutsider && '(of another company)',
-    message.isToNines && 'to Nines',
-    message.isRepliedTo && '(the new message replies to this one)',
-  ]
-  const parts = [text, forwarded && `(forwarded:) ${forwarded}`, message.hasPicture && "(a picture that you can't see)"]
-  const line = `${who.filter(Boolean).join(' ')}: ${indentLaterLines(parts.filter(Boolean).join('\n')) || '(pressed a button)'}`
-  return reply ? `${line}\nNines: ${indentLaterLines(isLate ? reply : shortened(reply, LONGEST.oldReply))}` : line
-}
-
-/** Returns as much of a text's start as fits into `room` tokens. */
-export function textWithin(text: string, room: number): string {
-  if (estimateLinesTokens([text]) <= room) return text
-  let start = text
-  // The start may take more tokens for its length than the rest, so one cut isn't always enough.
-  while (start !== '' && estimateLinesTokens([`${start}…`]) > room)
-    start = cut(start, Math.max(0, Math.floor((start.length * (room - 5)) / estimateLinesTokens([`${start}…`]))))
-  return `${start}…`
-}
-
-const UNSEEN: Readonly<Record<Conversation['others'], string>> = {
-  all: '',
-  off: "You only see messages to Nines, not what people said to each other. If you're asked about that, say so in one line.",
-  part: 'Only a part of what people said to each other could be read.',
-  slow: 'What people said to each other could not be read in time, or only a part of it.',
-  refused: 'What people said to each other could not be read.',
-}
-
-/**
- * Prints as much of the conversation as fits, dropping the oldest messages first. The first message always stays, since
- * it's often the alert, and so does the one that is replied to.
- */
-function conversationWithin({ messages, others, isCut }: Conversation, zone: string, room: number) {
-  const late = messages.filter(({ reply }) => reply).slice(-WHOLE_REPLIES)
-  const print = (message: ConversationMessage): string =>
-    textWithin(messageText(message, zone, late.includes(message)), room * SHARE.message)
-  const pinned = messages.filter((message, at) => at === 0 || message.isRepliedTo)
-  const texts = new Map<ConversationMessage, string>()
-  let left = room - estimateLinesTokens([UNSEEN[others], LEFT_OUT, CONVERSATION])
-  for (const message of new Set([...pinned, ...messages.toReversed()])) {
-    const text = print(message)
-    left -= estimateLinesTokens([text])
-    if (left < 0 && !pinned.includes(message)) break
-    texts.set(message, text)
-  }
-  const seen = messages.filter((message) => texts.has(message))
-  const [first, ...rest] = seen.map((message) => texts.get(message))
-  const isThreadCut = isCut || texts.size < messages.length
-  const lines = [first, isThreadCut && LEFT_OUT, ...rest, UNSEEN[others]].flatMap((line) => line || [])
-  return { lines: withTitle(CONVERSATION, lines), seen, isThreadCut }
-}
-const CONVERSATION = '\nTHE THREAD SO FAR. Later messages correct earlier ones, and earlier replies may be out of date.'
-const LEFT_OUT = '(Older messages are left out here.)'
-
 /** Gives the dates of "yesterday" and of the weekdays that people name, because a sum may only use a date that the material has. */
 function namedDaysLine(talk: string, { now, zone }: Clock): string {
   const today = now.toZonedDateTimeISO(zone).toPlainDate()
@@ -156,33 +82,6 @@ function namedDaysLine(talk: string, { now, zone }: Clock): string {
   )
 }
 
-async function costLines(review: Review, context: Context): Promise<string[]> {
-  const costs = costAnswers(await costsOfReview(review, context))
-  const lines = costs.map((cost) => fieldsText(cost, review.clock.zone))
-  const isTargetOnly = !review.slo && lines.length > 0
-  // The record only names smaller shares, so "at 100%" in a sum would have no source.
-  const phases = review.incidents.filter((each) => !isShareOpen(each) && !each.failed).flatMap(splitIntoPhases)
-  if (phases.some(({ share }) => share === '1/1')) lines.unshift('A full outage counts at 100%.')
-  return withTitle('What it cost, for each SLO and window. Budgets of different SLOs are never added up.', [
-    ...lines,
-    ...(isTargetOnly ? ["That SLO isn't saved, so only the thread can say if other incidents spent more of it."] : []),
-  ])
-}
-
-/** Prints today's budgets of the channel's SLOs, with the review's own SLO first. */
-async function budgetLines(review: Review, slos: readonly SloRow[], context: Context): Promise<string[]> {
-  const usual = usualSlos(slos, placeOf(context.asker)).map(({ name }) => name)
-  const names = [...new Set([review.slo?.name ?? [], usual].flat())]
-  const calls = names.slice(0, MOST_BUDGETS).map((name) => sloCall('show', { name }))
-  const all = names.length > MOST_BUDGETS ? [sloCall('show'), ...calls] : calls
-  // The material says that all of its times are in the review's zone.
-  const { zone } = review.clock
-  const inZone = { ...context, thread: {}, zones: { ...context.zones, get: async () => zone } }
-  const found = await Promise.all(all.map((call) => lookUp(call, inZone, zone)))
-  // These calls are our own, so a name such as "api2" needn't be blanked.
-  return found.flatMap(({ facts, text }) => (facts ? text : []))
-}
-
 function withReadableReplies(conversation: Conversation, corpus: Corpus): Conversation {
   const messages = conversation.messages.map((each) =>
     each.reply ? { ...each, reply: ifStillReadable(each.reply, corpus).words } : each,
@@ -193,7 +92,7 @@ function withReadableReplies(conversation: Conversation, corpus: Corpus): Conver
 /** What to search for: the model's own words, the question, and what the review or the thread is about. */
 function searchTexts({ kind, request, searches = [] }: Task, review: Review, talk: string): string[] {
   const asked = kind === 'answer' ? [...searches, request] : []
-  const subject = joinedCauses(review) || (searches.length > 0 ? '' : cut(talk, LONGEST.query))
+  const subject = joinedCauses(review) || (searches.length > 0 ? '' : cut(talk, LONGEST_QUERY))
   const all = searches.length > 0 ? [...asked, subject] : [subject, ...asked]
   return [...new Set(all)].filter(hasSubject)
 }
@@ -210,6 +109,13 @@ function alertTexts(
   const whole = above && { ...above, text: `${above.text}\n${above.forwarded ?? ''}`.trim() }
   const alert = readAlert(alertInSight(whole, context.thread.alert))
   return alert?.names[0] ? [namesAndLinks(alert)] : []
+}
+
+/** The model names words to search for if a question needs the documents. Otherwise it can still look one up. */
+function documentNeeds({ kind, searches = [] }: Task, alerts: readonly string[], { exchange, thread }: Context) {
+  const isUnsearched = kind === 'answer' && searches.length === 0
+  const isOnFigure = isUnsearched && (exchange?.results ?? []).some(({ call }) => givesFigure(call))
+  return { isOnFigure, titlesOnly: isOnFigure || (isUnsearched && !alerts[0] && isReview(thread)) }
 }
 
 /**
@@ -252,7 +158,9 @@ export async function loadMaterial(
   // A draft mustn't take its own published postmortem for an earlier incident.
   const scope = { slos, corpus, except: review, keepsOwnDocument: task.kind === 'answer' }
   const search = (words: string) => searchHistory(words, scope, context)
-  const found = await Promise.all([...alertTexts(task, seen, context), ...searchTexts(task, review, talk)].map(search))
+  const alerts = alertTexts(task, seen, context)
+  const { isOnFigure, titlesOnly } = documentNeeds(task, alerts, context)
+  const found = await Promise.all([...alerts, ...searchTexts(task, review, talk)].map(search))
   const archive =
     isEmpty(corpus) || task.kind === 'text'
       ? undefined
@@ -262,11 +170,12 @@ export async function loadMaterial(
   const inSight = compact([...new Set([lastQuoted, ...cited])].map((id) => documentIn(corpus, id)))
   const hits = {
     searches: found.map(({ documents }) => documents),
+    titlesOnly,
     cited: inSight
-      .filter((document) => isInScope(document, scope))
+      .filter((document) => !isOnFigure && isInScope(document, scope))
       .flatMap((document) => searchWithin(document, query)),
   }
-  const unmatched = archive && task.kind === 'answer' ? unmatchedLines(found) : []
+  const unmatched = archive && task.kind === 'answer' && !titlesOnly ? unmatchedLines(found) : []
   const [costs, budgets, history, looked] = await Promise.all([
     task.isPublic ? [] : costLines(review, context),
     task.isPublic ? [] : budgetLines(review, slos, context),
@@ -283,7 +192,7 @@ export async function loadMaterial(
   ])
   const results = [...earlier.map((result) => printResult(result, clock.zone)), ...looked]
   const waiting = review.waiting.map((what) => `Offered, but not confirmed and not in the record: ${what}`)
-  const head = [...reviewHeader(review), ...waiting, ...costs]
+  const head = [...reviewHeader(review), ...waiting, ...costs, ...lengthLines(review)]
   const message = [
     exchange?.message && `Message from ${mention(asker.person)}: ${indentLaterLines(exchange.message)}`,
     asker.hasPicture && "(It has a picture that you can't see.)",

@@ -6,9 +6,9 @@ import type { Result } from '../../declarations/model.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { pinRaw } from '../../declarations/subcommand.ts'
 import { shortlist, wholeEntry } from '../../features/concepts/shortlist.ts'
-import { aboutShare } from '../../format/numbers.ts'
 import { cut, shortened } from '../../format/text.ts'
 import { fromNumber } from '../../math/rational.ts'
+import { partOfBudget } from '../../replies/balance-lead.ts'
 import { unnamedReply } from '../../replies/plain-text.ts'
 import { TimeoutError, within } from '../../runtime/timeout.ts'
 import { dateTimeText } from '../../values/time.ts'
@@ -44,7 +44,7 @@ const digits = (value: number, places = Math.abs(value) < 1 ? 5 : 3): string =>
   value.toLocaleString('en', { maximumFractionDigits: places, useGrouping: false })
 
 /** A model copies what it's given, so minutes and shares of a budget are rounded as a postmortem rounds them. */
-const minutesText = (seconds: number): string =>
+export const minutesText = (seconds: number): string =>
   Math.abs(seconds) < 60 && seconds !== 0 ? `${digits(seconds, 1)} seconds` : `${digits(seconds / 60, 1)} minutes`
 
 /**
@@ -73,7 +73,7 @@ function fieldText(name: string, value: unknown, zone: string, isInEvents: boole
   }
   if (typeof value !== 'number') return `${name} ${value}`
   if (/seconds$/i.test(name)) return `${name.replace(/seconds$/i, '') || 'length'} ${minutesText(value)}`
-  if (name === 'spentRatio') return `${name} ${aboutShare(fromNumber(value))}`
+  if (name === 'spentRatio') return `${name} ${partOfBudget(fromNumber(value))}`
   return /Ratio$|^share$|^availability$/.test(name) ? `${name} ${digits(value * 100)}%` : `${name} ${digits(value)}`
 }
 

@@ -5,6 +5,7 @@
 import { aboutShare, plural } from '../../format/numbers.ts'
 import * as exact from '../../math/rational.ts'
 import { type Ratio, ratio } from '../../math/rational.ts'
+import { budgetFactor } from '../../replies/balance-lead.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
 
 /** What a time without a day or a zone is read against. */
@@ -36,7 +37,8 @@ interface Value {
 /** Whether so many minutes are an error budget. A share of one is rounded as on the card. */
 type IsBudget = (minutes: Ratio) => boolean
 
-const SUM = /\{=([^{}\n]*)\}?/g
+/** A sum, and the "of" behind it if it's a share of a budget. */
+const SUM = /(\{=[^{}\n]*\}?)(%? of(?=(?: [^\s{]+){0,5}? budget))?/g
 const LONGEST_SUM = 300
 /** A sum may use any earlier result, so the time to check a text grows with the square of its number of sums. */
 const MOST_SUMS = 100
@@ -164,7 +166,7 @@ function print({ amount, times }: Value, wanted: string, calendar: Calendar): st
   return FORMATS[format]?.(amount, zone) ?? ''
 }
 
-function workOut(written: string, calendar: Calendar, isBudget: IsBudget): Sum {
+function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: string): Sum {
   if (!written.endsWith('}') || written.length > LONGEST_SUM)
     return { written, fault: `it must end with } within ${LONGEST_SUM} characters`, operands: [] }
   const [expression = '', format = ''] = written
@@ -181,7 +183,9 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget): Sum {
     const isOfBudget =
       format === 'percent' && tokens.at(-2) === '/' && isBudget(readOperand(operands.at(-1) ?? '', calendar).amount)
     const result = print(value, format, sumCalendar)
-    return { written, result: isOfBudget ? aboutShare(value.amount) : result, operands }
+    const shown = isOfBudget ? aboutShare(value.amount) : result
+    const factor = of && format === 'percent' ? budgetFactor(value.amount) : ''
+    return { written, result: factor.endsWith('times') ? factor : shown, operands }
   } catch (error) {
     if (!(error instanceof RangeError)) throw error
     return { written, fault: error.message, operands }
@@ -200,10 +204,11 @@ export function withSums(
   isBudget: IsBudget = () => false,
 ): { readonly text: string; readonly sums: readonly Sum[] } {
   const sums: Sum[] = []
-  const filled = text.replace(SUM, (written) => {
+  const filled = text.replace(SUM, (_, written: string, of: string = '') => {
     const tooMany = { written, fault: `a text may have ${MOST_SUMS} sums`, operands: [] }
-    sums.push(sums.length < MOST_SUMS ? workOut(written, calendar, isBudget) : tooMany)
-    return sums.at(-1)?.result ?? NO_RESULT
+    sums.push(sums.length < MOST_SUMS ? workOut(written, calendar, isBudget, of) : tooMany)
+    const result = sums.at(-1)?.result ?? NO_RESULT
+    return result.endsWith('times') ? result : result + of
   })
   return { text: sums.length > 0 ? filled.replace(UNIT_TWICE, '') : filled, sums }
 }

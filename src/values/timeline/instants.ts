@@ -163,6 +163,12 @@ export function placeInTime({ entries }: Pick<Layout, 'entries'>, given: Timelin
       until: day ? instantOf(day, minutesOf(until.time), endZone) : nextAfter(at, until, endZone, hasPm),
     }
   }
+  /** A timeline that opens with "2:05" goes with an outage at 14:05. */
+  function isAfternoon(stamp: Stamp): boolean {
+    const [{ near }, zone] = [setting, zoneOf(stamp)]
+    if (near === undefined || !entries[1] || !hasPm || !mayBePm(stamp.time) || startOf(stamp) >= 720) return false
+    return Math.abs(instantOf(dateAt(near, zone.zone), startOf(stamp) + 720, zone) - near) < SLIP_MS / 2
+  }
   const walk = (firstDay: Temporal.PlainDate): TimedLine[] => {
     let last: number | undefined
     return ordered.map((entry, index) => {
@@ -174,7 +180,7 @@ export function placeInTime({ entries }: Pick<Layout, 'entries'>, given: Timelin
       const isNewDay = date && (stamp.day !== undefined || heading !== ordered[index - 1]?.heading || isBehind)
       last =
         last === undefined || isNewDay
-          ? instantOf(date ?? firstDay, startOf(stamp), zone)
+          ? instantOf(date ?? firstDay, startOf(stamp) + (index === 0 && isAfternoon(stamp) ? 720 : 0), zone)
           : entry.isNextDay
             ? instantOf(dateAt(last, zone.zone).add({ days: 1 }), startOf(stamp), zone)
             : nextAfter(last - (hasPm ? SLIP_MS / 2 : SLIP_MS), stamp, zone, hasPm)

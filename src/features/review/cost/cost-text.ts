@@ -4,6 +4,7 @@ import { aboutShare, countText } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { abs, compare, div, mul, ratio, round, sign, sub } from '../../../math/rational.ts'
 import { overlapOf } from '../../../prometheus/steps.ts'
+import { partOfBudget } from '../../../replies/balance-lead.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
@@ -48,17 +49,17 @@ function eitherShareText(cost: Cost, name: string): string | undefined {
   return `${isEstimated(cost) ? 'an estimated ' : ''}${ifSo} of ${name} if ${percentText(percent)} failed, and ${ifAll} if all did`
 }
 
-const shareOf = (cost: Cost, name: string): string => eitherShareText(cost, name) ?? `${costShare(cost)} of ${name}`
+const shareOf = (cost: Cost, name: string): string => eitherShareText(cost, name) ?? costShare(cost, name)
 
-const costShare = (cost: Cost): string =>
+const costShare = (cost: Cost, name: string): string =>
   sign(cost.end.budget) === 0
-    ? 'all'
-    : `${isEstimated(cost) ? 'an estimated ' : isCostBounded(cost) ? 'at most ' : ''}${aboutShare(div(cost.spent, cost.end.budget))}`
+    ? `all of ${name}`
+    : `${isEstimated(cost) ? 'an estimated ' : isCostBounded(cost) ? 'at most ' : ''}${partOfBudget(div(cost.spent, cost.end.budget), name)}`
 
 /** Explains that a count of failed events was ignored, if the SLO can only count time. Otherwise returns ''. */
 export function uncountedText(slo: SloRow | undefined, incidents: readonly Incident[]): string {
   if (slo?.traffic || slo?.indicator || !incidents.some(({ failed }) => failed)) return ''
-  return ` That's by time, because I can only count failed events for a saved SLO with a traffic.`
+  return ` That's by time, because I can only count failed events for an SLO with a traffic.`
 }
 
 /** Names an SLO's window, such as "in October 2026" or "in the window that ended on 3 Nov". */
@@ -90,7 +91,7 @@ export function costText(cost: Cost, all: Costs, precision: Precision = 'chat'):
   const part = partText(end, spent, precision)
   const name = budgetName(cost, all)
   const soFar = isCostBounded(cost) && isRunning(cost) ? ' so far' : ''
-  return eitherShareText(cost, name) ?? `${costShare(cost)} of ${name}${soFar}${part && ` (${part})`}`
+  return eitherShareText(cost, name) ?? `${costShare(cost, name)}${soFar}${part && ` (${part})`}`
 }
 
 /** Says what the target and the window were at the time, if the SLO has changed since. */

@@ -29,7 +29,13 @@ import {
 } from '../../slo/ledger.ts'
 import { inDays, readWindow } from '../../slo/set.ts'
 import { upperBound } from '../../slo/status.ts'
-import { affectedService, hasSeveralServices, type Review, type ReviewedIncident } from '../record/review.ts'
+import {
+  affectedService,
+  hasSeveralServices,
+  type Review,
+  type ReviewedIncident,
+  toldTraffic,
+} from '../record/review.ts'
 
 /** For each SLO and window, the earliest window first. Empty if no target is known. */
 export type Costs = readonly ((Cost | UnmeasuredStatus) & OfService)[]
@@ -63,7 +69,7 @@ export function sloOfIncident(
   // The window is read as `/slo set` reads it, so saving the SLO changes no figure. A period such as "October" stays text.
   const { window: statedWindow = '30d' } = subject
   const window = unlessRefused(() => readWindow(inDays(statedWindow))) ?? statedWindow
-  const objective = { target, window, zone: clock.zone }
+  const objective = { target, window, zone: clock.zone, traffic: toldTraffic(review, incident?.service) ?? null }
   return { ...unsaved, ...objective, name: hasSeveralServices(review) ? name : '', shared: 0 }
 }
 

@@ -9,12 +9,12 @@ import { subcommand } from '../../../declarations/subcommand.ts'
 import { aboutBalance } from '../../../format/numbers.ts'
 import { div, sign } from '../../../math/rational.ts'
 import { balanceLead } from '../../../replies/balance-lead.ts'
-import type { SloRow } from '../../../store/schema.ts'
+import { detailsOf, type SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { withAssumptions } from '../../../values/outage/known.ts'
+import { isSameOutage, withAssumptions } from '../../../values/outage/known.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { readTarget, targetKind } from '../../../values/target.ts'
-import { isBounded, leftText } from '../../slo/amounts.ts'
+import { balanceWords, gapText, isBounded, leftText } from '../../slo/amounts.ts'
 import { incidentText, isFullOutage } from '../../slo/incident.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { SloStatus } from '../../slo/ledger.ts'
@@ -80,7 +80,9 @@ export async function unsavedBudget(
   const figures = isBounded(status)
     ? [bold(leftText(status)), `: at most ${balance.spent} used, ${balance.allowed} allowed (${objective}).${more}`]
     : balanceLead(
-        { ...balance, spent: `${balance.spent} ${incidents.every(isFullOutage) ? 'down' : 'used'}` },
+        status.traffic
+          ? { ...balanceWords(status), gap: gapText(status) }
+          : { ...balance, spent: `${balance.spent} ${incidents.every(isFullOutage) ? 'down' : 'used'}` },
         objective,
         sign(budget) === 0 ? null : div(spent, budget),
         met,
@@ -115,7 +117,10 @@ export const balanceSubcommand = subcommand({
   },
   async run({ target, window, outages, today, deploy, freeze, recovery }, context): Promise<Reply> {
     const thread = await threadReview(context)
-    const given = withAssumptions(outages ? readOutages(outages, thread.clock) : [], context)
+    const given = withAssumptions(outages ? readOutages(outages, thread.clock) : [], context).map((outage) => ({
+      ...outage,
+      ...detailsOf(thread.subject.told.find((told) => isSameOutage(told, outage)) ?? {}),
+    }))
     const incidents = incidentsOfOutages(given, thread.clock).map((incident, at) => ({ ...incident, id: -1 - at }))
     const review = { ...thread, slo: undefined, subject: { ...NO_SUBJECT, window, told: given }, incidents }
     const slo = sloOfIncident(review, undefined, targetToPercent(target)) as SloRow

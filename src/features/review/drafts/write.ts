@@ -74,7 +74,7 @@ const reader: ValueKind<string> = {
 const WISHES = `Meet the asker's wishes, of which a later one overrules an earlier one. If you can't meet one, say so in the note.`
 
 const TASKS = {
-  postmortem: `Write the team's blameless postmortem, finished and ready to publish, as "we", in about 500 words, under a "# " title. Open with a summary of the impact, the cause, the fix and the cost in error budget. Give the cost once, with its short sum, as in "37.5 minutes at 60% is 22.5 of 43.2 minutes", and what is really left. Give one timeline. Explain why it broke, why it lasted and what we learned. List every agreed action with its owner and day. If an earlier incident was of this kind, name or link its report there, and say what became of its actions. Let the incident decide the headings. The reader wasn't there and knows nothing of the chat, the record or you. Name people only as owners. Your own guesses and suggestions, and what is missing or differs from the record, go only into the note, in up to 60 words. ${WISHES}`,
+  postmortem: `Write the team's blameless postmortem, ready to publish, as "we", in about 500 words, under a "# " title. Open with a summary of the impact, the cause, the fix, the cost in error budget, and any earlier incident of this kind, by its day or link. Give the cost once, with its sum, as in "37.5 minutes at 60% is 22.5 of 43.2 minutes", and what is really left. Give one timeline. Explain why it broke, why it lasted and what we learned. List every agreed action with its owner and day, and what became of that earlier incident's. End with what is still unexplained or has no owner, if anything. The reader knows nothing of the chat, the record or you. Name people only as owners. Your own guesses and suggestions, and what differs from the record, go only into the note, in up to 60 words. ${WISHES}`,
   inside: `Write a text of 3 to 5 sentences on this incident for the reader that is named, in words that they know. Managers want the impact, the cause, what it cost of the error budget, and who does what by when. If it's still running, say so. ${WISHES}`,
   outside: `Write a text of 3 to 5 sentences on this incident for people outside the company, as "we": what they saw, when and in which zone, whether it's fixed, what they should do if anything, and a short apology. Leave out internals, people, and systems or vendors that they don't know. ${WISHES}`,
 }
@@ -221,8 +221,7 @@ export const writeSubcommand = subcommand({
     const { answer: whole, ...shown } = await (isPostmortem
       ? asPostmortem(written, review, context)
       : asText(written, name, answer, context))
-    const remark = written.note && `It says: “${written.note}”`
-    const remarks = compact([uncheckedText(written), ...written.gaps, unconfirmedText(review), remark]).join(' ')
+    const remarks = compact([uncheckedText(written), ...written.gaps, unconfirmedText(review), written.note]).join(' ')
     const words: ModelWords = { kind: 'draft', ...shown, remarks, cites: written.versions }
     const ownWords = context.button('In our own words', callWithoutModel(name, which))
     const next: readonly (Button | undefined)[] = isPostmortem

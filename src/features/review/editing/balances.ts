@@ -53,7 +53,7 @@ export async function balancesAndButtons(
   const { status, answer, objective } = await loadBalance(slo, call, review, context)
   const unlogged = unloggedIncidents(review)
   const outside = unlogged.slice(-1).map((each) => outsideText(each, status))
-  const remarks = [pastWindowText(status), ...outside, uncountedText(review.slo, unlogged)]
+  const remarks = [pastWindowText(status), ...outside, uncountedText(slo, unlogged)]
   return {
     reply: { ...reply, blocks: buttons([...row, context.button('Show the working', call)]), answer, again: call },
     balances: new Map([[name, balanceText(status, objective, remarks, context)]]),

@@ -74,7 +74,15 @@ function namesOfKind(kind: LineKind, lines: readonly ReviewLine[], before: Snaps
   return [length === 1 ? name : `${name} (${length} lines)`]
 }
 
-const titleOf = ({ kind, number }: ReviewLine): string => (kind === 'action' ? `Action ${number}` : lineTitle(kind))
+export const isWeighty = ({ kind }: ReviewLine): boolean => [...CAUSES, 'action'].includes(kind)
+
+/** The model's lines that a receipt spells out. A wrong cause or action matters most, and so does a line that has lost its old words. */
+export function wordedLines(changes: readonly ReviewChange[]): ReviewLine[] {
+  const hasDropped = changes.some(({ topic, removes }) => topic === 'line' && removes)
+  return changes.flatMap(({ line, isNew, brief }) =>
+    line?.isWorded && (isNew ? isWeighty(line) || hasDropped : brief) ? line : [],
+  )
+}
 
 /**
  * Shows a few new lines with their kinds, and counts many. For an edited or dropped
@@ -82,31 +90,31 @@ const titleOf = ({ kind, number }: ReviewLine): string => (kind === 'action' ? `
  */
 export function linesText(changes: readonly ReviewChange[], before: Snapshot, after: Snapshot): string {
   const added = changes.flatMap(({ isNew, line }) => (isNew && line) || [])
-  const shown = added.length <= MOST_NAMED ? added.filter(({ isWorded }) => !isWorded) : []
+  const changed = changes.filter(({ topic, isNew }) => topic === 'line' && !isNew)
+  const { dropped = [], others = [] } = Object.groupBy(changed, ({ removes }) => (removes ? 'dropped' : 'others'))
+  const worded = wordedLines(changes)
+  const shown = added.filter((line) =>
+    line.isWorded ? worded.includes(line) : added.length <= MOST_NAMED || (worded[0] && isWeighty(line)),
+  )
   const names = [
     ...Map.groupBy(
       added.filter((line) => !shown.includes(line)),
       ({ kind }) => kind,
     ),
   ].flatMap((kind) => namesOfKind(...kind, before, after))
-  const changed = changes.filter(({ topic, isNew }) => topic === 'line' && !isNew)
-  const { dropped = [], others = [] } = Object.groupBy(changed, ({ removes }) => (removes ? 'dropped' : 'others'))
   const rest = others.slice(MOST_NAMED)
   const counted = compact([
     names.length > 0 && `Kept ${listText(names)}.`,
     ...[...dropped, ...others.slice(0, MOST_NAMED)].map(({ sentence, brief = sentence }) => brief),
     rest.length > 0 && `I also changed ${listText(rest.map(({ what }) => what))}.`,
   ]).join(' ')
-  const summary = compact([
-    ...shown.map((line) => wholeText({ ...line, text: shortened(line.text, LONGEST_SHOWN) }, after)),
+  return compact([
+    ...shown.map((line) =>
+      wholeText(line.isWorded ? line : { ...line, text: shortened(line.text, LONGEST_SHOWN) }, after),
+    ),
     counted,
+    ...worded.flatMap((line) => (added.includes(line) ? [] : wholeText(line, after))),
   ]).join('\n')
-  // Nobody has seen these words yet. A wrong cause or action matters most, and so does a line that has lost its old words.
-  const worded = changes.flatMap(({ line, isNew, brief }) => {
-    const matters = line && (isNew ? [...CAUSES, 'action'].includes(line.kind) || dropped.length > 0 : brief)
-    return matters && line.isWorded ? `${titleOf(line)}: ${line.text}` : []
-  })
-  return worded.length > 0 ? [`${summary} In the language model's words:`, ...worded].join('\n') : summary
 }
 
 /** Builds the Show lines button. Returns undefined if the reply already spells out every new or edited line. */

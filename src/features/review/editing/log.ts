@@ -31,8 +31,15 @@ import {
 import { inDays, promiseText, readWindow, set } from '../../slo/set.ts'
 import { fieldOptions, INCIDENT_FIELDS } from '../record/fields.ts'
 import { CARRIED, carriedReview } from '../record/find.ts'
-import { loadReview } from '../record/load.ts'
-import { byService, hasOutage, hasSeveralServices, type Review, unloggedIncidents } from '../record/review.ts'
+import { loadReview, threadReview } from '../record/load.ts'
+import {
+  byService,
+  hasOutage,
+  hasSeveralServices,
+  type Review,
+  toldTraffic,
+  unloggedIncidents,
+} from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
 import { leftOutText, loggableParts, logIncident } from './log-incident.ts'
 
@@ -109,8 +116,11 @@ export const logFirst = subcommand({
   async run({ name }, context, { target, window, ...values }): Promise<Reply> {
     const when = values.when ?? printOutages(context.thread.subject?.told ?? [])
     if (!when) throw new Refusal('changed-since', "There's nothing to log any more.", '/slo incidents')
+    const traffic = toldTraffic(await threadReview(context))
     // If two people press the button, the second mustn't change the target that the first has saved.
-    const saved = (await hasSlo(context)) ? undefined : await set.call(defined({ name, target, window }), context)
+    const saved = (await hasSlo(context))
+      ? undefined
+      : await set.call(defined({ name, target, window, traffic }), context)
     const logged = await once.call({ ...values, name, when, after: '0' }, context)
     if (!saved) return logged
     // Undo removes the SLO and with it the thread's target, so it also gives that target back to the thread.
@@ -144,9 +154,10 @@ async function logOnStatedSlos(review: Review, values: Raw, context: Context): P
     (each) => window && each.name && each.target && !each.slo && unloggedIncidents(each)[0],
   )
   const saved: Reply[] = []
-  for (const { name, target } of stated) {
+  for (const { name, target, incidents } of stated) {
+    const traffic = toldTraffic(review, incidents[0]?.service)
     try {
-      saved.push(await set.call(defined({ name, target: `${target}%`, window }), context))
+      saved.push(await set.call(defined({ name, target: `${target}%`, window, traffic }), context))
     } catch (error) {
       // A target such as 100% can't be saved. The reply names the services that stay unlogged.
       if (!(error instanceof Refusal)) throw error

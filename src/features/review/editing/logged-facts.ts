@@ -5,6 +5,7 @@ import { defined, sloCall } from '../../../declarations/call.ts'
 import { confirmation, quoted } from '../../../declarations/refusal.ts'
 import type { Clock } from '../../../declarations/values.ts'
 import { listText } from '../../../format/text.ts'
+import { DETAILS } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { printImpact, printOutages } from '../../../values/outage/print.ts'
 import { badWhen } from '../../../values/outage/report.ts'
@@ -44,7 +45,13 @@ export function askIfLogged(outage: ToldOutage, edits: readonly Edit[], doubts: 
   if (!next) throw badWhen('When did it start and end?')
   const figures = changedFigures(incident, next, review.clock)
   const detected = next.detected && next.detected !== incident.detected ? utcText(next.detected) : undefined
-  const call = sloCall('edit', { ...optionsToFindOutage(incident, review), ...figures, detected })
+  const details = DETAILS.flatMap((name) => (next[name] === incident[name] ? [] : [[name, next[name] ?? 'none']]))
+  const call = sloCall('edit', {
+    ...optionsToFindOutage(incident, review),
+    ...figures,
+    ...Object.fromEntries(details),
+    detected,
+  })
   const question = describeEffect(review, edits, call)?.question ?? 'Should I change the incident?'
   // Nothing of the call is stored, so its doubts would be lost in silence.
   const leftOut = doubts

@@ -6,34 +6,12 @@ import type { BesideReceipts } from '../../../declarations/command.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { note, type Part, ranked } from '../../../declarations/parts.ts'
 import { compact, type Receipt, type Span, text } from '../../../declarations/reply.ts'
-import { capitalized, listText } from '../../../format/text.ts'
-import { CAUSES } from '../../../values/review/kinds.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
-import { incidentWords, isFullOutage, tookText } from '../../slo/incident.ts'
-import { dayText, timeText } from '../../slo/incident-time.ts'
-import { splitIntoPhases } from '../../slo/phases.ts'
-import {
-  changesBetween,
-  detectionText,
-  differenceText,
-  type IncidentPair,
-  pairedIncidents,
-  phaseText,
-  type ReviewChange,
-} from '../record/changes.ts'
-import { detectedAt } from '../record/detection.ts'
-import { timeBeside } from '../record/instants.ts'
-import {
-  affectedService,
-  byService,
-  hasSeveralServices,
-  incidentKeys,
-  loggedIncidents,
-  type ReviewedIncident,
-  type Snapshot,
-} from '../record/review.ts'
-import { hasTenths, minutesText } from '../record/time-text.ts'
-import { linesText, showLinesButton } from './kept-lines.ts'
+import { dayText } from '../../slo/incident-time.ts'
+import { changesBetween, type ReviewChange } from '../record/changes.ts'
+import { affectedService, byService, incidentKeys, loggedIncidents, type Snapshot } from '../record/review.ts'
+import { figureLines, sentences, tagText } from './figure-lines.ts'
+import { isWeighty, linesText, showLinesButton, wordedLines } from './kept-lines.ts'
 
 declare module '../../../declarations/reply.ts' {
   interface Receipt {
@@ -48,124 +26,6 @@ declare module '../../../declarations/reply.ts' {
       | { readonly news: string; readonly cost: string; readonly question: string; readonly buttons?: Part | undefined }
       | undefined
   }
-}
-
-/** More phases than this are left to the card. */
-const MOST_PHASES = 4
-
-const sentences = (...all: readonly (string | false | undefined)[]): string => compact(all).join(' ')
-
-/** " #1 and #2 on api". An incident that isn't logged only needs its service if the review has several. */
-function tagText(incidents: readonly ReviewedIncident[], review: Snapshot): string {
-  const { name } = affectedService(review, incidents[0])
-  const numbers = loggedIncidents({ incidents }).map(({ number }) => `#${number}`)
-  if (numbers.length > 0) return ` ${listText(numbers)} on ${name}`
-  return hasSeveralServices(review) ? ` ${name}` : ''
-}
-
-/** "47 minutes, today 14:02". An outage that was told without a day doesn't get one. */
-function outageText(incident: ReviewedIncident, { clock }: Snapshot): string {
-  const { length, start, details } = incidentWords(incident, clock, (ms) =>
-    (hasTenths(ms) ? minutesText : tookText)(ms),
-  )
-  const hasNoDay = incident.reported?.some(({ from, day }) => (from ?? day) === undefined)
-  return compact([length, !hasNoDay && start, ...details]).join(', ')
-}
-
-const outagesText = (incidents: readonly ReviewedIncident[], review: Snapshot): string =>
-  incidents.map((each) => outageText(each, review)).join('; ')
-
-/** "Logged #1 on api: 47 minutes, today 14:02." */
-const labelledText = (lead: string, incidents: readonly ReviewedIncident[], review: Snapshot): string =>
-  `${lead}${tagText(incidents, review)}: ${outagesText(incidents, review)}.`
-
-/** "api is down since today 14:02", or "Degraded for 47 minutes, today 14:02, 30% of users" if nobody has named the service. */
-function stateText(incident: ReviewedIncident, review: Snapshot): string {
-  const { name } = affectedService(review, incident)
-  const isRunning = incident.endsAt === null
-  const state = isFullOutage(incident) && !incident.failed ? 'down' : 'degraded'
-  const since = [timeText(incident.startsAt, review.clock), ...incidentWords(incident, review.clock).details].join(', ')
-  const rest = isRunning ? `${state} since ${since}` : `${state} for ${outageText(incident, review)}`
-  return name ? `${name} ${isRunning ? 'is' : 'was'} ${rest}` : capitalized(rest)
-}
-
-/** A length alone would hide where one phase ends and the next begins. */
-function phasesText(incident: ReviewedIncident, { clock }: Snapshot): string {
-  const phases = incident.clocked ? splitIntoPhases(incident) : []
-  if (phases.length < 2 || phases.length > MOST_PHASES) return ''
-  return `Phases: ${phases.map((phase) => phaseText(phase, incident.startsAt, clock.zone)).join(', ')}.`
-}
-
-function addedText(incident: ReviewedIncident, isFurther: boolean, after: Snapshot): string {
-  const at = detectedAt(after, incident)
-  const detection = at === undefined ? '' : `, detected at ${timeBeside(at, incident.startsAt, after.clock.zone)}`
-  const outage = isFurther
-    ? `Another outage${hasSeveralServices(after) ? ` of${tagText([incident], after)}` : ''}: ${outageText(incident, after)}`
-    : stateText(incident, after)
-  return sentences(`${outage}${detection}.`, phasesText(incident, after))
-}
-
-function verbFor(old: ReviewedIncident, next: ReviewedIncident): string {
-  if (old.endsAt === null) return next.endsAt === null ? 'Updated' : 'Ended'
-  return next.endsAt === null ? 'Reopened' : 'Corrected'
-}
-
-function correctedText(old: ReviewedIncident, next: ReviewedIncident, { after, isDetour }: Receipt): string {
-  const difference = differenceText(old, next, after.clock)
-  if (!difference) return ''
-  const isOneOfSeveral = after.incidents.length > 1
-  const needsNaming = next.number > 0 ? isDetour : isOneOfSeveral && !hasSeveralServices(after)
-  const hasEnded = old.endsAt === null && next.endsAt !== null
-  if (needsNaming) return sentences(labelledText(verbFor(old, next), [next], after), !hasEnded && difference)
-  const tag = tagText([next], after)
-  const isReopened = old.endsAt !== null && next.endsAt === null
-  return tag || isReopened ? `${verbFor(old, next)}${tag}. ${difference}` : difference
-}
-
-function detectionChange({ old, next }: IncidentPair, { before, after }: Receipt): string {
-  if (!next) return ''
-  const [was, is] = [old && detectedAt(before, old), detectedAt(after, next)]
-  const hasMovedAlong = old && was && is && was - old.startsAt === is - next.startsAt
-  return was === is || hasMovedAlong ? '' : detectionText(was, is, next, after.clock)
-}
-
-/** What became of the incidents of one service. Empty if nothing did. */
-function newsText(pairs: readonly IncidentPair[], receipt: Receipt): string {
-  const { before, after } = receipt
-  const isNewlyLogged = ({ old, next }: IncidentPair): boolean => !!next?.number && !old?.number
-  const logged = pairs.filter(isNewlyLogged).flatMap(({ next }) => next ?? [])
-  logged.sort((a, b) => a.number - b.number)
-  const each = pairs.map((pair, at) => {
-    const { old, next } = pair
-    if (!next) return old && labelledText('Removed', [old], before)
-    if (isNewlyLogged(pair)) return sentences(!old && phasesText(next, after), detectionChange(pair, receipt))
-    if (!old) return addedText(next, at > 0, after)
-    return sentences(correctedText(old, next, receipt), detectionChange(pair, receipt))
-  })
-  return sentences(logged.length > 0 && labelledText('Logged', logged, after), ...each)
-}
-
-/** How the incidents of one service stand, for a budget that has changed without them. */
-function standingText(incidents: readonly ReviewedIncident[], { after, lead }: Receipt): string {
-  if (incidents.length === 0) return ''
-  if (lead || loggedIncidents({ incidents }).length > 0) return labelledText(lead ?? 'Noted for', incidents, after)
-  return sentences(...incidents.map((each, at) => addedText(each, at > 0, after)))
-}
-
-/** A line for each service whose incidents or budget have changed. */
-function figureLines(receipt: Receipt, hidden: ReadonlySet<string>): (string | Span)[][] {
-  const { before, after, balances, lead } = receipt
-  const isSeveral = hasSeveralServices(before) || hasSeveralServices(after)
-  const nameOf = ({ old, next }: IncidentPair): string =>
-    (next || !isSeveral ? affectedService(after, next) : affectedService(before, old)).name
-  const services = Map.groupBy(pairedIncidents(before, after), nameOf)
-  return [...services].flatMap(([name, pairs]) => {
-    const balance = balances.get(name)
-    const incidents = pairs.flatMap(({ next }) => next ?? [])
-    const news = (lead && balance ? '' : newsText(pairs, receipt)) || (balance ? standingText(incidents, receipt) : '')
-    if (!news) return []
-    return [balance?.length && !hidden.has(name) ? [news, ' ', ...balance] : [news]]
-  })
 }
 
 /** The first outage of a review has no budget until somebody names a target. */
@@ -204,12 +64,12 @@ function leftBehindText({ before, after }: Receipt): string {
 const isObservation = ({ isNew, line }: ReviewChange): boolean =>
   !!isNew && (line?.kind === 'timeline' || line?.kind === 'impact')
 
-const isMovedAlong = ({ topic, isNew, line }: ReviewChange): boolean =>
-  topic === 'objective' || (!isNew && line?.kind === 'timeline')
+/** Whether the slots' sentences cover a change. Timeline lines move along with the day. */
+const isInSlots = ({ topic, isNew, line, sentence }: ReviewChange, fields: readonly string[]): boolean =>
+  topic === 'objective' || (!isNew && line?.kind === 'timeline') || fields.includes(sentence)
 
 /** A new cause or action has to be checked by its writer, and so has anything that was changed. */
-const isRoutine = ({ isNew, line }: ReviewChange): boolean =>
-  !!isNew && !!line && ![...CAUSES, 'action'].includes(line.kind)
+const isRoutine = ({ isNew, line }: ReviewChange): boolean => !!isNew && !!line && !isWeighty(line)
 
 /** The services whose balance rests on a share that nobody has given. */
 const withOpenShare = ({ after }: Receipt): string[] =>
@@ -219,6 +79,19 @@ function isSameReview({ after }: Receipt, { before }: Receipt): boolean {
   const logged = incidentKeys(after).map(({ place, number }) => `${place} ${number}`)
   const sharesIncident = incidentKeys(before).some(({ place, number }) => logged.includes(`${place} ${number}`))
   return sharesIncident || (after.key.review !== '' && after.key.review === before.key.review)
+}
+
+/** The slots' sentences only stand for the figures if no other call has changed those. */
+function joinedSlots(earlier: Receipt, next: Receipt): Receipt['slots'] {
+  if (!earlier.slots || !next.slots) {
+    const { before, after } = earlier.slots ? next : earlier
+    const hasLogged = loggedIncidents(after).length > loggedIncidents(before).length
+    return hasLogged || changesBetween(before, after).some(({ spends }) => spends)
+      ? undefined
+      : (earlier.slots ?? next.slots)
+  }
+  const { news, buttons = earlier.slots.buttons } = next.slots
+  return { ...next.slots, news: sentences(earlier.slots.news, news), buttons }
 }
 
 /** One receipt for each review, from how it was before the first write to how it is after the last. */
@@ -233,14 +106,7 @@ function byReview(receipts: readonly Receipt[]): Receipt[] {
         ...earlier,
         after: next.after,
         lead: earlier.lead ?? next.lead,
-        slots:
-          earlier.slots && next.slots
-            ? {
-                ...next.slots,
-                news: sentences(earlier.slots.news, next.slots.news),
-                buttons: next.slots.buttons ?? earlier.slots.buttons,
-              }
-            : (earlier.slots ?? next.slots),
+        slots: joinedSlots(earlier, next),
         balances: new Map([...earlier.balances, ...next.balances]),
         remarks: [...earlier.remarks, ...next.remarks],
       }
@@ -248,34 +114,47 @@ function byReview(receipts: readonly Receipt[]): Receipt[] {
   return merged
 }
 
+/** @param stated the services whose balance isn't wanted */
+function figuresOf(receipt: Receipt, stated: readonly string[], hasAnswer: boolean): (string | Span)[][] {
+  const { slots } = receipt
+  if (slots)
+    return compact([hasAnswer ? slots.news : sentences(slots.news, slots.cost, slots.question)]).map((line) => [line])
+  const figures = figureLines(receipt, new Set([...stated, ...(hasAnswer ? withOpenShare(receipt) : [])]), hasAnswer)
+  // Nobody wants to be asked for that in place of their answer, and the card asks too.
+  if (lacksTarget(receipt) && !hasAnswer) figures[0]?.push(" What's its SLO?")
+  return figures
+}
+
 export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipts, context: Context): Part[] {
-  const { stated, hasAnswer } = beside
+  const { stated, hasAnswer, hasWords } = beside
   const reviews = byReview(receipts).map((each) => ({ ...each, changes: changesBetween(each.before, each.after) }))
+  const covered = receipts.flatMap(({ slots, before, after }) =>
+    slots ? changesBetween(before, after).map(({ sentence }) => sentence) : [],
+  )
   const drawn = reviews.map((receipt, at) => {
     // Only the last balance of an SLO is still true.
     const later = reviews.slice(at + 1).flatMap(({ balances }) => [...balances.keys()])
     const { slots } = receipt
-    const figures = slots
-      ? compact([sentences(slots.news, !hasAnswer && slots.cost, !hasAnswer && slots.question)]).map(
-          (line): (string | Span)[] => [line],
-        )
-      : figureLines(receipt, new Set([...stated, ...later, ...(hasAnswer ? withOpenShare(receipt) : [])]))
-    // Nobody wants to be asked for that in place of their answer, and the card asks too.
-    if (lacksTarget(receipt) && !hasAnswer && !slots) figures[0]?.push(" What's its SLO?")
+    // The model's answer has just told of a new outage, but it may not mention a correction or the ledger.
+    const isEcho = hasWords && !receipt.before.incidents[0] && !loggedIncidents(receipt.after)[0]
+    const figures = figuresOf(receipt, [...stated, ...later, ...(isEcho ? receipt.balances.keys() : [])], hasAnswer)
     // Under an answer, Show lines and the card are enough for what was observed along with the figures.
     const named =
       (hasAnswer || slots) && figures[0]
-        ? receipt.changes.filter((each) => !isObservation(each) && !(slots && isMovedAlong(each)))
+        ? receipt.changes.filter((each) => !isObservation(each) && !(slots && isInSlots(each, covered)))
         : receipt.changes
     const details = detailsText(receipt, named, figures.length > 0)
-    if (hasAnswer && details === linesText(named.filter(isRoutine), receipt.before, receipt.after))
-      return { lines: figures, smallPrint: details }
-    return { lines: details ? [...figures, [details]] : figures }
+    const isSmall = hasAnswer && details === linesText(named.filter(isRoutine), receipt.before, receipt.after)
+    const mark = wordedLines(named)[0] && 'Worded by a language model.'
+    return {
+      lines: [...(isEcho ? [] : figures), ...(details && !isSmall ? [[details]] : [])],
+      smallPrint: sentences(isEcho && figures[0] && `Noted: ${figures.flat().join(' ')}`, isSmall && details, mark),
+    }
   })
   const lines = drawn.flatMap((each) => each.lines)
   const smallPrint = sentences(...drawn.map((each) => each.smallPrint))
   const remarks = sentences(...new Set(reviews.flatMap((receipt) => [...receipt.remarks, leftBehindText(receipt)])))
-  if (lines.length === 0 && !smallPrint) lines.push(['The review already has that, so nothing changed.'])
+  if (lines.length === 0 && !smallPrint && !hasAnswer) lines.push(['The review already has that, so nothing changed.'])
   if (remarks) lines.push([remarks])
   return compact<Part>([
     lines.length > 0 && {

@@ -14,18 +14,21 @@ import type { Receipt, Reply } from '../../../declarations/reply.ts'
 import { compact } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { capitalized } from '../../../format/text.ts'
+import { badWhen } from '../../../values/outage/report.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { targetKind } from '../../../values/target.ts'
+import { usualTraffic } from '../../../values/traffic.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { sloName, window as windowKind, yesOrNo } from '../../slo/options.ts'
 import { haveSamePhases } from '../../slo/phases.ts'
 import { targetToPercent } from '../../slo/set.ts'
-import { costsOfReview, knownCosts } from '../cost/cost.ts'
-import { sharesText, windowText } from '../cost/cost-text.ts'
+import { costsOfReview, knownCosts, sloOfIncident } from '../cost/cost.ts'
+import { sharesText, uncountedText, windowText } from '../cost/cost-text.ts'
 import { doubtButtons, doubtOfValue } from '../facts/doubts.ts'
+import { saveTrafficChoice, untimedCostText } from '../facts/events.ts'
 import { changeTexts, slotQuestion } from '../facts/facts-text.ts'
 import type { ToldOutage } from '../facts/plan.ts'
 import { editsForFacts, otherService, pendingFacts, toldOutageOf } from '../facts/plan.ts'
@@ -33,6 +36,7 @@ import { SLOT_OPTIONS, withSlots } from '../facts/slots.ts'
 import { changedSince } from '../record/edits.ts'
 import type { Facts } from '../record/facts.ts'
 import { dateOf, missingSlots, placeFacts, placeSpells, SLOTS } from '../record/facts.ts'
+import { fieldOptions, INCIDENT_FIELDS } from '../record/fields.ts'
 import { NTH, whichOutage } from '../record/find.ts'
 import { loadReview, threadReview } from '../record/load.ts'
 import { freeText } from '../record/options.ts'
@@ -41,16 +45,20 @@ import { affectedService, loggedIncidents } from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
 import { zoneLabel } from '../record/time-text.ts'
 import { askIfLogged } from './logged-facts.ts'
+import { checkWindow } from './own-window.ts'
 import { editReply } from './reply.ts'
 import { type ChosenZone, clockForOptions } from './zones.ts'
 
 const OPTIONS = {
   ...SLOT_OPTIONS,
-  name: optional(sloName, 'The service'),
+  name: optional(sloName, 'The saved SLO, or else the service. Another name adds one'),
   service: optional(sloName, "Another name for the review's first service"),
   nth: NTH,
   target: optional(targetKind('target'), 'The target, if no SLO is saved'),
   window: optional(windowKind, "That target's window"),
+  traffic: optional(usualTraffic, 'If its SLO counts events: 2M a day'),
+  failed: fieldOptions(INCIDENT_FIELDS).failed,
+  severity: fieldOptions(INCIDENT_FIELDS).severity,
   phases: optional(freeText, 'Further relapses and changes of the share, as a JSON list of these options'),
   doubts: optional(freeText, 'Values that may belong in a slot, as a JSON list of these options'),
   settled: optional(yesOrNo, "Whether it's right as it is, so that no doubt is left"),
@@ -84,7 +92,10 @@ async function findToldOutage(values: Values, call: Call, context: Context): Pro
   const meant = current.incidents[Number(nth) - 1]
   const service = meant ? meant.service : otherService(values.name, current, slos)
   const slo = service ? current.slo : name === undefined ? current.slo : findName(name, slos)
-  const unsaved = { service: service ? undefined : name, target: target && Number(targetToPercent(target)), window }
+  const percent = target && targetToPercent(target)
+  const unsaved = service ? {} : { service: name, target: percent ? Number(percent) : undefined, window }
+  const further = service && !service.slo && percent ? { ...service, target: percent } : service
+  if (further) checkWindow(further, current, call)
   // A new review takes the zone in which its start was written.
   const setsZone = !current.incidents[0] && !context.asker.direct && !values.start?.endsWith('Z')
   const zone = setsZone ? chatValuesIn(values.start ?? '').find((each) => each.kind === 'time')?.zone : undefined
@@ -93,7 +104,7 @@ async function findToldOutage(values: Values, call: Call, context: Context): Pro
   const isOfOne = SLOTS.some((slot) => slot in call.raw && slot !== 'name' && slot !== 'detected')
   const candidates = name === undefined ? review.incidents : (serviceNamed(name, review)?.incidents ?? [])
   if (isOfOne && !meant && candidates.length > 1) throw whichOf(candidates, review, call)
-  return toldOutageOf(review, service, review.incidents[Number(nth) - 1])
+  return toldOutageOf(review, further, review.incidents[Number(nth) - 1])
 }
 
 /** Drops the doubts, and the phases that never got their times. */
@@ -116,26 +127,35 @@ function factsAfter(outage: ToldOutage, values: Values, clock = outage.review.cl
   const start = first
     ? { ...before, day: first.day ?? (from ? `${dateOf(from, first.zone)}` : undefined), part: first.part }
     : before
-  const facts = [values, ...listIn(values.phases)].reduce<Facts>((all, each) => withSlots(all, each, clock), start)
+  const details = omitUndefined({ traffic: values.traffic, failed: values.failed, severity: values.severity })
+  const facts = [values, ...listIn(values.phases)].reduce<Facts>((all, each) => withSlots(all, each, clock), {
+    ...start,
+    ...details,
+  })
   if (values.settled === 'yes') return withoutDoubts(facts)
   const added = listIn(values.doubts).filter((raw) => doubtOfValue(raw, { ...outage, facts }))
   const kept = (facts.doubts ?? []).filter((old) => !added.some((each) => isDeepStrictEqual(each, old)))
   return { ...facts, doubts: [...kept, ...added].slice(-MOST_DOUBTS) }
 }
 
-async function costClause(outage: ToldOutage, after: Review, hasTarget: boolean, context: Context): Promise<string> {
+async function costClause(outage: ToldOutage, after: Review, values: Values, context: Context): Promise<string> {
   const { incident } = toldOutageOf(after, outage.service)
+  const hasTarget = (values.target ?? values.window ?? values.traffic ?? values.failed) !== undefined
+  if (!incident) return hasTarget ? untimedCostText(after, context) : ''
+  const uncounted = uncountedText(sloOfIncident(after, incident), [incident])
   const isSame =
     outage.incident && incident && haveSamePhases(outage.incident, incident) && !isShareOpen(outage.incident)
   const hadTarget =
     context.thread.subject?.target === after.subject.target && context.thread.subject?.slo === after.subject.slo
-  if (!incident?.endsAt || isShareOpen(incident) || (isSame && hadTarget && !hasTarget)) return ''
+  if (!incident.endsAt || (isSame && hadTarget && !hasTarget)) return ''
+  if (isShareOpen(incident) || (uncounted && incident.openShare)) return ''
   const costs = await costsOfReview(after, context)
   const [cost, other] = knownCosts(costs)
   const isOld = cost && !other && after.clock.now.epochMilliseconds - cost.period.to > cost.period.to - cost.period.from
   const shares = `${sharesText(costs)}${isOld ? ` ${windowText(cost)}` : ''}`
-  const isWhole = toldOutageOf(after, outage.service).facts.origins?.share === 'derived' && !incident.phases
-  return shares && `${isWhole ? "As a full outage, that's" : "That's"} ${shares}.`
+  const isWhole =
+    toldOutageOf(after, outage.service).facts.origins?.share === 'derived' && !incident.phases && !incident.failed
+  return shares && `${isWhole ? "As a full outage, that's" : "That's"} ${shares}.${uncounted}`
 }
 
 function receiptText(
@@ -180,6 +200,7 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
   const asked =
     missing &&
     values.ask !== 'no' &&
+    !(told.failed && missing === 'start') &&
     !listIn(values.doubts).some((each) => !each.service) &&
     !told.asked?.includes(missing) &&
     !outage.incident?.number
@@ -187,15 +208,20 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
       : undefined
   const facts = { ...told, asked: compact([...(told.asked ?? []), asked]) }
   const edits = editsForFacts(outage, facts)
+  // A further service's target is stored with its incident.
+  if (values.target && outage.service?.target && !placeFacts(facts))
+    throw badWhen(`When was ${outage.service.name} down?`)
   askIfLogged(outage, edits, listIn(values.doubts))
   const check = (stored: Review): void => {
     if (!isDeepStrictEqual(stored.facts, review.facts)) throw new Overtaken()
   }
   const { service, slo, target } = context.thread.subject ?? {}
   const oldObjective = { service: service ?? slo, target: target?.toString() }
+  const instead = saveTrafficChoice(outage, values.traffic)
   const reply = await editReply(review, edits, context, {
     check,
-    remark,
+    instead,
+    remark: compact([remark, instead && "The saved SLO doesn't count by that traffic yet."]).join(' '),
     ...(placeFacts(facts) && !outage.incident?.number && { oldObjective }),
   })
   const [receipt] = reply.receipts as [Receipt]
@@ -209,10 +235,12 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
     : review.facts || review.incidents[0]
       ? ''
       : "I've started a review."
+  const { traffic, indicator } = affectedService(review, outage).slo ?? {}
+  const lacksTraffic = values.failed && !traffic && !facts.traffic && !indicator
   const slots = {
     news: news || otherwise,
-    cost: doubts[0] ? '' : await costClause(outage, after, values.target !== undefined, context),
-    question: asked ? slotQuestion(asked, facts) : '',
+    cost: doubts[0] ? '' : await costClause(outage, after, values, context),
+    question: asked ? slotQuestion(asked, facts) : lacksTraffic ? "What's its usual traffic?" : '',
     buttons: doubts[0] && doubtButtons(doubts, review, context),
   }
   const answer = { ...reply.answer, ...pendingFacts(after) }

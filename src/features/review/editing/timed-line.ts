@@ -3,6 +3,7 @@
 import { type Call, withArguments } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal, unlessRefused } from '../../../declarations/refusal.ts'
+import { compact } from '../../../declarations/reply.ts'
 import { mention } from '../../../format/mentions.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { actionsIn, owner } from '../../../values/actions.ts'
@@ -20,6 +21,7 @@ import { openQuestions } from '../../../values/timeline/questions.ts'
 import { type LineRole, roleOf } from '../../../values/timeline/roles.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import { clockText } from '../../slo/incident-time.ts'
+import { onToldDay } from '../facts/plan.ts'
 import type { Edit, LineDraft } from '../record/edits.ts'
 import { distanceTo, incidentDetectedAt, isRunning, type Review } from '../record/review.ts'
 import { timelineEvents } from '../timeline/events.ts'
@@ -31,14 +33,20 @@ export function timedLine(line: string, review: Review, askerZone: string): Time
   const [before, after] = [line.slice(0, stamp?.from), line.slice(stamp?.to)]
   const isMidSentence = AWAITS_TIME.test(before) || [before, after].every((part) => /\p{L}/u.test(part))
   const { incidents, clock } = review
+  const told = compact([stamp && onToldDay(stamp.time, review)])
   const days = [
+    ...told,
     ...incidents.flatMap(({ startsAt, endsAt }) => [startsAt, endsAt ?? startsAt]),
     ...timelineEvents(review)
       .slice(0, 1)
       .map(({ at }) => at),
   ]
   const distanceToIncident = ({ at }: TimedLine): Ms =>
-    Math.min(DAY_MS, ...incidents.map((incident) => distanceTo(incident, at)))
+    Math.min(
+      DAY_MS,
+      ...told.map((each) => Math.abs(each - at)),
+      ...incidents.map((incident) => distanceTo(incident, at)),
+    )
   const readInZone = (zone: string) => {
     if (!stamp) return []
     // "4:48" may be in the afternoon.

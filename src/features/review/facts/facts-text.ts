@@ -3,11 +3,13 @@
 import type { Raw } from '../../../declarations/call.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
+import { countText } from '../../../format/numbers.ts'
 import { capitalized, listText } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dueText } from '../../../values/due-day.ts'
 import { DAY_MS } from '../../../values/time.ts'
+import { trafficText } from '../../../values/traffic.ts'
 import { isShareOpen, percentText } from '../../slo/assumptions.ts'
 import { isFullOutage } from '../../slo/incident.ts'
 import { clockText, incidentToOutage } from '../../slo/incident-time.ts'
@@ -80,6 +82,10 @@ export function changeTexts(before: Facts, after: Facts, clock: Clock): string[]
   )
   const isGuess = (['start', 'end'] as const).find((slot) => isNew(slot) && after.origins?.[slot] === 'assumed')
   const knownPhases = phaseTexts(before, clock)
+  const detail = (name: 'failed' | 'traffic' | 'severity', print: (value: string) => string, unit = '') => {
+    const [was, is] = [before[name], after[name]].map((value) => (value ? print(value) : ''))
+    return was !== is && `${was && `${was} → `}${is || 'unknown'}${unit}`
+  }
   return compact([
     (isNew('day') || (!before.day && after.day && !differs('day'))) &&
       `${next.day}${isDayAssumed(after) ? ' (I assume)' : ''}`,
@@ -94,6 +100,9 @@ export function changeTexts(before: Facts, after: Facts, clock: Clock): string[]
         : `${next.share} of ${after.share?.of ?? 'requests'}`),
     isNew('detected') && `detected at ${next.detected}`,
     ...phaseTexts(after, clock).filter((each) => !knownPhases.includes(each)),
+    detail('failed', (count) => countText(Number(count)), ' failed'),
+    detail('traffic', trafficText),
+    detail('severity', String),
   ])
 }
 

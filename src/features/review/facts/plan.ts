@@ -7,8 +7,9 @@ import { unlessRefused } from '../../../declarations/refusal.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { isReview } from '../../../declarations/thread.ts'
-import type { SloRow } from '../../../store/schema.ts'
+import type { Ms, SloRow } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
+import { mayBePm, minutesOf } from '../../../values/clock-time.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
 import { localOf } from '../../../values/time.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
@@ -68,7 +69,17 @@ function currentFacts(stored: Facts | undefined, incident: ReviewedIncident | un
 export function toldOutageOf(review: Review, service?: Service, meant?: ReviewedIncident): ToldOutage {
   const incident = meant ?? review.incidents.findLast((each) => keyOf(each.service) === keyOf(service))
   const stored = review.facts?.find((each) => each.service === keyOf(service))
-  return { review, service, incident, facts: currentFacts(stored, incident, review) }
+  const details = incident && { failed: incident.failed ?? undefined, severity: incident.severity ?? undefined }
+  const facts = { ...currentFacts(stored, incident, review), ...details, traffic: stored?.traffic }
+  return { review, service, incident, facts }
+}
+
+/** A time on the day that people have told, for a review that has no incident to go by. */
+export function onToldDay(time: string, review: Review): Ms | undefined {
+  const { facts, incident } = toldOutageOf(review)
+  return facts.day && !incident
+    ? placeMoment({ minutes: minutesOf(time) || 0, mayBePm: mayBePm(time) }, facts)
+    : undefined
 }
 
 /** The service with that name, or undefined if that's the review's first one or may become its name. */
@@ -110,7 +121,10 @@ function incidentEditsFor({ incident, service, review }: ToldOutage, facts: Fact
   const detected = made.clocked ? facts.detected && placeMoment(facts.detected, facts) : undefined
   if (!incident) return [{ op: 'add-incident', incident: { ...made, detected, service }, hasShare: true }]
   const { id } = incident
+  const details = (['failed', 'severity'] as const).filter((name) => (facts[name] || null) !== (incident[name] ?? null))
   const set = {
+    ...Object.fromEntries(details.map((name) => [name, facts[name] || null])),
+    ...(service?.target && service.target !== incident.service?.target && { service }),
     ...(isShareOpen(made) !== isShareOpen(incident) && { openShare: made.openShare }),
     ...(made.clocked && detected !== detectedAt(review, incident) && { detected: detected ?? null }),
   }

@@ -16,14 +16,14 @@ import { dateOf, placeMoment, placeSpells, SLOTS } from '../record/facts.ts'
 import { freeText } from '../record/options.ts'
 
 export const SLOT_OPTIONS = {
-  day: optional(freeText, 'Its day or a part of it, such as "yesterday afternoon"'),
-  start: optional(freeText, 'When it started, such as 14:02 or "10m earlier"'),
-  end: optional(freeText, 'When it was over, or "running"'),
-  length: optional(freeText, 'Such as 47m or "5m longer"'),
+  day: optional(freeText, 'On which it began, or "yesterday afternoon"'),
+  start: optional(freeText, 'One time'),
+  end: optional(freeText, 'One time, or "running"'),
+  length: optional(freeText, 'Such as 47m'),
   share: optional(impact, 'Share of users, such as 30%'),
-  detected: optional(freeText, 'When somebody noticed it, such as 14:10 or "8m in"'),
-  relapse: optional(freeText, 'When it failed again, or "unknown". The end and the length are then of that relapse'),
-  since: optional(freeText, 'When the share changed to this one, or "unknown"'),
+  detected: optional(freeText, 'A time, or "8m in"'),
+  relapse: optional(freeText, 'When it failed again, or "unknown". The end is then its own'),
+  since: optional(freeText, 'When the share changed to this one'),
   derived: optional(freeText, 'The slots whose values only follow from what was said'),
   assumed: optional(freeText, 'The slots whose values are guesses, and only fill a gap'),
 }

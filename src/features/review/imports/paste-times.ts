@@ -5,7 +5,6 @@ import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
-import { mayBePm, minutesOf } from '../../../values/clock-time.ts'
 import type { Postmortem } from '../../../values/review/document.ts'
 import { findName, mentionsIn } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
@@ -18,8 +17,7 @@ import type { Stretch } from '../../../values/timeline/roles.ts'
 import { readTimeline, type Timeline, zoneNameOf } from '../../../values/timeline/timeline.ts'
 import { clockForTimes } from '../../slo/ask-zone.ts'
 import { loadSlos, mayLog, sloMeant } from '../../slo/command-context.ts'
-import { toldOutageOf } from '../facts/plan.ts'
-import { placeMoment } from '../record/facts.ts'
+import { onToldDay } from '../facts/plan.ts'
 import { findReview, type Which } from '../record/find.ts'
 import { loadReview, loadUnplannedIncidents } from '../record/load.ts'
 import { NOTE_EXAMPLE } from '../record/options.ts'
@@ -111,15 +109,10 @@ async function readTimes(
     ({ number, clocked }) => number > 0 || clocked || subject.told.some(({ day }) => day),
   )
   const written = postmortem ? timeOfWriting({ postmortem, layout, which }, current) : now
-  const { facts } = toldOutageOf(current)
-  const first = layout.entries[0]?.stamp.time ?? ''
-  const onToldDay = facts.day
-    ? placeMoment({ minutes: minutesOf(first) || 0, mayBePm: mayBePm(first) }, facts)
-    : undefined
   const setting = {
     now: written,
     zone,
-    near: known?.startsAt ?? onToldDay ?? timelineEvents(current)[0]?.at,
+    near: known?.startsAt ?? onToldDay(layout.entries[0]?.stamp.time ?? '', current) ?? timelineEvents(current)[0]?.at,
     secondPassFrom,
   }
   const [open] = openQuestions(layout, setting)

@@ -12,6 +12,7 @@ import { opens } from '../../../replies/calls.ts'
 import { markdownReply } from '../../../replies/markdown.ts'
 import { MARKS, repeatCall, uncheckedText, withoutUnchecked } from '../../../replies/model-words.ts'
 import { plainBlock } from '../../../replies/plain-text.ts'
+import { VERBS } from '../../../replies/values-text.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { LINE_KINDS, lineTitle } from '../../../values/review/kinds.ts'
 import { toLocalTimesText } from '../../../values/unpinned.ts'
@@ -24,20 +25,10 @@ import {
 } from '../../documents/citations.ts'
 import type { Which } from '../record/find.ts'
 
-const INSTRUCTIONS = `Answer the new message, for this very incident or team if there is one. Put the verdict first. Answer that, and stop: a figure with its exact sum in a line or two, anything else in about 90 words. Give a procedure only if asked what to run, with no guessed value; otherwise at most the one next check. If you're asked to choose, choose. If the answer hangs on something that you weren't told, or the message assumes something that the material contradicts, say so.
+const INSTRUCTIONS = `Answer the new message, for this very incident or team. Put the verdict first. A figure takes a line or two with its exact sum, anything else about 90 words. If the outage is running or a decision is pending, end with the next step. A procedure may be longer, with no guessed value, and each warning names its command. If asked to choose, choose. If the answer hangs on something that you weren't told, or the material contradicts the message, say so.
 If it asks for a change that hasn't been made, propose all calls for it, with every time, cause and action of the thread that the record lacks, and "slo write" last if it wants a draft. Leave the text empty if it's only talk.`
 
 const MOST_SEARCHES = 3
-
-const VERBS: Readonly<Record<string, string>> = {
-  set: 'Save the SLO',
-  log: 'Log the incident',
-  tell: 'Add an outage',
-  edit: 'Change the incident',
-  end: 'End the incident',
-  line: 'Change a line',
-  write: 'Draft a text',
-}
 
 /** Describes a proposed call with every one of its values, because a yes approves them all. */
 function proposalText({ form, raw: { kind, wording, ...raw } }: Call, clock: Clock): Text {

@@ -4,9 +4,10 @@ import { z } from 'zod'
 import type { Context } from '../../../declarations/context.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { bold, type Span } from '../../../declarations/reply.ts'
-import { aboutShare, achievedText, numberText, shareText } from '../../../format/numbers.ts'
+import { achievedText, numberText, shareText } from '../../../format/numbers.ts'
 import { capitalized, listText } from '../../../format/text.ts'
 import { compare, div, ONE, sign, sub, sum, toNumber, ZERO } from '../../../math/rational.ts'
+import { partOfBudget } from '../../../replies/balance-lead.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dateText } from '../../../values/day.ts'
 import { ORDINALS } from '../../../values/review/line-name.ts'
@@ -23,7 +24,7 @@ import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { balanceInSeconds, leftText, remainingAnswer, runsOutText, secondsAnswer } from '../../slo/status.ts'
 import { withUnlogged } from '../../slo/unlogged-budget.ts'
-import { budgetToday, costsOfReview, isOfToday, type RequestedObjective } from '../cost/cost.ts'
+import { budgetToday, costsOfReview, isOfToday, type RequestedObjective, sloOfIncident } from '../cost/cost.ts'
 import {
   costText,
   namedObjectiveText,
@@ -82,7 +83,7 @@ const tookAll = (costs: readonly Cost[]): string => listText(costs.map((cost) =>
 /** Compares what each incident cost, the most expensive first, or what each phase cost if there's only one incident. */
 async function compareCosts(review: Review, context: Context, asked: RequestedObjective): Promise<Measurement> {
   const [only, other] = review.incidents
-  if (only?.phases && only.failed && review.slo?.traffic && !other)
+  if (only?.phases && only.failed && sloOfIncident(review, only)?.traffic && !other)
     return { sentence: ["I can't tell, because its failed events were counted for all phases together."] }
   // In a review of one incident, it's the phases that people compare.
   const isOfPhases = only?.phases && !other
@@ -185,7 +186,7 @@ function measureSpending(review: Review, costs: readonly Cost[], today: BudgetSt
 const usedToday = (today: SloStatus): Measurement => ({
   status: today,
   sentence: [
-    bold(`${isBounded(today) ? 'At most ' : ''}${aboutShare(div(today.spent, today.budget))} of the budget is used.`),
+    bold(`${isBounded(today) ? 'At most ' : ''}${partOfBudget(div(today.spent, today.budget))} is used.`),
     todayText(today),
   ],
 })

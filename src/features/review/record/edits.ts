@@ -107,9 +107,10 @@ export function applyEdits(before: Review, edits: readonly Edit[]): Review {
   return { ...after, incidents, subject, clock: after.zone === before.zone ? before.clock : reviewClock(after) }
 }
 
-/** A share that was told before any times belongs to the review's first incident. */
-function withKnownShare(incident: ReviewedIncident, before: Review, after: Review): ReviewedIncident {
+/** A share, a count or a severity that was told before any times belongs to the review's first incident. */
+function withKnownShare(added: ReviewedIncident, before: Review, after: Review): ReviewedIncident {
   const facts = before.incidents[0] ? undefined : before.facts?.find(({ service }) => service === '')
+  const incident = { ...(facts && !placeFacts(facts) && detailsOf(facts)), ...added }
   const hasOwn = !isFullOutage(incident) || incident.reported?.some(({ percent }) => percent !== undefined)
   if (!facts?.share || facts.origins?.share || hasOwn || placeFacts(facts)) return withTimelineShare(incident, after)
   const { share, shareOf } = outageToIncident({ seconds: 1, ...facts.share }, after.clock)

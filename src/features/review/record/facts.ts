@@ -8,7 +8,7 @@ import type { Outage } from '../../../declarations/outage.ts'
 import { omitUndefined } from '../../../declarations/question.ts'
 import { compact } from '../../../declarations/reply.ts'
 import type { Clock } from '../../../declarations/values.ts'
-import type { Ms } from '../../../store/schema.ts'
+import { detailsOf, type Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { atMinutes } from '../../../values/clock-time.ts'
 import type { DayPart } from '../../../values/scan/chat-words.ts'
@@ -60,6 +60,11 @@ export interface Facts extends Spell {
   readonly origins?: Partial<Record<Slot, 'derived' | 'assumed' | undefined>> | undefined
   /** Values that don't count but may belong here, each as the arguments of `slo facts` that would make it count. */
   readonly doubts?: readonly Raw[] | undefined
+  /** These wait here until there's an incident to hold them. */
+  readonly failed?: string | undefined
+  readonly severity?: string | undefined
+  /** The service's usual traffic, by which a target that isn't saved counts events. */
+  readonly traffic?: string | undefined
   readonly asked?: readonly Slot[] | undefined
   /** The slot that was set last, which "no, 14:10" corrects. */
   readonly last?: Slot | undefined
@@ -184,9 +189,9 @@ export function placeFacts(facts: Facts): Incident | undefined {
   const { seconds, share, zone, toldAt, day, shifts = [] } = facts
   const clock = { now: Temporal.Instant.fromEpochMilliseconds(toldAt), zone }
   const spells = placeSpells(facts)
-  const assumptions = share ? {} : { openShare: {} }
+  const extras = { ...detailsOf(facts), ...(!share && { openShare: {} }) }
   if (spells[0].from === undefined)
-    return seconds ? outageToIncident(omitUndefined({ seconds, day, ...share, ...assumptions }), clock) : undefined
+    return seconds ? outageToIncident(omitUndefined({ seconds, day, ...share, ...extras }), clock) : undefined
   const changes = shifts
     .map((each) => ({ at: (each.since && placeMoment(each.since, facts)) ?? 0, share: each.share }))
     .sort((a, b) => a.at - b.at)
@@ -200,7 +205,7 @@ export function placeFacts(facts: Facts): Incident | undefined {
     }))
   })
   const first = ofSpells[0]?.[0]
-  return first && withPhases({ ...first, ...assumptions }, ofSpells.flat())
+  return first && withPhases({ ...first, ...extras }, ofSpells.flat())
 }
 
 /** The facts of an incident that a paste, a form or a command has made or changed. */
@@ -246,6 +251,6 @@ export function missingSlots(facts: Facts): Slot[] {
     lacksEnd && 'end',
     spells.slice(1).some(({ from }) => !from) && 'relapse',
     facts.shifts?.some(({ since }) => !since) && 'since',
-    !facts.share && 'share',
+    !facts.share && !facts.failed && 'share',
   ])
 }

@@ -89,6 +89,10 @@ export const affectedService = (
   incident?: Pick<ReviewedIncident, 'service'>,
 ): Service => incident?.service ?? { name: slo?.name ?? service ?? '', slo, target: target ?? undefined }
 
+/** The usual traffic that people have told of a service, by default the first. */
+export const toldTraffic = ({ facts }: Pick<Review, 'facts'>, service?: Service): string | undefined =>
+  facts?.find((each) => each.service === (service ? nameKey(service.name) : ''))?.traffic || undefined
+
 /** Each service with its incidents, in the order of their first starts. */
 export const byService = (review: Services): readonly (Service & Pick<Review, 'incidents'>)[] =>
   [...Map.groupBy(review.incidents, ({ service }) => service && nameKey(service.name)).values()].map((incidents) => ({

@@ -1,0 +1,27 @@
+// Words an SLO in events that was told in a review, and what its failures cost before the outage has any times.
+
+import { type Choice, sloCall } from '../../../declarations/call.ts'
+import type { Context } from '../../../declarations/context.ts'
+import { div, ratio, sign } from '../../../math/rational.ts'
+import { partOfBudget } from '../../../replies/balance-lead.ts'
+import { partText } from '../../slo/amounts.ts'
+import { sloOfIncident, storedToday } from '../cost/cost.ts'
+import { affectedService, type Review } from '../record/review.ts'
+import { type ToldOutage, toldOutageOf } from './plan.ts'
+
+/** Empty once there's an incident, which has its own cost. */
+export async function untimedCostText(review: Review, context: Context): Promise<string> {
+  const [{ facts, incident }, slo] = [toldOutageOf(review), sloOfIncident(review, undefined)]
+  if (incident || !facts.failed || !slo?.traffic) return ''
+  const status = await storedToday(slo, review, context)
+  if ('problem' in status || !status.traffic || sign(status.budget) === 0) return ''
+  const spent = div(ratio(Number(facts.failed)), status.traffic)
+  return `That's ${partOfBudget(div(spent, status.budget), 'the error budget')} (${partText(status, spent, 'chat')}).`
+}
+
+/** A saved SLO's traffic changes what all of its incidents cost, so a review only offers to save it. */
+export function saveTrafficChoice(outage: ToldOutage, traffic: string | undefined): Choice | undefined {
+  const { slo } = affectedService(outage.review, outage)
+  if (!traffic || !slo || slo.indicator || slo.traffic === traffic) return undefined
+  return { label: 'Save the traffic', call: sloCall('set', { name: slo.name, traffic }) }
+}
