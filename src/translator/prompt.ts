@@ -3,10 +3,10 @@
 import MiniSearch, { type SearchResult } from 'minisearch'
 import { z } from 'zod'
 import type { Commands, Subcommand } from '../declarations/command.ts'
+import { SLOTS } from '../features/review/record/facts.ts'
 import { terms } from '../values/scan/words.ts'
 import { EXAMPLES, HINTS, RULES } from './instructions.ts'
 import { linesThatFit } from './size.ts'
-import { slotsForModel } from './slots.ts'
 
 /**
  * A request has room to describe only the common subcommands. Any other subcommand is only named, unless a message seems to be
@@ -19,6 +19,17 @@ const isCommon = (id: string, { changes, stakes }: Subcommand): boolean =>
 /** This ratio holds for our instructions, which take fewer tokens than chat does. */
 const CHARACTERS_A_TOKEN = 3.2
 const MOST_FOUND = { subcommands: 3, tokens: 320 }
+
+/** The other options of `slo facts` hold the built-in reader's guesses, and what a button belongs to. */
+const OFFERED = [...SLOTS, 'nth', 'target', 'window', 'traffic', 'failed', 'severity']
+
+/** `slo facts` as the model may call it. A value may replace another, so pasted text mustn't steer it. */
+const slotsForModel = (declared: Subcommand): Subcommand => ({
+  ...declared,
+  hidden: 'askable',
+  stakes: 'corrects',
+  options: Object.fromEntries(Object.entries(declared.options).filter(([name]) => OFFERED.includes(name))),
+})
 
 export interface Catalogue {
   /** The subcommands, keyed by names such as "slo note". Subcommands that only a button or another subcommand calls are left out. */

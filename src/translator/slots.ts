@@ -1,7 +1,7 @@
 // Lets the model fill a review's slots, through the same call as the built-in reader.
 
 import { type Call, defined, withArguments } from '../declarations/call.ts'
-import type { Candidate, Subcommand } from '../declarations/command.ts'
+import type { Candidate } from '../declarations/command.ts'
 import { UNSAID } from '../declarations/subcommand.ts'
 import type { Review } from '../features/review/record/review.ts'
 import { isoDay } from '../values/day.ts'
@@ -9,16 +9,6 @@ import { setsSlots } from './proposals.ts'
 import type { Proposal } from './sources.ts'
 
 const TIMES = ['start', 'end', 'detected', 'relapse', 'since']
-/** The other options hold the built-in reader's guesses, and what a button belongs to. */
-const OFFERED = [...TIMES, 'day', 'length', 'share', 'name', 'nth', 'target', 'window', 'traffic', 'failed', 'severity']
-
-/** `slo facts` as the model may call it. A value may replace another, so pasted text mustn't steer it. */
-export const slotsForModel = (declared: Subcommand): Subcommand => ({
-  ...declared,
-  hidden: 'askable',
-  stakes: 'corrects',
-  options: Object.fromEntries(Object.entries(declared.options).filter(([name]) => OFFERED.includes(name))),
-})
 
 /** An empty slot holds nothing up, since the receipt asks for it. */
 export const withoutEmptySlots = (proposal: Proposal): Proposal =>

@@ -121,7 +121,7 @@ describe('a report with a question', async () => {
     model.says(calls(CALLS), wrote('No, this is new.'))
     const { text: said } = await openChat({}, bot).say(MESSAGE)
 
-    expect(said).toMatch(/^No, this is new[\s\S]*\n\nDown for 30 minutes/)
+    expect(said).toMatch(/^No, this is new[\s\S]*\n\nNoted: Down for 30 minutes/)
     expect(said).not.toContain("What's its SLO?")
   })
 

@@ -135,8 +135,8 @@ export function drawReceipts(receipts: readonly Receipt[], beside: BesideReceipt
     // Only the last balance of an SLO is still true.
     const later = reviews.slice(at + 1).flatMap(({ balances }) => [...balances.keys()])
     const { slots } = receipt
-    // The model's answer has just told of a new outage, but it may not mention a correction or the ledger.
-    const isEcho = hasWords && !receipt.before.incidents[0] && !loggedIncidents(receipt.after)[0]
+    // The model's answer has just told of a new outage, but it may not mention a correction or a saved SLO's balance.
+    const isEcho = hasWords && !receipt.before.incidents[0] && (slots !== undefined || !receipt.after.slo)
     const figures = figuresOf(receipt, [...stated, ...later, ...(isEcho ? receipt.balances.keys() : [])], hasAnswer)
     // Under an answer, Show lines and the card are enough for what was observed along with the figures.
     const named =

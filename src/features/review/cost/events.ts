@@ -5,9 +5,9 @@ import type { Context } from '../../../declarations/context.ts'
 import { div, ratio, sign } from '../../../math/rational.ts'
 import { partOfBudget } from '../../../replies/balance-lead.ts'
 import { partText } from '../../slo/amounts.ts'
-import { sloOfIncident, storedToday } from '../cost/cost.ts'
+import { type ToldOutage, toldOutageOf } from '../facts/plan.ts'
 import { affectedService, type Review } from '../record/review.ts'
-import { type ToldOutage, toldOutageOf } from './plan.ts'
+import { sloOfIncident, storedToday } from './cost.ts'
 
 /** Empty once there's an incident, which has its own cost. */
 export async function untimedCostText(review: Review, context: Context): Promise<string> {
