@@ -39,7 +39,7 @@ jobs:
           docker run --rm "nines:$version" node src/main.ts ask "/budget 99.9 30d 47m" | grep "Over budget"
           docker save --output "$RUNNER_TEMP/release/nines-image-$version.tar" "nines:$version"
           gzip "$RUNNER_TEMP"/release/*.tar
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: ${{ runner.temp }}/release
@@ -52,7 +52,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - run: gh release create "$GITHUB_REF_NAME" ./nines-* --draft --verify-tag --notes "See CHANGELOG.md for what's new and how to upgrade."
