@@ -131,10 +131,11 @@ const greet = async (bot: Bot, parts: Parts): Promise<readonly Block[]> =>
 
 const DEMO_GREETING = [
   text(
-    'This is a made-up shop with two SLOs, three recent incidents, and some old postmortems and runbooks. Nothing is stored, and no language model is used. Try:',
+    'This is a made-up shop with two SLOs, three recent incidents, and some old postmortems and runbooks. Nothing is stored, and no language model is used.',
   ),
+  text('Tell me of an incident in your own words, such as ', code(STORY), '. Or try:'),
   list(SUGGESTIONS.map((line) => [code(line)])),
-  text('Or type ', code('/new'), ' and tell me of an incident in your own words: ', code(STORY)),
+  text('Type ', code('/new'), ' before you go on to another incident.'),
 ]
 
 export async function openDemo(): Promise<number> {
