@@ -24,6 +24,7 @@ export function storedChannelReviews(db: Db) {
     put({ isCounted, listedAt, ...changed }: ChannelReviewRow): Promise<unknown> {
       return reviews.put({ ...changed, isCounted, listedAt }, changed)
     },
+    remove: (key: ReviewKey): Promise<boolean> => reviews.remove(key),
     count: (key: ReviewKey, isCounted: boolean): Promise<unknown> =>
       reviews.update(key, { isCounted: isCounted ? 1 : 0 }),
     /** What is neither logged, removed nor expired, the last changed first. Every budget reads this, so it's one query. */

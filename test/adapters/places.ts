@@ -23,11 +23,16 @@ import { BOT_TOKEN } from './slack/web-api.ts'
 export const PLATFORMS = ['Slack', 'Discord'] as const
 export type Where = 'public' | 'private' | 'direct' | 'thread'
 
+/** On Discord, a guest may only read the channel, and an outsider has installed the app for themselves. Both can only use commands. */
+export type Visitor = 'guest' | 'outsider'
+
 interface Driver extends AsyncDisposable {
   readonly route: Route
   /** The platform's id of each place. */
   readonly ids: Partial<Record<Where, string>>
   say(id: string, text: string): Promise<unknown>
+  /** Says it in the public channel, outside any review's thread. */
+  visit(who: Visitor, text: string): Promise<unknown>
   /** Presses the last button there with this label. */
   press(id: string, label: string): Promise<unknown>
   /** The payloads since the last call, with their files. One that names no channel has gone to whoever acted. */
@@ -48,7 +53,7 @@ async function onSlack(bot: Bot, store: () => Promise<Store>): Promise<Driver> {
     threads.set(channel, (await api.act<{ ts: string }>('chat.postMessage', { channel, text: 'an outage' })).ts)
   const download = async ({ url_private }: { url_private: string }) =>
     (await fetch(url_private, { headers: { authorization: `Bearer ${BOT_TOKEN}` } })).text()
-  let taken = 0
+  let [taken, guests] = [0, 0]
   return {
     route: program.adapter(),
     ids: { public: api.channel, private: created.channel.id, direct: api.direct },
@@ -56,6 +61,17 @@ async function onSlack(bot: Bot, store: () => Promise<Store>): Promise<Driver> {
       channel === api.direct
         ? program.event('message-im', { text, channel })
         : program.event('app-mention', { text: mentioned(text), channel, thread_ts: threads.get(channel) }),
+    async visit(who, text) {
+      const { channel } = api
+      const { ts } = await api.act<{ ts: string }>('chat.postMessage', { channel, text: 'a question' })
+      const event = { text: mentioned(text), channel, thread_ts: ts }
+      if (who === 'outsider')
+        return program.event('app-mention', { ...event, user_team: 'T9' }, { is_ext_shared_channel: true })
+      // A profile is only looked up once.
+      if (guests++ === 0)
+        api.next('users.info', { body: { ok: true, user: { name: 'bob', tz: 'UTC', is_restricted: true } } })
+      return program.event('app-mention', { ...event, user: api.people.bob })
+    },
     press(channel, label) {
       const on = sent
         .flatMap((each) => see(each, ada))
@@ -97,6 +113,17 @@ async function onDiscord(bot: Bot, store: () => Promise<Store>): Promise<Driver>
     ids: { public: CHANNEL, private: closed, direct: directId(ADA), thread: PRIVATE_THREAD },
     say: (id, text) =>
       send('MESSAGE_CREATE', id === directId(ADA) ? people.direct(text) : people.mention(text, ADA, id)),
+    async visit(who, text) {
+      const typed = people.command(text)
+      const reader = { member: { ...(typed.member as Json), permissions: '1024' } }
+      const ownApp = { authorizing_integration_owners: { 1: ADA.id } }
+      const visitor = who === 'guest' ? reader : ownApp
+      // This button is their only way to a model.
+      for (const on of await send('INTERACTION_CREATE', { ...typed, ...visitor })) {
+        const draft = buttonsOf(on.data).find(({ label }) => label === 'Draft it')
+        if (draft) await send('INTERACTION_CREATE', { ...people.press(on, draft.token), ...visitor })
+      }
+    },
     press(id, label) {
       const tokenOf = ({ data }: Held) => buttonsOf(data).find((each) => each.label === label)?.token
       const on = messages().findLast((each) => each.channelId === id && tokenOf(each))
@@ -143,17 +170,18 @@ export async function openPlaces(platform: (typeof PLATFORMS)[number]) {
     for (const { id = actor, text } of await driver.take()) sent.push({ id, text })
     return textFor(where, from)
   }
-  const say = (where: Where, text: string) => act(where, (id) => driver.say(id, text))
+  const say = (where: Where, text: string, who?: Visitor) =>
+    act(where, (id) => (who ? driver.visit(who, text) : driver.say(id, text)))
   return {
     all: Object.keys(driver.ids) as Where[],
     say,
     press: (where: Where, label: string) => act(where, (id) => driver.press(id, label)),
     tick: (now: Temporal.Instant) => act('public', () => parts.tick(now)),
     /** Resolves to what the model was sent, which counts as sent to that place. */
-    async sayToModel(where: Where, text: string): Promise<string> {
+    async sayToModel(where: Where, text: string, who?: Visitor): Promise<string> {
       model.says(calls('slo review'))
       hasModel = true
-      await say(where, text)
+      await say(where, text, who)
       hasModel = false
       const requests = model.requests.flat().join('\n')
       sent.push({ id: driver.ids[where], text: requests })

@@ -49,6 +49,20 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
   }
 
   test.each([
+    ['shop', '14:02-14:32', false],
+    ['dead', '10:02-10:42', true],
+  ])('on %s, an unlogged review of %s only counts if Prometheus has no data for it', async (job, times, counts) => {
+    const { say, left } = await connected(job)
+    const measured = Number((await left()).spentRatio)
+    await say(`/slo tell name=checkout when="yesterday ${times}" share=100%`)
+    const next = { conversation: { id: 'next' } }
+    const { answer, text } = await say("what's left for checkout?", next)
+    expect(Math.sign(Number(answer.spentRatio) - measured)).toBe(Number(counts))
+    expect(text.includes('nobody has logged')).toBe(counts)
+    expect((await say('/slo incidents', next)).text).toContain('Not logged')
+  })
+
+  test.each([
     ['a restart', 'shop', 7000],
     ['errors that are the first of their series', 'churn', 12],
     ['a gap in the scrapes', 'unscraped', 5000],

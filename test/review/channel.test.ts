@@ -13,13 +13,15 @@ import { openBot, remembering } from '../support/world.ts'
 
 const SLO = '/slo set shop 99.9 30d'
 const told = (when: string) => `/slo tell name=shop when="${when}" share=100%`
-const REVIEW = `${told('yesterday 09:02-09:52')} || cause: the zebra disk filled up`
+const REVIEW = `${told('yesterday 09:02-09:52')} || cause: the zebra disk filled up || note: DiskSpaceLow fired`
 const BUDGET = "^what's left for shop?"
 const VIEWS = [
   'can we deploy?',
   '/slo',
   '/slo incidents all',
   '/slo similar disk',
+  '/nines search disk',
+  '[FIRING:1] DiskSpaceLow (shop critical) what do I do?',
   '/slo report',
   '/slo postmortem yesterday',
 ]
@@ -52,6 +54,40 @@ describe('a budget', () => {
       expect(answer).toMatchObject({ spentSeconds: 3000, without: { spentSeconds: 0 } })
     },
   )
+
+  test.each(['can we afford 20 minutes of maintenance?', 'are we within budget?', 'did we meet the SLO?'])(
+    '“%s” gets no plain yes, whether the review is counted or only named',
+    async (question) => {
+      for (const review of [REVIEW, told('since 16:00')]) {
+        const chat = await reviewed(`${SLO} || ${review}`)
+        expect((await chat.say(`^${question}`, later(2))).text).toMatch(/^That depends/)
+      }
+    },
+  )
+
+  test("on a card says that it leaves others out, and names none, since it isn't redrawn when they go", async () => {
+    const chat = await reviewed()
+    expect((await chat.say('/slo review card')).text).not.toContain('other unlogged')
+    const { text } = await chat.say(`^${told('10:00-10:05')} || /slo review card`)
+    expect(text).toContain('other unlogged')
+    expect(text).not.toMatch(/zebra|50 min/)
+  })
+
+  test.each([
+    ['yesterday 09:02-09:52', 'yesterday 50m'],
+    ['yesterday 50m', 'yesterday 09:02-09:52'],
+  ])('counts %s once in its own thread if somebody logs %s, and keeps the times', async (when, logged) => {
+    const chat = await reviewed(`${SLO} || ${told(when)} || cause: a zebra || ^/slo log shop ${logged}`)
+    expect((await chat.say("what's left?", OWN)).answer.spentSeconds).toBe(3000)
+    expect((await chat.say('lesson: page sooner || /slo postmortem', OWN)).text).toMatch(/#1.*09:02 to 09:52.*zebra/s)
+  })
+
+  test("doesn't warn of an outage that was removed from its review", async () => {
+    const chat = await reviewed()
+    await chat.say('/slo remove || lesson: it was a false alarm')
+    expect((await chat.say('^/slo incidents')).text).toContain('Not logged or counted: shop, yesterday')
+    expect((await chat.say('^can we deploy?')).text).not.toMatch(TRACE)
+  })
 
   test('a yes that holds both ways is plain', async () => {
     const chat = await reviewed(`${SLO} || ${told('09:00-09:05')}`)
@@ -123,6 +159,9 @@ describe('another thread', () => {
   test.each([
     ['what happened yesterday?', /Not logged: shop, 50 minutes.*zebra/],
     ['/slo similar disk', /^Yes.*zebra/],
+    ['/nines search disk', /^Not logged.*zebra/],
+    ['[FIRING:1] DiskSpaceLow (shop critical) what do I do?', /Seen before in an unlogged review.*50 minutes/],
+    ['/slo similar alertname: DiskSpaceLow', /^Yes.*50 minutes/],
     ['/slo incidents about=disk', /zebra/],
     ['/slo incidents || what was the root cause?', /zebra/],
     ['/slo actions incident=yesterday', /Mia/],
@@ -137,6 +176,14 @@ describe('another thread', () => {
     await chat.say('cause: an okapi || /slo edit share=10%')
     expect((await chat.say('/slo review summary', OWN)).answer).toEqual(before)
   })
+
+  test.each(['/slo postmortem', '/slo review summary', '/slo write managers'])(
+    "isn't needed for %s",
+    async (command) => {
+      const { text } = await (await reviewed()).send({ command }, { conversation: undefined as never })
+      expect(text).toContain('zebra')
+    },
+  )
 
   test('is asked which, and the latest is the one that happened last', async () => {
     const chat = await reviewed(`${SLO} || ${REVIEW} || ^/slo log shop Monday 10:00-10:05`)
@@ -158,7 +205,29 @@ describe('another thread', () => {
     await chat.press((await chat.say('^/slo incidents')).tokenOf('Log it'))
     await chat.say('shop || 99.9')
     expect(await chat.spent('shop')).toBe(50)
+    await chat.say('undo')
+    expect((await chat.say('^/slo incidents')).text).toMatch(/^Not logged: 50 minutes.*zebra$/)
   })
+
+  test.each(['', `${told('10:00-10:05')} || `])('can undo Log it, also after “%s”', async (own) => {
+    const chat = await reviewed()
+    const before = (await chat.say('/slo review summary')).answer
+    const found = await chat.say(`^${own}/slo similar disk`)
+    const logged = await chat.press(found.tokenOf(own ? 'Log that one' : 'Log it'))
+    await chat.press(logged.tokenOf('Undo'))
+    expect(await chat.spent('shop')).toBe(0)
+    expect((await chat.say(BUDGET)).answer.spentSeconds).toBe(own ? 3300 : 3000)
+    expect((await chat.say('/slo review summary', OWN)).answer).toEqual(before)
+    await chat.say('/slo log', OWN)
+    expect(await chat.spent('shop')).toBe(50)
+  })
+})
+
+test('a direct chat counts the reviews that it has moved on from, and no other conversation does', async () => {
+  const chat = await reviewed(`${SLO} || ${REVIEW} || new conversation`, openChat({ direct: true }))
+  expect((await chat.say('can we deploy?')).text).toMatch(/^That depends.*Over budget by 7 minutes/)
+  expect((await chat.say('/slo incidents')).text).toContain('zebra')
+  for (const direct of [true, false]) expect(await allViews(chat, { direct })).not.toMatch(TRACE)
 })
 
 describe('nothing shows', () => {
@@ -169,7 +238,7 @@ describe('nothing shows', () => {
   ]
   test.each([...PLACES, ['a guest', GUEST], ['another company', { isOutsider: true }]])('from %s', async (_, who) => {
     const chat = await reviewed(`${SLO} open`)
-    expect((await chat.say(`^${REVIEW}`, who)).text).toContain('zebra')
+    expect((await chat.say(`^${REVIEW}`, who)).text).toContain('DiskSpaceLow')
     expect(await allViews(chat)).not.toMatch(TRACE)
   })
 
@@ -195,6 +264,13 @@ describe('nothing shows', () => {
     `${REVIEW} || start over || yes`,
   ])('after “%s”', async (messages) => {
     expect(await allViews(await reviewed(`${SLO} || ${messages}`))).not.toMatch(TRACE)
+  })
+
+  test("of a guest's length, even after a member's line", async () => {
+    const chat = await reviewed(SLO)
+    await chat.say(told('yesterday 50m'), GUEST)
+    await chat.say('cause: a zebra')
+    expect(await allViews(chat)).not.toMatch(TRACE)
   })
 
   test('of a command outside any thread', async () => {
@@ -268,7 +344,16 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(await direct(config, 'select review from channel_reviews')).toEqual([])
   })
 
-  test("an earlier release's review is named if it has public lines, and counts after its next change", async () => {
+  test.each([
+    ['90d', 1],
+    ['7d', 0],
+  ])('with reminders off and a window of %s, it gets %i warnings', async (window, count) => {
+    const { parts, posts } = await open(`/slo set shop 99.9 ${window} || /slo reminders off || ${REVIEW}`)
+    for (const days of [28, 29]) await parts.tick(later(days).now)
+    expect(posts).toHaveLength(count)
+  })
+
+  test("an earlier release's review is named if it has public lines, and only counts once it's logged", async () => {
     const old = await open(`${SLO} || ${REVIEW} || ^${told('11:00-11:07')}`)
     await old.chat.say(`^${told('12:00-12:09')} || cause: an okapi`, {
       place: 'P1',
@@ -283,7 +368,9 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       expect.stringContaining('zebra'),
     ])
     expect((await chat.say('can we deploy?', aside)).text).toMatch(/^That depends.*before my last upgrade/s)
-    await chat.say('lesson: page sooner', OWN)
+    await chat.say('lesson: page sooner || /slo edit severity=SEV2', OWN)
+    expect((await chat.say(BUDGET, aside)).answer.spentSeconds).toBe(0)
+    await chat.say('/slo log', OWN)
     expect((await chat.say(BUDGET, aside)).answer.spentSeconds).toBe(3000)
   })
 })
@@ -299,4 +386,5 @@ test("an outage that was logged elsewhere and removed doesn't count again", asyn
   await chat.say('/slo review', OWN)
 
   expect((await chat.say(`/slo remove shop 1 || ${BUDGET}`)).answer).toMatchObject({ spentSeconds: 0 })
+  expect(await allViews(chat)).not.toMatch(TRACE)
 })

@@ -99,7 +99,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       '/slo set api 99.9 7d || /slo tell when=14:02-14:49 || fix: a disk || lesson: watch it || /slo edit title=Disk',
       0,
     ],
-    [`${REVIEW} || /slo reminders off`, 0],
+    [`${REVIEW} || /slo reminders off`, 1],
     [`${REVIEW} || log it`, 0],
     [`${REVIEW} || start over || yes`, 0],
     [`${REVIEW} || action: buy a disk`, 0],

@@ -84,7 +84,7 @@ test.each([
   ['what if we had rolled back at 10:21 instead of 10:31?', 26],
   ["what if we'd fixed it 5 minutes sooner? || and over 7 days?", 31],
   ['can we afford 10 minutes of maintenance tonight?', 46],
-  ['^can we afford 10 minutes of maintenance tonight?', 10],
+  ['^can we afford 10 minutes of maintenance tonight?', 46],
   ['/slo set search 99.5 || can we afford 10 minutes of maintenance on search tonight?', 10],
 ])('%s spends %i minutes', async (asked, minutes) => {
   const { answer, text } = await openChat().say(`${REVIEW} || ${asked}`)

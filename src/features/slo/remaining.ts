@@ -35,7 +35,7 @@ import { period as periodKind, sloName } from './options.ts'
 import { policyText } from './policy.ts'
 import { hiddenSloText } from './set.ts'
 import { balanceInSeconds, leftText, outlook, secondsAnswer, statusLine, statusReply } from './status.ts'
-import { mayBeWorse, withUnlogged } from './unlogged-budget.ts'
+import { withUnlogged } from './unlogged-budget.ts'
 import { leftOut, withoutReply } from './without.ts'
 
 export const slosAnswer = z.strictObject({
@@ -180,9 +180,9 @@ export const show = subcommand({
 
 /**
  * Says in a sentence whether to deploy. `isFreeze` swaps yes and no, for "do we have to freeze?" in place of "can we
- * deploy?". With `isOpen`, a review that these figures leave out may change a yes.
+ * deploy?".
  */
-export function deployVerdict(all: readonly BudgetStatus[], isFreeze: boolean, isOpen = false): string {
+export function deployVerdict(all: readonly BudgetStatus[], isFreeze: boolean): string {
   const depends = all.map((each) => ('problem' in each ? '' : dependsText(each)))
   const isOver = all.some((each, at) => isMissed(each) && !depends[at])
   if (!isOver && depends.some(Boolean)) return `${depends.find(Boolean)}.`
@@ -191,7 +191,6 @@ export function deployVerdict(all: readonly BudgetStatus[], isFreeze: boolean, i
   const troubled = all.find(currentTrouble)
   const trouble = troubled && currentTrouble(troubled)
   if (trouble) return `There's budget, but ${troubled.slo.name} ${trouble.verb} ${trouble.what}.`
-  if (isOpen) return 'That depends on an outage that nobody has logged.'
   return isFreeze ? "No, there's budget to deploy." : "Yes, there's budget for it."
 }
 
@@ -214,8 +213,7 @@ export async function withVerdict(
     logged.length === 0
       ? ''
       : ` ${logged.length < all.length ? `For ${sloNamesText(logged)}, that` : 'That'} goes by logged incidents alone.`
-  const isOpen = all.some((each) => mayBeWorse(each, context))
-  return [`${deployVerdict(all, isFreeze, isOpen)} `, ...numbers, source, gaps && `\n${gaps}`, policy && `\n${policy}`]
+  return [`${deployVerdict(all, isFreeze)} `, ...numbers, source, gaps && `\n${gaps}`, policy && `\n${policy}`]
 }
 
 const VERDICT_OPTIONS = { name: optional(sloName, 'Which SLO') }

@@ -96,7 +96,11 @@ export function unloggedEffect(
   }
   const all = [...status.incidents, ...counted.flatMap(({ incident }) => incident ?? [])]
   all.sort((a, b) => a.startsAt - b.startsAt)
-  return { without: status, with: counted[0] ? withIncidents(status, all) : status, counted, named }
+  const whole = counted[0] ? withIncidents(status, all) : status
+  const isOpen = named.some((each) => each.slo)
+  const isRunning = counted.some(({ incident }) => incident?.endsAt === null)
+  const without = { ...status, mayBeWorse: isOpen || isRunning || !whole.met }
+  return { without, with: counted[0] ? { ...whole, mayBeWorse: isOpen } : without, counted, named }
 }
 
 /** The status for an answer to state. For a sentence, it counts the channel's unlogged reviews as proposals. */
@@ -105,17 +109,9 @@ export function withUnlogged<T extends BudgetStatus>(
   { budgets }: Context,
   real: readonly Incident[] = [],
 ): T {
-  const stated = ((budgets?.counts && budgets.effectOn?.(status, real).with) || status) as T
+  const stated = (budgets?.effectOn?.(status, real)[budgets.counts ? 'with' : 'without'] ?? status) as T
   budgets?.stated.push(stated)
   return stated
-}
-
-/** Whether a budget that is met might not be, or its service may still be down, by a review that its figure leaves out. */
-export function mayBeWorse(status: BudgetStatus, { budgets }: Context): boolean {
-  const effect = budgets?.effectOn?.(status)
-  if (!effect || !('met' in effect.with)) return false
-  const isRunning = effect.counted.some(({ incident }) => incident?.endsAt === null)
-  return !effect.with.met || isRunning || effect.named.some(({ slo }) => slo)
 }
 
 const MOST_NAMED = 2

@@ -28,6 +28,9 @@ export interface Listing {
   readonly subject: Subject
   readonly zone: string
   readonly about?: Ms | undefined
+  readonly isDirect?: boolean
+  /** Its outage was removed, and only its lines are left. */
+  readonly isWithdrawn?: boolean | undefined
 }
 
 export interface UnloggedOutage {
@@ -41,7 +44,7 @@ export interface UnloggedOutage {
   /** Undefined while its length is unknown. */
   readonly incident: Incident | undefined
   readonly startsAt: Ms
-  /** Somebody has pressed "Don't count it". */
+  /** Somebody has pressed "Don't count it", or has removed its outage. */
   readonly isDismissed: boolean
   /** Why a budget can only name it. */
   readonly doubt: string | undefined
@@ -65,15 +68,24 @@ function doubtAbout(row: ListedOutage, incident: Incident | undefined, slo: SloR
   return row.toldBy === 'both' ? 'a guest has changed it' : undefined
 }
 
-/** All that a channel's members see. The review that changed last comes first. */
-export async function readUnloggedOutages(store: Store, channel: InPlace, now: Ms): Promise<UnloggedOutage[]> {
+/**
+ * All that a channel's members see. The review that changed last comes first.
+ * @param earlier in a direct chat, the keys of the reviews that it has moved on from, which are all that it sees
+ */
+export async function readUnloggedOutages(
+  store: Store,
+  channel: InPlace,
+  now: Ms,
+  earlier?: readonly string[],
+): Promise<UnloggedOutage[]> {
   const { workspace, place } = channel
   const rows = await store.channelReviews.outages(channel, now)
   if (rows.length === 0) return []
   const slos = readable(await store.slos.list(workspace, place), place)
-  return rows.map((row) => {
+  return rows.flatMap((row) => {
     const { review, thread, service, outages, listedAt } = row
-    const { subject, zone, about = listedAt }: Listing = JSON.parse(row.subject)
+    const { subject, zone, about = listedAt, isDirect, isWithdrawn = false }: Listing = JSON.parse(row.subject)
+    if (earlier ? !earlier.includes(review) : isDirect) return []
     const isFirst = isOfSubject(row, subject)
     const slo = isFirst ? findSubjectSlo(subject, slos, place) : findName(service ?? '', slos)
     // An outage without a day happened when it was told.
@@ -87,7 +99,7 @@ export async function readUnloggedOutages(store: Store, channel: InPlace, now: M
       slo,
       incident,
       startsAt: incident?.startsAt ?? about,
-      isDismissed: !row.isCounted,
+      isDismissed: !row.isCounted || isWithdrawn,
       doubt: doubtAbout(row, incident, slo, now),
     }
   })
@@ -98,10 +110,14 @@ export async function readUnloggedOutages(store: Store, channel: InPlace, now: M
  * company gets no review that touches another channel's SLO, since it couldn't see that logged.
  */
 export async function loadUnloggedOutages(context: Context): Promise<UnloggedOutage[]> {
-  const { asker } = context
-  if (asker.direct || asker.isPrivateThread || context.hidesOtherReviews || context.store.isEmpty?.()) return []
+  const { asker, thread } = context
+  const earlier = asker.direct ? (thread.earlier ?? []).flatMap(({ call }) => call.raw.review ?? []) : undefined
+  if (earlier?.length === 0 || asker.isPrivateThread || context.hidesOtherReviews || context.store.isEmpty?.())
+    return []
   const channel = placeKey(asker)
-  const all = await withStore(context, (store) => readUnloggedOutages(store, channel, asker.now.epochMilliseconds))
+  const all = await withStore(context, (store) =>
+    readUnloggedOutages(store, channel, asker.now.epochMilliseconds, earlier),
+  )
   if (!asker.isOutsider) return all
   const barred = all.filter(({ slo, subject }) => (slo ? slo.place !== channel.place : subject.slo !== undefined))
   return all.filter(({ review }) => !barred.some((each) => each.review === review))

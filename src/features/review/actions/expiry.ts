@@ -62,7 +62,6 @@ async function warn(line: Expiring, store: Store, poster: Poster, now: Ms): Prom
   const expiresAt = line.at + THREAD_RETENTION_MS
   const claim = `expiry-${hash('sha256', `${place} ${privateTo} ${review} ${expiresAt}`).slice(0, 16)}`
   if ((await store.claims.count(workspace, claim)) > 0) return
-  if (await store.actions.isMuted(workspace, privateTo ?? place)) return
 
   const target = await findDestination(line, store)
   const thread = target.thread ?? (await store.reviewExpiry.conversationOf(line)) ?? null
@@ -108,7 +107,10 @@ export async function sendExpiryNotices(
     rows.filter(({ kind }) => !FIELDS.includes(kind)),
     ({ workspace, place, privateTo, review }) => JSON.stringify([workspace, place, privateTo, review]),
   )
-  const due = [...reviews.values()].flatMap((lines) => expiringLines(lines) ?? [])
+  const due: Expiring[] = []
+  for (const each of [...reviews.values()].flatMap((lines) => expiringLines(lines) ?? []))
+    if (!(await store.actions.isMuted(each.workspace, each.privateTo ?? each.place))) due.push(each)
+  // A budget changes when one of these goes, so they're announced even if reminders are off.
   for (const key of await store.channelReviews.keptBetween(oldest, oldest + WARN_BEFORE_MS)) {
     const isDue = due.some(
       (each) => each.workspace === key.workspace && each.place === key.place && each.review === key.review,

@@ -139,7 +139,7 @@ export const remindersSubcommand = subcommand({
       blocks: [
         text(
           isOff
-            ? `Reminders are off in this ${here}, so I won't mention anybody, or warn you before a review expires.`
+            ? `Reminders are off in this ${here}, so I won't mention anybody. I only warn you before a review expires if a budget still counts it.`
             : `Reminders are on in this ${here}. I remind an action's owner once, at ${MORNING} on its due day. I also warn you before a review expires.`,
         ),
         ...buttons([context.button(`Turn them ${other}`, sloCall('reminders', { turn: other }))]),

@@ -77,7 +77,8 @@ export async function withMeantIncident(call: Call, context: Context): Promise<C
     if (hasOwnReview(context)) return call
     const shown = thread.shown?.incident
     if (referredKey(shown) && name === undefined && isInWords) return withArguments(call, { incident: shown })
-    if (!needsIncident(call, context) || thread.waiting?.[0]?.proposal) return call
+    // A direct chat has left its earlier reviews on purpose.
+    if (asker.direct || !needsIncident(call, context) || thread.waiting?.[0]?.proposal) return call
   }
   const isDated = incident !== undefined && valuesIn(incident).some(({ kind }) => kind === 'day' || kind === 'period')
   if (!isDated && incident !== undefined && incident !== 'last') return call
@@ -117,7 +118,11 @@ export async function askElsewhere(
   const isFollowUp = context.thread.shown?.incident === incident
   const there: Context = {
     ...context,
-    thread: { subject: review.subject, drafted: isFollowUp ? context.thread.drafted : undefined },
+    thread: {
+      subject: review.subject,
+      earlier: context.thread.earlier,
+      drafted: isFollowUp ? context.thread.drafted : undefined,
+    },
     subjectWrite: () => undefined,
     button: redirected(context.button),
     answerButton: redirected(context.answerButton),
@@ -138,6 +143,7 @@ export async function askElsewhere(
     isOfOtherThread: true,
     hasOtherReviews: !drafted,
   }
-  const source = `That's from a review in another thread, which isn't logged (${outageText(outage, review.clock)}).`
+  const which = context.asker.direct ? 'an earlier review' : 'a review in another thread'
+  const source = `That's from ${which}, which isn't logged (${outageText(outage, review.clock)}).`
   return withParts(answered, caveat(source), ranked('last', ...settlingButtons(outage, context)))
 }

@@ -48,7 +48,7 @@ export async function withUnloggedBudgets({ form }: Call, context: Context, run:
   const made = new Map<BudgetStatus, UnloggedEffect>()
   function effectOn(status: BudgetStatus, real?: readonly Incident[]): UnloggedEffect {
     const effect = made.get(status) ?? unloggedEffect(status, outages, real)
-    made.set(status, effect).set(effect.with, effect)
+    made.set(status, effect).set(effect.with, effect).set(effect.without, effect)
     return effect
   }
   const budgets = { stated: [], effectOn, counts: context.isInWords && COUNTING.includes(form) }

@@ -8,6 +8,7 @@ import type { ChannelReviewRow } from '../../../store/schema.ts'
 import { toldIn } from '../../../values/outage/known.ts'
 import { outagesFingerprint } from '../../../values/review/unlogged.ts'
 import { placeKey, withStore } from '../../slo/command-context.ts'
+import { incidentsOfOutages } from '../../slo/incident-time.ts'
 import type { Listing } from '../../slo/unlogged-reviews.ts'
 import { toldOutageOf } from '../facts/plan.ts'
 import { placeMoment, placeSpells } from '../record/facts.ts'
@@ -24,28 +25,40 @@ function listingOf(review: Review): Listing {
   return { subject: { ...subject, told: [] }, zone, about: start ? Math.min(start, now.epochMilliseconds) : undefined }
 }
 
+/** A review whose outage was removed keeps its day. An Undo only takes back the times, which are then unknown. */
+function withdrawalOf(
+  { incidents, clock }: Review,
+  listed: ChannelReviewRow | undefined,
+  form: string | undefined,
+  { thread }: Context,
+): Partial<Listing> {
+  if (!listed || incidents[0] || form === 'undo-lines') return {}
+  const { isWithdrawn, about }: Listing = JSON.parse(listed.subject)
+  const [removed] = incidentsOfOutages(toldIn(thread).slice(0, 1), clock)
+  return removed || isWithdrawn ? { isWithdrawn: true, about: removed?.startsAt ?? about } : {}
+}
+
 /** A sum has an outage too, but no facts, no lines and no form behind it. */
 const isMoreThanSum = ({ facts, lines, incidents }: Review, form: string | undefined): boolean =>
   facts !== undefined ||
   lines.some(({ kind }) => kind !== 'unsorted') ||
   ((form === 'tell' || form === 'recorded') && incidents.some(({ clocked }) => clocked))
 
-/** A guest's figures stay a guest's, whatever a member adds to them. Only logging makes them count. */
+/** The figures of a guest or of an earlier release stay so, whatever a member adds to them. Only logging makes them count. */
 async function tellersAfter(listed: ChannelReviewRow | undefined, review: Review, { asker, thread }: Context) {
   const figuresOf = (subject: Subject | undefined): string =>
     `${subject?.slo ?? subject?.service ?? review.slo?.name} ${outagesFingerprint(toldIn({ subject }))}`
-  const before = listed?.toldBy ?? 'unknown'
-  if (before !== 'unknown' && figuresOf(thread.subject) === figuresOf(review.subject)) return before
+  if (listed && figuresOf(thread.subject) === figuresOf(review.subject)) return listed.toldBy
   const teller = asker.isOutsider || (await asker.isRestricted()) ? 'guests' : 'members'
-  if (before === 'unknown') return listed && teller === 'guests' ? before : teller
-  return before === teller || toldIn(thread).length === 0 ? teller : 'both'
+  if (!listed || listed.toldBy === teller || toldIn(thread).length === 0) return teller
+  return listed.toldBy === 'unknown' ? listed.toldBy : 'both'
 }
 
 /** Call it once the thread is saved. The context has the thread as it was before the turn. */
 export async function rememberReview(turn: SavedTurn, context: Context): Promise<void> {
   const { subject, form, writes, isPublic } = turn
   const { asker, thread } = context
-  if (!asker.conversation || asker.direct || asker.isPrivateThread || subject?.review === undefined) return
+  if (!asker.conversation || asker.isPrivateThread || subject?.review === undefined) return
   if (!writes && isDeepStrictEqual(subject, thread.subject)) return
   if (subject.incidents.length > 0 && toldIn({ subject }).length === 0) return
   const key = { ...placeKey(asker), review: subject.review }
@@ -53,13 +66,20 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
   if (!listed && (!writes || !isPublic)) return
   const review = await loadReview({ ...subject, told: [], saved: undefined }, { ...context, thread: { subject } })
   const isLogged = review.incidents.length > 0 && unloggedIncidents(review).length === 0
-  if (!listed && (isLogged || !isMoreThanSum(review, form))) return
+  if (!listed && isLogged) return
+  const toldBy = await tellersAfter(listed, review, context)
+  // A guest's sum gets a row, which hides it, so that a member's next line doesn't make it count.
+  if (!listed && toldBy !== 'guests' && !isMoreThanSum(review, form)) return
   const now = asker.now.epochMilliseconds
   const row: ChannelReviewRow = {
     ...key,
     thread: asker.conversation.id,
-    subject: JSON.stringify(listingOf(review)),
-    toldBy: await tellersAfter(listed, review, context),
+    subject: JSON.stringify({
+      ...listingOf(review),
+      ...withdrawalOf(review, listed, form, context),
+      isDirect: asker.direct,
+    } satisfies Listing),
+    toldBy,
     isCounted: 1,
     listedAt: now,
     changedAt: writes || !listed ? now : listed.changedAt,

@@ -1,8 +1,9 @@
 // Handles "Log it" and "Don't count it" for an unlogged review, from any thread of its channel.
 
-import { defined, sloCall } from '../../../declarations/call.ts'
+import { type Call, callsIn, defined, homeCall, printJson, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { needed, optional } from '../../../declarations/option.ts'
+import { ranked, withParts } from '../../../declarations/parts.ts'
 import { Refusal } from '../../../declarations/refusal.ts'
 import { buttons, type Reply, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
@@ -13,7 +14,7 @@ import { findName } from '../../../values/slo-names.ts'
 import { loadSlos, placeKey, SET_EXAMPLE, withStore } from '../../slo/command-context.ts'
 import { impact, yesOrNo } from '../../slo/options.ts'
 import { targetToPercent } from '../../slo/set.ts'
-import { outageText, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
+import { type Listing, outageText, type UnloggedOutage } from '../../slo/unlogged-reviews.ts'
 import { logFirst, logReview } from '../editing/log.ts'
 import { findListed } from '../record/channel.ts'
 import { freeText } from '../record/options.ts'
@@ -40,8 +41,12 @@ export const countListed = subcommand({
   },
 })
 
-/** Leads the review's own thread to its logged incidents, unless that thread has moved on. */
-const writeInOwnThread = (outage: UnloggedOutage, subject: Subject, { asker }: Context): ThreadWrite => ({
+/** Tells the review's own thread which of its incidents are logged now, unless that thread has moved on. */
+const writeInOwnThread = (
+  outage: Pick<UnloggedOutage, 'review' | 'thread'>,
+  subject: Subject,
+  { asker }: Context,
+): ThreadWrite => ({
   key: { ...placeKey(asker), thread: outage.thread },
   at: asker.now.epochMilliseconds,
   change(row = '{"version":3}') {
@@ -66,6 +71,12 @@ async function subjectToLog(outage: UnloggedOutage, name: string, given: number 
   throw new Refusal('missing', question, SET_EXAMPLE, ['99.9', '99.95', '99.99'], 'target')
 }
 
+/** Undoing a first SLO tells the thread its target again, which here would be the wrong thread. */
+const withoutRetelling = (undo: Call): Call =>
+  undo.form === 'undo-all'
+    ? homeCall('undo-all', { calls: printJson(callsIn(undo.raw.calls ?? '').filter(({ form }) => form !== 'tell')) })
+    : undo
+
 export const logListed = subcommand({
   about: 'Log the review of another thread',
   hidden: 'plumbing',
@@ -82,7 +93,7 @@ export const logListed = subcommand({
     if (context.thread.subject?.review === review) return logReview.call(raw, context)
     const outage = await findListed(review, context)
     const subject = await subjectToLog(outage, name ?? outage.name, target && Number(targetToPercent(target)), context)
-    // Undo and the other buttons work on the thread that they're pressed in, so this reply has none.
+    // The usual buttons work on the thread that they're pressed in, so they're left out.
     const { thread, changed, ...reply } = await logReview.call(raw, {
       ...context,
       thread: { subject },
@@ -90,6 +101,26 @@ export const logListed = subcommand({
       button: () => undefined,
       answerButton: () => undefined,
     })
-    return { ...reply, hasOtherReviews: true }
+    const undo = thread?.undo && withoutRetelling(thread.undo)
+    const logged: Reply = { ...reply, thread: { undo }, hasOtherReviews: true }
+    return withParts(logged, ranked('first', undo && context.button('Undo', undo)))
   },
 })
+
+/** Runs an Undo. If it takes back the logging of another thread's review, that thread gets the review back, and this one stays as it is. */
+export async function undoInOwnThread(
+  { raw }: Call,
+  context: Context,
+  run: (context: Context) => Promise<Reply>,
+): Promise<Reply> {
+  const { asker, thread } = context
+  const key = { ...placeKey(asker), review: raw.review ?? '' }
+  const mayUnlog = raw.unlogged && raw.incident && key.review !== thread.subject?.review
+  const listed = mayUnlog && (await withStore(context, ({ channelReviews }) => channelReviews.find(key)))
+  if (!listed || (listed.thread === asker.conversation?.id && !thread.earlier)) return run(context)
+  const { thread: _, ...reply } = await run({ ...context, thread: {} })
+  const { subject }: Listing = JSON.parse(listed.subject)
+  const write = writeInOwnThread(listed, { slo: undefined, ...subject }, context)
+  await withStore(context, ({ reviews }) => reviews.commit({ thread: write }))
+  return reply
+}

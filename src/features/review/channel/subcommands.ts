@@ -8,6 +8,7 @@ import type { Reply } from '../../../declarations/reply.ts'
 import { findListed, referredKey } from '../record/channel.ts'
 import { askElsewhere, asksAboutReview, withMeantIncident } from './ask.ts'
 import { statesBudget, withUnloggedBalances, withUnloggedBudgets } from './budgets.ts'
+import { undoInOwnThread } from './settle.ts'
 
 function runWithBudgets(subcommand: Subcommand, call: Call, context: Context): Promise<Reply> {
   const run = (each: Context): Promise<Reply> => subcommand.call(call.raw, each)
@@ -19,6 +20,7 @@ function runWithBudgets(subcommand: Subcommand, call: Call, context: Context): P
 
 async function runInChannel(subcommand: Subcommand, given: Call, context: Context): Promise<Reply> {
   const run = (call: Call, each: Context): Promise<Reply> => runWithBudgets(subcommand, call, each)
+  if (given.form === 'undo-lines') return undoInOwnThread(given, context, (each) => run(given, each))
   const call = asksAboutReview(given) ? await withMeantIncident(given, context) : given
   const key = referredKey(call.raw.incident)
   if (key === undefined) return run(call, context)

@@ -98,7 +98,7 @@ export const goBack = subcommand({
     if (!subject) throw new Refusal('changed-since', "We're back in that review already.", '/slo review')
     const review = await loadReview(subject, context)
     if (!review.facts && review.lines.length + review.incidents.length === 0)
-      throw new Refusal('changed-since', 'That review was removed, or it has expired.', '/slo incidents')
+      throw new Refusal('changed-since', 'That review was logged or removed, or it has expired.', '/slo incidents')
     const counts = countsText(review.incidents, review.lines)
     const left = await threadReview(context)
     const earlier = isUnderReview(left, context.thread) && { earlier: withEarlier(left, context.thread) }

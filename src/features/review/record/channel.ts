@@ -87,6 +87,7 @@ export const openButton = (outage: UnloggedOutage, label: string, context: Conte
 /** "Log it", and "Don't count it" or its opposite. */
 export function settlingButtons(outage: UnloggedOutage, context: Context): (Button | undefined)[] {
   const { review, incident, isDismissed } = outage
+  if (isDismissed && !incident) return []
   const log = incident && namingShare({ label: 'Log it', call: sloCall('log-listed', { review }) }, [incident])
   const count = sloCall('count-listed', { review, counts: isDismissed ? 'yes' : 'no' })
   // In a thread with an outage of its own, "it" is that one, and typing a label presses its button.

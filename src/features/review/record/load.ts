@@ -24,9 +24,11 @@ import {
   withUnloggedOutages,
 } from '../../../values/review/unlogged.ts'
 import { findName, placeOf } from '../../../values/slo-names.ts'
+import { DAY_MS } from '../../../values/time.ts'
 import { asCorrected } from '../../slo/assumptions.ts'
 import { loadSlos, withStore } from '../../slo/command-context.ts'
 import { incidentsOfOutages } from '../../slo/incident-time.ts'
+import { isAlike } from '../../slo/log-incident.ts'
 import { SAME_OUTAGE } from '../../slo/unlogged-budget.ts'
 import { findSubjectSlo } from '../../slo/unlogged-reviews.ts'
 import {
@@ -56,15 +58,18 @@ async function findLoggedTwin(
   store: Store,
 ) {
   const [unlogged] = incidentsOfOutages(row.outages, clock)
-  // Only unplanned incidents with times of day are matched.
-  if (!unlogged?.clocked || unlogged.planned) return undefined
+  if (!unlogged || unlogged.planned) return undefined
+  // A sum gets a question instead, and a length without a day says too little.
+  const goesByLength = row.stored !== undefined && (row.outages[0]?.from ?? row.outages[0]?.day) !== undefined
+  if (!unlogged.clocked && !goesByLength) return undefined
   const [from, to] = [unlogged.startsAt, unlogged.endsAt ?? clock.now.epochMilliseconds]
-  const twin = (await store.slos.incidents(workspace, place, key, from, to)).find(
-    ({ number, clocked, planned, startsAt, endsAt }) =>
-      clocked &&
-      !planned &&
-      !known.some((each) => each.place === place && each.number === number) &&
-      Math.min(to, endsAt ?? to) - Math.max(from, startsAt) >= SAME_OUTAGE * (to - from),
+  const isSame = (other: Incident): boolean =>
+    unlogged.clocked && other.clocked
+      ? Math.min(to, other.endsAt ?? to) - Math.max(from, other.startsAt) >= SAME_OUTAGE * (to - from)
+      : goesByLength && isAlike(unlogged, other, clock.zone)
+  const twin = (await store.slos.incidents(workspace, place, key, from - DAY_MS, to + DAY_MS)).find(
+    (other) =>
+      !other.planned && !known.some((each) => each.place === place && each.number === other.number) && isSame(other),
   )
   return twin && store.slos.incident(workspace, place, twin.number)
 }
@@ -170,12 +175,21 @@ export function assembleRecord<T extends Row>(
   }
 }
 
+/** An incident that somebody logged by its length alone keeps the times of day that its review had for it. */
+function withToldTimes(logged: IncidentRow, { unlogged }: Rows, clock: Clock): IncidentRow {
+  if (logged.clocked) return logged
+  const told = unlogged
+    .flatMap(({ removed, outages }) => (removed ? incidentsOfOutages(outages, clock) : []))
+    .find((each) => each.clocked && isAlike(each, logged, clock.zone))
+  return told ? { ...logged, clocked: 1, startsAt: told.startsAt, endsAt: told.endsAt } : logged
+}
+
 /** Builds the record from a review's stored rows, with each incident's service and only the lines that the asker may read. */
 export function readableRecord(rows: Rows, { slo: first, subject, clock }: Omit<Source, 'key'>, asker: Asker) {
   const logged = rows.incidents.map((row) => {
     const slo = isOn(first, row) ? undefined : rows.slos.find((each) => isOn(each, row))
     return {
-      ...asCorrected(row, subject),
+      ...asCorrected(slo ? row : withToldTimes(row, rows, clock), subject),
       id: incidentId(row, rows, first),
       ...(slo && { service: { name: slo.name, slo } }),
     }
@@ -218,7 +232,7 @@ export async function loadReview(given: Subject, context: Context): Promise<Revi
   if (slo && twin) await withStore(context, ({ reviews }) => reviews.attach(key, { place: slo.place, number: twin }))
   // The logged incident stands for it from now on, so it mustn't count again if that is removed.
   if (twin && !subject.hasOthers && !subject.told[0])
-    await withStore(context, ({ channelReviews }) => channelReviews.count(key, false))
+    await withStore(context, ({ channelReviews }) => channelReviews.remove(key))
   const record = readableRecord(rows, source, asker)
   const next = withNextService(subject, { ...record, slo })
   // The first service has no incident left, so load the review again with the next service in its place.

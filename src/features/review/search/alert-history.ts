@@ -1,4 +1,4 @@
-// An alert's history: the logged incidents and the postmortems that name it.
+// An alert's history: the logged incidents, unlogged reviews and postmortems that name it.
 
 import { sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -17,8 +17,10 @@ import { type AlertDocuments, hasName } from '../../documents/runbooks.ts'
 import { answerButton } from '../../documents/show.ts'
 import { loadSlos } from '../../slo/command-context.ts'
 import { onDayText } from '../../slo/incident-time.ts'
+import { outageText } from '../../slo/unlogged-reviews.ts'
 import { threadReview } from '../record/load.ts'
 import { incidentsNaming, isInScope, type Similar } from './similar.ts'
+import { type UnloggedMatch, unloggedNaming } from './unlogged.ts'
 
 declare module '../../../declarations/thread.ts' {
   interface Thread {
@@ -30,8 +32,9 @@ declare module '../../../declarations/thread.ts' {
 export interface AlertHistory {
   /** The names that were looked for. */
   readonly names: readonly string[]
-  /** Both have the latest first. */
+  /** Each has the latest first. */
   readonly incidents: readonly Similar[]
+  readonly unlogged: readonly UnloggedMatch[]
   readonly postmortems: readonly Document[]
   readonly clock: Clock
 }
@@ -55,18 +58,21 @@ export async function loadAlertHistory(found: AlertDocuments, corpus: Corpus, co
   for (const name of names)
     for (const each of await incidentsNaming(name, MOST_NAMED + 1, scope, context))
       all.set(`${each.slo.place} ${each.incident.number}`, each)
+  const unlogged = hasStore ? await unloggedNaming(names, context) : []
   return {
     names,
+    unlogged,
     incidents: [...all.values()].sort((a, b) => b.incident.startsAt - a.incident.startsAt),
     postmortems: found.postmortems.filter((document) => isInScope(document, scope)),
-    clock: all.size > 0 ? await clockOf(context) : { now: context.asker.now, zone: 'UTC' },
+    clock: all.size + unlogged.length > 0 ? await clockOf(context) : { now: context.asker.now, zone: 'UTC' },
   }
 }
 
 /** Undefined if the alert has no name to look for. */
-export function historyBlock({ names, incidents, postmortems, clock }: AlertHistory): Block | undefined {
+export function historyBlock({ names, incidents, unlogged, postmortems, clock }: AlertHistory): Block | undefined {
   if (names.length === 0) return undefined
   const all: Text[] = [
+    ...unlogged.map(({ outage }) => spans(`an unlogged review (${outageText(outage, clock)})`)),
     ...incidents.map(({ slo, incident }) =>
       spans(`#${incident.number} on ${slo.name} ${onDayText(incident.startsAt, clock)}`),
     ),
@@ -84,9 +90,10 @@ export const postmortemButton = ({ postmortems: [item] }: AlertHistory, context:
 /** It doesn't open that incident's review, since the thread's next lines would then go into it. */
 export const lastTimeButton = (
   alert: string | undefined,
-  { incidents }: AlertHistory,
+  { incidents, unlogged }: AlertHistory,
   context: Context,
-): Button | undefined => incidents[0] && context.button('Last time', sloCall('similar', { text: alert }))
+): Button | undefined =>
+  (incidents[0] ?? unlogged[0]) && context.button('Last time', sloCall('similar', { text: alert }))
 
 /**
  * Offers to keep the alert's name with an incident that is logged in its thread, since the next firing only finds it by that name.

@@ -16,15 +16,7 @@ import { readPeriod } from '../../../values/period.ts'
 import { type Alert, alertInSight, readAlert } from '../../../values/review/alert-names.ts'
 import { documentsField, documentToJson, NOT_REMEMBERED, SEARCH_EXAMPLE, sourceText } from '../../documents/document.ts'
 import { asksAspect, hasSubject, parseQuery } from '../../documents/query.ts'
-import {
-  type Corpus,
-  documentAudience,
-  documentIn,
-  isEmpty,
-  loadCorpus,
-  STORE_IS_DOWN,
-  settingThatBars,
-} from '../../documents/readable.ts'
+import { type Corpus, documentIn, isEmpty, loadCorpus, STORE_IS_DOWN } from '../../documents/readable.ts'
 import { documentsOfAlert } from '../../documents/runbooks.ts'
 import { COVERAGE, searchWithin } from '../../documents/search.ts'
 import { showAnswer } from '../../documents/show.ts'
@@ -37,6 +29,7 @@ import { byService, joinedCauses, linesOfKind, loggedIncidents, type Review } fr
 import { historyBlock, loadAlertHistory, MOST_NAMED, postmortemButton } from './alert-history.ts'
 import { alertReply } from './alert-reply.ts'
 import { searchWords } from './incident-index.ts'
+import { limitText, nothingFoundText } from './nothing-found.ts'
 import { allMatchesBlocks, bestMatchReply, isSure } from './search-reply.ts'
 import { type HistoryMatches, isIncident, type Match, type Scope, searchHistory, similarText } from './similar.ts'
 import { searchUnlogged, withUnloggedMatches } from './unlogged.ts'
@@ -56,6 +49,8 @@ export const documentsAnswer = z.strictObject({
   documents: documentsField,
   incidents: incidentsField.optional(),
 })
+
+const NONE_LOGGED: z.infer<typeof searchAnswer> = { type: 'similar-incidents', incidents: [] }
 
 function foundToJson(
   { incidents, documents }: Pick<HistoryMatches, 'incidents' | 'documents'>,
@@ -125,8 +120,10 @@ async function searchWorthShowing(words: string, scope: Scope, context: Context)
 async function pastOfAlert(alert: Alert, more: boolean, context: Context): Promise<Reply | undefined> {
   const corpus = await loadCorpus(context)
   const history = await loadAlertHistory(documentsOfAlert(alert, corpus), corpus, context)
-  const { incidents, postmortems, clock } = history
+  const { incidents, unlogged, postmortems, clock } = history
   const [last, ...earlier] = incidents
+  if (!last && !postmortems[0] && unlogged[0])
+    return withUnloggedMatches({ blocks: [], answer: NONE_LOGGED }, unlogged, context)
   const others = historyBlock({ ...history, incidents: earlier })
   if (!others || (!last && !postmortems[0] && more)) return undefined
   // The latest postmortem tells the cause and the fix if no logged incident does.
@@ -136,7 +133,7 @@ async function pastOfAlert(alert: Alert, more: boolean, context: Context): Promi
     blocks: last
       ? compact([
           text(`The last logged one was ${similarText({ ...last, text: last.cause ?? last.text }, clock)}`),
-          (earlier[0] ?? postmortems[0]) && others,
+          (earlier[0] ?? unlogged[0] ?? postmortems[0]) && others,
         ])
       : compact([
           others,
@@ -148,6 +145,7 @@ async function pastOfAlert(alert: Alert, more: boolean, context: Context): Promi
       incidents: foundToJson({ incidents, documents: [] }, clock).incidents,
       ...(documents.length > 0 && { documents }),
     } as Reply['answer'],
+    hasOtherReviews: unlogged.length > 0,
     thread: { document: last ? undefined : postmortems[0]?.id },
     remembered: NOT_REMEMBERED,
   }
@@ -237,31 +235,6 @@ declare module '../../../declarations/context.ts' {
   }
 }
 
-const MEMBERS_ONLY =
-  "I only search further for full members, in channels that I can tell aren't shared with another company."
-const barredText = (setting: string): string =>
-  `I may not search the folder of documents here, unless whoever runs me changes ${setting}.`
-
-/** Why a runbook may exist although none was found. */
-async function limitText(corpus: Corpus, { asker, documents }: Context): Promise<string | undefined> {
-  if (!(await documentAudience(asker)).isInternal) return `I only looked in this channel. ${MEMBERS_ONLY}`
-  const setting = documents?.folder && settingThatBars(documents.folder, asker)
-  if (setting) return barredText(setting)
-  return isEmpty(corpus) && !corpus.gap
-    ? 'I have no documents here yet. Send me your runbooks with “import this”.'
-    : undefined
-}
-
-async function nothingFoundText({ corpus }: HistoryMatches, { asker, documents }: Context): Promise<string> {
-  if (corpus.gap) return `I found nothing with those words. ${corpus.gap}`
-  if (!(await documentAudience(asker)).isInternal) return `Nothing from this channel has those words. ${MEMBERS_ONLY}`
-  const setting = documents?.folder && settingThatBars(documents.folder, asker)
-  if (setting) return `I found nothing with those words. ${barredText(setting)}`
-  if (!isEmpty(corpus)) return 'None of your documents or incidents has those words.'
-  const orFolder = documents?.folder ? 'put them into my folder' : 'set NINES_DOCS_DIR'
-  return `No incident has those words, and I have no documents here yet. Send me postmortems or runbooks with “import this”, or ask whoever runs me to ${orFolder}.`
-}
-
 /** Undefined if the words aren't an alert's, or are only a link that leads to no document. */
 async function replyToAlert(words: string, context: Context): Promise<Reply | undefined> {
   const alert = readAlert(words)
@@ -285,9 +258,14 @@ export async function searchReply(words: string, shows: 'best' | 'all', context:
   const { incidents, documents } = foundToJson(found, clock)
   const answer = { type: 'documents' as const, documents, ...(hasIncidents && { incidents }) }
   const [best] = found.matches
-  if (!best) return { blocks: [text(await nothingFoundText(found, context))], answer }
-  if (shows === 'all') return { blocks: allMatchesBlocks(found, clock, context), answer, remembered: NOT_REMEMBERED }
-  return { ...(await bestMatchReply(best, found, clock, context)), answer, ...afterQuoting(best, found) }
+  const unlogged = found.corpus.gap === STORE_IS_DOWN ? [] : await searchUnlogged(words, { slos: [] }, context)
+  if (!best && !unlogged[0]) return { blocks: [text(await nothingFoundText(found, context))], answer }
+  const shown =
+    best &&
+    (shows === 'all'
+      ? { blocks: allMatchesBlocks(found, clock, context), remembered: NOT_REMEMBERED }
+      : { ...(await bestMatchReply(best, found, clock, context)), ...afterQuoting(best, found) })
+  return withUnloggedMatches({ blocks: [], ...shown, answer }, unlogged, context)
 }
 
 const words = needed(

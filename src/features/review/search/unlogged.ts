@@ -1,9 +1,10 @@
-// Searches the channel's unlogged reviews, for "has this happened before?".
+// Searches the channel's unlogged reviews, by words or by an alert's name.
 
 import type { Context } from '../../../declarations/context.ts'
 import { caveat, ranked, withParts } from '../../../declarations/parts.ts'
 import { bold, type Reply, text } from '../../../declarations/reply.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
+import { hasName } from '../../documents/runbooks.ts'
 import { isInPeriod, outageText } from '../../slo/unlogged-reviews.ts'
 import type { PastOutage } from '../record/channel.ts'
 import {
@@ -20,7 +21,7 @@ import { LONGEST_INCIDENT_QUERY, type Scope } from './similar.ts'
 export interface UnloggedMatch {
   readonly outage: PastOutage
   /** The line that fits best. */
-  readonly text: string
+  readonly text?: string
   readonly isClose: boolean
 }
 
@@ -31,7 +32,7 @@ const UNSEARCHED = ['action', 'guess', 'ruled-out']
 export async function searchUnlogged(words: string, scope: Scope, context: Context): Promise<UnloggedMatch[]> {
   const { slos, except, within } = scope
   const others = (await loadUnloggedHistory(context)).filter(
-    (each) => each.review !== except?.key.review && (!within || isInPeriod(each, within)),
+    (each) => each.review !== (except?.key ?? context.thread.subject)?.review && (!within || isInPeriod(each, within)),
   )
   if (others.length === 0) return []
   const match = lineMatcher(words.slice(0, LONGEST_INCIDENT_QUERY), slos, context)
@@ -43,16 +44,26 @@ export async function searchUnlogged(words: string, scope: Scope, context: Conte
   return (close[0] ? close : found).slice(0, MOST_FOUND)
 }
 
+/** Those of other threads that have one of an alert's names, each with its cause. */
+export async function unloggedNaming(names: readonly string[], context: Context): Promise<UnloggedMatch[]> {
+  return onePerReview(await loadUnloggedHistory(context))
+    .filter(({ review }) => review !== context.thread.subject?.review)
+    .filter(({ lines }) => lines.some((line) => names.some((name) => hasName(line.text, name))))
+    .slice(0, MOST_FOUND)
+    .map((outage) => ({ outage, isClose: true }))
+}
+
 /** Adds the matches to a reply. They're the whole answer if that has no blocks, and otherwise only close ones are worth a line. */
 export async function withUnloggedMatches(reply: Reply, found: readonly UnloggedMatch[], context: Context) {
   const [first, second] = found
-  if (!first || (reply.blocks[0] && !first.isClose)) return reply
+  if (!first || reply.hasOtherReviews || (reply.blocks[0] && !first.isClose)) return reply
   const clock = await clockOf(context)
   const lines = found.map((each) => pastOutageLine(each.outage, clock, each.text)).join('\n')
   const opening = found.map(({ outage }) => openButton(outage, outageText(outage, clock), context))
   const marked: Reply = { ...reply, hasOtherReviews: true }
   if (reply.blocks[0]) return withParts(marked, caveat(lines), ranked('last', opening[0]))
-  const blocks = [text(bold(first.isClose ? 'Yes.' : 'Possibly.'), ` ${lines}`)]
+  const isVerdict = reply.answer.type === 'similar-incidents'
+  const blocks = [isVerdict ? text(bold(first.isClose ? 'Yes.' : 'Possibly.'), ` ${lines}`) : text(lines)]
   const row = second ? opening : [...opening, ...settlingButtons(first.outage, context)]
   const listed = found.map(({ outage }) => ({ incident: referenceTo(outage) }))
   const thread = { listed, shown: listed[0] }

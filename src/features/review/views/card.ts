@@ -25,6 +25,7 @@ import { reminderCaveat } from '../actions/reminders.ts'
 import { type Costs, costsOfReview } from '../cost/cost.ts'
 import { cardCostText, serviceCostText } from '../cost/cost-text.ts'
 import { asMeasured } from '../cost/impact.ts'
+import { leavesOutOthers } from '../cost/other-reviews.ts'
 import { shareChoice } from '../editing/share-lines.ts'
 import { doubtsOf, withBasis } from '../facts/doubts.ts'
 import { knownFactsText } from '../facts/facts-text.ts'
@@ -216,6 +217,7 @@ export const card = subcommand({
       headerFacts(review).join(' · '),
       !first && knownFactsText(toldOutageOf(review).facts, review.clock),
       ...(hasSeveralServices(review) ? serviceRows : incidentLines)(review, costs, precisionFor(context)),
+      (await leavesOutOthers(review, costs, context)) && "That's without the channel's other unlogged reviews.",
       joinedCauses(review) && causeText(review, 160),
       actionsLine(review),
       review.facts &&

@@ -313,7 +313,10 @@ export const postmortem = subcommand({
   example: '/slo postmortem checkout',
   inWords: (raw, context): Call | undefined => draftCall(POSTMORTEM, raw, context),
   async run({ name, incident }, context, raw): Promise<Reply> {
-    const which = { name, incident: incident ?? (context.asker.conversation ? undefined : 'last') }
+    const which = {
+      name,
+      incident: incident ?? (context.asker.conversation || context.thread.subject ? undefined : 'last'),
+    }
     const review = await findReview(which, context, sloCall('postmortem', raw))
     const { answer } = await loadPostmortem(review, context)
     const [numbers, gaps] = [numbersText(review), gapsText(review)]
