@@ -1,5 +1,5 @@
 // `npm run learn` retrains the weights that are stale, from the lines in `training`. `npm run learn -- slos said` retrains those that
-// it names, and `npm run learn -- library` brings all that depends on the library up to date, for a release.
+// it names, and `npm run learn -- library` brings all that depends on the library up to date.
 // `npm run learn -- measure` writes nothing, and says how well each voice is read by weights that never saw it.
 
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -47,16 +47,16 @@ export const WEIGHTS_FILES: readonly WeightsFile[] = [
 const NAMES = [...WEIGHTS_FILES.map(({ name }) => name), 'passages', 'library', 'measure']
 
 async function learn(named: readonly string[]): Promise<void> {
-  const isRelease = named.includes('library')
-  const isWanted = (name: string): boolean => named.length === 0 || isRelease || named.includes(name)
-  if (isRelease) refreshLibrarySample(await labelledFailures())
+  const drawsSample = named.includes('library')
+  const isWanted = (name: string): boolean => named.length === 0 || drawsSample || named.includes(name)
+  if (drawsSample) refreshLibrarySample(await labelledFailures())
   for (const { name, path, readData } of WEIGHTS_FILES.filter((file) => isWanted(file.name))) {
     const data = await readData()
     const needsTraining = named.includes(name) || isStale(readFileSync(path), data)
     console.log(`${name}: ${needsTraining ? 'training' : 'up to date'}`)
     if (needsTraining) writeFileSync(path, buildWeights(data))
   }
-  if (isRelease || named.includes('passages')) await learnPassages()
+  if (drawsSample || named.includes('passages')) await learnPassages()
   if (named.includes('measure')) measure()
 }
 

@@ -10,7 +10,7 @@ export interface Mark {
   readonly to: number
 }
 
-/** A message with what is wanted and what each number in it is, as `training/messages/README.md` describes it. */
+/** A message with what is wanted and what each number in it is, as `training/README.md` describes it. */
 export interface Labelled {
   readonly wanted: QuestionType
   /** Undefined for a line that only says it's no question about a budget. */

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 
 const ROOT = join(import.meta.dirname, '../..')
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8')
-const PAGES = globSync(['*.md', 'content/README.md', 'docs/**/*.md'], { cwd: ROOT })
+const PAGES = globSync(['*.md', '{content,training}/README.md', 'docs/**/*.md'], { cwd: ROOT })
 
 const withoutCode = (text: string): string => text.replace(/`[^`\n]*`|^ {4}.*/gm, '')
 

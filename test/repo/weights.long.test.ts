@@ -17,7 +17,7 @@ test.each(SMALL)('retraining $name gives the committed bytes', async ({ path, re
   expect(readFileSync(path).equals(buildWeights(await readData()))).toBe(true)
 })
 
-// Any new entry moves a fit a little, so the numbers themselves are only refreshed for a release.
+// Any new entry moves a fit a little, so the numbers themselves are only refreshed if this fails.
 test('the weights of passages answer as many questions as a new fit would, to within one in a hundred', async () => {
   const questions = await passageQuestions()
   const lost = countRight(passageWeights(questions), questions) - countRight(WEIGHTS, questions)
