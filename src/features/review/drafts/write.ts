@@ -193,7 +193,10 @@ export const writeSubcommand = subcommand({
     // When the model is shown the thread's last call, a reader that somebody typed appears as "…", and the model may
     // copy that.
     const name = (given === '…' ? undefined : given) ?? thread.drafted?.reader ?? POSTMORTEM
-    const meant = { ...asked, incident: asked.incident ?? (asker.conversation ? undefined : 'last') }
+    const meant = {
+      ...asked,
+      incident: asked.incident ?? (asker.conversation || context.thread.subject ? undefined : 'last'),
+    }
     const writer = writerOf(context)
     if (!writer) return inOwnWords('off', name, meant, context)
     const review = await findReview(meant, context, sloCall('write', raw))
