@@ -8,7 +8,7 @@ import type { NameInText } from '../mentions.ts'
 import { passagesAbout } from '../pairs.ts'
 import type { Passage, Section } from '../passages.ts'
 import { parseQuestion, stemsOf } from '../question.ts'
-import { adjacentPairs, type Query } from './query.ts'
+import type { Query } from './query.ts'
 
 export interface Match extends EntryCandidate {
   readonly passages: readonly Passage[]
@@ -49,7 +49,6 @@ export const stemsOfPassage = cachePerObject((passage: Passage) => {
     asked,
     opening: written && words(written.text)[0],
     all: new Set([...text, ...asked]),
-    pairs: new Set([asked, text].flatMap(adjacentPairs)),
   }
 })
 

@@ -92,7 +92,9 @@ function isTooGeneral({ stems, overlap }: Query, match: Match, { passage, itsPoi
 function sharedWords(query: Query, match: Match, fit: Fit): Some {
   const { stems, figures, weigh, overlap } = query
   const { covered, itsPoint } = fit
-  const { asked, all, pairs } = stemsOfPassage(fit.passage)
+  const { asked, text, all } = stemsOfPassage(fit.passage)
+  const endsSharedPair = (stem: string, at: number): boolean =>
+    at > 0 && all.has(stem) && [asked, text].some((list) => list[list.indexOf(stem) - 1] === stems[at - 1])
   // A product's name alone doesn't make it the question that was asked.
   const point = query.isSpecific && !fit.isSameAspect ? match.pointWithoutProducts : match.point
   const weight = weigh(match.point)
@@ -102,7 +104,7 @@ function sharedWords(query: Query, match: Match, fit: Fit): Some {
     shared: Math.sqrt(covered * weight),
     lacking: match.isJargon && fit.rank >= 0 ? 0 : Math.sqrt((1 - covered) * weight),
     unasked: Math.sqrt(weigh(itsPoint.filter((stem) => !stems.includes(stem)))),
-    sharedPairs: Math.sqrt(query.pairs.filter((pair) => pairs.has(pair)).length),
+    sharedPairs: Math.sqrt(stems.filter(endsSharedPair).length),
     echo: overlap(itsPoint, stems),
     figures: figures.length > 1 && figures.some((figure) => !all.has(figure)),
   }

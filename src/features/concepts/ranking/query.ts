@@ -23,7 +23,6 @@ export interface Query extends TermQuestion {
   readonly products: readonly string[]
   /** The stems of its numbers. */
   readonly figures: readonly string[]
-  readonly pairs: readonly string[]
   /** How much some stems say together: the rarer, the more. */
   weigh(stems: readonly string[]): number
   /** The share of `stems`, by weight, that one of the lists has too: 0 to 1. */
@@ -33,12 +32,8 @@ export interface Query extends TermQuestion {
 const ABOUT_IDEA: readonly (AspectName | undefined)[] = ['why', 'purpose', 'when', 'when-not', 'difference', 'trap']
 const STATES = ['is', 'are', 'was', 'were', 'has', 'looks']
 
-/** Each stem with the one after it. */
-export const adjacentPairs = (stems: readonly string[]): string[] =>
-  stems.slice(1).map((stem, at) => `${stems[at]} ${stem}`)
-
 export function describeQuery(question: TermQuestion, library: Library): Query {
-  const { text, aspect, asks, stems } = question
+  const { text, aspect, asks } = question
   const answers = library.answers()
   const said = words(text)
   const wanted = aspect && ASPECTS[aspect]
@@ -56,7 +51,6 @@ export function describeQuery(question: TermQuestion, library: Library): Query {
     isAboutIdea: ABOUT_IDEA.includes(aspect),
     products: answers.productsIn(text).flatMap(stemsOf),
     figures: (text.match(/\b\d[\d.]*\b/g) ?? []).flatMap((figure) => stemsOf(figure)[0] ?? []),
-    pairs: adjacentPairs(stems),
     weigh,
     overlap(list, ...lists) {
       let shared = 0
