@@ -70,3 +70,18 @@ test("an outage that a press has just counted isn't called unconfirmed", async (
   expect(reply.text).toContain('includes what you told me')
   expect(reply.text).not.toContain('nobody has confirmed')
 })
+
+const CAUSE = 'cause: the zebra cache filled up || fix: flushed the okapi queue'
+const [LOGGED_ELSEWHERE, TOLD_ELSEWHERE] = [
+  `${SAVED} || /slo log api yesterday 09:02-09:52 || ${CAUSE}`,
+  `/slo tell name=shop when="yesterday 09:02-09:52" || ${CAUSE}`,
+]
+
+test.each([
+  [LOGGED_ELSEWHERE, '/slo incidents || why?', 'zebra'],
+  [LOGGED_ELSEWHERE, 'tell me about the last incident', 'zebra'],
+  [TOLD_ELSEWHERE, 'what happened yesterday? || why?', 'zebra'],
+  [TOLD_ELSEWHERE, 'what happened yesterday? || who owes what? || how did we fix it?', 'okapi'],
+])("another thread's incident is followed up: %s || %s", async (before, messages, words) => {
+  expect((await played(`${before} || ^${messages}`)).reply.text).toContain(words)
+})

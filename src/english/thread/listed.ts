@@ -18,7 +18,7 @@ import { strangeIn } from '../review/asked.ts'
 import { requestCall } from '../review/requests.ts'
 import { tagMessage } from '../review/tag.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
-import { questionAbout } from './unlogged.ts'
+import { isBareWhy, questionAbout } from './unlogged.ts'
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
 
@@ -33,9 +33,10 @@ function listPointerIn(text: string): Pointer {
 /** The thread's own outage has just been compared with an earlier one, and is still the topic. */
 const isComparing = ({ subject, answered }: Thread): boolean => hasOutage(subject) && answered === 'similar-incidents'
 
-/** The item that a message points at. "It" is the incident that was just found, or else the last one of the list. */
+/** The item that a message points at. */
 function itemMeant({ ordinal, incident, rest }: Pointer, message: Message, thread: Thread): ListedItem | undefined {
   const { listed = [], shown, subject, answered } = thread
+  if (isBareWhy(message)) return answered === 'incident-list' && !listed[1] ? listed[0] : undefined
   const isFresh = answered === 'incident-list' || answered === 'slos' || (shown !== undefined && !isComparing(thread))
   // Once an item is under review, people may still go on to another.
   const isOnItem = subject?.told.length === 0 && listed.some((item) => item.incident === subject.incidents.join())
@@ -44,6 +45,12 @@ function itemMeant({ ordinal, incident, rest }: Pointer, message: Message, threa
   // After a search, "our last outage" isn't its last result.
   if (incident)
     return incident === 'last' && (answered === 'incident-list' || message.text.includes('last one')) ? last : undefined
+  return itemPointedBack(rest, message, thread, last)
+}
+
+/** "It" is the incident that was just found, or else the last one of the list. */
+function itemPointedBack(rest: string, message: Message, thread: Thread, last?: ListedItem): ListedItem | undefined {
+  const { shown, subject } = thread
   const said = words(rest)
   const want = partsOf(message.text).find(({ kind }) => kind === 'recall')?.detail
   if (isComparing(thread))
@@ -58,7 +65,8 @@ async function latestIncident(
   { masked, names: [name], asks }: Message,
   { thread, slos, clock, context }: ReaderContext,
 ): Promise<ListedItem | undefined> {
-  if (!asks || hasOutage(thread.subject) || pointerIn(masked).incident !== 'last') return undefined
+  const { incident, rest } = pointerIn(masked)
+  if (!(asks || asksForDetails(rest)) || hasOutage(thread.subject) || incident !== 'last') return undefined
   const meant = slos.filter((slo) => !name || slo === findName(name, slos))
   const last = (await loadUnplannedIncidents(meant, 0, clock.now.epochMilliseconds + 1, context)).at(-1)
   const unlogged = (await loadUnloggedHistory(context, name)).find(({ isDismissed }) => !isDismissed)
@@ -71,7 +79,10 @@ const ASKING = ['tell', 'show', 'give', 'me', 'us', 'the', 'about', 'on', 'of', 
 /** "Tell me more", "details on it" */
 function asksForDetails(text: string): boolean {
   const others = words(text).filter((word) => !ASKING.includes(word))
-  return others.length > 0 && others.every((word) => ['more', 'details', 'open'].includes(word))
+  return (
+    (others.length > 0 || words(text).includes('about')) &&
+    others.every((word) => ['more', 'details', 'open'].includes(word))
+  )
 }
 
 export const LISTED_ACTION: Intent = {
@@ -137,6 +148,7 @@ export const LISTED: Intent = {
 
     // A thread without an outage takes the item as its own. Any other has to remember it for the next "it".
     const next = { shown: hasOutage(thread.subject) && !isComparing(thread) ? item : undefined }
+    if (isBareWhy(message)) return { call: sloCall('review', { name, incident, part: 'cause' }), next }
     if (asksForDetails(rest))
       return { call: sloCall('review', { name, incident, part: isComparing(thread) ? 'summary' : undefined }), next }
     if (call)

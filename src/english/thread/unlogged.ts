@@ -25,6 +25,8 @@ const OF_CHANNEL = ['deploy', 'freeze', 'left', 'used', 'recovery', 'met', 'brea
 const asksWhy = (text: string): boolean =>
   ['why did', 'why was', 'what caused'].includes(words(text).slice(0, 2).join(' '))
 
+export const isBareWhy = ({ text }: Message): boolean => words(text).join() === 'why'
+
 const dayIn = ({ values }: Message): string | undefined =>
   values.find(({ kind }) => kind === 'day')?.text.replace("'s", '')
 
@@ -40,7 +42,7 @@ export async function questionAbout(
   const thread = { subject: (await loadListed(outage, context)).subject }
   const tagged = await tagMessage(message, { ...readerContext, thread, context: { ...context, thread } })
   const [call, other] = tagged.parts.flatMap((part) => (part.chance >= LIKELY && requestCall(part, tagged)) || [])
-  if (!call && asksWhy(message.text) && words(message.text).includes('it'))
+  if (isBareWhy(message) || (!call && asksWhy(message.text) && words(message.text).includes('it')))
     return { call: sloCall('review', { part: 'cause', incident }), isCertain: true }
   if (!call || other || !asksAboutReview(call) || OF_CHANNEL.includes(call.raw.what ?? '')) return undefined
   // A value may only be the incident's day, or what a what-if changes.
@@ -56,7 +58,8 @@ export const UNLOGGED_SHOWN: Intent = {
   catches: `${REVIEWED} || ^/slo incidents || write the postmortem`,
   leaves: `${REVIEWED} || ^/slo incidents || what is a quorum?`,
   propose(message, readerContext) {
-    const { incident = '' } = readerContext.thread.shown ?? {}
+    const { shown, listed = [] } = readerContext.thread
+    const { incident = '' } = shown ?? (listed[1] || isBareWhy(message) ? undefined : listed[0]) ?? {}
     const isTopic = referredKey(incident) && !hasOwnReview(readerContext.context)
     return isTopic ? questionAbout(incident, message, readerContext) : undefined
   },
