@@ -158,11 +158,7 @@ describe('inside the reader', () => {
     const inside = imports.filter(({ from, to }) => isInside(from) && isInside(to))
     const against = inside.filter(({ from, to }) => PARTS.indexOf(partOf(to)) > PARTS.indexOf(partOf(from)))
 
-    // The weights for sums also see what the thread's sum has and lacks.
-    expect(against.map(({ from, to }) => `${from} imports ${to}`)).toEqual([
-      `${READER}models/thread-features.ts imports ${READER}numbers/match-call.ts`,
-      `${READER}models/thread-features.ts imports ${READER}numbers/thread.ts`,
-    ])
+    expect(against.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
   })
 })
 

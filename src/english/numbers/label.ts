@@ -4,16 +4,11 @@
 import { type Question, type QuestionType, WANTED } from '../../declarations/question.ts'
 import type { ScannedValue } from '../../declarations/values.ts'
 import { addScores, type LinearModel, toLogs } from '../../math/regression.ts'
-import { quantityFeatures, roleFeatures, wantedFeatures } from './features.ts'
-import { MORE, type QuantityRole, ROLES, UNMARKED } from './labels.ts'
+import { quantityFeatures, roleFeatures, wantedFeatures } from '../models/features.ts'
+import { MORE, type QuantityRole, ROLES, UNMARKED } from '../models/labels.ts'
+import { type Tokens, tokensOf } from '../models/tokens.ts'
+import type { Models } from '../models/weights.ts'
 import { threadFeatures } from './thread-features.ts'
-import { type Tokens, tokensOf } from './tokens.ts'
-
-export interface Models {
-  readonly wanted: LinearModel
-  readonly roles: LinearModel
-  readonly speech: LinearModel
-}
 
 export interface Labelling {
   readonly wanted: QuestionType

@@ -4,10 +4,10 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Facts, factsIn, type Question } from '../../declarations/question.ts'
 import type { ScannedValue } from '../../declarations/values.ts'
-import { awaitedIn } from '../numbers/match-call.ts'
-import { knownIn } from '../numbers/thread.ts'
-import { sizeOf } from './features.ts'
-import { EDGE, hashOf, kindOf, mix, type Tokens } from './tokens.ts'
+import { sizeOf } from '../models/features.ts'
+import { EDGE, hashOf, kindOf, mix, type Tokens } from '../models/tokens.ts'
+import { awaitedIn } from './match-call.ts'
+import { knownIn } from './thread.ts'
 
 const LENGTHS = /^(?:outages|excluded|mtbf|mttr|left)$/
 const SHARES = /^(?:target|attained|errors|used|unspent|impact|parts)$/
