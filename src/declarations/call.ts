@@ -1,4 +1,7 @@
 // The call: a command, a subcommand and its arguments. Typed commands, buttons and plain English all become one.
+//
+// `sloCall` and its siblings only take declared subcommands and options. A subcommand's function that uses them needs its return type
+// written out, or the compiler reports that the subcommand "implicitly has type 'any'".
 
 import { z } from 'zod'
 import type { AnySubcommandName } from './known-names.ts'
