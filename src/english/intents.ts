@@ -5,8 +5,8 @@ import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './c
 import { type Intent, type Rule, STAGES } from './intent.ts'
 import { LATE_REWORDING } from './plain-forms/review.ts'
 import { PLAIN_FORM } from './plain-forms/table.ts'
-import { EXPLAIN_QUESTION, PRACTISE, QUIZ_RULES, QUIZ_SCHEDULE, UNFAIR_QUESTION } from './quiz.ts'
-import { OVERLAP, TOO_LONG, TOO_MANY, TWO_TARGETS } from './readers/ask-back.ts'
+import { QUIZ_RULES, QUIZ_SCHEDULE } from './quiz.ts'
+import { OVERLAP } from './readers/ask-back.ts'
 import { GUESSES } from './readers/guesses.ts'
 import { RECALCULATE } from './readers/recalculate.ts'
 import { OUTAGE_WITHOUT_LENGTH } from './readers/without-length.ts'
@@ -26,7 +26,7 @@ import { FREEZE, QUERY } from './slo/ask.ts'
 import { ACROSS, WHILE_AWAY } from './slo/history.ts'
 import { IMPORT } from './slo/import.ts'
 import { LOG } from './slo/log.ts'
-import { BURNS, DISCOVER } from './slo/measured.ts'
+import { BURNS } from './slo/measured.ts'
 import { REMOVE } from './slo/remove.ts'
 import { SAVE } from './slo/save.ts'
 import { SAVED_SLO_RULES } from './slo/saved-target.ts'
@@ -34,7 +34,7 @@ import { WEEKLY } from './slo/weekly.ts'
 import { OTHER_TARGET, TELL_OUTAGE } from './slo/what-if.ts'
 import { TEAM_TERMS } from './team-terms.ts'
 import { LISTED, LISTED_ACTION } from './thread/listed.ts'
-import { ANSWER, UNDO } from './thread/pending.ts'
+import { ANSWER } from './thread/pending.ts'
 import { UNLOGGED_PAST, UNLOGGED_SHOWN } from './thread/unlogged.ts'
 
 /** By stage, and then in this order. The last one takes any message. */
@@ -50,10 +50,8 @@ export const INTENTS: readonly Intent[] = [
   LISTED_ACTION,
   WHILE_AWAY,
   ACROSS,
-  UNDO,
   RECALCULATE,
   TEAM_TERMS,
-  PRACTISE,
   FOLLOW_UP,
   TERM_QUESTION,
   LATE_REWORDING,
@@ -66,7 +64,6 @@ export const INTENTS: readonly Intent[] = [
   DONE_ELSEWHERE,
   PASTED_ERROR,
   BURNS,
-  DISCOVER,
   WEEKLY,
   SAVE,
   REMOVE,
@@ -76,8 +73,6 @@ export const INTENTS: readonly Intent[] = [
   OTHER_TARGET,
   OUTAGE_WITHOUT_LENGTH,
   QUERY,
-  EXPLAIN_QUESTION,
-  UNFAIR_QUESTION,
   ...GUESSES,
 ].sort((a, b) => STAGES.indexOf(a.stage) - STAGES.indexOf(b.stage))
 
@@ -94,10 +89,7 @@ export const RULES: readonly Rule[] = [
   OVERLAP,
   FREEZE,
   CREDIT,
-  TOO_LONG,
   OTHER_OBJECTIVE,
-  TOO_MANY,
-  TWO_TARGETS,
   ...QUIZ_RULES,
   ...REPLY_RULES,
   BEST_GUESS,

@@ -1,18 +1,16 @@
-// Plain words about the quiz: a request to be tested, why an answer is right, a complaint, and a change of the schedule.
+// Free words about the quiz: a change of its schedule, and a request that nothing else has read.
 
 import { type Call, homeCall, quizCall, type Raw } from '../declarations/call.ts'
-import type { Context, Services } from '../declarations/context.ts'
+import type { Context } from '../declarations/context.ts'
 import type { Message } from '../declarations/message.ts'
 import { answersTo, openQuestion } from '../declarations/question-back.ts'
 import { quoted, Refusal } from '../declarations/refusal.ts'
 import type { Thread } from '../declarations/thread.ts'
 import { withQuiz } from '../features/quiz/command-context.ts'
-import { whyCall } from '../features/quiz/command-why.ts'
 import { getSchedule } from '../features/quiz/daily-schedule.ts'
-import { levelNamed } from '../features/quiz/levels.ts'
 import { topicNamed } from '../features/quiz/topics.ts'
 import { listText } from '../format/text.ts'
-import { isStop, words } from '../values/scan/words.ts'
+import { words } from '../values/scan/words.ts'
 import { days, writeDays } from '../values/schedule.ts'
 import { LONGEST_SENTENCE } from './analyse.ts'
 import type { Intent, Rule } from './intent.ts'
@@ -20,34 +18,8 @@ import { readSchedule, type ScheduleWords } from './quiz-schedule.ts'
 import { isUnanswered } from './readers/ask-back.ts'
 import { byItsDates, topicsSaid } from './readers/quiz-call.ts'
 
-/** A day other than today, as in "yesterday's question", points to the daily quiz. */
-const meansDailyQuestion = (text: string): boolean => /(?<!to)day/i.test(text)
-
-/** A letter counts only if no noun follows, because "a" is a word too. */
-const WHY_LETTER =
-  /\b(?:why|how come|what'?s wrong with|what is wrong with|explain)(?: (?:is|was|it|it'?s|not|isn'?t|wasn'?t|can'?t|be|the|answer|option|yesterday'?s))* ([a-d])(?: (?:is|was|not|the|wrong|right|correct|incorrect|answer|then|though|yesterday|(?:and not|instead of) [a-d]))*\W*$/i
-const THE_ANSWER =
-  /^\W*(?:(?:so|and|ok|please|can|you|what'?s?|which|is|was|tell|show|give|me|us|explain|remind|of|the|right|correct|quiz|last|previous|\w+day'?s) )+(?:answer|solution)(?: (?:to|for|of|from|the|quiz|question|last|previous|again|please|\w+day(?:'?s)?))*\W*$/i
-
 /** In a thread about something else, "the answer" and "that question" are about that. */
 export const isElsewhere = ({ answered = 'quiz' }: Thread): boolean => !answered.startsWith('quiz')
-
-export const EXPLAIN_QUESTION: Intent = {
-  name: 'the answer to a quiz question',
-  stage: 'follow-up',
-  catches: 'why not B?',
-  leaves: 'why not a canary?',
-  propose({ unquotedText }, { thread }) {
-    const said = unquotedText.replaceAll('’', "'")
-    const letter = WHY_LETTER.exec(said)?.[1]?.toLowerCase()
-    if (letter === undefined && (!THE_ANSWER.test(said) || (isElsewhere(thread) && !/quiz|day/i.test(said))))
-      return undefined
-    const which = meansDailyQuestion(said) ? 'daily' : /\b(?:last|previous)\b/i.test(said) ? 'closed' : 'latest'
-    return { call: whyCall(which, letter) }
-  },
-}
-
-const NEGATIVE = /\b(?:no|not|never|stop|drop|remove|skip|cancel|exclude|out|off)\b|n['’]t\b/i
 
 export const isScheduleChange = ({ command, form }: Call): boolean =>
   command === 'quiz' && ['change', 'move'].includes(form)
@@ -101,39 +73,6 @@ export const wantsQuiz = ({ unquotedText, mood, asks }: Message): boolean =>
     mood === 'order' ||
     (mood !== 'hypothetical' &&
       !/\b(?:i|me|my|was|were|\w+[^e]ed|lol|thanks|love|nice|great|fun)\b/i.test(unquotedText)))
-
-const ASKS_TO_BE_TESTED = ['quiz me', 'test me', 'test my knowledge', 'test myself', 'practice questions']
-/** With one of these, it asks how practice works, or for a schedule. */
-const NOT_NOW = ['how', 'why', 'when', 'if', 'every', 'each', 'daily']
-
-export const PRACTISE: Intent = {
-  name: 'somebody wants to be tested',
-  stage: 'follow-up',
-  catches: 'I have an interview tomorrow, so quiz me on CAP and make it hard',
-  leaves: 'quiz me every morning',
-  propose({ unquotedText, values }, { context: { library } }) {
-    const said = words(unquotedText)
-    const cue = ASKS_TO_BE_TESTED.find((each) => ` ${said.join(' ')} `.includes(` ${each} `))
-    if (!cue || said.some((word) => NOT_NOW.includes(word)) || NEGATIVE.test(unquotedText)) return undefined
-    const rest = unquotedText.slice(unquotedText.toLowerCase().lastIndexOf(cue))
-    const subjects = subjectsAmong(words(rest), library)
-    const topics = subjects.join(', ') || topicsSaid(rest, library).names
-    const level = said
-      .filter((word) => !words(topics).includes(word))
-      .map(levelNamed)
-      .find(Boolean)
-    const unread = values.filter(({ kind }) => kind !== 'day').map(({ text }) => text)
-    return { call: quizCall('practice', { topics, level }), unread: unread.filter((each) => !topics.includes(each)) }
-  },
-}
-
-/** The longest name that starts at each word. A name with a typo doesn't count, since any word may be near one. */
-function subjectsAmong(said: readonly string[], library: Services['library']): string[] {
-  if (said.length === 0) return []
-  const names = [4, 3, 2, 1].map((length) => said.slice(0, length).join(' '))
-  const name = names.find((each) => !isStop(said[0] ?? '') && library.isName(each) && topicNamed(each, library))
-  return [...(name ? [name] : []), ...subjectsAmong(said.slice(name?.split(' ').length ?? 1), library)]
-}
 
 export const QUIZ_RULES: readonly Rule[] = [
   {
@@ -207,23 +146,5 @@ export const QUIZ_SCHEDULE: Intent = {
     const isLasting = (isShown && !namesQuiz) || has('daily', 'only', 'topic', 'topics', 'add')
     const isChange = raw.time ?? raw.zone ?? raw.days ?? (isLasting && (raw.topics ?? raw.level))
     return isChange && unread.length === 0 ? { call } : undefined
-  },
-}
-
-const QUESTION = String.raw`(?:that|this|the|the last|\w+day['’]?s) (?:quiz (?:question|answer)|question|quiz)`
-const FAULT = 'unfair|not fair|wrong|incorrect|ambiguous|misleading|unclear|confusing|outdated|out of date'
-const COMPLAINT = new RegExp(
-  String.raw`\b${QUESTION}(?:['’]s| (?:is|was|seems?|seemed|looks|feels|felt))(?: (?:a bit|a little|so|really|pretty|totally|just|kinda))? (?:${FAULT})\b|^\W*(?:what an? )?(?:${FAULT}) (?:quiz )?question\W*$`,
-  'i',
-)
-
-export const UNFAIR_QUESTION: Intent = {
-  name: 'a complaint about a quiz question',
-  stage: 'follow-up',
-  catches: 'that question was unfair',
-  leaves: 'down 47m, slo 99.9 || that question was wrong',
-  propose({ unquotedText }, { thread }) {
-    if ((isElsewhere(thread) && !/quiz/i.test(unquotedText)) || !COMPLAINT.test(unquotedText)) return undefined
-    return { call: quizCall('complain', { which: meansDailyQuestion(unquotedText) ? 'daily' : 'latest' }) }
   },
 }

@@ -52,7 +52,7 @@ interface Local extends Zone {
 /** A little less than Temporal can hold. An absurd length from a real start ends beyond it. */
 const FARTHEST_MS = 8e15
 
-export function refuseBeyondCalendar(milliseconds: number): void {
+function refuseBeyondCalendar(milliseconds: number): void {
   if (Math.abs(milliseconds) > FARTHEST_MS)
     throw new Refusal('bad-when', "That's too long to fit on a calendar.", '/budget 99.9 30d 14:02-14:49')
 }

@@ -51,7 +51,6 @@ test.each([
     "40% of the budget used after 10 of 30 days, and my boss wonders how long until it's empty",
     { exhaustsInSeconds: 15 * DAY },
   ],
-  ['hm, should we rather go for 99.9 or 99.95?', { type: 'targets' }],
   ['mainframe only does 99.2, rest is 99.99, what can the app reach', { type: 'composition' }],
 ])('a role without its word is only a button: %s', async (message, right) => {
   expect(await offeredFor(message)).toContainEqual(expect.objectContaining(right))

@@ -59,7 +59,7 @@ describe('practice', () => {
     ['/quiz practice level=harder', { difficulty: 3 }],
     ['/quiz practice hard limit', { concept: 'hard-limit' }],
     ['can you give me a few tricky questions about durability?', { topic: 'durability', difficulty: 3 }],
-    ['I have an interview, so quiz me about durability and make it tricky', { topic: 'durability', difficulty: 3 }],
+    ['quiz me about durability and make it tricky', { topic: 'durability', difficulty: 3 }],
     ['security quiz', { topic: 'security' }],
     ['quiz me || A || now on security', { topic: 'security' }],
     ['quiz me on security || too easy', { topic: 'security', difficulty: 3 }],

@@ -9,17 +9,17 @@ import { parseAst } from 'rolldown/parseAst'
 import { describe, expect, test } from 'vitest'
 
 /** The characters of English patterns in the whole source. Names, comments and the templates of plain forms cost nothing. */
-const WHOLE_SOURCE = 113_208
+const WHOLE_SOURCE = 152_871
 
 /** The characters of English patterns in each feature. They parse the values of options and the formats of files. */
 const FEATURES = {
-  'features/availability': 35,
-  'features/budget': 271,
-  'features/calculators': 4576,
+  'features/availability': 1333,
+  'features/budget': 687,
+  'features/calculators': 14_612,
   'features/concepts': 1611,
   'features/help': 0,
-  prometheus: 693,
-  'features/quiz': 426,
+  prometheus: 761,
+  'features/quiz': 761,
   'features/review': 405,
   // These check a model's prose and tell who it's for.
   'features/review/drafts': 34,
@@ -49,14 +49,18 @@ function textOf(node: Node | undefined): string {
   return typeof node?.value === 'string' ? node.value : ''
 }
 
-/** Regex literals, String.raw templates and the texts given to RegExp. */
-function patternsIn(tree: unknown, found: string[] = []): string[] {
+/** A string with alternatives of words becomes a pattern somewhere. */
+const ALTERNATIVES = /[a-z?)*]\|[a-z(]/
+
+/** Regex literals, String.raw templates, the texts given to RegExp, and alternatives in any other string. */
+function patternsIn(tree: unknown, countsStrings: boolean, found: string[] = []): string[] {
   if (tree === null || typeof tree !== 'object') return found
   const node: Node = tree
+  const built = node.tag?.property?.name === 'raw' ? node.quasi : node.callee?.name === 'RegExp' && node.arguments?.[0]
   if (node.regex) found.push(node.regex.pattern)
-  else if (node.tag?.property?.name === 'raw') found.push(textOf(node.quasi))
-  else if (node.callee?.name === 'RegExp') found.push(textOf(node.arguments?.[0]))
-  for (const inside of Object.values(node)) patternsIn(inside, found)
+  else if (built) found.push(textOf(built))
+  else if (countsStrings && ALTERNATIVES.test(textOf(node))) found.push(textOf(node))
+  for (const inside of Object.values(node)) patternsIn(inside, countsStrings && !built, found)
   return found
 }
 
@@ -67,14 +71,15 @@ const isEnglish = (pattern: string): boolean =>
   )
 
 /** Characters are counted, so joining two patterns gains nothing. */
-const englishIn = (sources: readonly string[]): number =>
+const englishIn = (sources: readonly string[], countsStrings = true): number =>
   sources
-    .flatMap((source) => patternsIn(parseAst(source, { lang: 'ts' })))
+    .flatMap((source) => patternsIn(parseAst(source, { lang: 'ts' }), countsStrings))
     .filter(isEnglish)
     .join('').length
 
 test('English patterns are counted however they are written', () => {
   expect(englishIn(['/down/; String.raw`out`; new RegExp("slo"); /\\d+[a-z]\\p{Letter}(?<name>x)/; "text"'])).toBe(10)
+  expect(englishIn(['f("up|down", `in|out`); new RegExp("on|off")'])).toBe(19)
 })
 
 test('the English patterns of the whole source stay under their cap', () => {
@@ -82,9 +87,11 @@ test('the English patterns of the whole source stay under their cap', () => {
   const files = globSync(join(import.meta.dirname, '../../{src,adapters}/**/*.ts')).filter(
     (file) => !file.endsWith('secrets.ts'),
   )
+  const hasTemplates = (file: string): boolean => /english.(?:plain-forms|templates)/.test(file)
+  const total = files.reduce((sum, file) => sum + englishIn([readFileSync(file, 'utf8')], !hasTemplates(file)), 0)
 
   expect(files).not.toEqual([])
-  expect(englishIn(files.map((file) => readFileSync(file, 'utf8')))).toBeLessThanOrEqual(WHOLE_SOURCE)
+  expect(total).toBeLessThanOrEqual(WHOLE_SOURCE)
 })
 
 test('the tagger is learned, and has no English patterns', () => {

@@ -5,8 +5,9 @@ import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { confirmation } from '../../declarations/refusal.ts'
+import { whyCall } from '../../features/quiz/command-why.ts'
 import { topicNamed } from '../../features/quiz/topics.ts'
-import { offeredSchedule } from '../quiz.ts'
+import { isElsewhere, offeredSchedule } from '../quiz.ts'
 import { proposeTerm } from '../team-terms.ts'
 import type { PlainForm } from './form.ts'
 
@@ -54,6 +55,28 @@ export const CHANNEL_FORMS: readonly PlainForm[] = [
       offeredSchedule(readerContext.context) ? undefined : withoutTopic(topic, readerContext),
   },
   {
+    does: 'Explains the answer to a quiz question',
+    templates: [
+      "(why [is it|was it] [not]|why (isn't|wasn't) it|(what's|what is) wrong with) {letter} [?]",
+      'why (is|was) {letter} (wrong|right|correct) [?]',
+      "(what (is|was)|what's|show [me]|tell me) (the [right|correct|last|previous]|yesterday's|today's) [quiz] answer [?]",
+    ],
+    examples: ['why not B?', "what was yesterday's answer?"],
+    after: DAILY,
+    read: ({ letter }, message, readerContext) =>
+      letter || meansQuiz(message, readerContext) ? whyCall(whichQuestion(message), letter?.toLowerCase()) : undefined,
+  },
+  {
+    does: 'Offers to report a quiz question',
+    templates: [
+      "(that|this|the|yesterday's|today's) (quiz|[quiz] question) (is|was|seems) [a bit|really] (unfair|wrong|ambiguous|misleading|unclear|outdated)",
+    ],
+    examples: ['that question was unfair'],
+    after: DAILY,
+    read: (_, message, readerContext) =>
+      meansQuiz(message, readerContext) ? quizCall('complain', { which: whichQuestion(message) }) : undefined,
+  },
+  {
     does: "Saves a team's term",
     templates: ['[remember [that|:]] {term} (means|stands for|is short for) [:] {text}'],
     examples: ['FOO means our order service'],
@@ -74,6 +97,14 @@ export const CHANNEL_FORMS: readonly PlainForm[] = [
     read: ({ term: zone }) => homeCall('zone', { zone }),
   },
 ]
+
+const meansQuiz = ({ text }: Message, { thread }: ReaderContext): boolean =>
+  !isElsewhere(thread) || /quiz|day/i.test(text)
+
+function whichQuestion({ text }: Message): 'daily' | 'closed' | 'latest' {
+  if (/yesterday/i.test(text)) return 'daily'
+  return /last|previous/i.test(text) ? 'closed' : 'latest'
+}
 
 /** "No more Raft questions" names one term, and its whole topic would go. That's worth a question. */
 function withoutTopic(name: string, { context: { library } }: ReaderContext): Candidate {

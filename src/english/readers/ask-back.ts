@@ -6,11 +6,10 @@ import { type Question, without } from '../../declarations/question.ts'
 import { ITS_LINE, quoted, Refusal } from '../../declarations/refusal.ts'
 import { listText } from '../../format/text.ts'
 import { writeLine } from '../../typed/command-line.ts'
-import { doubtText, MOST_OUTAGES, tooMany } from '../../values/outage/report.ts'
+import { doubtText } from '../../values/outage/report.ts'
 import { askWhichCounts } from '../../values/outage/within.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { scan } from '../../values/scan/scan.ts'
-import { refuseBeyondCalendar } from '../../values/time.ts'
 import { targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
 import type { Intent, Rule } from '../intent.ts'
 import { AN_END } from '../numbers/left-out.ts'
@@ -71,31 +70,6 @@ export function askWhichReading(readings: readonly Answerable[], more: Partial<Q
   return new Refusal('which', message, ITS_LINE).offering(choices, asked.understood)
 }
 
-/** No other wording would help, so the question back would go on for ever. */
-export const TOO_MANY: Rule = {
-  name: 'too many outages are told the limit',
-  after: ['write', 'ledger', 'guess'],
-  catches: `we were down ${'5 minutes, '.repeat(MOST_OUTAGES + 1)}what's left at 99.9?`,
-  leaves: "we were down 5 minutes, what's left at 99.9?",
-  apply({ ask }, { values }) {
-    const count = values.filter(({ kind }) => kind === 'length' || kind === 'range').length
-    if (/^(?:which|not-understood)$/.test(ask?.code ?? '') && count > MOST_OUTAGES) throw tooMany(count)
-    return undefined
-  },
-}
-
-export const TOO_LONG: Rule = {
-  name: 'a length that no calendar holds is not offered',
-  after: ['guess'],
-  catches: 'down 9000000000000s from 14:00, how much budget is left',
-  leaves: 'down 900s from 14:00, how much budget is left',
-  apply({ ask }, { values }) {
-    if (ask?.code !== 'which' && ask?.code !== 'not-understood') return undefined
-    for (const { kind, value } of values) if (kind === 'length') refuseBeyondCalendar(value * 1000)
-    return undefined
-  },
-}
-
 export const OVERLAP: Rule = {
   name: 'a length is not added to a range that it may be a part of',
   after: ['ledger', 'guess'],
@@ -137,24 +111,6 @@ export function comparisonIn(text: string): Call | undefined {
   const isWindow = !window || window.kind === 'period' || (window.kind === 'length' && window.value >= 86_400)
   if (!versus || third || other || !isWindow) return undefined
   return availabilityCall('compare', { target, versus, window: window?.text })
-}
-
-export const TWO_TARGETS: Rule = {
-  name: 'two targets without a clear role may be compared',
-  after: ['guess'],
-  catches: 'is 99.95 much harder than 99.9?',
-  leaves: 'api at 99.95 and db at 99.9 in series, what is the total?',
-  apply({ ask }, { text }) {
-    const call = ask && ['which', 'not-understood'].includes(ask.code) && comparisonIn(text)
-    if (!call) return undefined
-    const choice = { label: `Compare ${call.raw.target}% and ${call.raw.versus}%`.replaceAll('%%', '%'), call }
-    // If it's clear that they're parts of a system, the question is only how they're joined.
-    const isSystem = ask.choices.length > 1 && ask.choices.every((each) => each.call.form === 'compose')
-    if (isSystem) return undefined
-    // The thread goes on from the first reading, so that stays the first.
-    const choices = ask.choices.toSpliced(1, 0, choice)
-    throw offer(choices, ITS_LINE, ask.understood?.question)
-  },
 }
 
 /** Throws a Refusal for an error rate so high that it hardly lasted a whole window. */

@@ -60,7 +60,7 @@ export function asksWhatToDo(message: Message): boolean {
   return said.includes('what') && ['we', 'i', 'to'].includes(subject) && verb === 'do' && !hasNumbers(message)
 }
 
-export const asksForTerm = (message: Message, { library }: Context): boolean =>
+const asksForTerm = (message: Message, { library }: Context): boolean =>
   library.isName(openingOf(message)) ||
   EXPLAIN.test(message.unquotedText) ||
   (/^\W*what is (?!the|our|that|it)\D*$/i.test(message.unquotedText) &&

@@ -13,11 +13,8 @@ import { carriedOver, inWords } from '../numbers/paraphrase.ts'
 import { chanceOfChange, readQuestion } from '../numbers/question.ts'
 import { knownIn } from '../numbers/thread.ts'
 import { inDoubt, notUnderstood, offer, questionCandidate } from '../readers/ask-back.ts'
-import { isOurs } from '../readers/budget-question.ts'
-import { asksForTerm } from '../readers/guesses.ts'
 import { withThread } from '../readers/in-thread.ts'
 import { unplacedIn } from '../readers/outage-budget.ts'
-import { lookUp } from '../readers/subcommands.ts'
 import { questionBefore } from '../topic/question.ts'
 
 /** How likely a message without a reading must be a change, for the next answer to be confirmed, or to ask at once. */
@@ -57,18 +54,6 @@ export const THREAD_RULES: readonly Rule[] = [
         call: { ...call, raw: { ...call.raw, outages: outagesText(each) } },
       }))
       return questionCandidate(offer(choices, '/budget 99.9 30d 14:02-14:49'))
-    },
-  },
-  {
-    name: 'a term, and not its calculator',
-    after: ['guess'],
-    catches: 'explain how much error budget is left',
-    leaves: 'how much error budget is left',
-    apply({ call, ask }, message, { context }) {
-      if (ask || !context.asker.conversation || !isOurs(call) || Object.keys(call.raw).length > 0) return undefined
-      return asksForTerm(message, context) || /\bmeaning\b/i.test(message.unquotedText)
-        ? lookUp(message.unquotedText)
-        : undefined
     },
   },
   {

@@ -1,4 +1,4 @@
-// Plain words for Prometheus: "what happened yesterday afternoon?", "find our Sloth SLOs", "disconnect checkout from Prometheus".
+// Plain words for Prometheus: "what happened yesterday afternoon?", "what burned the budget?".
 
 import { sloCall } from '../../declarations/call.ts'
 import type { Message } from '../../declarations/message.ts'
@@ -61,17 +61,4 @@ export const BURNS: Intent = {
       isCertain: true,
     }
   },
-}
-
-export const DISCOVER: Intent = {
-  name: 'the SLOs that Prometheus has',
-  stage: 'follow-up',
-  catches: 'find our SLOs in Sloth',
-  leaves: "grafana can't connect to prometheus",
-  propose: ({ unquotedText }) =>
-    /\bdiscover (?:\w+ )?slos|\b(?:find|import|list|show|which|what(?= slos))\b(?=.*\bslos\b).*\b(?:sloth|pyrra|(?:in|from) prometheus)\b/i.test(
-      unquotedText,
-    )
-      ? { call: sloCall('discover'), isCertain: true }
-      : undefined,
 }

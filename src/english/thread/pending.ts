@@ -1,4 +1,4 @@
-// Which message answers the open question of a thread, and which takes back its last change.
+// Which message answers the open question of a thread.
 //
 // Anybody may answer a question about numbers. A write can only be confirmed by the person who was asked, within ten minutes.
 
@@ -7,14 +7,12 @@ import { type Candidate, findSubcommand } from '../../declarations/command.ts'
 import type { Context, ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import { isExpired, type OpenQuestion, openQuestion } from '../../declarations/question-back.ts'
-import { confirmation, Refusal } from '../../declarations/refusal.ts'
+import { Refusal } from '../../declarations/refusal.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import { words } from '../../values/scan/words.ts'
 import { typedTarget } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
-import { chanceOf } from '../models/ledger.ts'
 import { matchCall } from '../numbers/match-call.ts'
-import { questionCandidate } from '../readers/ask-back.ts'
 import { windowText } from '../slo/save.ts'
 import { matchWhole } from '../templates/template.ts'
 import { withoutGuess } from '../topic/question.ts'
@@ -122,21 +120,5 @@ export const ANSWER: Intent = {
     return findSubcommand(commands, call)?.changes && !mayWrite
       ? notAllowed(asked, call, message, readerContext.context)
       : acceptReading(call, message, readerContext.thread)
-  },
-}
-
-/** "That" is the last exchange, and nothing before it. */
-export const UNDO: Intent = {
-  name: 'undo',
-  stage: 'follow-up',
-  catches: '/slo set api 99.9 || log 5 minutes || oh wait, revert it',
-  leaves: '/slo set api 99.9 || log 5 minutes || what is a canary release? || scratch that',
-  propose(message, { thread: { undo, answered } }) {
-    return undo &&
-      !message.values[0] &&
-      /\b(?:undo|scra(?:tch|p)|revert|restore|back)\b/i.test(message.unquotedText) &&
-      ((answered === 'review-lines' && /last one/i.test(message.unquotedText)) || chanceOf(message, 'undo') > 0.5)
-      ? questionCandidate(confirmation('Should I undo my last change?', undo))
-      : undefined
   },
 }

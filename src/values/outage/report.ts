@@ -315,11 +315,5 @@ function unclear(placed: readonly PlacedOutage[], all: readonly Placement[], tex
   return [...unjoined, ...stray.map(({ value }) => value)]
 }
 
-/** "It went down on Tuesday" begins a story. Whoever means that it's still down says so. */
-export function isOfThePast(text: string, since: string, clock: Clock): boolean {
-  const seconds = readReport(since, clock).outages[0]?.seconds ?? 0
-  return 1000 * seconds > DAY_MS && !/\b(?:since|still|been|ongoing|is)\b/i.test(text)
-}
-
 export const doubtText = (doubts: readonly string[]): string =>
   `I can't tell how ${listText(doubts.slice(0, 3).map((each) => quoted(each)))} ${doubts.length > 1 ? 'fit' : 'fits'} in.`
