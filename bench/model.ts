@@ -2,13 +2,22 @@
 
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Bot } from '../src/bot/bot.ts'
-import { calls, openModelBot, serveModel } from '../test/support/model.ts'
+import { calls, openModelBot, serveModel, wrote } from '../test/support/model.ts'
 import { asker } from './bot.ts'
 import { median, type Row } from './rows.ts'
 
 const RUNS = 100
 const SLOW = { ms: 5000, threads: 50, rounds: 4 }
-const REVIEW = ['/slo set api 99.9', '/slo log api 2026-11-20 14:02-14:49', '/slo review 1', 'cause: the pool was full']
+const REVIEW = [
+  '/slo set api 99.9',
+  '/slo log api 2026-11-20 14:02-14:49 UTC',
+  '/slo review 1',
+  'cause: the pool was full',
+]
+
+/** A message takes two requests: one for its calls, and one for the words of its answer. */
+const replyTo = ([instructions = '']: readonly string[], made: string): string =>
+  instructions.startsWith('You are Nines') ? wrote('That depends on the load.') : made
 
 async function timed(work: (nth: number) => Promise<unknown>, between = 0): Promise<number> {
   const took: number[] = []
@@ -35,14 +44,14 @@ export async function benchModel(): Promise<readonly Row[]> {
   ] as const
   const rows: Row[] = []
   for (const [what, say, reply] of messages) {
-    model.says(([instructions]) => (instructions?.includes('passages') ? '{"answer":[1]}' : reply))
+    model.says((turns) => replyTo(turns, reply))
     const ask = () => bot.answer({ say }, inThread('review'))
     await timed(ask)
     rows.push({ what: `${what}, if the model takes no time`, ours: `${(await timed(ask)).toFixed(1)} ms` })
   }
 
   const alone = await commands(bot)
-  model.says(() => pause(SLOW.ms, messages[0][2]))
+  model.says((turns) => pause(SLOW.ms, replyTo(turns, messages[0][2])))
   const busy: number[] = []
   const heaps: string[] = []
   for (let round = 0; round < SLOW.rounds; round++) {
