@@ -97,10 +97,11 @@ export function gistData(): TrainingData {
   const elsewhere = [...linesOf(SPEECH_LINES), ...librarySample('speech')]
     .filter((line) => line.startsWith('term') || line.startsWith('unknown'))
     .map((line) => ({ features: gistFeatures(line.slice(line.indexOf('| ') + 2)), marks: [] }))
-  type Test = (mark: Marked['marks'][number]) => boolean
+  const training = { classes: 2, least: 2, most: 20_000, rounds: 12, rate: 0.15, decay: 1e-3, dropout: 0.3 }
+type Test = (mark: Marked['marks'][number]) => boolean
   const dataset = (all: typeof lines, holds: Test): Dataset => ({
     examples: all.map(({ features, marks }) => ({ features, label: Number(marks.some(holds)) })),
-    training: { classes: 2, least: 2, most: 20_000, rounds: 12, rate: 0.15, decay: 1e-3, dropout: 0.3 },
+    training,
   })
   const having = (holds: Test): typeof lines => lines.filter(({ marks }) => marks.some(holds))
   const opens: Test = ({ kind, detail }) => ['open', 'start', 'outage'].includes(kind) && detail !== 'corr'
@@ -118,8 +119,10 @@ export function gistData(): TrainingData {
       // Other statements may as well be about an incident as not, so they teach neither side.
       dataset(
         [...lines, ...elsewhere].filter(({ marks }) => marks.some(tells) || marks.every(isAside)),
-        tells,
-      ),
-    ],
+        tells, ),
+{ training, examples: [
+...linesIn('look-alikes').map((line) => ({ features: gistFeatures(line.slice(line.indexOf('| ') + 2)), label: Number(line.startsWith('no')) })),
+...having(opens).map(({ features }) => ({ features, label: 0 })),
+] }, ],
   }
 }

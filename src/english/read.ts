@@ -59,7 +59,7 @@ async function asProposal(read: Candidate, message: Message, readerContext: Read
   const { call, ask, next: { subject, ...others } = {} } = read
   const proposal = ({ askedAbout }: Candidate) => ({
     next: others,
-    askedAbout: { ...askedAbout, zone: message.report.outages[0]?.zone },
+    askedAbout: { ...askedAbout, zone: message.report.outages[0]?.zone, ...(message.report.outages[0] && !message.asks && isLookAlike(message.text) && { leavesOut: true }) },
   })
   if (call.form === 'would' && isGuessedOutage(call, readerContext))
     return ask ? read : { ...read, call: withArguments(call, { unsure: 'yes' }), ...proposal(read) }
@@ -167,7 +167,7 @@ export async function readMessage(
   const review = await reviewGoingOn(readerContext)
   const givesWay =
     (review?.facts && pointing?.call.form === 'times') ||
-    (pointing?.ask && !message.asks && tellsOfOutage(partsOf(message.text), message))
+    (pointing?.ask && !review?.lines[0] && !message.asks && tellsOfOutage(partsOf(message.text), message))
   if (pointing && !givesWay) return asGuess(pointing, message, readerContext, isPasted)
   // Until somebody reviews it, what happened to a measured SLO is a question for Prometheus.
   const isUntold = !review || !(review.facts ?? review.lines[0] ?? loggedIncidents(review)[0])

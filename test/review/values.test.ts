@@ -159,7 +159,7 @@ test.each([
   ['we noticed at 10:12 || no, 10:15', 'Detection 10:12 → 10:15'],
   ['it ended at 10:50 || no sorry, 10:52', 'End 10:50 → 10:52'],
   ['10:45, not 10:40', 'End 10:40 → 10:45'],
-  ['we noticed at 10:12 || we noticed 5 minutes earlier', 'Detection 10:12 → 10:07'],
+  ['we noticed at 10:12 || actually we noticed 5 minutes earlier', 'Detection 10:12 → 10:07'],
   ['action: add fencing, Mia, by Friday || assign action 1 to Tom by Monday', '(Tom, due Mon 23 Nov)'],
 ])('%j changes %j', async (said, change) => {
   const { reply } = await played(`${SLO} || checkout was down from 10:00 to 10:40 yesterday || ${said}`)

@@ -109,7 +109,7 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Opens the review of a logged incident',
-    templates: ['[incident] # {number} [?]'],
+    templates: ["[[let's] review] [incident] # {number} [?]"],
     examples: ['#1'],
     after: LOGGED,
     read: ({ number }, _, { slos }) => slos[0] && sloCall('review', { incident: number }),

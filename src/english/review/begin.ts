@@ -61,7 +61,7 @@ const hasPart = (parts: readonly MessagePart[], ...kinds: readonly PartKind[]): 
 const isAnnounced = (parts: readonly MessagePart[]): boolean =>
   parts.some(({ kind, text }) => kind === 'open' && !chatValuesIn(text).some((value) => value.kind === 'length'))
 
-const isDenial = (text: string): boolean => text.includes(' not down') || text.includes("n't down")
+export const isLookAlike = (text: string): boolean => gistOf(text).isLookAlike >= LIKELY
 
 /** Whether the outage is going on now. A part that says so tips the gist. */
 export const isLive = (parts: readonly MessagePart[], text: string): boolean =>
@@ -74,7 +74,7 @@ export function tellsOfOutage(
   least = message.names[0] ? OPENS_IF_NAMED : LIKELY,
 ): boolean {
   const { text, names } = message
-  if (isDenial(text)) return false
+  if (isLookAlike(text)) return false
   // A time by itself says nothing of an outage.
   if (words(blankOut(text, chatValuesIn(text))).length === 0) return false
   if (chanceOfOutage(parts, text) < least) return false
@@ -93,7 +93,7 @@ export function tellsOfOutage(
 /** Whether it's worth asking if a message begins a review. A symptom that names no time and no service is for the library. */
 export function mayTellOfOutage(parts: readonly MessagePart[], message: Message): boolean {
   const { text, asks, names } = message
-  if (asks || isDenial(text) || parts.some((part) => isOf('request', part) && part.chance >= LIKELY)) return false
+  if (asks || isLookAlike(text) || parts.some((part) => isOf('request', part) && part.chance >= LIKELY)) return false
   const isPlaced =
     names.length > 0 ||
     hasPart(parts, 'detected') ||

@@ -72,7 +72,7 @@ function impliedByRelapse(part: MessagePart, has: HasRole, facts: Facts, time: s
   // A clause whose values are of something else was only mistaken for a relapse.
   const isMistaken =
     chatValuesIn(part.text).some(({ kind }) => kind === 'time' || kind === 'day') || !(facts.start ?? facts.seconds)
-  if (isMistaken && part.chance < SURE && !words(part.text).includes('again')) return []
+  if (isMistaken && (part.chance < SURE || has('start')) && !words(part.text).includes('again')) return []
   // While it's running, nobody has said when it recovered in between.
   return [{ role: 'relapse', text: facts.isRunning && !has('end') ? UNPLACED : time }]
 }

@@ -87,8 +87,9 @@ export function namingCall(
   return slo && { call: sloCall('facts', { name: slo.name }) }
 }
 
-/** An order to log is the ledger's. An error's name is for the documents, unless the tagger is sure of the words around it. */
-function isForOtherReader({ message: { text, masked, report }, parts }: Tagged): boolean {
+/** A term's bare name is the library's, and an order to log the ledger's. An error's name is for the documents, unless the tagger is sure of the words around it. */
+function isForOtherReader({ message: { text, masked, report }, parts, context }: Tagged): boolean {
+if (!parts.some((part) => isOf('request', part) || isOf('fact', part)) && context.library.isName(text)) return true
   const isOrder =
     masked.split(/[.:] /).some((sentence) => ORDERS_LOG.test(sentence)) &&
     report.outages.some(({ running }) => !running)

@@ -122,7 +122,10 @@ export function roledValues({ message: { text }, parts }: Tagged, facts: Facts):
     // "It began at 4:15 and went on for an hour" has no second start.
     if (role === 'start' && value.kind === 'length' && !value.relation && each.part?.detail !== 'now')
       return { ...each, role: 'length' as const }
-    // An outage's first time isn't its start in "a 30 minute outage that ended at 17:00".
+    // Nothing can fail again that hasn't failed yet.
+const isFirst = !(facts.start ?? facts.end ?? facts.seconds) && others.slice(0, nth).every((other) => other.role === 'day')
+if (role === 'relapse' && isFirst && !words(text).includes('again')) return { ...each, role: 'start' as const }
+// An outage's first time isn't its start in "a 30 minute outage that ended at 17:00".
     const isEnd =
       role === 'start' &&
       each.part?.kind === 'outage' &&

@@ -9,8 +9,18 @@ import { EDGE, mix } from '../models/tokens.ts'
 import { tokensOf } from './features.ts'
 import { MOST_TOKENS } from './parts.ts'
 
-/** It tells of the team's own outage, that outage is going on now, it corrects an earlier value, and it states anything of an incident. */
-export const GISTS = ['opens', 'isLive', 'corrects', 'tells'] as const
+export interface Gist {
+/** It tells of the team's own outage. */
+readonly opens: number
+/** That outage is going on now. */
+readonly isLive: number
+/** It corrects an earlier value. */
+readonly corrects: number
+/** It states anything of an incident. */
+readonly tells: number
+/** It only sounds like a report: a drill, a denial, a quote, or somebody else's outage. */
+readonly isLookAlike: number
+}
 
 export const GIST_WEIGHTS = join(REVIEW_TRAINING, 'said/gist.bin')
 
@@ -28,10 +38,10 @@ export function gistFeatures(text: string): number[] {
 }
 
 /** The chance of each. */
-export const gistOf = cacheRecent((text): Readonly<Record<(typeof GISTS)[number], number>> => {
+export const gistOf = cacheRecent((text): Gist => {
   const features = gistFeatures(text)
-  const [opens = 0, isLive = 0, corrects = 0, tells = 0] = openModels(GIST_WEIGHTS).models.map(
+  const [opens = 0, isLive = 0, corrects = 0, tells = 0, isLookAlike = 0] = openModels(GIST_WEIGHTS).models.map(
     (model) => chancesOf(model, features)[1],
   )
-  return { opens, isLive, corrects, tells }
+  return { opens, isLive, corrects, tells, isLookAlike }
 })

@@ -236,7 +236,7 @@ function labelledSentences(text: string, found: readonly MessagePart[]): Message
     const kind = GROUPS.statement.find((each) => each === label)
     const [from, to] = [tokens[verb + 1]?.from, tokens.findLast(({ isMark }) => !isMark)?.to]
     if (!kind || !from || !to || said.length < verb + 4 || said.includes('?')) return []
-    const isFound = found.some((part) => part.from < to && from < part.to)
+    const isFound = found.some((part) => part.from < to && from < part.to && part.chance >= LIKELY)
     return isFound
       ? []
       : { kind, text: text.slice(from, to), from, to, chance: SURE, ranked: [{ kind, chance: SURE }], detail: '' }
@@ -246,5 +246,7 @@ function labelledSentences(text: string, found: readonly MessagePart[]): Message
 /** In the order of the text. Talk has none. */
 export const partsOf = cacheRecent((text): readonly MessagePart[] => {
   const found = findPartsWithMentions(text)
-  return [...found, ...labelledSentences(text, found)].sort((a, b) => a.from - b.from)
+  const labelled = labelledSentences(text, found)
+const others = found.filter(({ from, to }) => !labelled.some((part) => part.from < to && from < part.to))
+return [...others, ...labelled].sort((a, b) => a.from - b.from)
 })
