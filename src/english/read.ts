@@ -18,7 +18,7 @@ import { withLeftOverChecked } from './left-over.ts'
 import { knownIn } from './numbers/thread.ts'
 import { offerWrite } from './offer.ts'
 import { orQuestionBack } from './readers/ask-back.ts'
-import { tellsMore, tellsOfOutage } from './review/begin.ts'
+import { isLookAlike, tellsMore, tellsOfOutage } from './review/begin.ts'
 import { exactInReview } from './review/exact.ts'
 import { asLeftover } from './review/leftovers.ts'
 import { readForReview, reviewGoingOn } from './review/read.ts'
@@ -59,7 +59,11 @@ async function asProposal(read: Candidate, message: Message, readerContext: Read
   const { call, ask, next: { subject, ...others } = {} } = read
   const proposal = ({ askedAbout }: Candidate) => ({
     next: others,
-    askedAbout: { ...askedAbout, zone: message.report.outages[0]?.zone, ...(message.report.outages[0] && !message.asks && isLookAlike(message.text) && { leavesOut: true }) },
+    askedAbout: {
+      ...askedAbout,
+      zone: message.report.outages[0]?.zone,
+      ...(message.report.outages[0] && !message.asks && isLookAlike(message.text) && { leavesOut: true }),
+    },
   })
   if (call.form === 'would' && isGuessedOutage(call, readerContext))
     return ask ? read : { ...read, call: withArguments(call, { unsure: 'yes' }), ...proposal(read) }

@@ -215,6 +215,19 @@ test('a holiday is a day, and no service', async () => {
   expect((await played("we had an outage on new year's day")).reply.text).toMatch(/^Thu 1 Jan/)
 })
 
-test.each(['for the drill, imagine checkout went down at 16:30', 'false alarm, checkout was never down at 16:30', 'checkout went down at 16:30 on staging', "a competitor's checkout was down from 10:00 to 10:30"])('%j gives its thread no outage', async (said) => {
-expect((await played(`${SAVED} || ${said} || how much budget is left?`)).reply.answer).toMatchObject({ spentSeconds: 0 })
+test.each([
+  'for the drill, imagine checkout went down at 16:30',
+  'false alarm, checkout was never down at 16:30',
+  'checkout went down at 16:30 on staging',
+  "a competitor's checkout was down from 10:00 to 10:30",
+])('%j gives its thread no outage', async (said) => {
+  expect((await played(`${SAVED} || ${said} || how much budget is left?`)).reply.answer).toMatchObject({
+    spentSeconds: 0,
+  })
+})
+
+test('news of a logged incident that is running begins no second one', async () => {
+  const { reply } = await played(`${SAVED} || /slo log checkout since 16:20 || ^checkout is still not back`)
+
+  expect(reply.text).not.toContain('since 17:00')
 })

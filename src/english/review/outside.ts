@@ -25,7 +25,16 @@ import type { PartKind } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
 import { ENDED } from '../topic/subject.ts'
-import { dayNamed, existingReview, goesOnTelling, isSum, mayTellOfOutage, tellsMore, tellsOfOutage } from './begin.ts'
+import {
+  dayNamed,
+  existingReview,
+  goesOnTelling,
+  isLive,
+  isSum,
+  mayTellOfOutage,
+  tellsMore,
+  tellsOfOutage,
+} from './begin.ts'
 import { inOrder, OF_THE_BUDGET, type ReadAlone, readParts } from './candidates.ts'
 import { requestCall } from './requests.ts'
 import { tagAnew, tagMessage } from './tag.ts'
@@ -144,6 +153,9 @@ async function readStatement(
 ): Promise<Candidate | undefined> {
   const { thread, context } = readerContext
   const tag = (): Promise<Tagged> => tagMessage(message, readerContext)
+  // "Search isn't back yet" is about the incident that is logged as running.
+  const isBareNews = message.names[0] && !message.values[0] && isLive(parts, message.text)
+  if (isBareNews && (await hasRunningIncident(message.names[0], readerContext))) return undefined
   const asked = openQuestions(context).find((each) => each.opensReview && !isExpired(each, context.asker.now))
   // A day of its own may make it another story.
   if (

@@ -27,6 +27,7 @@ import { offerWrite } from '../offer.ts'
 import { ORDERS_LOG } from '../slo/log.ts'
 import { tokensOf } from '../tagger/features.ts'
 import { gistOf } from '../tagger/gist.ts'
+import { isOf } from '../tagger/kinds.ts'
 import { LIKELY, MOST_TOKENS, SURE } from '../tagger/parts.ts'
 import { tellsFurther } from '../topic/subject.ts'
 import { existingReview, isAnotherIncident } from './begin.ts'
@@ -89,7 +90,7 @@ export function namingCall(
 
 /** A term's bare name is the library's, and an order to log the ledger's. An error's name is for the documents, unless the tagger is sure of the words around it. */
 function isForOtherReader({ message: { text, masked, report }, parts, context }: Tagged): boolean {
-if (!parts.some((part) => isOf('request', part) || isOf('fact', part)) && context.library.isName(text)) return true
+  if (!parts.some((part) => isOf('request', part) || isOf('fact', part)) && context.library.isName(text)) return true
   const isOrder =
     masked.split(/[.:] /).some((sentence) => ORDERS_LOG.test(sentence)) &&
     report.outages.some(({ running }) => !running)
