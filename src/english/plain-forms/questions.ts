@@ -108,6 +108,19 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     read: (_, __, { thread }) => thread.verdict && sloCall('why'),
   },
   {
+    does: "Keeps this thread's unlogged review out of the channel's budgets",
+    templates: [
+      "[(it|this|that) was [only|just] a (drill|test) [,] [so]] (don't|do not) count (it|this|that) [one|review]",
+    ],
+    examples: ["that was a drill, don't count it"],
+    after: '/slo tell when=14:02-14:49',
+    read: (_, __, { thread: { subject, waiting }, context }) => {
+      const isMeant =
+        subject?.review && !subject.incidents[0] && !context.asker.direct && !waiting?.some(({ proposal }) => proposal)
+      return isMeant ? sloCall('count-listed', { review: subject.review, counts: 'no' }) : undefined
+    },
+  },
+  {
     does: 'Opens the review of a logged incident',
     templates: ["[[let's] review] [incident] # {number} [?]"],
     examples: ['#1'],
