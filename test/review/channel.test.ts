@@ -388,3 +388,17 @@ test("an outage that was logged elsewhere and removed doesn't count again", asyn
   expect((await chat.say(`/slo remove shop 1 || ${BUDGET}`)).answer).toMatchObject({ spentSeconds: 0 })
   expect(await allViews(chat)).not.toMatch(TRACE)
 })
+
+test.each([
+  ['api was down 14:00 to 14:30 today', 1800],
+  ["api was down 14:00 to 14:30 today || that was a drill, don't count it", 0],
+  ['api was down for 30 minutes', 0],
+  ['what if api was down 14:00 to 14:30 today?', 0],
+  ['if api is down from 22:00 to 22:30 tonight, how much is left?', 0],
+  ['/budget 99.9 30d 14:00-14:30', 0],
+  ['/slo api 14:00-14:30', 0],
+])('after %j, another thread has spent %i seconds', async (said, spentSeconds) => {
+  const { answer } = await openChat().say(`/slo set api 99.9 || ${said} || ^how much budget is left on api?`)
+
+  expect(answer).toMatchObject({ spentSeconds })
+})

@@ -42,7 +42,7 @@ function withdrawalOf(
 const isMoreThanSum = ({ facts, lines, incidents }: Review, form: string | undefined): boolean =>
   facts !== undefined ||
   lines.some(({ kind }) => kind !== 'unsorted') ||
-  ((form === 'tell' || form === 'recorded') && incidents.some(({ clocked }) => clocked))
+  (['tell', 'recorded', 'would'].includes(form ?? '') && incidents.some(({ clocked }) => clocked))
 
 /** The figures of a guest or of an earlier release stay so, whatever a member adds to them. Only logging makes them count. */
 async function tellersAfter(listed: ChannelReviewRow | undefined, review: Review, { asker, thread }: Context) {
@@ -56,8 +56,10 @@ async function tellersAfter(listed: ChannelReviewRow | undefined, review: Review
 
 /** Call it once the thread is saved. The context has the thread as it was before the turn. */
 export async function rememberReview(turn: SavedTurn, context: Context): Promise<void> {
-  const { subject, form, writes, isPublic } = turn
+  const { subject, form, isPublic } = turn
   const { asker, thread } = context
+  // "Checkout was down 14:00 to 14:30" gets its budget without a write, but the thread keeps that outage as a fact.
+  const writes = turn.writes || (form === 'would' && toldIn({ subject }).length > toldIn(thread).length)
   if (!asker.conversation || asker.isPrivateThread || subject?.review === undefined) return
   if (!writes && isDeepStrictEqual(subject, thread.subject)) return
   if (subject.incidents.length > 0 && toldIn({ subject }).length === 0) return
