@@ -121,8 +121,15 @@ export const goesOnTelling = (parts: readonly MessagePart[], { text }: Message):
 /** Whether a message adds to or corrects the thread's calculation, and doesn't tell a whole outage of its own. */
 function followsUpSum(parts: readonly MessagePart[], message: Message, { question, calculation }: Thread): boolean {
   if (question?.open) return true
-  if (!question?.facts.outages && !calculation) return false
   const times = chatValuesIn(message.text).filter(({ kind }) => kind === 'time').length
+  // After "what's our budget at 99.9?", a bare length is the first item of a sum.
+  if (!question?.facts.outages && !calculation)
+    return (
+      !!question?.facts.target &&
+      !question.isSaved &&
+      times === 0 &&
+      message.report.outages.some(({ running }) => !running)
+    )
   const hasOwnTimes = times > (question?.facts.outages?.some(({ from }) => from) ? 1 : 0)
   const isWhole = hasOwnTimes || parts.some(({ detail }) => detail === 'now')
   return !isWhole || ANOTHER.test(message.masked) || parts.some(({ detail }) => detail === 'corr')
@@ -144,7 +151,7 @@ export function isSum(parts: readonly MessagePart[], message: Message, thread: T
   return message.targets.length > 0 || asksFigure || followsUpSum(parts, message, thread)
 }
 
-export const tellsMore = (parts: readonly MessagePart[], { text }: Message): boolean =>
+export const tellsMore = (parts: readonly MessagePart[], { text }: Pick<Message, 'text'>): boolean =>
   parts.some((part) => TELLS_MORE.includes(part.kind) && part.chance >= SURE && !isAsked(part, text))
 
 export function hasBeenQuiet(review: Review, { thread, asker }: Context): boolean {

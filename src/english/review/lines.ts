@@ -24,6 +24,7 @@ import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, SURE } from '../tagger/parts.ts'
 import { changedAction, newAction } from './actions.ts'
+import { OPENS } from './begin.ts'
 import { slotTime } from './slot-options.ts'
 import type { FactCalls } from './statements.ts'
 import type { AssignedPart, Tagged } from './tagged.ts'
@@ -125,7 +126,8 @@ function newLineCalls(part: AssignedPart, incident: string | undefined, told: Fa
   )
   const line = LINES[kind] ?? (isUsed || detail === 'corr' ? undefined : WITHOUT_SLOT[kind])
   if (!line) return []
-  if (chance < LIKELY) return unsortedCall(part)
+  // Praise for what went badly would be a false fact, and the two share most of their words.
+  if (chance < (kind === 'well' || kind === 'lucky' ? OPENS : LIKELY)) return unsortedCall(part)
   if (line === 'action') return [withArguments(newAction(part, tagged), { incident })]
   if (line === 'note' && keywords(text).length < 2) return []
   const old =

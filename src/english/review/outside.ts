@@ -94,7 +94,10 @@ export async function endOfLogged(
 }
 
 /** Only the reader of sums can take planned work out of an outage, or add up several lengths. */
-function needsArithmetic(parts: readonly MessagePart[], { values, masked, report }: Message): boolean {
+function needsArithmetic(parts: readonly MessagePart[], { text, values, masked, report }: Message): boolean {
+  const count = (kind: string): number => values.filter((each) => each.kind === kind).length
+  if (count('length') === 1 && count('range') === 0 && words(masked).includes('twice') && !tellsMore(parts, { text }))
+    return true
   if (
     parts.some(
       ({ kind, chance }) =>
@@ -103,9 +106,8 @@ function needsArithmetic(parts: readonly MessagePart[], { values, masked, report
   )
     return false
   const isPartlyPlanned = values.length > 1 && plannedIn(masked) !== undefined
-  const count = (kind: string): number => values.filter((each) => each.kind === kind).length
-  const hasSeveralLengths =
-    count('length') > 1 ? report.outages.length > 1 : count('length') > 0 && words(masked).includes('twice')
+
+  const hasSeveralLengths = count('length') > 1 && report.outages.length > 1
   const [{ from = 0, seconds = 0 } = {}, next] = report.outages
   const listsRanges =
     count('range') > 1 &&
