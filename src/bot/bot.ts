@@ -192,7 +192,7 @@ export function createBot(options: BotOptions): Bot {
     const parts = { prefix, onStoreProblem }
     const first = withOtherSources(await exchange(turn, parts, isAfterPaste), context)
     const isAlone = !lookups.model && !first.request?.following && !first.awaits && !context.thread.waiting
-    if (isAlone) return first
+    if (isAlone) return first.request?.readings ? withReadings(first, [first]) : first
     const made = await withOtherCalls(first, context, (request, after) =>
       exchange(createTurn(input, context.asker, after, lookups, turn), parts, isAfterPaste, request),
     )

@@ -99,7 +99,7 @@ export interface Candidate {
   readonly claims?: readonly ClaimedFigure[]
   /** What the answer takes from earlier messages, in words. */
   readonly carried?: readonly string[]
-  /** Sentences that say how the language model read what our parsers can't. Any reply shows them, a question back too. */
+  /** Sentences that say what an unsure question was taken for, or how the model read what our parsers can't. Any reply shows them, a question back too. */
   readonly readings?: readonly string[]
   /** Says how the window was worked out from the message. A saved SLO's window never replaces such a one. */
   readonly windowNote?: string

@@ -71,15 +71,16 @@ test('has the phases, the severity, tickets and what was ruled out', async () =>
     | --- | --- | --- | --- | --- | --- |
     | 1 | monitor certificates |  |  | Open | OPS-412 |
 
-    ## Not recorded yet
-
-    - When it was detected
-    - The fix
-    - Lessons
-
     ## For customers
 
-    On 16 November 2026, api was unavailable from 19:02 to 23:20 Berlin time (4 hours 18 minutes). Then api was partly unavailable (50%) from 23:20 to 17 Nov 00:16 (56 minutes). On 17 November 2026, api was unavailable from 01:00 to 01:10 (10 minutes). Service has been restored. We're sorry for the disruption."
+    On 16 November 2026, api was unavailable from 19:02 to 23:20 Berlin time (4 hours 18 minutes). Then api was partly unavailable (50%) from 23:20 to 17 Nov 00:16 (56 minutes). On 17 November 2026, api was unavailable from 01:00 to 01:10 (10 minutes). Service has been restored. We're sorry for the disruption.
+
+    ## Loose ends
+
+    - Not recorded yet: when it was detected, the fix and lessons.
+    - 1 guess is neither confirmed nor ruled out.
+    - Action 1 has no owner.
+    - Action 1 has no due day."
   `)
 })
 

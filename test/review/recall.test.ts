@@ -17,6 +17,15 @@ test.each([
   ['what fixed it?', /10:31: “rolled back the release”/],
   ['who acked the page?', /10:09: “alert fires, Priya acks”/],
   ['when did we roll back?', /^10:31: “rolled back the release”$/],
+  ['when did Jon figure it out?', /10:24/],
+  ["why didn't the canary catch it?", /doesn't mention that.*migration locked/s],
+  ['how long between the config push and the rollback?', /^33 minutes/],
+  ['timeline: 10:11 Mia gets paged || /slo measure what=between to="the status page"', /doesn't say when/],
+  ['/slo edit severity=SEV2 || is this a sev1 || what severity is it?', /^Severity: SEV2/],
+  ['what is our target?', /99\.95%/],
+  ['Have we breached the objective, and if so by how much?', /breached|Over budget/],
+  ['they say it could take an hour. where would that put us', /^(?!.*36 spent)/s],
+  ['help me write postmortem', /# Summary/],
   ['when was that?', /20 Nov/],
   ['how long before anybody noticed?', /^7 minutes/],
   ['how long from the page to the rollback?', /^22 minutes/],
@@ -79,6 +88,8 @@ test('a running outage has a state, and a guess is never its cause', async () =>
 test.each([
   ['what if we had been paged right away?', 29],
   ['what if it happens again?', 72],
+  ['what if it had hit 50%? || can we afford 10 minutes of maintenance tonight?', 46],
+  ['if we fix it by 11 are we still inside the slo', 58],
   ['what if it happens twice more?', 108],
   ['what if the rollback had taken 2 minutes instead of 7?', 31],
   ['what if we had rolled back at 10:21 instead of 10:31?', 26],
@@ -116,6 +127,16 @@ test('a follow-up is about the postmortem that was shown, and a how-to finds its
   expect((await chat.say('how do I roll back payments?')).text).toContain('rollout undo')
 })
 
+test('a postmortem names an earlier occurrence in its summary, and ends with its loose ends', async () => {
+  const earlier = `${SAVED} || /slo log 2026-11-02 5m || cause: the certificate expired || action: automate the renewal`
+  const text = await textAfter(
+    `${earlier} || ^/slo log 14:02-14:12 || cause: an expired certificate || guess: the CDN || action: add an alert || /slo postmortem`,
+  )
+
+  expect(text).toMatch(/repeat of #1 on payments \(2 November 2026\), and 1 action from then is still open.*# Impact/s)
+  expect(text).toMatch(/# Loose ends[^#]*1 guess is neither[^#]*Action 1 has no owner[^#]*$/)
+})
+
 test('the latest outage is the one that happened last', async () => {
   const logged = `${SAVED} || /slo log 2026-11-18 5m full disk || ^/slo log 2026-11-02 5m DNS change`
 
@@ -132,6 +153,15 @@ describe('an action', () => {
   test.each(['Mia finished the runbook one', 'Mia finished the dashboard'])('stays open after %j', async (said) => {
     expect(await textAfter(`${ACTIONS} || ${said}`)).toContain('Which action is done?')
   })
+
+  test.each(['Sam has finished 2', 'Priya has completed action 2', 'Mia finished 2'])(
+    'keeps its owner after %j',
+    async (said) => {
+      const { lines } = await played(`${ACTIONS} || ${said}`)
+
+      expect(await lines('action')).toMatchObject([{ owner: 'Mia' }, { owner: 'Tom' }])
+    },
+  )
 
   test('of another incident is offered', async () => {
     const { reply, press } = await played(

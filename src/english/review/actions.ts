@@ -9,17 +9,19 @@ import { sharedWords } from '../../features/review/timeline/events.ts'
 import { hasMention, mention, withoutMentions } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
 import type { ReviewLine } from '../../store/schema.ts'
-import { actionsIn, asOrder, withoutOwner } from '../../values/actions.ts'
+import { actionsIn, asOrder, beginsWithVerb, withoutOwner } from '../../values/actions.ts'
 import { daysMeant, todayOf } from '../../values/day.ts'
 import { dueDayIn } from '../../values/due-day.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { keywords } from '../../values/review/keywords.ts'
 import { readLineName } from '../../values/review/line-name.ts'
+import { STEP_ENDS } from '../../values/review/named-event.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { blankOut, valuesIn, withoutDenied } from '../../values/values.ts'
 import { NOT_OVER } from '../slo/log.ts'
 import type { MessagePart } from '../tagger/parts.ts'
+import { LIKELY, SURE } from '../tagger/parts.ts'
 import type { AssignedPart, Tagged } from './tagged.ts'
 
 const SENTENCE = 10
@@ -86,7 +88,7 @@ export function assignOwnersAndDueDates(parts: readonly MessagePart[], text: str
 }
 
 const BEFORE_DUE = [' by', ' before', ' until', ' due']
-const SPEAKER = new Set(['i', 'ill', 'im', 'me', 'my', 'mine', 'myself'])
+const SPEAKER = new Set(['i', 'ill', 'im', 'imma', 'me', 'my', 'mine', 'myself'])
 const NOBODY = new Set(['we', 'us', 'you', 'someone', 'somebody', 'anyone'])
 
 const ownerWord = ({ who }: AssignedPart): string => who?.text.toLowerCase().split(/['’]| \(/)[0] ?? ''
@@ -157,7 +159,7 @@ export function actionsMeant(
   open: readonly ReviewLine[],
   speaker: string,
 ): readonly ReviewLine[] {
-  const { numbers } = readLineName(text)
+  const { numbers, which, words: named } = readLineName(text)
   const isOwner = (action: ReviewLine): boolean => namesOwner(text, action, speaker)
   const scores = open.map((action) => {
     const shared = wordsOfWork(action, text)
@@ -167,7 +169,7 @@ export function actionsMeant(
   const best = open.filter((_, at) => scores[at] === Math.max(1, ...scores))
   // "Mia finished the timeout one" may be a mistake if that's Tom's, and Mia has another.
   const rivals = kind === 'done' && !best.some(isOwner) ? open.filter(isOwner) : []
-  const isLatest = kind === 'task' && keywords(text).length === 0
+  const isLatest = kind === 'task' && (keywords(text).length === 0 || (which === 'last' && !named))
   return best[0] ? [...best, ...rivals] : isLatest ? open.slice(-1) : []
 }
 
@@ -176,8 +178,10 @@ export const wordsOfWork = ({ text: work, owner }: ReviewLine, text: string): nu
   sharedWords(owner ? withoutOwner(work, owner) : work, text)
 
 /** A number or an owner alone doesn't say that it was finished, and somebody else's name in front may mean other work. */
-function isSurelyDone(action: ReviewLine, { text }: MessagePart, { review, context }: Tagged): boolean {
+function isSurelyDone(action: ReviewLine, { text, chance }: MessagePart, { review, context }: Tagged): boolean {
   const { person } = context.asker
+  const isOwnNumber = text.endsWith(` ${action.number}`) && namesOwner(text, action, person)
+  if (isOwnNumber && chance >= SURE && !NOT_OVER.test(text)) return true
   // One word may be chance: "the rollback is done" isn't about "rehearse rollbacks".
   const pointsAtAction =
     namesOwner(text, action, person) || words(text).some((word) => ['one', 'action'].includes(word))
@@ -194,9 +198,20 @@ export const actionLabel = (title: string, { text, owner }: ReviewLine): string 
 
 const MOST_ACTIONS = 3
 
+/** "Sam has finished 2" has the shape of "Sam has taken 2", but gives the action to nobody. */
+function tellsOfEnd({ kind, who, due, from }: AssignedPart, text: string): boolean {
+  const between = kind === 'task' && who && !due ? text.slice(who.to, from) : ''
+  return STEP_ENDS.test(between) && !words(between).some((word) => beginsWithVerb(`${word} `))
+}
+
 /** Another owner or due day for an action, or that it's done. If it isn't clear which action is meant, the call asks. */
 export function changedAction(part: AssignedPart, tagged: Tagged): Call | undefined {
   const { review, message } = tagged
+  if (tellsOfEnd(part, message.text))
+    return changedAction(
+      { ...part, kind: 'done', chance: LIKELY, text: message.text.slice(part.who?.from, part.to) },
+      tagged,
+    )
   const { clock } = review
   const meant = actionsMeant(part, openActions(review), tagged.context.asker.person)
   const [action, other] = meant

@@ -36,11 +36,14 @@ export const strangeIn = (text: string, ...known: readonly ReadonlySet<string>[]
 const POINTS_AT_INCIDENT = ['this', 'that', 'it', 'budget', 'outage']
 
 /** Whether a question has a subject of its own that the review doesn't know, as in "did we breach the latency SLO?". */
-export function isAboutSomethingElse(
+export const isAboutSomethingElse: typeof namesUnknownSubject = (text, known) =>
+  !words(text).some((word) => POINTS_AT_INCIDENT.includes(word)) && namesUnknownSubject(text, known)
+
+/** Whether a text names a term, a product or an owner that no line of the review has. */
+export function namesUnknownSubject(
   text: string,
   { review, slos, context: { library } }: ReaderContext & { readonly review: Review },
 ): boolean {
-  if (words(text).some((word) => POINTS_AT_INCIDENT.includes(word))) return false
   const known = [affectedService(review), ...slos].map(({ name }) => name).concat(review.lines.map((line) => line.text))
   const strange = strangeIn(text, new Set(keywords(known.join(' '))))
   const terms = library

@@ -19,6 +19,7 @@ import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, SURE } from '../tagger/parts.ts'
 import { OPENS } from './begin.ts'
 import { lineCalls } from './lines.ts'
+import { answerOrAsk, isUnsure } from './readings.ts'
 import { requestCall } from './requests.ts'
 import { factCalls } from './statements.ts'
 import type { Tagged } from './tagged.ts'
@@ -45,7 +46,10 @@ function isForLedger(part: MessagePart, tagged: Tagged): boolean {
 }
 
 async function requestCandidates(tagged: Tagged, hasStatements: boolean, readAlone: ReadAlone): Promise<Candidate[]> {
-  const { parts, review } = tagged
+  const { review, message } = tagged
+  // In "did we breach, and if so by how much?", nothing is imagined.
+  const isPlain = !message.values[0] && tagged.parts.some((part) => part.kind === 'cost' && part.chance >= SURE)
+  const parts = tagged.parts.filter((part) => !(isPlain && part.kind === 'whatif' && isUnsure(part)))
   const isImagined = parts.some(({ kind }) => kind === 'whatif')
   const asked = parts.filter(
     (part) =>
@@ -59,7 +63,7 @@ async function requestCandidates(tagged: Tagged, hasStatements: boolean, readAlo
     const call = calls[at]
     // The cost says what's left too.
     if (call?.raw.what === 'left' && calls.some((each) => each?.raw.what === 'cost')) return undefined
-    if (call) return { call }
+    if (call) return answerOrAsk(call, part, tagged)
     if (part.kind !== 'log') return part.chance >= LIKELY ? readAlone(part.text) : undefined
     return loggedIncidents(review)[0] && !unloggedIncidents(review)[0]
       ? undefined

@@ -1,14 +1,17 @@
 // Decides what a paste or a plain form means where a review is told in words. Each function gives undefined if the exact reading stands.
 
 import type { Call } from '../../declarations/call.ts'
+import { sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Review } from '../../features/review/record/review.ts'
 import { hasOutage, loggedIncidents } from '../../features/review/record/review.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
+import { words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import { findTimeline } from '../../values/timeline/find.ts'
+import { partsOf } from '../tagger/parts.ts'
 import { ANOTHER } from '../topic/subject.ts'
 import { hasBeenQuiet, isAnotherIncident } from './begin.ts'
 import { inOrder, type ReadAlone, readParts } from './candidates.ts'
@@ -78,6 +81,13 @@ export async function exactInReview(
     return namingCall(message, await reviewGoingOn(readerContext), readerContext.slos)
   const timeline = call.form === 'note' && call.raw.kind === 'timeline' && findTimeline(message.text)
   if (timeline) return rereadPaste(call, timeline, message, readerContext, readAlone)
+  // In a review, "help me write the postmortem" wants the document, and not the manual.
+  const wantsDocument =
+    call.form === 'help-entry' &&
+    !message.asks &&
+    words(message.text).length > 2 &&
+    partsOf(message.text).some(({ kind }) => kind === 'postmortem')
+  if (wantsDocument && (await reviewGoingOn(readerContext))?.incidents[0]) return { call: sloCall('postmortem') }
   if (!setsSlot(call) || message.mood === 'hypothetical' || !(await reviewGoingOn(readerContext))) return undefined
   const reread = call.form === 'edit' ? rereadCorrection : rereadReport
   return reread(call, await tagMessage(message, readerContext), readAlone)

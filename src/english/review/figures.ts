@@ -72,7 +72,20 @@ function leftCall(part: MessagePart, tagged: Tagged): Call | undefined {
   return todaysBalance(call, message, review.subject) ?? call
 }
 
+/** In "it could take an hour. Where would that put us?", the length is imagined, and the real balance would ignore it. */
+function supposesValue(part: MessagePart, tagged: Tagged): boolean {
+  const { message, parts } = tagged
+  const rest = blankOut(
+    message.text,
+    parts.filter(({ kind }) => kind !== 'planned' && kind !== 'note'),
+  )
+  return words(part.text).includes('would') && hasOwnValue({ ...part, text: rest }, tagged)
+}
+
 export function costCall(part: MessagePart, tagged: Tagged): Call | undefined {
+  if (supposesValue(part, tagged)) return sloCall('remark', { text: tagged.message.unquotedText, kind: 'what-if' })
+  // With one outage, "which of the two?" goes on with the terms that were just explained.
+  if (part.detail === 'compare' && tagged.thread.term && !tagged.review.incidents[1]) return undefined
   switch (part.detail) {
     case 'met': {
       const claim = claimAsked(analyse(`${part.text}?`, tagged))
@@ -147,7 +160,8 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
   if (first && second) return measureCall('between', tagged, { from: first.text, to: second.text })
   if (tagged.review.incidents[1] && words(text).includes('between') && !words(text).includes('and'))
     return sloCall('measure', { what: 'between', from: 'the end of the first one', to: 'the start of the second one' })
-  if (detail === '') return measureCall('metrics', tagged)
+  const namesMetrics = detail === 'start-end' && tagged.context.library.namesIn(text)[1] && words(text).includes('and')
+  if (detail === '' || namesMetrics) return measureCall('metrics', tagged)
   if (detail === 'start-end') return measureCall('length', tagged)
   const sides = sidesOf(text)
   if (sides[1] === 'end') return measureCall('between', tagged, { from: sides[0], to: 'end' })
@@ -161,7 +175,9 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
     if (end === 'fix' && fixedAt && (!event?.line || event.role === 'end')) return utcText(fixedAt)
     // The page may have come after the detection.
     const isOwnLine = end === 'detected' && side === 0 && event?.line?.role === 'detected'
-    return end === 'fix' || end === 'step' || isOwnLine ? said : end
+    // "From the deploy" names its line, whichever end the tagger takes it for.
+    const isNamed = side === 0 && !text.startsWith(said) && event?.line && !namedEventIn(said).role
+    return end === 'fix' || end === 'step' || isNamed || isOwnLine ? said : end
   })
   return measureCall('between', tagged, { from, to })
 }

@@ -22,6 +22,7 @@ import { LIKELY, partsOf } from '../tagger/parts.ts'
 import { matchWhole } from '../templates/template.ts'
 import { tellsFurther } from '../topic/subject.ts'
 import { isAboutSomethingElse } from './asked.ts'
+import { offerReadings, readingsOf } from './readings.ts'
 
 /** A longer message without a question is no follow-up on a term. */
 const FEW_WORDS = 8
@@ -48,9 +49,9 @@ function isWelcome({ call, ask }: Candidate, message: Message, { context, thread
   if (call.command === 'concept')
     return (
       asks ||
+      library.isName(message.unquotedText.split('?')[0] ?? '') ||
       (thread.answered === 'concept' && words(message.text).length < FEW_WORDS) ||
       library.isNearName(message.unquotedText) ||
-      library.isName(message.unquotedText) ||
       call.form.startsWith('term-')
     )
   if (call.form === 'edit')
@@ -101,6 +102,24 @@ function unmetKind(message: Message, readerContext: ReaderContext): string | und
   return isRequest || isOrder || (hasKind(message, 'task', 'other') && words(text).length > 2) ? 'do' : undefined
 }
 
+/** A reading has to be this likely to replace a plain "I don't know". */
+const WORTH_ASKING = 0.25
+
+/** Offers what an unanswered request may have asked for. One that names the postmortem may want it written. */
+function mayHaveMeant(message: Message, readerContext: ReaderContext, review: Review): Call | undefined {
+  if (!review.incidents[0]) return undefined
+  const parts = partsOf(message.text)
+  const readings = parts
+    .filter(({ kind }) => kind !== 'recall')
+    .flatMap((part) => readingsOf(part, { ...readerContext, message, parts, review }, WORTH_ASKING))
+  // Any question about the team's systems is a little like one about its past.
+  if (readings[0] && readings[0].call.form !== 'similar') return offerReadings(readings)
+  const isNamed =
+    !parts.some(({ chance }) => chance >= LIKELY) &&
+    readerContext.context.library.mentioned(message.text).includes('postmortem')
+  return isNamed ? offerReadings([{ label: 'the postmortem', call: sloCall('postmortem') }]) : undefined
+}
+
 /** A question that nothing answers goes to the review's lines, an order is told that it can't be met, and talk gets no reply. */
 export function asLeftover(read: Candidate, message: Message, readerContext: ReaderContext, review: Review): Candidate {
   const { unquotedText: text } = message
@@ -112,6 +131,9 @@ export function asLeftover(read: Candidate, message: Message, readerContext: Rea
   if (isWelcome(read, message, readerContext) && !isOffTopic) {
     const better = isEmptyLookUp(read, readerContext) && secondTry(message, readerContext, review)
     if (better) return { call: better }
+    const meant =
+      (isUnanswered(read) || isEmptyLookUp(read, readerContext)) && mayHaveMeant(message, readerContext, review)
+    if (meant) return { call: meant }
     // A sum's numbers never enter the review.
     const isOwnSum = hasKind(message, 'sum') && isCalculation(readerContext.context.commands, read.call)
     return isOwnSum ? { ...read, next: { ...read.next, subject: readerContext.thread.subject } } : read
@@ -119,5 +141,6 @@ export function asLeftover(read: Candidate, message: Message, readerContext: Rea
   const what =
     unmetKind(message, readerContext) ?? (matchWhole(EDITING_ORDER, message, readerContext) ? 'do' : undefined)
   const unmet = what ? sloCall('cannot', { what, text }) : homeCall('quiet')
-  return { call: secondTry(message, readerContext, review) ?? unmet }
+  const meant = what === 'know' || what === 'do' ? mayHaveMeant(message, readerContext, review) : undefined
+  return { call: secondTry(message, readerContext, review) ?? meant ?? unmet }
 }

@@ -104,7 +104,7 @@ export function lineCalls(part: AssignedPart, told: FactCalls, tagged: Tagged): 
   if (kind === 'task' || kind === 'done') return chance < LIKELY ? [] : compact([changedAction(part, tagged)])
   if (kind === 'title' && chance >= SURE)
     return [sloCall('note', { text: `title: ${text.replaceAll('"', '')}`, incident })]
-  if (kind === 'severity') return severityCalls(part, told, tagged)
+  if (kind === 'severity') return message.asks && !tagged.parts[1] ? [] : severityCalls(part, told, tagged)
   return newLineCalls(part, incident, told, tagged)
 }
 

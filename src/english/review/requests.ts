@@ -5,6 +5,7 @@ import { defined, homeCall, sloCall, withArguments } from '../../declarations/ca
 import { findSubcommand } from '../../declarations/command.ts'
 import { parseQuestion } from '../../features/concepts/question.ts'
 import { hasSubject } from '../../features/documents/query.ts'
+import { eventsFor } from '../../features/review/questions/named-events.ts'
 import { matchingLines } from '../../features/review/questions/recall.ts'
 import { isRunning, joinedCauses, linesOfKind } from '../../features/review/record/review.ts'
 import { searchWords } from '../../features/review/search/incident-index.ts'
@@ -16,7 +17,7 @@ import { zonesIn } from '../../values/timeline/stamps.ts'
 import { blankOut, valuesIn } from '../../values/values.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
-import { isAboutSomethingElse, strangeIn, whichIn } from './asked.ts'
+import { isAboutSomethingElse, namesUnknownSubject, strangeIn, whichIn } from './asked.ts'
 import { asksForecast, betweenCall, costCall, creditCall, deployCall, figureCall, measureCall } from './figures.ts'
 import type { Tagged } from './tagged.ts'
 import { whatIfCall } from './what-ifs.ts'
@@ -50,6 +51,14 @@ function impactCall(text: string, tagged: Tagged): Call {
     : measureCall('extent', tagged)
 }
 
+/** A time in another zone, or that of a step which the tagger has no detail for. */
+function timeCall({ text, detail }: MessagePart, tagged: Tagged): Call | undefined {
+  const [zone] = zonesIn(text)
+  if (zone) return measureCall('when', tagged, { to: detail, zone })
+  const isOfCause = namedEventIn(text).role === 'cause' && eventsFor('cause', tagged.review)[0]
+  return isOfCause ? measureCall('when', tagged, { to: 'cause' }) : undefined
+}
+
 function recallCall(part: MessagePart, tagged: Tagged): Call | undefined {
   const { text, detail } = part
   const { review } = tagged
@@ -58,8 +67,11 @@ function recallCall(part: MessagePart, tagged: Tagged): Call | undefined {
   if (detail === 'length') return lengthCall(text, tagged)
   if (detail === 'impact') return impactCall(text, tagged)
   if (detail === 'share' && review.slo?.indicator) return measureCall('extent', tagged)
-  const [zone] = ['start', 'end', 'detected'].includes(detail) ? zonesIn(text) : []
-  if (zone) return measureCall('when', tagged, { to: detail, zone })
+  const timed = ['start', 'end', 'detected'].includes(detail) && timeCall(part, tagged)
+  if (timed) return timed
+  const asksPlainly = words(text)[0]?.startsWith('what') || namedEventIn(text).role === 'cause'
+  if (detail === 'cause' && !asksPlainly && linesOfKind(review, 'cause')[0] && namesUnknownSubject(text, tagged))
+    return sloCall('recall', { what: 'cause', question: text })
   const shown = { cause: 'cause', lessons: 'lessons', state: isRunning(review) ? undefined : 'summary' }[detail]
   return shown ? sloCall('review', { part: shown }) : sloCall('recall', { what: detail, question: text })
 }

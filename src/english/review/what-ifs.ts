@@ -18,6 +18,7 @@ import { inMinutes } from '../../values/slo-answers.ts'
 import { blankOut, targetsIn, withoutDenied } from '../../values/values.ts'
 import { deployOf } from '../slo/what-if.ts'
 import type { MessagePart } from '../tagger/parts.ts'
+import { SURE } from '../tagger/parts.ts'
 import { pointedAt } from '../topic/incident.ts'
 import { SUPPOSES_ANEW } from '../topic/question.ts'
 import { ANOTHER } from '../topic/subject.ts'
@@ -115,7 +116,10 @@ function movedBy(imagined: ChatValue | undefined, real: ChatValue | undefined): 
 /** The options of a what-if that use all of its values. Undefined if they don't. */
 function whatIfOptions({ text, detail }: MessagePart, { review }: Tagged): Raw | undefined {
   const objective = compact([...targetsIn(text), periodIn(text)])
-  const said = blankOut(withoutDenied(text), objective)
+  const standing = blankOut(withoutDenied(text), objective)
+  // A bare number after "by" may be any amount, but for an end it's the hour.
+  const hour = detail === 'end' && chatValuesIn(standing).find(({ kind }) => kind === 'number')?.text
+  const said = hour ? standing.replace(` by ${hour}`, '$&:00') : standing
   const values = chatValuesIn(said).filter(({ kind }) => kind !== 'part')
   const share = values.find((each) => each.kind === 'share')
   const length = values.find((each) => each.kind === 'length')
@@ -147,6 +151,8 @@ export function whatIfCall(part: MessagePart, tagged: Tagged): Call | undefined 
   const options = onlyTriesObjective(part.text) ? {} : whatIfOptions(part, tagged)
   // The reader of sums has the thread's last what-if, which another target goes on from.
   if (options && Object.keys(options).length === 0) return undefined
+  // An unsure one may try another value in the calculator that has just answered.
+  if (!options && thread.calculation && part.chance < SURE) return undefined
   if (!options) return sloCall('remark', { text: inMinutes(message.unquotedText, thread), kind: 'what-if' })
   const pointed = pointedAt(message.masked, review)
   const {
@@ -156,7 +162,9 @@ export function whatIfCall(part: MessagePart, tagged: Tagged): Call | undefined 
   } = (isAfterWhatIf(thread) && !SUPPOSES_ANEW.test(message.masked) && thread.scenario) || {}
   // A new time keeps the share that was imagined before, and a new share keeps the time.
   const { share, ...time } = changeOptions(change, 'length')
-  const kept = defined({ target, period, ...(Object.keys(options).join() === 'share' ? time : { share }) })
+  // "Can we afford another?" is about the real budget, whatever was imagined before.
+  const isAnew = (options.another ?? options.times) && words(message.text)[0] !== 'and'
+  const kept = defined({ target, period, ...(!isAnew && (Object.keys(options).join() === 'share' ? time : { share })) })
   const asked = objectiveAsked(part, tagged)
   const objective = options.another || options.times ? defined({ target: asked.target }) : asked
   const deploy = parts.some(({ kind }) => kind === 'deploy') ? { deploy: 'yes' } : deployOf(message)

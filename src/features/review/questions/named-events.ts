@@ -34,7 +34,10 @@ export function eventsFor(phrase: string, review: Review): readonly TimelineEven
   const [incident] = review.incidents
   const detected = role === 'detected' && incident && detectedAt(review, incident)
   const ofRole = events.find((event) => role && event.role === role) ?? events.find(({ at }) => at === detected)
-  const alike = bestMatches(bestMatches(kept, otherWords), phrase)
+  // "The status page" isn't the line in which somebody gets paged.
+  const isOwnWord = ({ text }: TimelineEvent): boolean =>
+    role !== undefined || namedEventIn(text).role !== 'detected' || sharedWords(namedEventIn(text).rest, phrase) > 0
+  const alike = bestMatches(bestMatches(kept.filter(isOwnWord), otherWords), phrase)
   const word = alike.filter(({ text }) => text.toLowerCase().includes(phrase.toLowerCase()))
   const matches = word.length === 1 && phrase.split(' ').length > 2 ? word : alike
   if (matches[0])

@@ -9,17 +9,19 @@ import { compact, text } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { keywords } from '../../../values/review/keywords.ts'
+import { CAUSES } from '../../../values/review/kinds.ts'
 import { namedEventIn } from '../../../values/review/named-event.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { basisText, describeSlots, isDayAssumed } from '../facts/facts-text.ts'
 import { toldOutageOf } from '../facts/plan.ts'
+import { detailTexts } from '../record/fields.ts'
 import { findReview } from '../record/find.ts'
 import { fieldsOfLine } from '../record/json.ts'
 import { oneOf, prose } from '../record/options.ts'
 import type { Review } from '../record/review.ts'
 import { linesOfKind } from '../record/review.ts'
 import { threadAfter } from '../record/thread.ts'
-import { timelineEvents } from '../timeline/events.ts'
+import { sharedWords, timelineEvents } from '../timeline/events.ts'
 import { hiddenText } from '../wording/caveats.ts'
 import { storyText } from '../wording/what-happened.ts'
 import { quoteLine, type quotesAnswer } from './quote.ts'
@@ -131,7 +133,21 @@ function recallState(_: string, review: Review): Recalled {
   }
 }
 
+/** For a question such as "why didn't the canary catch it?", whose subject no line has. */
+const recallCause = (_: string, review: Review): Recalled => ({
+  lead: "The review doesn't mention that. This is what it has on the cause.",
+  lines: linesOfKind(review, ...CAUSES).slice(0, MOST_QUOTES),
+})
+
+/** The fields that a question names, such as the severity or the target. */
+function fieldsNamed(question: string, { incidents, slo, subject }: Review): string[] {
+  const target = slo?.target ?? subject.target
+  const fields = compact([...incidents.flatMap(detailTexts), target !== undefined && `SLO target: ${target}%`])
+  return [...new Set(fields)].filter((field) => sharedWords(field.split(':')[0] ?? '', question) > 0)
+}
+
 const FROM_LINES: Readonly<Record<string, (question: string, review: Review) => Recalled>> = {
+  cause: recallCause,
   fix: recallFix,
   ruledout: recallRuledOut,
   owner: recallOwner,
@@ -140,6 +156,8 @@ const FROM_LINES: Readonly<Record<string, (question: string, review: Review) => 
 
 function recalled(what: string, question: string, review: Review): Recalled {
   if (what in OF_FACTS) return recallFact(what as keyof typeof OF_FACTS, question, review)
+  const fields = what === '' && !matchingLines(question, review)[0] ? fieldsNamed(question, review) : []
+  if (fields[0]) return { lead: `${fields.join('. ')}.`, lines: [] }
   const lack = "I can't find that in the review"
   return FROM_LINES[what]?.(question, review) ?? quotesOr(lack, matchingLines(question, review), review)
 }

@@ -53,7 +53,8 @@ import { threadAfter } from '../record/thread.ts'
 import { minutesText, zoneLabel } from '../record/time-text.ts'
 import { hiddenText } from '../wording/caveats.ts'
 import { isUndated, reviewTitle } from '../wording/what-happened.ts'
-import { buildReviewAnswer, causeText } from './summary.ts'
+import { buildReviewAnswer } from './summary.ts'
+import { causeText } from './summary-text.ts'
 
 /** The most phases on a card, so that it fits a phone's screen. The form and the postmortem show all. */
 const MOST_PHASES = 6

@@ -47,6 +47,7 @@ import {
   type Review,
 } from '../record/review.ts'
 import { longDate, minutesText, sinceStartText, zoneLabel } from '../record/time-text.ts'
+import type { Similar } from '../search/similar.ts'
 import { hasOwnImpact, isUndated, numbersText, reviewTitle } from '../wording/what-happened.ts'
 
 export interface Postmortem {
@@ -55,6 +56,8 @@ export interface Postmortem {
   readonly costs: Costs
   /** One line of text for each earlier incident that may be related. */
   readonly earlier: readonly Text[]
+  /** The closest of those, if its cause is much like this one's. */
+  readonly repeats?: Similar | undefined
 }
 
 /** Converts somebody's text to spans, keeping their inline code, bold text and links. */

@@ -23,7 +23,7 @@ import { noOutage, optionsToFindReview, POINTER, pointedReview, pointerTo } from
 import { freeText } from '../record/options.ts'
 import { overwrittenValues } from '../record/overwritten.ts'
 import { documentLink, incidentKeys, type Review } from '../record/review.ts'
-import { buildDocument } from './postmortem.ts'
+import { buildDocument } from './postmortem-document.ts'
 import { fileName, headline } from './postmortem-parts.ts'
 import { findRestricted } from './restricted.ts'
 

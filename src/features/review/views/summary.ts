@@ -19,12 +19,11 @@ import {
 } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
-import { capitalized, listText, shortened, withStop } from '../../../format/text.ts'
+import { listText, withStop } from '../../../format/text.ts'
 import { actionText } from '../../../replies/action-text.ts'
 import { listOrFile } from '../../../replies/blocks.ts'
 import { delegateTo } from '../../../replies/delegate.ts'
-import type { ReviewLine } from '../../../store/schema.ts'
-import { CAUSES, KINDS, kindOfLabel, LESSONS, type LineKind, lineTitle } from '../../../values/review/kinds.ts'
+import { CAUSES, LESSONS, type LineKind, lineTitle } from '../../../values/review/kinds.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { precisionFor } from '../../slo/amounts.ts'
 import { overAt } from '../../slo/cost.ts'
@@ -44,7 +43,6 @@ import { oneOf } from '../record/options.ts'
 import {
   hasOutage,
   hasSeveralServices,
-  incidentNotes,
   joinedCauses,
   linesOfKind,
   loggedIncidents,
@@ -52,14 +50,15 @@ import {
   type Review,
 } from '../record/review.ts'
 import { threadAboutReview, threadAfter, threadOfFacts } from '../record/thread.ts'
-import { minutesText, zoneLabel } from '../record/time-text.ts'
+import { zoneLabel } from '../record/time-text.ts'
 import { unconfirmedLinesText } from '../record/waiting.ts'
 import { entryFor } from '../search/failures.ts'
-import { timelineItems, timeToDetect } from '../timeline/events.ts'
+import { timelineItems } from '../timeline/events.ts'
 import { assumedText, hiddenText } from '../wording/caveats.ts'
 import { customerText, serviceNamesText, storyText } from '../wording/what-happened.ts'
 import { CUSTOMERS, draftButton, draftCall } from './draft-calls.ts'
 import { noCauseText } from './no-cause.ts'
+import { actionsText, causeText, detectionText } from './summary-text.ts'
 
 const PARTS = [
   'summary',
@@ -103,48 +102,6 @@ export const fillButton = (review: Review, context: Context): Button | undefined
   findGaps(review).length > 0
     ? context.button("Fill in what's missing", sloCall('record', { ...pointerTo(review), part: 'missing' }))
     : undefined
-
-export function detectionText(review: Review): string {
-  const times = review.incidents.map((incident) => timeToDetect(review, incident))
-  const [first] = times
-  return first
-    ? ` ${times.length > 1 && !hasSeveralServices(review) ? 'The first outage' : 'It'} was detected after ${minutesText(first)}.`
-    : ''
-}
-
-const joinedText = (lines: readonly ReviewLine[], most: number): string =>
-  withStop(lines.map((line) => shortened(line.text.replace(/\.$/, ''), Math.max(60, most / lines.length))).join('; '))
-
-/**
- * States the cause in about `most` characters. Without a cause it falls back on the incidents' notes, or says that none
- * is recorded. Returns '' if the cause may be hidden in another channel.
- */
-export function causeText(review: Review, most: number): string {
-  const kind = CAUSES.find((each) => linesOfKind(review, each).length > 0)
-  const causes = kind && joinedText(linesOfKind(review, kind).slice(0, 4), most)
-  // A line such as "The reason was that …" already says what it is, so it needs no label.
-  if (causes)
-    return causes.split(' ', 3).some((word) => kindOfLabel(word) === kind)
-      ? capitalized(causes)
-      : `${KINDS[kind].title}: ${causes}`
-  return incidentNotes(review)
-    ? `Noted at the time: ${withStop(incidentNotes(review))}`
-    : hiddenText(review)
-      ? ''
-      : "The cause isn't recorded yet."
-}
-
-function actionsText(review: Review): string {
-  const open = openActions(review)
-  if (open.length === 0)
-    return linesOfKind(review, 'action').length > 0
-      ? 'All actions are done.'
-      : hiddenText(review) || 'There are no actions yet.'
-  return `${plural(open.length, 'action is', 'actions are')} open${open.length > 3 ? ', such as' : ':'} ${joinedText(
-    open.slice(0, 3).map((line) => ({ ...line, text: actionText(line, review.clock) })),
-    260,
-  )}`
-}
 
 const NO_OUTAGE = "I don't know yet when it was down."
 
@@ -196,7 +153,7 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
   summary: (review, balances, context) => [
     text(
       `${storyText(review) || NO_OUTAGE}${detectionText(review)}`,
-      ...balances.flatMap((balance) => balanceSpans(balance, balances, review, context)),
+      ...(review.incidents[0] ? balances : []).flatMap((balance) => balanceSpans(balance, balances, review, context)),
       `\n${causeText(review, 240)}\n${actionsText(review)}`,
     ),
   ],
