@@ -98,7 +98,7 @@ export function gistData(): TrainingData {
     .filter((line) => line.startsWith('term') || line.startsWith('unknown'))
     .map((line) => ({ features: gistFeatures(line.slice(line.indexOf('| ') + 2)), marks: [] }))
   const training = { classes: 2, least: 2, most: 20_000, rounds: 12, rate: 0.15, decay: 1e-3, dropout: 0.3 }
-type Test = (mark: Marked['marks'][number]) => boolean
+  type Test = (mark: Marked['marks'][number]) => boolean
   const dataset = (all: typeof lines, holds: Test): Dataset => ({
     examples: all.map(({ features, marks }) => ({ features, label: Number(marks.some(holds)) })),
     training,
@@ -119,10 +119,18 @@ type Test = (mark: Marked['marks'][number]) => boolean
       // Other statements may as well be about an incident as not, so they teach neither side.
       dataset(
         [...lines, ...elsewhere].filter(({ marks }) => marks.some(tells) || marks.every(isAside)),
-        tells, ),
-{ training, examples: [
-...linesIn('look-alikes').map((line) => ({ features: gistFeatures(line.slice(line.indexOf('| ') + 2)), label: Number(line.startsWith('no')) })),
-...having(opens).map(({ features }) => ({ features, label: 0 })),
-] }, ],
+        tells,
+      ),
+      {
+        training,
+        examples: [
+          ...linesIn('look-alikes').map((line) => ({
+            features: gistFeatures(line.slice(line.indexOf('| ') + 2)),
+            label: Number(line.startsWith('no')),
+          })),
+          ...having((mark) => opens(mark) || mark.kind === 'log').map(({ features }) => ({ features, label: 0 })),
+        ],
+      },
+    ],
   }
 }

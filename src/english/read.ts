@@ -62,7 +62,7 @@ async function asProposal(read: Candidate, message: Message, readerContext: Read
     askedAbout: {
       ...askedAbout,
       zone: message.report.outages[0]?.zone,
-      ...(message.report.outages[0] && !message.asks && isLookAlike(message.text) && { leavesOut: true }),
+      ...(message.report.outages[0] && !message.text.includes('?') && isLookAlike(message.text) && { leavesOut: true }),
     },
   })
   if (call.form === 'would' && isGuessedOutage(call, readerContext))

@@ -231,3 +231,13 @@ test('news of a logged incident that is running begins no second one', async () 
 
   expect(reply.text).not.toContain('since 17:00')
 })
+
+test("a promise without a subject is its writer's", async () => {
+  expect((await played(`${TOLD} || going to add an alert on retries tomorrow`)).reply.text).toMatch(/^Action 1: .*\(@/)
+})
+
+test("an outage that was followed live doesn't have an assumed day", async () => {
+  const { reply } = await played(`${SAVED} || checkout errors started at 16:20 || recovered at 16:50 || ${COST}`)
+
+  expect(reply.text).toContain('Fri 20 Nov, 16:20 to 16:50')
+})

@@ -93,8 +93,14 @@ const NOBODY = new Set(['we', 'us', 'you', 'someone', 'somebody', 'anyone'])
 
 const ownerWord = ({ who }: AssignedPart): string => who?.text.toLowerCase().split(/['’]| \(/)[0] ?? ''
 
+/** People leave out the "I" of "will pin it tomorrow". */
+const isPromise = ({ who, from }: AssignedPart, text: string): boolean =>
+  !who && ['will', 'going to', 'gonna'].includes(text.slice(0, from).trim().toLowerCase())
+
 const ownerOf = (part: AssignedPart, { context, message }: Tagged): string | undefined =>
-  SPEAKER.has(ownerWord(part)) ? mention(context.asker.person) : namedOwner(part, message.text)
+  SPEAKER.has(ownerWord(part)) || isPromise(part, message.text)
+    ? mention(context.asker.person)
+    : namedOwner(part, message.text)
 
 /** An action's owner, unless that's the speaker or nobody in particular. */
 export function namedOwner(part: AssignedPart, text: string): string | undefined {

@@ -93,6 +93,7 @@ export function tellsOfOutage(
 /** Whether it's worth asking if a message begins a review. A symptom that names no time and no service is for the library. */
 export function mayTellOfOutage(parts: readonly MessagePart[], message: Message): boolean {
   const { text, asks, names } = message
+  if (parts.some(({ detail }) => detail === 'corr')) return false
   if (asks || isLookAlike(text) || parts.some((part) => isOf('request', part) && part.chance >= LIKELY)) return false
   const isPlaced =
     names.length > 0 ||

@@ -8,7 +8,7 @@ import { capitalized, listText } from '../../../format/text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { dueText } from '../../../values/due-day.ts'
-import { DAY_MS } from '../../../values/time.ts'
+import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { trafficText } from '../../../values/traffic.ts'
 import { isShareOpen, percentText } from '../../slo/assumptions.ts'
 import { isFullOutage } from '../../slo/incident.ts'
@@ -59,7 +59,11 @@ function phaseTexts(facts: Facts, { zone }: Clock): string[] {
 
 /** Whether the outage is only on its day because that's the latest that fits. */
 export const isDayAssumed = (facts: Facts): boolean =>
-  !facts.day && !facts.isRunning && compact([facts.start, facts.end]).every((moment) => !('at' in moment))
+  !facts.day &&
+  !facts.isRunning &&
+  // What began within the hour before it was told is today's.
+  facts.toldAt - (placeSpells(facts)[0].from ?? 0) > HOUR_MS &&
+  compact([facts.start, facts.end]).every((moment) => !('at' in moment))
 
 /** Such as "47 → 53 minutes". */
 function lengthChange(old = '', next = ''): string {
