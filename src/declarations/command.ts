@@ -169,6 +169,7 @@ export interface SavedTurn {
   readonly subject: Subject | undefined
   /** The subcommand that ran. */
   readonly form: string | undefined
+  readonly raw: Raw | undefined
   readonly writes: boolean
   /** The whole channel sees the reply. */
   readonly isPublic: boolean

@@ -146,6 +146,20 @@ describe('a budget', () => {
     expect((await chat.say(BUDGET)).answer.spentSeconds).toBe(3000)
   })
 
+  test("only names a calculation that a line has made a review, since it may be a guest's", async () => {
+    const chat = await reviewed(SLO)
+    await chat.say('/budget 99.9 30d down 50m', GUEST)
+    const { text, answer } = await chat.say(`cause: a zebra || ${BUDGET}`)
+    expect(answer.spentSeconds).toBe(0)
+    expect(text).toContain("I don't know who reported it")
+  })
+
+  test('leaves out a length that was dismissed before it had a line', async () => {
+    const chat = await reviewed(`${SLO} || ${told('50m')}`)
+    expect((await chat.say("don't count it")).text).toContain("I won't count this review")
+    expect((await chat.say(`cause: a zebra || ${BUDGET}`)).answer.spentSeconds).toBe(0)
+  })
+
   test("a guest's change makes a review only named", async () => {
     const chat = await reviewed()
     await chat.say('lesson: page sooner', GUEST)
@@ -367,7 +381,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect((await chat.say('/slo incidents', aside)).text.match(/Not logged.*/g)).toEqual([
       expect.stringContaining('zebra'),
     ])
-    expect((await chat.say('can we deploy?', aside)).text).toMatch(/^That depends.*before my last upgrade/s)
+    expect((await chat.say('can we deploy?', aside)).text).toMatch(/^That depends.*who reported it/s)
     await chat.say('lesson: page sooner || /slo edit severity=SEV2', OWN)
     expect((await chat.say(BUDGET, aside)).answer.spentSeconds).toBe(0)
     await chat.say('/slo log', OWN)

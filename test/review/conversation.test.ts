@@ -168,7 +168,8 @@ describe('a direct chat', () => {
 })
 
 describe('a doubtful opening', () => {
-  const DOUBTFUL = `${SAVED} || my host suspended me on Wednesday because the card on file expired`
+  const OPENING = 'my host suspended me on Wednesday because the card on file expired'
+  const DOUBTFUL = `${SAVED} || ${OPENING}`
   const TIMES = 'errors started 14:05, recovered by 14:41'
 
   test('is asked about, and changes no figure', async () => {
@@ -183,6 +184,17 @@ describe('a doubtful opening', () => {
 
     expect((await record()).incidents).toMatchObject([{ from: '2026-11-18T13:05:00Z' }])
   })
+
+  test.each([{ forwarded: OPENING }, { readOnly: 'Only leads may write here.' }, { isRestricted: async () => true }])(
+    'is not kept without a yes if it came with %o',
+    async (origin) => {
+      const { chat, record } = await played(SAVED)
+      await chat.say(OPENING, { ...origin, person: 'U9' })
+      await chat.say(TIMES)
+
+      expect((await record()).incidents).toMatchObject([{ from: '2026-11-20T13:05:00Z' }])
+    },
+  )
 
   test('is dropped after a no', async () => {
     const { record } = await played(`${DOUBTFUL} || no || ${TIMES}`)

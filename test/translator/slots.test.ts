@@ -64,6 +64,16 @@ test("a member's earlier message may give the day", async () => {
   expect(text).toMatch(/^Tue 17 Nov, 14:05 to 14:41/)
 })
 
+test("a guest's earlier message gives no times without a yes", async () => {
+  const chat = await openReview()
+  model.says(calls(''))
+  await chat.say('wibble 14:05 wobble 14:41', { person: 'U9', messageId: 'G1', isRestricted: async () => true })
+  await chat.tell('books was toast', 'slo facts name=books start=14:05 end=14:41')
+
+  expect(JSON.stringify(model.requests)).not.toContain('wobble')
+  expect((await chat.say('/slo review')).answer.incidents ?? []).toEqual([])
+})
+
 test('10:07 is in the morning, even late at night', async () => {
   const chat = await openReview()
   model.says(calls('slo facts start=10:07 end=10:30'))
@@ -124,6 +134,14 @@ describe('an SLO in events', () => {
     expect(corrected.text).toBe("184,000 → 171,400 failed. That's 286% of the error budget.")
     for (const line of ['/slo edit end=12:20', '/slo review card', '/slo log', '/slo webhooks'])
       expect((await chat.say(line)).text).toContain('Over budget by 111,400 events')
+  })
+
+  test('asks for the traffic again if more failed than its window has', async () => {
+    const { chat, first } = await afterTelling([TOLD[0].replace('60 million', '60k'), TOLD[1].replace('60M', '60k')])
+
+    expect(first.text).toContain('184,000 is more than webhooks has in its whole window')
+    model.says(400)
+    expect((await chat.say('60M a month')).text).toContain('307% of the error budget')
   })
 
   test('only changes a saved SLO after a press', async () => {

@@ -64,6 +64,6 @@ export async function withWayBack(answered: TurnResult, { context, lookups, butt
 /** Lets the channel's other threads find the review that a turn has changed. */
 export async function listInChannel({ outcome, writes = false, request }: TurnResult, kept: Thread, context: Context) {
   const { subject } = { ...context.thread, ...kept }
-  const turn = { subject, writes, form: request?.call.form, isPublic: outcome.to === 'place' }
+  const turn = { subject, writes, form: request?.call.form, raw: request?.call.raw, isPublic: outcome.to === 'place' }
   for (const command of context.commands) await command.afterSave?.(turn, context)
 }

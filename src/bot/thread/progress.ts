@@ -73,7 +73,8 @@ export function createProgress(
       asker.forwarded !== undefined ||
       'isPasted' in input ||
       hasForeignText(text) ||
-      readAlert(text) !== undefined
+      readAlert(text) !== undefined ||
+      (await asker.isRestricted().catch(() => true))
     const words = { text, isTrusted: isForeign ? 0 : 1 } as const
     const { workspace, room } = key
     // A message that was deleted or forgotten meanwhile must stay that way.

@@ -158,7 +158,10 @@ async function readStatement(
   // "Search isn't back yet" is about the incident that is logged as running.
   const isBareNews = message.names[0] && !message.values[0] && isLive(parts, message.text)
   if (isBareNews && (await hasRunningIncident(message.names[0], readerContext))) return undefined
-  const asked = openQuestions(context).find((each) => each.opensReview && !isExpired(each, context.asker.now))
+  // The words of a stranger, or of somebody who may not write here, need a real yes.
+  const asked = openQuestions(context).find(
+    (each) => each.opensReview && !each.isOfModel && !each.isReadOnly && !isExpired(each, context.asker.now),
+  )
   // A day of its own may make it another story.
   if (
     asked &&

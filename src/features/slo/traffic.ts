@@ -16,10 +16,23 @@ import { windowDays } from './ledger.ts'
 import { note, sloName } from './options.ts'
 import { saveSlo } from './set.ts'
 
+/** The question for a count of failed events that is more than all events of the SLO's window. */
+export function tooManyText(
+  failed: string,
+  { name, traffic, window }: Pick<SloRow, 'name' | 'traffic' | 'window'>,
+): string | undefined {
+  if (
+    !traffic ||
+    compare(ratio(Number(failed)), mul(eventsPerSecond(traffic), ratio(windowDays(window) * 86_400))) <= 0
+  )
+    return undefined
+  return `${countText(Number(failed))} is more than ${name} has in its whole window, at ${trafficText(traffic)}. If the count is right, what's the traffic?`
+}
+
 /** Asks for the SLO's traffic if `call` has a count of failed events that needs one. An SLO that's connected to Prometheus needs none. */
 export function checkFailed(failed: string | undefined, slo: SloRow | undefined, call: Call): void {
   if (!failed || !slo || slo.indicator) return
-  const { name, traffic, window } = slo
+  const { name, traffic } = slo
   const ask = (why: string): Refusal =>
     new Refusal('missing', `${why} For example 2M a day.`, TRAFFIC_EXAMPLE, [], 'traffic').offering([], {
       call: sloCall('traffic', { name, form: call.form, values: new URLSearchParams(call.raw).toString() }),
@@ -27,10 +40,8 @@ export function checkFailed(failed: string | undefined, slo: SloRow | undefined,
   const count = countText(Number(failed))
   if (!traffic)
     throw ask(`To count ${count} failed events against ${name}'s budget, I need its usual traffic. What is it?`)
-  if (compare(ratio(Number(failed)), mul(eventsPerSecond(traffic), ratio(windowDays(window) * 86_400))) > 0)
-    throw ask(
-      `${count} is more than ${name} has in its whole window, at ${trafficText(traffic)}. If the count is right, what's the traffic?`,
-    )
+  const tooMany = tooManyText(failed, slo)
+  if (tooMany) throw ask(tooMany)
 }
 
 const GOES_ON = ['log', 'once', 'edit', 'tell', 'what-if']

@@ -64,7 +64,7 @@ function doubtAbout(row: ListedOutage, incident: Incident | undefined, slo: SloR
   if (!incident) return "I don't know its length"
   if (!slo) return "I don't know its SLO"
   if (incident.endsAt === null && now - row.changedAt >= DAY_MS) return 'nobody has said when it ended'
-  if (row.toldBy === 'unknown') return "it's from before my last upgrade"
+  if (row.toldBy === 'unknown') return "I don't know who reported it"
   return row.toldBy === 'both' ? 'a guest has changed it' : undefined
 }
 

@@ -50,13 +50,17 @@ async function tellersAfter(listed: ChannelReviewRow | undefined, review: Review
     `${subject?.slo ?? subject?.service ?? review.slo?.name} ${outagesFingerprint(toldIn({ subject }))}`
   if (listed && figuresOf(thread.subject) === figuresOf(review.subject)) return listed.toldBy
   const teller = asker.isOutsider || (await asker.isRestricted()) ? 'guests' : 'members'
+  // Nobody notes who gave the figures of a calculation.
+  const sum = thread.subject?.review === undefined ? toldIn(thread) : []
+  const isInherited = sum[0] && outagesFingerprint(sum) === outagesFingerprint(toldIn({ subject: review.subject }))
+  if (!listed && isInherited && teller === 'members') return 'unknown'
   if (!listed || listed.toldBy === teller || toldIn(thread).length === 0) return teller
   return listed.toldBy === 'unknown' ? listed.toldBy : 'both'
 }
 
 /** Call it once the thread is saved. The context has the thread as it was before the turn. */
 export async function rememberReview(turn: SavedTurn, context: Context): Promise<void> {
-  const { subject, form, isPublic } = turn
+  const { subject, form, raw, isPublic } = turn
   const { asker, thread } = context
   // "Checkout was down 14:00 to 14:30" gets its budget without a write, but the thread keeps that outage as a fact.
   const writes = turn.writes || (form === 'would' && toldIn({ subject }).length > toldIn(thread).length)
@@ -70,8 +74,9 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
   const isLogged = review.incidents.length > 0 && unloggedIncidents(review).length === 0
   if (!listed && isLogged) return
   const toldBy = await tellersAfter(listed, review, context)
-  // A guest's sum gets a row, which hides it, so that a member's next line doesn't make it count.
-  if (!listed && toldBy !== 'guests' && !isMoreThanSum(review, form)) return
+  const isDismissed = raw?.counts === 'no' && raw.review === subject.review
+  // A sum that mustn't count gets a row which says so, or a member's next line would make it count.
+  if (!listed && toldBy === 'members' && !isDismissed && !isMoreThanSum(review, form)) return
   const now = asker.now.epochMilliseconds
   const row: ChannelReviewRow = {
     ...key,
@@ -82,7 +87,7 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
       isDirect: asker.direct,
     } satisfies Listing),
     toldBy,
-    isCounted: 1,
+    isCounted: isDismissed ? 0 : 1,
     listedAt: now,
     changedAt: writes || !listed ? now : listed.changedAt,
   }

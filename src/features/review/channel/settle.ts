@@ -27,14 +27,18 @@ export const countListed = subcommand({
   changes: true,
   options: { review: REVIEW, counts: needed(yesOrNo, 'Whether it counts') },
   async run({ review, counts }, context): Promise<Reply> {
-    const what = `that review (${outageText(await findListed(review, context), await clockOf(context))})`
+    // The thread's own review may not be listed yet. It gets its row once the turn is saved.
+    const isOwn = context.thread.subject?.review === review && !context.thread.subject.incidents[0]
+    const what = isOwn
+      ? 'this review'
+      : `that review (${outageText(await findListed(review, context), await clockOf(context))})`
     const isCounted = counts === 'yes'
     const key = { ...placeKey(context.asker), review }
     await withStore(context, ({ channelReviews }) => channelReviews.count(key, isCounted))
     const undo = sloCall('count-listed', { review, counts: isCounted ? 'no' : 'yes' })
     const message = isCounted
       ? `OK, I'll count ${what} again.`
-      : `OK, I won't count ${what} outside its own thread. It stays in the history.`
+      : `OK, I won't count ${what} outside its own thread.${isOwn ? '' : ' It stays in the history.'}`
     const answer = { type: 'review-lines' as const, change: 'none', lines: [] }
     const blocks = [text(message), ...buttons([context.answerButton('Undo', undo)])]
     return { public: true, blocks, answer, thread: { undo }, hasOtherReviews: true }

@@ -2,10 +2,15 @@
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
+import { Refusal } from '../../../declarations/refusal.ts'
 import { div, ratio, sign } from '../../../math/rational.ts'
 import { partOfBudget } from '../../../replies/balance-lead.ts'
+import { TRAFFIC_EXAMPLE } from '../../../values/traffic.ts'
 import { partText } from '../../slo/amounts.ts'
+import { windowDays } from '../../slo/ledger.ts'
+import { tooManyText } from '../../slo/traffic.ts'
 import { type ToldOutage, toldOutageOf } from '../facts/plan.ts'
+import type { Facts } from '../record/facts.ts'
 import { affectedService, type Review } from '../record/review.ts'
 import { sloOfIncident, storedToday } from './cost.ts'
 
@@ -24,4 +29,14 @@ export function saveTrafficChoice(outage: ToldOutage, traffic: string | undefine
   const { slo } = affectedService(outage.review, outage)
   if (!traffic || !slo || slo.indicator || slo.traffic === traffic) return undefined
   return { label: 'Save the traffic', call: sloCall('set', { name: slo.name, traffic }) }
+}
+
+/** Asks for the traffic again if more events have failed than it allows. */
+export function checkCount(outage: ToldOutage, { failed, traffic }: Facts): void {
+  if (failed === outage.facts.failed && traffic === outage.facts.traffic) return
+  const slo = sloOfIncident(outage.review, outage.incident)
+  if (!failed || !slo || slo.indicator || !windowDays(slo.window) || (outage.service && !outage.incident)) return
+  const name = affectedService(outage.review, outage).name || 'the service'
+  const tooMany = tooManyText(failed, { ...slo, name, traffic: traffic ?? slo.traffic })
+  if (tooMany) throw new Refusal('missing', tooMany, TRAFFIC_EXAMPLE, [], 'traffic')
 }

@@ -27,7 +27,7 @@ import { haveSamePhases } from '../../slo/phases.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { costsOfReview, knownCosts, sloOfIncident } from '../cost/cost.ts'
 import { sharesText, uncountedText, windowText } from '../cost/cost-text.ts'
-import { saveTrafficChoice, untimedCostText } from '../cost/events.ts'
+import { checkCount, saveTrafficChoice, untimedCostText } from '../cost/events.ts'
 import { doubtButtons, doubtOfValue } from '../facts/doubts.ts'
 import { changeTexts, slotQuestion } from '../facts/facts-text.ts'
 import type { ToldOutage } from '../facts/plan.ts'
@@ -195,6 +195,7 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
   const slos = await loadSlos(context)
   const { clock, remark } = await clockForSlots(review, slos.length > 0, call, context)
   const told = factsAfter(outage, values, clock)
+  checkCount(outage, told)
   const lacksName = slos.length > 1 && affectedService(review, outage).name === '' && !review.target
   const [missing] = [...missingSlots(told), ...(lacksName ? (['name'] as const) : [])]
   const asked =
