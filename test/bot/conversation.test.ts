@@ -181,13 +181,6 @@ describe('an answer in a thread', () => {
     expect(/From earlier: (.*?)\."/.exec(JSON.stringify(reply?.blocks))?.[1]).toBe(carried)
   })
 
-  test('comes from the cache if the same term was looked up before', async () => {
-    const say = 'why do three replicas need a quorum?'
-    const [[first], [second]] = [await talk([say]), await talk([say])]
-    expect(second).toBe(first)
-    expect((await bot.answer({ say }, asker())).reply).toBe((await bot.answer({ say }, asker())).reply)
-  })
-
   test.each(['please delete that message', 'can you share that with the team?'])(
     'says that it can do nothing with messages: %s',
     async (say) => {

@@ -253,3 +253,9 @@ test("an outage that was followed live doesn't have an assumed day", async () =>
 
   expect(reply.text).toContain('Fri 20 Nov, 16:20 to 16:50')
 })
+
+test('a first report is never taken for a second service', async () => {
+  const { record } = await played('payments broke yesterday 14:00 to 14:30 for 30% of users')
+
+  expect((await record()).incidents).toMatchObject([{ seconds: 1800, share: 0.3 }])
+})

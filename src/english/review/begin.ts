@@ -7,6 +7,7 @@ import type { Message } from '../../declarations/message.ts'
 import { compact } from '../../declarations/reply.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
+import { identifiersIn } from '../../features/documents/identifiers.ts'
 import { toldOutageOf } from '../../features/review/facts/plan.ts'
 import { dateOf } from '../../features/review/record/facts.ts'
 import { loadUnplannedIncidents } from '../../features/review/record/load.ts'
@@ -48,7 +49,10 @@ const chanceOfAny = ({ ranked }: MessagePart, kinds: readonly PartKind[]): numbe
 
 /** How likely a message tells of the team's own outage. Its parts and its gist count alike. */
 function chanceOfOutage(parts: readonly MessagePart[], text: string): number {
-  const ofParts = Math.max(0, ...parts.map((part) => chanceOfAny(part, ['open', 'start', 'outage', 'relapse'])))
+  const ofParts = Math.max(
+    0,
+    ...parts.map((part) => chanceOfAny(part, ['open', 'start', 'outage', 'relapse', 'second'])),
+  )
   // A page and a share that is failing leave no doubt, although neither says that anything began.
   if (hasPart(parts, 'detected') && hasPart(parts, 'share')) return gistOf(text).tells
   return (ofParts + gistOf(text).opens) / 2
@@ -93,7 +97,9 @@ export function tellsOfOutage(
 /** Whether it's worth asking if a message begins a review. A symptom that names no time and no service is for the library. */
 export function mayTellOfOutage(parts: readonly MessagePart[], message: Message): boolean {
   const { text, asks, names } = message
-  if (parts.some(({ detail }) => detail === 'corr')) return false
+  // An error's name is for the documents.
+  if (gistOf(text).tells < MAY_OPEN || identifiersIn(text)[0] || parts.some(({ detail }) => detail === 'corr'))
+    return false
   if (asks || isLookAlike(text) || parts.some((part) => isOf('request', part) && part.chance >= LIKELY)) return false
   const isPlaced =
     names.length > 0 ||

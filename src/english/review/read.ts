@@ -97,7 +97,9 @@ function isForOtherReader({ message: { text, masked, report }, parts, context }:
   if (isOrder || (parts[0]?.kind === 'ledger' && parts[0].chance >= LIKELY)) return true
   const isCode = (word: string): boolean =>
     word.length > 4 && word === word.toUpperCase() && word !== word.toLowerCase()
-  const isUnsureRecall = parts.some(({ kind }) => kind === 'recall') && parts.every(({ chance }) => chance < SURE)
+  const isUnsureRecall =
+    parts.some((part) => part.kind === 'recall' || (isOf('request', part) && part.chance < LIKELY)) &&
+    parts.every(({ chance }) => chance < SURE)
   return isUnsureRecall && (identifiersIn(text)[0] ?? text.split(' ').find(isCode)) !== undefined
 }
 

@@ -63,6 +63,8 @@ function recallCall(part: MessagePart, tagged: Tagged): Call | undefined {
   const { text, detail } = part
   const { review } = tagged
   if (followsDocument(part, tagged)) return homeCall('search', { words: text })
+  // What has ended can't be asked about with "would".
+  if (detail === 'end' && words(text).includes('would')) return undefined
   if (detail === 'end' && asksForecast(tagged)) return homeCall('no-forecast')
   if (detail === 'length') return lengthCall(text, tagged)
   if (detail === 'impact') return impactCall(text, tagged)

@@ -19,7 +19,12 @@ import { isAsked } from './tagged.ts'
 
 export async function tagMessage(message: Message, readerContext: ReaderContext): Promise<Tagged> {
   const review = await threadReview(readerContext.context)
-  const told = partsOf(message.text).map(asTarget)
+  const isFirst = !review.facts && !review.incidents[0]
+  // There's no second service before the first.
+  const told = partsOf(message.text).map(
+    (part, at): MessagePart =>
+      isFirst && at === 0 && part.kind === 'second' ? { ...part, kind: 'outage' } : asTarget(part),
+  )
   const found = (review.slo ?? review.target) ? told : withPassingTarget(told, message)
   const lacksCause =
     !linesOfKind(review, 'cause')[0] && !found.some(({ kind, chance }) => kind === 'cause' && chance >= LIKELY)
