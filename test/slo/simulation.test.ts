@@ -189,7 +189,10 @@ const VIEWS: Record<string, (world: World, outage: Outage) => Promise<void>> = {
   async breach(world, outage) {
     const isMet = costs(world.serviceOf(outage), outage, world.outages, world.now).every((cost) => cost.isMet)
     expect((await world.say(`measure what=breach incident=${outage.id} name=${outage.service}`)).text).toMatch(
-      isMet ? /^(?:\w+: )?No/ : /^(?:\w+: )?Yes/,
+      // An outage that was only told can take back the ledger's no.
+      isMet
+        ? /^(?:\w+: )?No|^That depends on .* nobody has logged.*With (?:it|them), .* over budget/s
+        : /^(?:\w+: )?Yes/,
     )
   },
   async 'what if it had never happened'(world, outage) {
