@@ -367,6 +367,17 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(posts).toHaveLength(count)
   })
 
+  test.each([
+    ['an earlier release', 0],
+    ['a member', 3000],
+  ])('a line on the sum of %s makes it spend %i seconds', async (_, seconds) => {
+    const { chat, config } = await open(`${SLO} || ${told('yesterday 50m')}`)
+    if (seconds === 0) await direct(config, 'delete from channel_reviews')
+    expect(await allViews(chat)).not.toMatch(TRACE)
+    await chat.say('cause: a zebra', OWN)
+    expect((await chat.say(BUDGET)).answer.spentSeconds).toBe(seconds)
+  })
+
   test("an earlier release's review is named if it has public lines, and only counts once it's logged", async () => {
     const old = await open(`${SLO} || ${REVIEW} || ^${told('11:00-11:07')}`)
     await old.chat.say(`^${told('12:00-12:09')} || cause: an okapi`, {

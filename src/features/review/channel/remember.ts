@@ -50,9 +50,13 @@ async function tellersAfter(listed: ChannelReviewRow | undefined, review: Review
     `${subject?.slo ?? subject?.service ?? review.slo?.name} ${outagesFingerprint(toldIn({ subject }))}`
   if (listed && figuresOf(thread.subject) === figuresOf(review.subject)) return listed.toldBy
   const teller = asker.isOutsider || (await asker.isRestricted()) ? 'guests' : 'members'
-  // Nobody notes who gave the figures of a calculation.
-  const sum = thread.subject?.review === undefined ? toldIn(thread) : []
-  const isInherited = sum[0] && outagesFingerprint(sum) === outagesFingerprint(toldIn({ subject: review.subject }))
+  // Nobody notes who gave the figures of a calculation, or those that a review had before it was listed.
+  const sum = toldIn(thread)
+  const isInherited =
+    sum[0] &&
+    (thread.subject?.review === undefined
+      ? outagesFingerprint(sum) === outagesFingerprint(toldIn({ subject: review.subject }))
+      : thread.subject.review === review.key.review)
   if (!listed && isInherited && teller === 'members') return 'unknown'
   if (!listed || listed.toldBy === teller || toldIn(thread).length === 0) return teller
   return listed.toldBy === 'unknown' ? listed.toldBy : 'both'
@@ -75,8 +79,9 @@ export async function rememberReview(turn: SavedTurn, context: Context): Promise
   if (!listed && isLogged) return
   const toldBy = await tellersAfter(listed, review, context)
   const isDismissed = raw?.counts === 'no' && raw.review === subject.review
-  // A sum that mustn't count gets a row which says so, or a member's next line would make it count.
-  if (!listed && toldBy === 'members' && !isDismissed && !isMoreThanSum(review, form)) return
+  // A sum's row says who gave it, and stays hidden until it has a line. With times of day, a member's would count at once.
+  const isLengthOnly = review.incidents[0] && review.incidents.every(({ clocked }) => !clocked)
+  if (!listed && toldBy === 'members' && !isDismissed && !isLengthOnly && !isMoreThanSum(review, form)) return
   const now = asker.now.epochMilliseconds
   const row: ChannelReviewRow = {
     ...key,
