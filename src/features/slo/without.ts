@@ -15,6 +15,7 @@ import { incidentText } from './incident.ts'
 import { exclusiveEnd, type SloStatus, targetAsRatio } from './ledger.ts'
 import { withIncidents } from './measured.ts'
 import { statusLine, statusReply } from './status.ts'
+import { withUnlogged } from './unlogged-budget.ts'
 
 const EXAMPLE = '/slo incidents'
 
@@ -74,18 +75,19 @@ export async function withoutReply(real: SloStatus, named: string, context: Cont
     parts.filter((part) => part.trim()).map((part) => incidentsNamed(part.trim(), real, context)),
   )
   const gone = new Set(each.flat())
-  const status = withIncidents(
+  const supposed = withIncidents(
     real,
     real.incidents.filter((incident) => !gone.has(incident)),
     real.target,
     true,
   )
+  const status = withUnlogged(supposed, context, real.incidents)
   const names = [...gone].map(
     (incident) => `#${incident.number}${gone.size < 3 ? ` (${incidentText(incident, real.clock)})` : ''}`,
   )
   const uptimeText = ({ availability, target }: SloStatus): string => achievedText(availability, targetAsRatio(target))
   const reply = statusReply(status, context, [
-    `Without ${names.length > MOST_NAMED ? `those ${names.length} incidents` : listText(names)}, the uptime would be ${uptimeText(status)} instead of ${uptimeText(real)}. `,
+    `Without ${names.length > MOST_NAMED ? `those ${names.length} incidents` : listText(names)}, the uptime would be ${uptimeText(status)} instead of ${uptimeText(withUnlogged(real, context))}. `,
     ...statusLine(status),
     "\nThat's a what-if, so I haven't changed anything.",
   ])

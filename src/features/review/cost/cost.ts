@@ -29,6 +29,7 @@ import {
 } from '../../slo/ledger.ts'
 import { inDays, readWindow } from '../../slo/set.ts'
 import { upperBound } from '../../slo/status.ts'
+import { withUnlogged } from '../../slo/unlogged-budget.ts'
 import {
   affectedService,
   hasSeveralServices,
@@ -155,8 +156,7 @@ export async function budgetToday(
     .filter(({ number, service }) => number === 0 && !service)
     .map((incident) => inStatedPeriod(incident, review, asked, budgetStatus.period))
   const status = 'problem' in budgetStatus ? budgetStatus : statusWithIncidents(budgetStatus, unlogged, asked.target)
-  context.budgets?.stated.push(status)
-  return status
+  return withUnlogged(status, context)
 }
 
 /** Whether today's window has all that the incidents cost, on the same objective. Then today's balance is the one that people want. */

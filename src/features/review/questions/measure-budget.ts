@@ -23,8 +23,7 @@ import { countsRequests } from '../../slo/measured.ts'
 import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
 import { worstFirst } from '../../slo/remaining.ts'
 import { balanceInSeconds, leftText, remainingAnswer, runsOutText, secondsAnswer } from '../../slo/status.ts'
-import { withUnlogged } from '../../slo/unlogged-budget.ts'
-import { budgetToday, costsOfReview, isOfToday, type RequestedObjective, sloOfIncident } from '../cost/cost.ts'
+import { budgetToday, isOfToday, type RequestedObjective, sloOfIncident } from '../cost/cost.ts'
 import {
   costText,
   namedObjectiveText,
@@ -35,6 +34,7 @@ import {
   windowText,
 } from '../cost/cost-text.ts'
 import { asMeasured, totalDowntime, withCountedShare } from '../cost/impact.ts'
+import { loadKnownCosts } from '../cost/known-costs.ts'
 import { affectedService, hasSeveralServices, isRunning, type Review } from '../record/review.ts'
 
 export const measureAnswer = z.strictObject({
@@ -71,12 +71,6 @@ export const BUDGET_MEASURES = [
 
 const incidentTitle = ({ number, startsAt }: Incident, { clock }: Review): string =>
   number > 0 ? `#${number}` : `the outage at ${clockText(startsAt, clock.zone)}`
-
-/** Throws NoData if Prometheus has no numbers for one of the windows. */
-async function loadKnownCosts(review: Review, context: Context, asked: RequestedObjective): Promise<readonly Cost[]> {
-  const costs = await costsOfReview(review, context, asked)
-  return costs.map(requireData).map((cost) => ({ ...cost, window: withUnlogged(cost.window, context) }))
-}
 
 const tookAll = (costs: readonly Cost[]): string => listText(costs.map((cost) => costText(cost, costs)))
 
@@ -289,9 +283,8 @@ export async function budgetMeasure(
   const hasTarget = (target ?? review.slo ?? review.subject.target) !== undefined
   // Availability is the same whatever the target is.
   const asked = { target: hasTarget || what !== 'availability' ? target : '99', period }
-  const ofReview = await budgetToday(review, context, asked)
-  if (!ofReview) throw noTarget()
-  const today = withUnlogged(ofReview, context)
+  const today = await budgetToday(review, context, asked)
+  if (!today) throw noTarget()
   if (what === 'compare') return compareCosts(review, context, asked)
   if (what === 'used' && review.slo && 'met' in today && sign(today.budget) > 0) return usedToday(today)
   const costs = await loadKnownCosts(review, context, asked)

@@ -78,7 +78,7 @@ async function pagedReply(target: string, review: Review, context: Context): Pro
  */
 async function loadMonths(review: Review, context: Context): Promise<readonly SloStatus[]> {
   // What was spent is the same whatever the target is.
-  const costs = await costsOfReview(review, context, { target: '99', period: 'month' })
+  const costs = await costsOfReview(review, context, { target: review.slo?.target ?? '99', period: 'month' })
   return worstFirst(costs.map((cost) => requireData('problem' in cost ? cost : cost.window)))
 }
 

@@ -1,0 +1,36 @@
+// A review's costs for an answer, whose balances count the channel's unlogged reviews.
+
+import type { Context } from '../../../declarations/context.ts'
+import { requireData } from '../../slo/budget-status.ts'
+import { type Cost, inOrder } from '../../slo/cost.ts'
+import type { SloStatus } from '../../slo/ledger.ts'
+import { withIncidents } from '../../slo/measured.ts'
+import { withUnlogged } from '../../slo/unlogged-budget.ts'
+import type { Review } from '../record/review.ts'
+import { costsOfReview, type RequestedObjective } from './cost.ts'
+
+/** The balance at an incident's start, with the unlogged reviews that came before it. */
+function balanceBefore({ start, window, incidents: [first] }: Cost): SloStatus {
+  const earlier = window.incidents.filter(
+    (each) => each.proposed?.isOfChannel && first && each.startsAt < first.startsAt,
+  )
+  return earlier[0] && !start.measured ? withIncidents(start, inOrder([...start.incidents, ...earlier])) : start
+}
+
+/** Throws NoData if Prometheus has no numbers for one of the windows. */
+export async function loadKnownCosts(
+  review: Review,
+  context: Context,
+  asked: RequestedObjective,
+): Promise<readonly Cost[]> {
+  const costs = await costsOfReview(review, context, asked)
+  return costs
+    .map(requireData)
+    .map((cost) => ({
+      ...cost,
+      // A calendar window also has the reviews that came later.
+      end: cost.period.kind === 'rolling' ? withUnlogged(cost.end, context) : cost.end,
+      window: withUnlogged(cost.window, context),
+    }))
+    .map((cost) => ({ ...cost, start: balanceBefore(cost) }))
+}
