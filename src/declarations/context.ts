@@ -139,6 +139,8 @@ export interface Context extends Services {
   readonly thread: Thread
   /** The call comes from a sentence or a button, and not from a typed command. */
   readonly isInWords?: boolean
+  /** A verdict on releases goes without its yes or no, which could be taken either way. */
+  readonly omitsYesOrNo?: boolean | undefined
   /** For a change after which the thread's old subject would be wrong, so that both are stored or neither. */
   subjectWrite(subject: Subject): ThreadWrite | undefined
   /** The files that came with the input, for a subcommand that has `readsFiles`. */

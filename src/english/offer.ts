@@ -174,6 +174,12 @@ export async function askBeforeAll(calls: readonly Call[], context: Context): Pr
   }
 }
 
+/** Makes the writes of a guest, or of another company, wait for a yes. */
+export async function askIfGuest(calls: readonly Call[], context: Context): Promise<Candidate | undefined> {
+  const { asker } = context
+  return calls[0] && (asker.isOutsider || (await asker.isRestricted())) ? askBeforeAll(calls, context) : undefined
+}
+
 /** The writes of a reading that need no question of their own. */
 export const writesOf = (read: Candidate, context: Context): Call[] =>
   [read, ...(read.following ?? [])].flatMap(({ call, ask }) => (!ask && isWrite(call, context) ? call : []))

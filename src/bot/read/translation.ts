@@ -5,10 +5,10 @@ import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Translation } from '../../declarations/model.ts'
-import { confirmation } from '../../declarations/refusal.ts'
+import { confirmation, Refusal } from '../../declarations/refusal.ts'
 import { isWrite } from '../../english/is-write.ts'
 import { withTranslationChecked } from '../../english/left-over.ts'
-import { writesOf } from '../../english/offer.ts'
+import { askIfGuest, writesOf } from '../../english/offer.ts'
 import { isLabelled, isPlain, isSure } from '../../english/plain.ts'
 import { PLAIN_FORM } from '../../english/plain-forms/table.ts'
 import { BY_TAGGER, readMessage } from '../../english/read.ts'
@@ -19,6 +19,7 @@ import { ADDRESSED } from '../../english/rules/silence.ts'
 import { QUIET } from '../../english/rules/weak-guess.ts'
 import { offerToLog } from '../../english/slo/spent-earlier.ts'
 import type { Decision } from '../../english/understand.ts'
+import { withClaimAsked } from '../../english/yes-or-no/verdict.ts'
 import { TimeoutError } from '../../runtime/timeout.ts'
 import { isStoreDown } from '../../store/errors.ts'
 import { withDependents, withOneQuestion } from '../run/one-question.ts'
@@ -50,6 +51,18 @@ async function readAfterFailure(message: Message, readerContext: ReaderContext, 
   return { call: all, steps, modelFailure, ask: confirmation(question, all) }
 }
 
+/** A guest's words wait for a yes, whoever has read them. */
+async function withGuestAsked(candidate: Candidate, { context }: ReaderContext): Promise<Candidate> {
+  const { call, isCommand } = candidate
+  if (isCommand || call.command !== 'slo') return candidate
+  const asked = await askIfGuest(writesOf(candidate, context), context).catch((error: unknown) => {
+    if (!(error instanceof Refusal)) throw error
+    // It may only make sense after the message's earlier calls.
+    return { ask: confirmation('Should I keep that?', call) }
+  })
+  return { ...candidate, ...asked }
+}
+
 /**
  * Reads a message with the language model, or else with the built-in reader. The model goes first, because the built-in
  * reader is usually confident even when it misreads.
@@ -71,19 +84,24 @@ export async function understand(
   const leftOut = withDependents(translation.candidates, ({ isFaulty }) => isFaulty === true, readerContext.context)
   const sound = translation.candidates
     .filter((each) => !leftOut.includes(each))
-    .map((each) => withExcludedChecked(each, message, loaded))
+    .map((each) => withExcludedChecked(withClaimAsked(each, message), message, loaded))
     // Among several calls, the period may belong to another.
     .map((each, _, all) => (all[1] ? each : withPeriodChecked(each, message, loaded)))
   if (sound.length === 0 && leftOut.length > 0) {
     model.overrule('guards')
     return readAfterFailure(message, readerContext, isPasted)
   }
+  const read = withUnusedAsked(isPasted ? sound : withTranslationChecked(sound, message, loaded), message, loaded)
   const candidates = await withOneQuestion(
-    withUnusedAsked(isPasted ? sound : withTranslationChecked(sound, message, loaded), message, loaded),
+    await Promise.all(read.map((each) => withGuestAsked(each, readerContext))),
     readerContext.context,
   )
   const offers = isPasted ? [] : await offerToLog(sound, message, loaded)
-  const checked = { ...translation, candidates: [...candidates, ...offers], leftOut }
+  const repair: Translation['repair'] = async (call, refusal) => {
+    const repaired = await translation.repair?.(call, refusal)
+    return repaired && withGuestAsked(repaired, readerContext)
+  }
+  const checked = { ...translation, repair, candidates: [...candidates, ...offers], leftOut }
   const [first] = candidates
   if (first && sound.some(({ isDoubted }) => !isDoubted)) return { ...first, translation: checked }
   const builtIn = await readMessage(message, readerContext, true)

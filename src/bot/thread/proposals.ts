@@ -12,6 +12,7 @@ import { unlessRefused } from '../../declarations/refusal.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import type { Subject, Thread } from '../../declarations/thread.ts'
 import { CORRECTS } from '../../english/topic/subject.ts'
+import { mayReadBackwards } from '../../english/yes-or-no/verdict.ts'
 import { hasDoubts } from '../../values/outage/extent.ts'
 import { isAboutSame, isSameOutage, toldIn } from '../../values/outage/known.ts'
 import { readOutages } from '../../values/outage/options.ts'
@@ -103,7 +104,8 @@ export async function answerKnowing(
 ): Promise<Reply> {
   const { context, copy } = turn
   const known = copy ? { ...context, thread: copy } : context
-  const made = await run({ ...known, isInWords: !isTyped(request, turn) && request.act !== 'share' })
+  const omitsYesOrNo = request.message && mayReadBackwards(request.call, request.message)
+  const made = await run({ ...known, omitsYesOrNo, isInWords: !isTyped(request, turn) && request.act !== 'share' })
   if (findSubcommand(context.commands, request.call)?.changes || made.isOfOtherThread) return made
   const reply = (await proposalsOf(context)?.withConditions(made, request, known)) ?? made
   return copy && reply.thread ? { ...reply, thread: withoutProposed(reply.thread, context.thread, copy) } : reply

@@ -12,7 +12,7 @@ import { loggedIncidents, unloggedIncidents } from '../../features/review/record
 import { serviceNamed } from '../../features/review/record/services.ts'
 import { isShareOpen } from '../../features/slo/assumptions.ts'
 import { findName } from '../../values/slo-names.ts'
-import { askBeforeAll, offerWrite } from '../offer.ts'
+import { askIfGuest, offerWrite } from '../offer.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
@@ -87,8 +87,8 @@ function offerToLog(name: string | undefined, lacksShare: boolean): Candidate {
 /** A guest's words wait for a yes, and so does a change to a logged incident. `slo facts` asks about that itself. */
 export async function asWrites(calls: readonly Call[], tagged: Tagged): Promise<Candidate[]> {
   const { context, review, message } = tagged
-  const { asker } = context
-  if (calls[0] && (asker.isOutsider || (await asker.isRestricted()))) return [await askBeforeAll(calls, context)]
+  const asked = await askIfGuest(calls, context)
+  if (asked) return [asked]
   const isOnLedger = ({ form }: Call): boolean => form === 'edit' && loggedIncidents(review).length > 0
   return Promise.all(
     calls.map((call) =>

@@ -22,6 +22,7 @@ import type { MessagePart } from '../tagger/parts.ts'
 import { pointedAt } from '../topic/incident.ts'
 import { OF_BUDGET } from '../topic/subject.ts'
 import { claimAsked } from '../yes-or-no/question.ts'
+import { verdictMeasure } from '../yes-or-no/verdict.ts'
 import { isAboutSomethingElse } from './asked.ts'
 import { lengthOption } from './slot-options.ts'
 import type { Tagged } from './tagged.ts'
@@ -87,10 +88,8 @@ export function costCall(part: MessagePart, tagged: Tagged): Call | undefined {
   // With one outage, "which of the two?" goes on with the terms that were just explained.
   if (part.detail === 'compare' && tagged.thread.term && !tagged.review.incidents[1]) return undefined
   switch (part.detail) {
-    case 'met': {
-      const claim = claimAsked(analyse(`${part.text}?`, tagged))
-      return figureCall(claim === 'missed' ? 'breach' : claim === 'met' ? 'met' : 'verdict', part, tagged)
-    }
+    case 'met':
+      return figureCall(verdictMeasure(analyse(`${part.text}?`, tagged)), part, tagged)
     case 'left':
       return leftCall(part, tagged)
     case 'before':

@@ -106,3 +106,22 @@ export function claimAsked(message: Message): Claim | undefined {
   const [claim, phrases] = found
   return isPlain(question, phrases.filter(isSaid), message) ? claim : undefined
 }
+
+const SHIPS = words('deploy ship release push launch go deploying shipping releasing')
+const HOLDS = words('freeze frozen hold stop pause block blocked halt delay postpone')
+const OPENERS = [...AUXILIARIES, ...words('should shall may must ok okay safe good clear')]
+const BEFORE_VERB = [...OPENERS, ...NEUTRAL, ...words('need allowed keep enough deploys releases')]
+
+/** What a yes would mean to a question about releases. Undefined if a word before its verb may turn it around. */
+export function releaseAsked({ unquotedText, names }: Message): 'deploy' | 'freeze' | undefined {
+  const known = [...BEFORE_VERB, ...words(names.join(' '))]
+  for (const clause of unquotedText.split(/[,.;:?!–—]| - | and /)) {
+    const said = words(clause).filter((word) => !FILLERS.includes(word))
+    const verb = said.find((word) => !known.includes(word)) ?? ''
+    if (!OPENERS.includes(said[0] ?? '')) continue
+    if (HOLDS.includes(verb) && said.some((word) => ['we', 'i', 'are'].includes(word))) return 'freeze'
+    // In "is the deploy risky?", it's a noun.
+    if (SHIPS.includes(verb) && ['we', 'i', 'to', 'keep'].includes(said[said.indexOf(verb) - 1] ?? '')) return 'deploy'
+  }
+  return undefined
+}

@@ -1,11 +1,12 @@
 // Words the yes or no that opens the answer to a yes-or-no question.
 
+import { type Call, withArguments } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Message } from '../../declarations/message.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { dependsText } from '../../features/slo/assumptions.ts'
 import { isUntracked } from '../../features/slo/ledger.ts'
-import { type Claim, claimAsked } from './question.ts'
+import { type Claim, claimAsked, releaseAsked } from './question.ts'
 
 /** The fields of an answer that settle a question. */
 interface Figures {
@@ -73,4 +74,23 @@ export function yesOrNo(
   const isRunning = figures.met && restsOn?.incidents.some(({ endsAt }) => endsAt === null)
   if (isRunning) return isYes ? 'Yes, so far.' : 'Not so far.'
   return isYes ? 'Yes.' : 'No.'
+}
+
+/** The measure whose yes means what the question's does. `verdict` has no yes or no. */
+export function verdictMeasure(message: Message): string {
+  const claim = claimAsked(message)
+  return claim === 'missed' ? 'breach' : claim === 'met' ? 'met' : 'verdict'
+}
+
+/** A model picks a measure for its figures, whichever way round the question was put. */
+export function withClaimAsked(candidate: Candidate, message: Message): Candidate {
+  const { call } = candidate
+  const isVerdict = call.form === 'measure' && ['met', 'breach'].includes(call.raw.what ?? '')
+  return isVerdict ? { ...candidate, call: withArguments(call, { what: verdictMeasure(message) }) } : candidate
+}
+
+/** Whether a call's yes or no on releases could be taken the wrong way after this message. */
+export function mayReadBackwards({ form, raw }: Call, message: Message): boolean {
+  const way = ['freeze', 'deploy'].find((each) => form === each || raw.what === each || raw[each] === 'yes')
+  return way !== undefined && way !== releaseAsked(message)
 }

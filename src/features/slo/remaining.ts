@@ -182,15 +182,16 @@ export const show = subcommand({
  * Says in a sentence whether to deploy. `isFreeze` swaps yes and no, for "do we have to freeze?" in place of "can we
  * deploy?".
  */
-export function deployVerdict(all: readonly BudgetStatus[], isFreeze: boolean): string {
+export function deployVerdict(all: readonly BudgetStatus[], isFreeze: boolean, { omitsYesOrNo }: Context): string {
   const depends = all.map((each) => ('problem' in each ? '' : dependsText(each)))
   const isOver = all.some((each, at) => isMissed(each) && !depends[at])
   if (!isOver && depends.some(Boolean)) return `${depends.find(Boolean)}.`
-  if (isOver) return isFreeze ? 'Yes, hold releases.' : 'No, hold releases.'
+  if (isOver) return omitsYesOrNo ? 'Hold releases.' : `${isFreeze ? 'Yes' : 'No'}, hold releases.`
   if (all.some((each) => 'problem' in each)) return "I can't tell."
   const troubled = all.find(currentTrouble)
   const trouble = troubled && currentTrouble(troubled)
   if (trouble) return `There's budget, but ${troubled.slo.name} ${trouble.verb} ${trouble.what}.`
+  if (omitsYesOrNo) return "There's budget to deploy."
   return isFreeze ? "No, there's budget to deploy." : "Yes, there's budget for it."
 }
 
@@ -213,7 +214,7 @@ export async function withVerdict(
     logged.length === 0
       ? ''
       : ` ${logged.length < all.length ? `For ${sloNamesText(logged)}, that` : 'That'} goes by logged incidents alone.`
-  return [`${deployVerdict(all, isFreeze)} `, ...numbers, source, gaps && `\n${gaps}`, policy && `\n${policy}`]
+  return [`${deployVerdict(all, isFreeze, context)} `, ...numbers, source, gaps && `\n${gaps}`, policy && `\n${policy}`]
 }
 
 const VERDICT_OPTIONS = { name: optional(sloName, 'Which SLO') }

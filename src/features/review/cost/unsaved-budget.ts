@@ -90,7 +90,7 @@ export async function unsavedBudget(
       )
   const lines = [
     whatIf.asksRecovery ? `${recoveryText(status, false)}\n` : '',
-    whatIf.asksDeploy ? `${deployVerdict([status], whatIf.asksFreeze === true)} ` : '',
+    whatIf.asksDeploy ? `${deployVerdict([status], whatIf.asksFreeze === true, context)} ` : '',
     ...figures,
   ]
   return { reply: unsavedReply(status, lines, context), status }
