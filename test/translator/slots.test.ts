@@ -74,6 +74,43 @@ test("a guest's earlier message gives no times without a yes", async () => {
   expect((await chat.say('/slo review')).answer.incidents ?? []).toEqual([])
 })
 
+test.each([
+  [WHOLE[0], WHOLE[1]],
+  [`${WHOLE[0]}, the disk was full`, `${WHOLE[1]}; slo note kind=cause text="the disk was full"`],
+  [WHOLE[0], 'slo tell service=books when=06:48-08:31 target=99.99'],
+  ['06:48 errors started\n06:55 pager fired\n08:31 recovered', 'slo facts start=06:48 end=08:31'],
+])("a guest's %j waits for a yes before %s", async (message, written) => {
+  for (const guest of [{ isRestricted: async () => true }, { isOutsider: true }]) {
+    const chat = await openReview()
+    model.says(calls(written))
+    const asked = await chat.say(message, guest)
+    const { incidents = [], lines = [] } = (await chat.say('/slo review')).answer
+
+    expect([incidents, lines]).toEqual([[], []])
+    await chat.press(asked.tokenOf('Yes'), guest)
+    expect((await chat.say('/slo review')).answer.incidents).toMatchObject([{ seconds: 103 * 60 }])
+  }
+})
+
+test('a line that the model rewords is read back in one line', async () => {
+  const chat = await openReview('/slo tell when=06:48-08:31', 'impact: 50 orders were late')
+  const { text } = await chat.tell('wibble, 40 of them', 'slo line line="impact 1" text="40 orders were late"')
+
+  expect(text).toMatch(/^Changed the impact to: 40 orders were late. It was “50 orders were late”.\n\nWorded/)
+})
+
+test.each([
+  ['postmortem', true],
+  ['customers', false],
+])('a draft for %s repeats what was read: %s', async (reader, repeats) => {
+  const { chat } = await afterTelling(WHOLE)
+  model.says(wrote('It was down.'))
+  const { text } = await chat.say(`/slo write ${reader}`)
+
+  expect(text).toContain('It was down.')
+  expect(text.includes('Check what I read')).toBe(repeats)
+})
+
 test('10:07 is in the morning, even late at night', async () => {
   const chat = await openReview()
   model.says(calls('slo facts start=10:07 end=10:30'))
@@ -142,6 +179,18 @@ describe('an SLO in events', () => {
     expect(first.text).toContain('184,000 is more than webhooks has in its whole window')
     model.says(400)
     expect((await chat.say('60M a month')).text).toContain('307% of the error budget')
+  })
+
+  test('keeps the traffic of an earlier sum, and names its failures', async () => {
+    const { chat } = await afterTelling([
+      'we promise 99.9% on time over 30 days. We send 6 million in that time, and 900 were late before today',
+      'budget left target=99.9 window=30d outages="900 of 6M"',
+    ])
+    const told = await chat.tell('toast from 8:20 til 10:05, 5,100 late', 'slo facts start=08:20 end=10:05 failed=5100')
+    const left = await chat.tell('so where are we at?', 'slo measure what=left')
+
+    expect(told.text).toMatch(/6,000,000.*85% of the error budget. That leaves out the 900 [^?]*$/)
+    expect(left.text).toMatch(/5,100.*leaves out the 900/s)
   })
 
   test('only changes a saved SLO after a press', async () => {

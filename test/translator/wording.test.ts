@@ -41,7 +41,7 @@ describe('a worded line', () => {
     const { chat, postmortem } = await told(...POOL)
     model.says(calls('slo line line="cause 1" text="The heap was too small"'))
 
-    expect((await chat.say('sorry I meant heap')).text).toContain('Cause: The heap was too small')
+    expect((await chat.say('sorry I meant heap')).text).toContain('Changed the cause to: The heap was too small')
     expect(await postmortem()).not.toContain('pool')
   })
 

@@ -107,7 +107,7 @@ export function claimAsked(message: Message): Claim | undefined {
   return isPlain(question, phrases.filter(isSaid), message) ? claim : undefined
 }
 
-const SHIPS = words('deploy ship release push launch go deploying shipping releasing')
+const SHIPS = words('deploy ship release push go shipping')
 const HOLDS = words('freeze frozen hold stop pause block blocked halt delay postpone')
 const OPENERS = [...AUXILIARIES, ...words('should shall may must ok okay safe good clear')]
 const BEFORE_VERB = [...OPENERS, ...NEUTRAL, ...words('need allowed keep enough deploys releases')]

@@ -2,10 +2,10 @@
 
 import { type Choice, sloCall } from '../../../declarations/call.ts'
 import type { Context } from '../../../declarations/context.ts'
-import { Refusal } from '../../../declarations/refusal.ts'
+import { Refusal, unlessRefused } from '../../../declarations/refusal.ts'
 import { div, ratio, sign } from '../../../math/rational.ts'
 import { partOfBudget } from '../../../replies/balance-lead.ts'
-import { TRAFFIC_EXAMPLE } from '../../../values/traffic.ts'
+import { TRAFFIC_EXAMPLE, usualTraffic } from '../../../values/traffic.ts'
 import { partText } from '../../slo/amounts.ts'
 import { windowDays } from '../../slo/ledger.ts'
 import { tooManyText } from '../../slo/traffic.ts'
@@ -39,4 +39,11 @@ export function checkCount(outage: ToldOutage, { failed, traffic }: Facts): void
   const name = affectedService(outage.review, outage).name || 'the service'
   const tooMany = tooManyText(failed, { ...slo, name, traffic: traffic ?? slo.traffic })
   if (tooMany) throw new Refusal('missing', tooMany, TRAFFIC_EXAMPLE, [], 'traffic')
+}
+
+/** What a new review takes from the thread's sum in events, such as "900 of 6M over 30 days". */
+export function eventsOfSum({ review }: ToldOutage, context: Context): Pick<Facts, 'traffic' | 'failedBefore'> {
+  const { facts: { total, window, failed } = {}, unsure } = context.thread.question ?? {}
+  if (!total || !window || unsure || review.slo || review.facts || review.incidents[0]) return {}
+  return { traffic: unlessRefused(() => usualTraffic.read(`${total} per ${window}`, context)), failedBefore: failed }
 }

@@ -105,7 +105,9 @@ export function linesText(changes: readonly ReviewChange[], before: Snapshot, af
   const rest = others.slice(MOST_NAMED)
   const counted = compact([
     names.length > 0 && `Kept ${listText(names)}.`,
-    ...[...dropped, ...others.slice(0, MOST_NAMED)].map(({ sentence, brief = sentence }) => brief),
+    ...[...dropped, ...others.slice(0, MOST_NAMED)].map(({ line, sentence, brief = sentence }) =>
+      line?.isWorded ? sentence : brief,
+    ),
     rest.length > 0 && `I also changed ${listText(rest.map(({ what }) => what))}.`,
   ]).join(' ')
   return compact([
@@ -113,7 +115,6 @@ export function linesText(changes: readonly ReviewChange[], before: Snapshot, af
       wholeText(line.isWorded ? line : { ...line, text: shortened(line.text, LONGEST_SHOWN) }, after),
     ),
     counted,
-    ...worded.flatMap((line) => (added.includes(line) ? [] : wholeText(line, after))),
   ]).join('\n')
 }
 

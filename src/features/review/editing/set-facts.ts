@@ -27,9 +27,9 @@ import { haveSamePhases } from '../../slo/phases.ts'
 import { targetToPercent } from '../../slo/set.ts'
 import { costsOfReview, knownCosts, sloOfIncident } from '../cost/cost.ts'
 import { sharesText, uncountedText, windowText } from '../cost/cost-text.ts'
-import { checkCount, saveTrafficChoice, untimedCostText } from '../cost/events.ts'
+import { checkCount, eventsOfSum, saveTrafficChoice, untimedCostText } from '../cost/events.ts'
 import { doubtButtons, doubtOfValue } from '../facts/doubts.ts'
-import { changeTexts, slotQuestion } from '../facts/facts-text.ts'
+import { changeTexts, failedBeforeText, slotQuestion } from '../facts/facts-text.ts'
 import type { ToldOutage } from '../facts/plan.ts'
 import { editsForFacts, otherService, pendingFacts, toldOutageOf } from '../facts/plan.ts'
 import { SLOT_OPTIONS, withSlots } from '../facts/slots.ts'
@@ -194,7 +194,7 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
   const { review } = outage
   const slos = await loadSlos(context)
   const { clock, remark } = await clockForSlots(review, slos.length > 0, call, context)
-  const told = factsAfter(outage, values, clock)
+  const told = factsAfter({ ...outage, facts: { ...outage.facts, ...eventsOfSum(outage, context) } }, values, clock)
   checkCount(outage, told)
   const lacksName = slos.length > 1 && affectedService(review, outage).name === '' && !review.target
   const [missing] = [...missingSlots(told), ...(lacksName ? (['name'] as const) : [])]
@@ -238,9 +238,10 @@ async function saveFacts(values: Values, call: Call, context: Context): Promise<
       : "I've started a review."
   const { traffic, indicator } = affectedService(review, outage).slo ?? {}
   const lacksTraffic = values.failed && !traffic && !facts.traffic && !indicator
+  const cost = doubts[0] ? '' : await costClause(outage, after, values, context)
   const slots = {
     news: news || otherwise,
-    cost: doubts[0] ? '' : await costClause(outage, after, values, context),
+    cost: cost && compact([cost, failedBeforeText(facts)]).join(' '),
     question: asked ? slotQuestion(asked, facts) : lacksTraffic ? "What's its usual traffic?" : '',
     buttons: doubts[0] && doubtButtons(doubts, review, context),
   }

@@ -25,7 +25,15 @@ import { noOutage, pointerTo } from '../record/find.ts'
 import type { Review } from '../record/review.ts'
 import { affectedService, hasSeveralServices, linesOfKind } from '../record/review.ts'
 import { minutesText } from '../record/time-text.ts'
-import { alternativeText, basisText, describeSlots, isDayAssumed, knownFactsText, slotQuestion } from './facts-text.ts'
+import {
+  alternativeText,
+  basisText,
+  describeSlots,
+  failedBeforeText,
+  isDayAssumed,
+  knownFactsText,
+  slotQuestion,
+} from './facts-text.ts'
 import type { ToldOutage } from './plan.ts'
 import { incidentWith, isUnderReview, toldOutageOf, toldOutagesOf } from './plan.ts'
 import { UNKNOWN_TIME, withSlots } from './slots.ts'
@@ -149,13 +157,14 @@ const MOST_NAMED = 3
 export async function withBasis(
   reply: Reply,
   review: Review,
-  use: 'figure' | 'what-if' | 'document',
+  use: 'figure' | 'what-if' | 'draft' | 'document',
   context: Context,
 ): Promise<Reply> {
   const { incidents, clock } = review
-  if (!isUnderReview(review, context.thread) || !incidents[0] || (use === 'document' && !review.facts)) return reply
+  const isText = use === 'document' || use === 'draft'
+  if (!isUnderReview(review, context.thread) || !incidents[0] || (isText && !review.facts)) return reply
   const outages = toldOutagesOf(review, await loadSlos(context))
-  const doubts = outages.flatMap((outage) => doubtsOf(use === 'document' ? outage : withDoubtsOfFigure(outage)))
+  const doubts = outages.flatMap((outage) => doubtsOf(isText ? outage : withDoubtsOfFigure(outage)))
   const bases = incidents.map((incident) => {
     const isAssumed = outages.some((each) => each.incident === incident && isDayAssumed(each.facts))
     return `${hasSeveralServices(review) ? `${affectedService(review, incident).name} on ` : ''}${basisText(incident, clock, isAssumed)}`
@@ -167,13 +176,15 @@ export async function withBasis(
     // Prometheus has counted the failures, so the share that people gave decides nothing.
     figure: review.slo?.indicator ? '' : `The outage: ${basis}.`,
     'what-if': '',
+    draft: '',
     document: `Check what I read: ${basis}.${cause[0] ? ` Cause: ${listText(cause)}.` : ''}${unsorted ? ` I left out ${plural(unsorted, 'unsorted note')}.` : ''}`,
   }
+  const leftOut = use === 'draft' ? [] : outages.map(({ facts }) => failedBeforeText(facts))
   const open = incidents.some(isShareOpen) ? [{ slot: 'share', text: 'Nobody has said how many requests failed.' }] : []
   const listed = [...doubts.map(({ choice, ...fields }) => fields), ...open]
   return withParts(
     listed[0] ? { ...reply, answer: { ...reply.answer, doubts: listed } } : reply,
-    caveat(compact([sentences[use], ...doubts.map((doubt) => doubt.text)]).join(' ')),
+    caveat(compact([...leftOut, sentences[use], ...doubts.map((doubt) => doubt.text)]).join(' ')),
     doubtButtons(doubts, review, context),
     use === 'document' &&
       ranked(review.waiting[0] ? 'spare' : 'first', context.button('Edit', sloCall('record', pointerTo(review)))),

@@ -173,3 +173,9 @@ export function basisText(incident: Incident, clock: Clock, isAssumed = false): 
   const shown = phases.length > MOST_PHASES ? [...phases.slice(0, 2), `${phases.length - 2} more phases`] : phases
   return `${weekdayOf(dateOf(incident.startsAt, zone), clock)}${isAssumed ? ' (assumed)' : ''}, ${listText(shown)}`
 }
+
+/** Empty if the failures of the thread's earlier sum are the outage's own. */
+export const failedBeforeText = ({ failed, failedBefore }: Facts): string =>
+  failedBefore && failedBefore !== Number(failed)
+    ? `That leaves out the ${countText(failedBefore)} that failed in your earlier sum.`
+    : ''

@@ -70,7 +70,12 @@ export function toldOutageOf(review: Review, service?: Service, meant?: Reviewed
   const incident = meant ?? review.incidents.findLast((each) => keyOf(each.service) === keyOf(service))
   const stored = review.facts?.find((each) => each.service === keyOf(service))
   const details = incident && { failed: incident.failed ?? undefined, severity: incident.severity ?? undefined }
-  const facts = { ...currentFacts(stored, incident, review), ...details, traffic: stored?.traffic }
+  const facts = {
+    ...currentFacts(stored, incident, review),
+    ...details,
+    traffic: stored?.traffic,
+    failedBefore: stored?.failedBefore,
+  }
   return { review, service, incident, facts }
 }
 

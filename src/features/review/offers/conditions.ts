@@ -220,8 +220,9 @@ async function withAssumed(reply: Reply, candidate: Candidate, context: Context)
 }
 
 /** What a reply does with the outage of the thread's review. Undefined if it has no figure of it. */
-function useOf({ answer }: Reply, { command, form, raw }: Call): Parameters<typeof withBasis>[2] | undefined {
+function useOf({ answer, thread }: Reply, { command, form, raw }: Call): Parameters<typeof withBasis>[2] | undefined {
   if (command !== 'slo' || raw.unsure) return undefined
+  if (thread?.drafted && thread.drafted.reader !== 'postmortem') return 'draft'
   if (['postmortem', 'write'].includes(form)) return 'document'
   if (answer.hypothetical || raw.part === 'summary' || raw.what === 'length') return 'what-if'
   return ['measure', 'would', 'balance'].includes(form) && !OF_TIMES.includes(raw.what ?? '') ? 'figure' : undefined

@@ -65,6 +65,8 @@ export interface Facts extends Spell {
   readonly severity?: string | undefined
   /** The service's usual traffic, by which a target that isn't saved counts events. */
   readonly traffic?: string | undefined
+  /** The failed events of the sum that gave that traffic. They have no day, so they're only named. */
+  readonly failedBefore?: number | undefined
   readonly asked?: readonly Slot[] | undefined
   /** The slot that was set last, which "no, 14:10" corrects. */
   readonly last?: Slot | undefined
