@@ -8,6 +8,7 @@ import { words } from '../../values/scan/words.ts'
 /** The SLO is met or missed, a credit is due, or the budget lasts at its pace or runs out. */
 export type Claim = 'met' | 'missed' | 'credit' | 'lasts' | 'runs out'
 
+const CLAUSE_END = /[,.;:?!–—]| - |\bif\b/i
 const AUXILIARIES = words('is are am was were do does did have has can could will would')
 const FILLERS = words(
   'the our my a an still any some error already then so and but just monthly whole entire us be been of',
@@ -71,7 +72,7 @@ function questionsIn({ unquotedText: text, targets }: Message): string[][] {
     return `${rest.slice(0, from)} ${mask} ${rest.slice(to)}`
   }, text)
   return masked
-    .split(/[,.;:?!–—]| - |\bif\b/i)
+    .split(CLAUSE_END)
     .map((clause) => (words(clause)[0] === 'still' && masked.includes(`${clause}?`) ? `are we ${clause}` : clause))
     .map((clause) => words(clause).filter((word) => !FILLERS.includes(word)))
     .filter(([first = '']) => AUXILIARIES.includes(first))
@@ -107,7 +108,7 @@ export function claimAsked(message: Message): Claim | undefined {
   return isPlain(question, phrases.filter(isSaid), message) ? claim : undefined
 }
 
-const SHIPS = words('deploy ship release push go shipping')
+const SHIPS = words('deploy ship release push launch go deploying shipping releasing')
 const HOLDS = words('freeze frozen hold stop pause block blocked halt delay postpone')
 const OPENERS = [...AUXILIARIES, ...words('should shall may must ok okay safe good clear')]
 const BEFORE_VERB = [...OPENERS, ...NEUTRAL, ...words('need allowed keep enough deploys releases')]
@@ -115,7 +116,7 @@ const BEFORE_VERB = [...OPENERS, ...NEUTRAL, ...words('need allowed keep enough 
 /** What a yes would mean to a question about releases. Undefined if a word before its verb may turn it around. */
 export function releaseAsked({ unquotedText, names }: Message): 'deploy' | 'freeze' | undefined {
   const known = [...BEFORE_VERB, ...words(names.join(' '))]
-  for (const clause of unquotedText.split(/[,.;:?!–—]| - | and /)) {
+  for (const clause of unquotedText.split(CLAUSE_END)) {
     const said = words(clause).filter((word) => !FILLERS.includes(word))
     const verb = said.find((word) => !known.includes(word)) ?? ''
     if (!OPENERS.includes(said[0] ?? '')) continue
