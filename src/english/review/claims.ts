@@ -67,8 +67,7 @@ function shareInWords({ kind, text }: MessagePart): Pick<Claim, 'role' | 'text'>
 type HasRole = (...roles: ValueRole[]) => boolean
 
 function impliedByRelapse(part: MessagePart, has: HasRole, facts: Facts, time: string): Omit<Claim, 'from'>[] {
-  if (has('relapse'))
-    return saysFullyDown(part.text) && facts.share && !has('share', 'shift') ? [{ role: 'shift', text: '100%' }] : []
+  if (has('relapse')) return []
   // A clause whose values are of something else was only mistaken for a relapse.
   const isMistaken =
     chatValuesIn(part.text).some(({ kind }) => kind === 'time' || kind === 'day') || !(facts.start ?? facts.seconds)

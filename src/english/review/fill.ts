@@ -12,9 +12,11 @@ import type { Facts, Slot } from '../../features/review/record/facts.ts'
 import { placeFacts, placeMoment, placeSpells, SLOTS } from '../../features/review/record/facts.ts'
 import { MILESTONES } from '../../features/review/record/instants.ts'
 import type { Ms } from '../../store/schema.ts'
+import { saysAllFailed } from '../../values/outage/extent.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import type { Claim } from './claims.ts'
+import { meansEverybody } from './claims.ts'
 import { withDaysSettled } from './days.ts'
 import { instantOption, slotTime } from './slot-options.ts'
 
@@ -132,6 +134,14 @@ function asRangeOrRelapse(told: Raw, { corrects, adds }: Cues, { facts, slots }:
   return { [isApart ? 'relapse' : 'start']: from, ...rest }
 }
 
+/** A relapse has the outage's first share, unless it gives its own or is plainly "down". What follows its times may be about a part. */
+function withOwnShare(texts: Raw, { claim: { part, from } }: Group, { share }: Facts): Raw {
+  const said = part ? [part.text, part.text.slice(0, from - part.from)] : []
+  const isWhole =
+    texts.relapse && (share?.percent ?? 100) < 100 && (saysAllFailed(said.slice(0, 1)) || meansEverybody(said[1] ?? ''))
+  return isWhole ? { share: '100%', ...texts } : texts
+}
+
 /** The doubt for a claim without a usable value, if that may change a figure. */
 function unplacedDoubts({ texts, claim: { role, standing } }: Group): Raw[] {
   const slot = 'since' in texts ? 'since' : role === 'shift' ? 'share' : role
@@ -149,7 +159,7 @@ function addDoubt(texts: Raw, after: Facts, { facts, doubts }: Filling, clock: C
 function placeGroup(group: Group, cues: Cues, filling: Filling, clock: Clock): void {
   const { facts, slots } = filling
   const { standing, role, part } = group.claim
-  const texts = asRangeOrRelapse(group.texts, cues, filling, clock)
+  const texts = withOwnShare(asRangeOrRelapse(group.texts, cues, filling, clock), group, facts)
   const origin = standing === 'unsure' ? undefined : standing
   const after =
     Object.values(texts).every(Boolean) &&

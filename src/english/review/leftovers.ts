@@ -23,6 +23,7 @@ import { matchWhole } from '../templates/template.ts'
 import { tellsFurther } from '../topic/subject.ts'
 import { isAboutSomethingElse } from './asked.ts'
 import { offerReadings, readingsOf } from './readings.ts'
+import { quoteCall } from './requests.ts'
 
 /** A longer message without a question is no follow-up on a term. */
 const FEW_WORDS = 8
@@ -140,7 +141,8 @@ export function asLeftover(read: Candidate, message: Message, readerContext: Rea
   }
   const what =
     unmetKind(message, readerContext) ?? (matchWhole(EDITING_ORDER, message, readerContext) ? 'do' : undefined)
-  const unmet = what ? sloCall('cannot', { what, text }) : homeCall('quiet')
+  const quote = what === 'know' ? quoteCall(text, review) : undefined
+  const unmet = quote ?? (what ? sloCall('cannot', { what, text }) : homeCall('quiet'))
   const meant = what === 'know' || what === 'do' ? mayHaveMeant(message, readerContext, review) : undefined
   return { call: secondTry(message, readerContext, review) ?? meant ?? unmet }
 }

@@ -4,26 +4,28 @@ import type { Call } from '../../declarations/call.ts'
 import { sloCall, withArguments } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
 import { compact } from '../../declarations/reply.ts'
-import type { Clock } from '../../declarations/values.ts'
+import { toldOutageOf } from '../../features/review/facts/plan.ts'
 import { parseMoment, RUNNING } from '../../features/review/facts/slots.ts'
 import type { Facts } from '../../features/review/record/facts.ts'
 import { placeFacts, placeMoment } from '../../features/review/record/facts.ts'
 import { NEW } from '../../features/review/record/find.ts'
 import { utcText } from '../../features/review/record/instants.ts'
 import type { Review } from '../../features/review/record/review.ts'
-import { linesOfKind } from '../../features/review/record/review.ts'
+import { linesOfKind, loggedIncidents } from '../../features/review/record/review.ts'
 import { sharedWords } from '../../features/review/timeline/events.ts'
 import type { ReviewLine } from '../../store/schema.ts'
 import { findMentions } from '../../values/mentions.ts'
 import { keywords } from '../../values/review/keywords.ts'
 import type { LineKind } from '../../values/review/kinds.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
+import { words } from '../../values/scan/words.ts'
 import { AWAITS_TIME } from '../../values/timeline/layout.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, SURE } from '../tagger/parts.ts'
 import { changedAction, newAction } from './actions.ts'
+import { strangeIn } from './asked.ts'
 import { OPENS } from './begin.ts'
 import { slotTime } from './slot-options.ts'
 import type { FactCalls } from './statements.ts'
@@ -60,11 +62,18 @@ function causeRuledOut({ text }: MessagePart, review: Review): ReviewLine | unde
   return linesOfKind(review, 'cause').find((line) => 2 * sharedWords(line.text, text) > keywords(line.text).length)
 }
 
-function timeOfPart(part: MessagePart, { claims, facts }: FactCalls, clock: Clock): string | undefined {
+function timeOfPart(
+  part: MessagePart,
+  { claims, facts }: FactCalls,
+  { clock, subject, incidents }: Review,
+): string | undefined {
   const claim = claims.find(
     (each) => each.part === part && !['day', 'share', 'shift', 'length'].includes(each.role) && each.text !== RUNNING,
   )
   const moment = claim && unlessRefused(() => parseMoment(claim.text, undefined, clock))
+  // The call finds out whether it's on the review's clock or the writer's.
+  if (subject.zone && incidents[0] && moment && 'minutes' in moment && !moment.zone && !moment.mayBePm)
+    return claim.text
   const at = moment
     ? placeMoment(moment, facts)
     : facts.isRunning && part.kind === 'event' && clock.now.epochMilliseconds
@@ -76,6 +85,25 @@ function lineAtOldTime(text: string, facts: Facts, review: Review): ReviewLine |
   const old = chatValuesIn(text).find(({ from }) => text.slice(0, from).endsWith('not '))
   const at = old?.kind === 'time' && placeMoment(old, facts)
   return linesOfKind(review, 'timeline').find((line) => line.happenedAt === at && sharedWords(line.text, text) > 0)
+}
+
+/** The alert's line, if the part has moved the detection away from it. */
+function lineOfOldDetection({ kind, text }: MessagePart, facts: Facts, review: Review): ReviewLine | undefined {
+  const old = slotTime('detected', toldOutageOf(review).facts)
+  if (kind !== 'detected' || old === slotTime('detected', facts)) return undefined
+  return linesOfKind(review, 'timeline').find((line) => line.happenedAt === old && sharedWords(line.text, text) > 0)
+}
+
+/** The chance from which a part is kept as its kind. Praise and a further cause are false facts if they're misread. */
+const leastChance = (kind: PartKind, review: Review): number =>
+  kind === 'well' || kind === 'lucky' ? OPENS : kind === 'cause' && linesOfKind(review, 'cause')[0] ? 0.8 : LIKELY
+
+/** "No it wasn't" is about the cause or the guess that was just named. */
+function denialCalls({ lines }: Review): Call[] {
+  const last = lines.toSorted((a, b) => a.id - b.id).at(-1)
+  return last?.kind === 'cause' || last?.kind === 'guess'
+    ? [sloCall('line', { line: `id${last.id}`, kind: 'ruled-out' })]
+    : []
 }
 
 /** A timeline shows each line's time already, so "deploy went out 14:02" does without it. */
@@ -104,6 +132,14 @@ export function lineCalls(part: AssignedPart, told: FactCalls, tagged: Tagged): 
   if (kind === 'task' || kind === 'done') return chance < LIKELY ? [] : compact([changedAction(part, tagged)])
   if (kind === 'title' && chance >= SURE)
     return [sloCall('note', { text: `title: ${text.replaceAll('"', '')}`, incident })]
+  if (
+    kind === 'ruledout' &&
+    chance >= LIKELY &&
+    !strangeIn(text)[0] &&
+    words(text)[0] === 'no' &&
+    words(text).includes('it')
+  )
+    return denialCalls(review)
   if (kind === 'severity') return message.asks && !tagged.parts[1] ? [] : severityCalls(part, told, tagged)
   return newLineCalls(part, incident, told, tagged)
 }
@@ -111,14 +147,17 @@ export function lineCalls(part: AssignedPart, told: FactCalls, tagged: Tagged): 
 function newLineCalls(part: AssignedPart, incident: string | undefined, told: FactCalls, tagged: Tagged): Call[] {
   const { kind, text, chance, detail } = part
   const { review } = tagged
-  const time = timeOfPart(part, told, review.clock)
+  const time = timeOfPart(part, told, review)
   const isStep =
     kind === 'event' ||
+    // Its line would set a logged incident's detection before the yes.
     (kind === 'detected' &&
+      !loggedIncidents(review)[0] &&
       keywords(text).length > 2 &&
       slotTime('detected', told.facts) !== undefined &&
       detail !== 'corr')
-  const moved = kind === 'event' && lineAtOldTime(text, told.facts, review)
+  const moved =
+    kind === 'event' ? lineAtOldTime(text, told.facts, review) : lineOfOldDetection(part, told.facts, review)
   if (time && moved) return [sloCall('line', { line: `id${moved.id}`, time })]
   if (time && isStep) return [sloCall('note', { text: withoutLastTime(text), kind: 'timeline', time, incident })]
   const isUsed = told.claims.some(
@@ -126,8 +165,7 @@ function newLineCalls(part: AssignedPart, incident: string | undefined, told: Fa
   )
   const line = LINES[kind] ?? (isUsed || detail === 'corr' ? undefined : WITHOUT_SLOT[kind])
   if (!line) return []
-  // Praise for what went badly would be a false fact, and the two share most of their words.
-  if (chance < (kind === 'well' || kind === 'lucky' ? OPENS : LIKELY)) return unsortedCall(part)
+  if (chance < leastChance(kind, review)) return unsortedCall(part)
   if (line === 'action') return [withArguments(newAction(part, tagged), { incident })]
   if (line === 'note' && keywords(text).length < 2) return []
   const old =

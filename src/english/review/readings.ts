@@ -6,7 +6,8 @@ import type { Suggestion } from '../../features/review/offers/suggestion.ts'
 import { capitalized } from '../../format/text.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
-import { requestCall } from './requests.ts'
+import { OF_BUDGET } from '../topic/subject.ts'
+import { quoteCall, requestCall } from './requests.ts'
 import type { Tagged } from './tagged.ts'
 
 /** What a request asks for, by its kind or by its kind and detail. */
@@ -83,6 +84,9 @@ const COVERS: Readonly<Record<string, string>> = {
 export function answerOrAsk(call: Call, part: MessagePart, tagged: Tagged): Candidate {
   const taken = isUnsure(part) && askedFor(part)
   if (!taken) return { call }
+  // A line that has the question's rare words says more than a guess at its kind.
+  const quote = !OF_BUDGET.test(part.text) && quoteCall(part.text, tagged.review)
+  if (quote) return { call: quote }
   const readings = readingsOf(part, tagged)
   const rival = readings[1]?.call
   const { what = '' } = call.raw

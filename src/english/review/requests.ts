@@ -7,9 +7,12 @@ import { parseQuestion } from '../../features/concepts/question.ts'
 import { hasSubject } from '../../features/documents/query.ts'
 import { eventsFor } from '../../features/review/questions/named-events.ts'
 import { matchingLines } from '../../features/review/questions/recall.ts'
+import type { Review } from '../../features/review/record/review.ts'
 import { isRunning, joinedCauses, linesOfKind } from '../../features/review/record/review.ts'
 import { searchWords } from '../../features/review/search/incident-index.ts'
+import { sharedWords } from '../../features/review/timeline/events.ts'
 import { answerCall } from '../../replies/calls.ts'
+import { TROUBLE } from '../../values/outage/roles.ts'
 import { namedEventIn } from '../../values/review/named-event.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
@@ -32,7 +35,20 @@ const followsDocument = ({ text, detail }: MessagePart, { thread }: Tagged): boo
   !hasSubject(text) &&
   !words(text).includes('this')
 
+/** Quotes the lines that have a question's words, apart from those that any outage has. */
+export function quoteCall(text: string, review: Review): Call | undefined {
+  const question = strangeIn(text)
+    .filter((word) => matchingLines(word, review)[0])
+    .join(' ')
+  return question ? sloCall('recall', { question }) : undefined
+}
+
 function lengthCall(text: string, tagged: Tagged): Call | undefined {
+  // "How long does the model take to load?" was told in a line.
+  const isInLine = matchingLines(text, tagged.review).some(
+    (line) => sharedWords(line.text, text) > 1 && chatValuesIn(line.text).some(({ kind }) => kind === 'length'),
+  )
+  if (isInLine && !TROUBLE.test(text)) return sloCall('recall', { question: text })
   if (namedEventIn(text).role === 'detected') return measureCall('between', tagged, { to: 'detected' })
   return isAboutSomethingElse(text, tagged) ? undefined : measureCall('length', tagged)
 }
@@ -63,8 +79,8 @@ function recallCall(part: MessagePart, tagged: Tagged): Call | undefined {
   const { text, detail } = part
   const { review } = tagged
   if (followsDocument(part, tagged)) return homeCall('search', { words: text })
-  // What has ended can't be asked about with "would".
-  if (detail === 'end' && words(text).includes('would')) return undefined
+  // What has ended can't be asked about with "would", so it's the budget that would recover.
+  if (detail === 'end' && words(text).includes('would')) return costCall({ ...part, detail: 'back' }, tagged)
   if (detail === 'end' && asksForecast(tagged)) return homeCall('no-forecast')
   if (detail === 'length') return lengthCall(text, tagged)
   if (detail === 'impact') return impactCall(text, tagged)

@@ -115,6 +115,29 @@ function byNearestTime([only, other]: readonly RoledValue[], text: string, facts
   return role && [{ ...only, role }]
 }
 
+/** In "60% for the first ten minutes, then 10% until 14:30", the length says when the second share began. */
+function withFirstPhase(values: readonly RoledValue[], text: string): readonly RoledValue[] {
+  const length = values.find(
+    ({ value }) => value.kind === 'length' && words(text.slice(0, value.from)).at(-1) === 'first',
+  )
+  const [first, second, third] = values.filter(({ value, sense }) => value.kind === 'share' && sense === 'plain')
+  if (length?.value.kind !== 'length' || !first?.part || !isOf('fact', first.part) || !second || third) return values
+  if (first.value.from > length.value.from || second.value.from < length.value.from) return values
+  const since: RoledValue = {
+    ...length,
+    part: undefined,
+    value: { ...length.value, relation: 'in' },
+    role: 'since',
+    chance: 1,
+    sense: 'plain',
+  }
+  return values.map((each) => {
+    if (each === length) return since
+    if (each === first || each === second) return { ...each, role: each === first ? 'share' : 'shift', chance: 1 }
+    return each.role === 'since' ? { ...each, role: 'end' } : each
+  })
+}
+
 /** The values of a message with their roles. Those of another service are an outage's, whatever the regression says. */
 export function roledValues({ message: { text }, parts }: Tagged, facts: Facts): readonly RoledValue[] {
   const all = withZone(rolesOf(text, parts, toldOf(facts)), text).map((each, nth, others) => {
@@ -123,9 +146,10 @@ export function roledValues({ message: { text }, parts }: Tagged, facts: Facts):
     if (role === 'start' && value.kind === 'length' && !value.relation && each.part?.detail !== 'now')
       return { ...each, role: 'length' as const }
     // Nothing can fail again that hasn't failed yet.
-const isFirst = !(facts.start ?? facts.end ?? facts.seconds) && others.slice(0, nth).every((other) => other.role === 'day')
-if (role === 'relapse' && isFirst && !words(text).includes('again')) return { ...each, role: 'start' as const }
-// An outage's first time isn't its start in "a 30 minute outage that ended at 17:00".
+    const isFirst =
+      !(facts.start ?? facts.end ?? facts.seconds) && others.slice(0, nth).every((other) => other.role === 'day')
+    if (role === 'relapse' && isFirst && !words(text).includes('again')) return { ...each, role: 'start' as const }
+    // An outage's first time isn't its start in "a 30 minute outage that ended at 17:00".
     const isEnd =
       role === 'start' &&
       each.part?.kind === 'outage' &&
@@ -137,5 +161,9 @@ if (role === 'relapse' && isFirst && !words(text).includes('again')) return { ..
     const values = others.flatMap(({ part, value }) => (part === each.part ? value : []))
     return { ...each, role: roleInPart('outage', each.value, values), chance: each.part.chance }
   })
-  return byOldValue(text, parts, facts) ?? byNearestTime(all, text, facts) ?? asAnswer(all, text, facts)
+  return (
+    byOldValue(text, parts, facts) ??
+    byNearestTime(all, text, facts) ??
+    asAnswer(withFirstPhase(all, text), text, facts)
+  )
 }

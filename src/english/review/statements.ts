@@ -9,7 +9,7 @@ import type { Facts } from '../../features/review/record/facts.ts'
 import { missingSlots, SLOTS } from '../../features/review/record/facts.ts'
 import { affectedService, loggedIncidents } from '../../features/review/record/review.ts'
 import { inDays } from '../../features/slo/set.ts'
-import { otherServiceIn, saysAllFailed } from '../../values/outage/extent.ts'
+import { otherServiceIn } from '../../values/outage/extent.ts'
 import { ADDS, TROUBLE } from '../../values/outage/roles.ts'
 import { foreignWords, hasOtherTopic, strangerIn } from '../../values/outage/vocabulary.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
@@ -117,16 +117,6 @@ function withWeakOnesOffered(claims: readonly Claim[], { text, masked }: Message
     .map((claim) => (isWeak(claim) || measuresOther(claim, masked) ? { ...claim, standing: 'unsure' } : claim))
 }
 
-/** A relapse has the outage's first share, unless it gives its own or is plainly "down". */
-function withWholeRelapses(claims: readonly Claim[], { share }: Facts): readonly Claim[] {
-  if ((share?.percent ?? 100) === 100 || claims.some(({ role }) => role === 'share' || role === 'shift')) return claims
-  return claims.flatMap((claim): Claim[] =>
-    claim.role === 'relapse' && saysAllFailed([claim.part?.text ?? ''])
-      ? [claim, { ...claim, role: 'shift', text: '100%' }]
-      : [claim],
-  )
-}
-
 function hasOwnSubject(text: string): boolean {
   const [article, noun = ''] = words(text)
   return article === 'the' && hasOtherTopic(noun)
@@ -202,9 +192,7 @@ function callsByService(tagged: Tagged, isCorrection: boolean): FactCalls {
   const fill = (isMeant: (name: string | undefined) => boolean, facts: Facts): Filling => {
     const own = claims.filter((claim) => serviceOf(claim, tagged).some(isMeant))
     const weak = own[0] || !others[0] ? weakClaims(own, tagged, facts) : []
-    const kept = withWholeRelapses(own, facts).filter(
-      (claim) => !(claim.standing && weak.some(({ role }) => role === claim.role)),
-    )
+    const kept = own.filter((claim) => !(claim.standing && weak.some(({ role }) => role === claim.role)))
     return fillSlots([...kept, ...weak], facts, { corrects, adds: ADDS.test(message.masked) }, review.clock)
   }
 

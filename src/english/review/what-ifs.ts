@@ -119,7 +119,9 @@ function whatIfOptions({ text, detail }: MessagePart, { review }: Tagged): Raw |
   const standing = blankOut(withoutDenied(text), objective)
   // A bare number after "by" may be any amount, but for an end it's the hour.
   const hour = detail === 'end' && chatValuesIn(standing).find(({ kind }) => kind === 'number')?.text
-  const said = hour ? standing.replace(` by ${hour}`, '$&:00') : standing
+  const said = hour
+    ? standing.replace(` by ${hour}`, '$&:00').replace(` until ${hour} `, ` until ${hour}:00 `)
+    : standing
   const values = chatValuesIn(said).filter(({ kind }) => kind !== 'part')
   const share = values.find((each) => each.kind === 'share')
   const length = values.find((each) => each.kind === 'length')

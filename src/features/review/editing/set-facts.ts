@@ -35,7 +35,7 @@ import { editsForFacts, otherService, pendingFacts, toldOutageOf } from '../fact
 import { SLOT_OPTIONS, withSlots } from '../facts/slots.ts'
 import { changedSince } from '../record/edits.ts'
 import type { Facts } from '../record/facts.ts'
-import { dateOf, missingSlots, placeFacts, placeSpells, SLOTS } from '../record/facts.ts'
+import { dateOf, missingSlots, placeFacts, placeMoment, placeSpells, SLOTS } from '../record/facts.ts'
 import { fieldOptions, INCIDENT_FIELDS } from '../record/fields.ts'
 import { NTH, whichOutage } from '../record/find.ts'
 import { loadReview, threadReview } from '../record/load.ts'
@@ -114,7 +114,9 @@ function withoutDoubts(facts: Facts): Facts {
     ...facts,
     doubts: [],
     origins: {},
-    shifts: facts.shifts?.filter(({ since }) => since),
+    shifts: facts.shifts?.filter(
+      ({ since }) => since && (placeMoment(since, facts) ?? 0) <= (spells.at(-1)?.to ?? Infinity),
+    ),
     relapses: facts.relapses?.filter((_, at) => spells[at + 1]?.from && (spells[at + 1]?.to ?? facts.isRunning)),
   }
 }

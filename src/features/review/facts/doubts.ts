@@ -18,9 +18,11 @@ import type { Incident } from '../../../store/slos.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { isShareOpen } from '../../slo/assumptions.ts'
 import { loadSlos } from '../../slo/command-context.ts'
+import { isoText } from '../../slo/incident-time.ts'
 import { incidentLength } from '../../slo/ledger.ts'
 import { shareAsRatio, splitIntoPhases } from '../../slo/phases.ts'
-import { missingSlots, SLOTS } from '../record/facts.ts'
+import type { Facts } from '../record/facts.ts'
+import { missingSlots, placeMoment, placeSpells, SLOTS } from '../record/facts.ts'
 import { noOutage, pointerTo } from '../record/find.ts'
 import type { Review } from '../record/review.ts'
 import { affectedService, hasSeveralServices, linesOfKind } from '../record/review.ts'
@@ -103,6 +105,15 @@ export function doubtOfValue(raw: Raw, outage: ToldOutage): FactDoubt | undefine
   }
 }
 
+/** A share from after the end counts nothing. Most likely the outage went on at that share until then. */
+function tailsOf(facts: Facts): Raw[] {
+  const end = placeSpells(facts).at(-1)?.to
+  return (facts.shifts ?? []).flatMap(({ since, share }) => {
+    const at = since && placeMoment(since, facts)
+    return end && at && at > end ? { relapse: isoText(end), end: isoText(at), share: `${share.percent ?? 100}%` } : []
+  })
+}
+
 export function doubtsOf(outage: ToldOutage): FactDoubt[] {
   const { facts, review, service, incident } = outage
   const known = describeSlots(facts, review.clock)
@@ -114,7 +125,9 @@ export function doubtsOf(outage: ToldOutage): FactDoubt[] {
   const mayBeOver = facts.isRunning && !incident?.number && review.clock.now.epochMilliseconds - facts.toldAt >= HOUR_MS
   return [
     ...(mayBeOver ? [{ slot: 'end', text: 'Is it over by now? If so, tell me when it was back.' }] : []),
-    ...(facts.doubts ?? []).flatMap((raw) => ('detected' in raw ? [] : (doubtOfValue(raw, outage) ?? []))),
+    ...[...(facts.doubts ?? []), ...tailsOf(facts)].flatMap((raw) =>
+      'detected' in raw ? [] : (doubtOfValue(raw, outage) ?? []),
+    ),
     ...assumed.map((slot) => ({ slot, text: `The ${slot} (${known[slot]}) is only my guess.` })),
     ...missing.slice(0, 1).map((slot) => ({
       slot,

@@ -13,7 +13,7 @@ import { oneOf, prose } from '../record/options.ts'
 import { meantText, ofParts, zoneChoice } from './offer-lines.ts'
 
 const REPLIES = {
-  know: `${DONT_KNOW} It isn't in this review, and I can't see your systems. If you know, tell me and I'll keep it.`,
+  know: `${DONT_KNOW} I can't find it in this review, or see your systems. If you know, tell me and I'll keep it.`,
   place: "I can't tell where that belongs in the review, so I haven't kept it.",
   steps: 'I found no runbook for that. If you have one, send it to me with “import this”.',
   guess: "I haven't changed anything yet. Tell me what it should be, or edit the review.",
