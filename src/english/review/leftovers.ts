@@ -41,7 +41,7 @@ function isWelcome({ call, ask }: Candidate, message: Message, { context, thread
       isFollowUp ||
       (hasKind(message, 'slo') && message.targets.length > 0 && hasKind(message, 'outage')) ||
       tellsFurther(message, []) ||
-      call.raw.again !== undefined ||
+      (call.raw.again ?? call.raw.recovery) !== undefined ||
       (message.targets.length > 0 && message.report.outages.length > 0) ||
       hasKind(message, 'sum', 'cost', 'whatif', 'availability', 'credit', 'deploy', 'ledger') ||
       (asks && call.command === 'calc')

@@ -83,7 +83,8 @@ const COVERS: Readonly<Record<string, string>> = {
 /** An unsure question gets a choice if it has two readings. Otherwise its answer says what it was taken for. */
 export function answerOrAsk(call: Call, part: MessagePart, tagged: Tagged): Candidate {
   const taken = isUnsure(part) && askedFor(part)
-  if (!taken) return { call }
+  // These two follow from the question's own words, whatever its kind is.
+  if (!taken || call.form === 'no-forecast' || call.raw.what === 'recovery') return { call }
   // A line that has the question's rare words says more than a guess at its kind.
   const quote = !OF_BUDGET.test(part.text) && quoteCall(part.text, tagged.review)
   if (quote) return { call: quote }

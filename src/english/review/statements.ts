@@ -21,6 +21,7 @@ import { gistOf } from '../tagger/gist.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { LIKELY } from '../tagger/parts.ts'
 import { pointedAt } from '../topic/incident.ts'
+import { strangeIn } from './asked.ts'
 import { OPENS } from './begin.ts'
 import type { Claim } from './claims.ts'
 import { claimsOf, isMissing } from './claims.ts'
@@ -109,12 +110,17 @@ function withWeakOnesOffered(claims: readonly Claim[], { text, masked }: Message
     part.chance * gistOf(text).corrects < SURELY_CORRECTS &&
     SLOTS.some((slot) => slot === role && (slot === 'share' ? known.end : isStated(slot, known))) &&
     hasOwnSubject(part.text)
+  const isOffTopic = gistOf(text).tells < 0.1 && strangeIn(masked).length > 0
   // "It's down again" as the first news is no relapse of this outage.
   const isFirstNews =
     !known.start && !known.end && !known.seconds && !claims.some(({ role }) => role === 'end' || role === 'length')
   return claims
     .filter(({ role, part }) => !(isFirstNews && role === 'relapse' && part?.detail === 'now'))
-    .map((claim) => (isWeak(claim) || measuresOther(claim, masked) ? { ...claim, standing: 'unsure' } : claim))
+    .map((claim) =>
+      isWeak(claim) || (claim.role === 'share' && isOffTopic) || measuresOther(claim, masked)
+        ? { ...claim, standing: 'unsure' }
+        : claim,
+    )
 }
 
 function hasOwnSubject(text: string): boolean {
