@@ -10,16 +10,16 @@ import { tokensOf } from './features.ts'
 import { MOST_TOKENS } from './parts.ts'
 
 export interface Gist {
-/** It tells of the team's own outage. */
-readonly opens: number
-/** That outage is going on now. */
-readonly isLive: number
-/** It corrects an earlier value. */
-readonly corrects: number
-/** It states anything of an incident. */
-readonly tells: number
-/** It only sounds like a report: a drill, a denial, a quote, or somebody else's outage. */
-readonly isLookAlike: number
+  /** It tells of the team's own outage. */
+  readonly opens: number
+  /** That outage is going on now. */
+  readonly isLive: number
+  /** It corrects an earlier value. */
+  readonly corrects: number
+  /** It states anything of an incident. */
+  readonly tells: number
+  /** It only sounds like a report: a drill, a denial, a quote, or somebody else's outage. */
+  readonly isLookAlike: number
 }
 
 export const GIST_WEIGHTS = join(REVIEW_TRAINING, 'said/gist.bin')

@@ -247,6 +247,6 @@ function labelledSentences(text: string, found: readonly MessagePart[]): Message
 export const partsOf = cacheRecent((text): readonly MessagePart[] => {
   const found = findPartsWithMentions(text)
   const labelled = labelledSentences(text, found)
-const others = found.filter(({ from, to }) => !labelled.some((part) => part.from < to && from < part.to))
-return [...others, ...labelled].sort((a, b) => a.from - b.from)
+  const others = found.filter(({ from, to }) => !labelled.some((part) => part.from < to && from < part.to))
+  return [...others, ...labelled].sort((a, b) => a.from - b.from)
 })
