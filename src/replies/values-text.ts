@@ -22,7 +22,14 @@ export const VERBS: Readonly<Record<string, string>> = {
   write: 'Draft a text',
 }
 
-const NOUNS: Readonly<Record<string, string>> = { when: 'time', nth: 'outage', what: 'figure', shared: 'sharing' }
+const NOUNS: Readonly<Record<string, string>> = {
+  when: 'time',
+  nth: 'outage',
+  what: 'figure',
+  shared: 'sharing',
+  another: 'further outage',
+  on: 'day',
+}
 
 /** What follows "Should I". It has every value, because a yes approves them all. */
 export function planText({ form, raw }: Call, { about, changes }: Subcommand): string {
