@@ -33,7 +33,8 @@ describe('a timeline', () => {
     const { press, lines } = await played(
       '/slo set mail 99.9 || /slo log 2026-11-15 22:30 to 2026-11-17 17:09 || #1 || on-call got paged at 22:45 on the first night, on job queue depth',
     )
-    await press('Timeline only')
+    expect(await lines('timeline')).toEqual([])
+    await press('Yes')
     expect(await lines('timeline')).toMatchObject([
       { at: '2026-11-15T21:45:00Z', text: expect.stringContaining('queue depth') },
     ])

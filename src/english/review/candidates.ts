@@ -12,7 +12,7 @@ import { loggedIncidents, unloggedIncidents } from '../../features/review/record
 import { serviceNamed } from '../../features/review/record/services.ts'
 import { isShareOpen } from '../../features/slo/assumptions.ts'
 import { findName } from '../../values/slo-names.ts'
-import { askIfGuest, offerWrite } from '../offer.ts'
+import { askBeforeAll, askIfGuest, offerWrite } from '../offer.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
@@ -89,6 +89,14 @@ export async function asWrites(calls: readonly Call[], tagged: Tagged): Promise<
   const { context, review, message } = tagged
   const asked = await askIfGuest(calls, context)
   if (asked) return [asked]
+  // The line of a page would set a logged incident's detection before the yes, so it waits too.
+  const detection =
+    loggedIncidents(review)[0] &&
+    calls.find(
+      ({ form, raw }) => form === 'facts' && raw.detected && !(raw.start ?? raw.end ?? raw.length ?? raw.share),
+    )
+  if (detection && calls.some(({ raw }) => raw.kind === 'timeline'))
+    return [await askBeforeAll([...calls.filter((call) => call !== detection), detection], context)]
   const isOnLedger = ({ form }: Call): boolean => form === 'edit' && loggedIncidents(review).length > 0
   return Promise.all(
     calls.map((call) =>

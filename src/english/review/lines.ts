@@ -11,7 +11,7 @@ import { placeFacts, placeMoment } from '../../features/review/record/facts.ts'
 import { NEW } from '../../features/review/record/find.ts'
 import { utcText } from '../../features/review/record/instants.ts'
 import type { Review } from '../../features/review/record/review.ts'
-import { linesOfKind, loggedIncidents } from '../../features/review/record/review.ts'
+import { linesOfKind } from '../../features/review/record/review.ts'
 import { sharedWords } from '../../features/review/timeline/events.ts'
 import type { ReviewLine } from '../../store/schema.ts'
 import { findMentions } from '../../values/mentions.ts'
@@ -150,9 +150,7 @@ function newLineCalls(part: AssignedPart, incident: string | undefined, told: Fa
   const time = timeOfPart(part, told, review)
   const isStep =
     kind === 'event' ||
-    // Its line would set a logged incident's detection before the yes.
     (kind === 'detected' &&
-      !loggedIncidents(review)[0] &&
       keywords(text).length > 2 &&
       slotTime('detected', told.facts) !== undefined &&
       detail !== 'corr')
