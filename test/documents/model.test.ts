@@ -47,6 +47,15 @@ test.each(['slo measure what=cost', 'slo ask'])('a question on the budget only g
   expect(sent(2)).toContain('ORA-01000')
 })
 
+test('any other question in a review gets its document, even without words to search for', async () => {
+  const { chat } = await open()
+  await chat.say(REVIEW)
+  model.says(calls('slo ask'), wrote('A leak.'))
+  await chat.say('why did checkout fail at peak with too many open cursors?')
+
+  expect(sent(1)).toContain('ORA-01000')
+})
+
 test('it can list, read and search again', async () => {
   const { chat } = await open()
   model.says(

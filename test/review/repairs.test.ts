@@ -64,3 +64,13 @@ test('a share for the first minutes and another after them make two phases', asy
 
   expect(reply.answer).toMatchObject({ spentSeconds: 480 })
 })
+
+test.each([
+  ['Quorum? In plain English, please.', /^Quorum/],
+  [
+    'backlog was 900k, with 150/s coming in and 400/s going out after the patch. how long should that take to clear',
+    /1 hour|60 minutes/,
+  ],
+])('%j is no question about the outage', async (question, answer) => {
+  expect((await played(`${TOLD} || ${question}`)).reply.text).toMatch(answer)
+})

@@ -14,6 +14,7 @@ import { periodIn } from '../../values/period.ts'
 import { namedEventIn } from '../../values/review/named-event.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import type { ChatValue } from '../../values/scan/chat-words.ts'
+import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { blankOut, targetsIn, typedTarget } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
@@ -153,6 +154,8 @@ function sidesOf(text: string): [from: string, to: string] {
 }
 
 export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call | undefined {
+  // A length that follows from rates is a calculator's.
+  if (scan(tagged.message.text).some(({ kind }) => kind === 'rate')) return undefined
   // Two days are the ends of a period in the ledger.
   if (chatValuesIn(text).filter(({ kind }) => kind === 'day')[1]) return undefined
   const [first, second] = chatValuesIn(text).filter((value) => value.kind === 'time')

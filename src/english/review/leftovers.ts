@@ -81,7 +81,10 @@ function isEmptyLookUp({ call }: Candidate, { context }: ReaderContext): boolean
 function secondTry(message: Message, { context }: ReaderContext, review: Review): Call | undefined {
   const { unquotedText: text, asks } = message
   // "Iker says that it's idempotent. What does that mean?" has its term outside the question.
-  const [term, other] = hasKind(message, 'term') ? context.library.mentioned(text) : []
+  const [term, other] =
+    hasKind(message, 'term') || (text.includes('? ') && context.library.isName(text.split('?', 1).join()))
+      ? context.library.mentioned(text)
+      : []
   if (term && !other) return answerCall({ term })
   const isRecall = asks && matchingLines(text, review)[0] && !hasKind(message, 'howto', 'nines')
   return isRecall && !context.library.asksMeaning(text) ? sloCall('recall', { question: text }) : undefined

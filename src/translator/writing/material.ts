@@ -7,7 +7,6 @@ import { givesFigure, sloCall } from '../../declarations/call.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Task } from '../../declarations/model.ts'
 import { compact } from '../../declarations/reply.ts'
-import { isReview } from '../../declarations/thread.ts'
 import type { Clock } from '../../declarations/values.ts'
 import { ifStillReadable } from '../../features/documents/citations.ts'
 import { hasSubject, parseQuery } from '../../features/documents/query.ts'
@@ -111,11 +110,10 @@ function alertTexts(
   return alert?.names[0] ? [namesAndLinks(alert)] : []
 }
 
-/** The model names words to search for if a question needs the documents. Otherwise it can still look one up. */
-function documentNeeds({ kind, searches = [] }: Task, alerts: readonly string[], { exchange, thread }: Context) {
-  const isUnsearched = kind === 'answer' && searches.length === 0
-  const isOnFigure = isUnsearched && (exchange?.results ?? []).some(({ call }) => givesFigure(call))
-  return { isOnFigure, titlesOnly: isOnFigure || (isUnsearched && !alerts[0] && isReview(thread)) }
+/** A question on a figure needs no documents, unless the model names words to search for. It can still look one up. */
+function asksForFigure({ kind, request, searches = [] }: Task, { exchange }: Context): boolean {
+  const hasFigure = (exchange?.results ?? []).some(({ call }) => givesFigure(call))
+  return kind === 'answer' && searches.length === 0 && (hasFigure || request.toLowerCase().includes('budget'))
 }
 
 /**
@@ -159,7 +157,7 @@ export async function loadMaterial(
   const scope = { slos, corpus, except: review, keepsOwnDocument: task.kind === 'answer' }
   const search = (words: string) => searchHistory(words, scope, context)
   const alerts = alertTexts(task, seen, context)
-  const { isOnFigure, titlesOnly } = documentNeeds(task, alerts, context)
+  const titlesOnly = asksForFigure(task, context)
   const found = await Promise.all([...alerts, ...searchTexts(task, review, talk)].map(search))
   const archive =
     isEmpty(corpus) || task.kind === 'text'
@@ -172,7 +170,7 @@ export async function loadMaterial(
     searches: found.map(({ documents }) => documents),
     titlesOnly,
     cited: inSight
-      .filter((document) => !isOnFigure && isInScope(document, scope))
+      .filter((document) => !titlesOnly && isInScope(document, scope))
       .flatMap((document) => searchWithin(document, query)),
   }
   const unmatched = archive && task.kind === 'answer' && !titlesOnly ? unmatchedLines(found) : []
