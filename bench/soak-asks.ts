@@ -20,7 +20,7 @@ interface Command {
   readonly options: Readonly<Record<string, string>>
 }
 
-/** How often each comes, relative to the others. A chart takes some 20 ms of processor time on Discord. */
+/** How often each comes, relative to the others. A chart on Discord takes as much CPU time as ten other commands. */
 const MIX = {
   concept: 30,
   typo: 14,

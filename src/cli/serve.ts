@@ -1,6 +1,7 @@
 // Runs the bot as a service: the adapters that have credentials, the scheduled jobs, and the health and metrics pages.
 
 import { setTimeout } from 'node:timers/promises'
+import { setFlagsFromString } from 'node:v8'
 import { createSharedClaims } from '../bot/platform/deduplicate.ts'
 import { withRateLimits } from '../bot/platform/rate-limits.ts'
 import { stopWaitingForWrites } from '../bot/run/dispatch.ts'
@@ -24,6 +25,11 @@ const STARTING_MS = 10_000
 const MODEL_GRACE_MS = 3000
 /** The same for a change that waits for the database. */
 const WRITE_GRACE_MS = 5000
+/**
+ * How far the heap may grow between two full garbage collections. Under steady load, V8's own choice sinks to 10%, and it then marks the
+ * whole library every few seconds. NODE_OPTIONS doesn't take this flag.
+ */
+const HEAP_GROWTH = '--heap-growing-percent=60'
 
 /** Runs the adapters that have credentials until a signal stops them. */
 export async function serve(config: Config): Promise<number> {
@@ -114,6 +120,8 @@ export async function serve(config: Config): Promise<number> {
   scanFolder()
   try {
     await warmUp(FIRST_MESSAGES, library, stopping.signal)
+    // Only now that the sources are loaded, because V8 rejects cached code that was compiled under other flags.
+    setFlagsFromString(HEAP_GROWTH)
     await http?.start()
     const begun = startAdapters(adapters, {
       stopping: stopping.signal,

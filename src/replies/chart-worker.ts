@@ -26,6 +26,10 @@ async function draw(svg: string): Promise<Buffer> {
     .asPng()
 }
 
+/** resvg frees a picture's 3 MB only when it's collected, and V8 would let 130 MB pile up. A collection costs a quarter of a drawing. */
+const PICTURES_PER_COLLECTION = 5
+let pictures = 0
+
 parentPort?.on('message', async ({ svg, port }: Drawing) => {
   const drawn: Drawn = await draw(svg).then(
     (png) => ({ png }),
@@ -33,6 +37,5 @@ parentPort?.on('message', async ({ svg, port }: Drawing) => {
   )
   port.postMessage(drawn)
   port.close()
-  // resvg frees a picture only when it's collected, and V8 would let 130 MB of them pile up. This small heap takes 3 ms.
-  globalThis.gc?.()
+  if (++pictures % PICTURES_PER_COLLECTION === 0) globalThis.gc?.()
 })
