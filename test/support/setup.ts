@@ -22,6 +22,8 @@ declare module 'vitest' {
 let scratch: string | undefined
 let postgres: Promise<PostgresServer> | undefined
 const door = createServer(async (_, response) => {
+  // A busy worker doesn't notice that an idle connection has timed out, and its next request on it would fail.
+  response.setHeader('connection', 'close')
   try {
     postgres ??= startPostgres()
     response.end(await (await postgres).fresh())
