@@ -3,8 +3,8 @@
 start:
   title: Where to start
   answer: >-
-    Save your team's SLO with `/slo set checkout 99.9 30d`, and I'll track its error budget.
-    After your next incident, mention me with its timeline, and I'll keep the review and write the postmortem.
+    Tell me about an incident in your own words, and I'll keep the review and write the postmortem.
+    Save your team's SLO with `/slo set checkout 99.9 30d`, and I'll track its error budget too.
   buttons: [Start a review, Try a budget, "What can I ask?"]
   keywords: [onboard, newbie]
   asked: [where should I start, I manage a team and want to get started, what do I do first, first steps, quick start guide,
@@ -22,7 +22,7 @@ purpose:
     I also find earlier incidents, explain terms and run a daily quiz, but I don't replace your paging or monitoring.
   buttons: [Start a review, Try a budget, "What can I ask?"]
   keywords: [introduce, rootly, firehydrant]
-  asked: [why would I use this instead of a spreadsheet, what is this bot for, what is the point of you, what are you good at,
+  asked: [why would I use this instead of a spreadsheet, what is this, what is this bot for, what is the point of you, what are you good at,
     how are you different from incident.io or rootly or firehydrant, why not just use chatgpt, how do you compare to other tools,
     what does this bot do, what do you offer over a google doc, why do we need another bot, are you a replacement for pagerduty,
     what features do you have, how do you work, tell me about yourself, are you better than a wiki template,
@@ -36,7 +36,7 @@ purpose:
 examples:
   title: Something to try
   answer: >-
-    Try `we were down 47 minutes, SLO 99.9` or `what is a split brain?`, neither of which logs anything.
+    Try `we had an outage yesterday`, `we were down 47 minutes, SLO 99.9` or `what is a split brain?`, none of which logs anything.
     In a terminal, `nines demo` lets you play with a made-up team's incidents.
   buttons: [Try a budget, Quiz me, "What can I ask?"]
   keywords: [fake, demo, sandbox]
@@ -44,6 +44,15 @@ examples:
     do you have sample data, what should I type, show me an example review, can I play around with a fake incident, give me a tour,
     show me what you can do, can I see a sample postmortem, how can I test you out, give me some examples of things to ask,
     what kind of questions can I ask you, will I break anything by trying you, can we practise with a dry run]
+
+terminal:
+  title: The terminal and the demo
+  answer: >-
+    In a terminal, Ctrl-D quits, and `nines` by itself opens a chat for your own incidents.
+    The team in `nines demo` is made up, and every run starts afresh.
+  keywords: [quit]
+  asked: [how do I quit, quit, exit, how do I exit the terminal, reset the demo, restart the demo, is this data real,
+    are these incidents made up, can I use my own data]
 
 commands:
   title: Commands and the manual

@@ -41,8 +41,16 @@ status:
   buttons: [Our SLOs: /slo]
   asked: [how do I see our remaining budget, how do I list our slos, which services are you tracking, which service is worst,
     overview of all services, where can I check the error budget, which slos are configured, status, which service is closest to breaching,
-    which service is least reliable, how do I check how much budget we have left, can I see all our slos at once,
-    can you draw a graph or chart of our uptime]
+    which service is least reliable, how do I check how much budget we have left, can I see all our slos at once]
+
+chart:
+  title: Charts
+  answer: >-
+    I draw one budget at a time, so name a saved SLO, as in `chart of checkout`.
+    Under an answer about a budget, the chart is behind **Show the working**.
+  buttons: [Our SLOs: /slo]
+  asked: [can you draw a graph or chart of our uptime, do you make charts, can I see a graph of the budget, is there a burndown chart,
+    can you plot the budget over time]
 
 counting:
   title: How I count

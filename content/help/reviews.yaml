@@ -1,7 +1,7 @@
 # Incident reviews, their actions and their postmortems.
 
 review:
-  title: Hold a review
+  title: How a review works
   answer: >-
     Tell me what happened in your own words or paste the timeline, in one thread for each incident.
     I keep its times, cause and actions on a card, which `/slo review` shows again.

@@ -115,6 +115,8 @@ export interface Candidate {
   readonly next?: Thread
   /** A part of the message that the call leaves undone, and the button that does it. */
   readonly also?: Choice & { readonly question: string }
+  /** The message asks for what is otherwise behind **Show the working**. */
+  readonly wantsWorking?: true
   /** The message is certainly a request, even if it sounds like small talk. */
   readonly isCertain?: true
   /** The whole message is a documented phrase such as "delete the last one", so it's trusted like a command. */

@@ -70,8 +70,13 @@ export interface Calculation {
   readonly option?: string | undefined
 }
 
-/** An SLO, an incident or an action, as the options that name it. */
-export type ListedItem = { readonly name?: string; readonly incident?: string; readonly line?: string }
+/** An SLO, an incident, an action or a document, as the options that name it. */
+export type ListedItem = {
+  readonly name?: string
+  readonly incident?: string
+  readonly line?: string
+  readonly id?: string
+}
 
 /** A feature may add a part of its own with `declare module`. In an update, `undefined` clears a part. */
 export interface Thread {
@@ -107,6 +112,9 @@ export interface Thread {
   /** The `type` of the last answer, which says what "that" is. */
   readonly answered?: string | undefined
 }
+
+/** How many of the reviews that it has left a thread remembers. */
+export const MOST_EARLIER = 20
 
 /** Whether the thread is reviewing something of a saved SLO. */
 export const isOnLedger = (subject: Subject | undefined): boolean =>

@@ -48,9 +48,10 @@ function withCommandLine(reply: Reply, call: Call, { typed, commands }: Context)
 }
 
 /** Shortens a reply to what suits the place where it was asked. */
-function fitReplyToInput(reply: Reply, { act, call, message }: CallRequest, calculates: boolean, turn: Turn): Reply {
+function fitReplyToInput(reply: Reply, request: CallRequest, calculates: boolean, turn: Turn): Reply {
+  const { act, call, message, wantsWorking } = request
   const { input, context, buttons } = turn
-  if (reply.receipts?.length) return reply
+  if (reply.receipts?.length || wantsWorking) return reply
   if (call.form === 'would' && call.raw.unsure && 'without' in reply.answer) {
     const sure = withArguments(call, { unsure: '', alone: '' })
     return withParts(reply, ranked('extra', buttons.button('Other times', { act: 'edit', call: sure })))

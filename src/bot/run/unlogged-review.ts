@@ -4,7 +4,7 @@ import { type Call, callsIn, printJson, sloCall } from '../../declarations/call.
 import type { Context } from '../../declarations/context.ts'
 import { caveat, ranked } from '../../declarations/parts.ts'
 import { openQuestions } from '../../declarations/question-back.ts'
-import type { Subject, Thread } from '../../declarations/thread.ts'
+import { MOST_EARLIER, type Subject, type Thread } from '../../declarations/thread.ts'
 import { plural } from '../../format/numbers.ts'
 import { audienceOf, mayRead } from '../../store/audience.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
@@ -54,11 +54,25 @@ export async function withWayBack(answered: TurnResult, { context, lookups, butt
   const rows = (await lookups.read(({ reviews }) => reviews.lines(key, []))) ?? []
   const unlogged = rows.filter(({ removed, incident, kind }) => !removed && incident === null && !FIELDS.includes(kind))
   const lines = unlogged.filter((line) => mayRead(audienceOf(asker), line))
-  if (lines.length === 0) return answered
+  // A direct chat that only looks at another incident keeps its review, as it does after "new conversation".
+  const isKept =
+    asker.direct && !answered.writes && told[0] && scope.incidents.length === 0 && !answered.changes?.earlier
+  if (lines.length === 0 && !isKept) return answered
 
-  const expiry = `This thread's earlier review isn't logged, so its ${plural(lines.length, 'line')} will expire.`
+  const expiry = `This thread's earlier review isn't logged, so ${lines[0] ? `its ${plural(lines.length, 'line')}` : 'it'} will expire.`
   const call = sloCall('go-back', { review, subject: printJson(scope) })
-  return addParts(answered, caveat(expiry), ranked('extra', buttons.button('Go back to it', { act: 'answer', call })))
+  const start = Temporal.Instant.fromEpochMilliseconds(told[0]?.from ?? asker.now.epochMilliseconds)
+  const day = told[0]?.day ?? `${start.toZonedDateTimeISO(scope.zone ?? scope.firstZone ?? 'UTC').toPlainDate()}`
+  const others = (thread.earlier ?? []).filter((each) => each.call.raw.review !== review)
+  const kept = {
+    ...answered,
+    changes: { ...answered.changes, earlier: [...others, { day, call }].slice(-MOST_EARLIER) },
+  }
+  return addParts(
+    isKept ? kept : answered,
+    caveat(expiry),
+    ranked('extra', buttons.button('Go back to it', { act: 'answer', call })),
+  )
 }
 
 /** Lets the channel's other threads find the review that a turn has changed. */

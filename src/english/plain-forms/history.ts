@@ -2,12 +2,11 @@
 
 import { homeCall, sloCall, withArguments } from '../../declarations/call.ts'
 import { unlessRefused } from '../../declarations/refusal.ts'
-import { hasSubject } from '../../features/documents/query.ts'
+import { openHere, ownedBy } from '../../features/review/actions/actions.ts'
 import { mentions } from '../../features/review/history/filter.ts'
 import { loadHistory } from '../../features/review/history/load.ts'
 import { periodBefore } from '../../features/review/history/periods.ts'
 import { loadPostmortems } from '../../features/review/history/postmortems.ts'
-import { writerOf } from '../../replies/model-words.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { type Period, periodIn, readPeriod } from '../../values/period.ts'
 import { topic } from '../../values/review/filters.ts'
@@ -50,6 +49,29 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
     read: ({ period }, _, { thread }) => sloCall('incidents', { name: thread.subject?.slo, period }),
   },
   {
+    does: 'Lists the recent incidents',
+    templates: ['(list incidents|<show> reviews|(which|what) reviews <exist>) [?]'],
+    examples: ['what reviews do we have?'],
+    after: LOGGED,
+    read: () => sloCall('incidents'),
+  },
+  {
+    does: "Adds up a period's downtime, in the review of a logged incident too",
+    templates: ['how much downtime [did we have|have we had] [in] {period} [?]'],
+    examples: ['how much downtime this month?'],
+    after: LOGGED,
+    read: ({ period }, _, { thread: { subject } }) =>
+      subject?.incidents[0] && !subject.told[0] ? sloCall('incidents', { name: subject.slo, period }) : undefined,
+  },
+  {
+    does: "Lists somebody's open actions",
+    templates: ['what does {person} [still] (have|need) to do [?]'],
+    examples: ['what does Mia have to do?'],
+    after: `${LOGGED} || action: Mia to add fencing`,
+    read: async ({ person: owner = '' }, _, { context }) =>
+      (await ownedBy(owner, await openHere(undefined, context), context))[0] && sloCall('actions', { owner }),
+  },
+  {
     does: "Lists the channel's overdue actions",
     templates: [
       "(which|what|how many) (actions|action items) are [still] <late> [<on>] [?]|(what's|what is|[is] anything) overdue [?]",
@@ -87,7 +109,7 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
   {
     does: 'Shows an incident by its number',
     templates: [
-      '(show [me]|open|what was|what happened in|tell me about) (incident|outage) [number|#] {number} [<on>] [?]',
+      '(show [me]|open|<return>|what was|what happened in|tell me about) (incident|outage) [number|#] {number} [<on>] [?]',
     ],
     examples: ['show incident 1'],
     after: LOGGED,
@@ -147,9 +169,7 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Lists all logged incidents with their severities',
-    templates: [
-      '(list|show [me]) [all] [our|the] (incidents|outages|postmortems) (by|with [their]) (severity|severities) [?]',
-    ],
+    templates: ['<show> (incidents|outages|postmortems) (by|with [their]) (severity|severities) [?]'],
     examples: ['list all incidents with their severities'],
     after: LOGGED,
     read: () => sloCall('incidents', { period: 'all' }),
@@ -178,29 +198,12 @@ export const HISTORY_FORMS: readonly PlainForm[] = [
   {
     does: "Lists a period's incidents and postmortems",
     templates: [
-      '(list|show [me]) [all] [our|the] postmortems (in|of|from|for) [the] {period} [?]',
+      '<show> postmortems (in|of|from|for) [the] {period} [?]',
       '(which|what|how many) postmortems [(do|did) we (have|write)] [in|of|from|for] [the] {period} [?]',
     ],
     examples: ['list the postmortems from last year'],
     after: LOGGED,
     read: ({ period }) => sloCall('incidents', { period }),
-  },
-  {
-    does: 'Searches the documents',
-    templates: ['what (do|does) (our|the) (documents|docs|runbook|runbooks|postmortems) say (about|on) {term} [?]'],
-    examples: ['what do our runbooks say about restoring a namespace?'],
-    // A model can search with better words, and answer from several documents.
-    read: ({ term = '' }, _, { context }) =>
-      hasSubject(term) && !writerOf(context) ? homeCall('search', { words: term }) : undefined,
-  },
-  {
-    does: 'Lists the documents that can be searched here',
-    templates: [
-      '(list|show [me]) [all] [our|the|your] (documents|docs|runbooks|postmortems) [?]',
-      '(which|what|how many) (documents|docs|runbooks) do (you|we) have [?]',
-    ],
-    examples: ['which documents do you have?'],
-    read: () => homeCall('documents'),
   },
   ...PERIOD_FORMS,
 ]

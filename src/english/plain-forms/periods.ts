@@ -15,7 +15,7 @@ const INCIDENT =
   '(the (outage|incident|downtime|one) [on|of|from] {day}|the {day} (outage|incident)|(#|incident [#]) {number})'
 
 /** Undefined without a saved SLO or in a thread with a target of its own, because then the calculators take the question. */
-const sloOf = (
+export const sloOf = (
   service: string | undefined,
   { slos, thread }: ReaderContext,
 ): { name: string | undefined } | undefined =>

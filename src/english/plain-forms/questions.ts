@@ -1,8 +1,11 @@
 // The plain forms for the questions about a review that the manual shows. Other wordings are left to the tagger.
 
 import type { Call } from '../../declarations/call.ts'
-import { sloCall } from '../../declarations/call.ts'
-import { isReview } from '../../declarations/thread.ts'
+import { parseJsonAs, sloCall } from '../../declarations/call.ts'
+import { isReview, type Subject } from '../../declarations/thread.ts'
+import { scopeSchema } from '../../features/review/record/undo.ts'
+import { words } from '../../values/scan/words.ts'
+import { findName, nameKey } from '../../values/slo-names.ts'
 import { knowsOutage } from '../review/asked.ts'
 import type { PlainForm } from './form.ts'
 import { LOGGED } from './form.ts'
@@ -81,6 +84,14 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     }),
   ),
   {
+    does: 'Says what it lacks, unless an alert or a document is the topic',
+    templates: ["(what now|now what|what ['s|is] next) [?]"],
+    examples: ['what now?'],
+    after: AFTER,
+    read: (_, __, { thread }) =>
+      isReview(thread) && !thread.alert && !thread.document ? sloCall('review', { part: 'missing' }) : undefined,
+  },
+  {
     does: 'Says when it was',
     templates: ['when was (that|it|this) [?]'],
     examples: ['when was that?'],
@@ -126,6 +137,32 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     examples: ['#1'],
     after: LOGGED,
     read: ({ number }, _, { slos }) => slos[0] && sloCall('review', { incident: number }),
+  },
+  {
+    does: "Goes back to a review that the chat has left, or else to a service's last incident",
+    templates: [
+      '<return> (the|my|our) [earlier|previous|{name}] (review|incident|outage)',
+      'open the {service} review',
+    ],
+    examples: ['go back to the checkout review'],
+    after: `${LOGGED} || new conversation`,
+    read({ service, name = service }, { text }, { thread, slos }) {
+      const isMeant = (scope: Pick<Subject, 'slo' | 'service'> | undefined): boolean =>
+        !name || nameKey(scope?.slo ?? scope?.service ?? '') === nameKey(name)
+      const left = thread.earlier?.findLast(
+        ({ call: { raw } }) =>
+          raw.review !== thread.subject?.review && isMeant(parseJsonAs(scopeSchema, raw.subject ?? '')),
+      )
+      // After a detour, "back to the review" means the one that is going on.
+      const meansOther = words(text).some((word) => word === 'earlier' || word === 'previous')
+      if (isReview(thread) && isMeant(thread.subject) && !meansOther) return sloCall('review', { part: 'summary' })
+      // An unlogged review may be about that service without having its name yet.
+      const mayLeave = !isReview(thread) || (thread.subject?.slo && !thread.subject.hasOthers)
+      return (
+        left?.call ??
+        (mayLeave && name && findName(name, slos) ? sloCall('review', { name, incident: 'last' }) : undefined)
+      )
+    },
   },
   {
     does: 'Moves on to another matter, and keeps the review',

@@ -90,7 +90,11 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Gives an action an owner or a due day',
-    templates: ['(assign|give) <action> to {person}', '<action> is due [on|by] {due} [actually]'],
+    templates: [
+      '(assign|give) <action> to {person}',
+      '<action> is due [on|by] {due} [actually]',
+      '(push|postpone) <action> to {due}',
+    ],
     examples: ['assign action 1 to Mia', 'action 1 is due 3 Dec'],
     after: WITH_ACTION,
     read: (filled, message) =>

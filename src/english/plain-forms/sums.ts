@@ -9,7 +9,7 @@ import { words } from '../../values/scan/words.ts'
 import { systemText } from '../numbers/system.ts'
 import { knownIn, tellsCase } from '../numbers/thread.ts'
 import { threadSlo } from '../topic/subject.ts'
-import type { PlainForm } from './form.ts'
+import { type PlainForm, SAVED } from './form.ts'
 
 const BUDGET = '[of] [the|our] [{window}] [error] budget'
 const USED = '(used [up]|spent|burned|burnt|consumed|gone)'
@@ -34,6 +34,13 @@ function knownWindow({ thread, slos }: ReaderContext): string | undefined {
 }
 
 export const SUM_FORMS: readonly PlainForm[] = [
+  {
+    does: "Says what a saved SLO's target allows",
+    templates: [`what does ${TARGET} mean [?]`],
+    examples: ['what does 99.9 mean?'],
+    after: `${SAVED} || /slo`,
+    read: ({ target }, _, { thread }) => thread.about && availabilityCall('table', { target }),
+  },
   {
     does: 'Says when the budget runs out at the pace so far',
     templates: [`(${SPENT} [,] ${SO_FAR}|${SO_FAR} [,] ${SPENT}) [,|.] [${PACE}] ${RUNS_OUT} [${PACE}] [?]`],

@@ -1,7 +1,9 @@
 // All plain forms. `npm run docs` lists them in docs/reference/sentences.md, and a test says each of their examples.
 
 import type { Intent } from '../intent.ts'
+import { BUDGET_FORMS } from './budget.ts'
 import { CHANNEL_FORMS } from './channel.ts'
+import { DOCUMENT_FORMS } from './documents.ts'
 import { FIRST_STEP_FORMS } from './first-steps.ts'
 import { type PlainForm, readPlainForm } from './form.ts'
 import { HISTORY_FORMS } from './history.ts'
@@ -18,6 +20,8 @@ export const PLAIN_FORMS: readonly PlainForm[] = [
   ...REVIEW_FORMS,
   ...QUESTION_FORMS,
   ...HISTORY_FORMS,
+  ...DOCUMENT_FORMS,
+  ...BUDGET_FORMS,
   ...SUM_FORMS,
   ...CHANNEL_FORMS,
   ...FIRST_STEP_FORMS,

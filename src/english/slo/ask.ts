@@ -6,7 +6,7 @@ import type { Message } from '../../declarations/message.ts'
 import { Refusal } from '../../declarations/refusal.ts'
 import { isOnLedger } from '../../declarations/thread.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
-import { words } from '../../values/scan/words.ts'
+import { isStop, words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Intent, Rule } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
@@ -140,6 +140,8 @@ function onlySoundsLike(topic: Topic, { readerContext, text, hasNumbers }: Query
     return true
   // "Which other certificates expire this year?" doesn't ask for a list of incidents.
   if (isReviewed && topic === 'list' && hasRareWords(text) && !OF_LEDGER.test(text)) return true
+  // "What is this?" has no word that could point to the ledger.
+  if (!readerContext.thread.about && words(text).every(isStop)) return topic === 'list'
   // A number does no harm in "can we deploy at 5?".
   return hasNumbers && (topic !== 'deploy' || /down|outage|\d\.\d|%|min/i.test(text))
 }

@@ -1,14 +1,16 @@
 // Reads "the second one" and "it" after a search, or a list of incidents, actions or SLOs.
 
 import { sloCall, withArguments } from '../../declarations/call.ts'
+import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Message } from '../../declarations/message.ts'
-import type { ListedItem, Subject, Thread } from '../../declarations/thread.ts'
+import { isReview, type ListedItem, type Subject, type Thread } from '../../declarations/thread.ts'
+import { openHere, ownedBy } from '../../features/review/actions/actions.ts'
 import { loadUnloggedHistory, referenceTo, referredKey } from '../../features/review/record/channel.ts'
 import { loadUnplannedIncidents } from '../../features/review/record/load.ts'
 import { hasOutage } from '../../features/review/record/review.ts'
 import { type Pointer, pointerIn } from '../../values/pointer.ts'
-import { words } from '../../values/scan/words.ts'
+import { isStop, words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import { analyse } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
@@ -18,6 +20,7 @@ import { strangeIn } from '../review/asked.ts'
 import { requestCall } from '../review/requests.ts'
 import { tagMessage } from '../review/tag.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
+import { pointedDocument } from './document.ts'
 import { isBareWhy, questionAbout } from './unlogged.ts'
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
@@ -85,6 +88,32 @@ function asksForDetails(text: string): boolean {
   )
 }
 
+/** The action that a message points at by its place or its owner, or the list's only one. In `rest`, it's called "it". */
+async function actionMeant({ unquotedText, asks }: Message, { thread, context }: ReaderContext) {
+  const { listed = [], answered } = thread
+  const { ordinal, incident, rest } = listPointerIn(unquotedText)
+  const place = ordinal ?? (incident === 'last' ? -1 : undefined)
+  if (place !== undefined) return { item: listed.at(place), rest }
+  // A review's own actions are the tagger's.
+  const own = thread.subject?.incidents ?? []
+  const areOthers = listed.every((each) => each.incident && !own.includes(Number(each.incident)))
+  const isFresh = answered === 'actions' || (answered === 'review' && !isReview(thread))
+  if (asks || !areOthers || !isFresh || incident) return { rest }
+  const owner = unquotedText.split(' ').find((word) => word.endsWith("'s") && !isStop(word.slice(0, -2).toLowerCase()))
+  if (!owner) {
+    const text = rest.replace(/^\w+'s /, 'it is ')
+    return { item: !listed[1] && words(text).includes('it') ? listed[0] : undefined, rest: text }
+  }
+  const owned = await ownedBy(owner.slice(0, -2), await openHere(undefined, context), context)
+  const [item, other] = listed.filter((each) =>
+    owned.some((action) => each.incident === `${action.incident}` && each.line === `action ${action.number}`),
+  )
+  return {
+    item: other ? undefined : item,
+    rest: unquotedText.replace(`${owner} one`, owner).replace(`${owner} action`, owner).replace(owner, 'it'),
+  }
+}
+
 export const LISTED_ACTION: Intent = {
   name: 'an action of the last list',
   stage: 'label',
@@ -93,8 +122,7 @@ export const LISTED_ACTION: Intent = {
   async propose(message, readerContext) {
     const { listed = [] } = readerContext.thread
     if (!listed.some(({ line }) => line)) return undefined
-    const { ordinal, incident, rest } = listPointerIn(message.unquotedText)
-    const item = listed.at(ordinal ?? (incident === 'last' ? -1 : listed.length))
+    const { item, rest } = await actionMeant(message, readerContext)
     if (!item?.line) return undefined
     const subject = item.incident ? { incidents: [Number(item.incident)], told: [] } : readerContext.thread.subject
     const onItem = about(subject, readerContext)
@@ -116,6 +144,49 @@ function about(subject: Subject | undefined, readerContext: ReaderContext): Read
 
 const OF_AN_INCIDENT = ['measure', 'review', 'recall', 'postmortem']
 
+async function pointedItem(
+  pointer: Pointer,
+  message: Message,
+  readerContext: ReaderContext,
+): Promise<Candidate | undefined> {
+  const { thread } = readerContext
+  const listed = thread.listed && !message.names[0] ? itemMeant(pointer, message, thread) : undefined
+  const [{ ordinal, rest }, item] = [pointer, listed ?? (await latestIncident(message, readerContext))]
+  if (item?.incident && referredKey(item.incident))
+    return questionAbout(item.incident, analyse(rest, readerContext), readerContext)
+  const asked = item?.name && analyse(rest.replace('that one', 'it'), readerContext)
+  if (!asked || asked.values[0]) return undefined
+  const { name, incident } = item
+  const tagged = await tagMessage(
+    asked,
+    about({ slo: name, incidents: incident ? [Number(incident)] : [], told: [] }, readerContext),
+  )
+  const [call] = tagged.parts
+    .flatMap((part) => (part.chance >= LIKELY && requestCall(part, tagged)) || [])
+    .filter(({ form }) => OF_AN_INCIDENT.includes(form))
+  // Nothing but the pointer asks to see the item.
+  const isBare = ordinal !== undefined && !strangeIn(rest)[0] && !call && words(rest).length < 6
+  if (incident === undefined)
+    return isBare && asked.mood !== 'order'
+      ? { call: sloCall('show', { name, period: thread.about?.raw.period }) }
+      : undefined
+
+  // A thread without an outage takes the item as its own. Any other has to remember it for the next "it".
+  const next = { shown: hasOutage(thread.subject) && !isComparing(thread) ? item : undefined }
+  if (isBareWhy(message)) return { call: sloCall('review', { name, incident, part: 'cause' }), next }
+  if (asksForDetails(rest))
+    return { call: sloCall('review', { name, incident, part: isComparing(thread) ? 'summary' : undefined }), next }
+  if (call)
+    return {
+      call: withArguments(call, item),
+      isCertain: true,
+      carried: [`#${incident} on ${name}`],
+      next,
+    }
+  const asksToSee = asked.mood !== 'order' || ['show', 'tell'].includes(words(rest)[0] ?? '')
+  return isBare && asksToSee ? { call: sloCall('review', { name, incident }) } : undefined
+}
+
 export const LISTED: Intent = {
   name: 'an item of the last list',
   stage: 'label',
@@ -123,42 +194,7 @@ export const LISTED: Intent = {
     '/slo set api 99.9 || /slo log 5m yesterday || /slo log 9m || ^/slo incidents || what did the second one cost?',
   leaves: '/slo set api 99.9 || /slo log 5m yesterday || /slo log 9m || ^/slo incidents || remove the second one',
   async propose(message, readerContext) {
-    const { thread } = readerContext
     const pointer = listPointerIn(message.unquotedText)
-    const listed = thread.listed && !message.names[0] ? itemMeant(pointer, message, thread) : undefined
-    const [{ ordinal, rest }, item] = [pointer, listed ?? (await latestIncident(message, readerContext))]
-    if (item?.incident && referredKey(item.incident))
-      return questionAbout(item.incident, analyse(rest, readerContext), readerContext)
-    const asked = item?.name && analyse(rest.replace('that one', 'it'), readerContext)
-    if (!asked || asked.values[0]) return undefined
-    const { name, incident } = item
-    const tagged = await tagMessage(
-      asked,
-      about({ slo: name, incidents: incident ? [Number(incident)] : [], told: [] }, readerContext),
-    )
-    const [call] = tagged.parts
-      .flatMap((part) => (part.chance >= LIKELY && requestCall(part, tagged)) || [])
-      .filter(({ form }) => OF_AN_INCIDENT.includes(form))
-    // Nothing but the pointer asks to see the item.
-    const isBare = ordinal !== undefined && !strangeIn(rest)[0] && !call && words(rest).length < 6
-    if (incident === undefined)
-      return isBare && asked.mood !== 'order'
-        ? { call: sloCall('show', { name, period: thread.about?.raw.period }) }
-        : undefined
-
-    // A thread without an outage takes the item as its own. Any other has to remember it for the next "it".
-    const next = { shown: hasOutage(thread.subject) && !isComparing(thread) ? item : undefined }
-    if (isBareWhy(message)) return { call: sloCall('review', { name, incident, part: 'cause' }), next }
-    if (asksForDetails(rest))
-      return { call: sloCall('review', { name, incident, part: isComparing(thread) ? 'summary' : undefined }), next }
-    if (call)
-      return {
-        call: withArguments(call, item),
-        isCertain: true,
-        carried: [`#${incident} on ${name}`],
-        next,
-      }
-    const asksToSee = asked.mood !== 'order' || ['show', 'tell'].includes(words(rest)[0] ?? '')
-    return isBare && asksToSee ? { call: sloCall('review', { name, incident }) } : undefined
+    return (await pointedDocument(pointer, message, readerContext)) ?? pointedItem(pointer, message, readerContext)
   },
 }

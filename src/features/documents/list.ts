@@ -106,6 +106,7 @@ export const listDocuments = subcommand({
         ...menusFor(shown, context),
       ],
       answer,
+      thread: { listed: shown.map(({ id }) => ({ id })) },
       remembered: NOT_REMEMBERED,
     }
   },

@@ -1,0 +1,62 @@
+// The plain forms for looking around the saved SLOs: which there are, what spent a budget, its chart, and the policy.
+
+import { homeCall, sloCall } from '../../declarations/call.ts'
+import type { Candidate } from '../../declarations/command.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
+import { isReview } from '../../declarations/thread.ts'
+import { isSameSlo } from '../topic/subject.ts'
+import { LOGGED, type PlainForm, SAVED } from './form.ts'
+import { sloOf } from './periods.ts'
+
+const BUDGET = '([the|our] [{service}] [error] budget [<on>]|{service}|it|that)'
+
+/** The last answer with its incidents and chart, or else the budget of the one SLO that can be meant. */
+function wholeBudget(service: string | undefined, readerContext: ReaderContext): Candidate | undefined {
+  const { verdict, subject } = readerContext.thread
+  const name = sloOf(service, readerContext)?.name
+  const isShown = verdict && ['show', 'would'].includes(verdict.form) && verdict.raw.name === name
+  // The ledger's figure would leave out what the thread has only told.
+  const isTold = subject?.told[0] && subject.slo && isSameSlo(name, subject.slo, readerContext)
+  const budget = isTold ? sloCall('measure', { what: 'left' }) : sloCall('show', { name })
+  return name ? { call: isShown ? verdict : budget, wantsWorking: true } : undefined
+}
+
+export const BUDGET_FORMS: readonly PlainForm[] = [
+  {
+    does: 'Lists the budgets',
+    templates: ['status [?]', '(which|what) (services|SLOs) <exist> [?]', '<show> (services|SLOs|budgets)'],
+    examples: ['what services are there?'],
+    after: SAVED,
+    read: (_, __, { slos, thread }) => (slos[0] && !isReview(thread) ? sloCall('show') : undefined),
+  },
+  {
+    does: "Draws a budget's chart",
+    templates: [`[<show>|<give>|draw|is there] [a] (chart|graph|plot) [[of|for] ${BUDGET}] [?]`],
+    examples: ['show me a chart'],
+    after: LOGGED,
+    read: ({ service }, _, readerContext) =>
+      wholeBudget(service, readerContext) ?? homeCall('help-entry', { ids: 'chart' }),
+  },
+  {
+    does: 'Shows what spent the budget that was just shown',
+    templates: [
+      `(why [is ${BUDGET}] so (low|little)|why only {length} [left]) [?]`,
+      `(what (ate|spent|used [up]) ${BUDGET}|where did ${BUDGET} go) [?]`,
+    ],
+    examples: ['why is it so low?'],
+    after: `${LOGGED} || /slo checkout`,
+    read({ service }, _, readerContext) {
+      const { answered, verdict } = readerContext.thread
+      if (!verdict) return undefined
+      const all = answered === 'slos' ? sloCall('incidents', { period: verdict.raw.period }) : undefined
+      return wholeBudget(service, readerContext) ?? all
+    },
+  },
+  {
+    does: 'Shows the policy',
+    templates: ['(what does (the|our)|do we have (a|an)|<show>) [[error] budget] policy [say] [?]'],
+    examples: ['what does the policy say?'],
+    after: SAVED,
+    read: (_, __, { slos, thread }) => (slos[0] && !thread.document ? sloCall('policy') : undefined),
+  },
+]
