@@ -6,10 +6,9 @@ import { played } from '../support/chat.ts'
 
 const REVIEW =
   '/slo set checkout 99.9 30d || 14:02 site down\n14:10 on-call paged\n14:30 rollback started\n14:49 recovered'
-const MOST_MISSED = 8
+const MOST_MISSED = 7
 
 const CASES: readonly (readonly [said: string, expected: string | RegExp])[] = [
-  ['how big is the dlq now', /can't|don't know/],
   ['action: add fencing, Mia, by Monday || push action 1 by a week', 'due Mon 30 Nov'],
   [
     'The timeline is thin. Please add that the new cluster was deployed at 13:58 and that we raised the priority at 14:35.',

@@ -9,6 +9,9 @@ import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { keywords } from '../../values/review/keywords.ts'
 import { words } from '../../values/scan/words.ts'
+import { COMPONENT } from '../../values/timeline/words.ts'
+import { LIKELY } from '../tagger/parts.ts'
+import { OF_BUDGET } from '../topic/subject.ts'
 
 export const knowsOutage = (thread: Thread): boolean => isReview(thread) || hasOutage(thread.subject)
 
@@ -38,6 +41,13 @@ const POINTS_AT_INCIDENT = ['this', 'that', 'it', 'budget', 'outage']
 /** Whether a question has a subject of its own that the review doesn't know, as in "did we breach the latency SLO?". */
 export const isAboutSomethingElse: typeof namesUnknownSubject = (text, known) =>
   !words(text).some((word) => POINTS_AT_INCIDENT.includes(word)) && namesUnknownSubject(text, known)
+
+/** "How big is the queue now?" and "how much disk is left?" only sound like questions about the budget. */
+export function asksAboutSystem({ masked, speech }: Message): boolean {
+  if (!strangeIn(masked)[0] || OF_BUDGET.test(masked.replace('left', ''))) return false
+  const [first, , third = ''] = words(masked)
+  return speech.live >= LIKELY || (first === 'how' && COMPONENT.test(third === 'is' ? masked : third))
+}
 
 /** Whether a text names a term, a product or an owner that no line of the review has. */
 export function namesUnknownSubject(

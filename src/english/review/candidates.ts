@@ -13,18 +13,16 @@ import { serviceNamed } from '../../features/review/record/services.ts'
 import { isShareOpen } from '../../features/slo/assumptions.ts'
 import { findName } from '../../values/slo-names.ts'
 import { askBeforeAll, askIfGuest, offerWrite } from '../offer.ts'
-import type { PartKind } from '../tagger/kinds.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, SURE } from '../tagger/parts.ts'
 import { OPENS } from './begin.ts'
 import { lineCalls } from './lines.ts'
 import { answerOrAsk, isUnsure } from './readings.ts'
-import { requestCall } from './requests.ts'
+import { OF_THE_BUDGET, requestCall } from './requests.ts'
 import { factCalls } from './statements.ts'
 import type { Tagged } from './tagged.ts'
 
-export const OF_THE_BUDGET: readonly PartKind[] = ['cost', 'availability', 'deploy', 'whatif']
 /** A wrong guess at a question costs less than one at a fact, since it changes nothing. */
 const ASKED = 0.4
 

@@ -13,6 +13,8 @@ import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { words } from '../../values/scan/words.ts'
 import { HOUR_MS } from '../../values/time.ts'
+import { cuesOf } from '../../values/timeline/cues.ts'
+import { CHANGE } from '../../values/timeline/words.ts'
 import { NOT_OVER } from '../slo/log.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
@@ -134,6 +136,16 @@ function isDenied({ value, role, part }: RoledValue, text: string): boolean {
   return isOfEdge && said.includes('not') && said.at(-1) === 'at' && !chatValuesIn(before)[0] && !said.includes('until')
 }
 
+/** In "we were paged after the 14:02 deploy", the only time is the change's, and not that of noticing. */
+export function timesChangeOnly(text: string): boolean {
+  const [time, other] = chatValuesIn(text).filter(({ kind }) => kind === 'time')
+  if (!time || other) return false
+  const said = words(text.slice(0, time.from).split(',').at(-1) ?? '')
+  const joint = said.findLastIndex((word) => ['after', 'since', 'before', 'that'].includes(word))
+  const clause = [...said.slice(joint), ...words(text.slice(time.to)).slice(0, 2)].join(' ')
+  return joint >= 0 && cuesOf(text).noticed && CHANGE.test(clause) && !cuesOf(clause).noticed
+}
+
 function standingOf(
   { role, part, value, chance }: RoledValue,
   previous: RoledValue | undefined,
@@ -142,6 +154,7 @@ function standingOf(
 ): Claim['standing'] {
   // "About 20%?" is a hesitant answer, but a whole question states nothing.
   if (chance < WRITTEN || (part && isAsked(part, text) && part.chance < SURE)) return 'unsure'
+  if (role === 'detected' && part && timesChangeOnly(part.text)) return 'unsure'
   if (part?.kind === 'impact' && role === 'share')
     return isStated('share', known) ? 'unsure' : chance < SURE ? 'assumed' : undefined
   // "30 minutes after the rollback" can only count from the start if the rollback has no time.

@@ -16,6 +16,8 @@ import { chatValuesIn } from '../../values/scan/chat.ts'
 import type { ChatValue } from '../../values/scan/chat-words.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
+import { cuesOf, START } from '../../values/timeline/cues.ts'
+import { COMPONENT } from '../../values/timeline/words.ts'
 import { blankOut, targetsIn, typedTarget } from '../../values/values.ts'
 import { analyse } from '../analyse.ts'
 import { ASKS_WHEN, RECOVERS, SERVICE_RETURNS, turnedForFreeze } from '../slo/ask.ts'
@@ -153,6 +155,16 @@ function sidesOf(text: string): [from: string, to: string] {
   return [said.slice(lead + 1, joint < 0 ? undefined : joint).join(' '), to.join(' ')]
 }
 
+/** Whether a phrase names something else than this milestone, be it in the timeline or not. */
+function namesOtherEvent(said: string, milestone: string, { review }: Tagged): boolean {
+  const { role, rest } = namedEventIn(said)
+  if (role) return role !== milestone && (hasOtherTopic(rest) || COMPONENT.test(rest))
+  const [event] = unlessRefused(() => eventsFor(said, review)) ?? []
+  const { start, noticed } = cuesOf(said)
+  const fits = milestone === 'start' ? start >= START.fault || (start === START.none && !hasOtherTopic(said)) : noticed
+  return event?.line !== undefined || !fits
+}
+
 export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call | undefined {
   // A length that follows from rates is a calculator's.
   if (scan(tagged.message.text).some(({ kind }) => kind === 'rate')) return undefined
@@ -164,8 +176,11 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
     return sloCall('measure', { what: 'between', from: 'the end of the first one', to: 'the start of the second one' })
   const namesMetrics = detail === 'start-end' && tagged.context.library.namesIn(text)[1] && words(text).includes('and')
   if (detail === '' || namesMetrics) return measureCall('metrics', tagged)
-  if (detail === 'start-end') return measureCall('length', tagged)
   const sides = sidesOf(text)
+  // "From the vendor's call" names its own event, whichever end the tagger takes it for.
+  const isNamed = (end: string, said: string): boolean =>
+    !text.startsWith(sides[0]) && namesOtherEvent(said, end, tagged)
+  if (detail === 'start-end' && !isNamed('start', sides[0])) return measureCall('length', tagged)
   if (sides[1] === 'end') return measureCall('between', tagged, { from: sides[0], to: 'end' })
   // "How long did the rollback take?" names one step, and asks for both of its ends.
   if (!detail.startsWith('start') && !detail.startsWith('detected') && words(sides[0]).at(-1) === 'long')
@@ -177,9 +192,7 @@ export function betweenCall({ text, detail }: MessagePart, tagged: Tagged): Call
     if (end === 'fix' && fixedAt && (!event?.line || event.role === 'end')) return utcText(fixedAt)
     // The page may have come after the detection.
     const isOwnLine = end === 'detected' && side === 0 && event?.line?.role === 'detected'
-    // "From the deploy" names its line, whichever end the tagger takes it for.
-    const isNamed = side === 0 && !text.startsWith(said) && event?.line && !namedEventIn(said).role
-    return end === 'fix' || end === 'step' || isNamed || isOwnLine ? said : end
+    return end === 'fix' || end === 'step' || (side === 0 && isNamed(end, said)) || isOwnLine ? said : end
   })
   return measureCall('between', tagged, { from, to })
 }

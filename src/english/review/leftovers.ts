@@ -21,7 +21,7 @@ import { isOf } from '../tagger/kinds.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
 import { matchWhole } from '../templates/template.ts'
 import { tellsFurther } from '../topic/subject.ts'
-import { isAboutSomethingElse } from './asked.ts'
+import { asksAboutSystem, isAboutSomethingElse } from './asked.ts'
 import { offerReadings, readingsOf } from './readings.ts'
 import { quoteCall } from './requests.ts'
 
@@ -131,7 +131,9 @@ export function asLeftover(read: Candidate, message: Message, readerContext: Rea
   const isOffTopic =
     isBalance &&
     !message.values[0] &&
-    (parseQuestion(text).aspect === 'check' || isAboutSomethingElse(text, { ...readerContext, review }))
+    (parseQuestion(text).aspect === 'check' ||
+      asksAboutSystem(message) ||
+      isAboutSomethingElse(text, { ...readerContext, review }))
   if (isWelcome(read, message, readerContext) && !isOffTopic) {
     const better = isEmptyLookUp(read, readerContext) && secondTry(message, readerContext, review)
     if (better) return { call: better }

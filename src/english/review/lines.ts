@@ -27,6 +27,7 @@ import { LIKELY, SURE } from '../tagger/parts.ts'
 import { changedAction, newAction } from './actions.ts'
 import { strangeIn } from './asked.ts'
 import { OPENS } from './begin.ts'
+import { timesChangeOnly } from './claims.ts'
 import { slotTime } from './slot-options.ts'
 import type { FactCalls } from './statements.ts'
 import type { AssignedPart, Tagged } from './tagged.ts'
@@ -98,8 +99,11 @@ function lineOfOldDetection({ kind, text }: MessagePart, facts: Facts, review: R
 const leastChance = (kind: PartKind, review: Review): number =>
   kind === 'well' || kind === 'lucky' ? OPENS : kind === 'cause' && linesOfKind(review, 'cause')[0] ? 0.8 : LIKELY
 
-/** "No it wasn't" is about the cause or the guess that was just named. */
-function denialCalls({ lines }: Review): Call[] {
+/** "No it wasn't" is about the cause or the guess that was just named, unlike "no it wasn't that bad". */
+function denialCalls(text: string, { review: { lines }, thread }: Tagged): Call[] {
+  const denial = text.split(',').find((clause) => words(clause).includes('it')) ?? ''
+  const isBare = ["n't", 'n’t', 'snt', ' not'].some((ending) => denial.endsWith(ending))
+  if (!isBare || thread.answered !== 'review-lines') return []
   const last = lines.toSorted((a, b) => a.id - b.id).at(-1)
   return last?.kind === 'cause' || last?.kind === 'guess'
     ? [sloCall('line', { line: `id${last.id}`, kind: 'ruled-out' })]
@@ -139,7 +143,7 @@ export function lineCalls(part: AssignedPart, told: FactCalls, tagged: Tagged): 
     words(text)[0] === 'no' &&
     words(text).includes('it')
   )
-    return denialCalls(review)
+    return denialCalls(text, tagged)
   if (kind === 'severity') return message.asks && !tagged.parts[1] ? [] : severityCalls(part, told, tagged)
   return newLineCalls(part, incident, told, tagged)
 }
@@ -148,6 +152,9 @@ function newLineCalls(part: AssignedPart, incident: string | undefined, told: Fa
   const { kind, text, chance, detail } = part
   const { review } = tagged
   const time = timeOfPart(part, told, review)
+  // In the timeline, it would count as the detection.
+  if ((kind === 'event' || kind === 'detected') && timesChangeOnly(text))
+    return [sloCall('note', { text, kind: 'note', incident })]
   const isStep =
     kind === 'event' ||
     (kind === 'detected' &&

@@ -35,8 +35,8 @@ import {
   tellsMore,
   tellsOfOutage,
 } from './begin.ts'
-import { inOrder, OF_THE_BUDGET, type ReadAlone, readParts } from './candidates.ts'
-import { requestCall } from './requests.ts'
+import { inOrder, type ReadAlone, readParts } from './candidates.ts'
+import { OF_THE_BUDGET, requestCall } from './requests.ts'
 import { tagAnew, tagMessage } from './tag.ts'
 import type { Tagged } from './tagged.ts'
 import { isAsked } from './tagged.ts'

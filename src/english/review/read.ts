@@ -24,7 +24,7 @@ import { words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import { namesDay } from '../../values/values.ts'
 import { offerWrite } from '../offer.ts'
-import { ORDERS_LOG } from '../slo/log.ts'
+import { ordersLog } from '../slo/log.ts'
 import { tokensOf } from '../tagger/features.ts'
 import { gistOf } from '../tagger/gist.ts'
 import { isOf } from '../tagger/kinds.ts'
@@ -91,9 +91,7 @@ export function namingCall(
 /** A term's bare name is the library's, and an order to log the ledger's. An error's name is for the documents, unless the tagger is sure of the words around it. */
 function isForOtherReader({ message: { text, masked, report }, parts, context }: Tagged): boolean {
   if (!parts.some((part) => isOf('request', part) || isOf('fact', part)) && context.library.isName(text)) return true
-  const isOrder =
-    masked.split(/[.:] /).some((sentence) => ORDERS_LOG.test(sentence)) &&
-    report.outages.some(({ running }) => !running)
+  const isOrder = ordersLog(masked) && report.outages.some(({ running }) => !running)
   if (isOrder || (parts[0]?.kind === 'ledger' && parts[0].chance >= LIKELY)) return true
   const isCode = (word: string): boolean =>
     word.length > 4 && word === word.toUpperCase() && word !== word.toLowerCase()

@@ -20,10 +20,12 @@ import { zonesIn } from '../../values/timeline/stamps.ts'
 import { blankOut, valuesIn } from '../../values/values.ts'
 import type { PartKind } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
-import { isAboutSomethingElse, namesUnknownSubject, strangeIn, whichIn } from './asked.ts'
+import { asksAboutSystem, isAboutSomethingElse, namesUnknownSubject, strangeIn, whichIn } from './asked.ts'
 import { asksForecast, betweenCall, costCall, creditCall, deployCall, figureCall, measureCall } from './figures.ts'
 import type { Tagged } from './tagged.ts'
-import { whatIfCall } from './what-ifs.ts'
+import { dropsOutage, whatIfCall } from './what-ifs.ts'
+
+export const OF_THE_BUDGET: readonly PartKind[] = ['cost', 'availability', 'deploy', 'whatif']
 
 type ToCall = (part: MessagePart, tagged: Tagged) => Call | undefined
 
@@ -80,7 +82,8 @@ function recallCall(part: MessagePart, tagged: Tagged): Call | undefined {
   const { review } = tagged
   if (followsDocument(part, tagged)) return homeCall('search', { words: text })
   // What has ended can't be asked about with "would", so it's the budget that would recover.
-  if (detail === 'end' && words(text).includes('would')) return costCall({ ...part, detail: 'back' }, tagged)
+  if (detail === 'end' && words(text).includes('would') && !words(text).includes('you'))
+    return costCall({ ...part, detail: 'back' }, tagged)
   if (detail === 'end' && asksForecast(tagged)) return homeCall('no-forecast')
   if (detail === 'length') return lengthCall(text, tagged)
   if (detail === 'impact') return impactCall(text, tagged)
@@ -176,7 +179,10 @@ function wouldHelpCall(part: MessagePart, tagged: Tagged): Call | undefined {
 
 /** Undefined if the table has no call for it. */
 export function requestCall(part: MessagePart, tagged: Tagged): Call | undefined {
-  const call = wouldHelpCall(part, tagged) ?? REQUESTS[part.kind]?.(part, tagged)
+  if (['cost', 'availability'].includes(part.kind) && !tagged.parts[1] && asksAboutSystem(tagged.message))
+    return quoteCall(part.text, tagged.review)
+  const kind = OF_THE_BUDGET.includes(part.kind) && dropsOutage(part.text, tagged) ? 'whatif' : part.kind
+  const call = wouldHelpCall(part, tagged) ?? REQUESTS[kind]?.(part, tagged)
   const takesIncident =
     call && findSubcommand(tagged.context.commands, call)?.options.incident && !['similar', 'would'].includes(call.form)
   return takesIncident ? withArguments(call, defined({ ...whichIn(tagged.message, tagged) })) : call

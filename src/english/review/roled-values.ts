@@ -123,6 +123,10 @@ function withFirstPhase(values: readonly RoledValue[], text: string): readonly R
   const [first, second, third] = values.filter(({ value, sense }) => value.kind === 'share' && sense === 'plain')
   if (length?.value.kind !== 'length' || !first?.part || !isOf('fact', first.part) || !second || third) return values
   if (first.value.from > length.value.from || second.value.from < length.value.from) return values
+  const time = values.find(({ role, value }) => role === 'since' && value.kind === 'time')
+  const isEnd = time && ['until', 'till', 'til', 'to'].includes(words(text.slice(0, time.value.from)).at(-1) ?? '')
+  // The second share has a time of its own.
+  if (time && !isEnd) return values.filter((each) => each !== length)
   const since: RoledValue = {
     ...length,
     part: undefined,
@@ -134,7 +138,7 @@ function withFirstPhase(values: readonly RoledValue[], text: string): readonly R
   return values.map((each) => {
     if (each === length) return since
     if (each === first || each === second) return { ...each, role: each === first ? 'share' : 'shift', chance: 1 }
-    return each.role === 'since' ? { ...each, role: 'end' } : each
+    return each === time ? { ...each, role: 'end', chance: 1 } : each
   })
 }
 

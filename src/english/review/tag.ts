@@ -5,7 +5,7 @@ import type { Message } from '../../declarations/message.ts'
 import { compact } from '../../declarations/reply.ts'
 import { freshSubject } from '../../features/review/editing/move-on.ts'
 import { threadReview } from '../../features/review/record/load.ts'
-import { linesOfKind } from '../../features/review/record/review.ts'
+import { isRunning, linesOfKind } from '../../features/review/record/review.ts'
 import { toNumber } from '../../math/rational.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import { isOf } from '../tagger/kinds.ts'
@@ -21,15 +21,29 @@ export async function tagMessage(message: Message, readerContext: ReaderContext)
   const review = await threadReview(readerContext.context)
   const isFirst = !review.facts && !review.incidents[0]
   // There's no second service before the first.
-  const told = partsOf(message.text).map(
-    (part, at): MessagePart =>
-      isFirst && at === 0 && part.kind === 'second' ? { ...part, kind: 'outage' } : asTarget(part),
-  )
+  const told = partsOf(message.text)
+    .flatMap((part) => (isRunning(review) ? withNewShareApart(part) : part))
+    .map(
+      (part, at): MessagePart =>
+        isFirst && at === 0 && part.kind === 'second' ? { ...part, kind: 'outage' } : asTarget(part),
+    )
   const found = (review.slo ?? review.target) ? told : withPassingTarget(told, message)
   const lacksCause =
     !linesOfKind(review, 'cause')[0] && !found.some(({ kind, chance }) => kind === 'cause' && chance >= LIKELY)
   const parts = assignOwnersAndDueDates(lacksCause ? found.map(leaningToCause) : found, message.text)
   return { ...readerContext, message, parts, review }
+}
+
+/** A remark may end with how bad it is now, which changes the cost. So its last clause is tagged by itself too. */
+function withNewShareApart(part: MessagePart): MessagePart[] {
+  const cut = isOf('statement', part) ? part.text.lastIndexOf(', ') : -1
+  const [last, other] = cut > 0 ? partsOf(part.text.slice(cut + 2)) : []
+  if (last?.kind !== 'sharenow' || last.chance < SURE || other) return [part]
+  const offset = part.from + cut + 2
+  return [
+    { ...part, text: part.text.slice(0, cut), to: part.from + cut },
+    { ...last, from: offset + last.from, to: offset + last.to },
+  ]
 }
 
 /** A bare "99.9%" is a target, and never the share that failed. */

@@ -8,7 +8,9 @@ import type { Review } from '../../features/review/record/review.ts'
 import { hasSeveralServices, linesOfKind } from '../../features/review/record/review.ts'
 import { bestMatches } from '../../features/review/timeline/events.ts'
 import { clockText } from '../../features/slo/incident-time.ts'
+import { splitIntoPhases } from '../../features/slo/phases.ts'
 import { periodIn } from '../../values/period.ts'
+import { pointerIn } from '../../values/pointer.ts'
 import { namedEventIn } from '../../values/review/named-event.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
 import type { ChatValue } from '../../values/scan/chat-words.ts'
@@ -16,6 +18,7 @@ import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { inMinutes } from '../../values/slo-answers.ts'
 import { blankOut, targetsIn, withoutDenied } from '../../values/values.ts'
+import { LEAVES_OUT } from '../rules/deciding-words.ts'
 import { deployOf } from '../slo/what-if.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { SURE } from '../tagger/parts.ts'
@@ -113,8 +116,40 @@ function movedBy(imagined: ChatValue | undefined, real: ChatValue | undefined): 
   return { length: `${lengthOption(Math.abs(saved))} ${saved > 0 ? 'shorter' : 'longer'}` }
 }
 
+/** Whether a question leaves an outage out: "without the relapse", "if the first one hadn't happened". */
+export function dropsOutage(text: string, { message }: Tagged): boolean {
+  const { rest, ordinal } = pointerIn(text)
+  const [, leftOut = ''] = rest.split(LEAVES_OUT)
+  const isUndone =
+    message.report.change.factor === 0 && ['had', 'did', 'never'].some((verb) => rest.includes(` it ${verb}`))
+  return ordinal !== undefined && (isUndone || words(leftOut)[0] === 'it')
+}
+
+/** The options for the outage that a message points at, which may be a relapse. Undefined if the review has no such outage. */
+function outageMeant({ message: { masked }, review }: Tagged): Raw | undefined {
+  const { ordinal } = pointerIn(masked)
+  const phases = review.incidents.flatMap(splitIntoPhases)
+  if (ordinal !== undefined && phases[1] && !review.incidents[1]) {
+    const areApart = phases.every(({ startsAt }, at) => startsAt !== phases[at - 1]?.endsAt)
+    return areApart && phases[ordinal] ? { phase: `${ordinal + 1}` } : undefined
+  }
+  const pointed = pointedAt(masked, review)
+  if (pointed) return optionsToFindOutage(pointed, review)
+  return ordinal === undefined ? {} : undefined
+}
+
+/** The words around a length are surer than the tagger's detail: "10 minutes earlier", "had been 10 minutes". */
+function detailOf(detail: string, length: ChatValue | undefined, text: string): string {
+  if (length?.kind !== 'length' || detail === 'extra') return detail
+  if (length.relation === 'earlier' || length.relation === 'shorter') return 'sooner'
+  const isBare = !length.relation && !words(text.slice(length.to).split(',', 1).join())[0]
+  const isWhole = isBare && ['been', 'was', 'lasted'].includes(words(text.slice(0, length.from)).at(-1) ?? '')
+  return isWhole && (detail === 'sooner' || detail === 'longer') ? 'length' : detail
+}
+
 /** The options of a what-if that use all of its values. Undefined if they don't. */
-function whatIfOptions({ text, detail }: MessagePart, { review }: Tagged): Raw | undefined {
+function whatIfOptions({ text, detail }: MessagePart, tagged: Tagged): Raw | undefined {
+  const { review, message } = tagged
   const objective = compact([...targetsIn(text), periodIn(text)])
   const standing = blankOut(withoutDenied(text), objective)
   // A bare number after "by" may be any amount, but for an end it's the hour.
@@ -123,6 +158,8 @@ function whatIfOptions({ text, detail }: MessagePart, { review }: Tagged): Raw |
     ? standing.replace(` by ${hour}`, '$&:00').replace(` until ${hour} `, ` until ${hour}:00 `)
     : standing
   const values = chatValuesIn(said).filter(({ kind }) => kind !== 'part')
+  if (dropsOutage(text, tagged)) return values.every(({ kind }) => kind === 'number') ? { times: '0' } : undefined
+  if (detail === 'repeat' && message.report.change.factor === 0) return undefined
   const share = values.find((each) => each.kind === 'share')
   const length = values.find((each) => each.kind === 'length')
   const time = values.find((each) => each.kind === 'time')
@@ -131,8 +168,7 @@ function whatIfOptions({ text, detail }: MessagePart, { review }: Tagged): Raw |
   // "25% longer" scales the length, and isn't the share that was hit.
   if (share && ['longer', 'shorter', 'faster', 'sooner'].includes(words(said.slice(share.to))[0] ?? ''))
     return undefined
-  const isDifference = detail !== 'extra' && (length?.relation === 'earlier' || length?.relation === 'shorter')
-  const toOptions = OPTIONS[isDifference ? 'sooner' : detail]
+  const toOptions = OPTIONS[detailOf(detail, length, said)]
   if (!toOptions) return objective[0] && !values[0] ? {} : undefined
   const supposed = {
     length: length && lengthOption(length.seconds),
@@ -155,8 +191,8 @@ export function whatIfCall(part: MessagePart, tagged: Tagged): Call | undefined 
   if (options && Object.keys(options).length === 0) return undefined
   // An unsure one may try another value in the calculator that has just answered.
   if (!options && thread.calculation && part.chance < SURE) return undefined
-  if (!options) return sloCall('remark', { text: inMinutes(message.unquotedText, thread), kind: 'what-if' })
-  const pointed = pointedAt(message.masked, review)
+  const meant = options?.another ? {} : outageMeant(tagged)
+  if (!options || !meant) return sloCall('remark', { text: inMinutes(message.unquotedText, thread), kind: 'what-if' })
   const {
     change = {},
     target,
@@ -168,12 +204,12 @@ export function whatIfCall(part: MessagePart, tagged: Tagged): Call | undefined 
   const isAnew = (options.another ?? options.times) && words(message.text)[0] !== 'and'
   const kept = defined({ target, period, ...(!isAnew && (Object.keys(options).join() === 'share' ? time : { share })) })
   const asked = objectiveAsked(part, tagged)
-  const objective = options.another || options.times ? defined({ target: asked.target }) : asked
+  const objective = options.another || Number(options.times) > 0 ? defined({ target: asked.target }) : asked
   const deploy = parts.some(({ kind }) => kind === 'deploy') ? { deploy: 'yes' } : deployOf(message)
   return sloCall('what-if', {
     ...kept,
     name: hasSeveralServices(review) ? servicesIn(part.text, tagged)[0] : undefined,
-    ...(pointed && optionsToFindOutage(pointed, review)),
+    ...meant,
     ...objective,
     ...options,
     ...deploy,

@@ -28,6 +28,8 @@ import { inZoneOf, isSameSlo, threadIncident, threadSlo, toldOutages } from '../
 const LOGS = /\b(?:log|logging|record|register|book|books|track|note|add|enter|file|save|charge|put|write|ledger)\b/i
 export const ORDERS_LOG =
   /^\W*(?:(?!we |i |the )\w+,? ){0,2}(?:log|record)\b|\b(?:log|record|book) (?:it|that|this|them)\b|\b(?:books|ledger)\b/i
+/** The order may follow a lead-in. */
+export const ordersLog = (text: string): boolean => text.split(/[.:] /).some((each) => ORDERS_LOG.test(each))
 /** "Back, but slow" and "not back yet" aren't over. */
 export const NOT_OVER = /\b(?:part(?:ial)?ly|still|not|but|should|for now|down again|back in|errors are)\b|n't\b/i
 
@@ -94,8 +96,9 @@ export const LOG: Intent = {
     const { clauses, report, period } = message
     const { thread, slos, clock } = readerContext
     const main = mayAskToWrite(message) && clauses.find(({ masked }) => LOGS.test(masked))
-    if (!main || /\b(?:don'?t|do not|never|later)\b|'ll\b/i.test(main.text)) return undefined
-    const isOrder = clauses.some(({ masked }) => ORDERS_LOG.test(masked))
+    // In "we never logged this: log 4 minutes", the "never" belongs to the lead-in.
+    if (!main || /\b(?:don'?t|do not|never(?!.*: (?:log|record) )|later)\b|'ll\b/i.test(main.text)) return undefined
+    const isOrder = clauses.some(({ masked }) => ordersLog(masked))
     // "Add 10 minutes" goes on with a calculation.
     if (!isOrder && (!slos[0] || (thread.question && !main.names[0]))) return undefined
     if (chanceOf(message, 'log') < leastChanceToLog(message, main, isOrder, readerContext)) return undefined

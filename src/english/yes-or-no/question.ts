@@ -113,13 +113,15 @@ const HOLDS = words('freeze frozen hold stop pause block blocked halt delay post
 const OPENERS = [...AUXILIARIES, ...words('should shall may must ok okay safe good clear')]
 const BEFORE_VERB = [...OPENERS, ...NEUTRAL, ...words('need allowed keep enough deploys releases')]
 
-/** What a yes would mean to a question about releases. Undefined if a word before its verb may turn it around. */
+/** What a yes would mean to a question about releases. Undefined if a word beside its verb may turn it around. */
 export function releaseAsked({ unquotedText, names }: Message): 'deploy' | 'freeze' | undefined {
   const known = [...BEFORE_VERB, ...words(names.join(' '))]
   for (const clause of unquotedText.split(CLAUSE_END)) {
     const said = words(clause).filter((word) => !FILLERS.includes(word))
     const verb = said.find((word) => !known.includes(word)) ?? ''
     if (!OPENERS.includes(said[0] ?? '')) continue
+    // As in "stop the freeze" and "push it back".
+    if (said.slice(said.indexOf(verb) + 1).some((word) => HOLDS.includes(word) || word === 'back')) return undefined
     if (HOLDS.includes(verb) && said.some((word) => ['we', 'i', 'are'].includes(word))) return 'freeze'
     // In "is the deploy risky?", it's a noun.
     if (SHIPS.includes(verb) && ['we', 'i', 'to', 'keep'].includes(said[said.indexOf(verb) - 1] ?? '')) return 'deploy'

@@ -43,8 +43,18 @@ export const precisionFor = (context: Context): Precision => (writerOf(context) 
 /** In documents, a budget of fewer seconds than this is given in seconds and not in minutes. */
 const SMALL_BUDGET = ratio(180)
 
+const unitFor = (budget: Ratio): [name: string, seconds: number] =>
+  compare(budget, SMALL_BUDGET) < 0 ? ['second', 1] : ['minute', 60]
+
+/** What's left by a document's rounded figures, so that they add up. */
+function roundedLeft({ budget, spent, left }: SloStatus): Ratio {
+  const tenth = ratio(unitFor(budget)[1], 10)
+  const tenths = round(div(budget, tenth)) - round(div(spent, tenth))
+  return tenths === 0n ? left : mul(ratio(tenths), tenth)
+}
+
 function decimalAmount(seconds: Ratio, budget: Ratio): Amount {
-  const [unit, length] = compare(budget, SMALL_BUDGET) < 0 ? ['second', 1] : ['minute', 60]
+  const [unit, length] = unitFor(budget)
   const count = toFixed(div(abs(seconds), ratio(length)), 1)
   if (count === '0' && sign(seconds) !== 0) return { count: 'less than 0.1', unit: `${unit}s`, isBound: true }
   return { count, unit: `${unit}${count === '1' ? '' : 's'}` }
@@ -92,7 +102,7 @@ export function gapText(status: Spending | SloStatus, precision: Precision = 'ch
     return isEstimated(status) ? `about ${events}` : events
   }
   if (!countsRequests(status))
-    return precision === 'chat' ? aboutBalance(spent, budget).gap : amountText(status, left, precision)
+    return precision === 'chat' ? aboutBalance(spent, budget).gap : amountText(status, roundedLeft(status), precision)
   return met ? amountText(status, left, precision) : bareAmountText(status, left, precision)
 }
 

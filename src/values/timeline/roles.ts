@@ -1,9 +1,10 @@
 // Gives the lines of a timeline their roles, and the incident its stretches of impact. If the lines leave a doubt, it says about what.
 
+import { words } from '../scan/words.ts'
 import { cuesOf, END, START } from './cues.ts'
 import { type CuedLine, doubtAboutEnd, findEnd, findStart, LONG_MS, splitAtRelapses } from './edges.ts'
 import type { TimedLine } from './instants.ts'
-import { ALERT, NAME, PEOPLE } from './words.ts'
+import { ALERT, CHANGE, NAME, PEOPLE } from './words.ts'
 
 export type LineRole = 'start' | 'detected' | 'responded' | 'cause' | 'end'
 
@@ -149,6 +150,9 @@ export function roleOf(line: string): LineRole | null {
   const { noticed, responded, causeFound } = cuesOf(line)
   if (causeFound) return 'cause'
   if (/\back/i.test(line)) return 'responded'
+  // In "deployed the new alert rules", nobody was alerted.
+  const [verb = '', ...rest] = words(line)
+  if (verb.endsWith('ed') && CHANGE.test(verb) && noticed && !line.includes(',') && !rest.includes('and')) return null
   return noticed || /\bdeclar/i.test(line) ? 'detected' : responded ? 'responded' : null
 }
 

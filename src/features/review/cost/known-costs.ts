@@ -17,15 +17,24 @@ function balanceBefore({ start, window, incidents: [first] }: Cost): SloStatus {
   return earlier[0] && !start.measured ? withIncidents(start, inOrder([...start.incidents, ...earlier])) : start
 }
 
+/** If a question picks one of a review's outages, the unlogged ones before it have been spent too. */
+function withEarlierOutages(cost: Cost, { incidents: [picked] }: Review, { incidents }: Review): Cost {
+  const earlier = incidents.slice(0, picked ? incidents.indexOf(picked) : 0).filter(({ number }) => number === 0)
+  if (!earlier[0] || cost.end.measured) return cost
+  const counted = (status: SloStatus): SloStatus => withIncidents(status, inOrder([...earlier, ...status.incidents]))
+  return { ...cost, start: counted(cost.start), end: counted(cost.end), window: counted(cost.window) }
+}
+
 /** Throws NoData if Prometheus has no numbers for one of the windows. */
 export async function loadKnownCosts(
   review: Review,
   context: Context,
   asked: RequestedObjective,
+  whole = review,
 ): Promise<readonly Cost[]> {
   const costs = await costsOfReview(review, context, asked)
   return costs
-    .map(requireData)
+    .map((cost) => withEarlierOutages(requireData(cost), review, whole))
     .map((cost) => ({
       ...cost,
       // A calendar window also has the reviews that came later.

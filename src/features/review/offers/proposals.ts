@@ -266,6 +266,9 @@ const READS_COPY: readonly string[] = [
 
 /** The card is drawn from the record alone, because it stays up and is only redrawn after a change. */
 const readsCopy = ({ command, form, raw }: Call): boolean =>
-  command === 'slo' && READS_COPY.includes(form) && raw.part !== 'card' && raw.count === undefined
+  command === 'slo' &&
+  (READS_COPY.includes(form) || (form === 'remark' && raw.kind === 'what-if')) &&
+  raw.part !== 'card' &&
+  raw.count === undefined
 
 export const proposals: Proposals = { withProposals, readsCopy, buildOn, proposalOf, withConditions }

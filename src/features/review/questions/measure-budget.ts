@@ -273,21 +273,23 @@ function verdictOn(
 /**
  * Answers one of the `BUDGET_MEASURES` questions. Throws a Refusal that asks for the target if one is needed and
  * missing.
+ * @param whole the review with all its outages, which the balances count
  */
 export async function budgetMeasure(
   what: (typeof BUDGET_MEASURES)[number],
   { target, period }: RequestedObjective,
   review: Review,
   context: Context,
+  whole: Review,
 ): Promise<Measurement> {
   const hasTarget = (target ?? review.slo ?? review.subject.target) !== undefined
   // Availability is the same whatever the target is.
   const asked = { target: hasTarget || what !== 'availability' ? target : '99', period }
-  const today = await budgetToday(review, context, asked)
+  const today = await budgetToday(whole, context, asked)
   if (!today) throw noTarget()
   if (what === 'compare') return compareCosts(review, context, asked)
   if (what === 'used' && review.slo && 'met' in today && sign(today.budget) > 0) return usedToday(today)
-  const costs = await loadKnownCosts(review, context, asked)
+  const costs = await loadKnownCosts(review, context, asked, whole)
   // Nobody tracks a target that isn't saved, so there the question is about the incident's own window.
   if (what === 'used' && sign(requireData(today).budget) > 0)
     return isOfToday(costs, today) ? usedToday(requireData(today)) : measureSpending(review, costs, today)

@@ -150,7 +150,7 @@ async function measureReview(whole: Review, args: Args<typeof OPTIONS>, context:
     if (what === 'between')
       return measureTimeBetween(pair?.[0] ?? eventFor(from, review), pair?.[1] ?? eventFor(to, review), review)
     if (what === 'step') return step(to, review)
-    if (what !== 'when') return budgetMeasure(what, { target: percent, period }, review, context)
+    if (what !== 'when') return budgetMeasure(what, { target: percent, period }, review, context, whole)
     const zone = named ?? review.clock.zone
     const event = eventFor(to, review)
     if (typeof event !== 'string' && review.incidents.length > 1 && /^(?:start|end)$/.test(event.role ?? ''))

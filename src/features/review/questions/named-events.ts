@@ -1,10 +1,13 @@
 // Finds the events of a timeline that a phrase names, such as "the rollback", "14:10" or "the end of the first".
 
 import { quoted } from '../../../declarations/refusal.ts'
+import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../../values/pointer.ts'
 import { namedEventIn } from '../../../values/review/named-event.ts'
+import { words } from '../../../values/scan/words.ts'
 import { roleOf } from '../../../values/timeline/roles.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
+import { COMPONENT } from '../../../values/timeline/words.ts'
 import { timedLine } from '../editing/timed-line.ts'
 import { detectedAt } from '../record/detection.ts'
 import type { ReviewedIncident } from '../record/review.ts'
@@ -59,11 +62,14 @@ export function eventsFor(phrase: string, review: Review): readonly TimelineEven
 
 /**
  * Whether the phrase can mean the outage's own event with that role. For example, "the start of the rollback" doesn't
- * mean the start of the outage.
+ * mean the start of the outage, nor "the tunnel being back" its end.
  */
 function isRole(phrase: string, { slo }: Review): boolean {
   const { role, rest } = namedEventIn(phrase)
-  return role !== 'start' || searchWords(rest, slo ? [slo] : []).length === 0
+  const others = searchWords(rest, slo ? [slo] : [])
+  if (role === 'end' && words(phrase).includes('back'))
+    return others.length === 0 || !(hasOtherTopic(rest) || COMPONENT.test(rest))
+  return role !== 'start' || others.length === 0
 }
 
 /** Returns the event that a phrase most likely means, or else a sentence that says what the timeline lacks. */
