@@ -97,7 +97,8 @@ export const LOG: Intent = {
     const { thread, slos, clock } = readerContext
     const main = mayAskToWrite(message) && clauses.find(({ masked }) => LOGS.test(masked))
     // In "we never logged this: log 4 minutes", the "never" belongs to the lead-in.
-    if (!main || /\b(?:don'?t|do not|never(?!.*: (?:log|record) )|later)\b|'ll\b/i.test(main.text)) return undefined
+    const order = main && (main.text.split(': ').find(ordersLog) ?? main.text)
+    if (!main || !order || /\b(?:don'?t|do not|never|later)\b|'ll\b/i.test(order)) return undefined
     const isOrder = clauses.some(({ masked }) => ordersLog(masked))
     // "Add 10 minutes" goes on with a calculation.
     if (!isOrder && (!slos[0] || (thread.question && !main.names[0]))) return undefined
