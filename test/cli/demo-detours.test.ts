@@ -32,6 +32,7 @@ test.each([
   [`${TOLD} || /slo review 3 || go back to the search review || summary`, /09:00 to 09:40/],
   [`${TOLD} || /slo review 3 || how is search doing?`, /148 minutes/],
   [`${TOLD} || /slo review 3 || go back to it || log it || new conversation || how is search doing?`, /^148 minutes/],
+  ["search went down at 9:40 last night || it's still down", /since.*21:40/],
   ['go back to the search review', /Reviewing #2/],
   [`${CERTIFICATE} || what did we learn from it?`, /expires.*:\s+Lessons/s],
   [`${CERTIFICATE} || what were the action items?`, /no single section/],

@@ -4,6 +4,7 @@ import { allOf, type Call, defined, sloCall } from '../../declarations/call.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { confirmation } from '../../declarations/refusal.ts'
+import { toldOutageOf } from '../../features/review/facts/plan.ts'
 import { eventsFor } from '../../features/review/questions/named-events.ts'
 import { optionsToFindOutage } from '../../features/review/record/find.ts'
 import { utcText } from '../../features/review/record/instants.ts'
@@ -36,6 +37,13 @@ async function recentIncident(name: string | undefined, { slos, context, clock }
     slo &&
     (await loadUnplannedIncidents([slo], now - RELAPSE_MS, now + 1, context)).findLast((each) => each.incident.clocked)
   return slo && logged?.incident.endsAt ? { name: slo.name, incident: String(logged.incident.number) } : undefined
+}
+
+/** Whether the review's only outage has a start and no end, and is of that service if one is named. */
+async function lacksEnd(name: string | undefined, { context }: ReaderContext): Promise<boolean> {
+  const review = await threadReview(context)
+  const isMeant = name === undefined || nameKey(name) === nameKey(review.slo?.name ?? review.subject.service ?? '')
+  return isMeant && review.facts?.length === 1 && !review.incidents[0] && !!toldOutageOf(review).facts.start
 }
 
 /** Asks first if the message names something that the thread doesn't know as a service: "Mia is back". */
@@ -105,6 +113,7 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     examples: ['checkout is still down', "it's down again", "nope, it isn't fixed after all"],
     after: ENDED,
     async read({ name, time }, { text }, readerContext) {
+      if (!text.includes('again') && (await lacksEnd(name, readerContext))) return sloCall('facts', { end: 'running' })
       const which = await recentIncident(name, readerContext)
       const values = text.includes('again') ? { phase: `since ${time ?? nowText(readerContext)}` } : { end: 'running' }
       return (
