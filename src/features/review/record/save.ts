@@ -74,7 +74,7 @@ export async function saveEdits(
 ): Promise<SavedReview> {
   const { asker } = context
   const slos = await loadSlos(context)
-  const { before, after, written, unlogged } = await withStore(context, async (store) => {
+  const { before, after, written, unlogged, newestId } = await withStore(context, async (store) => {
     await asUpkeep(() => store.reviews.touch(review.key, asker.now.epochMilliseconds))
     return inTurn(asker.workspace, async () => {
       for (;;) {
@@ -93,14 +93,23 @@ export async function saveEdits(
           added: added.map((line, at) => ({ ...line, id: lastId + 1 + at })),
         }
         const unlogged = next.filter((row) => !rows.unlogged.includes(row))
-        if (await store.reviews.commit(written)) return { before, after, written, unlogged }
+        if (await store.reviews.commit(written))
+          return {
+            before,
+            after,
+            written,
+            unlogged,
+            newestId: Math.max(lastId + added.length, ...rows.lines.map(({ id }) => id)),
+          }
       }
     })
   })
   const added = written.added.filter(({ kind }) => !FIELDS.includes(kind))
+  const loaded = await loadReview({ ...withNextService(after.subject, after), told: [], saved: undefined }, context)
   return {
     before,
-    review: await loadReview({ ...withNextService(after.subject, after), told: [], saved: undefined }, context),
+    // A line that somebody else has added since would be named in this receipt too.
+    review: { ...loaded, lines: loaded.lines.filter(({ id }) => id <= newestId) },
     changes: changesBetween(before, { ...after, lines: [...after.lines.filter(({ id }) => id > 0), ...added] }),
     incidents: written.incidents,
     unlogged,
