@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat, played } from '../support/chat.ts'
 
 function openReview() {
   const chat = openChat()
@@ -115,4 +115,10 @@ test('facts that people send at the same time are all kept', async () => {
   await Promise.all([set({ start: '14:00' }), set({ end: '14:30' }), set({ share: '20%' })])
 
   expect((await record()).incidents).toMatchObject([{ seconds: 1800, share: 0.2 }])
+})
+
+test('a summary has the start of an outage that has no end yet', async () => {
+  const { reply } = await played('we had an outage yesterday, started at 14:00 || summary')
+
+  expect(reply.text).toContain('started at 14:00. When did it end?')
 })

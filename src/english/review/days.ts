@@ -51,7 +51,7 @@ export function withDaysSettled(claims: readonly Claim[], facts: Facts): Claim[]
   const isOfOutage = ({ part }: Claim): boolean =>
     !part ||
     (['open', 'day', 'start', 'outage', 'second'].includes(part.kind) &&
-      !(facts.day && others.find((each) => each.part === part)?.role === 'end'))
+      !(facts.day && ['end', 'relapse'].includes(others.find((each) => each.part === part)?.role ?? '')))
   const sure = days.filter(({ standing, text }) => !standing && text)
   const own = sure.filter(isOfOutage)
   // In "today's review is about Monday", the outage's day is the earlier one.

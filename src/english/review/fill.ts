@@ -110,8 +110,9 @@ function write(texts: Raw, standing: Claim['standing'], after: Facts, filling: F
 }
 
 /** A length that only repeats the known times says nothing new: "about 40 minutes", "down for an hour now". */
-const repeatsLength = ({ role, part }: Claim, before: Facts, after: Facts): boolean =>
+const repeatsLength = ({ role, part, text }: Claim, before: Facts, after: Facts): boolean =>
   role === 'length' &&
+  !['longer', 'shorter'].some((change) => text.endsWith(change)) &&
   (Math.abs(spellLength(after) - spellLength(before)) < ROUNDING * spellLength(before) ||
     (before.isRunning === true && part?.detail === 'now'))
 

@@ -120,6 +120,8 @@ function isFurtherOutage({ message, review, parts, slos }: Tagged): boolean {
   const [outage] = message.report.outages
   const isRelapse = parts.some(({ kind }) => kind === 'relapse')
   if (!review.incidents[0] || !outage || outage.running || !tellsFurther(message, [])) return false
+  // Without a saved SLO it would become a sum, which the review never hears of. So it stays, as a relapse or as a doubt.
+  if (review.facts && !review.slo && !message.targets[0] && !message.asks) return false
   const isOfOther = message.names.some((name) => !serviceNamed(name, review)) || otherServiceIn(message.masked, slos)
   const isOnOtherDay = message.values.some(namesDay) && outage.day !== toldOutageOf(review).facts.day
   const fitsSlots = outage.from === undefined ? isRelapse && review.facts : isRelapse || review.facts

@@ -142,6 +142,27 @@ function withFirstPhase(values: readonly RoledValue[], text: string): readonly R
   })
 }
 
+/** In "it failed again for another ten minutes", the length is the relapse's own. It moves no time, and adds to no other length. */
+function withRelapseLength(values: readonly RoledValue[], text: string): readonly RoledValue[] {
+  return values.flatMap((each, nth): RoledValue | [] => {
+    const { value, part, role } = each
+    const isOfRelapse = [role, part?.kind, values[nth - 1]?.role].includes('relapse') && part?.detail !== 'corr'
+    if (value.kind !== 'length' || !isOfRelapse || (part && !isOf('fact', part))) return each
+    const { relation, ...length } = value
+    const isLasting = relation === 'longer' && !words(text.slice(0, value.from)).slice(-3).includes('after')
+    if (!isLasting || !['relapse', 'length', 'end'].includes(role)) return each
+    // "Another ten minutes to notice" is only a part of it, so its end has to be asked for.
+    return words(text.slice(value.to))[0] === 'to' ? [] : { ...each, value: length, role: 'length', chance: 1 }
+  })
+}
+
+/** The only day beside a relapse's time is its day. Once the outage has a day, the regression expects no other. */
+function withRelapseDay(values: readonly RoledValue[]): readonly RoledValue[] {
+  const part = values.find(({ role, value }) => role === 'relapse' && isClockValue(value))?.part
+  const [day, other] = values.filter((each) => part && each.part === part && each.value.kind === 'day')
+  return values.map((each) => (each === day && !other ? { ...day, role: 'day', chance: 1, sense: 'plain' } : each))
+}
+
 /** The values of a message with their roles. Those of another service are an outage's, whatever the regression says. */
 export function roledValues({ message: { text }, parts }: Tagged, facts: Facts): readonly RoledValue[] {
   const all = withZone(rolesOf(text, parts, toldOf(facts)), text).map((each, nth, others) => {
@@ -168,6 +189,6 @@ export function roledValues({ message: { text }, parts }: Tagged, facts: Facts):
   return (
     byOldValue(text, parts, facts) ??
     byNearestTime(all, text, facts) ??
-    asAnswer(withFirstPhase(all, text), text, facts)
+    asAnswer(withFirstPhase(withRelapseLength(withRelapseDay(all), text), text), text, facts)
   )
 }

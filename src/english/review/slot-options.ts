@@ -53,6 +53,15 @@ export function slotTime(role: string, facts: Facts): Ms | undefined {
   return role === 'start' ? spells[0].from : role === 'end' ? spells.at(-1)?.to : undefined
 }
 
+/** A share changes inside its outage: "for the last 15 minutes" counts from the end, and "after 20 minutes" never does. */
+function timeInsideOutage({ value, role }: RoledValue, { facts, now, previous }: Anchors): string | undefined {
+  const end = slotTime('end', facts)
+  if (value.kind !== 'length' || role !== 'since' || !end) return undefined
+  const { seconds, relation } = value
+  if (relation === 'ago' && now - 1000 * seconds > end) return instantOption(end - 1000 * seconds)
+  return relation === 'later' && previous === end ? `${lengthOption(seconds)} in` : undefined
+}
+
 /** A time that is told as a length: "10 minutes ago", "5 minutes later", "it took 9 minutes to notice". */
 function relativeTime(
   { value, role, part }: RoledValue,
@@ -69,7 +78,9 @@ function relativeTime(
   const isFromStart =
     relation === 'in' || (role === 'detected' && !isInMessage && length > 0) || (!previous && relation === 'later')
   if (isFromStart && role !== 'start') return `${lengthOption(seconds)} in`
-  return previous && (relation || role === 'end') ? instantOption(previous + length) : undefined
+  // Nothing fails again before it has recovered.
+  const anchor = role === 'relapse' && !isInMessage ? Math.max(previous ?? 0, slotTime('end', facts) ?? 0) : previous
+  return anchor && (relation || role === 'end') ? instantOption(anchor + length) : undefined
 }
 
 /** Undefined if the value counts from a time that isn't known. */
@@ -104,7 +115,7 @@ export function optionFor(roled: RoledValue, anchors: Anchors, clock: Clock): st
         : undefined
     }
     case 'length':
-      if (role !== 'length') return relativeTime(roled, anchors)
+      if (role !== 'length') return timeInsideOutage(roled, anchors) ?? relativeTime(roled, anchors)
       return `${lengthOption(value.seconds)}${value.relation === 'longer' || value.relation === 'shorter' ? ` ${value.relation}` : ''}`
     default:
       return undefined

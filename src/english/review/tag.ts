@@ -8,6 +8,7 @@ import { threadReview } from '../../features/review/record/load.ts'
 import { isRunning, linesOfKind } from '../../features/review/record/review.ts'
 import { toNumber } from '../../math/rational.ts'
 import { chatValuesIn } from '../../values/scan/chat.ts'
+import { daysLaterIn } from '../../values/timeline/stamps.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
 import { LIKELY, partsOf, SURE } from '../tagger/parts.ts'
@@ -22,6 +23,8 @@ export async function tagMessage(message: Message, readerContext: ReaderContext)
   const isFirst = !review.facts && !review.incidents[0]
   // There's no second service before the first.
   const told = partsOf(message.text)
+    .map((part, at, all) => withLeadingDay(part, all[at - 1]?.to ?? 0, message.text))
+    .map((part) => (review.facts && !review.slo ? asSameService(part) : part))
     .flatMap((part) => (isRunning(review) ? withNewShareApart(part) : part))
     .map(
       (part, at): MessagePart =>
@@ -33,6 +36,18 @@ export async function tagMessage(message: Message, readerContext: ReaderContext)
   const parts = assignOwnersAndDueDates(lacksCause ? found.map(leaningToCause) : found, message.text)
   return { ...readerContext, message, parts, review }
 }
+
+/** The tagger leaves out a lead-in such as "and then", but "the next day" dates the times that follow it. */
+function withLeadingDay(part: MessagePart, from: number, text: string): MessagePart {
+  const isDated = ['relapse', 'end'].includes(part.kind) && daysLaterIn(text.slice(from, part.from)) > 0
+  return isDated ? { ...part, from, text: text.slice(from, part.to) } : part
+}
+
+/** "It was also down" tells of a relapse, and not of a second service. "It also took search down" does. */
+const asSameService = (part: MessagePart): MessagePart =>
+  part.kind === 'second' && part.text.toLowerCase().startsWith('it was ')
+    ? { ...part, kind: 'relapse', chance: 1 }
+    : part
 
 /** A remark may end with how bad it is now, which changes the cost. So its last clause is tagged by itself too. */
 function withNewShareApart(part: MessagePart): MessagePart[] {

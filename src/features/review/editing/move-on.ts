@@ -7,7 +7,7 @@ import { optional } from '../../../declarations/option.ts'
 import { ranked, withParts } from '../../../declarations/parts.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import type { Subject, Thread } from '../../../declarations/thread.ts'
+import { MOST_EARLIER, type Subject, type Thread } from '../../../declarations/thread.ts'
 import { yesOrNo } from '../../slo/options.ts'
 import { isUnderReview, toldOutageOf } from '../facts/plan.ts'
 import { dateOf } from '../record/facts.ts'
@@ -25,8 +25,6 @@ declare module '../../../declarations/thread.ts' {
     readonly changedAt?: number | undefined
   }
 }
-
-const MOST_EARLIER = 20
 
 /** A subject whose review can't find the rows of an earlier one. */
 export const freshSubject = ({ thread, asker }: Context): Subject => ({

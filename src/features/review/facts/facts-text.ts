@@ -43,13 +43,20 @@ export function describeSlots(facts: Facts, clock: Clock) {
   }
 }
 
-function phaseTexts(facts: Facts, { zone }: Clock): string[] {
-  const relapses = placeSpells(facts)
-    .slice(1)
-    .map(
-      ({ from, to }) =>
-        `down again${from ? ` ${to ? fromToText(from, to, zone) : `at ${clockText(from, zone)}`}` : ''}`,
-    )
+/** The day of a later phase with a space after it. Empty if its time alone is clear beside the outage's start. */
+function laterDayText(at: Ms, start: Ms | undefined, clock: Clock): string {
+  if (!start || at - start < DAY_MS / 2) return ''
+  const day = dateOf(at, clock.zone)
+  return day.equals(dateOf(start, clock.zone)) ? '' : `${weekdayOf(day, clock)} `
+}
+
+function phaseTexts(facts: Facts, clock: Clock): string[] {
+  const { zone } = clock
+  const [first, ...later] = placeSpells(facts)
+  const relapses = later.map(
+    ({ from, to }) =>
+      `down again${from ? ` ${laterDayText(from, first.from, clock)}${to ? fromToText(from, to, zone) : `at ${clockText(from, zone)}`}` : ''}`,
+  )
   const shifts = (facts.shifts ?? []).map(({ since, share }) => {
     const at = since && placeMoment(since, facts)
     return `${percentText(share.percent ?? 100)} ${at ? `from ${clockText(at, zone)}` : 'later on'}`
@@ -168,7 +175,8 @@ export function basisText(incident: Incident, clock: Clock, isAssumed = false): 
           ? fromToText(startsAt, endsAt, zone)
           : minutesText(endsAt - startsAt)
     const share = percentText(incidentToOutage(phase, clock).percent ?? 100)
-    return incident.failed ? time : `${time} at ${isShareOpen(incident) && isFullOutage(phase) ? 'up to ' : ''}${share}`
+    const when = laterDayText(startsAt, incident.startsAt, clock) + time
+    return incident.failed ? when : `${when} at ${isShareOpen(incident) && isFullOutage(phase) ? 'up to ' : ''}${share}`
   })
   const shown = phases.length > MOST_PHASES ? [...phases.slice(0, 2), `${phases.length - 2} more phases`] : phases
   return `${weekdayOf(dateOf(incident.startsAt, zone), clock)}${isAssumed ? ' (assumed)' : ''}, ${listText(shown)}`

@@ -34,8 +34,10 @@ import { type actionsAnswer, threadAfterActions } from '../actions/actions.ts'
 import { budgetToday, type Costs, costAnswers, costFields, costsOfReview, isOfToday } from '../cost/cost.ts'
 import { namedObjectiveText } from '../cost/cost-text.ts'
 import { asMeasured } from '../cost/impact.ts'
-import { pendingFacts } from '../facts/plan.ts'
+import { knownFactsText, slotQuestion } from '../facts/facts-text.ts'
+import { pendingFacts, toldOutageOf } from '../facts/plan.ts'
 import { measureSubcommand } from '../questions/measure.ts'
+import { missingSlots } from '../record/facts.ts'
 import { findReview, optionsToFindReview, pointerTo } from '../record/find.ts'
 import { findGaps } from '../record/gaps.ts'
 import { fieldsOfLine, incidentAnswers, lineFields, reviewedFields } from '../record/json.ts'
@@ -105,6 +107,13 @@ export const fillButton = (review: Review, context: Context): Button | undefined
 
 const NO_OUTAGE = "I don't know yet when it was down."
 
+/** What is known of an outage whose times aren't complete, and the question for the rest. */
+function partlyToldText(review: Review): string {
+  const { facts } = toldOutageOf(review)
+  const known = knownFactsText(facts, review.clock)
+  return known ? `${known}. ${slotQuestion(missingSlots(facts)[0] ?? 'start', facts)}` : NO_OUTAGE
+}
+
 function keptLines(review: Review, kinds: readonly LineKind[], none: string): Block[] {
   const lines = linesOfKind(review, ...kinds).map((line) => `${lineTitle(line.kind)}: ${line.text}`)
   return [lines.length > 1 ? listOrFile('review', lines) : text(withStop(lines[0] ?? (hiddenText(review) || none)))]
@@ -152,7 +161,7 @@ const WRITERS: Readonly<Record<Exclude<Part, 'times' | 'card'> | 'start', Writer
   ],
   summary: (review, balances, context) => [
     text(
-      `${storyText(review) || NO_OUTAGE}${detectionText(review)}`,
+      `${storyText(review) || partlyToldText(review)}${detectionText(review)}`,
       ...(review.incidents[0] ? balances : []).flatMap((balance) => balanceSpans(balance, balances, review, context)),
       `\n${causeText(review, 240)}\n${actionsText(review)}`,
     ),
