@@ -148,39 +148,78 @@ function asTagged(candidate: Candidate, isInReview: boolean, { context }: Reader
   return { ...candidate, steps: [{ name: BY_TAGGER, candidate }], isPlain: !competes }
 }
 
+/** A message on its way through the steps. */
+interface Reading {
+  readonly message: Message
+  readonly readerContext: ReaderContext
+  readonly isPasted: boolean
+  /** The review that the thread is in the middle of. It's only loaded once a step needs it. */
+  review(): Promise<Review | undefined>
+}
+
+/** Returns undefined to leave the message to the next step. */
+type Step = (reading: Reading) => Promise<Decision | undefined>
+
+/** Lets the intents read one part of a review's message as if it stood alone. */
+function partReader(readerContext: ReaderContext): (text: string) => Promise<Candidate | undefined> {
+  return async (text) => {
+    const part = analyse(text, readerContext)
+    const { steps, ...read } = await readByIntents(part, readerContext, await threadReview(readerContext.context), true)
+    return read.call.form === 'quiet' ? undefined : read
+  }
+}
+
+const exactThings: Step = async ({ message, readerContext }) => {
+  const exact = await decide(message, readerContext, ['plain'])
+  if (!exact) return undefined
+  const inReview = await orQuestionBack(() => exactInReview(exact, message, readerContext, partReader(readerContext)))
+  return inReview
+    ? asTagged(inReview, true, readerContext)
+    : { ...answeredByReview(exact, message, readerContext), steps: exact.steps, isPlain: true }
+}
+
+const pointers: Step = async ({ message, readerContext, isPasted, review }) => {
+  const pointing = await decide(message, readerContext, ['label'])
+  if (!pointing) return undefined
+  const { facts, lines = [] } = (await review()) ?? {}
+  const correctsToldTimes = facts && pointing.call.form === 'times'
+  const tellsOfNewOutage = pointing.ask && !lines[0] && !message.asks && tellsOfOutage(partsOf(message.text), message)
+  return correctsToldTimes || tellsOfNewOutage ? undefined : asGuess(pointing, message, readerContext, isPasted)
+}
+
+/** Until somebody reviews it, what happened to a measured SLO is a question for Prometheus. */
+const measuredBurns: Step = async ({ message, readerContext, isPasted, review }) => {
+  const going = await review()
+  const isTold = going && (going.facts ?? going.lines[0] ?? loggedIncidents(going)[0])
+  const asksBurns = !isTold && message.asks && (await orQuestionBack(() => BURNS.propose(message, readerContext)))
+  return asksBurns ? readByIntents(message, readerContext, undefined, isPasted) : undefined
+}
+
+const ledgerKeeping: Step = async ({ message, readerContext, isPasted, review }) => {
+  const read = await readForLedger(message, readerContext, await review())
+  return read && asGuess(read, message, readerContext, isPasted)
+}
+
+const partsOfReview: Step = async ({ message, readerContext, review }) => {
+  const going = await review()
+  const tagged = await orQuestionBack(() => readForReview(message, readerContext, going, partReader(readerContext)))
+  return tagged && asTagged(tagged, going !== undefined, readerContext)
+}
+
+/** The first step that reads a message wins, and the intents take whatever is left. */
+const STEPS: readonly Step[] = [exactThings, pointers, measuredBurns, ledgerKeeping, partsOfReview]
+
 /** @param isPasted the words came with a paste, so they aren't checked for values that the call left out */
 export async function readMessage(
   message: Message,
   readerContext: ReaderContext,
   isPasted: boolean,
 ): Promise<Decision> {
-  async function readAlone(text: string): Promise<Candidate | undefined> {
-    const part = analyse(text, readerContext)
-    const { steps, ...read } = await readByIntents(part, readerContext, await threadReview(readerContext.context), true)
-    return read.call.form === 'quiet' ? undefined : read
+  let loaded: Promise<Review | undefined> | undefined
+  const review = (): Promise<Review | undefined> => (loaded ??= reviewGoingOn(readerContext))
+  for (const step of STEPS) {
+    const decision = await step({ message, readerContext, isPasted, review })
+    if (decision) return decision
   }
-
-  const exact = await decide(message, readerContext, ['plain'])
-  if (exact) {
-    const inReview = await orQuestionBack(() => exactInReview(exact, message, readerContext, readAlone))
-    return inReview
-      ? asTagged(inReview, true, readerContext)
-      : { ...answeredByReview(exact, message, readerContext), steps: exact.steps, isPlain: true }
-  }
-  const pointing = await decide(message, readerContext, ['label'])
-  const review = await reviewGoingOn(readerContext)
-  const givesWay =
-    (review?.facts && pointing?.call.form === 'times') ||
-    (pointing?.ask && !review?.lines[0] && !message.asks && tellsOfOutage(partsOf(message.text), message))
-  if (pointing && !givesWay) return asGuess(pointing, message, readerContext, isPasted)
-  // Until somebody reviews it, what happened to a measured SLO is a question for Prometheus.
-  const isUntold = !review || !(review.facts ?? review.lines[0] ?? loggedIncidents(review)[0])
-  const asksBurns = isUntold && message.asks && (await orQuestionBack(() => BURNS.propose(message, readerContext)))
-  if (asksBurns) return readByIntents(message, readerContext, undefined, isPasted)
-  const ofLedger = await readForLedger(message, readerContext, review)
-  if (ofLedger) return asGuess(ofLedger, message, readerContext, isPasted)
-  const tagged = await orQuestionBack(() => readForReview(message, readerContext, review, readAlone))
-  return tagged
-    ? asTagged(tagged, review !== undefined, readerContext)
-    : readByIntents(message, readerContext, review, isPasted)
+  return readByIntents(message, readerContext, await review(), isPasted)
 }
