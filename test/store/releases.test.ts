@@ -8,10 +8,12 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { openChat } from '../support/chat.ts'
 import { openBot, remembering } from '../support/world.ts'
 
-type Turn = { now: string; thread?: string; answer: { type: string } } & ({ say: string } | { press: string })
+type Answer = { type: string; code?: string; doubts?: object[] }
+type Turn = { now: string; thread?: string; answer: Answer } & ({ say: string } | { press: string })
 
 const FOLDER = join(import.meta.dirname, '../stored/releases')
 const RELEASES = globSync('*.db', { cwd: FOLDER }).map((file) => basename(file, '.db'))
+const WITH_THREADS = globSync('*-threads.jsonl', { cwd: FOLDER }).map((file) => basename(file, '-threads.jsonl'))
 
 /** By an answer's type, the fields that only have to exist: wording, rankings, and what follows the library or the quiz's questions. */
 const MAY_DIFFER: Readonly<Record<string, readonly string[]>> = {
@@ -28,7 +30,13 @@ const MAY_DIFFER: Readonly<Record<string, readonly string[]>> = {
 
 function expectedAnswer({ answer }: Turn): object {
   const fields = (MAY_DIFFER[answer.type] ?? []).filter((field) => field in answer)
-  return { ...answer, ...Object.fromEntries(fields.map((field) => [field, expect.anything()])) }
+  // A doubt's text is wording too.
+  const doubts = answer.doubts?.map((doubt) => ({ ...doubt, text: expect.any(String) }))
+  return {
+    ...answer,
+    ...(doubts && { doubts }),
+    ...Object.fromEntries(fields.map((field) => [field, expect.anything()])),
+  }
 }
 
 const readRecording = <Line>(name: string): Line[] =>
@@ -54,8 +62,9 @@ async function openRelease(release: string) {
 async function replay(chat: ReturnType<typeof openChat>, turn: Turn) {
   const who = { now: Temporal.Instant.from(turn.now), conversation: { id: turn.thread ?? turn.now } }
   const reply = await ('say' in turn ? chat.send({ say: turn.say }, who) : chat.press(turn.press, who))
-  // A released button that deletes or replaces something asks once more.
-  if ('press' in turn && reply.answer.code === 'confirm') return chat.press(reply.tokenOf('Yes'), who)
+  // A released button that deletes or replaces something may ask once more than it did.
+  if ('press' in turn && reply.answer.code === 'confirm' && turn.answer.code !== 'confirm')
+    return chat.press(reply.tokenOf('Yes'), who)
   // Version 0.1.0 wrote the postmortem of the latest incident without asking, which is the first choice.
   if (turn.answer.type === 'postmortem' && reply.answer.code === 'which')
     return chat.press(reply.tokenOf(reply.labels[0] ?? ''), who)
@@ -84,11 +93,11 @@ describe.each(RELEASES)('version %s', (release) => {
   })
 })
 
-describe('a thread that 1.5.0 left open keeps its meaning', () => {
-  const cases = readRecording<{ name: string; turns: Turn[] }>('1.5.0-threads')
+describe.each(WITH_THREADS)('a thread that %s left open keeps its meaning', (release) => {
+  const cases = readRecording<{ name: string; turns: Turn[] }>(`${release}-threads`)
 
   test.each(cases.map(({ name, turns }) => [name, turns] as const))('%s', (_, turns) =>
-    expectSameAnswers('1.5.0', turns),
+    expectSameAnswers(release, turns),
   )
 })
 
